@@ -8,6 +8,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads tiles and bundles and believes none of them: a full tile must hash to its place in the tile
@@ -33,6 +35,12 @@ final class TileReader implements HashSource<IOException> {
   private final WeightedCache<byte[]> tiles = new WeightedCache<>(TILE_CACHE_BYTES);
   private final WeightedCache<List<byte[]>> bundles = new WeightedCache<>(BUNDLE_CACHE_BYTES);
 
+  /** The node of each height that was asked for last: roots of near sizes share most of theirs. */
+  private final AtomicReferenceArray<@Nullable Computed> computed =
+      new AtomicReferenceArray<>(Long.SIZE);
+
+  private record Computed(long index, Hash hash) {}
+
   TileReader(TileSource source, Anchor anchor) {
     this.source = source;
     this.anchor = anchor;
@@ -40,9 +48,15 @@ final class TileReader implements HashSource<IOException> {
 
   @Override
   public Hash node(int height, long index) throws IOException {
+    Computed last = computed.get(height);
+    if (last != null && last.index() == index) {
+      return last.hash();
+    }
     int level = height / TilePath.HEIGHT;
     int inside = height % TilePath.HEIGHT;
-    return Tiles.root(hashes(level, index << inside, 1 << inside));
+    Hash hash = Tiles.root(hashes(level, index << inside, 1 << inside));
+    computed.set(height, new Computed(index, hash));
+    return hash;
   }
 
   /** Hashes in a row that stand in one tile. */
