@@ -1,19 +1,24 @@
 package hotline.bench;
 
+import hotline.node.api.AnswerWord;
 import hotline.node.api.LineApi;
 import hotline.node.api.MessageKind;
 import hotline.node.api.MessageRequest;
-import hotline.node.api.Reply;
+import hotline.node.api.Views;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Objects;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * From the call that sends a WARNING at North to its alarm at South, node to node over loopback: on
- * a quiet line, and while 64 writers of another process saturate the record, in clear; and on a
- * quiet line over mutual TLS.
+ * From the call that sends a WARNING at North to its alarm at South, and to the answer of that
+ * call; node to node over loopback: on a quiet line, and while 64 writers of another process
+ * saturate the record, in clear; and on a quiet line over mutual TLS.
  */
 public final class Urgent {
   private static final int WARM_UP = 50;
@@ -30,16 +35,17 @@ public final class Urgent {
   private Urgent() {}
 
   /** {@code Urgent [MESSAGES a row]}. */
-  public static void main(String[] args) throws IOException {
+  public static void main(String[] args) throws IOException, InterruptedException {
     int count = args.length == 0 ? 400 : Integer.parseInt(args[0]);
     Path folder = Files.createTempDirectory("hotline-urgent");
     try {
       System.out.printf(
-          "%-34s %9s %9s %14s%n", "WARNING, North to South", "p50 ms", "p99 ms", "beside it, /s");
+          "%-34s %19s %19s %14s%n",
+          "WARNING, ms", "alarm p50, p99", "answer p50, p99", "beside it, /s");
       for (boolean tls : new boolean[] {false, true}) {
         String way = tls ? "TLS 1.3" : "HTTP";
         try (LoopbackLine line = LoopbackLine.open(folder.resolve("line-" + tls), 1, tls)) {
-          print(way + ", quiet", messages(line, WARM_UP, count), 0);
+          print(way + ", quiet", messages(line, count), 0);
           if (!tls) {
             // Over TLS a party may hand in no more than its share; on this machine anybody may.
             saturated(line, Writers.Way.NODE, "HTTP, saturated by batches", count);
@@ -52,12 +58,19 @@ public final class Urgent {
     }
   }
 
-  private static void print(String what, Percentiles times, long beside) {
-    System.out.printf("%-34s %9.2f %9.2f %,14d%n", what, times.p50Ms(), times.p99Ms(), beside);
+  private static void print(String what, Times times, long beside) {
+    System.out.printf(
+        "%-34s %9.2f %9.2f %9.2f %9.2f %,14d%n",
+        what,
+        times.alarm().p50Ms(),
+        times.alarm().p99Ms(),
+        times.answer().p50Ms(),
+        times.answer().p99Ms(),
+        beside);
   }
 
   private static void saturated(LoopbackLine line, Writers.Way writers, String name, int count)
-      throws IOException {
+      throws IOException, InterruptedException {
     try (Writers _ =
         new Writers(
             writers,
@@ -69,7 +82,7 @@ public final class Urgent {
       LoopbackLine.await(() -> size(line) > first + COMPILED_AFTER);
       long before = size(line);
       long beganNs = System.nanoTime();
-      Percentiles times = messages(line, WARM_UP, count);
+      Times times = messages(line, count);
       long tookNs = System.nanoTime() - beganNs;
       long placed = size(line) - before;
       print(name, times, placed * 1_000_000_000L / tookNs);
@@ -80,25 +93,50 @@ public final class Urgent {
     return line.north().api().line().record().size();
   }
 
-  private static Percentiles messages(LoopbackLine line, int warmUp, int count) {
+  /**
+   * @param alarm until South's screens can read it
+   * @param answer until North is told that South has it on its disk
+   */
+  private record Times(Percentiles alarm, Percentiles answer) {}
+
+  private static Times messages(LoopbackLine line, int count) throws InterruptedException {
     LineApi north = line.north().api();
     LineApi south = line.node(LoopbackLine.SOUTH).api();
-    long[] tookNs = new long[count];
-    for (int i = -warmUp; i < count; i++) {
-      long beganNs = System.nanoTime();
-      Reply said = north.say(MessageRequest.Send.toAll(MessageKind.WARNING, "Look out.", "en"));
-      String id = Objects.requireNonNull(said.id(), said.sentence().toString());
-      while (south.message(id).isEmpty()) {
-        if (System.nanoTime() - beganNs > PATIENCE_NS) {
-          throw new IllegalStateException("a WARNING did not come within 10 s");
-        }
-        LockSupport.parkNanos(50_000);
+    long[] alarmNs = new long[WARM_UP + count];
+    long[] answerNs = new long[WARM_UP + count];
+    try (ExecutorService officer = Executors.newSingleThreadExecutor()) {
+      for (int i = 0; i < alarmNs.length; i++) {
+        long beganNs = System.nanoTime();
+        var answered = CompletableFuture.supplyAsync(() -> warn(north) - beganNs, officer);
+        String id = awaitAlarm(south, beganNs);
+        alarmNs[i] = System.nanoTime() - beganNs;
+        answerNs[i] = answered.join();
+        LoopbackLine.require(south.say(new MessageRequest.Answer(id, AnswerWord.WILCO, null)));
+        LockSupport.parkNanos(PAUSE_NS);
       }
-      if (i >= 0) {
-        tookNs[i] = System.nanoTime() - beganNs;
-      }
-      LockSupport.parkNanos(PAUSE_NS);
     }
-    return new Percentiles(tookNs);
+    return new Times(
+        new Percentiles(Arrays.copyOfRange(alarmNs, WARM_UP, alarmNs.length)),
+        new Percentiles(Arrays.copyOfRange(answerNs, WARM_UP, answerNs.length)));
+  }
+
+  /** Sends a WARNING; when the answer came. */
+  private static long warn(LineApi north) {
+    LoopbackLine.require(
+        north.say(MessageRequest.Send.toAll(MessageKind.WARNING, "Look out.", "en")));
+    return System.nanoTime();
+  }
+
+  /** Looks after each change, as a screen does; the id of the message that alarms. */
+  private static String awaitAlarm(LineApi south, long beganNs) throws InterruptedException {
+    long seen = 0;
+    while (System.nanoTime() - beganNs < PATIENCE_NS) {
+      seen = south.awaitChange(seen, 100);
+      List<Views.Message> alarms = south.alarms();
+      if (!alarms.isEmpty()) {
+        return alarms.getFirst().id();
+      }
+    }
+    throw new IllegalStateException("a WARNING did not come within 10 s");
   }
 }
