@@ -1,6 +1,5 @@
 package hotline.node.record;
 
-import hotline.line.agreement.TermsInForce;
 import hotline.line.body.KeyBody;
 import hotline.line.disclosure.PartyFile;
 import hotline.line.key.Enrolment;
@@ -132,10 +131,7 @@ public final class Keyring {
     }
     keys.removeIf(each -> speaking(each.party(), each.node(), each.key().id()).isEmpty());
     String terms =
-        record
-            .read(state -> state.agreement().inForce())
-            .map(each -> each.hash().hex())
-            .orElse(SavedKeys.NONE.terms());
+        record.keys().inForce().map(each -> each.hash().hex()).orElse(SavedKeys.NONE.terms());
     return new SavedKeys(terms, keys, revoked);
   }
 
@@ -144,18 +140,17 @@ public final class Keyring {
    * more, those of the genesis.
    */
   public List<String> parties() {
-    List<String> known =
-        saved != null ? saved.parties() : record.read(state -> state.agreement().parties());
+    List<String> known = saved != null ? saved.parties() : record.keys().parties();
     return known.isEmpty() ? genesis.parties() : known;
   }
 
   /** Whether this was a party of the line and is none now. */
   public boolean hasLeft(String party) {
-    return record.read(state -> state.agreement().hasLeft(party));
+    return record.keys().hasLeft(party);
   }
 
   private Optional<Terms> terms() {
-    return record.read(state -> state.agreement().inForce()).map(TermsInForce::terms);
+    return record.keys().terms();
   }
 
   /** A party's keys and posts. */
@@ -170,7 +165,7 @@ public final class Keyring {
       return saved.key(party, node, kid);
     }
     return terms().isPresent()
-        ? record.read(state -> state.key(party, node, kid))
+        ? record.keys().key(party, node, kid)
         : party(party).flatMap(known -> known.key(node)).filter(key -> key.id().equals(kid));
   }
 
@@ -200,14 +195,14 @@ public final class Keyring {
   public boolean isRevoked(String party, PublicKey key) {
     return heard.isRevoked(party, key.id())
         || (saved != null && saved.isRevoked(party, key.id()))
-        || record.read(state -> state.keys().isRevoked(party, key));
+        || record.keys().revoked(party, key.id()).filter(key::equals).isPresent();
   }
 
   /** Whether a party has ended a key of its own with this name, in the record or directly. */
   public boolean isRevoked(String party, KeyId kid) {
     return heard.isRevoked(party, kid)
         || (saved != null && saved.isRevoked(party, kid))
-        || record.read(state -> state.keys().revoked(party, kid)).isPresent();
+        || record.keys().revoked(party, kid).isPresent();
   }
 
   /** Takes note of what a party's root key says of its keys; its signature has been checked. */
@@ -325,10 +320,7 @@ public final class Keyring {
    * with that entry.
    */
   boolean judges(long size) {
-    return record
-        .read(state -> state.agreement().inForce())
-        .filter(terms -> terms.index() >= size)
-        .isEmpty();
+    return record.keys().inForce().filter(terms -> terms.index() >= size).isEmpty();
   }
 
   /** How many of the cosigners make a receipt, beside the host. */

@@ -47,10 +47,11 @@ public final class LocalRecord implements Closeable {
   private final CacheFolder cache;
   private final StateTrust trust;
 
-  /** Guards the state and which logs are open; the logs guard their own content. */
-  private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
+  /** Guards the state and which logs are open. Fair, or a run of entries would hold up alarms. */
+  private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock(true);
 
   private ComputedState folded;
+  private volatile RecordedKeys keys;
   private RecordFold folding;
   private LogStore entries;
   private LogStore outcomes;
@@ -70,6 +71,7 @@ public final class LocalRecord implements Closeable {
     this.line = line;
     this.clock = clock;
     this.folded = new ComputedState(line);
+    this.keys = new RecordedKeys(folded.state());
     this.entries = entries;
     this.outcomes = outcomes;
     this.received = received;
@@ -116,6 +118,7 @@ public final class LocalRecord implements Closeable {
       }
       folding.advance(folded, size, checkSignatures);
     } finally {
+      keys = new RecordedKeys(folded.state());
       lock.writeLock().unlock();
     }
   }
@@ -193,6 +196,9 @@ public final class LocalRecord implements Closeable {
     Entry next = folding.entry(statement, index, entry, known);
     torn = true;
     Outcome outcome = folded.apply(next, statement);
+    if (!keys.holdsAfter(outcome, folded.state())) {
+      keys = new RecordedKeys(folded.state());
+    }
     put(entries, index, entry);
     put(outcomes, index, outcome.bytes());
     folding.ids.add(statement.id(), index);
@@ -245,6 +251,11 @@ public final class LocalRecord implements Closeable {
     } finally {
       lock.readLock().unlock();
     }
+  }
+
+  /** The parties, their terms and their keys, without waiting for the lock. */
+  public RecordedKeys keys() {
+    return keys;
   }
 
   /** The place of a statement in the record; nothing if there is none, or the disk fails. */
@@ -366,6 +377,7 @@ public final class LocalRecord implements Closeable {
       folding.advance(folded, size, true);
       torn = false;
     } finally {
+      keys = new RecordedKeys(folded.state());
       lock.writeLock().unlock();
     }
   }

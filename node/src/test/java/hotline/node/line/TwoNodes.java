@@ -73,7 +73,15 @@ final class TwoNodes implements AutoCloseable {
   final Map<String, Boolean> cut = new ConcurrentHashMap<>();
   private final Map<String, UnaryOperator<PeerEndpoints>> lies = new ConcurrentHashMap<>();
   private final AtomicLong aheadSeconds = new AtomicLong();
-  final InstantSource clock = () -> Instant.now().plusSeconds(aheadSeconds.get());
+
+  /** Runs whenever a node reads its clock, in the thread that reads it. */
+  volatile Runnable onClock = () -> {};
+
+  final InstantSource clock =
+      () -> {
+        onClock.run();
+        return Instant.now().plusSeconds(aheadSeconds.get());
+      };
 
   TwoNodes(Path folder) throws IOException {
     this(folder, RulesVersion.NEWEST);

@@ -2,6 +2,7 @@ package hotline.node.service.common;
 
 import hotline.line.LineState;
 import hotline.line.body.Kind;
+import hotline.line.terms.Terms;
 import hotline.node.base.Times;
 import hotline.node.record.Confirmations;
 import hotline.node.record.History;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -87,6 +89,16 @@ public final class RecordView {
     }
   }
 
+  /** The terms in force. Those of now wait for no lock, because a STOP needs them. */
+  Optional<Terms> terms() {
+    return past == null ? record.keys().terms() : read(LineState::terms);
+  }
+
+  /** The parties by those terms; none before the first entry. */
+  List<String> parties() {
+    return past == null ? record.keys().parties() : read(state -> state.agreement().parties());
+  }
+
   /** The joint statistics over the entries that there were. */
   public LocalRecord.Counted statistics() {
     if (past == null) {
@@ -133,16 +145,26 @@ public final class RecordView {
     return record.indexOf(id).stream().boxed().findFirst().flatMap(this::statement);
   }
 
-  /** Urgent messages of other parties that came directly and are not in the record. */
-  public Stream<Statement> messagesNotRecorded() {
-    return urgent
-        .arrived(each ->
-            Kind.ofCode(each.header().kind()).filter(Kind::isMessage).isPresent()
-                && read(state -> state.messages().message(each.id())).isEmpty()
-                && !isRecorded(each.id()))
-        .stream()
-        .filter(each -> !each.byRecord() && known(each.at()))
-        .map(UrgentLane.Arrived::statement);
+  /**
+   * Urgent messages of other parties that came directly and are not in the record.
+   *
+   * @param wanted asked first, because the record may have to read its disk for each
+   */
+  public Stream<Statement> messagesNotRecorded(Predicate<Statement> wanted) {
+    List<Statement> direct =
+        urgent.arrived(each -> isMessage(each) && wanted.test(each)).stream()
+            .filter(each -> !each.byRecord() && known(each.at()))
+            .map(UrgentLane.Arrived::statement)
+            .toList();
+    // One look for all: each look may wait for an entry.
+    List<Statement> unknown =
+        read(state ->
+            direct.stream().filter(each -> state.messages().message(each.id()).isEmpty()).toList());
+    return unknown.stream().filter(each -> !isRecorded(each.id()));
+  }
+
+  private static boolean isMessage(Statement said) {
+    return Kind.ofCode(said.header().kind()).filter(Kind::isMessage).isPresent();
   }
 
   /** How an urgent statement of another party came. */

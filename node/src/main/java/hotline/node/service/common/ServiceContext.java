@@ -97,7 +97,7 @@ public record ServiceContext(
 
   /** The parties by the terms in force, in order. */
   public List<String> parties() {
-    List<String> known = view.read(state -> state.agreement().parties());
+    List<String> known = view.parties();
     return known.isEmpty() ? keyring.parties() : known;
   }
 
@@ -109,7 +109,7 @@ public record ServiceContext(
 
   /** The terms in force. */
   public Optional<Terms> terms() {
-    return view.read(LineState::terms);
+    return view.terms();
   }
 
   /** Reads typed values by this node's clock and the terms in force. */

@@ -31,21 +31,27 @@ final class MessageFinder {
 
   /** The latest messages, newest first. */
   List<MessageStatus> latest(int limit) {
-    return merge(state -> state.messages().latest(limit)).limit(limit).toList();
+    return merge(state -> state.messages().latest(limit), _ -> true).limit(limit).toList();
   }
 
   /** The recorded messages that pass a cheap test, and all unrecorded ones; newest first. */
   Stream<MessageStatus> candidates(Predicate<LineMessage> test) {
-    return merge(state ->
-        Stream.concat(state.messages().oldStops().all().stream(), state.messages().all().stream())
-            .filter(test)
-            .toList());
+    return merge(state -> recorded(state, test), _ -> true);
   }
 
-  private Stream<MessageStatus> merge(Function<LineState, List<LineMessage>> recorded) {
+  private static List<LineMessage> recorded(LineState state, Predicate<LineMessage> test) {
+    return Stream.concat(
+            state.messages().oldStops().all().stream(), state.messages().all().stream())
+        .filter(test)
+        .toList();
+  }
+
+  private Stream<MessageStatus> merge(
+      Function<LineState, List<LineMessage>> recorded, Predicate<Statement> wanted) {
     // The lane is read first: a message that is recorded between the two reads is not missed.
     Map<StatementId, MessageStatus> all = new HashMap<>();
-    Stream.concat(context.view().ownNotRecorded().stream(), context.view().messagesNotRecorded())
+    Stream.concat(
+            context.view().ownNotRecorded().stream(), context.view().messagesNotRecorded(wanted))
         .forEach(each -> direct(each).ifPresent(message -> all.put(message.id(), message)));
     for (LineMessage each : context.read(recorded)) {
       all.put(each.id(), MessageStatus.of(each, context.view().replies(each.id())));
@@ -60,10 +66,18 @@ final class MessageFinder {
   /** When each STOP or DISTRESS was first lifted. */
   Map<StatementId, Instant> liftTimes() {
     Map<StatementId, Instant> times = new HashMap<>();
-    candidates(each -> LiftText.read(each.body()).isPresent())
+    merge(state -> recorded(state, each -> isLift(each.body())), MessageFinder::isLift)
         .forEachOrdered(lift ->
             liftedBy(lift).ifPresent(stop -> times.put(stop, Times.instant(lift.saidUs()))));
     return times;
+  }
+
+  private static boolean isLift(Statement said) {
+    return UrgentLane.decode(said).orElse(null) instanceof MessageBody.Message body && isLift(body);
+  }
+
+  private static boolean isLift(MessageBody.Message body) {
+    return LiftText.read(body).isPresent();
   }
 
   /** The STOP or DISTRESS that a message lifts: one of the same verified sender and mode. */

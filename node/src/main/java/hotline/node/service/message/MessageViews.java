@@ -106,7 +106,7 @@ public final class MessageViews implements NodeQueries.Alarms {
         all.add(message);
       }
     }
-    if (!all.isEmpty()) {
+    if (all.stream().anyMatch(each -> LiftText.stands(each.body().kind()))) {
       Set<StatementId> lifted = finder.liftTimes().keySet();
       lifted.forEach(context.urgent().open()::settled);
       all.removeIf(each -> lifted.contains(each.id()));

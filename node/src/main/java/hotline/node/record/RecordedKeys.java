@@ -1,0 +1,94 @@
+package hotline.node.record;
+
+import hotline.line.LineState;
+import hotline.line.Outcome;
+import hotline.line.agreement.TermsInForce;
+import hotline.line.key.KeyEffect;
+import hotline.line.party.PartyTerms;
+import hotline.line.terms.Terms;
+import hotline.record.signature.KeyId;
+import hotline.record.signature.PublicKey;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Who is a party, by which terms, and with which keys: a copy from the state that never changes. It
+ * is read without the record's lock, so that a STOP does not wait for an entry or for the disk.
+ */
+public final class RecordedKeys {
+  private record Speaker(String party, String node, KeyId kid) {}
+
+  private record Owned(String party, KeyId kid) {}
+
+  private final Optional<TermsInForce> inForce;
+  private final List<String> parties;
+  private final List<String> everyParty;
+  private final Map<Speaker, PublicKey> speaking = new HashMap<>();
+  private final Map<Owned, PublicKey> revoked = new HashMap<>();
+
+  RecordedKeys(LineState state) {
+    inForce = state.agreement().inForce();
+    parties = List.copyOf(state.agreement().parties());
+    everyParty = state.agreement().everyParty();
+    for (String party : Stream.concat(parties.stream(), everyParty.stream()).toList()) {
+      List<PartyTerms.NodeKey> nodes =
+          terms().flatMap(terms -> terms.party(party)).map(PartyTerms::nodes).orElse(List.of());
+      state
+          .agreement()
+          .key(party, PartyTerms.ROOT_NODE)
+          .ifPresent(root -> copy(state, party, PartyTerms.ROOT_NODE, root));
+      nodes.forEach(each -> copy(state, party, each.node(), each.key()));
+      state.keys().enrolled(party).forEach(each -> copy(state, party, each.node(), each.key()));
+      state
+          .keys()
+          .revoked(party)
+          .forEach(each -> revoked.put(new Owned(party, each.key().id()), each.key()));
+    }
+  }
+
+  /** The rules say whether a key speaks. */
+  private void copy(LineState state, String party, String node, PublicKey named) {
+    state
+        .key(party, node, named.id())
+        .ifPresent(key -> speaking.put(new Speaker(party, node, key.id()), key));
+  }
+
+  /** Whether this copy is still true of a state to which one more entry was applied. */
+  boolean holdsAfter(Outcome outcome, LineState state) {
+    return inForce.equals(state.agreement().inForce())
+        && parties.equals(state.agreement().parties())
+        && outcome.effects().stream()
+            .noneMatch(
+                each -> each instanceof KeyEffect.Enrolled || each instanceof KeyEffect.Revoked);
+  }
+
+  Optional<TermsInForce> inForce() {
+    return inForce;
+  }
+
+  /** The terms in force. */
+  public Optional<Terms> terms() {
+    return inForce.map(TermsInForce::terms);
+  }
+
+  /** In order; none before the first entry. */
+  public List<String> parties() {
+    return parties;
+  }
+
+  boolean hasLeft(String party) {
+    return everyParty.contains(party) && !parties.contains(party);
+  }
+
+  Optional<PublicKey> key(String party, String node, KeyId kid) {
+    return Optional.ofNullable(speaking.get(new Speaker(party, node, kid)));
+  }
+
+  /** The key with this name, if its party has revoked it. */
+  Optional<PublicKey> revoked(String party, KeyId kid) {
+    return Optional.ofNullable(revoked.get(new Owned(party, kid)));
+  }
+}

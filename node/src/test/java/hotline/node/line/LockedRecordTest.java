@@ -1,0 +1,93 @@
+package hotline.node.line;
+
+import hotline.node.Waiting;
+import hotline.node.api.MessageKind;
+import hotline.node.api.MessageRequest;
+import hotline.node.peer.PeerEndpoints;
+import hotline.node.record.LocalRecord;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A STOP is signed, sent, checked and kept while an entry holds the lock of the host's record. */
+class LockedRecordTest {
+  private static final int KEPT = 204;
+
+  @TempDir Path folder;
+
+  private final CompletableFuture<Boolean> released = new CompletableFuture<>();
+  private final AtomicBoolean locked = new AtomicBoolean();
+  private final AtomicInteger stops = new AtomicInteger();
+
+  @ParameterizedTest
+  @ValueSource(strings = {TwoNodes.NORTH, TwoNodes.SOUTH})
+  void aStopDoesNotWaitForIt(String sender) throws IOException {
+    try (TwoNodes line = new TwoNodes(folder).start().agree();
+        ExecutorService officers = Executors.newCachedThreadPool()) {
+      line.until(() -> line.south().line().outbox().waiting() == 0, "south has said all");
+      line.untilSouthKeepsAll();
+      line.northLies(this::countingStops);
+      line.southLies(this::countingStops);
+      line.onClock = this::stayInAnEntry;
+      try {
+        officers.execute(() -> send(line, TwoNodes.NORTH, MessageKind.TEXT));
+        until(locked::get, "the host applies an entry");
+        officers.execute(() -> send(line, sender, MessageKind.STOP));
+        until(() -> stops.get() > 0, "the other node has kept the STOP");
+      } finally {
+        released.complete(true);
+      }
+    }
+  }
+
+  /** Asks no node why it waits in vain: that would need the lock. */
+  private static void until(BooleanSupplier holds, String what) {
+    Waiting.until(holds, what, Duration.ofSeconds(20), Map.of());
+  }
+
+  private static void send(TwoNodes line, String party, MessageKind kind) {
+    var _ = line.api(party).say(MessageRequest.Send.toAll(kind, "Now.", "en"));
+  }
+
+  /** The record reads the clock for each entry, under its lock. */
+  private void stayInAnEntry() {
+    boolean applies =
+        StackWalker.getInstance()
+            .walk(frames ->
+                frames.anyMatch(each ->
+                    each.getClassName().equals(LocalRecord.class.getName())
+                        && each.getMethodName().equals("decide")));
+    if (applies) {
+      locked.set(true);
+      boolean _ = released.join();
+    }
+  }
+
+  private PeerEndpoints countingStops(PeerEndpoints node) {
+    return new PeerEndpoints() {
+      @Override
+      public PeerReply post(Call call, byte[] body) {
+        PeerReply reply = node.post(call, body);
+        if (call == Call.URGENT && reply.status() == KEPT) {
+          stops.incrementAndGet();
+        }
+        return reply;
+      }
+
+      @Override
+      public PeerReply file(Log log, String path) {
+        return node.file(log, path);
+      }
+    };
+  }
+}
