@@ -13,6 +13,13 @@ esac
 jvm_flags='--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED'
 [ -r . ] || jvm_flags="$jvm_flags -XX:+PerfDisableSharedMem"
 
+# A node that is out of memory would live on and not answer, so it ends, and its supervisor starts
+# it again. What survives one collection stays long: not copying it again shortens the pauses.
+# After five minutes without a collection a node gives back the heap that it does not use.
+node_flags='-XX:+ExitOnOutOfMemoryError -XX:MaxTenuringThreshold=1 -XX:G1PeriodicGCInterval=300000'
+# Only on Linux can the JVM give back the C library's free memory.
+[ ! -d /proc/self ] || node_flags="$node_flags -XX:TrimNativeHeapInterval=60000"
+
 # make_start_cache JAVA JAR CACHE
 # The JVM learns what to load. Without the cache everything works, but starts more slowly.
 make_start_cache() {
@@ -29,10 +36,9 @@ make_start_cache() {
 exec_hotline() {
   java=$1 jar=$2 cache=$3
   shift 3
-  # A short command starts fastest without the optimising compiler. A node that is out of memory
-  # would live on and not answer, so it ends, and its supervisor starts it again.
+  # A short command starts fastest without the optimising compiler.
   case "${1:-} ${2:-} ${3:-}" in
-    up\ * | witness\ * | "host machine up") kind=-XX:+ExitOnOutOfMemoryError ;;
+    up\ * | witness\ * | "host machine up") kind=$node_flags ;;
     replay\ * | decode\ * | separation\ *) kind=-XX:MaxRAMPercentage=75 ;;
     *) kind=-XX:TieredStopAtLevel=1 ;;
   esac
