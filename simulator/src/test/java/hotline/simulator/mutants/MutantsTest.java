@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -23,6 +26,7 @@ import org.junit.jupiter.api.Test;
 class MutantsTest {
   private static final boolean FULL = Boolean.getBoolean("hotline.full");
   private static final int QUICK = 3;
+  private static final int AT_ONCE = 2;
 
   /** A change of the product moves what happens in a seed; then one of the next few kills. */
   private static final int SEEDS = 12;
@@ -37,17 +41,22 @@ class MutantsTest {
             ? all.stream().filter(each -> each.name().equals(one)).toList()
             : FULL ? all : all.subList(0, QUICK);
     assertThat(tried).isNotEmpty();
-    for (Mutant each : tried) {
-      isKilled(each);
+    // Each has classes and a world of its own, so they can run side by side.
+    try (ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE)) {
+      for (Future<Long> seed :
+          tried.stream().map(each -> threads.submit(() -> killedIn(each))).toList()) {
+        long _ = seed.get();
+      }
     }
   }
 
-  private static void isKilled(Mutant mutant) throws ReflectiveOperationException {
+  /** The first seed in which a checker sees it. */
+  private static long killedIn(Mutant mutant) throws ReflectiveOperationException {
     List<String> said = new ArrayList<>();
     for (long seed = mutant.seed(); seed < mutant.seed() + SEEDS; seed++) {
       String violations = Trial.of(mutant).violations(seed).toString();
       if (violations.contains(mutant.said())) {
-        return;
+        return seed;
       }
       said.add(seed + " " + violations);
     }
