@@ -2,7 +2,6 @@ package hotline.console.page;
 
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** What people type, as values. */
@@ -22,11 +21,5 @@ public final class TypedText {
   /** The words between white space and commas. */
   public static List<String> words(String typed) {
     return Arrays.stream(typed.split("[\\s,]+", -1)).filter(word -> !word.isEmpty()).toList();
-  }
-
-  /** A whole number of at most six digits, with its sign. */
-  public static Optional<Long> whole(String typed) {
-    String plain = typed.strip().replace('−', '-').replace("+", "");
-    return plain.matches("-?[0-9]{1,6}") ? Optional.of(Long.valueOf(plain)) : Optional.empty();
   }
 }

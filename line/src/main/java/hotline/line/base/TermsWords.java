@@ -62,11 +62,6 @@ public final class TermsWords {
   }
 
   /** In its own datum: {@code 10000 to 20000 ft STD}, {@code 300 to 600 m W84}. */
-  public static String band(HeightBand band) {
-    return heights(band).toString();
-  }
-
-  /** The same as a sentence. */
   public static Sentence heights(HeightBand band) {
     long unit = band.datum().isInFeet() ? 1 : 1_000;
     return Sentence.of(

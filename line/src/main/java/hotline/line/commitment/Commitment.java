@@ -76,11 +76,6 @@ public final class Commitment {
     return Math.toIntExact(tree.size());
   }
 
-  /** How many volumes it holds. */
-  public int volumes() {
-    return volumes.size();
-  }
-
   /** Volume {@code item} alone, with its proof. */
   public Opening open(int item) {
     return new Opening(

@@ -193,10 +193,6 @@ public final class Terms {
     return get(Seats.CLAUSE);
   }
 
-  public List<String> languages() {
-    return get(Clauses.LANGUAGES);
-  }
-
   public int maxFaultyParties() {
     return get(Clauses.MAX_FAULTY_PARTIES);
   }
@@ -292,11 +288,6 @@ public final class Terms {
   /** The third party with this name. */
   public Optional<ThirdParty> thirdParty(String name) {
     return thirdParties().stream().filter(each -> each.name().equals(name)).findFirst();
-  }
-
-  /** The agreed line or corridor with this name. */
-  public Optional<AgreedLine> line(String name) {
-    return lines().stream().filter(each -> each.name().equals(name)).findFirst();
   }
 
   /**

@@ -269,11 +269,6 @@ public final class Follower implements Closeable {
     return transport.post(keys.host(), PeerEndpoints.Call.STATEMENTS, body);
   }
 
-  /** Why it no longer follows; empty while it does. */
-  public Optional<String> stopped() {
-    return mirror.stopped();
-  }
-
   /** Sees whether the host is there and what the other parties have cosigned. */
   private Duration look() {
     evidence.keepAll();
@@ -352,11 +347,6 @@ public final class Follower implements Closeable {
   /** The newest checkpoint of a log with all the cosignatures of a receipt, as far as seen. */
   public Optional<Note> confirmedNote(PeerEndpoints.Log log) {
     return others.note(log);
-  }
-
-  /** Looks at once. */
-  public void wake() {
-    look.wake();
   }
 
   @Override

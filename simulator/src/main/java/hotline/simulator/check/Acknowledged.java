@@ -188,9 +188,4 @@ final class Acknowledged {
     }
     return all;
   }
-
-  /** How many statements officers were told are safe. */
-  int count() {
-    return said.size();
-  }
 }

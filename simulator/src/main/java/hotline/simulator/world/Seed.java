@@ -19,11 +19,6 @@ public final class Seed {
     this.seed = seed;
   }
 
-  /** The number. */
-  public long number() {
-    return seed;
-  }
-
   /** The draws of one use. */
   public Draws of(String use) {
     return draws.computeIfAbsent(use, name -> new Draws(mix(seed, name)));
