@@ -8,7 +8,8 @@ import java.util.regex.Pattern;
 
 /**
  * Chooses the form of a word beside a whole number. The rules are written as in Unicode's CLDR:
- * {@code one: n % 10 = 1 and n % 100 != 11; few: n % 10 = 2..4; other}.
+ * {@code one: n % 10 = 1 and n % 100 != 11; few: n % 10 = 2..4; other}. They stand in the language
+ * file: ICU4J is too large to ship for this alone.
  *
  * @param conditions of each form but the last, which takes all other numbers
  */

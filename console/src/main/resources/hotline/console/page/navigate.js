@@ -1,5 +1,6 @@
 // Links and forms change the page inside one document. Between two documents a browser drops all
-// keys (F8 too), stops the sound, and shows its own error page if the node is gone.
+// keys for 100 to 300 ms (F8 too), stops the sound, and shows its own error page if the node is gone.
+// Only a reload, a sign-in and a change of language load a new document.
 // The scripts of a page run again for each page. They listen by hotline.on, and end with hotline.page.
 (() => {
   "use strict";

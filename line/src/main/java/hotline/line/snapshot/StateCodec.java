@@ -12,6 +12,8 @@ import java.util.Optional;
  * and the usual collections. It may hold no lambda, no comparator and no floating-point number. A
  * {@code transient} field is left out. An array has one owner. No result may depend on the order of
  * a hash map.
+ *
+ * <p>The serializers of libraries give equal states different bytes, which nodes could not compare.
  */
 public final class StateCodec {
   private StateCodec() {}

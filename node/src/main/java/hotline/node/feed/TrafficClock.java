@@ -6,6 +6,9 @@ import java.time.InstantSource;
 /**
  * The time of the traffic, µs since 1970 UTC: the node's clock at its start, then only onwards,
  * whatever happens to that clock; faster where one recording is replayed faster. Thread-safe.
+ *
+ * <p>Receivers write local time or none, so a report that is far off counts as of when it came. A
+ * recording is shifted to now.
  */
 final class TrafficClock {
   private final Threads threads;
