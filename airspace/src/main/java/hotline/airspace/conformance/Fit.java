@@ -100,11 +100,13 @@ public sealed interface Fit {
       if (same.isPresent()) {
         return known(band.outsideFeet(datum, same.getAsLong(), 0), false);
       }
-      Datum other = datum == Datum.W84 ? Datum.STANDARD_PRESSURE : Datum.W84;
-      OptionalLong height = sighting.height(other);
-      return height.isEmpty()
-          ? UNKNOWN
-          : known(band.outsideFeet(other, height.getAsLong(), datumMarginFeet), true);
+      for (Datum other : Datum.values()) {
+        OptionalLong height = sighting.height(other);
+        if (height.isPresent()) {
+          return known(band.outsideFeet(other, height.getAsLong(), datumMarginFeet), true);
+        }
+      }
+      return UNKNOWN;
     }
 
     private static Vertical known(OptionalLong feet, boolean datumsDiffer) {
