@@ -176,7 +176,7 @@ public enum Kind implements Coded {
 
   /** Whether it is about breaches, incidents, cases or third parties. */
   public boolean isAboutMatters() {
-    return code > WATCH_HANDOVER.code;
+    return code >= BREACH.code;
   }
 
   /** Reads a hostile content of this kind. */
