@@ -83,4 +83,19 @@ class TemplateFormsTest {
             .form(IncidentRequest.Attach.class);
     assertThatThrownBy(() -> form.name("words")).hasMessageContaining("no field words");
   }
+
+  @Test
+  void everyOperationHasAForm() throws IOException {
+    List<Operations.Endpoint> without = new ArrayList<>(Operations.all());
+    try (Stream<Path> files = Files.walk(Path.of("src/main/jte"))) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        without.removeAll(operations(Files.readString(file)).toList());
+      }
+    }
+    // Pages ask for these in their own way, or leave them to commands.
+    assertThat(without.stream().map(way -> way.type().getSimpleName()))
+        .as("operations without a form in a template")
+        .containsOnly(
+            "Stop", "Displayed", "Sounding", "Review", "Ask", "Tell", "RunFeed", "Sequencer");
+  }
 }
