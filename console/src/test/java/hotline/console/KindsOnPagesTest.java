@@ -1,0 +1,41 @@
+package hotline.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hotline.console.page.AcceptedItems;
+import hotline.console.page.PageContext;
+import hotline.console.status.StatusPage;
+import hotline.line.body.Kind;
+import hotline.node.api.MessageKind;
+import hotline.node.api.Pages;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The pages that list kinds by hand have all of them. */
+class KindsOnPagesTest {
+  @Test
+  void theStatusPageHasEveryKindThatASuspensionCanRefuse() {
+    var request = new Pages.Request("GET", "/", Map.of(), Map.of(), "token", Map.of());
+    var page = PageContext.now(new FakeLine(), request, null, new AcceptedItems());
+    assertThat(StatusPage.refused(page, true).values().stream().flatMap(List::stream))
+        .as("the kinds in StatusPage")
+        .containsExactlyInAnyOrderElementsOf(
+            Stream.of(Kind.values())
+                .filter(kind -> kind.survival() == Kind.Survival.BY_TERMS)
+                .map(Kind::word)
+                .toList());
+  }
+
+  @Test
+  void thePaperFormHasEveryKindOfMessageButConflict() {
+    String page = new Screen(new FakeLine()).html("/paper");
+    int start = page.indexOf("w12 kinds");
+    String kinds = page.substring(start, page.indexOf("</div>", start));
+    assertThat(Stream.of(MessageKind.values()))
+        .filteredOn(kind -> !kinds.contains(">" + kind.word() + "<"))
+        .as("kinds that record/paper.jte lacks")
+        .containsExactly(MessageKind.CONFLICT);
+  }
+}
