@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.line.body.Kind;
 import hotline.text.Language;
+import java.lang.reflect.RecordComponent;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -21,5 +23,18 @@ class MessageKindTest {
         .isNotEmpty()
         .allSatisfy(
             field -> assertThat(Language.ENGLISH.keys()).contains("message.form." + field.name()));
+  }
+
+  @Test
+  void aStopHasTheFieldsOfAnyMessage() {
+    List<String> ofStop = names(MessageRequest.Stop.class);
+    assertThat(names(MessageRequest.Send.class))
+        .filteredOn(name -> !ofStop.contains(name))
+        .as("fields of Send that Stop lacks")
+        .containsExactly("kind", "passed", "translates", "readsBack");
+  }
+
+  private static List<String> names(Class<? extends Record> type) {
+    return Stream.of(type.getRecordComponents()).map(RecordComponent::getName).toList();
   }
 }
