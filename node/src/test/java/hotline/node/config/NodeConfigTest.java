@@ -8,8 +8,10 @@ import hotline.record.statement.Mode;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -272,5 +274,53 @@ class NodeConfigTest {
         NodeConfigFile.parse(NodeConfigFile.EMPTY.text().replaceAll("(?m)^#(?! )", ""));
     assertThat(all.values().size()).isEqualTo(SettingKey.all().size());
     assertThat(NodeConfigFile.parse(all.text())).isEqualTo(all);
+  }
+
+  /** In each example the last line changes the setting; the lines before it stay. */
+  @Test
+  void everySettingNeedsARestartOrIsReloaded() {
+    List<String> restart =
+        List.of(
+            "party = 'south'",
+            "node = 'b'",
+            "listen = '127.0.0.1:1'",
+            "peer-listen = '127.0.0.1:1'\ntls = true",
+            "peer-listen = '127.0.0.1:1'",
+            "addresses = ['192.0.2.7']",
+            "peers = {south = 'http://127.0.0.1:1'}\nhost = 'south'",
+            "machine-listen = '192.0.2.7:1'",
+            "machine-listen = '192.0.2.7:1'\nmachine-joins = true",
+            "mode = 'test'");
+    List<String> reload =
+        List.of(
+            "host = 'south'\nfollow = 'http://127.0.0.1:1'\nfollow = 'http://127.0.0.1:2'",
+            "posts = ['a']",
+            "officer = 'Ann'",
+            "peers = {south = 'http://127.0.0.1:1'}",
+            "witnesses = {'" + WITNESS + "' = 'https://w.example/'}",
+            "separation = {lookahead = '60s'}",
+            "conformance = {raise = 'say'}",
+            "alerts = {callsigns = true}",
+            "feeds = {a = {kind = 'sbs', at = '127.0.0.1:1'}}");
+    List<String> keys = new ArrayList<>();
+    for (String example : Stream.concat(restart.stream(), reload.stream()).toList()) {
+      int last = example.lastIndexOf('\n') + 1;
+      String key = example.substring(last, example.indexOf(' ', last));
+      var file = NodeConfigFile.parse(example.substring(0, last)).over(NodeConfigFile.of("north"));
+      NodeConfig before = file.complete(DATA);
+      NodeConfig next = NodeConfigFile.parse(example.substring(last)).over(file).complete(DATA);
+      assertThat(next).as(key).isNotEqualTo(before);
+      List<String> named = before.needsRestartFor(next);
+      if (restart.contains(example)) {
+        assertThat(String.join(", ", named).split(", ", -1)).contains(key);
+      } else {
+        assertThat(named).as(key).isEmpty();
+      }
+      keys.add(key);
+    }
+    assertThat(SettingKey.all())
+        .extracting(SettingKey::name)
+        .as("a setting that a port or the urgent lane reads belongs in needsRestartFor")
+        .containsExactlyInAnyOrderElementsOf(keys);
   }
 }
