@@ -40,6 +40,9 @@ alert=$(south alert list --json | jq -er '.[0].number')
 south alert accept "$alert"
 south alert warn "$alert"
 eventually holds 'any(.kind == "WARNING")' north message alarms
+# After 30 s without this, South is told to call, and `hotline check` fails.
+warning=$(north message alarms --json | jq -er 'first(.[] | select(.kind == "WARNING")).id')
+north message accept --post duty --officer Ann "$warning"
 says 4b0001 south alert show "$alert"
 south replay meeting.csv --minima 5nm,800ft --pairs pairs.csv
 says 4b0001,4b0002 cat shared/pairs.csv
