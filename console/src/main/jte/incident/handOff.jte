@@ -1,9 +1,9 @@
 <%-- For the page of a message. --%>
 @import hotline.console.incident.Choices
-@import hotline.node.api.MessageRequest
+@import hotline.node.api.CaseRequest
 @param hotline.console.page.PageContext page
 @param String message
-!{var form = page.form(MessageRequest.HandOff.class, message);}
+!{var form = page.form(CaseRequest.HandOff.class, message);}
 @template.part.pane("mh", page.text("group.hand-off.heading"), body = @`
   @template.part.fold(form, page.text("group.hand-off"), body = @`
     @template.part.select(form, "file", page.text("group.hand-off.case"), Choices.cases(page), page.text("page.none"))

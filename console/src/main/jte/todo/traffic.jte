@@ -1,9 +1,9 @@
 <%-- A loss of separation: where, and the advice that helps most. --%>
 @import hotline.console.page.Format
+@import hotline.node.api.AlertRequest
 @import hotline.node.api.AlertState
 @import hotline.node.api.Distances
 @import hotline.node.api.Right
-@import hotline.node.api.TrafficRequest
 @import hotline.node.api.TrafficViews
 @param hotline.console.page.PageContext page
 @param TrafficViews.Alert alert
@@ -28,7 +28,7 @@
   @if(alert.life().warned() != null)${page.text("todo.traffic.warned", alert.life().warned())}@endif
 </p>
 @if(live && alert.life().warned() == null && page.may(Right.SPEAK))
-  !{var form = page.form(TrafficRequest.Warn.class, alert.number());}
+  !{var form = page.form(AlertRequest.Warn.class, alert.number());}
   @template.part.form(form, body = @`
     @template.message.post(form)
     <button class="btn go big">

@@ -1,13 +1,13 @@
 <%-- Accepts these alerts, and none that came after the page was made. --%>
 @import hotline.console.traffic.TrafficText
-@import hotline.node.api.TrafficRequest
+@import hotline.node.api.AlertRequest
 @import hotline.node.api.TrafficViews
 @import java.util.List
 @param hotline.console.page.PageContext page
 @param List<TrafficViews.Alert> alerts
 !{var numbers = TrafficText.unaccepted(alerts);}
 @if(!numbers.isEmpty())
-  !{var form = page.form(TrafficRequest.Accept.class);}
+  !{var form = page.form(AlertRequest.Accept.class);}
   @template.traffic.press(page, form, body = @`
     @template.part.hidden(form, "numbers", String.join(" ", numbers))
     <button class="btn big">${page.text("traffic.accept", numbers.size())}</button>

@@ -3,8 +3,8 @@
 @import hotline.console.page.Signs
 @import hotline.console.traffic.TrafficText
 @import hotline.node.api.AdviceEffect
+@import hotline.node.api.AlertRequest
 @import hotline.node.api.AlertViews
-@import hotline.node.api.TrafficRequest
 @import java.util.List
 @param hotline.console.page.PageContext page
 @param AlertViews.Detail detail
@@ -54,12 +54,12 @@
       <p>${page.text("traffic.warn.note")}</p>
       <blockquote>${Format.said(draft.text())}</blockquote>
       <p>${page.say(draft.place())} · ${Format.ltr(draft.floor() + "–" + draft.ceiling())}</p>
-      @template.traffic.press(page, page.form(TrafficRequest.Warn.class, alert.number()), body = @`
+      @template.traffic.press(page, page.form(AlertRequest.Warn.class, alert.number()), body = @`
         <button class="btn go big">${page.text("traffic.warn.send")}</button>
       `)
     @endif
     @template.traffic.accept(page, List.of(alert))
-    !{var form = page.form(TrafficRequest.Nuisance.class, alert.number());}
+    !{var form = page.form(AlertRequest.Nuisance.class, alert.number());}
     !{boolean marked = alert.life().nuisance() != null;}
     @template.traffic.press(page, form, body = @`
       @template.part.hidden(form, "nuisance", marked ? "no" : "yes")

@@ -1,13 +1,13 @@
 <%-- For the page of an own notice: how its aircraft does, and how the node recognises it. --%>
 @import hotline.console.notice.NoticePage
 @import hotline.console.traffic.TrafficText
-@import hotline.node.api.NoticeRequest
+@import hotline.node.api.TrafficRequest
 @import hotline.node.api.Views
 @param hotline.console.page.PageContext page
 @param Views.Notice notice
 !{var flight = page.api().conformance().stream().filter(each -> each.entity().equals(notice.entity())).findFirst();}
 !{var known = page.api().aircraft(notice.entity());}
-!{var form = page.form(NoticeRequest.FlownBy.class, notice.entity());}
+!{var form = page.form(TrafficRequest.FlownBy.class, notice.entity());}
 @template.part.pane("nc", page.text("traffic.flown-by"), aside = page.text("traffic.private"), body = @`
   @if(flight.isPresent())
     <p>${TrafficText.state(page, flight.get())}</p>

@@ -19,6 +19,7 @@ import hotline.console.status.StatusPage;
 import hotline.console.terms.TermsForm;
 import hotline.console.todo.AcceptForm;
 import hotline.console.todo.LineItems;
+import hotline.node.api.AlertRequest;
 import hotline.node.api.LineApi;
 import hotline.node.api.MessageKind;
 import hotline.node.api.MessageRequest;
@@ -132,7 +133,7 @@ final class Actions {
           notice.entity() == null ? "/notices/new" : "/notices/" + notice.entity() + "/amend";
       return new FormAnswer(FormResult.drafted(Sentence.of("notice.form.checked")), shown);
     }
-    if (asked instanceof NoticeRequest.FlownBy aircraft && !form.field("was").isEmpty()) {
+    if (asked instanceof TrafficRequest.FlownBy aircraft && !form.field("was").isEmpty()) {
       String known = NoticePage.aircraft(api, aircraft.notice());
       if (!known.equals(form.field("was"))) {
         throw new RefusedException(
@@ -154,7 +155,7 @@ final class Actions {
   private static String next(Request asked, Reply said, String page) {
     return switch (asked) {
       case MessageRequest.Accept accept -> "/messages/" + accept.message();
-      case TrafficRequest.Accept _ -> "/traffic";
+      case AlertRequest.Accept _ -> "/traffic";
       case Request _ when !said.done() -> page;
       case MessageRequest.Send _ -> said.id() == null ? "/" : "/messages/" + said.id();
       case NoticeRequest.Declare notice ->

@@ -15,6 +15,7 @@ import hotline.node.api.Operations;
 import hotline.node.api.PageAct;
 import hotline.node.api.Pages;
 import hotline.node.api.StatusRequest;
+import hotline.node.api.TrafficRequest;
 import hotline.node.api.Views;
 import hotline.text.BadInput;
 import hotline.text.Sentence;
@@ -58,7 +59,7 @@ final class FormCheck {
       new NoticeForm(api, form).check(notes, now);
     } else if (type == NoticeRequest.Shift.class) {
       Move.check(form, notes);
-    } else if (type == NoticeRequest.FlownBy.class) {
+    } else if (type == TrafficRequest.FlownBy.class) {
       for (String field : List.of("callsign", "address", "squawk", "track")) {
         notes.readBack(field, () -> reader.aircraft(Map.of(field, form.field(field))));
       }

@@ -17,6 +17,7 @@ import hotline.node.api.Past;
 import hotline.node.api.RefusedException;
 import hotline.node.api.Reply;
 import hotline.node.api.Request;
+import hotline.node.api.ReviewRequest;
 import hotline.node.api.SequencerState;
 import hotline.node.api.StatusRequest;
 import hotline.node.api.TermsRequest;
@@ -115,7 +116,7 @@ public class FakeLine extends FakeMatters {
               w.post().equals(post) ? Samples.watch(w.party(), post, officer, Samples.NOW) : w);
       case WatchRequest.HandOver(String post, String officer, var openItems) ->
           watch.replaceAll(w -> w.post().equals(post) ? Samples.handed(w, officer, openItems) : w);
-      case MessageRequest.Review(var wordings, boolean stands, String officer) -> {
+      case ReviewRequest.Sign(var wordings, boolean stands, String officer) -> {
         reviews.removeIf(each -> wordings.contains(each.wording()));
         if (stands) {
           wordings.forEach(each -> reviews.add(new Review(each, officer, Samples.NOW)));

@@ -6,8 +6,8 @@ import hotline.casebook.play.Case;
 import hotline.casebook.play.DutyRoom;
 import hotline.casebook.play.Play;
 import hotline.casebook.play.Story;
+import hotline.node.api.AlertRequest;
 import hotline.node.api.AnswerWord;
-import hotline.node.api.TrafficRequest;
 import hotline.node.api.TrafficViews;
 import java.util.List;
 import java.util.Objects;
@@ -55,7 +55,7 @@ final class Case08WhichAircraft implements Case {
     play.decisiveMessageTo(south);
     List<Aircraft> sky = north.radar().sky();
     String warning =
-        north.sends(new TrafficRequest.Warn(alert.number(), DutyRoom.DUTY, DutyRoom.OFFICER));
+        north.sends(new AlertRequest.Warn(alert.number(), DutyRoom.DUTY, DutyRoom.OFFICER));
     String text = Objects.requireNonNull(south.message(warning).text());
     List<String> fitting =
         DESCRIPTION

@@ -7,9 +7,9 @@ import hotline.casebook.play.Play;
 import hotline.casebook.play.Story;
 import hotline.casebook.play.Stuck;
 import hotline.casebook.play.Task;
+import hotline.node.api.AlertRequest;
 import hotline.node.api.AlertViews;
 import hotline.node.api.MessageKind;
-import hotline.node.api.TrafficRequest;
 import java.time.Duration;
 import java.util.List;
 
@@ -65,7 +65,7 @@ final class Case09WarningCausesConflict implements Case {
     play.decisiveMessageTo(north);
     play.task(
         new Task("Read the advice, and warn North", Duration.ofSeconds(20), () -> warned(south)),
-        () -> south.sends(new TrafficRequest.Warn(alert, DutyRoom.DUTY, DutyRoom.OFFICER)));
+        () -> south.sends(new AlertRequest.Warn(alert, DutyRoom.DUTY, DutyRoom.OFFICER)));
     play.until("the warning reached North", () -> warned(north));
     return "Before sending, “%s” is marked with %d aircraft that it would endanger."
         .formatted(rightTurn.words(), rightTurn.aircraftMet().size());

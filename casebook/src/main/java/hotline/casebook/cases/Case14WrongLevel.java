@@ -5,6 +5,7 @@ import hotline.casebook.play.DutyRoom;
 import hotline.casebook.play.Play;
 import hotline.casebook.play.Story;
 import hotline.casebook.play.Task;
+import hotline.node.api.CaseRequest;
 import hotline.node.api.MessageKind;
 import hotline.node.api.MessageRequest;
 import hotline.node.api.Rights;
@@ -53,8 +54,7 @@ final class Case14WrongLevel implements Case {
             "Open the text, and hand it to the working group",
             DutyRoom.TO_TYPE,
             () -> !south.api().handedOff().isEmpty()),
-        () ->
-            south.records(new MessageRequest.HandOff(ultimatum, null, "No matter of air safety.")));
+        () -> south.records(new CaseRequest.HandOff(ultimatum, null, "No matter of air safety.")));
     play.until("North saw the hand-off", () -> !north.api().handedOff().isEmpty());
     play.check(
         "North sees that the text is with the working group, and has no answer.",

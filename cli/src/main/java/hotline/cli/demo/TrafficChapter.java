@@ -4,6 +4,7 @@ import hotline.casebook.play.Receiver;
 import hotline.cli.print.Output.Tone;
 import hotline.cli.print.Plain;
 import hotline.cli.print.Table;
+import hotline.node.api.AlertRequest;
 import hotline.node.api.AlertViews;
 import hotline.node.api.MessageAlarm;
 import hotline.node.api.MessageRequest;
@@ -75,7 +76,7 @@ final class TrafficChapter implements Chapter {
     warn(demo, sky, beginUs, start);
     for (Side side : demo.sides()) {
       List<Long> all = side.line().alerts(true).stream().map(TrafficViews.Alert::number).toList();
-      side.mustSay("accept the alerts", new TrafficRequest.Accept(all, Names.DUTY, side.officer()));
+      side.mustSay("accept the alerts", new AlertRequest.Accept(all, Names.DUTY, side.officer()));
       side.mustSay("stop its feed", new TrafficRequest.RunFeed(FEED, false));
     }
   }
@@ -164,15 +165,14 @@ final class TrafficChapter implements Chapter {
     long pressedNs = System.nanoTime();
     String id =
         north.saidId(
-            "warn of an alert",
-            new TrafficRequest.Warn(alert.number(), Names.DUTY, north.officer()));
+            "warn of an alert", new AlertRequest.Warn(alert.number(), Names.DUTY, north.officer()));
     Views.Message received =
         south.await("WARNING alarms", id, each -> each.alarm() == MessageAlarm.UNACCEPTED);
     long tookMs = (System.nanoTime() - pressedNs) / 1_000_000;
     demo.say("North's officer presses WARNING on it; South hears:", Tone.BAD);
     demo.more(Plain.text(received.text()));
     demo.more("South's node raised the alarm " + tookMs + " ms after the key press.");
-    again = north.line().say(new TrafficRequest.Warn(alert.number(), Names.DUTY, north.officer()));
+    again = north.line().say(new AlertRequest.Warn(alert.number(), Names.DUTY, north.officer()));
     south.mustSay("accept WARNING", new MessageRequest.Accept(id, Names.DUTY, south.officer()));
     warning = id;
     Patience.until(

@@ -7,7 +7,6 @@ import hotline.cli.command.RefersOption;
 import hotline.cli.message.MessageCommand;
 import hotline.cli.terms.TermsCommand;
 import hotline.node.api.CaseRequest;
-import hotline.node.api.MessageRequest;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -130,7 +129,7 @@ public final class GroupCommand extends FileCommands {
               description = "Not given: to the group, and to no case.")
           @Nullable String file) {
     return node.say(
-        line -> new MessageRequest.HandOff(MessageCommand.find(line, message), file, words));
+        line -> new CaseRequest.HandOff(MessageCommand.find(line, message), file, words));
   }
 
   @Command(

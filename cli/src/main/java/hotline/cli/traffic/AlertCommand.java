@@ -6,8 +6,8 @@ import hotline.cli.command.NodeOptions;
 import hotline.cli.print.Output;
 import hotline.cli.print.Plain;
 import hotline.cli.print.Table;
+import hotline.node.api.AlertRequest;
 import hotline.node.api.AlertViews;
-import hotline.node.api.TrafficRequest;
 import hotline.node.api.TrafficViews;
 import java.time.Instant;
 import java.util.List;
@@ -55,7 +55,7 @@ public final class AlertCommand {
       @Option(names = "--post", defaultValue = "duty", paramLabel = "POST") String post,
       @Option(names = "--officer", defaultValue = "", paramLabel = "NAME") String officer,
       @Parameters(arity = "1..*", paramLabel = "ALERT") List<Long> numbers) {
-    return node.say(new TrafficRequest.Accept(numbers, post, officer));
+    return node.say(new AlertRequest.Accept(numbers, post, officer));
   }
 
   @Command(
@@ -69,7 +69,7 @@ public final class AlertCommand {
       @Parameters(arity = "0..1", paramLabel = "ALERT") @Nullable Long number) {
     return number == null
         ? node.show(LineClient::alertCounts, AlertCommand::print)
-        : node.say(new TrafficRequest.Nuisance(number, !not, post, officer));
+        : node.say(new AlertRequest.Nuisance(number, !not, post, officer));
   }
 
   @Command(
@@ -80,7 +80,7 @@ public final class AlertCommand {
       @Option(names = "--post", defaultValue = "duty", paramLabel = "POST") String post,
       @Option(names = "--officer", defaultValue = "", paramLabel = "NAME") String officer,
       @Parameters(paramLabel = "ALERT") long number) {
-    return node.say(new TrafficRequest.Warn(number, post, officer));
+    return node.say(new AlertRequest.Warn(number, post, officer));
   }
 
   private static void print(Output output, AlertViews.Counts counts) {

@@ -6,7 +6,7 @@ import hotline.cli.print.Output;
 import hotline.cli.print.Plain;
 import hotline.cli.print.Table;
 import hotline.node.api.ConformanceViews;
-import hotline.node.api.NoticeRequest;
+import hotline.node.api.TrafficRequest;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +46,7 @@ public final class ConformanceCommand {
           @Nullable String track,
       @Parameters(paramLabel = "NOTICE", description = "Its reference or id.") String reference) {
     return node.say(line ->
-        new NoticeRequest.FlownBy(
+        new TrafficRequest.FlownBy(
             NoticeCommand.find(line, reference).entity(), callsign, address, squawk, track));
   }
 

@@ -1,9 +1,9 @@
 package hotline.console.page;
 
 import hotline.node.api.LineApi;
-import hotline.node.api.MessageRequest;
 import hotline.node.api.Pages;
 import hotline.node.api.Reply;
+import hotline.node.api.ReviewRequest;
 import hotline.text.Sentence;
 import java.util.HashSet;
 import java.util.List;
@@ -45,8 +45,7 @@ public final class Translation {
       return refused("wording-changed", "phrases.changed", PHRASES);
     }
     boolean signs = form.field("do").equals("sign");
-    return FormAnswer.of(
-        api.say(new MessageRequest.Review(ticked, signs, officer)), PHRASES, PHRASES);
+    return FormAnswer.of(api.say(new ReviewRequest.Sign(ticked, signs, officer)), PHRASES, PHRASES);
   }
 
   private static FormAnswer refused(String code, String key, String page) {

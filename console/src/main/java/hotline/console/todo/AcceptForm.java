@@ -3,9 +3,9 @@ package hotline.console.todo;
 import hotline.console.page.FormAnswer;
 import hotline.console.page.FormResult;
 import hotline.console.page.PageContext;
+import hotline.node.api.AlertRequest;
 import hotline.node.api.MessageRequest;
 import hotline.node.api.Reply;
-import hotline.node.api.TrafficRequest;
 import hotline.node.api.Views;
 import hotline.text.Sentence;
 import java.util.List;
@@ -28,7 +28,7 @@ public final class AcceptForm {
     if (item != null && key.startsWith(FlightItems.TRAFFIC)) {
       long number = Long.parseLong(key.substring(FlightItems.TRAFFIC.length()));
       return FormAnswer.of(
-          page.api().say(new TrafficRequest.Accept(List.of(number), post, officer)), "/", "/");
+          page.api().say(new AlertRequest.Accept(List.of(number), post, officer)), "/", "/");
     }
     if (item != null) {
       page.accepted().add(key);

@@ -47,4 +47,10 @@ public sealed interface CaseRequest extends Request {
       @InForm(as = Quantity.FUTURE_TIME) @Nullable String next,
       String seat)
       implements CaseRequest {}
+
+  @Operation(
+      path = "/messages/{message}/hand-off",
+      does = "Hand a message that came in on the wrong line to the working group",
+      right = Right.SPEAK)
+  record HandOff(String message, @Nullable String file, String words) implements CaseRequest {}
 }

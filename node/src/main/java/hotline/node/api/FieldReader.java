@@ -34,7 +34,7 @@ public final class FieldReader {
 
   private final Consumer<Map<String, String>> aircraft;
 
-  /** {@code aircraft} checks fields of a {@link NoticeRequest.FlownBy}, by their names. */
+  /** {@code aircraft} checks fields of a {@link TrafficRequest.FlownBy}, by their names. */
   public FieldReader(InputReader input, Consumer<Map<String, String>> aircraft) {
     this.aircraft = aircraft;
     this.input = input;

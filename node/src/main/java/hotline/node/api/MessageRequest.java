@@ -5,11 +5,8 @@ import hotline.node.api.MessageField.Offered;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Requests on messages. */
+/** Requests on messages. For urgent ones they work also while the node is without its record. */
 public sealed interface MessageRequest extends Request {
-  /** Works also while the node is without its record. */
-  sealed interface Urgent extends MessageRequest {}
-
   /**
    * A message; STOP needs nothing but its kind.
    *
@@ -37,7 +34,7 @@ public sealed interface MessageRequest extends Request {
           @Nullable String passed,
       @Nullable String translates,
       boolean readsBack)
-      implements Urgent {
+      implements MessageRequest {
     /** Something new, said now. */
     public Send(
         MessageKind kind,
@@ -121,7 +118,7 @@ public sealed interface MessageRequest extends Request {
       @Nullable String ceiling,
       @Nullable List<String> notices,
       @Nullable Long replyWithinSeconds)
-      implements Urgent {
+      implements MessageRequest {
     /** The same as any message. */
     public Send message() {
       return new Send(
@@ -142,19 +139,19 @@ public sealed interface MessageRequest extends Request {
       path = "/messages/{message}/lift",
       does = "Lift a STOP or DISTRESS of this party",
       right = Right.SPEAK)
-  record Lift(String message) implements Urgent {}
+  record Lift(String message) implements MessageRequest {}
 
   @Operation(
       path = "/messages/{message}/displayed",
       does = "Say that a message stands on the screen of a post",
       right = Right.URGENT)
-  record Displayed(String message, String post) implements Urgent {}
+  record Displayed(String message, String post) implements MessageRequest {}
 
   @Operation(
       path = "/messages/{message}/accept",
       does = "A person on watch accepts a message: heard, not agreed",
       right = Right.URGENT)
-  record Accept(String message, String post, @Acting String officer) implements Urgent {}
+  record Accept(String message, String post, @Acting String officer) implements MessageRequest {}
 
   /**
    * An answer with one of the CPDLC words.
@@ -166,29 +163,10 @@ public sealed interface MessageRequest extends Request {
       does = "Answer a message with a CPDLC word",
       right = Right.SPEAK)
   record Answer(String message, AnswerWord word, @Nullable String text, @Nullable Integer version)
-      implements Urgent {
+      implements MessageRequest {
     /** Whatever the version. */
     public Answer(String message, AnswerWord word, @Nullable String text) {
       this(message, word, text, null);
     }
   }
-
-  @Operation(
-      path = "/messages/{message}/hand-off",
-      does = "Hand a message that came in on the wrong line to the working group",
-      right = Right.SPEAK)
-  record HandOff(String message, @Nullable String file, String words) implements MessageRequest {}
-
-  /**
-   * An interpreter has read wordings of coded phrases and stands by them, or no longer does; on
-   * disk when this is answered. Nothing of it is said to the others.
-   *
-   * @param wordings the SHA-256 of each, in hexadecimal digits
-   */
-  @Operation(
-      path = "/reviews",
-      does = "Stand by translations, or no longer; nothing is said to the others",
-      right = Right.INTERPRET)
-  record Review(List<String> wordings, boolean stands, @Acting String officer)
-      implements MessageRequest {}
 }

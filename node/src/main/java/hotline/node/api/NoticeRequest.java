@@ -118,19 +118,4 @@ public sealed interface NoticeRequest extends Request {
       this(entity, ground, reason, null);
     }
   }
-
-  /**
-   * Sets, in this node alone, the identifiers of a notice's aircraft. All null: the label counts.
-   */
-  @Operation(
-      path = "/notices/{notice}/flown-by",
-      does = "Keep, in this node alone, by what the aircraft of an own notice is known",
-      right = Right.SPEAK)
-  record FlownBy(
-      String notice,
-      @Nullable String callsign,
-      @Nullable String address,
-      @Nullable String squawk,
-      @Nullable String track)
-      implements NoticeRequest {}
 }

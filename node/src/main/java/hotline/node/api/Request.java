@@ -6,7 +6,8 @@ package hotline.node.api;
  * {@link Operation} says where and by whom it is asked for.
  */
 public sealed interface Request
-    permits BreachRequest,
+    permits AlertRequest,
+        BreachRequest,
         CaseRequest,
         FileRequest,
         IncidentRequest,
@@ -14,6 +15,7 @@ public sealed interface Request
         MessageRequest,
         NoticeRequest,
         RecordRequest,
+        ReviewRequest,
         StatusRequest,
         TermsRequest,
         ThirdPartyRequest,

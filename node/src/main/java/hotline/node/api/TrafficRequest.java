@@ -1,40 +1,28 @@
 package hotline.node.api;
 
-import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/** Requests on live traffic and its alerts. */
+/** Requests on the feeds and the tracks of live traffic. */
 public sealed interface TrafficRequest extends Request {
-  /**
-   * A person has seen these alerts: they stop sounding. Said to nobody.
-   *
-   * @param officer who; empty: whoever has the watch at this post
-   */
-  @Operation(
-      path = "/alerts/accept",
-      does = "A person has seen these alerts: they stop sounding; said to nobody",
-      right = Right.URGENT,
-      guests = true)
-  record Accept(List<Long> numbers, String post, @Acting String officer)
-      implements TrafficRequest {}
-
-  @Operation(
-      path = "/alerts/{number}/nuisance",
-      does = "Mark an alert as a nuisance, or take that back; said to nobody",
-      right = Right.SPEAK,
-      guests = true)
-  record Nuisance(long number, boolean nuisance, String post, @Acting String officer)
-      implements TrafficRequest {}
-
-  @Operation(
-      path = "/alerts/{number}/warn",
-      does = "Send a WARNING of this alert to the other parties, in its own words",
-      right = Right.SPEAK)
-  record Warn(long number, String post, @Acting String officer) implements TrafficRequest {}
-
   @Operation(
       path = "/feeds/{name}/run",
       does = "Start or stop a feed of this node",
       right = Right.MACHINE,
       guests = true)
   record RunFeed(String name, boolean running) implements TrafficRequest {}
+
+  /**
+   * Sets, in this node alone, the identifiers of a notice's aircraft. All null: the label counts.
+   */
+  @Operation(
+      path = "/notices/{notice}/flown-by",
+      does = "Keep, in this node alone, by what the aircraft of an own notice is known",
+      right = Right.SPEAK)
+  record FlownBy(
+      String notice,
+      @Nullable String callsign,
+      @Nullable String address,
+      @Nullable String squawk,
+      @Nullable String track)
+      implements TrafficRequest {}
 }

@@ -69,7 +69,7 @@ final class RecordServices {
     conflicts = new ConflictViews(context, details, book, messageViews);
     statuses = new StatusService(context);
     terms = new TermsService(context);
-    rules = new RulesService(context, terms);
+    rules = new RulesService(context);
     watches = new WatchService(context);
     record = new RecordService(context);
     channel = new ChannelHistory(context, record);

@@ -1,6 +1,7 @@
 package hotline.node.service;
 
 import hotline.node.alert.AlertBook;
+import hotline.node.api.AlertRequest;
 import hotline.node.api.BreachRequest;
 import hotline.node.api.CaseRequest;
 import hotline.node.api.FileRequest;
@@ -15,6 +16,7 @@ import hotline.node.api.Past;
 import hotline.node.api.RecordRequest;
 import hotline.node.api.Reply;
 import hotline.node.api.Request;
+import hotline.node.api.ReviewRequest;
 import hotline.node.api.StatusRequest;
 import hotline.node.api.TermsRequest;
 import hotline.node.api.ThirdPartyRequest;
@@ -28,7 +30,6 @@ import hotline.node.service.common.OwnKey;
 import hotline.node.service.common.ServiceContext;
 import hotline.node.service.imports.ImportService;
 import hotline.node.service.keys.KeyService;
-import hotline.node.service.message.DeliveryReport;
 import hotline.node.service.message.MessageService;
 import hotline.node.service.message.PeerClocks;
 import hotline.node.service.message.PhraseReviews;
@@ -54,8 +55,6 @@ public final class RequestService implements NodeQueries.Calls, Closeable {
   private final LineApi api;
   private final PlanningService planning;
   private final MessageService messages;
-  private final DeliveryReport deliveries;
-  private final SheetService sheets;
   private final KeyService keys;
   private final PhraseReviews reviews;
   private final Details details;
@@ -65,7 +64,6 @@ public final class RequestService implements NodeQueries.Calls, Closeable {
   private final ConformanceService conformance;
   private final AlertService alerts;
   private final TrafficRecorder recorder;
-
   private final PostMonitor posts;
 
   public RequestService(
@@ -84,7 +82,6 @@ public final class RequestService implements NodeQueries.Calls, Closeable {
     services = new RecordServices(context, details, effects.book(), history);
     this.details = details;
     this.effects = effects;
-
     this.recorder = recorder;
     this.traffic = new TrafficService(traffic);
     this.conformance = new ConformanceService(context, details, services.notices, conformance);
@@ -92,7 +89,6 @@ public final class RequestService implements NodeQueries.Calls, Closeable {
     messages =
         new MessageService(
             context, services.messageViews, services.watches, services.notices::find);
-    deliveries = new DeliveryReport(context, services.messageViews);
     this.alerts =
         new AlertService(
             context,
@@ -106,7 +102,6 @@ public final class RequestService implements NodeQueries.Calls, Closeable {
     planning =
         new PlanningService(
             context, details, services.notices, services.conflicts, messages, random);
-    sheets = new SheetService(context, services.terms);
     keys = new KeyService(context, context.statements().own());
     reviews = new PhraseReviews(context.config().data(), context.clock());
     posts =
@@ -132,7 +127,7 @@ public final class RequestService implements NodeQueries.Calls, Closeable {
             this,
             line,
             planning,
-            sheets,
+            new SheetService(context),
             keys,
             new ImportService(context, () -> services.notices.notices(false)),
             reviews,
@@ -160,69 +155,21 @@ public final class RequestService implements NodeQueries.Calls, Closeable {
       return OwnKey.notAParty(context.keyring(), context.party());
     }
     return switch (request) {
+      case AlertRequest alert -> alerts.say(alert);
       case BreachRequest breach -> services.breaches.say(breach);
       case CaseRequest group -> services.cases.say(group);
       case FileRequest file -> services.files.say(file);
       case IncidentRequest incident -> services.incidentService.say(incident);
       case ThirdPartyRequest third -> services.thirdParties.say(third);
       case KeyRequest key -> keys.say(key);
-      case MessageRequest message -> say(message);
-      case NoticeRequest notice -> say(notice);
+      case MessageRequest message -> messages.say(message);
+      case NoticeRequest notice -> planning.say(notice);
+      case ReviewRequest.Sign review -> reviews.say(review);
       case StatusRequest status -> services.statuses.say(status);
-      case TermsRequest proposal -> say(proposal);
-      case TrafficRequest alert -> say(alert);
-      case WatchRequest watch -> say(watch);
+      case TermsRequest proposal -> services.terms.say(proposal);
+      case TrafficRequest track -> traffic.say(track, conformance);
+      case WatchRequest watch -> services.watches.say(watch, posts);
       case RecordRequest.Sequencer(boolean running) -> services.record.sequencer(running);
-    };
-  }
-
-  private Reply say(NoticeRequest request) {
-    return switch (request) {
-      case NoticeRequest.Declare declare -> planning.declare(declare);
-      case NoticeRequest.Shift shift -> planning.shift(shift);
-      case NoticeRequest.ChangeState change -> services.notices.state(change);
-      case NoticeRequest.Dispute dispute -> services.notices.dispute(dispute);
-      case NoticeRequest.FlownBy aircraft -> conformance.flownBy(aircraft);
-    };
-  }
-
-  private Reply say(MessageRequest request) {
-    return switch (request) {
-      case MessageRequest.Urgent urgent -> UrgentOnlyService.say(urgent, messages, deliveries);
-      case MessageRequest.HandOff handOff -> services.cases.handOff(handOff);
-      case MessageRequest.Review review -> reviews.say(review);
-    };
-  }
-
-  private Reply say(TermsRequest request) {
-    return switch (request) {
-      case TermsRequest.Propose(byte[] bytes, String lapses) ->
-          services.terms.propose(bytes, lapses);
-      case TermsRequest.Sheet sheet -> sheets.propose(sheet);
-      case TermsRequest.Decide decide -> services.terms.decide(decide);
-      case TermsRequest.ProposeRules _ -> services.rules.propose();
-    };
-  }
-
-  private Reply say(TrafficRequest request) {
-    return switch (request) {
-      case TrafficRequest.Accept(var numbers, String post, String officer) ->
-          alerts.accept(numbers, post, officer);
-      case TrafficRequest.Nuisance(long number, boolean nuisance, String post, String officer) ->
-          alerts.nuisance(number, nuisance, post, officer);
-      case TrafficRequest.Warn(long number, String post, String officer) ->
-          deliveries.of(() -> alerts.warn(number, post, officer));
-      case TrafficRequest.RunFeed(String name, boolean running) -> traffic.run(name, running);
-    };
-  }
-
-  private Reply say(WatchRequest request) {
-    return switch (request) {
-      case WatchRequest.Take(String post, String officer, Boolean read) ->
-          services.watches.take(post, officer, Boolean.TRUE.equals(read));
-      case WatchRequest.HandOver(String post, String officer, var openItems) ->
-          services.watches.handOver(post, officer, openItems);
-      case WatchRequest.Sounding(String post) -> posts.sounding(post);
     };
   }
 

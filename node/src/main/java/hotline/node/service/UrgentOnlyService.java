@@ -13,7 +13,6 @@ import hotline.node.api.Views;
 import hotline.node.base.Composite;
 import hotline.node.service.common.ServiceContext;
 import hotline.node.service.keys.KeyService;
-import hotline.node.service.message.DeliveryReport;
 import hotline.node.service.message.MessageService;
 import hotline.node.service.message.MessageViews;
 import hotline.node.service.message.PeerClocks;
@@ -40,7 +39,6 @@ public final class UrgentOnlyService implements NodeQueries.Calls, LineQueries.W
   private final ServiceContext context;
   private final MessageViews views;
   private final MessageService messages;
-  private final DeliveryReport deliveries;
   private final OutsideViews outside;
   private final LineService line;
   private final Supplier<Sentence> why;
@@ -52,7 +50,6 @@ public final class UrgentOnlyService implements NodeQueries.Calls, LineQueries.W
     WatchService watches = new WatchService(context);
     views = new MessageViews(context, _ -> List.of());
     messages = new MessageService(context, views, watches, _ -> Optional.empty());
-    deliveries = new DeliveryReport(context, views);
     outside = new OutsideViews(context);
     line =
         new LineService(
@@ -93,23 +90,8 @@ public final class UrgentOnlyService implements NodeQueries.Calls, LineQueries.W
   public Reply say(Request request) {
     return switch (request) {
       case MessageRequest.Send send when !isUrgent(send.kind()) -> Reply.refused(CODE, why.get());
-      case MessageRequest.Urgent urgent -> say(urgent, messages, deliveries);
+      case MessageRequest urgent -> messages.say(urgent);
       default -> Reply.refused(CODE, why.get());
-    };
-  }
-
-  /** The same with the record and without it. */
-  static Reply say(
-      MessageRequest.Urgent request, MessageService messages, DeliveryReport deliveries) {
-    return switch (request) {
-      case MessageRequest.Send send -> deliveries.of(() -> messages.send(send));
-      case MessageRequest.Stop stop -> deliveries.of(() -> messages.send(stop.message()));
-      case MessageRequest.Displayed(String message, String post) ->
-          messages.displayed(message, post);
-      case MessageRequest.Accept(String message, String post, String officer) ->
-          messages.accept(message, post, officer);
-      case MessageRequest.Answer answer -> messages.answer(answer);
-      case MessageRequest.Lift(String message) -> deliveries.of(() -> messages.lift(message));
     };
   }
 

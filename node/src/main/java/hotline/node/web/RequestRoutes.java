@@ -25,8 +25,7 @@ final class RequestRoutes {
   static List<Route> of(LineApi line) {
     return Operations.all().stream()
         .map(way ->
-            route(way, line)
-                .guarded(line, MessageRequest.Urgent.class.isAssignableFrom(way.type())))
+            route(way, line).guarded(line, MessageRequest.class.isAssignableFrom(way.type())))
         .toList();
   }
 

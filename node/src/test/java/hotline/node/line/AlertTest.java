@@ -5,6 +5,7 @@ import static hotline.node.line.TwoNodes.expectDone;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.node.api.AlertAlarm;
+import hotline.node.api.AlertRequest;
 import hotline.node.api.AlertState;
 import hotline.node.api.AlertViews;
 import hotline.node.api.FeedKind;
@@ -89,9 +90,9 @@ class AlertTest {
       anAdvisedClimbIntoTheNoticeIsNotClean(line, number);
       line.until(() -> showsAlert(line.north().past(Instant.MAX)), "the alert is kept");
 
-      Reply warned = expectDone(line.north().say(new TrafficRequest.Warn(number, "duty", "")));
+      Reply warned = expectDone(line.north().say(new AlertRequest.Warn(number, "duty", "")));
       String id = String.valueOf(warned.id());
-      assertThat(line.north().say(new TrafficRequest.Warn(number, "duty", "")).code())
+      assertThat(line.north().say(new AlertRequest.Warn(number, "duty", "")).code())
           .isEqualTo("alert-warned");
       line.until(
           () -> line.south().alarms().stream().anyMatch(each -> each.id().equals(id)), "alarm");
@@ -118,17 +119,17 @@ class AlertTest {
               line.north().alert(number).orElseThrow().life().stream()
                   .anyMatch(each -> each.words().toString().equals("separation lost")),
           "the loss is in the book");
-      expectDone(line.north().say(new TrafficRequest.Accept(List.of(number), "duty", "Ann North")));
+      expectDone(line.north().say(new AlertRequest.Accept(List.of(number), "duty", "Ann North")));
       assertThat(alert(line, each -> true).orElseThrow().life().acceptedBy())
           .isEqualTo("Ann North");
       line.until(() -> alert(line, each -> each.state() == AlertState.PAST).isPresent(), "past");
-      expectDone(line.north().say(new TrafficRequest.Nuisance(number, true, "duty", "Ann North")));
+      expectDone(line.north().say(new AlertRequest.Nuisance(number, true, "duty", "Ann North")));
       assertThat(
               line.north().alert(number).orElseThrow().life().stream()
                   .map(each -> each.words().toString()))
           .contains("separation lost", "accepted by Ann North", "past")
           .anyMatch(each -> each.startsWith("WARNING accepted by "));
-      assertThat(line.north().say(new TrafficRequest.Accept(List.of(9L), "duty", "")).code())
+      assertThat(line.north().say(new AlertRequest.Accept(List.of(9L), "duty", "")).code())
           .isEqualTo("alert-unknown");
       line.until(() -> line.north().alertCounts().nuisance() == 1, "counted");
       line.stop(NORTH);
@@ -202,7 +203,7 @@ class AlertTest {
       line.until(() -> alert(line, each -> each.state() == AlertState.PAST).isPresent(), "past");
       TrafficViews.Alert past = line.north().alerts(false).getFirst();
       assertThat(past.life().alarm()).isEqualTo(AlertAlarm.RETURNED);
-      expectDone(line.north().say(new TrafficRequest.Accept(List.of(past.number()), "duty", "")));
+      expectDone(line.north().say(new AlertRequest.Accept(List.of(past.number()), "duty", "")));
       assertThat(line.north().alerts(false)).isEmpty();
       assertThat(line.south().alarms()).isEmpty();
     }

@@ -278,15 +278,15 @@ class OwnTrafficTest {
       line.until(
           () -> line.notice(line.south(), entity).state() == NoticeStatus.NONCONFORMING,
           "south hears that it is nonconforming");
-      var another = new NoticeRequest.FlownBy(entity, null, "00000a", null, null);
+      var another = new TrafficRequest.FlownBy(entity, null, "00000a", null, null);
       assertThat(line.south().say(another).code()).isEqualTo("not-owner");
       assertThat(
-              line.north().say(new NoticeRequest.FlownBy(entity, null, null, "7000", null)).code())
+              line.north().say(new TrafficRequest.FlownBy(entity, null, null, "7000", null)).code())
           .isEqualTo("not-understood");
       expectDone(line.north().say(another));
       line.until(
           () -> flight(line).state() == ConformanceState.NO_TRACK, "that is another aircraft");
-      expectDone(line.north().say(new NoticeRequest.FlownBy(entity, null, null, null, ADDRESS)));
+      expectDone(line.north().say(new TrafficRequest.FlownBy(entity, null, null, null, ADDRESS)));
       line.until(() -> flight(line).matchedBy() == MatchedBy.HAND, "by hand");
       nothingOfItWentOut(line);
     }

@@ -135,7 +135,7 @@ class WorkingGroupTest {
                       List.of(),
                       null)));
       line.until(() -> south.message(message).isPresent(), "south has the message");
-      expectDone(south.say(new MessageRequest.HandOff(message, null, "Not for the watch.")));
+      expectDone(south.say(new CaseRequest.HandOff(message, null, "Not for the watch.")));
       line.until(() -> north.handedOff().size() == 1, "north sees where it went");
       assertThat(north.handedOff().getFirst().message()).isEqualTo(message);
 

@@ -11,7 +11,6 @@ import hotline.line.rule.Refusals;
 import hotline.node.api.CaseRequest;
 import hotline.node.api.CaseViews;
 import hotline.node.api.LineQueries;
-import hotline.node.api.MessageRequest;
 import hotline.node.api.Reply;
 import hotline.node.base.Times;
 import hotline.node.service.common.Bylines;
@@ -145,6 +144,11 @@ public final class CaseService implements LineQueries.Cases {
               minutes.words().strip(),
               InputParser.text(minutes.next()).map(input::futureUs),
               minutes.seat().strip());
+      case CaseRequest.HandOff(String message, var file, String words) ->
+          new WorkingGroupBody.HandOff(
+              InputParser.id(message, Refusals.MESSAGE_UNKNOWN),
+              InputParser.text(file).map(files::needCase),
+              words.strip());
     };
   }
 
@@ -154,16 +158,5 @@ public final class CaseService implements LineQueries.Cases {
       throw new BadInput("reply.agenda-item");
     }
     return typed - 1;
-  }
-
-  /** Hands a message to the working group. */
-  public Reply handOff(MessageRequest.HandOff request) {
-    return InputParser.say(
-        context,
-        _ ->
-            new WorkingGroupBody.HandOff(
-                InputParser.id(request.message(), Refusals.MESSAGE_UNKNOWN),
-                InputParser.text(request.file()).map(files::needCase),
-                request.words().strip()));
   }
 }

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /** Says in the first answer to a STOP, DISTRESS or WARNING which parties have it. */
-public final class DeliveryReport {
+final class DeliveryReport {
   /** From the press on: a slow disk or signature before adds nothing to it. */
   private static final Duration ANSWER_WITHIN = Duration.ofMillis(900);
 
@@ -23,13 +23,13 @@ public final class DeliveryReport {
   private final ServiceContext context;
   private final MessageViews messages;
 
-  public DeliveryReport(ServiceContext context, MessageViews messages) {
+  DeliveryReport(ServiceContext context, MessageViews messages) {
     this.context = context;
     this.messages = messages;
   }
 
   /** Sends by {@code press}, and waits a little for the first try to reach each party. */
-  public Reply of(Supplier<Reply> press) {
+  Reply of(Supplier<Reply> press) {
     long deadlineNs =
         context.threads().nanoTime() + context.threads().patience(ANSWER_WITHIN).toNanos();
     Reply said = press.get();

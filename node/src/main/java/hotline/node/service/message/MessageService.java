@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Messages: sent, shown, accepted, answered. */
@@ -33,6 +34,7 @@ public final class MessageService {
   private final ServiceContext context;
   private final MessageViews views;
   private final WatchService watch;
+  private final DeliveryReport deliveries;
   private final Function<String, Optional<NoticeRef>> notices;
 
   /** Finds notices by entity or reference with {@code notices}. */
@@ -45,6 +47,25 @@ public final class MessageService {
     this.views = views;
     this.watch = watch;
     this.notices = notices;
+    deliveries = new DeliveryReport(context, views);
+  }
+
+  public Reply say(MessageRequest request) {
+    return switch (request) {
+      case MessageRequest.Send send -> withDelivery(() -> send(send));
+      case MessageRequest.Stop stop -> withDelivery(() -> send(stop.message()));
+      case MessageRequest.Lift(String message) -> withDelivery(() -> lift(message));
+      case MessageRequest.Displayed(String message, String post) ->
+          reply(message, id -> new MessageBody.Displayed(id, post), steps -> steps.displayedUs());
+      case MessageRequest.Accept(String message, String post, String officer) ->
+          accept(message, post, watch.officer(post, officer));
+      case MessageRequest.Answer answer -> answer(answer, Optional.empty());
+    };
+  }
+
+  /** The reply of {@code press}; if it has sent an alarm, with the parties that have it. */
+  public Reply withDelivery(Supplier<Reply> press) {
+    return deliveries.of(press);
   }
 
   public Reply send(MessageRequest.Send request) {
@@ -143,7 +164,7 @@ public final class MessageService {
   }
 
   /** Tells the addressees of an own STOP or DISTRESS that it no longer stands. */
-  public Reply lift(String message) {
+  private Reply lift(String message) {
     MessageStatus stop = ServiceContext.id(message).flatMap(views::find).orElse(null);
     if (stop == null) {
       return StatementService.refused(Refusals.MESSAGE_UNKNOWN);
@@ -172,18 +193,9 @@ public final class MessageService {
                 List.of()));
   }
 
-  public Reply displayed(String message, String post) {
-    return reply(message, id -> new MessageBody.Displayed(id, post), steps -> steps.displayedUs());
-  }
-
-  public Reply accept(String message, String post, String officer) {
-    String who = officer.isBlank() ? watch.officerAt(post) : officer.strip();
+  private Reply accept(String message, String post, String who) {
     return reply(
         message, id -> new MessageBody.Accepted(id, post, who), steps -> steps.acceptedUs());
-  }
-
-  public Reply answer(MessageRequest.Answer request) {
-    return answer(request, Optional.empty());
   }
 
   /** Answers, naming the notice that complies. */

@@ -4,9 +4,9 @@ import hotline.line.body.WatchBody;
 import hotline.node.account.Account;
 import hotline.node.account.Accounts;
 import hotline.node.account.Audit;
-import hotline.node.api.MessageRequest;
 import hotline.node.api.Reply;
 import hotline.node.api.ReviewApi;
+import hotline.node.api.ReviewRequest;
 import hotline.node.keys.OwnerFile;
 import hotline.text.Sentence;
 import java.io.IOException;
@@ -84,7 +84,7 @@ public final class PhraseReviews implements ReviewApi {
     return known;
   }
 
-  public synchronized Reply say(MessageRequest.Review request) {
+  public synchronized Reply say(ReviewRequest.Sign request) {
     List<String> wordings = request.wordings();
     boolean stands = request.stands();
     String officer = request.officer();

@@ -8,6 +8,7 @@ import hotline.line.watch.Watch;
 import hotline.node.api.LineQueries;
 import hotline.node.api.Reply;
 import hotline.node.api.Views;
+import hotline.node.api.WatchRequest;
 import hotline.node.base.Times;
 import hotline.node.service.common.ServiceContext;
 import hotline.node.service.common.StatementService;
@@ -100,15 +101,28 @@ public final class WatchService implements LineQueries.Watches {
     return all;
   }
 
-  /** Who has the watch at a post of this party; else the label from the settings. */
-  public String officerAt(String post) {
+  /** The officer that is named; else who has the watch at the post; else the settings' label. */
+  public String officer(String post, String named) {
+    if (!named.isBlank()) {
+      return named.strip();
+    }
     return context
         .read(state -> state.watches().at(context.party(), post, mode()))
         .map(Watch::officer)
         .orElse(context.config().officer());
   }
 
-  public Reply take(String post, String officer, boolean read) {
+  public Reply say(WatchRequest request, PostMonitor posts) {
+    return switch (request) {
+      case WatchRequest.Take(String post, String officer, Boolean read) ->
+          take(post, officer, Boolean.TRUE.equals(read));
+      case WatchRequest.HandOver(String post, String officer, var openItems) ->
+          handOver(post, officer, openItems);
+      case WatchRequest.Sounding(String post) -> posts.sounding(post);
+    };
+  }
+
+  private Reply take(String post, String officer, boolean read) {
     if (context.terms().isEmpty()) {
       return StatementService.refused(Refusals.NO_TERMS);
     }
@@ -122,7 +136,7 @@ public final class WatchService implements LineQueries.Watches {
         : context.statements().say(new WatchBody.Take(post, officer.strip()));
   }
 
-  public Reply handOver(String post, String to, List<String> openItems) {
+  private Reply handOver(String post, String to, List<String> openItems) {
     if (context.terms().isEmpty()) {
       return StatementService.refused(Refusals.NO_TERMS);
     }

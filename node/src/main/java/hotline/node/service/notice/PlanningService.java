@@ -78,7 +78,16 @@ public final class PlanningService implements NodeQueries.Planning {
     drafts = new DraftService(context, details, notices, conflicts);
   }
 
-  public Reply declare(NoticeRequest.Declare request) {
+  public Reply say(NoticeRequest request) {
+    return switch (request) {
+      case NoticeRequest.Declare declare -> declare(declare);
+      case NoticeRequest.Shift shift -> shift(shift);
+      case NoticeRequest.ChangeState change -> notices.state(change);
+      case NoticeRequest.Dispute dispute -> notices.dispute(dispute);
+    };
+  }
+
+  private Reply declare(NoticeRequest.Declare request) {
     Optional<Terms> terms = context.terms();
     if (terms.isEmpty()) {
       return StatementService.refused(Refusals.NO_TERMS);
@@ -315,7 +324,7 @@ public final class PlanningService implements NodeQueries.Planning {
         : noting(reply, Sentence.of("notice.wilco-refused", answer.sentence()));
   }
 
-  public Reply shift(NoticeRequest.Shift request) {
+  private Reply shift(NoticeRequest.Shift request) {
     Optional<Terms> terms = context.terms();
     if (terms.isEmpty()) {
       return StatementService.refused(Refusals.NO_TERMS);

@@ -14,17 +14,16 @@ import hotline.text.Sentence;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** The version of the rules: which is in force, who knows a newer one, and the step to it. */
 public final class RulesService implements LineQueries.RulesInForce {
   private static final RulesVersion NEWEST = RulesVersion.NEWEST;
 
   private final ServiceContext context;
-  private final TermsService terms;
 
-  public RulesService(ServiceContext context, TermsService terms) {
+  public RulesService(ServiceContext context) {
     this.context = context;
-    this.terms = terms;
   }
 
   /**
@@ -109,12 +108,11 @@ public final class RulesService implements LineQueries.RulesInForce {
   }
 
   /** Proposes what is in force, with the newest rules and nothing else changed. */
-  public Reply propose() {
+  Reply propose(Function<Terms, Reply> proposer) {
     TermsViews.Rules now = rules();
     Optional<Terms> inForce = context.terms();
     return now.ready() && inForce.isPresent()
-        ? terms.propose(
-            inForce.get().next().set(Clauses.RULES, Optional.of(NEWEST)).build().encode(), null)
+        ? proposer.apply(inForce.get().next().set(Clauses.RULES, Optional.of(NEWEST)).build())
         : Reply.refused("rules-not-ready", now.next());
   }
 }

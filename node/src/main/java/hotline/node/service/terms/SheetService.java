@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The next terms, clause by clause: as a sheet, looked at, and proposed. */
@@ -23,11 +24,9 @@ public final class SheetService implements SheetApi {
   private static final String CATEGORY = "transit";
 
   private final ServiceContext context;
-  private final TermsService terms;
 
-  public SheetService(ServiceContext context, TermsService terms) {
+  public SheetService(ServiceContext context) {
     this.context = context;
-    this.terms = terms;
   }
 
   @Override
@@ -100,7 +99,7 @@ public final class SheetService implements SheetApi {
     return after == null || after.equals(now) ? null : Sentence.of("terms.draft.stale");
   }
 
-  public Reply propose(TermsRequest.Sheet request) {
+  Reply propose(TermsRequest.Sheet request, Function<Terms, Reply> proposer) {
     Optional<Terms> inForce = context.terms();
     Sentence stale = stale(request, inForce);
     if (stale != null) {
@@ -112,7 +111,7 @@ public final class SheetService implements SheetApi {
       case SheetResult.Good(Terms drafted) -> {
         String seen = request.hash();
         yield seen == null || seen.equals(drafted.hash().hex())
-            ? terms.propose(drafted.encode(), request.lapses())
+            ? proposer.apply(drafted)
             : Reply.refused("sheet-changed", Sentence.of("reply.sheet-changed"));
       }
     };

@@ -58,7 +58,7 @@ public final class TermsClock implements Closeable {
     this.context = context;
     this.loop = context.threads().loop("terms", this::round);
     this.service = new TermsService(context);
-    this.rules = new RulesService(context, service);
+    this.rules = new RulesService(context);
     this.deadlines = new OwnDeadlines(context);
     this.knownDue = context.clock().instant().plus(TRIED);
   }

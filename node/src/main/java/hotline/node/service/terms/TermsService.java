@@ -212,7 +212,19 @@ public final class TermsService implements LineQueries.AllTerms {
         .toList();
   }
 
-  public Reply propose(byte[] bytes, @Nullable String lapses) {
+  public Reply say(TermsRequest request) {
+    return switch (request) {
+      case TermsRequest.Propose(byte[] bytes, String lapses) -> propose(bytes, lapses);
+      case TermsRequest.Sheet sheet ->
+          new SheetService(context)
+              .propose(sheet, terms -> propose(terms.encode(), sheet.lapses()));
+      case TermsRequest.ProposeRules _ ->
+          new RulesService(context).propose(terms -> propose(terms.encode(), null));
+      case TermsRequest.Decide decide -> decide(decide);
+    };
+  }
+
+  private Reply propose(byte[] bytes, @Nullable String lapses) {
     Optional<Long> lapsesUs;
     try {
       lapsesUs = InputParser.text(lapses).map(context.input()::futureUs);
@@ -232,7 +244,7 @@ public final class TermsService implements LineQueries.AllTerms {
   }
 
   /** Signs, refuses, withdraws or begins proposed terms. */
-  public Reply decide(TermsRequest.Decide request) {
+  private Reply decide(TermsRequest.Decide request) {
     Optional<Hash> hash = hash(request.hash());
     String reason = Objects.requireNonNullElse(request.reason(), "");
     String scope = Objects.requireNonNullElse(request.scope(), "");

@@ -6,6 +6,7 @@ import hotline.node.api.AdviceEffect;
 import hotline.node.api.AlertAlarm;
 import hotline.node.api.AlertApi;
 import hotline.node.api.AlertCause;
+import hotline.node.api.AlertRequest;
 import hotline.node.api.AlertState;
 import hotline.node.api.AlertViews;
 import hotline.node.api.MessageKind;
@@ -282,15 +283,22 @@ public final class AlertService implements AlertApi {
         book.lives().stream().filter(each -> each.alarm() != AlertAlarm.ACCEPTED).count());
   }
 
-  private String officer(String post, String officer) {
-    return officer.isBlank() ? watch.officerAt(post) : officer.strip();
+  public Reply say(AlertRequest request) {
+    return switch (request) {
+      case AlertRequest.Accept(var numbers, String post, String officer) ->
+          accept(numbers, watch.officer(post, officer));
+      case AlertRequest.Nuisance(long number, boolean nuisance, String post, String officer) ->
+          nuisance(number, nuisance, watch.officer(post, officer));
+      case AlertRequest.Warn(long number, String post, String officer) ->
+          messages.withDelivery(() -> warn(number, watch.officer(post, officer), false));
+    };
   }
 
-  public Reply accept(List<Long> numbers, String post, String officer) {
+  private Reply accept(List<Long> numbers, String officer) {
     if (numbers.isEmpty() || numbers.size() > ALL) {
       return Reply.refused("not-understood", Sentence.of("alert.reply.name-them", ALL));
     }
-    int done = book.accept(numbers, officer(post, officer));
+    int done = book.accept(numbers, officer);
     return done == 0
         ? unknown()
         : Reply.ok(
@@ -299,8 +307,8 @@ public final class AlertService implements AlertApi {
                 : Sentence.of("alert.reply.all-accepted", done));
   }
 
-  public Reply nuisance(long number, boolean nuisance, String post, String officer) {
-    return book.nuisance(number, officer(post, officer), nuisance)
+  private Reply nuisance(long number, boolean nuisance, String officer) {
+    return book.nuisance(number, officer, nuisance)
         ? Reply.ok(
             nuisance ? Sentence.of("alert.reply.nuisance") : Sentence.of("alert.reply.no-nuisance"))
         : unknown();
@@ -308,11 +316,6 @@ public final class AlertService implements AlertApi {
 
   private static Reply unknown() {
     return Reply.refused("alert-unknown", Sentence.of("alert.reply.unknown"));
-  }
-
-  /** By a person: whatever the alert, once. */
-  public Reply warn(long number, String post, String officer) {
-    return warn(number, officer(post, officer), false);
   }
 
   /** By the node: what stands, is not this party's own affair, and was not warned of yet. */

@@ -8,9 +8,9 @@ import hotline.line.rule.Refusals;
 import hotline.node.api.ConformanceApi;
 import hotline.node.api.ConformanceState;
 import hotline.node.api.ConformanceViews;
-import hotline.node.api.NoticeRequest;
 import hotline.node.api.NoticeStatus;
 import hotline.node.api.Reply;
+import hotline.node.api.TrafficRequest;
 import hotline.node.api.TrafficViews;
 import hotline.node.base.Times;
 import hotline.node.conformance.ConformanceStatus;
@@ -148,7 +148,7 @@ public final class ConformanceService implements ConformanceApi {
     return all;
   }
 
-  public Reply flownBy(NoticeRequest.FlownBy aircraft) {
+  public Reply flownBy(TrafficRequest.FlownBy aircraft) {
     Optional<Notice> notice = notices.live(aircraft.notice());
     if (notice.isEmpty()) {
       return StatementService.refused(Refusals.NOTICE_UNKNOWN, aircraft.notice());

@@ -3,6 +3,7 @@ package hotline.node.service.traffic;
 import hotline.node.api.Reply;
 import hotline.node.api.TrackState;
 import hotline.node.api.TrafficApi;
+import hotline.node.api.TrafficRequest;
 import hotline.node.api.TrafficViews;
 import hotline.node.feed.LiveTraffic;
 import hotline.node.service.common.AircraftText;
@@ -29,8 +30,12 @@ public final class TrafficService implements TrafficApi {
     return traffic.feeds().views();
   }
 
-  public Reply run(String feed, boolean running) {
-    return traffic.feeds().run(feed, running);
+  public Reply say(TrafficRequest request, ConformanceService conformance) {
+    return switch (request) {
+      case TrafficRequest.RunFeed(String feed, boolean running) ->
+          traffic.feeds().run(feed, running);
+      case TrafficRequest.FlownBy aircraft -> conformance.flownBy(aircraft);
+    };
   }
 
   @Override

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hotline.node.account.Account;
 import hotline.node.account.Accounts;
 import hotline.node.account.Audit;
-import hotline.node.api.MessageRequest;
 import hotline.node.api.Reply;
 import hotline.node.api.ReviewApi.Review;
+import hotline.node.api.ReviewRequest;
 import hotline.node.api.Role;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,11 +36,11 @@ class PhraseReviewsTest {
     Accounts accounts = Accounts.in(data);
     accounts.add(new Account("anna", "Анна", Role.INTERPRETER, null, null));
     assertThat(desk().reviews()).isEmpty();
-    assertThat(desk().say(new MessageRequest.Review(List.of(ONE, OTHER), true, "Анна")).done())
+    assertThat(desk().say(new ReviewRequest.Sign(List.of(ONE, OTHER), true, "Анна")).done())
         .isTrue();
     assertThat(desk().reviews())
         .containsExactly(new Review(ONE, "Анна", NOON), new Review(OTHER, "Анна", NOON));
-    assertThat(desk().say(new MessageRequest.Review(List.of(ONE), false, "Анна")).done()).isTrue();
+    assertThat(desk().say(new ReviewRequest.Sign(List.of(ONE), false, "Анна")).done()).isTrue();
     assertThat(desk().reviews()).extracting(Review::wording).containsExactly(OTHER);
     assertThat(Audit.of(accounts).latest(10))
         .extracting(line -> line.what() + " " + line.name())
@@ -53,13 +53,13 @@ class PhraseReviewsTest {
     for (List<String> wrong :
         List.of(
             List.<String>of(), List.of("a"), List.of(ONE, "A".repeat(64)), List.of(ONE + "\n"))) {
-      assertThat(reviews.say(new MessageRequest.Review(wrong, true, "Anna")).code())
+      assertThat(reviews.say(new ReviewRequest.Sign(wrong, true, "Anna")).code())
           .isEqualTo("review-malformed");
     }
-    assertThat(reviews.say(new MessageRequest.Review(List.of(ONE), true, " ")).done()).isFalse();
+    assertThat(reviews.say(new ReviewRequest.Sign(List.of(ONE), true, " ")).done()).isFalse();
     assertThat(
             reviews
-                .say(new MessageRequest.Review(Collections.nCopies(1_000, ONE), true, "Anna"))
+                .say(new ReviewRequest.Sign(Collections.nCopies(1_000, ONE), true, "Anna"))
                 .done())
         .isTrue();
     assertThat(reviews.reviews()).hasSize(1);
@@ -70,7 +70,7 @@ class PhraseReviewsTest {
     PhraseReviews reviews = desk();
     for (int i = 0; i <= PhraseReviews.MAX; i += 100) {
       List<String> some = IntStream.range(i, i + 100).mapToObj("%064x"::formatted).toList();
-      assertThat(reviews.say(new MessageRequest.Review(some, true, "Anna")).done()).isTrue();
+      assertThat(reviews.say(new ReviewRequest.Sign(some, true, "Anna")).done()).isTrue();
     }
     assertThat(reviews.reviews()).hasSize(PhraseReviews.MAX);
     assertThat(reviews.reviews().getFirst().wording()).isEqualTo("%064x".formatted(100));
@@ -78,13 +78,13 @@ class PhraseReviewsTest {
 
   @Test
   void ofADamagedFileNothingCountsAndNothingIsWrittenOver() throws IOException {
-    assertThat(desk().say(new MessageRequest.Review(List.of(ONE), true, "Anna")).done()).isTrue();
+    assertThat(desk().say(new ReviewRequest.Sign(List.of(ONE), true, "Anna")).done()).isTrue();
     Path file = data.resolve("officers/reviews.json");
     for (String damaged : List.of("", "{}", "{\"reviews\":[null]}", "{\"reviews\":[{}]}")) {
       Files.writeString(file, damaged);
       PhraseReviews reviews = desk();
       assertThat(reviews.reviews()).as(damaged).isEmpty();
-      Reply said = reviews.say(new MessageRequest.Review(List.of(OTHER), true, "Anna"));
+      Reply said = reviews.say(new ReviewRequest.Sign(List.of(OTHER), true, "Anna"));
       assertThat(said.done()).as(damaged).isFalse();
       assertThat(said.sentence()).contains("reviews.json", "delete it");
       assertThat(Files.readString(file)).isEqualTo(damaged);
