@@ -3,6 +3,7 @@ package hotline.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.cli.client.LineClient;
+import hotline.testkit.ChildJava;
 import java.io.BufferedReader;
 import java.io.Closeable;
 import java.io.IOException;
@@ -11,7 +12,6 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -22,14 +22,6 @@ import org.jspecify.annotations.Nullable;
  * paused. The faults come from one thread, the calls from many.
  */
 public final class RealNode implements Closeable {
-  private static final List<String> JVM =
-      List.of(
-          "-XX:TieredStopAtLevel=1",
-          "-XX:+UseSerialGC",
-          "-Xmx512m",
-          "--enable-native-access=ALL-UNNAMED",
-          "--sun-misc-unsafe-memory-access=allow");
-
   final String party;
   final Path data;
   private final World world;
@@ -65,7 +57,7 @@ public final class RealNode implements Closeable {
 
   /** Starts it and waits until it answers. */
   public void start() throws IOException {
-    ProcessBuilder builder = new ProcessBuilder(command());
+    ProcessBuilder builder = hotline("up", "--data", data.toString(), "--until-input-ends");
     Path log = data.resolveSibling(party + ".log");
     builder.redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()));
     world.under(builder, data);
@@ -97,20 +89,10 @@ public final class RealNode implements Closeable {
     // Nobody asked.
   }
 
-  private List<String> command() {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(JVM);
-    command.addAll(
-        List.of(
-            "-cp",
-            System.getProperty("java.class.path"),
-            "hotline.cli.Main",
-            "up",
-            "--data",
-            data.toString(),
-            "--until-input-ends"));
-    return command;
+  /** {@code hotline} with these words, as a process that is not started. */
+  public static ProcessBuilder hotline(String... words) throws IOException {
+    return ChildJava.rehearsed(512, _ -> true, _ -> List.of(Main.class.getName(), "rehearse"))
+        .process(Main.class, words);
   }
 
   /** Without warning. */

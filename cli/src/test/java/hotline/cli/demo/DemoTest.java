@@ -2,6 +2,7 @@ package hotline.cli.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.cli.RealNode;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -24,7 +25,13 @@ class DemoTest {
   @Test
   void everyStepHoldsToItsOwnCheck() throws IOException {
     Path kept = temp.resolve("kept data");
-    Program.Ran ran = Program.run("demo", "--fast", "--keep", kept.toString());
+    Process demo =
+        RealNode.hotline("demo", "--fast", "--keep", kept.toString())
+            .redirectErrorStream(true)
+            .start();
+    demo.getOutputStream().close();
+    String output = new String(demo.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    Program.Ran ran = new Program.Ran(demo.onExit().join().exitValue(), output);
     assertThat(ran.code()).as(ran.output()).isZero();
     assertThat(ran.output()).doesNotContain("FAILED").contains("37 of 37 checks held");
     assertThat(ran.output())
@@ -97,10 +104,9 @@ class DemoTest {
 
   /** A demo that has printed both pages' addresses; its temporary data lie in {@code folder}. */
   private static Process start(Path folder) throws IOException {
-    List<String> command = new ArrayList<>(Program.command());
-    command.add(1, "-Djava.io.tmpdir=" + folder);
-    command.add("demo");
-    Process demo = new ProcessBuilder(command).redirectErrorStream(true).start();
+    ProcessBuilder starting = RealNode.hotline("demo").redirectErrorStream(true);
+    starting.command().add(1, "-Djava.io.tmpdir=" + folder);
+    Process demo = starting.start();
     BufferedReader out =
         new BufferedReader(new InputStreamReader(demo.getInputStream(), StandardCharsets.UTF_8));
     List<String> output = new ArrayList<>();

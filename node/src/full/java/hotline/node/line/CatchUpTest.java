@@ -12,6 +12,7 @@ import hotline.record.statement.Chain;
 import hotline.record.statement.Statement;
 import hotline.record.statement.StatementId;
 import hotline.record.tiles.TileSource;
+import hotline.testkit.ChildJava;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -37,7 +38,7 @@ class CatchUpTest {
 
   @Test
   void whoJoinsLateOrComesBackLateHasBothLogsByTheirTiles() throws Exception {
-    ChildJava unused = new ChildJava(Files.createDirectory(folder.resolve("java")));
+    ChildJava unused = KillableHost.java();
     try (HostGroup host = new HostGroup(folder, unused, List.of("a", "b", "c"));
         HttpPeerTransport way = host.transport()) {
       long left;

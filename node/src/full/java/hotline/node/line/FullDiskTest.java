@@ -3,6 +3,7 @@ package hotline.node.line;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.testkit.Chance;
+import hotline.testkit.ChildJava;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -43,7 +44,7 @@ class FullDiskTest {
 
   @BeforeEach
   void prepare() throws Exception {
-    java = new ChildJava(Files.createDirectory(folder.resolve("java")));
+    java = KillableHost.java();
     disk = new PowerCut(Files.createDirectory(folder.resolve("disk")));
     data = KillableHost.prepare(folder.resolve("line"));
     south = data.resolveSibling(TwoNodes.SOUTH);

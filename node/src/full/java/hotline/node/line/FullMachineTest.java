@@ -3,6 +3,7 @@ package hotline.node.line;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.node.peer.HttpPeerTransport;
+import hotline.testkit.ChildJava;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -25,7 +26,7 @@ class FullMachineTest {
 
   @Test
   void theOthersOrderOnAndItComesBackWhenThereIsRoom() throws Exception {
-    ChildJava java = new ChildJava(Files.createDirectory(folder.resolve("java")));
+    ChildJava java = KillableHost.java();
     PowerCut disk = new PowerCut(Files.createDirectory(folder.resolve("disk")));
     Path full = folder.resolve("full");
     Path log = folder.resolve("said");

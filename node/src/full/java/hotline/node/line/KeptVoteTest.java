@@ -6,6 +6,7 @@ import hotline.node.config.Listen;
 import hotline.node.order.GroupAdmin;
 import hotline.node.order.Member;
 import hotline.node.tls.MachineTls;
+import hotline.testkit.ChildJava;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -45,7 +46,7 @@ class KeptVoteTest {
 
   @Test
   void aVoteThatWasToldSurvivesAPowerCut() throws Exception {
-    ChildJava java = new ChildJava(Files.createDirectory(folder.resolve("java")));
+    ChildJava java = KillableHost.java();
     PowerCut power = new PowerCut(Files.createDirectory(folder.resolve("power")));
     try (HostGroup host = HostGroup.linked(folder, java, List.of(HostGroup.DESK, "b"))) {
       host.processes()

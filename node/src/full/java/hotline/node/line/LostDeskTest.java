@@ -8,6 +8,7 @@ import hotline.node.api.Reply;
 import hotline.node.config.Listen;
 import hotline.node.config.NodeConfigFile;
 import hotline.node.peer.HttpPeerTransport;
+import hotline.testkit.ChildJava;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -39,7 +40,7 @@ class LostDeskTest {
 
   @Test
   void theLineGoesOnAndTheDeskComesBackWithNothingLost() throws Exception {
-    ChildJava java = new ChildJava(Files.createDirectory(folder.resolve("java")));
+    ChildJava java = KillableHost.java();
     try (HostGroup host = HostGroup.linked(folder, java, List.of(DESK, "b", "c", ELSEWHERE));
         HttpPeerTransport way = host.transport()) {
       host.processes().start(DESK, "b", "c");

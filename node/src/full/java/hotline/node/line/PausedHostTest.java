@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.node.line.GroupWriters.Pinned;
 import hotline.node.peer.HttpPeerTransport;
+import hotline.testkit.ChildJava;
 import java.io.BufferedReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -32,7 +33,7 @@ class PausedHostTest {
 
   @Test
   void machinesOrderAgainAfterAPause() throws Exception {
-    ChildJava java = new ChildJava(Files.createDirectory(folder.resolve("java")));
+    ChildJava java = KillableHost.java();
     Path alone = KillableHost.prepare(folder.resolve("alone"));
     List<String> machines = List.of(HostGroup.DESK, "b", "c");
     try (HostGroup host =

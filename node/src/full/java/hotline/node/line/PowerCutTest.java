@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hotline.testkit.Chance;
+import hotline.testkit.ChildJava;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 class PowerCutTest {
   private static final int CUTS = 12;
   private static final int ANSWERS_MAX = 60;
-  private static final int REHEARSED_ANSWERS = 40;
 
   @TempDir Path folder;
   private ChildJava java;
@@ -30,7 +30,7 @@ class PowerCutTest {
 
   @BeforeEach
   void prepare() throws Exception {
-    java = new ChildJava(Files.createDirectory(folder.resolve("java")));
+    java = KillableHost.java();
     power = new PowerCut(Files.createDirectory(folder.resolve("power")));
     data = KillableHost.prepare(folder.resolve("line"));
   }
@@ -48,10 +48,6 @@ class PowerCutTest {
 
   @Test
   void everyAcknowledgedStatementSurvives() throws Exception {
-    java.rehearse(
-        KillableHost.class,
-        KillableHost.prepare(folder.resolve("rehearsal")).toString(),
-        String.valueOf(REHEARSED_ANSWERS));
     Chance chance = Chance.of(Long.getLong("seed", 1));
     List<String> acknowledged = new ArrayList<>();
     for (int cut = 0; cut < CUTS; cut++) {

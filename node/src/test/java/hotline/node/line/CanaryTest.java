@@ -18,6 +18,7 @@ import hotline.node.base.Pageless;
 import hotline.node.peer.HttpPeerTransport;
 import hotline.node.peer.PeerEndpoints;
 import hotline.node.peer.PeerTransport;
+import hotline.testkit.ChildJava;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -70,7 +71,7 @@ class CanaryTest {
   @Test
   void southHasWhatWasReleasedToItAndNothingElse() throws Exception {
     Path dumps = Files.createDirectory(folder.resolve("dumps"));
-    ChildJava java = new ChildJava(Files.createDirectory(folder.resolve("java")));
+    ChildJava java = KillableHost.java();
     LateWay toSouth = new LateWay();
     try (TwoNodes line = new TwoNodes(folder);
         Node north =

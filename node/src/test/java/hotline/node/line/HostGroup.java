@@ -32,6 +32,7 @@ import hotline.record.statement.LineId;
 import hotline.record.statement.Mode;
 import hotline.record.statement.Statement;
 import hotline.testkit.Chance;
+import hotline.testkit.ChildJava;
 import hotline.testkit.FreePort;
 import java.io.IOException;
 import java.net.URI;

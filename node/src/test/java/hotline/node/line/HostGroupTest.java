@@ -9,8 +9,8 @@ import hotline.node.keys.PartyKeys;
 import hotline.node.peer.HttpPeerTransport;
 import hotline.node.peer.PeerEndpoints.Call;
 import hotline.record.statement.Statement;
+import hotline.testkit.ChildJava;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -30,7 +30,7 @@ class HostGroupTest {
 
   @Test
   void theLeaderDiesAndNothingAcknowledgedIsLostOrHasTwoPlaces() throws Exception {
-    ChildJava java = new ChildJava(Files.createDirectory(folder.resolve("java")));
+    ChildJava java = KillableHost.java();
     List<String> machines = List.of("a", "b", "c");
     try (HostGroup host = new HostGroup(folder, java, machines);
         HostMachine _ = host.machine("b", SNAPSHOT_EVERY);

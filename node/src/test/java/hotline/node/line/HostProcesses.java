@@ -2,6 +2,7 @@ package hotline.node.line;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.ChildJava;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;

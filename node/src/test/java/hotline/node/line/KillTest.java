@@ -3,8 +3,8 @@ package hotline.node.line;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.testkit.Chance;
+import hotline.testkit.ChildJava;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +28,6 @@ class KillTest {
   private static final int HOSTS = KILLS / KILLS_OF_A_HOST;
 
   private static final int ANSWERS_MAX = 60;
-  private static final int REHEARSED_ANSWERS = 40;
 
   private static final String SNAPSHOT_INTERVAL = "16";
 
@@ -36,11 +35,7 @@ class KillTest {
 
   @Test
   void everyAcknowledgedStatementIsThereInOrderOnce() throws Exception {
-    ChildJava java = new ChildJava(Files.createDirectory(folder.resolve("java")));
-    java.rehearse(
-        KillableHost.class,
-        KillableHost.prepare(folder.resolve("rehearsal")).toString(),
-        String.valueOf(REHEARSED_ANSWERS));
+    ChildJava java = KillableHost.java();
     Chance chance = Chance.of(Long.getLong("seed", 1));
     List<Path> hosts = new ArrayList<>();
     List<Callable<List<String>>> lives = new ArrayList<>();

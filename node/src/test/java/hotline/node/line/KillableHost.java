@@ -33,6 +33,7 @@ import hotline.record.statement.Mode;
 import hotline.record.statement.Statement;
 import hotline.record.statement.StatementId;
 import hotline.record.statement.Statements;
+import hotline.testkit.ChildJava;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -70,6 +71,17 @@ final class KillableHost {
   private static long answersLeft = Long.MAX_VALUE;
 
   private KillableHost() {}
+
+  /**
+   * Starts the processes of all tests of nodes. They lack the fastest signature engine: it tests
+   * itself for half a second when it is loaded, and every engine gives the same verdicts.
+   */
+  static ChildJava java() throws IOException {
+    return ChildJava.rehearsed(
+        256,
+        part -> !part.contains("AmazonCorrettoCryptoProvider"),
+        folder -> List.of(KillableHost.class.getName(), prepare(folder).toString(), "40"));
+  }
 
   /** The data folder of a host of a line on which all is agreed; not running. */
   static Path prepare(Path folder) throws IOException {

@@ -1,5 +1,6 @@
 package hotline.node.line;
 
+import hotline.testkit.ChildJava;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.ByteArrayOutputStream;

@@ -1,0 +1,146 @@
+package hotline.testkit;
+
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import java.io.BufferedOutputStream;
+import java.io.File;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
+import java.util.stream.Stream;
+import java.util.zip.Deflater;
+
+/**
+ * Java processes on the class path of a test. They start from a cache of loaded classes, in less
+ * than half the time. All tests of a module share that cache, in {@code target/child-java}; it is
+ * made again when a file of the class path has changed.
+ */
+public final class ChildJava {
+  /** Of the processes and of the cache: one that was made under other flags is not used. */
+  private static final List<String> FLAGS =
+      List.of(
+          "-XX:TieredStopAtLevel=1",
+          "-XX:+UseSerialGC",
+          "--enable-native-access=ALL-UNNAMED",
+          "--sun-misc-unsafe-memory-access=allow");
+
+  private static final Path FOLDER = Path.of("target", "child-java").toAbsolutePath();
+  private static final Path CACHE = FOLDER.resolve("classes.aot");
+
+  /** The files from which the cache was made. Written last. */
+  private static final Path MADE_FROM = FOLDER.resolve("made-from");
+
+  private final int heapMib;
+  private final List<Path> classPath;
+
+  /** A run that loads what the processes will load, and ends by itself. */
+  public interface Rehearsal {
+    /** Its main class and arguments; it may prepare files in the empty {@code folder}. */
+    List<String> words(Path folder) throws IOException;
+  }
+
+  private ChildJava(int heapMib, List<Path> classPath) {
+    this.heapMib = heapMib;
+    this.classPath = classPath;
+  }
+
+  /** With the parts of this class path that are {@code kept}. Rehearses if no test has yet. */
+  public static synchronized ChildJava rehearsed(
+      int heapMib, Predicate<String> kept, Rehearsal rehearsal) throws IOException {
+    List<Path> parts =
+        Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator, -1))
+            .filter(part -> !part.isEmpty() && Files.exists(Path.of(part)) && kept.test(part))
+            .map(part -> Path.of(part).toAbsolutePath())
+            .toList();
+    ChildJava java = new ChildJava(heapMib, parts);
+    String files = java.files();
+    Files.createDirectories(FOLDER);
+    try (FileChannel lock = FileChannel.open(FOLDER.resolve("lock"), CREATE, WRITE);
+        FileLock _ = lock.lock()) {
+      if (!Files.exists(MADE_FROM) || !Files.readString(MADE_FROM).equals(files)) {
+        Files.deleteIfExists(MADE_FROM);
+        java.rehearse(rehearsal);
+        Files.writeString(MADE_FROM, files);
+      }
+    }
+    return java;
+  }
+
+  /** A process that is not started; its errors go where those of this process go. */
+  public ProcessBuilder process(Class<?> main, String... arguments) {
+    List<String> command = command("-XX:AOTCache=" + CACHE);
+    command.add(main.getName());
+    command.addAll(List.of(arguments));
+    return new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
+  }
+
+  private String files() throws IOException {
+    StringBuilder all = new StringBuilder(Runtime.version() + "\n");
+    for (Path part : classPath) {
+      for (Path file : filesOf(part)) {
+        all.append(file).append(' ').append(Files.getLastModifiedTime(file)).append('\n');
+      }
+    }
+    return all.toString();
+  }
+
+  private static List<Path> filesOf(Path part) throws IOException {
+    try (Stream<Path> all = Files.walk(part)) {
+      return all.filter(Files::isRegularFile).sorted().toList();
+    }
+  }
+
+  private void rehearse(Rehearsal rehearsal) throws IOException {
+    for (Path part : classPath) {
+      if (Files.isDirectory(part)) {
+        pack(part, jarOf(part));
+      }
+    }
+    Files.deleteIfExists(CACHE);
+    List<String> command = command("-XX:AOTCacheOutput=" + CACHE);
+    command.addAll(rehearsal.words(Files.createTempDirectory(FOLDER, "rehearsal")));
+    Path log = FOLDER.resolve("rehearsal.log");
+    Process process =
+        new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
+    if (process.onExit().join().exitValue() != 0 || !Files.exists(CACHE)) {
+      throw new AssertionError("the rehearsal failed: " + Files.readString(log));
+    }
+  }
+
+  /** The cache remembers jars only. */
+  private Path jarOf(Path part) {
+    return Files.isDirectory(part) ? FOLDER.resolve(classPath.indexOf(part) + ".jar") : part;
+  }
+
+  private static void pack(Path classes, Path jar) throws IOException {
+    try (OutputStream file = new BufferedOutputStream(Files.newOutputStream(jar));
+        JarOutputStream out = new JarOutputStream(file)) {
+      out.setLevel(Deflater.NO_COMPRESSION);
+      for (Path each : filesOf(classes)) {
+        String name = classes.relativize(each).toString().replace(File.separatorChar, '/');
+        out.putNextEntry(new JarEntry(name));
+        Files.copy(each, out);
+      }
+    }
+  }
+
+  private List<String> command(String cache) {
+    List<String> jars = classPath.stream().map(part -> jarOf(part).toString()).toList();
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(FLAGS);
+    command.addAll(List.of("-Xmx" + heapMib + "m", cache));
+    command.addAll(List.of("-cp", String.join(File.pathSeparator, jars)));
+    return command;
+  }
+}
