@@ -1,7 +1,5 @@
 package hotline.record.cbor;
 
-import java.nio.charset.StandardCharsets;
-
 /**
  * A text, as its author typed it.
  *
@@ -13,8 +11,14 @@ import java.nio.charset.StandardCharsets;
  */
 public record CborText(String value) implements CborValue {
   public CborText {
-    if (!StandardCharsets.UTF_8.newEncoder().canEncode(value)) {
-      throw new IllegalArgumentException("half a surrogate pair has no UTF-8");
+    int at = 0;
+    while (at < value.length()) {
+      // A whole pair is one code point, above the surrogates.
+      int point = value.codePointAt(at);
+      if (point >= Character.MIN_SURROGATE && point <= Character.MAX_SURROGATE) {
+        throw new IllegalArgumentException("half a surrogate pair has no UTF-8");
+      }
+      at += Character.charCount(point);
     }
   }
 }

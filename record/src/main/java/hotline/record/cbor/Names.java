@@ -12,7 +12,13 @@ public final class Names {
     if (text.isEmpty() || text.length() > LENGTH_MAX || !isLetter(text.charAt(0))) {
       return false;
     }
-    return text.chars().allMatch(c -> isLetter(c) || (c >= '0' && c <= '9') || c == '-');
+    for (int i = 1; i < text.length(); i++) {
+      char c = text.charAt(i);
+      if (!isLetter(c) && (c < '0' || c > '9') && c != '-') {
+        return false;
+      }
+    }
+    return true;
   }
 
   private static boolean isLetter(int c) {

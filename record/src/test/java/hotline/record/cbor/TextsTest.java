@@ -1,0 +1,38 @@
+package hotline.record.cbor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** All short texts of the characters at each border, against the JDK's own judgement. */
+class TextsTest {
+  private static List<String> upToThree(int... characters) {
+    List<String> all = new ArrayList<>(List.of(""));
+    for (int i = 0; all.get(i).length() < 3; i++) {
+      for (int each : characters) {
+        all.add(all.get(i) + (char) each);
+      }
+    }
+    return all;
+  }
+
+  @Test
+  void aTextIsRefusedIfItHasNoUtf8() {
+    for (String text : upToThree('a', 0xd7ff, 0xd800, 0xdbff, 0xdc00, 0xdfff, 0xe000)) {
+      assertThat(catchThrowable(() -> new CborText(text)) == null)
+          .as("%s", text.chars().boxed().toList())
+          .isEqualTo(StandardCharsets.UTF_8.newEncoder().canEncode(text));
+    }
+  }
+
+  @Test
+  void aNameIsWhatTheFormatSays() {
+    for (String text : upToThree("`az{/09:-A,.é".chars().toArray())) {
+      assertThat(Names.isName(text)).as(text).isEqualTo(text.matches("[a-z][a-z0-9-]{0,30}"));
+    }
+  }
+}
