@@ -22,7 +22,6 @@ public record MapFilter(long lowFeet, long highFeet, int step) {
   static final long MARGIN_FEET = 3_000;
   private static final int LEVEL_MAX = 600;
   private static final int STEPS_MAX = 145;
-  private static final double MM_PER_FOOT = 304.8;
   private static final Duration STEP = Duration.ofMinutes(5);
 
   /** What was asked for; everything where nothing was. */
@@ -62,16 +61,16 @@ public record MapFilter(long lowFeet, long highFeet, int step) {
 
   /** The lowest standard-pressure height that it may reach, in feet. */
   static long lowest(Views.Band band) {
-    return band.inFeet()
-        ? band.floor()
-        : (long) Math.floor(band.floor() / MM_PER_FOOT) - MARGIN_FEET;
+    return (long) Math.floor(band.feet(band.floor())) - marginFeet(band);
   }
 
   /** The highest standard-pressure height that it may reach, in feet. */
   static long highest(Views.Band band) {
-    return band.inFeet()
-        ? band.ceiling()
-        : (long) Math.ceil(band.ceiling() / MM_PER_FOOT) + MARGIN_FEET;
+    return (long) Math.ceil(band.feet(band.ceiling())) + marginFeet(band);
+  }
+
+  private static long marginFeet(Views.Band band) {
+    return band.atStandardPressure() ? 0 : MARGIN_FEET;
   }
 
   /** A slider of the filter's form, and its value in words. */

@@ -27,13 +27,14 @@ public enum Sorting {
   private final Comparator<Views.Conflict> conflicts;
 
   Sorting(Comparator<Views.Notice> notices, Comparator<Views.Conflict> conflicts) {
-
     this.notices = notices;
     this.conflicts = conflicts;
   }
 
   private static Comparator<Views.Band> lowest() {
-    return Comparator.comparing(Views.Band::inFeet).reversed().thenComparingLong(Views.Band::floor);
+    return Comparator.comparing(Views.Band::atStandardPressure)
+        .reversed()
+        .thenComparingDouble(band -> band.feet(band.floor()));
   }
 
   /** As the address asks. */

@@ -165,9 +165,14 @@ public final class Views {
 
   /** A height band; {@code floor} and {@code ceiling} in the datum's unit. */
   public record Band(Datum datum, long floor, long ceiling, String text) {
-    /** Whether the unit is feet at standard pressure; otherwise it is millimetres. */
-    public boolean inFeet() {
+    /** Whether its heights can be compared with flight levels as they are. */
+    public boolean atStandardPressure() {
       return datum == Datum.STANDARD_PRESSURE;
+    }
+
+    /** A height of this band in feet above its datum. A foot has 304.8 mm. */
+    public double feet(long height) {
+      return datum.isInFeet() ? height : height / 304.8;
     }
   }
 
