@@ -33,7 +33,7 @@ public final class RecordedKeys {
     inForce = state.agreement().inForce();
     parties = List.copyOf(state.agreement().parties());
     everyParty = state.agreement().everyParty();
-    for (String party : Stream.concat(parties.stream(), everyParty.stream()).toList()) {
+    for (String party : Stream.concat(parties.stream(), everyParty.stream()).distinct().toList()) {
       List<PartyTerms.NodeKey> nodes =
           terms().flatMap(terms -> terms.party(party)).map(PartyTerms::nodes).orElse(List.of());
       state
