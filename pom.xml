@@ -24,9 +24,9 @@
     <module>node</module>
     <module>simulator</module>
     <module>console</module>
+    <module>bench</module>
     <module>casebook</module>
     <module>cli</module>
-    <module>bench</module>
   </modules>
 
   <properties>
@@ -51,10 +51,10 @@
     <!-- In short tests the optimising JIT costs more than it gives. Empty where tests compute for long. -->
     <test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.jit>
     <lint.more/>
-    <!-- JaCoCo (-Pfull) fills it in; the same two switches stand in the launcher. -->
+    <!-- JaCoCo (-Pcoverage) fills it in; the same two switches stand in the launcher. -->
     <argLine/>
     <!-- The last module prints these two when all is verified. -->
-    <left.out>left out (run with -Pfull): long crash loops and sweeps, the browser, Go tools, coverage</left.out>
+    <left.out>left out (run with -Pfull): long crash loops and sweeps, the browser, Go tools</left.out>
     <left.out.here>left out here: formatting (checked when Maven itself runs on JDK 25)</left.out.here>
     <jvm.switches>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</jvm.switches>
   </properties>
@@ -150,6 +150,10 @@
       </plugins>
     </pluginManagement>
     <plugins>
+      <!--
+        Not marked as thread-safe, and .mvn/maven.config hides that warning: it finds the JDK for this project, which
+        is built first and alone.
+      -->
       <plugin>
         <artifactId>maven-toolchains-plugin</artifactId>
         <version>3.3.0</version>
@@ -224,7 +228,7 @@
   </build>
 
   <profiles>
-    <!-- What needs more time or tools: long crash loops and sweeps, a browser, Go; and coverage. -->
+    <!-- What needs more time or tools: long crash loops and sweeps, a browser, Go. -->
     <profile>
       <id>full</id>
       <properties><left.out>nothing was left out</left.out></properties>
@@ -238,6 +242,14 @@
               <systemPropertyVariables><hotline.full>true</hotline.full></systemPropertyVariables>
             </configuration>
           </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Reports in target/site/jacoco. They decide nothing, and counting slows the tests. -->
+    <profile>
+      <id>coverage</id>
+      <build>
+        <plugins>
           <plugin>
             <groupId>org.jacoco</groupId>
             <artifactId>jacoco-maven-plugin</artifactId>

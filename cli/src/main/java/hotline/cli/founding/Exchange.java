@@ -25,6 +25,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * The files between the parties. A party gives the host its party file; the host gives every party
  * the {@link LineFile}. Every check comes before the first write.
+ *
+ * <p>A file's phrase is its whole SHA-256. So it binds every key, address and the host's name. It
+ * is not shortened: a dishonest host can try keys until two line files have the same short phrase,
+ * which costs only half of its bits. It has no words, because the parties share no language. It is
+ * confirmed before the file is stored: a stored party file opens the record within seconds.
  */
 final class Exchange {
   private final NodeConfig config;

@@ -56,6 +56,10 @@ class MutantsTest {
     for (long seed = mutant.seed(); seed < mutant.seed() + SEEDS; seed++) {
       String violations = Trial.of(mutant).violations(seed).toString();
       if (violations.contains(mutant.said())) {
+        if (seed != mutant.seed()) {
+          IO.println(
+              "mutants.tsv: write seed %d for “%s”, to save time".formatted(seed, mutant.name()));
+        }
         return seed;
       }
       said.add(seed + " " + violations);
