@@ -20,6 +20,15 @@ import java.util.SequencedSet;
  * the {@value #ROUTINE_KEPT} routine and {@value #URGENT_KEPT} urgent ones that it used last are
  * known. A forgotten chain brings nothing back, because {@link Admission} refuses each statement
  * that stands in the record.
+ *
+ * <p>Each start takes two chains, and each word of a root key takes one. If all were kept, a
+ * party's STOP would be refused one day.
+ *
+ * <p><b>Limits.</b> An alarm that was never recorded can still enter days late. If a node has
+ * signed two alarms with one number in a forgotten chain, both enter, and prove that against it.
+ *
+ * <p><b>Not chosen.</b> A limit by signed time: one start with a wrong clock would shut out the
+ * alarms after it. One chain over all starts: a restored node would use its numbers again.
  */
 final class Chains {
   /** Each takes some 300 bytes. */

@@ -18,7 +18,13 @@ import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads a running node's settings, party files and certificates again: all of them, or none. */
+/**
+ * Reads a running node's settings, party files and certificates again: all of them, or none.
+ *
+ * <p>It opens the record again, and leaves the urgent lane alone. The services read their settings
+ * once, so none of them can hold half of a change. Settings of the ports and of the urgent lane's
+ * identity need a restart.
+ */
 final class Reload {
   private static final Logger LOG = LoggerFactory.getLogger(Reload.class);
 

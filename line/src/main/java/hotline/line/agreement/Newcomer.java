@@ -20,6 +20,10 @@ import java.util.Optional;
 /**
  * A party that joins a running line, with its signature: a TERMS-SIGN of its root key, made outside
  * of the record and handed in by a party.
+ *
+ * <p>It does not speak in the record before it is a party, or each proposal could bring names that
+ * fill it. It cannot take its signature back: that holds for the same terms if they are proposed
+ * again, until others are in force.
  */
 public record Newcomer(String party, Hash terms, Statement signature) {
   /** Reads a hostile statement; whether its signature counts, {@link #unfit} says. */

@@ -20,7 +20,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Which rules are in force, and up to which version each party's program knows them. */
+/**
+ * Which rules are in force, and up to which version each party's program knows them.
+ *
+ * <p>A line moves to newer rules by terms that name them. A program that knows only rules 1 refuses
+ * such terms, so newer programs refuse them too, until every party has said RULES-KNOWN. Rules 1
+ * refuse that statement as an unknown kind. It counts all the same, because its effect is in no
+ * digest. An observer with an older program stops at such terms, so observers upgrade first.
+ */
 final class RulesAgreed {
   private RulesVersion inForce = RulesVersion.ONE;
 

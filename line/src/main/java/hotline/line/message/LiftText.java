@@ -13,6 +13,10 @@ import java.util.regex.Pattern;
 /**
  * The text of the WARNING that lifts a STOP or DISTRESS (docs/format.md). A WARNING goes directly,
  * passes a suspension and sounds at nodes of every version; an officer can read this text there.
+ *
+ * <p>So lifting needs no rule of its own. No flood of messages pushes a standing STOP out of memory
+ * ({@link OldStops}). A party that has left can lift nothing: the list says so for 12 hours, or
+ * until the terms change again, and then drops its STOP.
  */
 public final class LiftText {
   private static final Pattern TEXT = Pattern.compile("LIFTED: [^\\[]*\\[([0-9a-f]{64})]");

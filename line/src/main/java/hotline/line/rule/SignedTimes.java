@@ -8,6 +8,15 @@ import java.util.TreeMap;
 /**
  * The times that each party has signed, in the mode of the line. An entry has no other time, and
  * its signer may choose any (docs/design.md#a-partys-time-counts-for-that-party).
+ *
+ * <p><b>Limits.</b> A wrong clock harms its own party: a year ahead, it lets that party's open
+ * offers lapse. Two of three parties that lie together can begin agreed terms early. While a
+ * party's node is away, the restoration that it announced does not begin, and between two parties
+ * agreed terms do not either.
+ *
+ * <p><b>Not chosen.</b> The host's time, because the host would decide alone. The middle of all
+ * clocks, because two parties have none. The latest time that a party ever signed, because one
+ * wrong clock would count for ever.
  */
 public final class SignedTimes {
   /** The time of a party that has signed nothing. */

@@ -7,7 +7,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Optional;
 
-/** The encoded states at the multiples of the interval, each bound to both logs. Thread-safe. */
+/**
+ * The encoded states at the multiples of the interval, each bound to both logs. Thread-safe.
+ *
+ * <p>A start and a look back begin at a snapshot. The node signs it together with its build and the
+ * roots of both logs. No other build reads it, so it needs no version. The {@link IdIndex} is
+ * signed likewise, and each of its blocks is checked when it is read.
+ */
 public final class Snapshots {
   /** The newest snapshots are all kept: a million entries. */
   private static final int NEWEST_KEPT = 128;

@@ -13,6 +13,11 @@ import java.util.List;
 /**
  * Statements in one call, each linked to the one before. None can be recorded without those before
  * it, so the promise for one covers them too.
+ *
+ * <p>One promise covers a batch. No statement can be recorded without those before it in its chain,
+ * or their signer's withdrawal. So the promise for the last binds the host to all, although not to
+ * their exact places. Each signature is checked by itself: batch equations accept signatures that
+ * single checks refuse, which would split a line.
  */
 public final class StatementBatch {
   public static final int STATEMENTS_MAX = 128;

@@ -14,6 +14,18 @@ import java.util.stream.Stream;
 /**
  * Makes a party's data folder for a new line. Root key, settings and accounts stay. All other keys
  * are new, because a thief of one probably has all.
+ *
+ * <p>A log key cannot be changed within a line. That would need all of this; seals alone would stop
+ * a line for good:
+ *
+ * <ol>
+ *   <li>Each party seals the log: it signs the largest checkpoint that it has cosigned, and cosigns
+ *       nothing more, also after a restart.
+ *   <li>As many seals as a receipt needs end the log at the largest size among them.
+ *   <li>Terms with the new keys, the next epoch and a hash of these seals begin a new log with its
+ *       own origin.
+ *   <li>Each proof names its epoch.
+ * </ol>
  */
 public final class NextFolder {
   private static final String KEYS = "keys";

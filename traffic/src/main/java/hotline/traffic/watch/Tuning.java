@@ -3,6 +3,31 @@ package hotline.traffic.watch;
 /**
  * The numbers of {@link WayPredictor}, found by search on the even hours of the Swiss day
  * (docs/traffic.md), laid over each other with several shifts in time.
+ *
+ * <p>Changes that were tried there and are not used, with the percentages of losses foreseen and of
+ * nuisance alerts:
+ *
+ * <pre>
+ *                                                    declared ways   motion alone
+ * none: alert from a chance of 0.35                  99.8  16.2      90.6  18.6
+ * from 0.45                                          99.0  13.0      89.2  17.1
+ * from 0.6                                           90.0   9.9      87.2  14.6
+ * look 65 s ahead, not 75 s                          99.6  14.6      88.8  16.9
+ * another party's declaration may silence an alert   99.8  11.9
+ * learn where earlier flights turned or levelled     99.8  16.0      90.2  18.5
+ * </pre>
+ *
+ * <p>What an aircraft did between a nuisance alert and its predicted loss, or in the minute before
+ * a loss that was alerted late:
+ *
+ * <pre>
+ *                      nuisance, motion   nuisance, declared   late, motion
+ * left the recording   24                 25
+ * left its level       12                 20                   36
+ * levelled off         47                 27
+ * turned               26                 21                    9
+ * none of these        26                 22                    2
+ * </pre>
  */
 final class Tuning {
   /** An alert is raised from this share of the weight of all ways. */
