@@ -1,12 +1,12 @@
 <%-- The exhibits, each with the view of every other party. --%>
 @import hotline.console.incident.Choices
-@import hotline.console.incident.Timeline
+@import hotline.console.incident.IncidentEvents
 @import hotline.console.page.Format
 @import hotline.node.api.AssessmentWord
+@import hotline.node.api.CaseViews
 @import hotline.node.api.DisclosureCheck
 @import hotline.node.api.ExhibitState
 @import hotline.node.api.FileRequest
-@import hotline.node.api.CaseViews
 @import java.util.List
 @param hotline.console.page.PageContext page
 @param List<CaseViews.Exhibit> exhibits
@@ -16,7 +16,7 @@
     !{var id = exhibit.by().id();}
     !{boolean stands = exhibit.state() == ExhibitState.STANDS;}
     <tr class="${exhibit.holds() == DisclosureCheck.FALSE ? "p2" : stands ? null : "past"}" id="e-${id}">
-      <th scope="row">${Format.ltr(Timeline.label(exhibits, exhibit))}</th>
+      <th scope="row">${Format.ltr(IncidentEvents.label(exhibits, exhibit))}</th>
       <td>${page.tag(exhibit.by().party(), true)}</td>
       <td class="full">
         @template.incident.exhibit(page, exhibit)

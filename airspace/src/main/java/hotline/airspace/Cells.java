@@ -48,7 +48,7 @@ public final class Cells {
 
   /** These cells; refuses what {@link #check(long[], int, int)} finds fault with. */
   public static Cells of(long... ids) {
-    Refusal.of(check(ids, LEVEL_MAX, COUNT_MAX));
+    ValueChecks.of(check(ids, LEVEL_MAX, COUNT_MAX));
     return new Cells(ids.clone());
   }
 

@@ -14,7 +14,7 @@ public record Circle(Position centre, long radiusMm) implements Footprint {
 
   /** Refuses a radius out of range. */
   public Circle {
-    Refusal.of(fault(radiusMm));
+    ValueChecks.of(fault(radiusMm));
   }
 
   /** What is wrong with this radius, if anything. */

@@ -5,7 +5,7 @@ package hotline.airspace;
  *
  * <p>The distances are those of the two positions named, so they are never below the true least;
  * and they are above it by less than {@link #ERROR_BOUND_MM} while below 100 km, and by less than
- * 0.01 % beyond (reasons: {@link Approach}).
+ * 0.01 % beyond (reasons: {@link PathApproach}).
  *
  * @param timeUs UTC, to the nearest microsecond
  * @param horizontalMm over the ground, rounded down

@@ -27,7 +27,7 @@ public final class FlightPath {
 
   /** Refuses a path whose times do not rise strictly, and the other faults of {@link #check}. */
   public FlightPath(List<PathPoint> points, Datum datum) {
-    Refusal.of(fault(points, datum));
+    ValueChecks.of(fault(points, datum));
     this.points = List.copyOf(points);
     this.datum = datum;
     this.course = Course.along(this.points, datum);
@@ -110,7 +110,7 @@ public final class FlightPath {
    */
   public static Optional<ClosestApproach> closestApproach(
       FlightPath a, FlightPath b, Minima minima) {
-    return Approach.closest(a, b, minima);
+    return PathApproach.closest(a, b, minima);
   }
 
   /**
@@ -118,7 +118,7 @@ public final class FlightPath {
    * the one and vertically below the other. Exactly at a minimum is not inside.
    */
   public static boolean insideMinima(FlightPath a, FlightPath b, Minima minima) {
-    return Approach.closest(a, b, minima).filter(found -> found.inside(minima)).isPresent();
+    return PathApproach.closest(a, b, minima).filter(found -> found.inside(minima)).isPresent();
   }
 
   Course course() {

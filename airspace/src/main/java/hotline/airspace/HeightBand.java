@@ -18,7 +18,7 @@ public record HeightBand(Datum datum, long floor, long ceiling) {
 
   /** Refuses an empty band and heights that no aircraft or missile of this world reaches. */
   public HeightBand {
-    Refusal.of(check(datum, floor, ceiling));
+    ValueChecks.of(check(datum, floor, ceiling));
   }
 
   /** What is wrong with these three as a band, if anything. */

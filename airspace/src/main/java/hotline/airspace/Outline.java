@@ -30,10 +30,10 @@ public final class Outline implements Footprint {
 
   /** Refuses an outline that is not valid. */
   public Outline(List<Position> vertices) {
-    Refusal.of(checkCount(vertices));
+    ValueChecks.of(checkCount(vertices));
     this.vertices = List.copyOf(vertices);
     this.ring = Ring.of(this.vertices);
-    Refusal.of(ring.check());
+    ValueChecks.of(ring.check());
   }
 
   /**

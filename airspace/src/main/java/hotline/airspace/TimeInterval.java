@@ -16,7 +16,7 @@ public record TimeInterval(long startUs, long endUs) {
 
   /** Refuses an empty span and one outside the years 1970 to 9999. */
   public TimeInterval {
-    Refusal.of(check(startUs, endUs));
+    ValueChecks.of(check(startUs, endUs));
   }
 
   /** What is wrong with these two as an interval, if anything. */

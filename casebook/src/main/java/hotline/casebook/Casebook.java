@@ -1,10 +1,10 @@
 package hotline.casebook;
 
-import hotline.casebook.cases.Cases;
+import hotline.casebook.cases.Scenarios;
 import hotline.casebook.play.Audience;
-import hotline.casebook.play.Case;
-import hotline.casebook.play.Outcome;
 import hotline.casebook.play.Play;
+import hotline.casebook.play.PlayResult;
+import hotline.casebook.play.Scenario;
 import hotline.casebook.play.Story;
 import hotline.casebook.play.Variation;
 import java.util.List;
@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /** Plays a case by its number, from 1 to {@link #COUNT}. */
 public final class Casebook {
-  public static final int COUNT = Cases.ALL.size();
+  public static final int COUNT = Scenarios.ALL.size();
 
   /** The seed of the table in docs/casebook.md. */
   static final long SEED = 1;
@@ -38,10 +38,10 @@ public final class Casebook {
   }
 
   /** One case with its plays; the first play has no added fault. */
-  public record Result(int number, Story story, Verdict verdict, List<Outcome> outcomes) {}
+  public record Result(int number, Story story, Verdict verdict, List<PlayResult> outcomes) {}
 
-  public static Case get(int number) {
-    return Cases.ALL.get(number - 1);
+  public static Scenario get(int number) {
+    return Scenarios.ALL.get(number - 1);
   }
 
   /** Plays a case once, with no added fault. */
@@ -58,10 +58,10 @@ public final class Casebook {
             .toList());
   }
 
-  private static Result result(int number, List<Outcome> outcomes) {
+  private static Result result(int number, List<PlayResult> outcomes) {
     Story story = get(number).story();
     Verdict ifHeld = story.beyondSoftware() ? Verdict.RECORDED_ONLY : Verdict.HELD;
-    boolean held = outcomes.stream().allMatch(Outcome::held);
+    boolean held = outcomes.stream().allMatch(PlayResult::held);
     return new Result(number, story, held ? ifHeld : Verdict.NOT_HELD, outcomes);
   }
 }

@@ -1,8 +1,8 @@
 package hotline.casebook;
 
 import hotline.casebook.play.Audience;
-import hotline.casebook.play.Outcome;
 import hotline.casebook.play.Play;
+import hotline.casebook.play.PlayResult;
 import hotline.casebook.play.Story;
 import hotline.casebook.play.Stuck;
 import hotline.casebook.play.Task;
@@ -58,7 +58,7 @@ public final class Drill implements Audience {
     Story story = Casebook.get(number).story();
     out.accept("EXERCISE. Drill " + number + ": " + story.title());
     Drill drill = new Drill(perStep, out);
-    Outcome outcome = Casebook.play(number, drill).outcomes().getFirst();
+    PlayResult outcome = Casebook.play(number, drill).outcomes().getFirst();
     String stopped = outcome.measured().isEmpty() ? outcome.failed().getLast() : null;
     return new Result(number, story.then(), List.copyOf(drill.timings), stopped);
   }
@@ -103,7 +103,7 @@ public final class Drill implements Audience {
   }
 
   @Override
-  public void ends(Outcome outcome) {
+  public void ends(PlayResult outcome) {
     if (pages != null && !outcome.measured().isEmpty()) {
       hears("The drill is over. Close the page.");
     }

@@ -2,8 +2,8 @@ package hotline.casebook;
 
 import hotline.casebook.play.Audience;
 import hotline.casebook.play.DutyRoom;
-import hotline.casebook.play.Outcome;
 import hotline.casebook.play.Play;
+import hotline.casebook.play.PlayResult;
 import hotline.casebook.play.Story;
 import hotline.casebook.play.Task;
 import java.time.Duration;
@@ -97,7 +97,7 @@ public final class Reading implements Audience {
   }
 
   @Override
-  public void ends(Outcome outcome) {
+  public void ends(PlayResult outcome) {
     out.accept("");
     out.accept(
         outcome.measured().isEmpty()

@@ -3,9 +3,9 @@ package hotline.casebook;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.casebook.play.Audience;
-import hotline.casebook.play.Case;
-import hotline.casebook.play.Outcome;
 import hotline.casebook.play.Play;
+import hotline.casebook.play.PlayResult;
+import hotline.casebook.play.Scenario;
 import hotline.casebook.play.Story;
 import hotline.casebook.play.Task;
 import hotline.casebook.play.Variation;
@@ -73,14 +73,14 @@ class CasebookTest {
             return false;
           }
         };
-    Outcome outcome = Casebook.play(number, trainer).outcomes().getFirst();
+    PlayResult outcome = Casebook.play(number, trainer).outcomes().getFirst();
     assertThat(outcome.measured()).as("%s", outcome.failed()).isNotEmpty();
     assertThat(tasks).isNotEmpty();
   }
 
   private static void assertHeld(Casebook.Result result) {
     assertThat(result.outcomes())
-        .extracting(Outcome::variation)
+        .extracting(PlayResult::variation)
         .containsExactly(Variation.values());
     assertThat(result.outcomes())
         .allSatisfy(outcome -> {
@@ -107,13 +107,13 @@ class CasebookTest {
 
   @Test
   void aFalseClaimIsNotHeld() {
-    Outcome outcome = play(Variation.NONE, play -> play.check("Pigs fly.", false));
+    PlayResult outcome = play(Variation.NONE, play -> play.check("Pigs fly.", false));
     assertThat(outcome.failed()).containsExactly("Pigs fly.");
   }
 
   @Test
   void aMessageThatNeverArrivesEndsThePlay() {
-    Outcome outcome =
+    PlayResult outcome =
         play(
             Variation.NONE,
             play -> {
@@ -131,9 +131,9 @@ class CasebookTest {
         .containsExactly("The case never had a node down.");
   }
 
-  private static Outcome play(Variation variation, Consumer<Play> scenario) {
-    Case made =
-        new Case() {
+  private static PlayResult play(Variation variation, Consumer<Play> scenario) {
+    Scenario made =
+        new Scenario() {
           @Override
           public Story story() {
             return Casebook.get(1).story();

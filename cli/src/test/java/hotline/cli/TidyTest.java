@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -54,6 +55,19 @@ class TidyTest {
       }
     }
     assertThat(silent.stream().distinct()).as("packages without package-info.java").isEmpty();
+  }
+
+  @Test
+  void oneNameIsOneClass() throws IOException {
+    List<String> names =
+        sources().stream()
+            .filter(file -> file.toString().contains("src/main/java"))
+            .map(file -> file.getFileName().toString().replace(".java", ""))
+            .toList();
+    Set<String> seen = new HashSet<>();
+    // Both classes of the last three names are released.
+    assertThat(names.stream().filter(name -> !seen.add(name)))
+        .containsOnly("package-info", "Ellipsoid", "Minima", "Parsed");
   }
 
   @Test

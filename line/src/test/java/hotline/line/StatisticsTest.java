@@ -14,8 +14,8 @@ import hotline.line.message.LineMessage;
 import hotline.line.notice.Notice;
 import hotline.line.notice.NoticeEffect;
 import hotline.line.rule.Effect;
-import hotline.line.statistics.Figures;
-import hotline.line.statistics.Place;
+import hotline.line.statistics.CountedPlace;
+import hotline.line.statistics.PartyCounts;
 import hotline.line.statistics.Report;
 import hotline.line.statistics.Statistics;
 import hotline.line.statistics.Week;
@@ -56,13 +56,13 @@ class StatisticsTest {
     answer(breach, BreachBody.Reply.ACCEPTS);
     answer(breach, BreachBody.Reply.DISPUTES);
     Report report = statistics(line).report(line.nowUs);
-    assertThat(report.total("south")).isEqualTo(new Figures(2, 1, 0, 0, 1, 1, 1, 0, 1, 0));
-    assertThat(report.total("north")).isEqualTo(Figures.NONE);
+    assertThat(report.total("south")).isEqualTo(new PartyCounts(2, 1, 0, 0, 1, 1, 1, 0, 1, 0));
+    assertThat(report.total("north")).isEqualTo(PartyCounts.NONE);
     assertThat(report.answers())
         .containsExactly(new Report.Answers(Kind.STOP, "north", 1, 1, 9_087, 9_087));
     assertThat(report.activities())
         .extracting(Report.Activity::place)
-        .containsExactly(new Place(Place.Sort.ZONE, "east"), Place.NOWHERE);
+        .containsExactly(new CountedPlace(CountedPlace.Sort.ZONE, "east"), CountedPlace.NOWHERE);
     assertThat(report.checks()).as("none was due yet").isEmpty();
     long dayUs = 86_400_000_000L;
     assertThat(statistics(line).report(line.nowUs + dayUs).totalChecks("south").missed())
@@ -104,7 +104,9 @@ class StatisticsTest {
     far.accepted("south", Places.declare(2, 1, Places.extent(46, 9, 10, 60)));
     assertThat(statistics(far).report(far.nowUs).activities())
         .extracting(Report.Activity::place)
-        .containsExactly(new Place(Place.Sort.NEAR, "alpha"), new Place(Place.Sort.NEAR, "bravo"));
+        .containsExactly(
+            new CountedPlace(CountedPlace.Sort.NEAR, "alpha"),
+            new CountedPlace(CountedPlace.Sort.NEAR, "bravo"));
   }
 
   @Test
@@ -143,7 +145,7 @@ class StatisticsTest {
         });
   }
 
-  private static Figures figures(TestLine line, String party) {
+  private static PartyCounts figures(TestLine line, String party) {
     List<Effect> effects =
         line.outcomes.stream().flatMap(outcome -> outcome.effects().stream()).toList();
     List<Notice> declared =
@@ -171,7 +173,7 @@ class StatisticsTest {
             .flatMap(breach -> breach.answer().stream())
             .map(answer -> answer.answer().reply())
             .toList();
-    return new Figures(
+    return new PartyCounts(
         declared.size(),
         declared.stream().filter(each -> each.startUs() - each.saidUs() < leadUs).count(),
         0,

@@ -5,10 +5,10 @@ import hotline.node.api.SequencerState;
 import hotline.simulator.check.Checks;
 import hotline.simulator.greedy.GreedyRun;
 import hotline.simulator.hostile.Liar;
+import hotline.simulator.world.FaultTally;
 import hotline.simulator.world.Founding;
 import hotline.simulator.world.Machine;
 import hotline.simulator.world.Seed;
-import hotline.simulator.world.Tally;
 import hotline.simulator.world.Weather;
 import hotline.simulator.world.World;
 import java.time.Duration;
@@ -38,7 +38,7 @@ public final class SeedRun {
       long seed,
       Duration simulated,
       int statements,
-      Tally tally,
+      FaultTally tally,
       List<String> violations,
       String digest) {
     /** With a line of the same seed on which a party is greedy. */

@@ -19,7 +19,7 @@ public final class Simulator {
    *
    * @param time of the real clock
    */
-  public static Report run(Duration time, long first) {
+  public static SimulationReport run(Duration time, long first) {
     long deadlineNs = System.nanoTime() + time.toNanos();
     List<SeedRun.Result> results = new ArrayList<>();
     boolean holds = true;
@@ -28,12 +28,12 @@ public final class Simulator {
       holds = result.violations().isEmpty();
       results.add(result);
     }
-    return Report.of(results, true);
+    return SimulationReport.of(results, true);
   }
 
   /** Runs one seed; kinds of fault that it does not have are not missed. */
-  public static Report only(long seed) {
-    return Report.of(List.of(quietly(seed)), false);
+  public static SimulationReport only(long seed) {
+    return SimulationReport.of(List.of(quietly(seed)), false);
   }
 
   private static SeedRun.Result quietly(long seed) {

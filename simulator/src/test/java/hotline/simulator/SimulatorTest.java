@@ -49,7 +49,7 @@ class SimulatorTest {
 
   @Test
   void aRunInWhichSomeFaultNeverHappenedDoesNotHold() {
-    Report nothing = Simulator.run(Duration.ZERO, 1);
+    SimulationReport nothing = Simulator.run(Duration.ZERO, 1);
     assertThat(nothing.holds()).isFalse();
     assertThat(nothing.missing()).hasSize(Fault.values().length).contains("power cut");
   }

@@ -55,9 +55,9 @@ public final class LossSearch {
   private static List<Loss> everyPair(
       List<RecordedTrack> first,
       List<RecordedTrack> second,
-      BiFunction<Motion, Motion, Inside> judge) {
-    List<Motion> ones = first.stream().map(Motion::new).toList();
-    List<Motion> others = second.stream().map(Motion::new).toList();
+      BiFunction<MeasuredTrack, MeasuredTrack, Inside> judge) {
+    List<MeasuredTrack> ones = first.stream().map(MeasuredTrack::new).toList();
+    List<MeasuredTrack> others = second.stream().map(MeasuredTrack::new).toList();
     List<Loss> found = new ArrayList<>();
     for (int i = 0; i < ones.size(); i++) {
       for (int j = 0; j < others.size(); j++) {
@@ -67,7 +67,7 @@ public final class LossSearch {
     return List.copyOf(found);
   }
 
-  private static Inside instants(Motion one, Motion other, Minima minima) {
+  private static Inside instants(MeasuredTrack one, MeasuredTrack other, Minima minima) {
     Inside inside = new Inside();
     int i = 0;
     int j = 0;
@@ -87,7 +87,7 @@ public final class LossSearch {
     return inside;
   }
 
-  private static Inside throughout(Motion one, Motion other, Minima minima) {
+  private static Inside throughout(MeasuredTrack one, MeasuredTrack other, Minima minima) {
     Inside inside = new Inside();
     long fromUs = Math.max(one.timeUs(0), other.timeUs(0));
     long endUs = Math.min(one.timeUs(one.size() - 1), other.timeUs(other.size() - 1));

@@ -13,7 +13,7 @@ record Relative(long fromUs, long untilUs, RelativeMotion motion) {
   private static final Interval WHOLE = new Interval(0, 1);
 
   /** The motion between two times with no point of either strictly between them. */
-  static Relative between(Motion one, Motion other, long fromUs, long untilUs) {
+  static Relative between(MeasuredTrack one, MeasuredTrack other, long fromUs, long untilUs) {
     double[] start = apart(one, other, fromUs);
     double[] end = untilUs > fromUs ? apart(one, other, untilUs) : start;
     return new Relative(
@@ -31,7 +31,7 @@ record Relative(long fromUs, long untilUs, RelativeMotion motion) {
   }
 
   /** Three metres and one foot. */
-  private static double[] apart(Motion one, Motion other, long timeUs) {
+  private static double[] apart(MeasuredTrack one, MeasuredTrack other, long timeUs) {
     double[] a = new double[4];
     double[] b = new double[4];
     one.at(timeUs, a);

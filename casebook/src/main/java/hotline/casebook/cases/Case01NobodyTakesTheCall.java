@@ -1,8 +1,8 @@
 package hotline.casebook.cases;
 
-import hotline.casebook.play.Case;
 import hotline.casebook.play.DutyRoom;
 import hotline.casebook.play.Play;
+import hotline.casebook.play.Scenario;
 import hotline.casebook.play.Story;
 import hotline.node.api.AnswerWord;
 import hotline.node.api.MessageAlarm;
@@ -10,7 +10,7 @@ import hotline.node.api.MessageRequest;
 import java.time.Duration;
 import java.util.List;
 
-final class Case01NobodyTakesTheCall implements Case {
+final class Case01NobodyTakesTheCall implements Scenario {
   @Override
   public Story story() {
     return Story.of(

@@ -1,8 +1,8 @@
 package hotline.casebook.cases;
 
-import hotline.casebook.play.Case;
 import hotline.casebook.play.DutyRoom;
 import hotline.casebook.play.Play;
+import hotline.casebook.play.Scenario;
 import hotline.casebook.play.Story;
 import hotline.casebook.play.Task;
 import hotline.node.api.AnswerWord;
@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-final class Case02WrongPlace implements Case {
+final class Case02WrongPlace implements Scenario {
   /** 9 km north of Zurich. */
   private static final String PASSED = "47.539 N 8.548 E";
 

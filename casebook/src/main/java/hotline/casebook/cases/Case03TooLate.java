@@ -1,8 +1,8 @@
 package hotline.casebook.cases;
 
-import hotline.casebook.play.Case;
 import hotline.casebook.play.DutyRoom;
 import hotline.casebook.play.Play;
+import hotline.casebook.play.Scenario;
 import hotline.casebook.play.Story;
 import hotline.node.api.MessageKind;
 import hotline.node.api.MessageRequest;
@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-final class Case03TooLate implements Case {
+final class Case03TooLate implements Scenario {
   @Override
   public Story story() {
     return Story.of(

@@ -1,8 +1,8 @@
 package hotline.casebook.cases;
 
-import hotline.casebook.play.Case;
 import hotline.casebook.play.DutyRoom;
 import hotline.casebook.play.Play;
+import hotline.casebook.play.Scenario;
 import hotline.casebook.play.Story;
 import hotline.node.api.MessageAlarm;
 import hotline.node.api.MessageKind;
@@ -15,7 +15,7 @@ import hotline.text.Languages;
 import java.time.Duration;
 import java.util.List;
 
-final class Case04SuspendedOrNot implements Case {
+final class Case04SuspendedOrNot implements Scenario {
   @Override
   public Story story() {
     return Story.of(

@@ -1,8 +1,8 @@
 package hotline.casebook.cases;
 
-import hotline.casebook.play.Case;
 import hotline.casebook.play.DutyRoom;
 import hotline.casebook.play.Play;
+import hotline.casebook.play.Scenario;
 import hotline.casebook.play.Story;
 import hotline.node.api.MessageKind;
 import hotline.node.api.MessageRequest;
@@ -10,7 +10,7 @@ import hotline.node.api.Views;
 import java.util.ArrayList;
 import java.util.List;
 
-final class Case07NotHeard implements Case {
+final class Case07NotHeard implements Scenario {
   @Override
   public Story story() {
     return Story.beyondSoftware(

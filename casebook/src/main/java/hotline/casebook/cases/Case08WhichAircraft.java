@@ -1,10 +1,10 @@
 package hotline.casebook.cases;
 
 import hotline.airspace.Position;
-import hotline.casebook.play.Aircraft;
-import hotline.casebook.play.Case;
 import hotline.casebook.play.DutyRoom;
+import hotline.casebook.play.InventedAircraft;
 import hotline.casebook.play.Play;
+import hotline.casebook.play.Scenario;
 import hotline.casebook.play.Story;
 import hotline.node.api.AlertRequest;
 import hotline.node.api.AnswerWord;
@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-final class Case08WhichAircraft implements Case {
+final class Case08WhichAircraft implements Scenario {
   /** Bearing and miles from Zurich, flight level, track. */
   private static final Pattern DESCRIPTION =
       Pattern.compile("(\\d+)° ([\\d.]+) NM from Zurich, FL(\\d+), track (\\d+)");
@@ -43,17 +43,20 @@ final class Case08WhichAircraft implements Case {
     DutyRoom north = play.north();
     DutyRoom south = play.south();
     play.tell("North's radar shows five aircraft. Two of them are on opposite tracks at FL120.");
-    Aircraft airliner = new Aircraft("4b0001", Aircraft.fromZurich(20, 0), 120, 180, 300);
-    Aircraft patrol = new Aircraft("4b0002", Aircraft.fromZurich(2, 0), 120, 360, 300);
-    Aircraft otherPlace = new Aircraft("4b0003", Aircraft.fromZurich(22, 25), 120, 180, 300);
-    Aircraft otherLevel = new Aircraft("4b0004", airliner.place(), 140, 180, 300);
-    Aircraft otherTrack = new Aircraft("4b0005", airliner.place(), 110, 270, 300);
+    InventedAircraft airliner =
+        new InventedAircraft("4b0001", InventedAircraft.fromZurich(20, 0), 120, 180, 300);
+    InventedAircraft patrol =
+        new InventedAircraft("4b0002", InventedAircraft.fromZurich(2, 0), 120, 360, 300);
+    InventedAircraft otherPlace =
+        new InventedAircraft("4b0003", InventedAircraft.fromZurich(22, 25), 120, 180, 300);
+    InventedAircraft otherLevel = new InventedAircraft("4b0004", airliner.place(), 140, 180, 300);
+    InventedAircraft otherTrack = new InventedAircraft("4b0005", airliner.place(), 110, 270, 300);
     TrafficViews.Alert alert =
         north.radar().alertAmong(airliner, patrol, otherPlace, otherLevel, otherTrack);
 
     play.tell("North's officer presses “Warn South”.");
     play.decisiveMessageTo(south);
-    List<Aircraft> sky = north.radar().sky();
+    List<InventedAircraft> sky = north.radar().sky();
     String warning =
         north.sends(new AlertRequest.Warn(alert.number(), DutyRoom.DUTY, DutyRoom.OFFICER));
     String text = Objects.requireNonNull(south.message(warning).text());
@@ -62,7 +65,7 @@ final class Case08WhichAircraft implements Case {
             .matcher(text)
             .results()
             .flatMap(said -> sky.stream().filter(aircraft -> fits(aircraft, said)))
-            .map(Aircraft::address)
+            .map(InventedAircraft::address)
             .sorted()
             .toList();
     play.check(
@@ -80,9 +83,10 @@ final class Case08WhichAircraft implements Case {
   }
 
   /** Whether a crew could take a description for its own: within 3 NM, 1,000 ft and 20 degrees. */
-  private static boolean fits(Aircraft aircraft, MatchResult said) {
+  private static boolean fits(InventedAircraft aircraft, MatchResult said) {
     Position place =
-        Aircraft.fromZurich(Double.parseDouble(said.group(2)), Integer.parseInt(said.group(1)));
+        InventedAircraft.fromZurich(
+            Double.parseDouble(said.group(2)), Integer.parseInt(said.group(1)));
     int turn = Math.floorMod(aircraft.track() - Integer.parseInt(said.group(4)), 360);
     return aircraft.milesFrom(place) <= 3
         && Math.abs(aircraft.level() - Integer.parseInt(said.group(3))) <= 10

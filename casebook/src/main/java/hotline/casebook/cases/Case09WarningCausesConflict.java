@@ -1,9 +1,9 @@
 package hotline.casebook.cases;
 
-import hotline.casebook.play.Aircraft;
-import hotline.casebook.play.Case;
 import hotline.casebook.play.DutyRoom;
+import hotline.casebook.play.InventedAircraft;
 import hotline.casebook.play.Play;
+import hotline.casebook.play.Scenario;
 import hotline.casebook.play.Story;
 import hotline.casebook.play.Stuck;
 import hotline.casebook.play.Task;
@@ -13,7 +13,7 @@ import hotline.node.api.MessageKind;
 import java.time.Duration;
 import java.util.List;
 
-final class Case09WarningCausesConflict implements Case {
+final class Case09WarningCausesConflict implements Scenario {
   @Override
   public Story story() {
     return Story.of(
@@ -38,9 +38,11 @@ final class Case09WarningCausesConflict implements Case {
     DutyRoom north = play.north();
     DutyRoom south = play.south();
     play.tell("South's radar shows two aircraft head-on at FL300, and a third beside the first.");
-    Aircraft first = new Aircraft("4b0001", Play.ZURICH, 300, 360, 420);
-    Aircraft opposite = new Aircraft("4b0002", Aircraft.fromZurich(28, 0), 300, 180, 420);
-    Aircraft third = new Aircraft("4b0003", Aircraft.fromZurich(7, 90), 300, 360, 420);
+    InventedAircraft first = new InventedAircraft("4b0001", Play.ZURICH, 300, 360, 420);
+    InventedAircraft opposite =
+        new InventedAircraft("4b0002", InventedAircraft.fromZurich(28, 0), 300, 180, 420);
+    InventedAircraft third =
+        new InventedAircraft("4b0003", InventedAircraft.fromZurich(7, 90), 300, 360, 420);
     long alert = south.radar().alertAmong(first, opposite, third).number();
 
     List<AlertViews.Advice> advice = south.api().alert(alert).orElseThrow().advice();

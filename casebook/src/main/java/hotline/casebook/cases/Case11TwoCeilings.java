@@ -1,8 +1,8 @@
 package hotline.casebook.cases;
 
-import hotline.casebook.play.Case;
 import hotline.casebook.play.DutyRoom;
 import hotline.casebook.play.Play;
+import hotline.casebook.play.Scenario;
 import hotline.casebook.play.Story;
 import hotline.casebook.play.Task;
 import hotline.node.api.ImportApi;
@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 
-final class Case11TwoCeilings implements Case {
+final class Case11TwoCeilings implements Scenario {
   @Override
   public Story story() {
     return Story.of(

@@ -1,8 +1,8 @@
 package hotline.casebook.cases;
 
-import hotline.casebook.play.Case;
 import hotline.casebook.play.DutyRoom;
 import hotline.casebook.play.Play;
+import hotline.casebook.play.Scenario;
 import hotline.casebook.play.Story;
 import hotline.node.api.MessageAlarm;
 import hotline.node.api.MessageKind;
@@ -13,7 +13,7 @@ import hotline.node.api.Views;
 import java.time.Duration;
 import java.util.List;
 
-final class Case13LineDead implements Case {
+final class Case13LineDead implements Scenario {
   @Override
   public Story story() {
     return Story.of(

@@ -1,8 +1,8 @@
 package hotline.casebook.cases;
 
-import hotline.casebook.play.Case;
 import hotline.casebook.play.DutyRoom;
 import hotline.casebook.play.Play;
+import hotline.casebook.play.Scenario;
 import hotline.casebook.play.Story;
 import hotline.casebook.play.Task;
 import hotline.node.api.CaseRequest;
@@ -13,7 +13,7 @@ import hotline.node.api.Role;
 import hotline.node.api.Visitor;
 import java.util.List;
 
-final class Case14WrongLevel implements Case {
+final class Case14WrongLevel implements Scenario {
   @Override
   public Story story() {
     return Story.of(

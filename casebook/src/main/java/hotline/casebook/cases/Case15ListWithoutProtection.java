@@ -1,8 +1,8 @@
 package hotline.casebook.cases;
 
-import hotline.casebook.play.Case;
 import hotline.casebook.play.DutyRoom;
 import hotline.casebook.play.Play;
+import hotline.casebook.play.Scenario;
 import hotline.casebook.play.Story;
 import hotline.casebook.play.Task;
 import hotline.node.api.AnswerWord;
@@ -12,7 +12,7 @@ import hotline.node.api.ThirdPartyRequest;
 import java.time.Duration;
 import java.util.List;
 
-final class Case15ListWithoutProtection implements Case {
+final class Case15ListWithoutProtection implements Scenario {
   @Override
   public Story story() {
     return Story.beyondSoftware(

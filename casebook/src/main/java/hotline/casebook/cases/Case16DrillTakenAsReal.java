@@ -1,8 +1,8 @@
 package hotline.casebook.cases;
 
-import hotline.casebook.play.Case;
 import hotline.casebook.play.DutyRoom;
 import hotline.casebook.play.Play;
+import hotline.casebook.play.Scenario;
 import hotline.casebook.play.Story;
 import hotline.node.api.AnswerWord;
 import hotline.node.api.LineMode;
@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-final class Case16DrillTakenAsReal implements Case {
+final class Case16DrillTakenAsReal implements Scenario {
   private static final MessageRequest STOP =
       MessageRequest.Send.toAll(MessageKind.STOP, null, null);
 

@@ -24,7 +24,7 @@ public interface Audience {
   }
 
   /** The case is over; its nodes still run. */
-  default void ends(Outcome outcome) {}
+  default void ends(PlayResult outcome) {}
 
   /** The nodes are about to stop, also after a failure. */
   default void leaves() {}

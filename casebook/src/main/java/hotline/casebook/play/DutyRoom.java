@@ -209,7 +209,7 @@ public final class DutyRoom {
     radar = new Radar(play, machine);
   }
 
-  /** Only in a case that {@link Case#hasTraffic has traffic}. */
+  /** Only in a case that {@link Scenario#hasTraffic has traffic}. */
   public Radar radar() {
     return Objects.requireNonNull(radar);
   }

@@ -48,7 +48,7 @@ public final class Play {
   }
 
   /** Plays a case from the founding of its line to its end. */
-  public static Outcome of(Case played, Variation variation, long seed, Audience audience) {
+  public static PlayResult of(Scenario played, Variation variation, long seed, Audience audience) {
     return Simulator.withoutLog(() -> {
       try (World world = new World(new Seed(seed), 2)) {
         return new Play(world, variation, audience).run(played);
@@ -56,7 +56,7 @@ public final class Play {
     });
   }
 
-  private Outcome run(Case played) {
+  private PlayResult run(Scenario played) {
     try {
       String measured = "";
       try {
@@ -69,7 +69,7 @@ public final class Play {
       } catch (Stuck | Founding.Failed stuck) {
         failed.add("The play stopped: " + stuck.getMessage());
       }
-      Outcome outcome = new Outcome(variation, measured, checks, failed);
+      PlayResult outcome = new PlayResult(variation, measured, checks, failed);
       audience.ends(outcome);
       return outcome;
     } finally {
@@ -78,7 +78,7 @@ public final class Play {
     }
   }
 
-  private void found(Case played) {
+  private void found(Scenario played) {
     for (Machine each : world.machines()) {
       each.set("posts", List.of(DutyRoom.DUTY, DutyRoom.LIAISON));
       each.set("mode", audience.isExercise() ? "exercise" : "live");

@@ -29,7 +29,7 @@ public final class Radar {
   private final Play play;
   private final Machine machine;
   private final Receiver receiver;
-  private List<Aircraft> atStart = List.of();
+  private List<InventedAircraft> atStart = List.of();
   private Duration start = Duration.ZERO;
   private long reports;
 
@@ -48,7 +48,7 @@ public final class Radar {
   }
 
   /** Reports these aircraft from now on, and returns the node's first alert. */
-  public TrafficViews.Alert alertAmong(Aircraft... aircraft) {
+  public TrafficViews.Alert alertAmong(InventedAircraft... aircraft) {
     atStart = List.of(aircraft);
     start = play.now();
     var _ = machine.api().say(new TrafficRequest.RunFeed(FEED, true));
@@ -59,7 +59,7 @@ public final class Radar {
   }
 
   /** Where the aircraft truly are now. */
-  public List<Aircraft> sky() {
+  public List<InventedAircraft> sky() {
     return atStart.stream().map(each -> each.after(play.since(start))).toList();
   }
 
@@ -70,7 +70,7 @@ public final class Radar {
     play.later(EVERY, this::report);
   }
 
-  private String baseStationLine(Aircraft aircraft) {
+  private String baseStationLine(InventedAircraft aircraft) {
     String time = TIME.format(machine.clock().instant());
     return String.format(
         Locale.ROOT,

@@ -77,7 +77,7 @@ final class Backup {
       long entries = copyAndVerify(contents, copy);
       // A temporary file is for its owner alone.
       Path draft = Files.createTempFile(work.path(), "backup", null);
-      Archive.write(copy, draft);
+      BackupFile.write(copy, draft);
       Files.move(draft, file);
       WorkFolder.sync(parent);
       boolean hasRootKey = StoredFiles.exists(copy.resolve("keys/root.key"));

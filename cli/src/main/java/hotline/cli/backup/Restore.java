@@ -47,7 +47,7 @@ final class Restore {
       }
       try (WorkFolder work = WorkFolder.in(data)) {
         Path copy = Files.createDirectory(work.path().resolve("backup"));
-        Archive.unpack(backup, copy);
+        BackupFile.unpack(backup, copy);
         closeToOthers(copy);
         Contents contents = Contents.of(copy);
         long entries = contents.verifyRecord(copy);

@@ -85,9 +85,9 @@ final class AccountsChapter implements Chapter {
     demo.table(
         SideBySide.of(
             "North says",
-            List.of(Quarrel.account(seen, Names.NORTH)),
+            List.of(Quarrel.account(seen, DemoNames.NORTH)),
             "South says",
-            List.of(Quarrel.account(seen, Names.SOUTH))));
+            List.of(Quarrel.account(seen, DemoNames.SOUTH))));
     demo.say("What South holds of each thing that North brought:");
     Table table = new Table("entry", "North brought", "South says");
     for (String id : List.of(quarrel.volume(), quarrel.track(), claim)) {
@@ -121,10 +121,10 @@ final class AccountsChapter implements Chapter {
             demo.south(),
             "%s named %s at %s; %s answered UNABLE."
                 .formatted(
-                    Names.title(named.from()),
+                    DemoNames.title(named.from()),
                     pass.conflict().reference(),
                     Plain.time(named.signed()),
-                    Names.title(pass.conflict().toMove())));
+                    DemoNames.title(pass.conflict().toMove())));
     facts = List.of(declared, answered);
     sign(demo.south(), declared, null);
     sign(demo.north(), answered, null);
@@ -187,16 +187,16 @@ final class AccountsChapter implements Chapter {
   }
 
   @Override
-  public void check(DemoContext demo, Checks checks) {
+  public void check(DemoContext demo, DemoChecks checks) {
     boolean accounts = true;
     boolean views = true;
     boolean agreed = true;
     for (Side side : demo.sides()) {
       CaseViews.Incident seen = quarrel.at(side);
-      String north = Quarrel.account(seen, Names.NORTH);
+      String north = Quarrel.account(seen, DemoNames.NORTH);
       accounts &=
           north.contains(quarrel.pass().apart())
-              && Quarrel.account(seen, Names.SOUTH).equals(OTHERWISE);
+              && Quarrel.account(seen, DemoNames.SOUTH).equals(OTHERWISE);
       views &=
           held(seen, quarrel.volume(), "ACCEPTS", "")
               && held(seen, quarrel.track(), "DISPUTES", DISPUTED)
@@ -216,7 +216,7 @@ final class AccountsChapter implements Chapter {
         "the finding stands with South's dissent on both sides; South cannot take it back");
   }
 
-  private static final List<String> BOTH = List.of(Names.NORTH, Names.SOUTH);
+  private static final List<String> BOTH = List.of(DemoNames.NORTH, DemoNames.SOUTH);
 
   static List<String> signers(CaseViews.Motion motion) {
     return motion.signatures().stream().map(each -> each.by().party()).sorted().toList();
@@ -224,7 +224,7 @@ final class AccountsChapter implements Chapter {
 
   private static boolean held(CaseViews.Incident incident, String id, String word, String reason) {
     CaseViews.View view = view(incident, id);
-    return view.party().equals(Names.SOUTH)
+    return view.party().equals(DemoNames.SOUTH)
         && view.word().name().equals(word)
         && view.reason().equals(reason);
   }
@@ -235,7 +235,7 @@ final class AccountsChapter implements Chapter {
     return found.isPresent()
         && found.get().words().equals(FOUND)
         && found.get().signatures().stream()
-            .anyMatch(
-                each -> each.by().party().equals(Names.SOUTH) && DISSENT.equals(each.dissent()));
+            .anyMatch(each ->
+                each.by().party().equals(DemoNames.SOUTH) && DISSENT.equals(each.dissent()));
   }
 }

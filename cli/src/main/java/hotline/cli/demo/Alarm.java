@@ -75,7 +75,7 @@ final class Alarm {
             .formatted(Plain.list(posts.stream().map(Views.Watch::post).toList()), to.title()),
         Tone.CARE);
     demo.commentary().pause(Duration.ofSeconds(1));
-    to.mustSay("accept STOP", new MessageRequest.Accept(id, Names.DUTY, to.officer()));
+    to.mustSay("accept STOP", new MessageRequest.Accept(id, DemoNames.DUTY, to.officer()));
     to.mustSay(
         "answer STOP",
         new MessageRequest.Answer(id, RequestWords.read(AnswerWord.class, word), text));
@@ -87,7 +87,7 @@ final class Alarm {
     String lift =
         Objects.requireNonNull(from.mustSay("lift STOP", new MessageRequest.Lift(id)).id());
     to.await("the lifting arrives", lift, message -> id.equals(message.understood().lifts()));
-    to.mustSay("accept the lifting", new MessageRequest.Accept(lift, Names.DUTY, to.officer()));
+    to.mustSay("accept the lifting", new MessageRequest.Accept(lift, DemoNames.DUTY, to.officer()));
     from.await(
         "the lifting is accepted and confirmed",
         lift,

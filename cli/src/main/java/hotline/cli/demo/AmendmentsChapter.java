@@ -64,7 +64,7 @@ final class AmendmentsChapter implements Chapter {
   }
 
   /** What a side's officer makes of a notice that has to move. */
-  record Answered(String entity, List<Views.Conflict> conflicts, Flight.@Nullable ShiftBy by) {}
+  record Answered(String entity, List<Views.Conflict> conflicts, DemoFlight.@Nullable ShiftBy by) {}
 
   /**
    * A side's officer answers all conflicts that ask for it, a few at once: while the other side
@@ -114,7 +114,7 @@ final class AmendmentsChapter implements Chapter {
     return new Answered(
         entity,
         conflicts,
-        new Flight.ShiftBy(feet == null ? 0 : feet, seconds == null ? 0 : seconds));
+        new DemoFlight.ShiftBy(feet == null ? 0 : feet, seconds == null ? 0 : seconds));
   }
 
   /** Keeps what was answered, and tells the first few. */
@@ -122,7 +122,7 @@ final class AmendmentsChapter implements Chapter {
     if (answered == null) {
       throw new Failed(side.title() + " left a conflict unanswered.");
     }
-    Flight.ShiftBy by = answered.by();
+    DemoFlight.ShiftBy by = answered.by();
     Views.Conflict first = answered.conflicts().getFirst();
     if (by == null) {
       answered.conflicts().forEach(each -> unable.add(demo.pair(side, each)));
@@ -164,7 +164,7 @@ final class AmendmentsChapter implements Chapter {
   }
 
   @Override
-  public void check(DemoContext demo, Checks checks) {
+  public void check(DemoContext demo, DemoChecks checks) {
     Set<Pair> shown =
         ConflictsChapter.pairs(demo, demo.north(), demo.north().line().conflicts(false));
     checks.that(

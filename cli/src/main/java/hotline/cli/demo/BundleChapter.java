@@ -106,13 +106,13 @@ final class BundleChapter implements Chapter {
   }
 
   @Override
-  public void check(DemoContext demo, Checks checks) {
+  public void check(DemoContext demo, DemoChecks checks) {
     String keys = "the root key of %s is the one given";
     checks.that(
         exported.code() == 0
             && whole.code() == 0
-            && whole.output().contains(keys.formatted(Names.NORTH))
-            && whole.output().contains(keys.formatted(Names.SOUTH)),
+            && whole.output().contains(keys.formatted(DemoNames.NORTH))
+            && whole.output().contains(keys.formatted(DemoNames.SOUTH)),
         "the bundle holds for a process that had only the root keys");
     Map<String, String> inside = inside();
     String report = inside.getOrDefault("derived/report.html", "");
@@ -127,7 +127,7 @@ final class BundleChapter implements Chapter {
   }
 
   private boolean both(DemoContext demo, String report) {
-    return List.of(Names.NORTH, Names.SOUTH).stream()
+    return List.of(DemoNames.NORTH, DemoNames.SOUTH).stream()
         .map(party -> Quarrel.account(quarrel.at(demo.north()), party))
         .allMatch(report::contains);
   }

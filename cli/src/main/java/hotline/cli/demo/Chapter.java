@@ -16,5 +16,5 @@ interface Chapter {
   }
 
   /** Whether what came of it is right, as both nodes show it. */
-  void check(DemoContext demo, Checks checks);
+  void check(DemoContext demo, DemoChecks checks);
 }

@@ -106,7 +106,7 @@ final class ConflictsChapter implements Chapter {
           Plain.time(conflict.closestAt()),
           Plain.nauticalMiles(conflict.horizontalMm()) + ", " + Plain.feet(conflict.verticalFeet()),
           place == null ? Plain.NOTHING : place.text().toString(),
-          Names.title(conflict.toMove()));
+          DemoNames.title(conflict.toMove()));
     }
     return table;
   }
@@ -119,7 +119,7 @@ final class ConflictsChapter implements Chapter {
   }
 
   @Override
-  public void check(DemoContext demo, Checks checks) {
+  public void check(DemoContext demo, DemoChecks checks) {
     Set<Pair> losses = losses(demo);
     checks.that(
         pairs(demo, demo.north(), atNorth).containsAll(losses)
@@ -135,14 +135,14 @@ final class ConflictsChapter implements Chapter {
     return new Minima(terms.minimumHorizontalMm(), terms.minimumVerticalFeet());
   }
 
-  static List<RecordedTrack> tracks(List<Flight> flights) {
-    return flights.stream().map(Flight::asAmended).toList();
+  static List<RecordedTrack> tracks(List<DemoFlight> flights) {
+    return flights.stream().map(DemoFlight::asAmended).toList();
   }
 
   /** The pairs of flights that come inside the minima, flown as their notices say by now. */
   static Set<Pair> losses(DemoContext demo) {
-    List<Flight> north = List.copyOf(demo.flights(demo.north()).values());
-    List<Flight> south = List.copyOf(demo.flights(demo.south()).values());
+    List<DemoFlight> north = List.copyOf(demo.flights(demo.north()).values());
+    List<DemoFlight> south = List.copyOf(demo.flights(demo.south()).values());
     return LossSearch.continuous(tracks(north), tracks(south), minima(demo)).stream()
         .map(loss -> new Pair(north.get(loss.first()).entity(), south.get(loss.second()).entity()))
         .collect(Collectors.toSet());

@@ -16,7 +16,7 @@ final class DemoContext {
   private final Side south;
   private final Commentary commentary;
   private final Path scratch;
-  private final Map<String, Map<String, Flight>> flights = new TreeMap<>();
+  private final Map<String, Map<String, DemoFlight>> flights = new TreeMap<>();
 
   DemoContext(Side north, Side south, Commentary commentary, Path scratch) {
     this.north = north;
@@ -83,7 +83,7 @@ final class DemoContext {
   }
 
   /** The flights of one side by the entity of their notice, in the order of declaration. */
-  Map<String, Flight> flights(Side side) {
+  Map<String, DemoFlight> flights(Side side) {
     return Optional.ofNullable(flights.get(side.party())).orElseThrow();
   }
 

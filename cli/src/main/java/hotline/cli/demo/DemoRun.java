@@ -51,9 +51,9 @@ final class DemoRun implements AutoCloseable {
       Commentary commentary, SummaryChapter.Afterwards afterwards, Receiver receiver)
       throws IOException {
     Setup setup = Setup.of(folder, Setup.Addresses.free(), receiver.address());
-    start(Names.NORTH, Names.SOUTH);
-    Side north = side(Names.NORTH);
-    Side south = side(Names.SOUTH);
+    start(DemoNames.NORTH, DemoNames.SOUTH);
+    Side north = side(DemoNames.NORTH);
+    Side south = side(DemoNames.SOUTH);
     commentary.plain(
         "Two sides share the air over Switzerland and do not trust each other. Each runs its own");
     commentary.plain("server, here on your machine. Open both duty rooms and watch:");
@@ -63,7 +63,7 @@ final class DemoRun implements AutoCloseable {
     }
     commentary.plain("");
     if (afterwards == SummaryChapter.Afterwards.NODES_STAY) {
-      Audience.await(commentary, List.of(north, south));
+      DemoAudience.await(commentary, List.of(north, south));
     }
     DemoContext demo = new DemoContext(north, south, commentary, folder.resolve("scratch"));
     Quarrel quarrel = new Quarrel();

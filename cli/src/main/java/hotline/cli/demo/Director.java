@@ -5,11 +5,11 @@ import java.util.List;
 /** Plays the chapters one after another, each followed by its own check. */
 final class Director {
   private final DemoContext demo;
-  private final Checks checks;
+  private final DemoChecks checks;
 
   Director(DemoContext demo) {
     this.demo = demo;
-    this.checks = new Checks(demo.commentary());
+    this.checks = new DemoChecks(demo.commentary());
   }
 
   /** Plays all of it and returns the claims that did not hold; none is a success. */

@@ -44,7 +44,7 @@ final class FewFlightsChapter implements Chapter {
   @Override
   public void play(DemoContext demo) {
     Instant begin = Instant.now().plus(AHEAD).truncatedTo(ChronoUnit.MINUTES);
-    Recording recording = Recording.read();
+    SwissHours recording = SwissHours.read();
     for (Side side : demo.sides()) {
       List<RecordedTrack> all = recording.tracks(side.party(), begin);
       for (String callsign : (side == demo.north() ? NORTH : SOUTH)) {
@@ -107,7 +107,7 @@ final class FewFlightsChapter implements Chapter {
         .formatted(
             Plain.nauticalMiles(place.distanceMm()),
             COMPASS.get(eighth),
-            Names.title(String.valueOf(place.referencePoint())));
+            DemoNames.title(String.valueOf(place.referencePoint())));
   }
 
   @Override
@@ -120,7 +120,7 @@ final class FewFlightsChapter implements Chapter {
   }
 
   @Override
-  public void check(DemoContext demo, Checks checks) {
+  public void check(DemoContext demo, DemoChecks checks) {
     checks.that(
         met.equals(Set.of(NORTH.getFirst(), SOUTH.getFirst())) && moved && left == 0,
         "of the seven flights these two would meet, and one shift keeps them apart");

@@ -102,11 +102,12 @@ final class GroupChapter implements Chapter {
     if (!motion.vetoes().isEmpty()) {
       CaseViews.Veto veto = motion.vetoes().getFirst();
       return "%s [vetoed by %s, %s: %s]"
-          .formatted(words, Names.title(veto.by().party()), veto.scope(), veto.reason());
+          .formatted(words, DemoNames.title(veto.by().party()), veto.scope(), veto.reason());
     }
     return "%s [signed by %s]"
         .formatted(
-            words, Plain.list(AccountsChapter.signers(motion).stream().map(Names::title).toList()));
+            words,
+            Plain.list(AccountsChapter.signers(motion).stream().map(DemoNames::title).toList()));
   }
 
   /** North proposes something; South sees it. */
@@ -155,7 +156,7 @@ final class GroupChapter implements Chapter {
   }
 
   @Override
-  public void check(DemoContext demo, Checks checks) {
+  public void check(DemoContext demo, DemoChecks checks) {
     boolean vetoed = true;
     boolean agreed = true;
     boolean signed = true;
@@ -166,7 +167,7 @@ final class GroupChapter implements Chapter {
               .filter(each -> each.words().equals(WIDE))
               .flatMap(each -> each.vetoes().stream().findFirst())
               .filter(each ->
-                  each.by().party().equals(Names.SOUTH)
+                  each.by().party().equals(DemoNames.SOUTH)
                       && each.scope().equals(SCOPE)
                       && each.reason().equals(REASON))
               .isPresent();
@@ -187,6 +188,6 @@ final class GroupChapter implements Chapter {
   }
 
   private static boolean bySigned(CaseViews.Motion motion) {
-    return AccountsChapter.signers(motion).equals(List.of(Names.NORTH, Names.SOUTH));
+    return AccountsChapter.signers(motion).equals(List.of(DemoNames.NORTH, DemoNames.SOUTH));
   }
 }

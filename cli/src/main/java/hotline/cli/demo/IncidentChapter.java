@@ -46,7 +46,7 @@ final class IncidentChapter implements Chapter {
     demo.more(
         ("%s had answered UNABLE (%s). The flights are still ahead; from here on they "
                 + "count as flown.")
-            .formatted(Names.title(pass.conflict().toMove()), pass.conflict().reference()));
+            .formatted(DemoNames.title(pass.conflict().toMove()), pass.conflict().reference()));
     open(demo, pass);
     openVolume(demo, pass);
     handOverTrack(demo, pass);
@@ -183,7 +183,7 @@ final class IncidentChapter implements Chapter {
   }
 
   @Override
-  public void check(DemoContext demo, Checks checks) {
+  public void check(DemoContext demo, DemoChecks checks) {
     NearPass pass = quarrel.pass();
     boolean sameAtBoth = true;
     boolean volumeHolds = true;
@@ -193,7 +193,7 @@ final class IncidentChapter implements Chapter {
       sameAtBoth &=
           seen.from().equals(pass.from())
               && seen.to().equals(pass.until())
-              && seen.by().party().equals(Names.NORTH)
+              && seen.by().party().equals(DemoNames.NORTH)
               && seen.by().said().equals(entryOf(side, seen.by().id()).signed())
               && there(seen.place(), pass.place())
               && aboutBoth(seen, pass)

@@ -221,7 +221,7 @@ final class LiarsChapter implements Chapter {
   }
 
   @Override
-  public void check(DemoContext demo, Checks checks) {
+  public void check(DemoContext demo, DemoChecks checks) {
     checks.that(
         answerToSouth >= 400
             && rewritten.get().code() == 0

@@ -24,14 +24,14 @@ import java.util.stream.Stream;
  *
  * @param conflict of their notices, as North's node has it
  */
-record NearPass(Flight north, Flight south, Loss loss, Views.Conflict conflict) {
+record NearPass(DemoFlight north, DemoFlight south, Loss loss, Views.Conflict conflict) {
   /** What {@link LossSearch#continuous} may be off by. */
   private static final long TOLERANCE_MM = 35_000;
 
   /** The closest of all whose notices both stand. */
   static NearPass closest(DemoContext demo) {
-    List<Flight> north = List.copyOf(demo.flights(demo.north()).values());
-    List<Flight> south = List.copyOf(demo.flights(demo.south()).values());
+    List<DemoFlight> north = List.copyOf(demo.flights(demo.north()).values());
+    List<DemoFlight> south = List.copyOf(demo.flights(demo.south()).values());
     Map<Pair, Views.Conflict> conflicts = new HashMap<>();
     for (Views.Conflict each : demo.north().line().conflicts(false)) {
       conflicts.put(demo.pair(demo.north(), each), each);
@@ -42,8 +42,8 @@ record NearPass(Flight north, Flight south, Loss loss, Views.Conflict conflict) 
         .stream()
         .sorted(Comparator.comparingDouble(loss -> inMinima(loss, minima)))
         .flatMap(loss -> {
-          Flight one = north.get(loss.first());
-          Flight other = south.get(loss.second());
+          DemoFlight one = north.get(loss.first());
+          DemoFlight other = south.get(loss.second());
           Views.Conflict conflict = conflicts.get(new Pair(one.entity(), other.entity()));
           return conflict == null
               ? Stream.<NearPass>empty()

@@ -47,10 +47,10 @@ final class NoticesChapter implements Chapter {
     for (Side side : demo.sides()) {
       demo.more(
           "%s flies what was recorded from %s on;"
-              .formatted(side.title(), Plain.time(Recording.hour(side.party()))));
+              .formatted(side.title(), Plain.time(SwissHours.hour(side.party()))));
     }
     demo.more("both hours are moved to begin at " + Plain.time(begin) + ", over each other.");
-    Recording recording = Recording.read();
+    SwissHours recording = SwissHours.read();
     Map<Side, List<RecordedTrack>> tracks = new LinkedHashMap<>();
     demo.sides().forEach(side -> tracks.put(side, recording.tracks(side.party(), begin)));
     demo.commentary()
@@ -137,7 +137,7 @@ final class NoticesChapter implements Chapter {
   static void declare(Side side, RecordedTrack track) {
     NoticeRequest.Declare notice =
         new NoticeRequest.Declare(
-            null, Names.TRANSIT, label(track), AsTyped.volumes(volumes(track)), null);
+            null, DemoNames.TRANSIT, label(track), AsTyped.volumes(volumes(track)), null);
     Reply reply = side.line().say(notice);
     if (!reply.done() && !reply.code().equals("stale")) {
       throw new Failed(side.title() + " could not declare a flight: " + reply.sentence());
@@ -162,7 +162,7 @@ final class NoticesChapter implements Chapter {
       RecordedTrack track =
           Objects.requireNonNull(byLabel.get(Objects.requireNonNull(notice.label())));
       demo.flights(side)
-          .put(notice.entity(), new Flight(track, notice.entity(), notice.category(), null));
+          .put(notice.entity(), new DemoFlight(track, notice.entity(), notice.category(), null));
     }
   }
 
@@ -186,7 +186,7 @@ final class NoticesChapter implements Chapter {
   }
 
   @Override
-  public void check(DemoContext demo, Checks checks) {
+  public void check(DemoContext demo, DemoChecks checks) {
     boolean everyFlight = true;
     boolean coarse = true;
     for (Side side : demo.sides()) {

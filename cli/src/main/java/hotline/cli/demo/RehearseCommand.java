@@ -37,14 +37,14 @@ public final class RehearseCommand implements Callable<Integer> {
     Path folder = Files.createTempDirectory("hotline-rehearsal-");
     try (DemoRun run = DemoRun.open(folder, true)) {
       Setup setup = Setup.of(folder, Setup.Addresses.free(), null);
-      Side north = run.keep(inProcess(folder, Names.NORTH));
-      Side south = run.keep(inProcess(folder, Names.SOUTH));
+      Side north = run.keep(inProcess(folder, DemoNames.NORTH));
+      Side south = run.keep(inProcess(folder, DemoNames.SOUTH));
       Commentary silent =
           new Commentary(new Output(new PrintWriter(Writer.nullWriter()), false), true, false);
       DemoContext demo = new DemoContext(north, south, silent, folder.resolve("scratch"));
       new TermsChapter(setup).play(demo);
       north.mustSay(
-          "declare", SuspensionChapter.circle(Names.PATROL, SuspensionChapter.INSIDE, 60));
+          "declare", SuspensionChapter.circle(DemoNames.PATROL, SuspensionChapter.INSIDE, 60));
       Alarm.press(demo, south, null).acceptAndAnswer("ROGER", "Heard.");
       south.line().conflicts(true);
       pages(north.line());

@@ -49,8 +49,8 @@ final class Setup {
 
   /** Both folders; {@code receiver}: where each has a feed from, once it is started. */
   static Setup of(Path folder, Addresses addresses, @Nullable String receiver) throws IOException {
-    PartyFolder north = folder(folder, Names.NORTH, addresses, receiver);
-    PartyFolder south = folder(folder, Names.SOUTH, addresses, receiver);
+    PartyFolder north = folder(folder, DemoNames.NORTH, addresses, receiver);
+    PartyFolder south = folder(folder, DemoNames.SOUTH, addresses, receiver);
     north.add(south.export(List.of()).file());
     south.add(north.export(List.of()).file());
     south.join(north.found(LINE, RulesVersion.NEWEST).encoded().encode());
@@ -62,14 +62,14 @@ final class Setup {
       Path folder, String party, Addresses addresses, @Nullable String receiver)
       throws IOException {
     Path data = folder.resolve(party);
-    boolean hosts = party.equals(Names.NORTH);
+    boolean hosts = party.equals(DemoNames.NORTH);
     NodeConfigFile settings =
         NodeConfigFile.of(party)
             .with("listen", (hosts ? addresses.north() : addresses.south()).getAuthority())
-            .with("host", Names.NORTH)
+            .with("host", DemoNames.NORTH)
             .with("follow", hosts ? null : addresses.north().toString())
-            .with("peers", hosts ? Map.of(Names.SOUTH, addresses.south().toString()) : null)
-            .with("posts", List.of(Names.DUTY, Names.SUPERVISOR));
+            .with("peers", hosts ? Map.of(DemoNames.SOUTH, addresses.south().toString()) : null)
+            .with("posts", List.of(DemoNames.DUTY, DemoNames.SUPERVISOR));
     if (receiver != null) {
       settings =
           settings.over(

@@ -50,7 +50,7 @@ final class Side implements AutoCloseable {
 
   /** The party's name as people write it. */
   String title() {
-    return Names.title(party);
+    return DemoNames.title(party);
   }
 
   Path data() {

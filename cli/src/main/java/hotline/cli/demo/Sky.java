@@ -5,7 +5,7 @@ import hotline.traffic.Loss;
 import hotline.traffic.LossSearch;
 import hotline.traffic.RecordedTrack;
 import hotline.traffic.TrackPoint;
-import hotline.traffic.report.Limits;
+import hotline.traffic.report.AircraftLimits;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -42,9 +42,9 @@ final class Sky {
   private final List<Loss> losses;
 
   /** With the folded hour beginning at 0 µs since 1970. */
-  Sky(Recording recording) {
-    north = recording.tracks(Names.NORTH, Instant.EPOCH);
-    south = recording.tracks(Names.SOUTH, Instant.EPOCH);
+  Sky(SwissHours recording) {
+    north = recording.tracks(DemoNames.NORTH, Instant.EPOCH);
+    south = recording.tracks(DemoNames.SOUTH, Instant.EPOCH);
     losses = LossSearch.continuous(north, south, MINIMA);
   }
 
@@ -121,7 +121,7 @@ final class Sky {
             time,
             track.callsign(),
             at.get().heightFt(),
-            Math.hypot(north, east) * Limits.KNOTS_PER_MPS,
+            Math.hypot(north, east) * AircraftLimits.KNOTS_PER_MPS,
             (Math.toDegrees(Math.atan2(east, north)) + 360) % 360,
             at.get().latNanodegrees() * 1e-9,
             at.get().lngNanodegrees() * 1e-9,

@@ -66,7 +66,7 @@ final class StopChapter implements Chapter {
   }
 
   @Override
-  public void check(DemoContext demo, Checks checks) {
+  public void check(DemoContext demo, DemoChecks checks) {
     Alarm one = first.orElseThrow();
     Alarm two = second.orElseThrow();
     checks.that(

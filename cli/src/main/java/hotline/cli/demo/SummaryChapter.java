@@ -59,8 +59,8 @@ final class SummaryChapter implements Chapter {
     kinds.forEach((kind, counts) ->
         table.row(
             kind,
-            Plain.count(counts.getOrDefault(Names.NORTH, 0L)),
-            Plain.count(counts.getOrDefault(Names.SOUTH, 0L))));
+            Plain.count(counts.getOrDefault(DemoNames.NORTH, 0L)),
+            Plain.count(counts.getOrDefault(DemoNames.SOUTH, 0L))));
     demo.say(
         "The record has %s entries, %s confirmed by both:"
             .formatted(
@@ -164,7 +164,7 @@ final class SummaryChapter implements Chapter {
   }
 
   @Override
-  public void check(DemoContext demo, Checks checks) {
+  public void check(DemoContext demo, DemoChecks checks) {
     Both both = Patience.until("both records come to one size", () -> both(demo));
     checks.that(
         both.recordsAreEqual(),

@@ -61,8 +61,9 @@ final class SuspensionChapter implements Chapter {
                 PartyState.SUSPENDED, null, null, "Suspended after the incident of today."));
     Views.PartyStatus south =
         Patience.until(
-            "North sees South's suspension", () -> status(demo.north(), Names.SOUTH, "SUSPENDED"));
-    suspendedAtNorth = status(demo.north(), Names.NORTH, "IN_FORCE").isPresent();
+            "North sees South's suspension",
+            () -> status(demo.north(), DemoNames.SOUTH, "SUSPENDED"));
+    suspendedAtNorth = status(demo.north(), DemoNames.NORTH, "IN_FORCE").isPresent();
     demo.say(
         "South says: suspended since "
             + Plain.time(south.effective())
@@ -78,7 +79,7 @@ final class SuspensionChapter implements Chapter {
 
   private void tryThings(DemoContext demo) {
     Side north = demo.north();
-    refused = north.line().say(circle(Names.TRANSIT, INSIDE, 120));
+    refused = north.line().say(circle(DemoNames.TRANSIT, INSIDE, 120));
     tell(demo, "North declares a new flight", refused);
     String one = demo.flights(north).keySet().iterator().next();
     ended = north.line().say(new NoticeRequest.ChangeState(one, NoticeStatus.ENDED));
@@ -114,7 +115,7 @@ final class SuspensionChapter implements Chapter {
             "accept the offer",
             new StatusRequest.Decide(secondOffer, StatusRequest.Verb.ACCEPT, ""));
     awaitOffer(demo.south(), secondOffer, "ACCEPTED");
-    for (String party : List.of(Names.NORTH, Names.SOUTH)) {
+    for (String party : List.of(DemoNames.NORTH, DemoNames.SOUTH)) {
       Patience.until(
           "both see " + party + " in force on the condition",
           () ->
@@ -129,7 +130,8 @@ final class SuspensionChapter implements Chapter {
 
   private static String offer(DemoContext demo) {
     Views.Condition condition =
-        new Views.Condition(WORDS, List.of(new Views.Condition.Rule(Names.PATROL, Names.ZONE)));
+        new Views.Condition(
+            WORDS, List.of(new Views.Condition.Rule(DemoNames.PATROL, DemoNames.ZONE)));
     Reply reply =
         demo.south()
             .mustSay(
@@ -138,7 +140,8 @@ final class SuspensionChapter implements Chapter {
     Views.Offer offer = awaitOffer(demo.north(), id, "OPEN");
     demo.say(
         "South offers to restore: \"%s\" (category %s in zone %s; lapses %s)"
-            .formatted(offer.words(), Names.PATROL, Names.ZONE, Plain.time(offer.lapses())));
+            .formatted(
+                offer.words(), DemoNames.PATROL, DemoNames.ZONE, Plain.time(offer.lapses())));
     return id;
   }
 
@@ -152,8 +155,8 @@ final class SuspensionChapter implements Chapter {
   }
 
   private void declareUnderCondition(DemoContext demo) {
-    coveredNotice = declare(demo, Names.PATROL, INSIDE);
-    String outside = declare(demo, Names.TRANSIT, OUTSIDE);
+    coveredNotice = declare(demo, DemoNames.PATROL, INSIDE);
+    String outside = declare(demo, DemoNames.TRANSIT, OUTSIDE);
     uncoveredNotice = outside;
     demo.south()
         .mustSay(
@@ -183,7 +186,7 @@ final class SuspensionChapter implements Chapter {
   private static String coverage(Views.Covered covered) {
     return "%s's condition: %s (%s)"
         .formatted(
-            Names.title(covered.party()),
+            DemoNames.title(covered.party()),
             covered.covered() ? "covered" : "NOT covered",
             covered.why());
   }
@@ -211,7 +214,7 @@ final class SuspensionChapter implements Chapter {
   }
 
   @Override
-  public void check(DemoContext demo, Checks checks) {
+  public void check(DemoContext demo, DemoChecks checks) {
     checks.that(
         suspendedAtNorth && refused != null && !refused.done() && ended != null && ended.done(),
         "while suspended a new notice was refused, ending one and a line check passed");
@@ -227,7 +230,7 @@ final class SuspensionChapter implements Chapter {
     boolean disputed =
         demo.north().line().notice(Optional.ofNullable(uncoveredNotice).orElse("")).stream()
             .flatMap(notice -> notice.disputes().stream())
-            .anyMatch(each -> each.party().equals(Names.SOUTH));
+            .anyMatch(each -> each.party().equals(DemoNames.SOUTH));
     checks.that(disputed, "South's dispute stands with the notice at North");
   }
 

@@ -103,7 +103,7 @@ final class TamperingChapter implements Chapter {
   }
 
   @Override
-  public void check(DemoContext demo, Checks checks) {
+  public void check(DemoContext demo, DemoChecks checks) {
     Program.Ran edited = run(COPY);
     boolean named =
         edited.output().toLowerCase(Locale.ROOT).matches("(?s).*\\bentry " + index + "\\b.*");

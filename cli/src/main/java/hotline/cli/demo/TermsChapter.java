@@ -45,10 +45,16 @@ final class TermsChapter implements Chapter {
   @Override
   public void play(DemoContext demo) {
     demo.say("They have met and exchanged party files. Compared by voice:");
-    setup.fingerprints().forEach((party, print) -> demo.more(Names.title(party) + "  " + print));
+    setup
+        .fingerprints()
+        .forEach((party, print) -> demo.more(DemoNames.title(party) + "  " + print));
     Terms terms =
         FirstTerms.draft(
-                Names.NORTH, setup.parties(), List.of(Names.PATROL, Names.TRANSIT), ZONES, POINTS)
+                DemoNames.NORTH,
+                setup.parties(),
+                List.of(DemoNames.PATROL, DemoNames.TRANSIT),
+                ZONES,
+                POINTS)
             .draft()
             .set(Frequency.CLAUSE, GUARD)
             .build();
@@ -69,7 +75,7 @@ final class TermsChapter implements Chapter {
     demo.sides().forEach(side -> awaitTerms(side, hash, "IN_FORCE"));
     demo.say("South signs the same bytes: in force on both sides.", Tone.GOOD);
     for (Side side : demo.sides()) {
-      for (String post : List.of(Names.DUTY, Names.SUPERVISOR)) {
+      for (String post : List.of(DemoNames.DUTY, DemoNames.SUPERVISOR)) {
         side.mustSay("take the watch", new WatchRequest.Take(post, side.officer()));
       }
       side.mustSay(
@@ -113,14 +119,14 @@ final class TermsChapter implements Chapter {
   }
 
   @Override
-  public void check(DemoContext demo, Checks checks) {
+  public void check(DemoContext demo, DemoChecks checks) {
     TermsViews.Terms north = demo.north().line().terms().getFirst();
     TermsViews.Terms south = demo.south().line().terms().getFirst();
     checks.that(
         north.hash().equals(south.hash())
             && north.state() == TermsState.IN_FORCE
             && south.state() == TermsState.IN_FORCE
-            && List.copyOf(north.signedBy()).containsAll(List.of(Names.NORTH, Names.SOUTH)),
+            && List.copyOf(north.signedBy()).containsAll(List.of(DemoNames.NORTH, DemoNames.SOUTH)),
         "the same terms are in force on both sides, signed by both");
     boolean both = true;
     for (Side side : demo.sides()) {

@@ -55,7 +55,7 @@ final class TrafficChapter implements Chapter {
 
   @Override
   public void play(DemoContext demo) {
-    Sky sky = new Sky(Recording.read());
+    Sky sky = new Sky(SwissHours.read());
     long beginUs = sky.bestUs();
     for (Side side : demo.sides()) {
       side.mustSay("start its feed", new TrafficRequest.RunFeed(FEED, true));
@@ -76,7 +76,8 @@ final class TrafficChapter implements Chapter {
     warn(demo, sky, beginUs, start);
     for (Side side : demo.sides()) {
       List<Long> all = side.line().alerts(true).stream().map(TrafficViews.Alert::number).toList();
-      side.mustSay("accept the alerts", new AlertRequest.Accept(all, Names.DUTY, side.officer()));
+      side.mustSay(
+          "accept the alerts", new AlertRequest.Accept(all, DemoNames.DUTY, side.officer()));
       side.mustSay("stop its feed", new TrafficRequest.RunFeed(FEED, false));
     }
   }
@@ -165,15 +166,17 @@ final class TrafficChapter implements Chapter {
     long pressedNs = System.nanoTime();
     String id =
         north.saidId(
-            "warn of an alert", new AlertRequest.Warn(alert.number(), Names.DUTY, north.officer()));
+            "warn of an alert",
+            new AlertRequest.Warn(alert.number(), DemoNames.DUTY, north.officer()));
     Views.Message received =
         south.await("WARNING alarms", id, each -> each.alarm() == MessageAlarm.UNACCEPTED);
     long tookMs = (System.nanoTime() - pressedNs) / 1_000_000;
     demo.say("North's officer presses WARNING on it; South hears:", Tone.BAD);
     demo.more(Plain.text(received.text()));
     demo.more("South's node raised the alarm " + tookMs + " ms after the key press.");
-    again = north.line().say(new AlertRequest.Warn(alert.number(), Names.DUTY, north.officer()));
-    south.mustSay("accept WARNING", new MessageRequest.Accept(id, Names.DUTY, south.officer()));
+    again =
+        north.line().say(new AlertRequest.Warn(alert.number(), DemoNames.DUTY, north.officer()));
+    south.mustSay("accept WARNING", new MessageRequest.Accept(id, DemoNames.DUTY, south.officer()));
     warning = id;
     Patience.until(
         "North sees who accepted",
@@ -188,11 +191,11 @@ final class TrafficChapter implements Chapter {
     return List.of(
         ("Live traffic: North's screen warns of two aircraft %d s before they come too "
                 + "close. North presses WARNING; South's officer accepts it.")
-            .formatted(recordedS.getOrDefault(Names.NORTH, 0L)));
+            .formatted(recordedS.getOrDefault(DemoNames.NORTH, 0L)));
   }
 
   @Override
-  public void check(DemoContext demo, Checks checks) {
+  public void check(DemoContext demo, DemoChecks checks) {
     boolean both = true;
     for (Side side : demo.sides()) {
       both &= recordedS.getOrDefault(side.party(), 0L) >= LEAD_S;

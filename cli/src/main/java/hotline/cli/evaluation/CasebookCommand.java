@@ -5,7 +5,7 @@ import hotline.casebook.Casebook.Result;
 import hotline.casebook.Casebook.Verdict;
 import hotline.casebook.Reading;
 import hotline.casebook.play.Audience;
-import hotline.casebook.play.Outcome;
+import hotline.casebook.play.PlayResult;
 import hotline.cli.client.FileException;
 import hotline.cli.command.ExitCode;
 import hotline.cli.print.Output;
@@ -125,7 +125,7 @@ public final class CasebookCommand implements Callable<Integer> {
     output.line(
         "%2d  %-32s%s".formatted(result.number(), result.story().title(), result.verdict().words()),
         tone);
-    for (Outcome outcome : result.outcomes()) {
+    for (PlayResult outcome : result.outcomes()) {
       String variation =
           result.outcomes().size() == 1 ? "" : "%-20s".formatted(outcome.variation().words());
       output.line("    " + variation + outcome.measured());

@@ -68,7 +68,7 @@ public final class DecodeCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    Decoded decoded = TrafficFiles.read(file, this::decode);
+    DecodedTable decoded = TrafficFiles.read(file, this::decode);
     if (json) {
       Counts counts = new Counts(decoded.rows(), decoded.rejects());
       spec.commandLine().getOut().println(JsonMapper.shared().writeValueAsString(counts));
@@ -83,12 +83,12 @@ public final class DecodeCommand implements Callable<Integer> {
     return 0;
   }
 
-  private Decoded decode(RecordingFile open) throws IOException {
+  private DecodedTable decode(RecordingFile open) throws IOException {
     if (out != null && Files.exists(out) && Files.isSameFile(file, out)) {
       throw new FileException(out + " is the file that is read. Give --out another name.");
     }
     boolean capture = open.isCapture();
-    Decoded decoded = new Decoded(open);
+    DecodedTable decoded = new DecodedTable(open);
     TrafficFiles.write(
         out,
         table -> {

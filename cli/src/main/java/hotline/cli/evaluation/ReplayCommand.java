@@ -11,12 +11,12 @@ import hotline.traffic.csv.CsvColumns;
 import hotline.traffic.csv.RecordingReader;
 import hotline.traffic.watch.Alert;
 import hotline.traffic.watch.Cause;
-import hotline.traffic.watch.Coverage;
 import hotline.traffic.watch.Flight;
 import hotline.traffic.watch.Fold;
 import hotline.traffic.watch.PairLoss;
 import hotline.traffic.watch.Recording;
 import hotline.traffic.watch.Replay;
+import hotline.traffic.watch.ReplayCoverage;
 import hotline.traffic.watch.Score;
 import java.math.BigDecimal;
 import java.nio.file.Path;
@@ -65,7 +65,7 @@ public final class ReplayCommand implements Callable<Integer> {
       names = "--minima",
       paramLabel = "NM,FT",
       defaultValue = "5nm,1000ft",
-      converter = Typed.OfMinima.class,
+      converter = WatchArguments.OfMinima.class,
       description = "How near aircraft may come (default: ${DEFAULT-VALUE}).")
   private Minima minima = new Minima(9_260_000, 1_000);
 
@@ -73,7 +73,7 @@ public final class ReplayCommand implements Callable<Integer> {
       names = "--lookahead",
       paramLabel = "TIME",
       defaultValue = "120s",
-      converter = Typed.OfLookAhead.class,
+      converter = WatchArguments.OfLookAhead.class,
       description = "How far ahead is predicted, 10s to 600s (default: ${DEFAULT-VALUE}).")
   private int lookAheadS = 120;
 
@@ -81,7 +81,7 @@ public final class ReplayCommand implements Callable<Integer> {
       names = "--above",
       paramLabel = "FT",
       defaultValue = "-2000ft",
-      converter = Typed.OfHeight.class,
+      converter = WatchArguments.OfHeight.class,
       description = "Only aircraft strictly above this pressure height (default: all).")
   private int aboveFt = -2_000;
 
@@ -118,7 +118,7 @@ public final class ReplayCommand implements Callable<Integer> {
       int aircraft,
       long rows,
       Map<Recording.Reject, Long> rejects,
-      Coverage coverage,
+      ReplayCoverage coverage,
       double hours,
       int losses,
       int pairs,
@@ -148,7 +148,7 @@ public final class ReplayCommand implements Callable<Integer> {
 
   private int replay() {
     Recording recording = read();
-    Coverage coverage = coverage(recording);
+    ReplayCoverage coverage = coverage(recording);
     Replay replay =
         Replay.of(recording, new Replay.Settings(minima, lookAheadS, aboveFt, declared));
     TrafficFiles.write(
@@ -189,8 +189,8 @@ public final class ReplayCommand implements Callable<Integer> {
   }
 
   /** Refuses a recording whose losses would go unseen. */
-  private Coverage coverage(Recording recording) {
-    Coverage coverage = Coverage.of(recording);
+  private ReplayCoverage coverage(Recording recording) {
+    ReplayCoverage coverage = ReplayCoverage.of(recording);
     long rows = recording.flights().stream().mapToLong(Flight::size).sum();
     if (rows > 0 && 2 * coverage.rowsWithoutHeight() >= rows) {
       throw new RefusedException(
@@ -233,7 +233,7 @@ public final class ReplayCommand implements Callable<Integer> {
     return BigDecimal.valueOf(us, 6).stripTrailingZeros().toPlainString();
   }
 
-  private void print(Recording recording, Coverage coverage, Replay replay) {
+  private void print(Recording recording, ReplayCoverage coverage, Replay replay) {
     Map<String, Long> causes = new TreeMap<>();
     for (Cause cause : Cause.values()) {
       long count = replay.alerts().stream().filter(each -> each.cause() == cause).count();

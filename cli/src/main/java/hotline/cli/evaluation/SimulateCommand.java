@@ -4,7 +4,7 @@ import hotline.cli.command.ExitCode;
 import hotline.cli.print.Output;
 import hotline.cli.print.Output.Tone;
 import hotline.cli.print.Table;
-import hotline.simulator.Report;
+import hotline.simulator.SimulationReport;
 import hotline.simulator.Simulator;
 import java.time.Duration;
 import java.util.Optional;
@@ -75,7 +75,7 @@ public final class SimulateCommand implements Callable<Integer> {
     Output output =
         new Output(spec.commandLine().getOut(), Output.terminalWantsColour(System.getenv()));
     Long one = only;
-    Report report = one == null ? Simulator.run(time, seed) : Simulator.only(one);
+    SimulationReport report = one == null ? Simulator.run(time, seed) : Simulator.only(one);
     if (json) {
       spec.commandLine().getOut().println(JSON.writeValueAsString(report));
     } else {
@@ -84,7 +84,7 @@ public final class SimulateCommand implements Callable<Integer> {
     return report.holds() ? ExitCode.DONE : ExitCode.REFUSED;
   }
 
-  private static void print(Output output, Report report) {
+  private static void print(Output output, SimulationReport report) {
     Table table = new Table("SEEDS", "SIMULATED", "STATEMENTS", "VIOLATIONS");
     table.row(
         String.valueOf(report.seeds()),

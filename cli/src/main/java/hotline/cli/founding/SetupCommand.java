@@ -178,13 +178,13 @@ public final class SetupCommand implements Callable<Integer> {
     }
     NodeConfig config = settings.complete(data);
     PartyFolder folder = PartyFolder.open(config);
-    Exchange exchange = new Exchange(config, folder, dialog, phrases);
+    FileExchange exchange = new FileExchange(config, folder, dialog, phrases);
     Map<Path, byte[]> given = new LinkedHashMap<>();
     files.forEach(file -> given.put(file, node.bytes(file)));
     return config.isHost() ? admit(config, exchange, given) : join(config, exchange, given);
   }
 
-  private SetupResult admit(NodeConfig config, Exchange exchange, Map<Path, byte[]> given)
+  private SetupResult admit(NodeConfig config, FileExchange exchange, Map<Path, byte[]> given)
       throws IOException {
     LineFile line = exchange.admit(given, name);
     byte[] bytes = line.encode();
@@ -211,7 +211,7 @@ public final class SetupCommand implements Callable<Integer> {
         config.party(), List.of(), file.toString(), LineFolder.fingerprint(bytes), next);
   }
 
-  private SetupResult join(NodeConfig config, Exchange exchange, Map<Path, byte[]> given)
+  private SetupResult join(NodeConfig config, FileExchange exchange, Map<Path, byte[]> given)
       throws IOException {
     if (given.size() > 1) {
       throw node.usage("Give one file: the line file of the host, " + config.hostParty() + ".");

@@ -4,7 +4,7 @@ import hotline.line.sheet.Sheet;
 import hotline.line.sheet.SheetResult;
 import hotline.line.terms.SheetClause;
 import hotline.line.terms.Terms;
-import hotline.node.base.Times;
+import hotline.node.base.Micros;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -110,7 +110,7 @@ public final class SheetEdit {
    * @throws IllegalArgumentException with a sentence for each clause that cannot stand
    */
   public Terms terms(Instant now) {
-    return switch (sheet.fill(values, Times.micros(now))) {
+    return switch (sheet.fill(values, Micros.of(now))) {
       case SheetResult.Good(Terms terms) -> terms;
       case SheetResult.Bad(List<SheetResult.Wrong> wrong) ->
           throw new IllegalArgumentException(

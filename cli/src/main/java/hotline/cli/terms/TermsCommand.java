@@ -203,7 +203,7 @@ public final class TermsCommand {
               paramLabel = "FILE",
               description = "Terms of another line, from its terms save.")
           @Nullable Path like,
-      @Mixin Clauses clauses) {
+      @Mixin TypedClauses clauses) {
     if ((categories == null) == (like == null)) {
       throw node.usage("Give the categories with --category NAME, or terms with --like FILE.");
     }
@@ -236,7 +236,7 @@ public final class TermsCommand {
       @Option(names = "--out", required = true, paramLabel = "FILE") Path out,
       @Option(names = "--category", paramLabel = "NAME", description = "One more; repeat.")
           @Nullable List<String> categories,
-      @Mixin Clauses clauses,
+      @Mixin TypedClauses clauses,
       @Option(names = "--third-party", paramLabel = "NAME=TITLE", description = "Repeat.")
           @Nullable List<String> thirdParties,
       @Option(

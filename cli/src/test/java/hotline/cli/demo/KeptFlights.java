@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
  */
 final class KeptFlights {
   /** What the default terms allow. */
-  private static final List<Flight.ShiftBy> ALLOWED = allowed();
+  private static final List<DemoFlight.ShiftBy> ALLOWED = allowed();
 
   private static final Instant ANY_BEGIN = Instant.parse("2026-11-22T15:00:00Z");
 
@@ -52,7 +52,7 @@ final class KeptFlights {
     after =
         WholeRecord.entries(south).stream()
             .filter(each -> each.kind().equals(Kind.STATUS.word()))
-            .filter(each -> each.party().equals(Names.SOUTH))
+            .filter(each -> each.party().equals(DemoNames.SOUTH))
             .skip(1)
             .findFirst()
             .orElseThrow()
@@ -70,8 +70,8 @@ final class KeptFlights {
 
   /** Judges what the demo left in {@code kept}. */
   static void check(Path kept) {
-    try (Side north = Side.start(Names.NORTH, kept.resolve(Names.NORTH));
-        Side south = Side.start(Names.SOUTH, kept.resolve(Names.SOUTH))) {
+    try (Side north = Side.start(DemoNames.NORTH, kept.resolve(DemoNames.NORTH));
+        Side south = Side.start(DemoNames.SOUTH, kept.resolve(DemoNames.SOUTH))) {
       KeptFlights flights = new KeptFlights(north, south);
       Map<String, Declared> ours = flights.declared(north);
       Map<String, Declared> theirs = flights.declared(south);
@@ -113,8 +113,8 @@ final class KeptFlights {
       assertThat(holds(then, track)).as(notice.reference()).isTrue();
       assertThat(openings.opensTo(entity, 1, NoticesChapter.volumes(track))).isTrue();
       if (now.version() == 2) {
-        Flight.ShiftBy by = by(then, moved);
-        RecordedTrack flown = new Flight(track, entity, now.category(), by).asAmended();
+        DemoFlight.ShiftBy by = by(then, moved);
+        RecordedTrack flown = new DemoFlight(track, entity, now.category(), by).asAmended();
         assertThat(ALLOWED).contains(by);
         assertThat(PlainVolume.same(shifted(then, by), moved)).isTrue();
         assertThat(openings.opensTo(entity, 2, NoticesChapter.volumes(flown))).isTrue();
@@ -128,7 +128,7 @@ final class KeptFlights {
 
   /** A side's recorded flights by the label of their notices, at the time that these are for. */
   private static Map<String, RecordedTrack> tracks(Side side, Views.Notice one) {
-    Recording recording = Recording.read();
+    SwissHours recording = SwissHours.read();
     RecordedTrack track =
         recording.tracks(side.party(), ANY_BEGIN).stream()
             .filter(each -> NoticesChapter.label(each).equals(one.label()))
@@ -218,25 +218,25 @@ final class KeptFlights {
     }
   }
 
-  private static List<Flight.ShiftBy> allowed() {
-    List<Flight.ShiftBy> all = new ArrayList<>();
+  private static List<DemoFlight.ShiftBy> allowed() {
+    List<DemoFlight.ShiftBy> all = new ArrayList<>();
     for (int feet = 500; feet <= 2_000; feet += 500) {
-      all.addAll(List.of(new Flight.ShiftBy(feet, 0), new Flight.ShiftBy(-feet, 0)));
+      all.addAll(List.of(new DemoFlight.ShiftBy(feet, 0), new DemoFlight.ShiftBy(-feet, 0)));
     }
     for (int seconds = 60; seconds <= 600; seconds += 60) {
-      all.addAll(List.of(new Flight.ShiftBy(0, seconds), new Flight.ShiftBy(0, -seconds)));
+      all.addAll(List.of(new DemoFlight.ShiftBy(0, seconds), new DemoFlight.ShiftBy(0, -seconds)));
     }
     return all;
   }
 
   /** By how much the first volume of a notice has moved. */
-  private static Flight.ShiftBy by(List<PlainVolume> then, List<PlainVolume> now) {
-    return new Flight.ShiftBy(
+  private static DemoFlight.ShiftBy by(List<PlainVolume> then, List<PlainVolume> now) {
+    return new DemoFlight.ShiftBy(
         now.getFirst().floor() - then.getFirst().floor(),
         (now.getFirst().startUs() - then.getFirst().startUs()) / 1_000_000);
   }
 
-  private static List<PlainVolume> shifted(List<PlainVolume> volumes, Flight.ShiftBy by) {
+  private static List<PlainVolume> shifted(List<PlainVolume> volumes, DemoFlight.ShiftBy by) {
     return volumes.stream()
         .map(volume -> volume.shifted(by.seconds() * 1_000_000, by.feet()))
         .toList();

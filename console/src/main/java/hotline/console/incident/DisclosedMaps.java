@@ -26,7 +26,7 @@ public final class DisclosedMaps {
         if (proven && each.volume() != null && each.by().party().equals(account.party())) {
           Views.Volume volume = each.volume();
           disclosed.put(
-              Timeline.label(incident.exhibits(), each) + " " + volume.band().text(),
+              IncidentEvents.label(incident.exhibits(), each) + " " + volume.band().text(),
               Outlines.of(volume.outlineLatLngNanodegrees(), volume.radiusMm()));
         }
       }

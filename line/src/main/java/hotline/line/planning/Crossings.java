@@ -82,38 +82,38 @@ public final class Crossings {
    *
    * @param saidUs when the notice was signed
    */
-  public List<Crossing> coarse(List<Extent> extents, long saidUs) {
-    List<Crossing> found = new ArrayList<>();
+  public List<LineCrossing> coarse(List<Extent> extents, long saidUs) {
+    List<LineCrossing> found = new ArrayList<>();
     for (Drawn drawn : lines) {
       extents.stream()
           .filter(extent -> isFor(drawn.line(), extent.heights()))
           .filter(extent -> drawn.cover().meets(extent.cells()))
           .mapToLong(extent -> extent.times().startUs())
           .min()
-          .ifPresent(atUs -> found.add(new Crossing(drawn.line(), false, atUs, atUs - saidUs)));
+          .ifPresent(atUs -> found.add(new LineCrossing(drawn.line(), false, atUs, atUs - saidUs)));
     }
     return found;
   }
 
   /** The lines that exact volumes cross, in the order of the terms. */
-  public List<Crossing> exact(List<ExactVolume> volumes, long saidUs) {
-    List<Crossing> found = new ArrayList<>();
+  public List<LineCrossing> exact(List<ExactVolume> volumes, long saidUs) {
+    List<LineCrossing> found = new ArrayList<>();
     for (Drawn drawn : lines) {
       volumes.stream()
           .flatMapToLong(volume -> at(drawn, volume).stream())
           .min()
-          .ifPresent(atUs -> found.add(new Crossing(drawn.line(), true, atUs, atUs - saidUs)));
+          .ifPresent(atUs -> found.add(new LineCrossing(drawn.line(), true, atUs, atUs - saidUs)));
     }
     return found;
   }
 
   /** The crossings of another party's notice: exact for opened volumes, otherwise by its cells. */
-  public List<Crossing> known(List<Extent> extents, List<ExactVolume> opened, long saidUs) {
-    List<Crossing> coarse = coarse(extents, saidUs);
+  public List<LineCrossing> known(List<Extent> extents, List<ExactVolume> opened, long saidUs) {
+    List<LineCrossing> coarse = coarse(extents, saidUs);
     if (coarse.isEmpty() || opened.isEmpty()) {
       return coarse;
     }
-    List<Crossing> exact = exact(opened, saidUs);
+    List<LineCrossing> exact = exact(opened, saidUs);
     return coarse.stream()
         .map(may ->
             exact.stream().filter(each -> each.line().equals(may.line())).findFirst().orElse(may))

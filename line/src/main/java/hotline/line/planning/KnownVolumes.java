@@ -3,7 +3,7 @@ package hotline.line.planning;
 import hotline.airspace.TimeInterval;
 import hotline.line.base.NoticeRef;
 import hotline.line.commitment.ExactVolume;
-import hotline.line.terms.Separation;
+import hotline.line.terms.SeparationTerms;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -18,11 +18,11 @@ import java.util.TreeMap;
  */
 public final class KnownVolumes {
   private final List<NoticeVolumes> notices;
-  private final Separation separation;
+  private final SeparationTerms separation;
   private final List<Entry> entries = new ArrayList<>();
   private final TimeTree byTime;
 
-  private KnownVolumes(List<NoticeVolumes> notices, Separation separation) {
+  private KnownVolumes(List<NoticeVolumes> notices, SeparationTerms separation) {
     this.notices = List.copyOf(notices);
     this.separation = separation;
     for (int notice = 0; notice < notices.size(); notice++) {
@@ -40,7 +40,7 @@ public final class KnownVolumes {
   }
 
   /** The volumes of these notices, which must be different notices. */
-  public static KnownVolumes of(List<NoticeVolumes> notices, Separation separation) {
+  public static KnownVolumes of(List<NoticeVolumes> notices, SeparationTerms separation) {
     if (notices.stream().map(NoticeVolumes::notice).distinct().count() < notices.size()) {
       throw new IllegalArgumentException("a notice is given twice");
     }

@@ -8,7 +8,7 @@ import hotline.airspace.Position;
 import hotline.airspace.TimeInterval;
 import hotline.airspace.Volume;
 import hotline.line.commitment.ExactVolume;
-import hotline.line.terms.Separation;
+import hotline.line.terms.SeparationTerms;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -23,7 +23,7 @@ final class Overlap {
   private final Minima minima;
   private final List<Pair> pairs = new ArrayList<>();
 
-  Overlap(NoticeVolumes own, NoticeVolumes other, Separation separation) {
+  Overlap(NoticeVolumes own, NoticeVolumes other, SeparationTerms separation) {
     this.own = own;
     this.other = other;
     minima = separation.minima();

@@ -12,7 +12,7 @@ import hotline.airspace.Volume;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.terms.Limits;
 import hotline.line.terms.Planning;
-import hotline.line.terms.Separation;
+import hotline.line.terms.SeparationTerms;
 import hotline.traffic.RecordedTrack;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,7 +68,7 @@ public final class TrackNotices {
 
   /** The volumes of a path by these terms. */
   public static Result volumes(
-      FlightPath path, Separation separation, Planning planning, Limits limits) {
+      FlightPath path, SeparationTerms separation, Planning planning, Limits limits) {
     List<ExactVolume> volumes = new ArrayList<>();
     TimeInterval times = path.times().widenedBy(separation.bufferTimeUs());
     if (times.endUs() - times.startUs() > limits.noticeDurationUs()) {
@@ -108,7 +108,7 @@ public final class TrackNotices {
   private record Piece(List<PathPoint> points, long lowest, long highest) {}
 
   private static ExactVolume volume(
-      List<PathPoint> piece, Datum datum, HeightBand heights, Separation separation) {
+      List<PathPoint> piece, Datum datum, HeightBand heights, SeparationTerms separation) {
     FlightPath path = new FlightPath(piece, datum);
     long aroundMm = separation.bufferHorizontalMm() + INTERPOLATION_MARGIN_MM;
     List<Position> places = piece.stream().map(PathPoint::position).distinct().toList();

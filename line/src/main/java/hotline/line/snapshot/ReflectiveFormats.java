@@ -1,8 +1,8 @@
 package hotline.line.snapshot;
 
-import static hotline.line.snapshot.Format.Sharing.EQUALITY;
-import static hotline.line.snapshot.Format.Sharing.IDENTITY;
-import static hotline.line.snapshot.Format.Sharing.NONE;
+import static hotline.line.snapshot.TypeFormat.Sharing.EQUALITY;
+import static hotline.line.snapshot.TypeFormat.Sharing.IDENTITY;
+import static hotline.line.snapshot.TypeFormat.Sharing.NONE;
 
 import hotline.airspace.Cells;
 import java.lang.reflect.Array;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class ReflectiveFormats {
   private ReflectiveFormats() {}
 
-  static Format of(Class<?> type) {
+  static TypeFormat of(Class<?> type) {
     if (type.isArray()) {
       return array(type);
     }
@@ -31,7 +31,7 @@ final class ReflectiveFormats {
     if (Enum.class.isAssignableFrom(type)) {
       Object[] constants = (type.isEnum() ? type : type.getSuperclass()).getEnumConstants();
       List<Object> all = List.of(constants);
-      return new Format(
+      return new TypeFormat(
           type,
           NONE,
           (out, value) -> out.number(all.indexOf(value)),
@@ -44,8 +44,8 @@ final class ReflectiveFormats {
     }
   }
 
-  private static Format array(Class<?> type) {
-    return new Format(
+  private static TypeFormat array(Class<?> type) {
+    return new TypeFormat(
         type,
         NONE,
         (out, array) -> {
@@ -65,7 +65,7 @@ final class ReflectiveFormats {
         });
   }
 
-  private static Format record(Class<?> type) throws ReflectiveOperationException {
+  private static TypeFormat record(Class<?> type) throws ReflectiveOperationException {
     RecordComponent[] components = type.getRecordComponents();
     Field[] fields = new Field[components.length];
     for (int i = 0; i < fields.length; i++) {
@@ -74,7 +74,7 @@ final class ReflectiveFormats {
     Constructor<?> canonical =
         type.getDeclaredConstructor(Stream.of(fields).map(Field::getType).toArray(Class<?>[]::new));
     canonical.setAccessible(true);
-    return new Format(
+    return new TypeFormat(
         type,
         NONE,
         writer(fields),
@@ -92,14 +92,14 @@ final class ReflectiveFormats {
   }
 
   /** A class with final fields and its own {@code equals} is a value, like a record. */
-  private static Format object(Class<?> type) throws ReflectiveOperationException {
+  private static TypeFormat object(Class<?> type) throws ReflectiveOperationException {
     Field[] fields = fields(type).toArray(Field[]::new);
     boolean isValue =
         type.getMethod("equals", Object.class).getDeclaringClass() != Object.class
             && Stream.of(fields).allMatch(field -> Modifier.isFinal(field.getModifiers()));
     Constructor<?> blank = blankConstructor(type);
-    Format.Sharing sharing = isValue ? NONE : IDENTITY;
-    return new Format(
+    TypeFormat.Sharing sharing = isValue ? NONE : IDENTITY;
+    return new TypeFormat(
         type,
         type == Cells.class ? EQUALITY : sharing,
         writer(fields),

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads the values of a {@link StateWriter}. */
 final class StateReader {
   private final ByteBuffer in;
-  private final List<Format> formats = new ArrayList<>();
+  private final List<TypeFormat> formats = new ArrayList<>();
   private final List<@Nullable Object> shared = new ArrayList<>();
 
   StateReader(byte[] bytes) {
@@ -24,15 +24,15 @@ final class StateReader {
       case StateWriter.NULL -> null;
       case StateWriter.REPEATED -> Objects.requireNonNull(shared.get((int) number()));
       case StateWriter.NEW_FORMAT -> {
-        formats.add(Formats.named(text()));
+        formats.add(TypeFormats.named(text()));
         yield value(formats.getLast());
       }
       default -> value(formats.get(tag - StateWriter.FIRST_FORMAT));
     };
   }
 
-  private Object value(Format format) {
-    if (format.sharing() == Format.Sharing.NONE) {
+  private Object value(TypeFormat format) {
+    if (format.sharing() == TypeFormat.Sharing.NONE) {
       return format.reader().apply(this);
     }
     int number = shared.size();

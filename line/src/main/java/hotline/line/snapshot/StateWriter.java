@@ -9,7 +9,7 @@ import java.util.IdentityHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Writes values: each is a tag, then the content that its {@link Format} gives it. */
+/** Writes values: each is a tag, then the content that its {@link TypeFormat} gives it. */
 final class StateWriter {
   static final int NULL = 0;
 
@@ -23,7 +23,7 @@ final class StateWriter {
 
   private static final int NUMBER_BYTES_MAX = 10;
 
-  private final IdentityHashMap<Format, Integer> tags = new IdentityHashMap<>();
+  private final IdentityHashMap<TypeFormat, Integer> tags = new IdentityHashMap<>();
   private final IdentityHashMap<Object, Integer> byIdentity = new IdentityHashMap<>();
   private final Map<Object, Integer> byEquality = new HashMap<>();
   private final int bytesMax;
@@ -46,7 +46,7 @@ final class StateWriter {
       number(NULL);
       return;
     }
-    Format format = Formats.of(value.getClass());
+    TypeFormat format = TypeFormats.of(value.getClass());
     int next = byIdentity.size() + byEquality.size();
     Integer earlier =
         switch (format.sharing()) {

@@ -4,8 +4,8 @@ import hotline.line.base.EntityId;
 import hotline.line.body.BreachBody;
 import hotline.line.casefile.breach.Breach;
 import hotline.line.notice.Notice;
-import hotline.line.planning.Crossing;
 import hotline.line.planning.Crossings;
+import hotline.line.planning.LineCrossing;
 import hotline.record.statement.StatementId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -29,7 +29,7 @@ final class ActivityBook {
 
   private static final int BREACHES_MAX = 10_000;
 
-  private record Key(Week week, Place place, String party) implements Comparable<Key> {
+  private record Key(Week week, CountedPlace place, String party) implements Comparable<Key> {
     private static final Comparator<Key> ORDER =
         Comparator.comparing(Key::week).thenComparing(Key::place).thenComparing(Key::party);
 
@@ -50,17 +50,17 @@ final class ActivityBook {
   }
 
   private final Map<Key, Tally> tallies = new TreeMap<>();
-  private final Map<Place, Place> places = new TreeMap<>();
+  private final Map<CountedPlace, CountedPlace> places = new TreeMap<>();
   private final Map<EntityId, Tally> grounded = new HashMap<>();
   private final Map<StatementId, Claimed> breaches = new HashMap<>();
 
   /** By claimant, in the order of the record. */
   private final Map<String, Deque<StatementId>> latest = new HashMap<>();
 
-  private Tally tally(Week week, Place place, String party) {
-    Place named = places.get(place);
+  private Tally tally(Week week, CountedPlace place, String party) {
+    CountedPlace named = places.get(place);
     if (named == null) {
-      named = places.size() < PLACES_MAX ? place : Place.NOWHERE;
+      named = places.size() < PLACES_MAX ? place : CountedPlace.NOWHERE;
       places.put(named, named);
     }
     return tallies.computeIfAbsent(new Key(week, named, party), _ -> new Tally());
@@ -77,11 +77,11 @@ final class ActivityBook {
     if (notice.saidUs() > notice.startUs() - leadUs) {
       tally.late++;
     }
-    List<Crossing> crossings = lines.coarse(notice.extents(), notice.saidUs());
+    List<LineCrossing> crossings = lines.coarse(notice.extents(), notice.saidUs());
     if (!crossings.isEmpty()) {
       tally.crossings++;
     }
-    if (crossings.stream().anyMatch(Crossing::isLate)) {
+    if (crossings.stream().anyMatch(LineCrossing::isLate)) {
       tally.lateCrossings++;
     }
     grounded.put(notice.entity(), tally);
@@ -100,12 +100,12 @@ final class ActivityBook {
 
   void claimed(Breach breach, @Nullable Gazetteer gazetteer, Horizon horizon) {
     BreachBody.Claim claim = breach.claim();
-    Place place =
+    CountedPlace place =
         claim
             .zone()
-            .map(zone -> new Place(Place.Sort.ZONE, zone))
+            .map(zone -> new CountedPlace(CountedPlace.Sort.ZONE, zone))
             .or(() -> gazetteer == null ? Optional.empty() : claim.position().map(gazetteer::of))
-            .orElse(Place.NOWHERE);
+            .orElse(CountedPlace.NOWHERE);
     Tally tally = tally(horizon.week(claim.time().fromUs()), place, claim.party());
     tally.claimed++;
     breaches.put(breach.id(), new Claimed(tally));

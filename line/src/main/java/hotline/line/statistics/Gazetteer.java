@@ -32,14 +32,14 @@ final class Gazetteer {
           .toArray();
 
   private final Terms terms;
-  private final Map<Long, Place> known = new HashMap<>();
+  private final Map<Long, CountedPlace> known = new HashMap<>();
 
   Gazetteer(Terms terms) {
     this.terms = terms;
   }
 
   /** The place of cells: that of the one in their middle. */
-  Place of(Cells cells) {
+  CountedPlace of(Cells cells) {
     long cell = cells.id(cells.count() / 2);
     if (known.size() >= KNOWN_MAX) {
       known.clear();
@@ -53,23 +53,23 @@ final class Gazetteer {
   }
 
   /** The place of a position. */
-  Place of(Position position) {
+  CountedPlace of(Position position) {
     return find(zone -> zone.cells().contains(position), position);
   }
 
-  private Place find(Predicate<Zone> isIn, Position position) {
+  private CountedPlace find(Predicate<Zone> isIn, Position position) {
     for (Zone zone : terms.zones()) {
       if (isIn.test(zone)) {
-        return new Place(Place.Sort.ZONE, zone.zone());
+        return new CountedPlace(CountedPlace.Sort.ZONE, zone.zone());
       }
     }
-    Place nearest = Place.NOWHERE;
+    CountedPlace nearest = CountedPlace.NOWHERE;
     long least = Long.MAX_VALUE;
     for (ReferencePoint point : terms.points()) {
       long square = square(position, point.position());
       if (square < least) {
         least = square;
-        nearest = new Place(Place.Sort.NEAR, point.name());
+        nearest = new CountedPlace(CountedPlace.Sort.NEAR, point.name());
       }
     }
     return nearest;

@@ -30,7 +30,7 @@ public record Report(
    *
    * @param week in which the activity starts, or the breach began as its claimant has it
    */
-  public record Activity(Week week, Place place, String party, Figures figures) {}
+  public record Activity(Week week, CountedPlace place, String party, PartyCounts figures) {}
 
   /**
    * How soon a party answered: from the signing of the message to that of its final answer, by the
@@ -57,11 +57,11 @@ public record Report(
   public record Checks(Week week, String party, long proven, long missed) {}
 
   /** All activity of a party in these weeks. */
-  public Figures total(String party) {
+  public PartyCounts total(String party) {
     return activities.stream()
         .filter(each -> each.party().equals(party))
         .map(Activity::figures)
-        .reduce(Figures.NONE, Figures::plus);
+        .reduce(PartyCounts.NONE, PartyCounts::plus);
   }
 
   /** All line checks of a party in these weeks, as of no week. */

@@ -13,8 +13,8 @@ final class Tally {
   long disputed;
   long withdrawn;
 
-  Figures figures() {
-    return new Figures(
+  PartyCounts figures() {
+    return new PartyCounts(
         notices,
         late,
         crossings,

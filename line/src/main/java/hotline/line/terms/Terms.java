@@ -37,7 +37,7 @@ public final class Terms {
           Clauses.HOST,
           Clauses.EPOCH,
           PartyClauses.PARTIES,
-          Separation.CLAUSE,
+          SeparationTerms.CLAUSE,
           Planning.CLAUSE,
           Granularity.CLAUSE,
           Clauses.CATEGORIES,
@@ -141,8 +141,8 @@ public final class Terms {
     return get(PartyClauses.PARTIES);
   }
 
-  public Separation separation() {
-    return get(Separation.CLAUSE);
+  public SeparationTerms separation() {
+    return get(SeparationTerms.CLAUSE);
   }
 
   public Planning planning() {

@@ -7,7 +7,7 @@ import java.util.Map;
 
 /** The figures that a new line starts its talks with. */
 public final class TermsDefaults {
-  public static final Separation SEPARATION = Separation.CLAUSE.initial();
+  public static final SeparationTerms SEPARATION = SeparationTerms.CLAUSE.initial();
   public static final Planning PLANNING = Planning.CLAUSE.initial();
   public static final Granularity GRANULARITY = Granularity.CLAUSE.initial();
   public static final Limits LIMITS = Limits.CLAUSE.initial();

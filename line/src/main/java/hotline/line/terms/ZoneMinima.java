@@ -24,8 +24,9 @@ public record ZoneMinima(long horizontalMm, long verticalFt) {
           .inArray();
 
   public ZoneMinima {
-    Unit.DISTANCE.require("separation-horizontal", horizontalMm, 1, Separation.HORIZONTAL_MAX_MM);
-    Unit.FEET.require("separation-vertical", verticalFt, 1, Separation.VERTICAL_MAX_FT);
+    Unit.DISTANCE.require(
+        "separation-horizontal", horizontalMm, 1, SeparationTerms.HORIZONTAL_MAX_MM);
+    Unit.FEET.require("separation-vertical", verticalFt, 1, SeparationTerms.VERTICAL_MAX_FT);
   }
 
   /** The minima between two flights. */

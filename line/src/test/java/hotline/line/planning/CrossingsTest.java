@@ -51,7 +51,7 @@ class CrossingsTest {
 
   @Test
   void aVolumeThatReachesOverALineCrossesItFromItsStart() {
-    Crossing river = only(exact(volume(circle(48.0, 8.01, 5), 5_000, 9_000, null), 0));
+    LineCrossing river = only(exact(volume(circle(48.0, 8.01, 5), 5_000, 9_000, null), 0));
     assertThat(river.exact()).isTrue();
     assertThat(river.atUs()).isEqualTo(NOON_US);
     assertThat(exact(volume(circle(48.0, 8.1, 5), 5_000, 9_000, null), 0)).isEmpty();
@@ -60,7 +60,7 @@ class CrossingsTest {
   @Test
   void thePathSaysWhen() {
     FlightPath path = path(at(48, 7.8), at(48, 8.2));
-    Crossing river = only(exact(volume(around(path), 5_000, 9_000, path), 4));
+    LineCrossing river = only(exact(volume(around(path), 5_000, 9_000, path), 4));
     assertThat(river.atUs())
         .isBetween(NOON_US + 5 * MINUTE_US - 1_000_000, NOON_US + 5 * MINUTE_US + 1_000_000);
     FlightPath beside = path(at(48, 7.7), at(48, 7.9));
@@ -84,7 +84,7 @@ class CrossingsTest {
 
   @Test
   void aCorridorIsUsedInItsHeightsOnly() {
-    Crossing gate = only(exact(volume(circle(47.05, 6, 2), 15_000, 16_000, null), 0));
+    LineCrossing gate = only(exact(volume(circle(47.05, 6, 2), 15_000, 16_000, null), 0));
     assertThat(gate.line()).isEqualTo(GATE);
     assertThat(gate.words()).as("asks for no notice").hasToString("uses corridor the gate");
     assertThat(exact(volume(circle(47.05, 6, 2), 20_000, 21_000, null), 0)).isEmpty();
@@ -99,7 +99,7 @@ class CrossingsTest {
     ExactVolume near = volume(circle(48.0, 8.02, 1), 5_000, 9_000, null);
     var extents = Extents.around(List.of(near), TERMS.granularity()).list();
     assertThat(exact(near, 5)).isEmpty();
-    Crossing may = only(crossings.coarse(extents, NOON_US - 5 * MINUTE_US));
+    LineCrossing may = only(crossings.coarse(extents, NOON_US - 5 * MINUTE_US));
     assertThat(may.words())
         .hasToString("may cross the river: 10 min notice is asked, 5 min given: late");
     assertThat(only(crossings.known(extents, List.of(near), NOON_US)).exact())
@@ -152,17 +152,19 @@ class CrossingsTest {
                   null);
           var extents = Extents.around(List.of(volume), TERMS.granularity()).list();
           assertThat(crossings.coarse(extents, NOON_US))
-              .extracting(Crossing::line)
+              .extracting(LineCrossing::line)
               .containsAll(
-                  crossings.exact(List.of(volume), NOON_US).stream().map(Crossing::line).toList());
+                  crossings.exact(List.of(volume), NOON_US).stream()
+                      .map(LineCrossing::line)
+                      .toList());
         });
   }
 
-  private List<Crossing> exact(ExactVolume volume, long minutesAhead) {
+  private List<LineCrossing> exact(ExactVolume volume, long minutesAhead) {
     return crossings.exact(List.of(volume), NOON_US - minutesAhead * MINUTE_US);
   }
 
-  private static Crossing only(List<Crossing> all) {
+  private static LineCrossing only(List<LineCrossing> all) {
     assertThat(all).hasSize(1);
     return all.getFirst();
   }

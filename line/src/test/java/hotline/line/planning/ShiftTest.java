@@ -10,7 +10,7 @@ import hotline.line.base.NoticeRef;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.disclosure.Draws;
 import hotline.line.terms.Planning;
-import hotline.line.terms.Separation;
+import hotline.line.terms.SeparationTerms;
 import hotline.line.terms.TermsDefaults;
 import hotline.testkit.Chance;
 import java.util.ArrayList;
@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Allowed shifts, and the search through all of them. */
 class ShiftTest {
   private static final Planning USUAL = TermsDefaults.PLANNING;
-  private static final Separation TERMS = TermsDefaults.SEPARATION;
+  private static final SeparationTerms TERMS = TermsDefaults.SEPARATION;
   private static final long MINUTE_US = 60_000_000;
 
   static LongStream seeds() {

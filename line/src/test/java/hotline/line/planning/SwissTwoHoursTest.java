@@ -13,7 +13,7 @@ import hotline.line.disclosure.DetailRequest;
 import hotline.line.disclosure.Disclosure;
 import hotline.line.disclosure.Extents;
 import hotline.line.disclosure.RecordedNotice;
-import hotline.line.terms.Separation;
+import hotline.line.terms.SeparationTerms;
 import hotline.line.terms.TermsDefaults;
 import hotline.record.cbor.Decoded;
 import hotline.record.merkle.Hash;
@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 
 /** All of planning on real traffic: declare, ask, find, resolve; each against brute force. */
 class SwissTwoHoursTest {
-  private static final Separation TERMS = TermsDefaults.SEPARATION;
+  private static final SeparationTerms TERMS = TermsDefaults.SEPARATION;
   private static final LineId LINE = LineId.of(new byte[LineId.BYTES]);
   private static final long LEAD_US = 300_000_000;
 
@@ -59,7 +59,7 @@ class SwissTwoHoursTest {
 
   @Test
   void theConflictsAreThoseOfComparingAllAndHoldEveryLoss() {
-    List<Conflict> conflicts = ConflictSearch.search(north, south, TERMS);
+    List<Conflict> conflicts = NoticeConflicts.search(north, south, TERMS);
     assertThat(pairs(conflicts)).hasSameSizeAs(conflicts).isEqualTo(everyPair(north, south));
     assertThat(conflicts).isSortedAccordingTo(Conflict.SOONEST_FIRST).hasSizeBetween(200, 500);
 

@@ -14,7 +14,7 @@ import hotline.line.disclosure.Draws;
 import hotline.line.disclosure.Withheld;
 import hotline.line.terms.Limits;
 import hotline.line.terms.Planning;
-import hotline.line.terms.Separation;
+import hotline.line.terms.SeparationTerms;
 import hotline.line.terms.TermsDefaults;
 import hotline.testkit.Chance;
 import hotline.traffic.LossSearch;
@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Volumes of a flight: they hold it, and two flights that come too close have some that overlap.
  */
 class TrackNoticesTest {
-  private static final Separation TERMS = TermsDefaults.SEPARATION;
+  private static final SeparationTerms TERMS = TermsDefaults.SEPARATION;
   private static final Planning PLANNING = TermsDefaults.PLANNING;
   private static final Limits LIMITS = TermsDefaults.LIMITS;
   private static final Minima MINIMA = new Minima(TERMS.horizontalMm(), TERMS.verticalFt(), 0);

@@ -75,7 +75,7 @@ class StateCodecTest {
                   visit(field.getGenericType(), path + "." + field.getName(), seen, unfit));
       case Class<?> type -> {
         try {
-          Format _ = Formats.of(type);
+          TypeFormat _ = TypeFormats.of(type);
         } catch (IllegalArgumentException refused) {
           unfit.add(path + ": " + type);
         }

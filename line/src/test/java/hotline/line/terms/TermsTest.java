@@ -104,7 +104,7 @@ class TermsTest {
     assertThatThrownBy(() -> new Planning(120_000_000, 500, 2_100, 60_000_000, 600_000_000))
         .hasMessageContaining("whole steps");
     assertThatThrownBy(() -> new Granularity(14, 32, 1, 1, 1)).hasMessageContaining("level");
-    assertThatThrownBy(() -> new Separation(0, 1_000, 0, 0, 0, 0))
+    assertThatThrownBy(() -> new SeparationTerms(0, 1_000, 0, 0, 0, 0))
         .hasMessageContaining("Horizontal minimum");
     assertThatThrownBy(() ->
             new PartyTerms(

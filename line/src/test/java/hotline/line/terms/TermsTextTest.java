@@ -40,9 +40,9 @@ class TermsTextTest {
             draft.set(
                 PartyClauses.PARTIES,
                 List.of(TermsSamples.other("north", "one", "tower"), TermsSamples.party("south"))));
-    all.put("7.1", draft -> draft.set(Separation.CLAUSE, separation(1, 0, 0)));
-    all.put("7.2", draft -> draft.set(Separation.CLAUSE, separation(0, 1, 0)));
-    all.put("7.3", draft -> draft.set(Separation.CLAUSE, separation(0, 0, 1)));
+    all.put("7.1", draft -> draft.set(SeparationTerms.CLAUSE, separation(1, 0, 0)));
+    all.put("7.2", draft -> draft.set(SeparationTerms.CLAUSE, separation(0, 1, 0)));
+    all.put("7.3", draft -> draft.set(SeparationTerms.CLAUSE, separation(0, 0, 1)));
     all.put(
         "8",
         draft ->
@@ -287,9 +287,9 @@ class TermsTextTest {
     return TermsText.diffFor(kind, TERMS, after).stream().map(Change::number).distinct().toList();
   }
 
-  private static Separation separation(long apart, long buffer, long margin) {
-    Separation now = TERMS.separation();
-    return new Separation(
+  private static SeparationTerms separation(long apart, long buffer, long margin) {
+    SeparationTerms now = TERMS.separation();
+    return new SeparationTerms(
         now.horizontalMm(),
         now.verticalFt() + apart,
         now.bufferHorizontalMm(),

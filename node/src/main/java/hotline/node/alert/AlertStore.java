@@ -1,6 +1,6 @@
 package hotline.node.alert;
 
-import hotline.node.base.Times;
+import hotline.node.base.Micros;
 import hotline.node.store.NodeDatabase;
 import java.io.Closeable;
 import java.io.IOException;
@@ -63,14 +63,14 @@ final class AlertStore implements Closeable {
                 each.situation().first(),
                 each.situation().second(),
                 each.situation().firstUs(),
-                Times.micros(at),
+                Micros.of(at),
                 each.situation().cause().words(),
                 each.wasCurrent() ? 1L : 0L,
-                accepted == null ? null : Times.micros(accepted.at()),
+                accepted == null ? null : Micros.of(accepted.at()),
                 accepted == null ? null : accepted.by(),
-                nuisance == null ? null : Times.micros(nuisance.at()),
+                nuisance == null ? null : Micros.of(nuisance.at()),
                 nuisance == null ? null : nuisance.by(),
-                warned == null ? null : Times.micros(warned.at()),
+                warned == null ? null : Micros.of(warned.at()),
                 warned == null ? null : warned.by(),
                 warned == null ? null : warned.message());
       }
@@ -87,14 +87,14 @@ final class AlertStore implements Closeable {
                 + " COALESCE(SUM(at_us > ?), 0), MIN(at_us), COALESCE(SUM(lost), 0) FROM alert",
             row ->
                 new AlertBook.Counts(
-                    row.getLong(1) == 0 ? null : Times.instant(row.getLong(5)),
+                    row.getLong(1) == 0 ? null : Micros.instant(row.getLong(5)),
                     row.getLong(1),
                     row.getLong(6),
                     row.getLong(2),
                     row.getLong(3),
                     row.getLong(4)),
-            Times.micros(now.minus(Duration.ofHours(1))),
-            Times.micros(now.minus(Duration.ofMinutes(10))))
+            Micros.of(now.minus(Duration.ofHours(1))),
+            Micros.of(now.minus(Duration.ofMinutes(10))))
         .getFirst();
   }
 

@@ -13,7 +13,7 @@ import hotline.line.evidence.bundle.BundleFiles;
 import hotline.line.evidence.bundle.BundleWriter;
 import hotline.line.party.Genesis;
 import hotline.node.api.RefusedException;
-import hotline.node.base.Times;
+import hotline.node.base.Micros;
 import hotline.node.record.LocalRecord;
 import hotline.record.note.Checkpoint;
 import hotline.record.note.Note;
@@ -79,9 +79,9 @@ public final class BundleExport {
       }
     }
     EventTime event = file.incident().content().time();
-    long first = record.sizeAt(Times.instant(event.fromUs()).minus(AROUND));
-    long during = record.sizeAt(Times.instant(event.toUs()));
-    long after = record.sizeAt(Times.instant(event.toUs()).plus(AROUND));
+    long first = record.sizeAt(Micros.instant(event.fromUs()).minus(AROUND));
+    long during = record.sizeAt(Micros.instant(event.toUs()));
+    long after = record.sizeAt(Micros.instant(event.toUs()).plus(AROUND));
     // A line goes on while it is looked at: what came last, after the event, has no receipt yet.
     long provable = Math.min(size(notes.record()), size(notes.outcomes()));
     long end = Math.max(Math.max(first, during), Math.min(after, provable));

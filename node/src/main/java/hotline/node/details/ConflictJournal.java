@@ -9,8 +9,8 @@ import hotline.line.base.NoticeRef;
 import hotline.line.base.Shapes;
 import hotline.line.planning.Conflict;
 import hotline.node.base.Loop;
+import hotline.node.base.Micros;
 import hotline.node.base.Threads;
-import hotline.node.base.Times;
 import hotline.node.details.ConflictBook.Knowledge;
 import hotline.node.details.ConflictBook.Meeting;
 import hotline.node.store.NodeDatabase;
@@ -129,7 +129,7 @@ public final class ConflictJournal implements Closeable {
             "INSERT INTO conflict_known (at_us, own, own_version, own_index, other, other_version,"
                 + " other_index, other_party, known, why, was, gone)"
                 + " VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
-            Times.micros(row.at()),
+            Micros.of(row.at()),
             meeting.own().entity().bytes(),
             meeting.own().version(),
             meeting.ownIndex(),
@@ -151,7 +151,7 @@ public final class ConflictJournal implements Closeable {
             + " known, why, was, gone, MAX(id) FROM conflict_known WHERE at_us <= ?"
             + " GROUP BY own, other",
         ConflictJournal::meeting,
-        Times.micros(at));
+        Micros.of(at));
   }
 
   private static Meeting meeting(ResultSet row) throws SQLException {

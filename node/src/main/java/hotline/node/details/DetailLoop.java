@@ -8,7 +8,7 @@ import hotline.line.disclosure.RecordedNotice;
 import hotline.line.planning.Conflict;
 import hotline.line.planning.KnownVolumes;
 import hotline.line.planning.NoticeVolumes;
-import hotline.line.terms.Separation;
+import hotline.line.terms.SeparationTerms;
 import hotline.node.base.Backoff;
 import hotline.node.base.Loop;
 import hotline.node.base.Threads;
@@ -51,7 +51,7 @@ public final class DetailLoop implements Closeable {
 
   private final Details details;
   private final ConflictBook book;
-  private final Supplier<Optional<Separation>> separation;
+  private final Supplier<Optional<SeparationTerms>> separation;
   private final Warnings warnings;
   private final Consumer<Meeting> known;
   private final Loop loop;
@@ -68,7 +68,7 @@ public final class DetailLoop implements Closeable {
   public DetailLoop(
       Details details,
       ConflictBook book,
-      Supplier<Optional<Separation>> separation,
+      Supplier<Optional<SeparationTerms>> separation,
       Warnings warnings,
       Threads threads,
       Consumer<Meeting> known) {
@@ -239,7 +239,7 @@ public final class DetailLoop implements Closeable {
   /** Compares what is known of two notices; told before, perhaps before a restart. */
   void compare(NoticeRef own, NoticeRef other) throws IOException {
     Optional<List<ExactVolume>> mine = details.store().own(own);
-    Optional<Separation> rules = separation.get();
+    Optional<SeparationTerms> rules = separation.get();
     if (mine.isEmpty() || rules.isEmpty()) {
       book.know(own, other, new Knowledge.Possible("the own volumes are not here"))
           .ifPresent(known);
@@ -261,7 +261,7 @@ public final class DetailLoop implements Closeable {
       List<ExactVolume> mine,
       NoticeRef other,
       List<ExactVolume> theirs,
-      Separation separation) {
+      SeparationTerms separation) {
     return theirs.isEmpty()
         ? Optional.empty()
         : KnownVolumes.of(List.of(new NoticeVolumes(other, theirs)), separation)

@@ -15,8 +15,8 @@ import hotline.line.disclosure.RecordedNotice;
 import hotline.line.disclosure.Telemetry;
 import hotline.line.notice.Notice;
 import hotline.line.terms.Terms;
+import hotline.node.base.Micros;
 import hotline.node.base.Threads;
-import hotline.node.base.Times;
 import hotline.node.config.NodeConfig;
 import hotline.node.details.PrivateStore.Exchange;
 import hotline.node.keys.PartyKeys;
@@ -120,7 +120,7 @@ public final class Details implements Closeable {
 
   /** A notice as the record has it, if this is its newest version and it has not ended. */
   public Optional<RecordedNotice> recorded(NoticeRef notice) {
-    long nowUs = Times.micros(parts.clock().instant());
+    long nowUs = Micros.of(parts.clock().instant());
     return parts
         .record()
         .read(state -> state.notices().live(notice.entity()))
@@ -227,7 +227,7 @@ public final class Details implements Closeable {
             to,
             type,
             Nonce.of(nonce),
-            Times.micros(parts.clock().instant()));
+            Micros.of(parts.clock().instant()));
     return Document.sign(parts.keys().node(), header, payload);
   }
 
@@ -311,7 +311,7 @@ public final class Details implements Closeable {
   }
 
   private boolean isFresh(Document document) {
-    long ageUs = Times.micros(parts.clock().instant()) - document.header().timeUs();
+    long ageUs = Micros.of(parts.clock().instant()) - document.header().timeUs();
     return Math.abs(ageUs) <= FRESH.toNanos() / 1_000 && seen.add(document.digest());
   }
 

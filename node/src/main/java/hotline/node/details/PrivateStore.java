@@ -5,8 +5,8 @@ import hotline.line.base.NoticeRef;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.commitment.VolumeCodec;
 import hotline.node.base.BoundedMap;
+import hotline.node.base.Micros;
 import hotline.node.base.Threads;
-import hotline.node.base.Times;
 import hotline.node.store.NodeDatabase;
 import hotline.record.cbor.Decoded;
 import java.io.Closeable;
@@ -186,7 +186,7 @@ public final class PrivateStore implements Closeable {
                 other.version(),
                 each.getKey(),
                 VolumeCodec.encode(each.getValue()),
-                Times.micros(at));
+                Micros.of(at));
       }
       if (onBehalf != null) {
         int _ =
@@ -234,7 +234,7 @@ public final class PrivateStore implements Closeable {
         "SELECT item, bytes FROM opened WHERE entity = ? AND version = ? AND at_us <= ?",
         notice.entity().bytes(),
         notice.version(),
-        Times.micros(at));
+        Micros.of(at));
   }
 
   /** The history of conflicts, in the same file. */
@@ -285,7 +285,7 @@ public final class PrivateStore implements Closeable {
         database.write(
             "INSERT INTO disclosure (at_us, direction, peer, on_behalf, opened, withheld, digest,"
                 + " request, answer) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)",
-            Times.micros(exchange.at()),
+            Micros.of(exchange.at()),
             exchange.direction(),
             exchange.peer(),
             exchange.onBehalf(),
@@ -304,7 +304,7 @@ public final class PrivateStore implements Closeable {
                 + " FROM disclosure ORDER BY id DESC LIMIT ?",
             row ->
                 new Exchange(
-                    Times.instant(row.getLong(1)),
+                    Micros.instant(row.getLong(1)),
                     row.getString(2),
                     row.getString(3),
                     row.getString(4),

@@ -1,7 +1,7 @@
 package hotline.node.feed;
 
 import hotline.text.Sentence;
-import hotline.traffic.report.Limits;
+import hotline.traffic.report.AircraftLimits;
 import hotline.traffic.report.Reason;
 import hotline.traffic.report.TargetReport;
 import java.util.ArrayDeque;
@@ -110,13 +110,13 @@ public final class Intake {
     if (report.endsTrack()) {
       return; // its decoder has counted it
     }
-    Limits.excess(report).ifPresentOrElse(this::reject, () -> share.count(1, now));
+    AircraftLimits.excess(report).ifPresentOrElse(this::reject, () -> share.count(1, now));
     reports++;
     offClock += off ? 1 : 0;
     lastUs = Math.max(lastUs, Math.min(report.timeUs(), now));
     placeUs = report.place() == null ? placeUs : lastUs;
     Integer feet = report.pressureFt();
-    pressureUs = feet == null || !Limits.isHeight(feet) ? pressureUs : lastUs;
+    pressureUs = feet == null || !AircraftLimits.isHeight(feet) ? pressureUs : lastUs;
     roll(now);
     perSecond[(int) Math.floorMod(second, (long) RATE_S)]++;
   }

@@ -47,6 +47,6 @@ final class TcpSource implements Source {
 
   @Override
   public void close() {
-    Closing.quietly(socket);
+    QuietClose.quietly(socket);
   }
 }

@@ -2,7 +2,7 @@ package hotline.node.feed;
 
 import hotline.airspace.Minima;
 import hotline.airspace.Position;
-import hotline.line.terms.Separation;
+import hotline.line.terms.SeparationTerms;
 import hotline.line.terms.Terms;
 import hotline.line.terms.Zone;
 import hotline.line.terms.ZoneMinima;
@@ -45,7 +45,7 @@ public final class TermsMinima implements LiveWatch.MinimaByPlace {
         : of(terms.get().separation(), terms.get().zones(), jitterFt);
   }
 
-  public static TermsMinima of(Separation apart, List<Zone> named, int jitterFt) {
+  public static TermsMinima of(SeparationTerms apart, List<Zone> named, int jitterFt) {
     List<Own> zones = new ArrayList<>();
     for (Zone zone : named) {
       ZoneMinima own = zone.minima();

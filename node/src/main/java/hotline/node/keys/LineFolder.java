@@ -6,7 +6,7 @@ import hotline.line.disclosure.PartyFile;
 import hotline.line.disclosure.TlsAuthority;
 import hotline.line.party.Genesis;
 import hotline.line.party.PartyTerms;
-import hotline.node.base.Times;
+import hotline.node.base.Micros;
 import hotline.node.config.NodeConfig;
 import hotline.node.store.StoredFiles;
 import hotline.record.cbor.Decoded;
@@ -86,7 +86,7 @@ public final class LineFolder {
       PartyFile own, PartyKeys keys, InstantSource clock, SecureRandom random) throws IOException {
     byte[] nonce = new byte[Nonce.LENGTH];
     random.nextBytes(nonce);
-    return own.sign(keys.root().read(), Nonce.of(nonce), Times.micros(clock.instant())).bytes();
+    return own.sign(keys.root().read(), Nonce.of(nonce), Micros.of(clock.instant())).bytes();
   }
 
   /** SHA-256 of the root key in groups of four digits, to compare by voice. */

@@ -2,7 +2,7 @@ package hotline.node.keys;
 
 import hotline.line.body.KeyBody;
 import hotline.line.party.PartyTerms;
-import hotline.node.base.Times;
+import hotline.node.base.Micros;
 import hotline.record.signature.Signer;
 import hotline.record.statement.Chain;
 import hotline.record.statement.Header;
@@ -35,7 +35,7 @@ public final class RootStatement {
     random.nextBytes(name);
     Chain chain = new Chain(party, PartyTerms.ROOT_NODE, Incarnation.of(name), Lane.URGENT);
     Header header =
-        new Header(line, chain, 0, null, null, null, mode, body.kind().code(), Times.micros(now));
+        new Header(line, chain, 0, null, null, null, mode, body.kind().code(), Micros.of(now));
     return Statements.sign(root, header, body.content());
   }
 }

@@ -1,6 +1,6 @@
 package hotline.node.record;
 
-import hotline.node.base.Times;
+import hotline.node.base.Micros;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -55,7 +55,7 @@ final class ReceiveTimes implements Closeable {
     for (long missing = next; missing < index; missing++) {
       waiting.add(0L);
     }
-    waiting.add(Times.micros(at));
+    waiting.add(Micros.of(at));
     if (waiting.size() >= WAITING_MAX) {
       flush();
     }
@@ -70,7 +70,7 @@ final class ReceiveTimes implements Closeable {
       ByteBuffer at = ByteBuffer.allocate(Long.BYTES);
       us = channel.read(at, index * Long.BYTES) == Long.BYTES ? at.flip().getLong() : 0;
     }
-    return us == 0 ? Optional.empty() : Optional.of(Times.instant(us));
+    return us == 0 ? Optional.empty() : Optional.of(Micros.instant(us));
   }
 
   /**

@@ -6,7 +6,7 @@ import hotline.line.disclosure.DocumentType;
 import hotline.line.disclosure.Nonce;
 import hotline.line.disclosure.Promise;
 import hotline.line.rule.Refusals;
-import hotline.node.base.Times;
+import hotline.node.base.Micros;
 import hotline.node.order.NotOrdered;
 import hotline.node.order.Sequencer;
 import hotline.node.outbox.Submitter;
@@ -268,8 +268,7 @@ public final class StatementIntake implements Submitter {
     Hash leaf = known.isPresent() ? known.get() : leaf(index);
     Instant missing = record.size() > index ? Instant.EPOCH : clock.instant();
     Promise promise =
-        new Promise(
-            keys.epoch(), index, leaf, Times.micros(record.receivedAt(index).orElse(missing)));
+        new Promise(keys.epoch(), index, leaf, Micros.of(record.receivedAt(index).orElse(missing)));
     byte[] nonce = Arrays.copyOf(Merkle.plain(promise.content().encode()).bytes(), Nonce.LENGTH);
     Document.Header header =
         new Document.Header(

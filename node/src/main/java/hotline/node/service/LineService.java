@@ -5,7 +5,7 @@ import hotline.node.api.FieldReader;
 import hotline.node.api.LineMode;
 import hotline.node.api.NodeQueries;
 import hotline.node.api.Views;
-import hotline.node.base.Times;
+import hotline.node.base.Micros;
 import hotline.node.details.FlownBy;
 import hotline.node.service.common.ServiceContext;
 import hotline.node.service.keys.KeyService;
@@ -108,7 +108,7 @@ final class LineService implements NodeQueries.Summary {
     Instant agreed =
         context
             .read(state -> state.agreement().inForce())
-            .map(now -> Times.instant(now.sinceUs()))
+            .map(now -> Micros.instant(now.sinceUs()))
             .orElse(since);
     List<Views.Trouble> missed = new ArrayList<>();
     for (String party : context.parties()) {
@@ -131,7 +131,7 @@ final class LineService implements NodeQueries.Summary {
   private Optional<Instant> proven(String party) {
     return context
         .read(state -> state.messages().lineProven(party, context.config().mode()))
-        .map(each -> Times.instant(each.timeUs()));
+        .map(each -> Micros.instant(each.timeUs()));
   }
 
   /** For every page of a node that is none of a party's. */

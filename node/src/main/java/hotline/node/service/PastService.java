@@ -3,7 +3,7 @@ package hotline.node.service;
 import hotline.node.api.LineQueries;
 import hotline.node.api.Past.Replay;
 import hotline.node.api.Views;
-import hotline.node.base.Times;
+import hotline.node.base.Micros;
 import hotline.node.service.common.ServiceContext;
 import hotline.node.service.status.StatusService;
 import hotline.node.service.traffic.TrafficRecorder;
@@ -64,7 +64,7 @@ final class PastService implements LineQueries.Moment {
   private NavigableSet<Instant> eventsAround(Instant instant) {
     NavigableSet<Instant> events = new TreeSet<>(recorder.eventsAround(instant));
     context.urgent().arrived(_ -> true).forEach(each -> events.add(each.at()));
-    context.urgent().own().forEach(each -> events.add(Times.instant(each.header().timeUs())));
+    context.urgent().own().forEach(each -> events.add(Micros.instant(each.header().timeUs())));
     try {
       long size = context.record().sizeAt(instant);
       arrival(size - 1, -1).ifPresent(events::add);

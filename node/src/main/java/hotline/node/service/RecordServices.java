@@ -4,7 +4,7 @@ import hotline.node.api.LineView;
 import hotline.node.base.Composite;
 import hotline.node.details.ConflictBook;
 import hotline.node.details.Details;
-import hotline.node.record.History;
+import hotline.node.record.PastStates;
 import hotline.node.service.common.ServiceContext;
 import hotline.node.service.incident.BreachService;
 import hotline.node.service.incident.BundleService;
@@ -52,7 +52,7 @@ final class RecordServices {
   final ChannelHistory channel;
   final OutsideViews outside;
 
-  RecordServices(ServiceContext context, Details details, ConflictBook book, History history) {
+  RecordServices(ServiceContext context, Details details, ConflictBook book, PastStates history) {
     notices = new NoticeService(context, details, book);
     FileFinder finder = new FileFinder(context, notices);
     SealedFiles sealed = new SealedFiles(context.config().data());

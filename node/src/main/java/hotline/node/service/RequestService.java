@@ -25,7 +25,7 @@ import hotline.node.api.WatchRequest;
 import hotline.node.conformance.ConformanceWatch;
 import hotline.node.details.Details;
 import hotline.node.feed.LiveTraffic;
-import hotline.node.record.History;
+import hotline.node.record.PastStates;
 import hotline.node.service.common.OwnKey;
 import hotline.node.service.common.ServiceContext;
 import hotline.node.service.imports.ImportService;
@@ -59,7 +59,7 @@ public final class RequestService implements NodeQueries.Calls, Closeable {
   private final PhraseReviews reviews;
   private final Details details;
   private final NoticeFollowUp effects;
-  private final History history;
+  private final PastStates history;
   private final TrafficService traffic;
   private final ConformanceService conformance;
   private final AlertService alerts;
@@ -78,7 +78,7 @@ public final class RequestService implements NodeQueries.Calls, Closeable {
       StickService stick,
       SecureRandom random) {
     this.context = context;
-    history = new History(context.record());
+    history = new PastStates(context.record());
     services = new RecordServices(context, details, effects.book(), history);
     this.details = details;
     this.effects = effects;

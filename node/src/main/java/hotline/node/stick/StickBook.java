@@ -1,6 +1,6 @@
 package hotline.node.stick;
 
-import hotline.node.base.Times;
+import hotline.node.base.Micros;
 import hotline.node.store.FramedFile;
 import hotline.node.store.StatementFrames;
 import hotline.record.statement.Statement;
@@ -74,12 +74,12 @@ public final class StickBook implements Closeable {
     if (frame.remaining() < 1 + Long.BYTES || frame.get() != BROUGHT) {
       return Optional.empty();
     }
-    Instant at = Times.instant(frame.getLong());
+    Instant at = Micros.instant(frame.getLong());
     return StatementFrames.statement(frame).map(statement -> new Brought(statement, at));
   }
 
   private static byte[] frame(Brought one) {
-    byte[] at = ByteBuffer.allocate(Long.BYTES).putLong(Times.micros(one.at())).array();
+    byte[] at = ByteBuffer.allocate(Long.BYTES).putLong(Micros.of(one.at())).array();
     return StatementFrames.of(BROUGHT, at, one.statement().bytes());
   }
 

@@ -1,6 +1,6 @@
 package hotline.node.urgent;
 
-import hotline.node.base.Times;
+import hotline.node.base.Micros;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -13,7 +13,7 @@ public final class Lateness {
 
   /** Whether what was said at {@code saidUs} comes too late at {@code at}, by one clock. */
   public static boolean isLate(long saidUs, Instant at) {
-    return Times.instant(saidUs).isBefore(at.minus(AFTER));
+    return Micros.instant(saidUs).isBefore(at.minus(AFTER));
   }
 
   /**

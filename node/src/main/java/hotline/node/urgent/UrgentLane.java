@@ -3,8 +3,8 @@ package hotline.node.urgent;
 import hotline.line.body.Body;
 import hotline.line.body.Kind;
 import hotline.line.body.MessageBody;
+import hotline.node.base.Micros;
 import hotline.node.base.Threads;
-import hotline.node.base.Times;
 import hotline.node.base.Warnings;
 import hotline.node.outbox.Submitter;
 import hotline.node.peer.PeerAnswers;
@@ -231,7 +231,7 @@ public final class UrgentLane implements Closeable {
               null,
               self.mode(),
               body.kind().code(),
-              Math.max(Times.micros(clock.instant()), officer == null ? 0 : officer.timeUs()));
+              Math.max(Micros.of(clock.instant()), officer == null ? 0 : officer.timeUs()));
       // Each start has its own incarnation: what a full disk loses was not signed for this place
       // by anything else, before or after.
       statement = Statements.sign(self.signer(), header, body.content(), officer);

@@ -1,7 +1,7 @@
 package hotline.node.urgent;
 
 import hotline.line.body.MessageBody;
-import hotline.node.base.Times;
+import hotline.node.base.Micros;
 import hotline.node.base.Warnings;
 import hotline.node.store.FramedFile;
 import hotline.node.store.StatementFrames;
@@ -131,7 +131,7 @@ final class UrgentStore implements Closeable {
   }
 
   private static Instant signed(OwnStatement own) {
-    return Times.instant(own.statement.header().timeUs());
+    return Micros.instant(own.statement.header().timeUs());
   }
 
   private boolean apply(ByteBuffer frame) {
@@ -149,7 +149,7 @@ final class UrgentStore implements Closeable {
         if (frame.remaining() < 10) {
           yield false;
         }
-        Instant at = Times.instant(frame.getLong());
+        Instant at = Micros.instant(frame.getLong());
         boolean late = frame.get() == 1;
         boolean byRecord = frame.get() == 1;
         Optional<Statement> statement = StatementFrames.statement(frame);
@@ -191,7 +191,7 @@ final class UrgentStore implements Closeable {
   private static byte[] frame(Received each) {
     byte[] head =
         ByteBuffer.allocate(10)
-            .putLong(Times.micros(each.at()))
+            .putLong(Micros.of(each.at()))
             .put((byte) (each.late() ? 1 : 0))
             .put((byte) (each.byRecord() ? 1 : 0))
             .array();

@@ -6,7 +6,7 @@ import hotline.airspace.Position;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.line.disclosure.Telemetry;
-import hotline.node.base.Times;
+import hotline.node.base.Micros;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.Optional;
@@ -25,7 +25,7 @@ class TelemetryBookTest {
   private static Telemetry at(EntityId entity, Instant theirs) {
     return new Telemetry(
         new NoticeRef(entity, 1),
-        Times.micros(theirs),
+        Micros.of(theirs),
         new Position(0, 0),
         Optional.empty(),
         Optional.empty(),

@@ -6,7 +6,7 @@ import hotline.airspace.Cells;
 import hotline.airspace.Minima;
 import hotline.airspace.Outline;
 import hotline.airspace.Position;
-import hotline.line.terms.Separation;
+import hotline.line.terms.SeparationTerms;
 import hotline.line.terms.Zone;
 import hotline.line.terms.ZoneMinima;
 import hotline.node.config.TrafficConfig;
@@ -22,8 +22,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Which minima hold where. */
 class TermsMinimaTest {
   private static final long NM = 1_852_000;
-  private static final Separation TERMS =
-      new Separation(5 * NM, 1_000, 5 * NM, 1_000, 60_000_000, 2_000);
+  private static final SeparationTerms TERMS =
+      new SeparationTerms(5 * NM, 1_000, 5 * NM, 1_000, 60_000_000, 2_000);
   private static final List<Zone> ZONES =
       List.of(
           zone("tower", 7, new ZoneMinima(3 * NM, 1_000)),
@@ -70,7 +70,7 @@ class TermsMinimaTest {
   @Test
   void jitterIsTakenOffAsItIsSaidAndNeverMoreThanHalf() {
     assertThat(at(TermsMinima.of(TERMS, List.of(), 0), 0, 0, 0).verticalFeet()).isEqualTo(1_000);
-    Separation low = new Separation(NM, 101, 0, 0, 0, 0);
+    SeparationTerms low = new SeparationTerms(NM, 101, 0, 0, 0, 0);
     assertThat(at(TermsMinima.of(low, List.of(), 200), 0, 0, 0).verticalFeet()).isEqualTo(51);
     assertThat(at(TermsMinima.of(Optional.empty(), 200), 0, 0, 45_000))
         .isEqualTo(TrafficConfig.STANDARD);

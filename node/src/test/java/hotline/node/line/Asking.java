@@ -8,7 +8,7 @@ import hotline.line.disclosure.Document;
 import hotline.line.disclosure.DocumentType;
 import hotline.line.disclosure.Nonce;
 import hotline.node.Node;
-import hotline.node.base.Times;
+import hotline.node.base.Micros;
 import hotline.node.keys.PartyKeys;
 import hotline.node.peer.PeerEndpoints;
 import hotline.record.cbor.CborMap;
@@ -45,13 +45,7 @@ final class Asking {
     byte[] nonce = new byte[Nonce.LENGTH];
     line.random.nextBytes(nonce);
     return new Document.Header(
-        lineId(),
-        from,
-        "a",
-        to,
-        type,
-        Nonce.of(nonce),
-        Times.micros(line.clock.instant().minus(ago)));
+        lineId(), from, "a", to, type, Nonce.of(nonce), Micros.of(line.clock.instant().minus(ago)));
   }
 
   Document.Header header() {

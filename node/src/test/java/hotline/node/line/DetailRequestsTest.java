@@ -24,7 +24,7 @@ import hotline.line.terms.TermsDefaults;
 import hotline.node.api.NoticeRequest;
 import hotline.node.api.TermsRequest;
 import hotline.node.api.Views;
-import hotline.node.base.Times;
+import hotline.node.base.Micros;
 import hotline.node.peer.PeerAnswers;
 import hotline.node.peer.PeerEndpoints;
 import hotline.record.cbor.CborMap;
@@ -61,7 +61,7 @@ class DetailRequestsTest {
         new Volume(
             new Circle(TwoNodes.at(lat, lng), 1_000_000),
             new HeightBand(Datum.STANDARD_PRESSURE, 10_000, 12_000),
-            new TimeInterval(Times.micros(start), Times.micros(start.plusSeconds(600))));
+            new TimeInterval(Micros.of(start), Micros.of(start.plusSeconds(600))));
     return Extents.around(List.of(new ExactVolume(volume, null)), TermsDefaults.GRANULARITY);
   }
 

@@ -10,7 +10,7 @@ import hotline.line.base.NoticeRef;
 import hotline.line.commitment.ExactVolume;
 import hotline.node.Node;
 import hotline.node.api.NoticeRequest;
-import hotline.node.base.Times;
+import hotline.node.base.Micros;
 import hotline.node.details.PrivateStore;
 import hotline.node.keys.PartyKeys;
 import hotline.node.store.NodeDatabase;
@@ -108,7 +108,7 @@ final class Planted {
     if (path != null) {
       path.points().forEach(each -> timesUs.add(each.timeUs()));
     }
-    timesUs.forEach(us -> all.add(Canary.time(name + " at " + us, Times.instant(us))));
+    timesUs.forEach(us -> all.add(Canary.time(name + " at " + us, Micros.instant(us))));
     return all;
   }
 

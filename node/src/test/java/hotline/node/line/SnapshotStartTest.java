@@ -18,8 +18,8 @@ import hotline.node.cache.Snapshots;
 import hotline.node.keys.LineFolder;
 import hotline.node.keys.PartyKeys;
 import hotline.node.peer.PeerEndpoints;
-import hotline.node.record.History;
 import hotline.node.record.LocalRecord;
+import hotline.node.record.PastStates;
 import hotline.record.merkle.Hash;
 import hotline.record.statement.LineId;
 import hotline.record.tiles.LogStore;
@@ -182,7 +182,7 @@ class SnapshotStartTest {
         Files.write(data.resolve("cache/state-" + 2 * INTERVAL), new byte[200]);
         new Snapshots(cache(line, NORTH), record.entries(), record.outcomes())
             .write(3 * INTERVAL, new byte[0]);
-        History history = new History(record);
+        PastStates history = new PastStates(record);
         for (int size : new SplittableRandom(1).ints(80, 0, states.size()).toArray()) {
           assertThat(history.<byte[]>read(size, StateCodec::encode)).isEqualTo(states.get(size));
           assertThat(history.statistics(size)).isEqualTo(statistics.get(size));

@@ -30,7 +30,7 @@ public final class CborReader {
           bytes.length + " bytes are more than the " + bytesMax + " allowed");
     }
     CborReader reader = new CborReader(bytes);
-    return Refusal.boundary(() -> {
+    return ReadFault.boundary(() -> {
       CborValue value = reader.value(0);
       reader.require(reader.at == bytes.length, reader.at, "bytes follow the value");
       return value;
@@ -165,7 +165,7 @@ public final class CborReader {
     }
   }
 
-  private static Refusal fault(int offset, String sentence) {
-    return new Refusal("byte " + offset + ": " + sentence);
+  private static ReadFault fault(int offset, String sentence) {
+    return new ReadFault("byte " + offset + ": " + sentence);
   }
 }

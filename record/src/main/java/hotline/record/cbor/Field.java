@@ -31,7 +31,7 @@ public final class Field {
    * record's own constructor may be the one place where a rule stands.
    */
   public static <T> Decoded<T> decode(CborValue value, Function<Field, T> reading) {
-    return Refusal.boundary(() -> new Field("", value).read(reading));
+    return ReadFault.boundary(() -> new Field("", value).read(reading));
   }
 
   public CborValue value() {
@@ -159,12 +159,12 @@ public final class Field {
     try {
       return reading.apply(this);
     } catch (IllegalArgumentException refused) {
-      throw new Refusal(where() + refused.getMessage());
+      throw new ReadFault(where() + refused.getMessage());
     }
   }
 
-  Refusal refused(String needed) {
-    return new Refusal(where() + "needed is " + needed);
+  ReadFault refused(String needed) {
+    return new ReadFault(where() + "needed is " + needed);
   }
 
   private String where() {

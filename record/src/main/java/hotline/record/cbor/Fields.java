@@ -46,7 +46,7 @@ public final class Fields {
         return new Field(path + key, values.get(i));
       }
     }
-    throw new Refusal("key " + path + key + " is missing");
+    throw new ReadFault("key " + path + key + " is missing");
   }
 
   /** Whether there is a value under a key. */
@@ -121,11 +121,11 @@ public final class Fields {
       read = reading.apply(this);
     } catch (IllegalArgumentException refused) {
       String where = path.isEmpty() ? "" : "key " + path.substring(0, path.length() - 1) + ": ";
-      throw new Refusal(where + refused.getMessage());
+      throw new ReadFault(where + refused.getMessage());
     }
     for (int i = 0; i < keys.length; i++) {
       if (!asked[i]) {
-        throw new Refusal("key " + path + keys[i] + " is unknown");
+        throw new ReadFault("key " + path + keys[i] + " is unknown");
       }
     }
     return read;

@@ -2,7 +2,7 @@ package hotline.simulator.hostile;
 
 import hotline.node.api.NoticeRequest;
 import hotline.node.api.Reply;
-import hotline.node.base.Times;
+import hotline.node.base.Micros;
 import hotline.record.statement.Incarnation;
 import hotline.simulator.world.Founding;
 import hotline.simulator.world.World;
@@ -40,7 +40,7 @@ final class GreedyParty extends Liar {
               party(),
               chain,
               i,
-              Times.micros(machine.clock().instant()),
+              Micros.of(machine.clock().instant()),
               keys.node()));
     }
   }

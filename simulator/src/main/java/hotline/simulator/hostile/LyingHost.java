@@ -4,7 +4,7 @@ import hotline.line.disclosure.Document;
 import hotline.line.disclosure.DocumentType;
 import hotline.line.disclosure.Nonce;
 import hotline.line.disclosure.Promise;
-import hotline.node.base.Times;
+import hotline.node.base.Micros;
 import hotline.node.peer.PeerEndpoints;
 import hotline.node.peer.PeerEndpoints.Call;
 import hotline.node.peer.PeerEndpoints.Log;
@@ -140,7 +140,7 @@ final class LyingHost extends Liar {
     }
     long place = machine.api().line().record().size() + draws.below(2);
     Promise promise =
-        new Promise(1, place, Merkle.leaf(body), Times.micros(machine.clock().instant()));
+        new Promise(1, place, Merkle.leaf(body), Micros.of(machine.clock().instant()));
     byte[] nonce = new byte[Nonce.LENGTH];
     draws.fill(nonce);
     Document.Header header =

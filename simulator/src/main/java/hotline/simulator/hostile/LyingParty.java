@@ -3,7 +3,7 @@ package hotline.simulator.hostile;
 import hotline.line.commitment.Opening;
 import hotline.line.disclosure.DetailAnswer;
 import hotline.line.disclosure.Document;
-import hotline.node.base.Times;
+import hotline.node.base.Micros;
 import hotline.node.peer.PeerAnswers;
 import hotline.node.peer.PeerEndpoints;
 import hotline.node.peer.PeerEndpoints.Call;
@@ -139,7 +139,7 @@ final class LyingParty extends Liar {
         party,
         incarnation,
         0,
-        Times.micros(machine.clock().instant()) + draws.below(1_000),
+        Micros.of(machine.clock().instant()) + draws.below(1_000),
         signer);
   }
 

@@ -1,6 +1,6 @@
 package hotline.simulator.hostile;
 
-import hotline.node.base.Times;
+import hotline.node.base.Micros;
 import hotline.node.peer.PeerEndpoints.Call;
 import hotline.node.peer.PeerTransport;
 import hotline.record.signature.SigningKey;
@@ -56,11 +56,6 @@ public final class Thief {
     byte[] name = new byte[Incarnation.BYTES];
     draws.fill(name);
     return Forgeries.stop(
-        line,
-        victim.party(),
-        Incarnation.of(name),
-        0,
-        Times.micros(victim.clock().instant()),
-        stolen);
+        line, victim.party(), Incarnation.of(name), 0, Micros.of(victim.clock().instant()), stolen);
   }
 }

@@ -18,7 +18,7 @@ public final class World implements AutoCloseable {
 
   private final Seed seed;
   private final Agenda agenda;
-  private final Tally tally = new Tally();
+  private final FaultTally tally = new FaultTally();
   private final Network network;
   private final List<String> parties;
   private final Map<String, Machine> machines = new LinkedHashMap<>();
@@ -48,7 +48,7 @@ public final class World implements AutoCloseable {
   }
 
   /** What went wrong so far. */
-  public Tally tally() {
+  public FaultTally tally() {
     return tally;
   }
 

@@ -36,7 +36,7 @@ public record History(List<Op> ops) {
    * each register by a bounded search.
    */
   public Optional<Wrong> wrong() {
-    Optional<Wrong> record = new RecordCheck(ops).wrong().or(() -> new NoticeCheck(ops).wrong());
+    Optional<Wrong> record = new ListCheck(ops).wrong().or(() -> new NoticeCheck(ops).wrong());
     if (record.isPresent()) {
       return record;
     }

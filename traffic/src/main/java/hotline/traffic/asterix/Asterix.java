@@ -77,7 +77,8 @@ public record Asterix(List<TargetReport> reports, Map<Reject, Long> rejects) {
     List<TargetReport> reports = new ArrayList<>();
     int at = 0;
     while (at < datagram.length) {
-      int length = at + HEADER <= datagram.length ? (int) Item.unsigned(datagram, at + 1, 2) : 0;
+      int length =
+          at + HEADER <= datagram.length ? (int) DataItem.unsigned(datagram, at + 1, 2) : 0;
       if (length <= HEADER || at + length > datagram.length) {
         rejects.add(Reject.BAD_LENGTH);
         break;
@@ -140,7 +141,7 @@ public record Asterix(List<TargetReport> reports, Map<Reject, Long> rejects) {
         rejects.add(Reject.NO_TIME);
         continue;
       }
-      long ofDayUs = Math.round(Item.unsigned(bytes, timeAt, 3) * Category.TIME_STEP_US);
+      long ofDayUs = Math.round(DataItem.unsigned(bytes, timeAt, 3) * Category.TIME_STEP_US);
       TargetReport report =
           ofDayUs >= DAY_US ? null : category.read(bytes, places, dated(ofDayUs, receivedUs));
       if (report == null) {

@@ -42,7 +42,7 @@ sealed interface Category permits Category021, Category062 {
   /** Begins a report with the system that sent the record, which is the first item. */
   static TargetReport.Builder report(byte[] bytes, int[] places, long timeUs) {
     return new TargetReport.Builder(timeUs)
-        .tracker(places[0] > 0 ? (int) Item.unsigned(bytes, places[0], 2) : 0);
+        .tracker(places[0] > 0 ? (int) DataItem.unsigned(bytes, places[0], 2) : 0);
   }
 
   /** Reads a record whose items begin at {@code places}; null if a value is impossible. */
@@ -76,8 +76,8 @@ sealed interface Category permits Category021, Category062 {
 
   /** A latitude and a longitude of so many bytes each; null if they are off the globe. */
   static @Nullable Place place(byte[] bytes, int at, int length, int bits) {
-    long lat = Item.nanodegrees(Item.signed(bytes, at, length), bits);
-    long lng = Item.nanodegrees(Item.signed(bytes, at + length, length), bits);
+    long lat = DataItem.nanodegrees(DataItem.signed(bytes, at, length), bits);
+    long lng = DataItem.nanodegrees(DataItem.signed(bytes, at + length, length), bits);
     return Place.onTheGlobe(lat, lng) ? new Place(lat, lng) : null;
   }
 }

@@ -124,8 +124,8 @@ record Category021() implements Category {
 
   @Override
   public Asterix.@Nullable Reject unusable(byte[] bytes, int[] places) {
-    return Item.isSet(bytes, places[DESCRIPTOR], 0, FIXED_MONITOR)
-            || Item.isSet(bytes, places[DESCRIPTOR], 1, SIMULATED_OR_TEST)
+    return DataItem.isSet(bytes, places[DESCRIPTOR], 0, FIXED_MONITOR)
+            || DataItem.isSet(bytes, places[DESCRIPTOR], 1, SIMULATED_OR_TEST)
         ? Asterix.Reject.NO_AIRCRAFT
         : null;
   }
@@ -159,18 +159,18 @@ record Category021() implements Category {
       report.place(place);
     }
     if (places[TRACK_NUMBER] > 0) {
-      report.trackNumber((int) Item.unsigned(bytes, places[TRACK_NUMBER], 2) & 0xfff);
+      report.trackNumber((int) DataItem.unsigned(bytes, places[TRACK_NUMBER], 2) & 0xfff);
     }
     int addressType = places[DESCRIPTOR] > 0 ? bytes[places[DESCRIPTOR]] >> 5 & 7 : 0;
     if (places[ADDRESS] > 0) {
       int kind = addressType >= SURFACE_VEHICLE ? TargetReport.NOT_ICAO : 0;
-      report.aircraft(kind | (int) Item.unsigned(bytes, places[ADDRESS], 3));
+      report.aircraft(kind | (int) DataItem.unsigned(bytes, places[ADDRESS], 3));
     }
     if (places[CALLSIGN] > 0) {
-      report.callsign(SixBit.text(Item.unsigned(bytes, places[CALLSIGN], 6)));
+      report.callsign(SixBit.text(DataItem.unsigned(bytes, places[CALLSIGN], 6)));
     }
     if (places[SQUAWK] > 0) {
-      report.squawk((int) Item.unsigned(bytes, places[SQUAWK], 2) & 0xfff);
+      report.squawk((int) DataItem.unsigned(bytes, places[SQUAWK], 2) & 0xfff);
     }
     // The bit for “on the ground” is in the first extension.
     if (places[DESCRIPTOR] > 0 && (bytes[places[DESCRIPTOR]] & 1) != 0) {
@@ -181,34 +181,34 @@ record Category021() implements Category {
     }
     readHeights(bytes, places, report);
     if (places[GROUND_VECTOR] > 0) {
-      long speed = Item.unsigned(bytes, places[GROUND_VECTOR], 2);
+      long speed = DataItem.unsigned(bytes, places[GROUND_VECTOR], 2);
       boolean beyond = (speed & 0x8000) != 0;
       if (!beyond) {
         report.speedKnots((speed & 0x7fff) * KNOTS_STEP);
       }
-      report.trackDegrees(Item.unsigned(bytes, places[GROUND_VECTOR] + 2, 2) * DEGREES_STEP);
+      report.trackDegrees(DataItem.unsigned(bytes, places[GROUND_VECTOR] + 2, 2) * DEGREES_STEP);
     }
     return report.build();
   }
 
   private static void readHeights(byte[] bytes, int[] places, TargetReport.Builder report) {
     if (places[LEVEL] > 0) {
-      report.pressureFt(LEVEL_STEP_FT * (int) Item.signed(bytes, places[LEVEL], 2));
+      report.pressureFt(LEVEL_STEP_FT * (int) DataItem.signed(bytes, places[LEVEL], 2));
     }
     if (places[GEOMETRIC] > 0) {
-      long count = Item.signed(bytes, places[GEOMETRIC], 2);
+      long count = DataItem.signed(bytes, places[GEOMETRIC], 2);
       report.geometricFt(count == GREATER ? null : (int) Math.round(FINE_STEP_FT * count));
     }
     int rate = places[PRESSURE_RATE] > 0 ? places[PRESSURE_RATE] : places[GEOMETRIC_RATE];
     if (rate > 0) {
-      long item = Item.unsigned(bytes, rate, 2);
+      long item = DataItem.unsigned(bytes, rate, 2);
       boolean beyond = (item & 0x8000) != 0;
-      report.climbFpm(beyond ? null : (int) Math.round(FINE_STEP_FT * Item.low(item, 15)));
+      report.climbFpm(beyond ? null : (int) Math.round(FINE_STEP_FT * DataItem.low(item, 15)));
     }
     int selected = places[FINAL_SELECTED] > 0 ? places[FINAL_SELECTED] : places[SELECTED];
     if (selected > 0) {
-      long item = Item.unsigned(bytes, selected, 2);
-      report.clearedFt(LEVEL_STEP_FT * (int) Item.low(item, 13));
+      long item = DataItem.unsigned(bytes, selected, 2);
+      report.clearedFt(LEVEL_STEP_FT * (int) DataItem.low(item, 13));
     }
   }
 }

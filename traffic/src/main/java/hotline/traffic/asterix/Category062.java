@@ -8,7 +8,7 @@ import static hotline.traffic.asterix.Category.repeated;
 import static hotline.traffic.asterix.Category.spare;
 
 import hotline.traffic.asterix.Layout.Compound;
-import hotline.traffic.report.Limits;
+import hotline.traffic.report.AircraftLimits;
 import hotline.traffic.report.Place;
 import hotline.traffic.report.SixBit;
 import hotline.traffic.report.TargetReport;
@@ -176,16 +176,16 @@ record Category062() implements Category {
   @Override
   public Asterix.@Nullable Reject unusable(byte[] bytes, int[] places) {
     int status = places[TRACK_STATUS];
-    if (Item.isSet(bytes, status, 1, SIMULATED)) {
+    if (DataItem.isSet(bytes, status, 1, SIMULATED)) {
       return Asterix.Reject.NO_AIRCRAFT;
     }
-    if (Item.isSet(bytes, status, 1, LAST_MESSAGE)) {
+    if (DataItem.isSet(bytes, status, 1, LAST_MESSAGE)) {
       return Asterix.Reject.ENDED;
     }
-    if (Item.isSet(bytes, status, 4, FROM_PLAN)) {
+    if (DataItem.isSet(bytes, status, 4, FROM_PLAN)) {
       return Asterix.Reject.FLIGHT_PLAN_ONLY;
     }
-    if (Item.isSet(bytes, status, 3, COASTED)) {
+    if (DataItem.isSet(bytes, status, 3, COASTED)) {
       return Asterix.Reject.COASTED;
     }
     return places[LOCAL_PLACE] > 0 && places[PLACE] == 0 ? Asterix.Reject.NO_WGS84_PLACE : null;
@@ -207,7 +207,7 @@ record Category062() implements Category {
   /** The report that frees the number of an ended track. */
   static TargetReport end(byte[] bytes, int[] places, long timeUs) {
     return Category.report(bytes, places, timeUs)
-        .trackNumber((int) Item.unsigned(bytes, places[TRACK_NUMBER], 2))
+        .trackNumber((int) DataItem.unsigned(bytes, places[TRACK_NUMBER], 2))
         .endsTrack()
         .build();
   }
@@ -223,39 +223,40 @@ record Category062() implements Category {
       report.place(place);
     }
     if (places[VELOCITY] > 0) {
-      double east = Item.signed(bytes, places[VELOCITY], 2) * MPS_STEP;
-      double north = Item.signed(bytes, places[VELOCITY] + 2, 2) * MPS_STEP;
-      report.speedKnots(Math.hypot(east, north) * Limits.KNOTS_PER_MPS);
+      double east = DataItem.signed(bytes, places[VELOCITY], 2) * MPS_STEP;
+      double north = DataItem.signed(bytes, places[VELOCITY] + 2, 2) * MPS_STEP;
+      report.speedKnots(Math.hypot(east, north) * AircraftLimits.KNOTS_PER_MPS);
       if (east != 0 || north != 0) {
         report.trackDegrees(Math.toDegrees(Math.atan2(east, north)));
       }
     }
     if (places[TRACK_NUMBER] > 0) {
-      report.trackNumber((int) Item.unsigned(bytes, places[TRACK_NUMBER], 2));
+      report.trackNumber((int) DataItem.unsigned(bytes, places[TRACK_NUMBER], 2));
     }
     int[] plan = parts(PLAN_PARTS, bytes, places[PLAN]);
     int[] derived = parts(DERIVED_PARTS, bytes, places[DERIVED]);
     readIdentity(bytes, places, plan, derived, report);
     readGround(bytes, places, derived, report);
     if (places[LEVEL] > 0) {
-      report.pressureFt(LEVEL_STEP_FT * (int) Item.signed(bytes, places[LEVEL], 2));
+      report.pressureFt(LEVEL_STEP_FT * (int) DataItem.signed(bytes, places[LEVEL], 2));
     }
     if (places[LEVEL] == 0 && places[BAROMETRIC] > 0) {
       // The first bit says that it is corrected to a local pressure: then it is no pressure height.
-      long item = Item.unsigned(bytes, places[BAROMETRIC], 2);
-      report.pressureFt((item & 0x8000) != 0 ? null : LEVEL_STEP_FT * (int) Item.low(item, 15));
+      long item = DataItem.unsigned(bytes, places[BAROMETRIC], 2);
+      report.pressureFt((item & 0x8000) != 0 ? null : LEVEL_STEP_FT * (int) DataItem.low(item, 15));
     }
     if (places[GEOMETRIC] > 0) {
-      report.geometricFt((int) Math.round(FINE_STEP_FT * Item.signed(bytes, places[GEOMETRIC], 2)));
+      report.geometricFt(
+          (int) Math.round(FINE_STEP_FT * DataItem.signed(bytes, places[GEOMETRIC], 2)));
     }
     if (places[RATE] > 0) {
-      report.climbFpm((int) Math.round(FINE_STEP_FT * Item.signed(bytes, places[RATE], 2)));
+      report.climbFpm((int) Math.round(FINE_STEP_FT * DataItem.signed(bytes, places[RATE], 2)));
     }
     if (plan[CLEARED] > 0) {
-      report.clearedFt(LEVEL_STEP_FT * (int) Item.unsigned(bytes, plan[CLEARED], 2));
+      report.clearedFt(LEVEL_STEP_FT * (int) DataItem.unsigned(bytes, plan[CLEARED], 2));
     } else if (derived[SELECTED] > 0) {
-      long item = Item.unsigned(bytes, derived[SELECTED], 2);
-      report.clearedFt(LEVEL_STEP_FT * (int) Item.low(item, 13));
+      long item = DataItem.unsigned(bytes, derived[SELECTED], 2);
+      report.clearedFt(LEVEL_STEP_FT * (int) DataItem.low(item, 13));
     }
     return report.build();
   }
@@ -274,7 +275,7 @@ record Category062() implements Category {
   private static void readIdentity(
       byte[] bytes, int[] places, int[] plan, int[] derived, TargetReport.Builder report) {
     if (places[SQUAWK] > 0) {
-      long item = Item.unsigned(bytes, places[SQUAWK], 2);
+      long item = DataItem.unsigned(bytes, places[SQUAWK], 2);
       boolean garbled = (item & 0x4000) != 0;
       if (!garbled) {
         report.squawk((int) item & 0xfff);
@@ -284,13 +285,13 @@ record Category062() implements Category {
       report.callsign(new String(bytes, plan[PLAN_CALLSIGN], 7, StandardCharsets.ISO_8859_1));
     }
     if (places[CALLSIGN] > 0 && (bytes[places[CALLSIGN]] & 0xc0) != 0xc0) { // else: invalid
-      report.callsign(SixBit.text(Item.unsigned(bytes, places[CALLSIGN] + 1, 6)));
+      report.callsign(SixBit.text(DataItem.unsigned(bytes, places[CALLSIGN] + 1, 6)));
     }
     if (derived[ADDRESS] > 0) {
-      report.aircraft((int) Item.unsigned(bytes, derived[ADDRESS], 3));
+      report.aircraft((int) DataItem.unsigned(bytes, derived[ADDRESS], 3));
     }
     if (derived[IDENTIFICATION] > 0) {
-      report.callsign(SixBit.text(Item.unsigned(bytes, derived[IDENTIFICATION], 6)));
+      report.callsign(SixBit.text(DataItem.unsigned(bytes, derived[IDENTIFICATION], 6)));
     }
   }
 
@@ -301,7 +302,7 @@ record Category062() implements Category {
     boolean groundBit = derived[ADS_B_STATUS] > 0 && (bytes[derived[ADS_B_STATUS]] & 2) != 0;
     if (status < STATUS_EITHER) {
       report.onGround((status & 1) != 0);
-    } else if (groundBit || Item.isSet(bytes, places[TRACK_STATUS], 5, SURFACE)) {
+    } else if (groundBit || DataItem.isSet(bytes, places[TRACK_STATUS], 5, SURFACE)) {
       report.onGround(true);
     }
   }

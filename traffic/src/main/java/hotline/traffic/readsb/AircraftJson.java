@@ -132,14 +132,17 @@ public record AircraftJson(List<TargetReport> reports, Map<Reject, Long> rejects
           json.skipChildren();
           continue;
         }
-        add(Entry.read(json), receivedUs, reports, rejects);
+        add(JsonAircraft.read(json), receivedUs, reports, rejects);
       }
     }
     return listed && json.nextToken() == null;
   }
 
   private static void add(
-      @Nullable Entry entry, long receivedUs, List<TargetReport> reports, Rejects<Reject> rejects) {
+      @Nullable JsonAircraft entry,
+      long receivedUs,
+      List<TargetReport> reports,
+      Rejects<Reject> rejects) {
     if (entry == null) {
       rejects.add(Reject.BAD_AIRCRAFT);
 

@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 /**
  * Every pair of aircraft that straight motion brings inside the minima within a look-ahead.
  *
- * <p>The look-ahead is cut into slices. Only pairs whose {@link Boxes} of a slice overlap are
+ * <p>The look-ahead is cut into slices. Only pairs whose {@link SweptBoxes} of a slice overlap are
  * judged, in closed form; a loss is told in the slice in which it begins, so once. Thread-safe.
  */
 public final class ConflictSearch {
@@ -104,7 +104,7 @@ public final class ConflictSearch {
   private Result slice(Movers movers, int slice, long looksMax) {
     double fromS = slice * lookAheadS / slices;
     double untilS = (slice + 1) * lookAheadS / slices;
-    Boxes boxes = new Boxes(movers);
+    SweptBoxes boxes = new SweptBoxes(movers);
     for (int i = 0; i < movers.size(); i++) {
       boxes.set(i, fromS, untilS, horizontalM / 2, verticalFt / 2);
     }

@@ -1,7 +1,7 @@
 package hotline.traffic.track;
 
 import hotline.airspace.Ellipsoid;
-import hotline.traffic.report.Limits;
+import hotline.traffic.report.AircraftLimits;
 import hotline.traffic.report.Place;
 import hotline.traffic.report.TargetReport;
 import java.util.Objects;
@@ -91,7 +91,7 @@ final class Aircraft {
           before != null
               && Math.abs((long) feet - before)
                   > SLACK_FT + FASTEST_CLIMB_FPS * (timeUs - believed.timeUs) / 1_000_000;
-      if (!Limits.isHeight(feet) || (leap && ++doubts < BELIEVED_AFTER)) {
+      if (!AircraftLimits.isHeight(feet) || (leap && ++doubts < BELIEVED_AFTER)) {
         leftOut = more(leftOut);
         return;
       }
@@ -114,10 +114,11 @@ final class Aircraft {
     geometric.update(report.geometricFt(), timeUs);
     cleared.update(report.clearedFt(), timeUs);
     track.update(report.trackMillidegrees(), timeUs);
-    if (report.speedMilliknots() != null && Limits.isSpeed(report.speedMilliknots() / 1000.0)) {
+    if (report.speedMilliknots() != null
+        && AircraftLimits.isSpeed(report.speedMilliknots() / 1000.0)) {
       speed.update(report.speedMilliknots(), timeUs);
     }
-    if (report.climbFpm() != null && Limits.isRate(report.climbFpm())) {
+    if (report.climbFpm() != null && AircraftLimits.isRate(report.climbFpm())) {
       climb.update(report.climbFpm(), timeUs);
     }
     Boolean onGround = report.onGround();
@@ -191,7 +192,7 @@ final class Aircraft {
 
   /** Whether an aircraft can have flown from one place to the other in that time. */
   private static boolean reaches(Place from, long fromUs, Place to, long toUs) {
-    double limitM = SLACK_M + Limits.FASTEST_MPS * Math.abs(toUs - fromUs) / 1e6;
+    double limitM = SLACK_M + AircraftLimits.FASTEST_MPS * Math.abs(toUs - fromUs) / 1e6;
     long degrees =
         Math.abs(from.latNanodegrees() - to.latNanodegrees())
             + Math.abs(from.lngNanodegrees() - to.lngNanodegrees());

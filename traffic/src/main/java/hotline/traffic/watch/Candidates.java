@@ -2,8 +2,8 @@ package hotline.traffic.watch;
 
 import hotline.airspace.Minima;
 import hotline.traffic.report.Place;
-import hotline.traffic.search.Boxes;
 import hotline.traffic.search.Movers;
+import hotline.traffic.search.SweptBoxes;
 import hotline.traffic.separation.RelativeMotion;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,7 +64,7 @@ final class Candidates {
           place(each), each.heightFt(), limited(each.eastMps()), limited(each.northMps()), 0);
     }
     double nearM = minima.horizontalMm() / 1000.0 + MARGIN_M;
-    Boxes boxes = new Boxes(movers);
+    SweptBoxes boxes = new SweptBoxes(movers);
     for (int i = 0; i < turns.length; i++) {
       Snapshot each = now.get(i);
       double feet =

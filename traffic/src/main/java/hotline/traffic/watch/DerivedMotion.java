@@ -1,7 +1,7 @@
 package hotline.traffic.watch;
 
 import hotline.airspace.Ellipsoid;
-import hotline.traffic.report.Limits;
+import hotline.traffic.report.AircraftLimits;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,8 +48,8 @@ final class DerivedMotion {
         Snapshot.shortWay(sight.lngDegrees() - from.lngDegrees())
             * Ellipsoid.eastPerDegree(sight.latDegrees());
     double mps = Math.hypot(north, east) / sinceS;
-    if (Double.isNaN(knots + degrees) && mps <= Limits.FASTEST_MPS) {
-      knots = Double.isNaN(knots) ? mps * Limits.KNOTS_PER_MPS : knots;
+    if (Double.isNaN(knots + degrees) && mps <= AircraftLimits.FASTEST_MPS) {
+      knots = Double.isNaN(knots) ? mps * AircraftLimits.KNOTS_PER_MPS : knots;
       degrees = Math.toDegrees(Math.atan2(east, north));
     }
     double feet = sight.heightFt() - from.heightFt();

@@ -1,7 +1,7 @@
 package hotline.traffic.watch;
 
 import hotline.traffic.csv.RecordingReader;
-import hotline.traffic.report.Limits;
+import hotline.traffic.report.AircraftLimits;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,9 +62,9 @@ final class RecordedRows {
         lng,
         before != null && before.latDegrees() == lat && before.lngDegrees() == lng,
         block.getFloat(at + HEIGHT),
-        Limits.isSpeed(knots) ? knots : Double.NaN,
+        AircraftLimits.isSpeed(knots) ? knots : Double.NaN,
         block.getFloat(at + TRACK),
-        Limits.isRate(climbFpm) ? climbFpm : Double.NaN,
+        AircraftLimits.isRate(climbFpm) ? climbFpm : Double.NaN,
         Double.NaN);
   }
 }

@@ -1,7 +1,7 @@
 package hotline.traffic.watch;
 
 import hotline.airspace.Ellipsoid;
-import hotline.traffic.report.Limits;
+import hotline.traffic.report.AircraftLimits;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,14 +9,14 @@ import org.jspecify.annotations.Nullable;
  * left out.
  *
  * <ul>
- *   <li>A position that the aircraft cannot have flown to ({@link Limits#FASTEST_MPS}) is left out,
- *       until three in a row agree with each other.
+ *   <li>A position that the aircraft cannot have flown to ({@link AircraftLimits#FASTEST_MPS}) is
+ *       left out, until three in a row agree with each other.
  *   <li>A position that is repeated to the last digit while the aircraft flies is stale: it is
  *       moved on from the last fresh one for at most {@link #CARRY_US}.
- *   <li>A height beyond {@link Limits}, or reached faster than {@link #FASTEST_CLIMB_FPS}, is
- *       unknown. Unknown heights, speeds, tracks and rates are those last heard, for at most {@link
- *       #CARRY_US}; after that nothing is predicted, unless only the rate is missing: such an
- *       aircraft counts as level.
+ *   <li>A height beyond {@link AircraftLimits}, or reached faster than {@link #FASTEST_CLIMB_FPS},
+ *       is unknown. Unknown heights, speeds, tracks and rates are those last heard, for at most
+ *       {@link #CARRY_US}; after that nothing is predicted, unless only the rate is missing: such
+ *       an aircraft counts as level.
  * </ul>
  *
  * <p>Not thread-safe.
@@ -60,7 +60,7 @@ final class Tracker {
   }
 
   private final DerivedMotion derived = new DerivedMotion();
-  private final Past past = new Past();
+  private final RecentMotion past = new RecentMotion();
   private final TimedValue height = new TimedValue();
   private final TimedValue knots = new TimedValue();
   private final TimedValue track = new TimedValue();
@@ -107,7 +107,7 @@ final class Tracker {
     boolean stale = sight.samePlace() && knots.at(timeUs) > MOVING_KNOTS;
     boolean fresh = !stale && updatePlace(sight.latDegrees(), sight.lngDegrees(), timeUs);
     double heightFt = height.at(timeUs);
-    double speed = knots.at(timeUs) * Limits.MPS_PER_KNOT;
+    double speed = knots.at(timeUs) * AircraftLimits.MPS_PER_KNOT;
     double degrees = track.at(timeUs);
     double rate = Double.isNaN(climb.at(timeUs)) ? 0 : climb.at(timeUs);
     if (Double.isNaN(heightFt + speed + degrees) || timeUs - placeUs > CARRY_US) {
@@ -147,14 +147,14 @@ final class Tracker {
   }
 
   private static boolean isLevel(double clearedFt) {
-    return clearedFt >= CLEARED_LOWEST_FT && Limits.isHeight(clearedFt);
+    return clearedFt >= CLEARED_LOWEST_FT && AircraftLimits.isHeight(clearedFt);
   }
 
   private void updateHeight(double reported, long timeUs) {
     double known = height.at(timeUs);
     double limit = SLACK_FT + FASTEST_CLIMB_FPS * (timeUs - height.timeUs) / 1e6;
     boolean leap = !Double.isNaN(known) && Math.abs(reported - known) > limit;
-    if (Limits.isHeight(reported) && !leap) {
+    if (AircraftLimits.isHeight(reported) && !leap) {
       height.update(reported, timeUs);
     }
   }
@@ -163,7 +163,7 @@ final class Tracker {
   private boolean updatePlace(double lat, double lng, long timeUs) {
     double north = (lat - latDegrees) * Ellipsoid.northPerDegree(lat);
     double east = Snapshot.shortWay(lng - lngDegrees) * Ellipsoid.eastPerDegree(lat);
-    double reach = SLACK_M + Limits.FASTEST_MPS * (timeUs - placeUs) / 1e6;
+    double reach = SLACK_M + AircraftLimits.FASTEST_MPS * (timeUs - placeUs) / 1e6;
     boolean leap = north * north + east * east > reach * reach;
     if (leap && ++disbelieved < BELIEVED_AFTER) {
       return false;

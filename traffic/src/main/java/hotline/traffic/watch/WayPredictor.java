@@ -1,7 +1,7 @@
 package hotline.traffic.watch;
 
 import hotline.airspace.Minima;
-import hotline.traffic.report.Limits;
+import hotline.traffic.report.AircraftLimits;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class WayPredictor implements Predictor {
   private static final double STEP_S = 5;
-  private static final double CLOSING_MPS = 1_100 * Limits.MPS_PER_KNOT;
+  private static final double CLOSING_MPS = 1_100 * AircraftLimits.MPS_PER_KNOT;
   private static final int LEVELS = 3;
 
   /** How likely it is that an aircraft on its way to a cleared level ends there. */

@@ -10,7 +10,7 @@ public sealed interface CaseEffect extends Effect {
 
   /** A party has taken a position. */
   @Tag("position")
-  record PositionTaken(Position position) implements CaseEffect {}
+  record PositionTaken(AgendaPosition position) implements CaseEffect {}
 
   /** A message belongs to the working group. */
   @Tag("hand-off")

@@ -44,13 +44,13 @@ public record CaseFile(
    *
    * @param positions by party, each party's in their order: the last is its present one
    */
-  public record AgendaItem(String text, SortedMap<String, List<Position>> positions) {
+  public record AgendaItem(String text, SortedMap<String, List<AgendaPosition>> positions) {
     public AgendaItem {
       positions = Collections.unmodifiableSortedMap(new TreeMap<>(positions));
     }
 
     /** A party's present position. */
-    public Optional<Position> position(String party) {
+    public Optional<AgendaPosition> position(String party) {
       return Optional.ofNullable(positions.get(party)).map(List::getLast);
     }
   }

@@ -38,7 +38,7 @@ public final class CaseRules implements Cases {
   private final SequencedMap<StatementId, Case> cases = new LinkedHashMap<>();
 
   /** By case, in the order of the record. */
-  private final Map<StatementId, List<Position>> positions = new HashMap<>();
+  private final Map<StatementId, List<AgendaPosition>> positions = new HashMap<>();
 
   /** By message, in the order of the record. */
   private final Map<StatementId, List<HandOff>> handOffsOf = new HashMap<>();
@@ -98,7 +98,7 @@ public final class CaseRules implements Cases {
     Case file = cases.get(position.file());
     int items = file == null ? 0 : file.content().agenda().size();
     return position.item() < items
-        ? Ruling.grant(new PositionTaken(new Position(Attribution.of(ordered), position)))
+        ? Ruling.grant(new PositionTaken(new AgendaPosition(Attribution.of(ordered), position)))
         : CaseRefusals.AGENDA_UNKNOWN.refuse(items);
   }
 
@@ -158,7 +158,7 @@ public final class CaseRules implements Cases {
         cases.put(opened.id(), opened);
         files.open(FileStore.Sort.CASE, opened.said());
       }
-      case PositionTaken(Position position) -> {
+      case PositionTaken(AgendaPosition position) -> {
         StatementId file = position.content().file();
         positions.computeIfAbsent(file, _ -> new ArrayList<>()).add(position);
         files.count(position.said(), Optional.of(file));
@@ -202,9 +202,9 @@ public final class CaseRules implements Cases {
   }
 
   private List<CaseFile.AgendaItem> agenda(Case opened) {
-    List<SortedMap<String, List<Position>>> taken = new ArrayList<>();
+    List<SortedMap<String, List<AgendaPosition>>> taken = new ArrayList<>();
     opened.content().agenda().forEach(_ -> taken.add(new TreeMap<>()));
-    for (Position each : positions.getOrDefault(opened.id(), List.of())) {
+    for (AgendaPosition each : positions.getOrDefault(opened.id(), List.of())) {
       taken
           .get(each.content().item())
           .computeIfAbsent(each.said().party(), _ -> new ArrayList<>())

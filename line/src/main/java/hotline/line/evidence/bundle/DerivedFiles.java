@@ -15,7 +15,7 @@ final class DerivedFiles {
     put(files, "report.html", new IncidentReport(bundle).html());
     put(files, "timeline.csv", Timeline.csv(bundle));
     put(files, "volumes.geojson", volumes.toString());
-    put(files, "tracks.geojson", Tracks.geoJson(bundle));
+    put(files, "tracks.geojson", SealedTracks.geoJson(bundle));
     return files;
   }
 

@@ -3,7 +3,7 @@ package hotline.node.service.common;
 import hotline.line.casefile.Attribution;
 import hotline.node.api.CaseViews;
 import hotline.node.api.LineMode;
-import hotline.node.base.Times;
+import hotline.node.base.Micros;
 
 /** Whose word something is, as people are shown it. */
 public final class Bylines {
@@ -18,7 +18,7 @@ public final class Bylines {
         attribution.id().toString(),
         attribution.party(),
         isOwn(attribution.party()),
-        Times.instant(attribution.saidUs()),
+        Micros.instant(attribution.saidUs()),
         context.view().receivedAt(attribution.index()).orElse(null),
         attribution.index(),
         context.view().isConfirmed(attribution.index()),

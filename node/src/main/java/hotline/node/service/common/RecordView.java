@@ -3,10 +3,10 @@ package hotline.node.service.common;
 import hotline.line.LineState;
 import hotline.line.body.Kind;
 import hotline.line.terms.Terms;
-import hotline.node.base.Times;
+import hotline.node.base.Micros;
 import hotline.node.record.Confirmations;
-import hotline.node.record.History;
 import hotline.node.record.LocalRecord;
+import hotline.node.record.PastStates;
 import hotline.node.stick.StickBook;
 import hotline.node.urgent.UrgentLane;
 import hotline.record.statement.Statement;
@@ -35,7 +35,7 @@ public final class RecordView {
   private final @Nullable Past past;
 
   /** A past instant, and how many entries this node had by then. */
-  private record Past(Instant at, long size, History history) {}
+  private record Past(Instant at, long size, PastStates history) {}
 
   private RecordView(
       LocalRecord record,
@@ -57,7 +57,7 @@ public final class RecordView {
   }
 
   /** From an instant that is past. */
-  RecordView at(Instant at, History history) throws IOException {
+  RecordView at(Instant at, PastStates history) throws IOException {
     return new RecordView(
         record, confirmations, urgent, clock, new Past(at, history.sizeAt(at), history));
   }
@@ -184,7 +184,7 @@ public final class RecordView {
           urgent
               .arrived(each.statement().id())
               .map(UrgentLane.Arrived::at)
-              .orElseGet(() -> Times.instant(each.statement().header().timeUs()));
+              .orElseGet(() -> Micros.instant(each.statement().header().timeUs()));
       if (known(came)) {
         then.add(each);
       }
@@ -197,7 +197,7 @@ public final class RecordView {
     return past == null
         ? urgent.notRecorded()
         : urgent.own().stream()
-            .filter(each -> known(Times.instant(each.header().timeUs())))
+            .filter(each -> known(Micros.instant(each.header().timeUs())))
             .filter(each -> !isRecorded(each.id()))
             .toList();
   }

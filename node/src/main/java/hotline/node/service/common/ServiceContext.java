@@ -9,8 +9,8 @@ import hotline.line.party.Genesis;
 import hotline.line.terms.Terms;
 import hotline.node.api.SignedBy;
 import hotline.node.base.Changes;
+import hotline.node.base.Micros;
 import hotline.node.base.Threads;
-import hotline.node.base.Times;
 import hotline.node.base.Warnings;
 import hotline.node.config.NodeConfig;
 import hotline.node.outbox.Outbox;
@@ -18,10 +18,10 @@ import hotline.node.outbox.Sender;
 import hotline.node.peer.PeerEndpoints;
 import hotline.node.record.Confirmations;
 import hotline.node.record.Follower;
-import hotline.node.record.History;
 import hotline.node.record.Host;
 import hotline.node.record.Keyring;
 import hotline.node.record.LocalRecord;
+import hotline.node.record.PastStates;
 import hotline.node.stick.StickBook;
 import hotline.node.urgent.UrgentLane;
 import hotline.record.note.Note;
@@ -64,7 +64,7 @@ public record ServiceContext(
     StickBook stick,
     RecordView view) {
   /** The same, looking from an instant that is past. */
-  public ServiceContext at(Instant at, History history) throws IOException {
+  public ServiceContext at(Instant at, PastStates history) throws IOException {
     return new ServiceContext(
         config,
         genesis,
@@ -121,7 +121,7 @@ public record ServiceContext(
       points.add(Map.entry(point.title(), point.position()));
     }
     long marginFeet = terms.map(known -> known.separation().datumMarginFt()).orElse(0L);
-    return new InputReader(Times.micros(clock.instant()), points, marginFeet);
+    return new InputReader(Micros.of(clock.instant()), points, marginFeet);
   }
 
   /** The newest checkpoint of a log that is known with all the cosignatures of a receipt. */

@@ -29,7 +29,7 @@ final class AirspaceFile {
   private static final Pattern NOTAM = Pattern.compile("\\bNOTAM[NRC]\\b|(?<!\\S)Q\\)");
   private static final Pattern OPENAIR = Pattern.compile("(?mi)^\\h*AC\\h");
 
-  private final List<Item> items = new ArrayList<>();
+  private final List<AirspaceItem> items = new ArrayList<>();
   private final Set<String> names = new TreeSet<>();
   private final long memoryMax;
   private long memory;
@@ -107,7 +107,7 @@ final class AirspaceFile {
     }
   }
 
-  private void add(Item item) {
+  private void add(AirspaceItem item) {
     if (items.size() == ITEMS_MAX) {
       throw new BadInput("import.too-many-items", ITEMS_MAX);
     }
@@ -123,7 +123,7 @@ final class AirspaceFile {
     items.add(item);
   }
 
-  List<Item> items() {
+  List<AirspaceItem> items() {
     return items;
   }
 

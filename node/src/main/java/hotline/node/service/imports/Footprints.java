@@ -48,7 +48,7 @@ final class Footprints {
   }
 
   /** Holes are filled. A "hole" that reaches outside the first ring is kept as a part. */
-  static void addPolygon(List<Shape> rings, Item item) {
+  static void addPolygon(List<Shape> rings, AirspaceItem item) {
     item.shapes.addAll(rings.subList(0, Math.min(1, rings.size())));
     if (rings.size() < 2) {
       return;

@@ -58,15 +58,15 @@ final class GeoJsonParser {
 
   private final BoundedText text;
   private final JsonParser parser;
-  private final Consumer<Item> items;
+  private final Consumer<AirspaceItem> items;
 
-  private GeoJsonParser(BoundedText text, JsonParser parser, Consumer<Item> items) {
+  private GeoJsonParser(BoundedText text, JsonParser parser, Consumer<AirspaceItem> items) {
     this.text = text;
     this.parser = parser;
     this.items = items;
   }
 
-  static void read(BoundedText text, Consumer<Item> items) {
+  static void read(BoundedText text, Consumer<AirspaceItem> items) {
     try (JsonParser parser = JSON.createParser(text)) {
       new GeoJsonParser(text, parser, items).readAll();
     }
@@ -137,7 +137,7 @@ final class GeoJsonParser {
               ? value(crs.isObject() ? crs.at("/properties/name") : crs)
               : value(crs.path("type")) + ":" + value(code);
       if (!W84.matcher(name).matches()) {
-        throw new BadInput("import.crs", name.isEmpty() ? Item.cut(crs.toString()) : name);
+        throw new BadInput("import.crs", name.isEmpty() ? AirspaceItem.cut(crs.toString()) : name);
       }
     }
   }
@@ -146,7 +146,7 @@ final class GeoJsonParser {
   private void feature(JsonNode feature, int line) {
     JsonNode periods =
         feature.path("properties") instanceof ObjectNode own ? own.remove(PERIODS) : null;
-    Item whole = new Item(line);
+    AirspaceItem whole = new AirspaceItem(line);
     flatten("", feature.path("properties"), whole);
     whole.attempt(() -> {
       requireW84(feature);
@@ -160,7 +160,7 @@ final class GeoJsonParser {
       throw new BadInput("import.item-too-large", line);
     }
     for (JsonNode period : periods.isArray() ? periods : List.of(periods)) {
-      Item item = new Item(line);
+      AirspaceItem item = new AirspaceItem(line);
       item.properties.putAll(whole.properties);
       item.shapes.addAll(whole.shapes);
       item.notes.addAll(whole.notes);
@@ -168,19 +168,20 @@ final class GeoJsonParser {
       flatten("", period, item);
       if (!period.path("schedule").isEmpty()) {
         item.notes.add(
-            Sentence.of("import.note.schedule", Item.cut(period.path("schedule").toString())));
+            Sentence.of(
+                "import.note.schedule", AirspaceItem.cut(period.path("schedule").toString())));
       }
       items.accept(item);
     }
   }
 
   /** Nested properties get names with dots. */
-  private static void flatten(String prefix, JsonNode object, Item item) {
+  private static void flatten(String prefix, JsonNode object, AirspaceItem item) {
     Map<String, String> codes = object.has("icaoClass") ? OPENAIP_CODES : Map.of();
     for (var property : object.properties()) {
       JsonNode node = property.getValue();
       if (node.isObject() && !node.has("value")) {
-        flatten(Item.cut(prefix + property.getKey() + "."), node, item);
+        flatten(AirspaceItem.cut(prefix + property.getKey() + "."), node, item);
       } else {
         item.put(prefix + property.getKey(), node.isObject() ? quantity(node, codes) : value(node));
       }
@@ -201,14 +202,14 @@ final class GeoJsonParser {
   /** A JSON number has one meaning, and is written so that it keeps it. */
   private static String value(JsonNode node) {
     if (node.isDouble() && Double.isFinite(node.doubleValue())) {
-      return Item.cut(TypedNumber.write(BigDecimal.valueOf(node.doubleValue())));
+      return AirspaceItem.cut(TypedNumber.write(BigDecimal.valueOf(node.doubleValue())));
     }
     // ED-318 gives a name in several languages.
     JsonNode single = node.isArray() ? node.path(0).path("text") : node;
-    return single.isValueNode() && !single.isNull() ? Item.cut(single.asString()) : "";
+    return single.isValueNode() && !single.isNull() ? AirspaceItem.cut(single.asString()) : "";
   }
 
-  private static void geometry(JsonNode geometry, Map<String, String> outer, Item item) {
+  private static void geometry(JsonNode geometry, Map<String, String> outer, AirspaceItem item) {
     requireW84(geometry);
     Map<String, String> own = layer(geometry, outer);
     String type = value(geometry.path("type"));

@@ -109,7 +109,7 @@ public final class ImportService implements ImportApi {
             && parts < PAGE_PARTS_MAX
             && memory < PAGE_MEMORY_MAX;
         number++) {
-      Item item = file.items().get(number - 1);
+      AirspaceItem item = file.items().get(number - 1);
       if (wanted.isEmpty()
           || wanted.equals("#" + number)
           || item.properties.values().stream()
@@ -145,7 +145,7 @@ public final class ImportService implements ImportApi {
     for (String change : Objects.requireNonNullElse(query.mapping(), List.<String>of())) {
       String[] pair = change.split("=", 2);
       if (pair.length < 2) {
-        throw new BadInput("import.unknown-setting", Item.cut(change), SETTINGS);
+        throw new BadInput("import.unknown-setting", AirspaceItem.cut(change), SETTINGS);
       }
       settings.put(pair[0].strip(), pair[1]);
     }

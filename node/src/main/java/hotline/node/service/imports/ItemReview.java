@@ -15,7 +15,7 @@ import hotline.node.api.ImportApi;
 import hotline.node.api.NoticeRequest;
 import hotline.node.api.NoticeStatus;
 import hotline.node.api.Views;
-import hotline.node.base.Times;
+import hotline.node.base.Micros;
 import hotline.text.BadInput;
 import hotline.text.Sentence;
 import java.nio.charset.StandardCharsets;
@@ -53,7 +53,7 @@ final class ItemReview {
       Map<String, List<Views.Notice>> own) {}
 
   private final Context context;
-  private final Item item;
+  private final AirspaceItem item;
   private final Set<Sentence> notes;
   private final Set<Sentence> warnings;
   private final Set<Sentence> faults = new LinkedHashSet<>();
@@ -61,7 +61,7 @@ final class ItemReview {
   private final List<List<Long>> outlines = new ArrayList<>();
   private @Nullable TimeInterval times;
 
-  ItemReview(Context context, Item item) {
+  ItemReview(Context context, AirspaceItem item) {
     this.context = context;
     this.item = item;
     this.notes = new LinkedHashSet<>(item.notes);
@@ -125,8 +125,8 @@ final class ItemReview {
         label,
         declare,
         end,
-        times == null ? null : Times.instant(times.startUs()),
-        times == null ? null : Times.instant(times.endUs()),
+        times == null ? null : Micros.instant(times.startUs()),
+        times == null ? null : Micros.instant(times.endUs()),
         heights(),
         outlines,
         List.copyOf(faults),
@@ -150,8 +150,7 @@ final class ItemReview {
     }
     List<Long> corners = notice.volumes().getFirst().outlineLatLngNanodegrees();
     String first = TermsWords.position(new Position(corners.get(0), corners.get(1)));
-    return times.overlaps(
-            new TimeInterval(Times.micros(notice.start()), Times.micros(notice.end())))
+    return times.overlaps(new TimeInterval(Micros.of(notice.start()), Micros.of(notice.end())))
         && (!label.isEmpty() || volumes.iterator().next().outline().getFirst().equals(first));
   }
 

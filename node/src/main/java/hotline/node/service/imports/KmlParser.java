@@ -33,7 +33,7 @@ final class KmlParser {
 
   private final BoundedText text;
   private final XMLStreamReader xml;
-  private final Consumer<Item> items;
+  private final Consumer<AirspaceItem> items;
   private final Set<String> names = new HashSet<>();
 
   /** An element inside a placemark, with its attribute {@code name}. */
@@ -54,13 +54,13 @@ final class KmlParser {
     }
   }
 
-  private KmlParser(BoundedText text, XMLStreamReader xml, Consumer<Item> items) {
+  private KmlParser(BoundedText text, XMLStreamReader xml, Consumer<AirspaceItem> items) {
     this.text = text;
     this.xml = xml;
     this.items = items;
   }
 
-  static void read(BoundedText text, Consumer<Item> items) {
+  static void read(BoundedText text, Consumer<AirspaceItem> items) {
     XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
     factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
     factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
@@ -96,7 +96,7 @@ final class KmlParser {
           case "TimeSpan" -> span = element();
           case "Placemark" -> items.accept(placemark(element(), span, line));
           case "NetworkLink" -> {
-            Item link = placemark(element(), null, line);
+            AirspaceItem link = placemark(element(), null, line);
             link.fault = Sentence.of("import.link");
             items.accept(link);
           }
@@ -145,8 +145,8 @@ final class KmlParser {
     return new Element(tag, name, content.toString().strip(), List.copyOf(children));
   }
 
-  private static Item placemark(Element mark, @Nullable Element inherited, int line) {
-    Item item = new Item(line);
+  private static AirspaceItem placemark(Element mark, @Nullable Element inherited, int line) {
+    AirspaceItem item = new AirspaceItem(line);
     item.put("name", mark.textOf("name"));
     Element span =
         mark.children().stream()
@@ -168,7 +168,7 @@ final class KmlParser {
    * AIPs and ArcGIS state the limits only in the description, as lines or a table. Limits that
    * differ are joined, so that no reader takes one of them for the whole.
    */
-  private static void describedLimits(String html, Item item) {
+  private static void describedLimits(String html, AirspaceItem item) {
     DESCRIBED_LIMIT
         .matcher(html)
         .results()
@@ -183,7 +183,7 @@ final class KmlParser {
         });
   }
 
-  private static void geometry(Element mark, Item item) {
+  private static void geometry(Element mark, AirspaceItem item) {
     var altitudes = new DoubleSummaryStatistics();
     for (Element polygon : mark.all("Polygon")) {
       Footprints.addPolygon(
@@ -212,7 +212,7 @@ final class KmlParser {
   }
 
   /** Altitudes count only where all parts agree on what they are measured from. */
-  private static void heights(Element mark, DoubleSummaryStatistics altitudes, Item item) {
+  private static void heights(Element mark, DoubleSummaryStatistics altitudes, AirspaceItem item) {
     List<String> modes =
         Stream.of("Polygon", "LineString", "Point")
             .filter(tag -> !tag.equals("Point") || mark.all("Polygon").isEmpty())

@@ -59,8 +59,8 @@ final class Mapping {
   /** Refuses settings that do not exist, and properties that the file does not have. */
   static void check(Map<String, String> settings, Set<String> names) {
     settings.forEach((key, value) -> {
-      if (!ImportApi.SETTINGS.contains(key) || !Item.cut(value).equals(value)) {
-        throw new BadInput("import.unknown-setting", Item.cut(key), ImportApi.SETTINGS);
+      if (!ImportApi.SETTINGS.contains(key) || !AirspaceItem.cut(value).equals(value)) {
+        throw new BadInput("import.unknown-setting", AirspaceItem.cut(key), ImportApi.SETTINGS);
       }
       if (USUAL.containsKey(key)
           && !value.equals(ImportApi.NO_PROPERTY)

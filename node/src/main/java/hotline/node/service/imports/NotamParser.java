@@ -53,18 +53,18 @@ final class NotamParser {
   /** One cruising level. A smaller difference is taken for rounding. */
   private static final int CONTRADICTION_FEET = 1_000;
 
-  private final Consumer<Item> items;
+  private final Consumer<AirspaceItem> items;
 
   /** By country and number: each country counts its NOTAMs for itself. */
-  private final Map<String, Item> numbered = new HashMap<>();
+  private final Map<String, AirspaceItem> numbered = new HashMap<>();
 
   private final Map<String, Integer> supersededAt = new HashMap<>();
 
-  private NotamParser(Consumer<Item> items) {
+  private NotamParser(Consumer<AirspaceItem> items) {
     this.items = items;
   }
 
-  static void read(BoundedText text, Consumer<Item> items) throws IOException {
+  static void read(BoundedText text, Consumer<AirspaceItem> items) throws IOException {
     NotamParser parser = new NotamParser(items);
     LineNumberReader lines = new LineNumberReader(text);
     StringBuilder notam = new StringBuilder();
@@ -100,7 +100,7 @@ final class NotamParser {
     }
     parser.add(notam.toString(), first);
     parser.supersededAt.forEach((number, line) -> {
-      Item old = parser.numbered.get(number);
+      AirspaceItem old = parser.numbered.get(number);
       if (old != null) {
         old.fault = Sentence.of("import.superseded", line);
       }
@@ -113,7 +113,7 @@ final class NotamParser {
     if (line == 0 && fields.isEmpty()) {
       return;
     }
-    Item item = new Item(Math.max(1, line));
+    AirspaceItem item = new AirspaceItem(Math.max(1, line));
     String country =
         (fields.getOrDefault("Q", fields.getOrDefault("A", "")) + "  ").substring(0, 2);
     Matcher header = HEADER.matcher(text.lines().findFirst().orElse(""));
@@ -168,15 +168,15 @@ final class NotamParser {
     return fields;
   }
 
-  private static void describe(Map<String, String> fields, Item item) {
+  private static void describe(Map<String, String> fields, AirspaceItem item) {
     String end = fields.getOrDefault("C", "");
     item.put("B)", time(fields.getOrDefault("B", "").replace("WIE", "now")));
     item.put("C)", time(end.replaceFirst("EST|PERM|UFN", "")));
     if (end.matches(".*(EST|PERM|UFN)")) {
-      item.notes.add(Sentence.of("import.note.open-end", Item.cut(end)));
+      item.notes.add(Sentence.of("import.note.open-end", AirspaceItem.cut(end)));
     }
     if (fields.containsKey("D")) {
-      item.notes.add(Sentence.of("import.note.schedule", Item.cut(fields.get("D"))));
+      item.notes.add(Sentence.of("import.note.schedule", AirspaceItem.cut(fields.get("D"))));
     }
     item.put("F)", fields.getOrDefault("F", ""));
     item.put("G)", fields.getOrDefault("G", ""));
@@ -208,7 +208,7 @@ final class NotamParser {
   }
 
   /** Warns if a level contradicts a floor or ceiling. The levels 000 and 999 stand for any. */
-  private static void compare(String level, String limit, Item item) {
+  private static void compare(String level, String limit, AirspaceItem item) {
     Matcher height = LEVEL_OR_ALTITUDE.matcher(limit.strip());
     if (level.equals("000") || level.equals("999") || !height.matches()) {
       return;

@@ -33,7 +33,7 @@ final class OpenAirParser {
       Pattern.compile("(?i)(?<=\\d ?[EW])\\s+(?![NSEW])[A-Z]\\w*$");
   private static final Pattern BLANKS = Pattern.compile("[\\s\\h]+");
 
-  private final Item item;
+  private final AirspaceItem item;
   private final List<Position> corners = new ArrayList<>();
   private final List<Position> airway = new ArrayList<>();
   private @Nullable Position centre;
@@ -43,10 +43,10 @@ final class OpenAirParser {
 
   private OpenAirParser(int line, @Nullable Position earlierCentre) {
     this.centre = earlierCentre;
-    this.item = new Item(line);
+    this.item = new AirspaceItem(line);
   }
 
-  static void read(BoundedText text, Consumer<Item> items) throws IOException {
+  static void read(BoundedText text, Consumer<AirspaceItem> items) throws IOException {
     LineNumberReader lines = new LineNumberReader(text);
     OpenAirParser airspace = null;
     Set<String> headings = new HashSet<>();
@@ -71,7 +71,7 @@ final class OpenAirParser {
       }
       if (airspace != null && airspace.item.fault == null && !terrain) {
         try {
-          airspace.command(command, words.length == 2 ? Item.cut(words[1]) : "");
+          airspace.command(command, words.length == 2 ? AirspaceItem.cut(words[1]) : "");
         } catch (BadInput wrong) {
           airspace.item.fault =
               Sentence.of("import.at-line", lines.getLineNumber(), wrong.sentence());
@@ -215,7 +215,7 @@ final class OpenAirParser {
     return new BadInput("import.openair-line");
   }
 
-  private Item finish() {
+  private AirspaceItem finish() {
     if (!corners.isEmpty()) {
       item.attempt(() -> item.shapes.add(Shape.of(Shape.Kind.RING, corners, slackM)));
     }

@@ -18,7 +18,7 @@ import hotline.node.api.CaseViews;
 import hotline.node.api.LineQueries;
 import hotline.node.api.RefusedException;
 import hotline.node.api.Reply;
-import hotline.node.base.Times;
+import hotline.node.base.Micros;
 import hotline.node.service.common.Bylines;
 import hotline.node.service.common.InputParser;
 import hotline.node.service.common.NoticeText;
@@ -66,8 +66,8 @@ public final class BreachService implements LineQueries.Breaches {
         claim.against() instanceof Against.Declared(NoticeRef notice)
             ? NoticeText.reference(notice.entity())
             : null,
-        Times.instant(claim.time().fromUs()),
-        Times.instant(claim.time().toUs()),
+        Micros.instant(claim.time().fromUs()),
+        Micros.instant(claim.time().toUs()),
         position == null ? null : PlaceText.place(position, terms),
         band == null ? null : PlaceText.band(band),
         claim.zone().orElse(null),
@@ -89,7 +89,7 @@ public final class BreachService implements LineQueries.Breaches {
             .getLast()
             .answer()
             .byUs()
-            .filter(us -> us < Times.micros(context.view().instant()))
+            .filter(us -> us < Micros.of(context.view().instant()))
             .isPresent();
   }
 
@@ -120,7 +120,7 @@ public final class BreachService implements LineQueries.Breaches {
     return new CaseViews.BreachAnswer(
         bylines.by(answered.said()),
         BreachWord.valueOf(answered.answer().reply().name()),
-        answered.answer().byUs().map(Times::instant).orElse(null),
+        answered.answer().byUs().map(Micros::instant).orElse(null),
         answered.answer().text().orElse(null));
   }
 

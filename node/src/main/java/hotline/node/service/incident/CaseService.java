@@ -3,16 +3,16 @@ package hotline.node.service.incident;
 import hotline.airspace.typed.InputReader;
 import hotline.line.body.WorkingGroupBody;
 import hotline.line.casefile.Motion;
+import hotline.line.casefile.workinggroup.AgendaPosition;
 import hotline.line.casefile.workinggroup.Case;
 import hotline.line.casefile.workinggroup.CaseFile;
 import hotline.line.casefile.workinggroup.HandOff;
-import hotline.line.casefile.workinggroup.Position;
 import hotline.line.rule.Refusals;
 import hotline.node.api.CaseRequest;
 import hotline.node.api.CaseViews;
 import hotline.node.api.LineQueries;
 import hotline.node.api.Reply;
-import hotline.node.base.Times;
+import hotline.node.base.Micros;
 import hotline.node.service.common.Bylines;
 import hotline.node.service.common.InputParser;
 import hotline.node.service.common.ServiceContext;
@@ -56,7 +56,7 @@ public final class CaseService implements LineQueries.Cases {
         opened.content().title(),
         file.agreed().size(),
         (int) file.differing().stream().filter(each -> each.state() == Motion.State.OPEN).count(),
-        file.next().map(each -> Times.instant(each.timeUs())).orElse(null),
+        file.next().map(each -> Micros.instant(each.timeUs())).orElse(null),
         motions.overdue(file.dues()),
         file.closings().closed());
   }
@@ -88,12 +88,12 @@ public final class CaseService implements LineQueries.Cases {
         motions.dues(file.dues()),
         file.handOffs().stream().map(this::handedOff).toList(),
         content.refers().stream().map(StatementId::toString).toList(),
-        file.next().map(each -> Times.instant(each.timeUs())).orElse(null),
+        file.next().map(each -> Micros.instant(each.timeUs())).orElse(null),
         motions.closings(file.closings()));
   }
 
   private CaseViews.Position position(CaseFile.AgendaItem item, String party) {
-    Optional<Position> taken = item.position(party);
+    Optional<AgendaPosition> taken = item.position(party);
     return new CaseViews.Position(
         party,
         bylines.isOwn(party),

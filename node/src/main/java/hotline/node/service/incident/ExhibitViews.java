@@ -14,7 +14,7 @@ import hotline.node.api.DisclosureCheck;
 import hotline.node.api.ExhibitSort;
 import hotline.node.api.ExhibitState;
 import hotline.node.api.Views;
-import hotline.node.base.Times;
+import hotline.node.base.Micros;
 import hotline.node.service.common.Bylines;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.ServiceContext;
@@ -57,8 +57,8 @@ final class ExhibitViews {
       return new Shown(
           sort,
           Sentence.verbatim(words),
-          time == null ? null : Times.instant(time.fromUs()),
-          time == null ? null : Times.instant(time.toUs()),
+          time == null ? null : Micros.instant(time.fromUs()),
+          time == null ? null : Micros.instant(time.toUs()),
           null,
           null,
           null,
@@ -156,10 +156,10 @@ final class ExhibitViews {
     return new Shown(
         sort,
         what,
-        evidence.time().map(time -> Times.instant(time.fromUs())).orElse(null),
-        evidence.time().map(time -> Times.instant(time.toUs())).orElse(null),
+        evidence.time().map(time -> Micros.instant(time.fromUs())).orElse(null),
+        evidence.time().map(time -> Micros.instant(time.toUs())).orElse(null),
         evidence,
-        Times.instant(sealedUs),
+        Micros.instant(sealedUs),
         holds,
         why,
         null);
@@ -176,10 +176,10 @@ final class ExhibitViews {
                   opening.item(),
                   NoticeText.reference(ref.entity()),
                   ref.version()),
-              Times.instant(exact.volume().times().startUs()),
-              Times.instant(exact.volume().times().endUs()),
+              Micros.instant(exact.volume().times().startUs()),
+              Micros.instant(exact.volume().times().endUs()),
               null,
-              Times.instant(committedUs),
+              Micros.instant(committedUs),
               DisclosureCheck.HOLDS,
               null,
               NoticeService.volume(opening.item(), exact));
@@ -235,8 +235,8 @@ final class ExhibitViews {
             claim.party(),
             BreachService.against(claim.against()),
             claim.words()),
-        Times.instant(claim.time().fromUs()),
-        Times.instant(claim.time().toUs()),
+        Micros.instant(claim.time().fromUs()),
+        Micros.instant(claim.time().toUs()),
         null,
         null,
         null,

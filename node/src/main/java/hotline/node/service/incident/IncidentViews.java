@@ -14,7 +14,7 @@ import hotline.line.casefile.incident.IncidentFile;
 import hotline.node.api.CaseViews;
 import hotline.node.api.FileSort;
 import hotline.node.api.LineQueries;
-import hotline.node.base.Times;
+import hotline.node.base.Micros;
 import hotline.node.service.common.Bylines;
 import hotline.node.service.common.PlaceText;
 import hotline.node.service.common.References;
@@ -63,8 +63,8 @@ public final class IncidentViews implements LineQueries.Incidents {
         FileFinder.reference(incident),
         bylines.by(incident.said()),
         incident.content().title(),
-        Times.instant(incident.content().time().fromUs()),
-        Times.instant(incident.content().time().toUs()),
+        Micros.instant(incident.content().time().fromUs()),
+        Micros.instant(incident.content().time().toUs()),
         file.exhibits().size() + file.breaches().size(),
         file.agreedFacts().size(),
         motions.overdue(file.dues()),
@@ -84,8 +84,8 @@ public final class IncidentViews implements LineQueries.Incidents {
         FileFinder.reference(file.incident()),
         bylines.by(file.incident().said()),
         content.title(),
-        Times.instant(content.time().fromUs()),
-        Times.instant(content.time().toUs()),
+        Micros.instant(content.time().fromUs()),
+        Micros.instant(content.time().toUs()),
         position == null ? null : PlaceText.place(position, context.terms()),
         band == null ? null : PlaceText.band(band),
         context.everyParty().stream().map(party -> account(file, party)).toList(),

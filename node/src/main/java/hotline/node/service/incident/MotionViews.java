@@ -11,7 +11,7 @@ import hotline.node.api.CaseViews;
 import hotline.node.api.ClosingStep;
 import hotline.node.api.MotionSort;
 import hotline.node.api.MotionState;
-import hotline.node.base.Times;
+import hotline.node.base.Micros;
 import hotline.node.service.common.Bylines;
 import hotline.node.service.common.ServiceContext;
 import hotline.record.statement.StatementId;
@@ -70,7 +70,7 @@ final class MotionViews {
 
   private static @Nullable Instant next(MotionBody content) {
     return content instanceof WorkingGroupBody.Minutes minutes
-        ? minutes.nextUs().map(Times::instant).orElse(null)
+        ? minutes.nextUs().map(Micros::instant).orElse(null)
         : null;
   }
 
@@ -89,7 +89,7 @@ final class MotionViews {
 
   /** How much is not done in time. */
   int overdue(List<Due> dues) {
-    long nowUs = Times.micros(context.view().instant());
+    long nowUs = Micros.of(context.view().instant());
     return (int) dues.stream().filter(due -> due.isOverdue(nowUs)).count();
   }
 
@@ -103,9 +103,9 @@ final class MotionViews {
         bylines.by(due.said()),
         due.content().party(),
         due.content().words(),
-        Times.instant(due.content().dueUs()),
+        Micros.instant(due.content().dueUs()),
         done == null ? null : bylines.by(done.said()),
         done == null ? null : done.words(),
-        due.isOverdue(Times.micros(context.view().instant())));
+        due.isOverdue(Micros.of(context.view().instant())));
   }
 }

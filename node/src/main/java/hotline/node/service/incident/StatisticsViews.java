@@ -1,7 +1,7 @@
 package hotline.node.service.incident;
 
-import hotline.line.statistics.Figures;
-import hotline.line.statistics.Place;
+import hotline.line.statistics.CountedPlace;
+import hotline.line.statistics.PartyCounts;
 import hotline.line.statistics.Report;
 import hotline.line.statistics.Week;
 import hotline.node.api.CaseViews;
@@ -55,15 +55,15 @@ public final class StatisticsViews implements LineQueries.Counts {
   }
 
   private static List<CaseViews.WeekCount> weeks(Report report) {
-    SortedMap<InWeek, Figures> figures = new TreeMap<>();
+    SortedMap<InWeek, PartyCounts> figures = new TreeMap<>();
     SortedMap<InWeek, Long> missed = new TreeMap<>();
     for (Report.Activity each : report.activities()) {
-      figures.merge(new InWeek(each.week(), each.party()), each.figures(), Figures::plus);
+      figures.merge(new InWeek(each.week(), each.party()), each.figures(), PartyCounts::plus);
     }
     for (Report.Checks each : report.checks()) {
       InWeek key = new InWeek(each.week(), each.party());
       missed.merge(key, each.missed(), Long::sum);
-      figures.putIfAbsent(key, Figures.NONE);
+      figures.putIfAbsent(key, PartyCounts.NONE);
     }
     return figures.entrySet().stream()
         .map(each ->
@@ -82,7 +82,7 @@ public final class StatisticsViews implements LineQueries.Counts {
         .toList();
   }
 
-  private record AtPlace(Place place, String party) implements Comparable<AtPlace> {
+  private record AtPlace(CountedPlace place, String party) implements Comparable<AtPlace> {
     @Override
     public int compareTo(AtPlace other) {
       int places = place.compareTo(other.place);
@@ -91,9 +91,9 @@ public final class StatisticsViews implements LineQueries.Counts {
   }
 
   private static List<CaseViews.PlaceCount> places(Report report) {
-    SortedMap<AtPlace, Figures> figures = new TreeMap<>();
+    SortedMap<AtPlace, PartyCounts> figures = new TreeMap<>();
     for (Report.Activity each : report.activities()) {
-      figures.merge(new AtPlace(each.place(), each.party()), each.figures(), Figures::plus);
+      figures.merge(new AtPlace(each.place(), each.party()), each.figures(), PartyCounts::plus);
     }
     return figures.entrySet().stream()
         .map(each ->
@@ -105,7 +105,7 @@ public final class StatisticsViews implements LineQueries.Counts {
         .toList();
   }
 
-  private static Sentence words(Place place) {
+  private static Sentence words(CountedPlace place) {
     return switch (place.sort()) {
       case ZONE -> Sentence.verbatim(place.name());
       case NEAR -> Sentence.of("exhibit-text.near", place.name());

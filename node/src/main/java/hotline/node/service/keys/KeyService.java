@@ -13,7 +13,7 @@ import hotline.node.api.KeyApi.Purpose;
 import hotline.node.api.KeyRequest;
 import hotline.node.api.Reply;
 import hotline.node.api.Views;
-import hotline.node.base.Times;
+import hotline.node.base.Micros;
 import hotline.node.officer.KeyRequests;
 import hotline.node.peer.PeerAnswers;
 import hotline.node.peer.PeerEndpoints;
@@ -97,13 +97,13 @@ public final class KeyService implements KeyApi {
     for (Enrolment each : state.keys().enrolled(party)) {
       Row row = rows.computeIfAbsent(each.key(), _ -> new Row(Purpose.NODE, each.node()));
       row.enrolled = each.index();
-      row.said = Times.instant(each.saidUs());
+      row.said = Micros.instant(each.saidUs());
       row.counts = context.keyring().speaking(party, each.node(), each.key().id()).isPresent();
     }
     for (OfficerKey each : state.keys().officers(party)) {
       Row row = new Row(Purpose.OFFICER, null, each.officer());
       row.enrolled = each.index();
-      row.said = Times.instant(each.saidUs());
+      row.said = Micros.instant(each.saidUs());
       rows.putIfAbsent(each.key(), row);
     }
     List<DirectKeys.Heard> direct = context.keyring().heard().of(party);
@@ -111,13 +111,13 @@ public final class KeyService implements KeyApi {
       if (each.body() instanceof KeyBody.Enrol enrol && !rows.containsKey(enrol.key())) {
         Row row = new Row(Purpose.NODE, enrol.node());
         row.recorded = false;
-        row.said = Times.instant(each.saidUs());
+        row.said = Micros.instant(each.saidUs());
         rows.put(enrol.key(), row);
       }
       if (each.body() instanceof KeyBody.EnrolOfficer enrol && !rows.containsKey(enrol.key())) {
         Row row = new Row(Purpose.OFFICER, null, enrol.officer());
         row.recorded = false;
-        row.said = Times.instant(each.saidUs());
+        row.said = Micros.instant(each.saidUs());
         rows.put(enrol.key(), row);
       }
     }
@@ -139,7 +139,7 @@ public final class KeyService implements KeyApi {
   private static Row end(Map<PublicKey, Row> rows, KeyBody.Revoke revoke, long saidUs) {
     Row row = rows.computeIfAbsent(revoke.key(), _ -> new Row(Purpose.OTHER, null));
     row.counts = false;
-    row.said = Times.instant(saidUs);
+    row.said = Micros.instant(saidUs);
     row.reason = revoke.reason();
     return row;
   }
@@ -205,7 +205,7 @@ public final class KeyService implements KeyApi {
                         each.officer(),
                         key.id().toString(),
                         each.key(),
-                        Times.instant(each.askedUs()))));
+                        Micros.instant(each.askedUs()))));
       }
     }
     return open;

@@ -5,7 +5,7 @@ import hotline.line.body.Body;
 import hotline.line.body.MessageBody;
 import hotline.line.message.LiftText;
 import hotline.line.message.LineMessage;
-import hotline.node.base.Times;
+import hotline.node.base.Micros;
 import hotline.node.service.common.ServiceContext;
 import hotline.node.urgent.UrgentLane;
 import hotline.record.statement.Chain;
@@ -68,7 +68,7 @@ final class MessageFinder {
     Map<StatementId, Instant> times = new HashMap<>();
     merge(state -> recorded(state, each -> isLift(each.body())), MessageFinder::isLift)
         .forEachOrdered(lift ->
-            liftedBy(lift).ifPresent(stop -> times.put(stop, Times.instant(lift.saidUs()))));
+            liftedBy(lift).ifPresent(stop -> times.put(stop, Micros.instant(lift.saidUs()))));
     return times;
   }
 

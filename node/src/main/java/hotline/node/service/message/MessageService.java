@@ -12,7 +12,7 @@ import hotline.node.api.AnswerWord;
 import hotline.node.api.MessageKind;
 import hotline.node.api.MessageRequest;
 import hotline.node.api.Reply;
-import hotline.node.base.Times;
+import hotline.node.base.Micros;
 import hotline.node.service.common.InputParser;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.ServiceContext;
@@ -152,7 +152,7 @@ public final class MessageService {
     Instant now = context.clock().instant();
     Long seconds = request.replyWithinSeconds();
     if (seconds != null) {
-      return Optional.of(Times.micros(now.plusSeconds(Math.clamp(seconds, 1, 604_800))));
+      return Optional.of(Micros.of(now.plusSeconds(Math.clamp(seconds, 1, 604_800))));
     }
     if (request.passed() != null) {
       return Optional.empty();
@@ -160,7 +160,7 @@ public final class MessageService {
     return context
         .terms()
         .filter(_ -> MessageKind.of(kind.word()).hasReplyTime())
-        .map(terms -> Times.micros(now) + terms.times().replyByUs());
+        .map(terms -> Micros.of(now) + terms.times().replyByUs());
   }
 
   /** Tells the addressees of an own STOP or DISTRESS that it no longer stands. */
@@ -186,7 +186,7 @@ public final class MessageService {
                 stop.body().to(),
                 Optional.empty(),
                 Optional.of(
-                    LiftText.write(stop.body().kind(), Times.instant(stop.saidUs()), stop.id())),
+                    LiftText.write(stop.body().kind(), Micros.instant(stop.saidUs()), stop.id())),
                 Optional.of("en"),
                 Optional.empty(),
                 Optional.empty(),

@@ -15,7 +15,7 @@ import hotline.node.api.NodeQueries;
 import hotline.node.api.SignedBy;
 import hotline.node.api.Understood;
 import hotline.node.api.Views;
-import hotline.node.base.Times;
+import hotline.node.base.Micros;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.PlaceText;
 import hotline.node.service.common.ServiceContext;
@@ -131,7 +131,7 @@ public final class MessageViews implements NodeQueries.Alarms {
    */
   public List<Views.Trouble> unheard() {
     long withinUs = context.terms().map(Terms::times).orElse(TermsDefaults.TIMES).acceptByUs();
-    long nowUs = Times.micros(context.clock().instant());
+    long nowUs = Micros.of(context.clock().instant());
     List<Views.Trouble> all = new ArrayList<>();
     List<Statement> ours = context.urgent().open().ours();
     Set<StatementId> lifted = ours.isEmpty() ? Set.of() : finder.liftTimes().keySet();
@@ -162,7 +162,7 @@ public final class MessageViews implements NodeQueries.Alarms {
 
   private static Views.Trouble unheard(MessageStatus message, List<String> silent, long withinUs) {
     return new Views.Trouble(
-        Times.instant(message.saidUs() + withinUs),
+        Micros.instant(message.saidUs() + withinUs),
         "unheard-" + message.id(),
         Sentence.of(
             "message.unheard",
@@ -186,8 +186,8 @@ public final class MessageViews implements NodeQueries.Alarms {
         body.to().isEmpty()
             ? message.addressed()
             : body.to().stream().map(MessageViews::address).toList(),
-        Times.instant(message.saidUs()),
-        body.replyByUs().map(Times::instant).orElse(null),
+        Micros.instant(message.saidUs()),
+        body.replyByUs().map(Micros::instant).orElse(null),
         body.text().orElse(null),
         body.language().orElse(null),
         body.position().map(each -> PlaceText.place(each, terms)).orElse(null),
@@ -201,7 +201,7 @@ public final class MessageViews implements NodeQueries.Alarms {
         LineMode.valueOf(message.mode().name()),
         message.index(),
         signedBy(message),
-        body.passedUs().map(Times::instant).orElse(null),
+        body.passedUs().map(Micros::instant).orElse(null),
         new Understood(
             body.again().orElse(null) instanceof MessageBody.Again.Translation(StatementId of)
                 ? of.toString()
@@ -228,7 +228,7 @@ public final class MessageViews implements NodeQueries.Alarms {
   private @Nullable Instant acceptBy(MessageStatus message, Optional<Terms> terms) {
     return isMeant(message) && isAlarm(message)
         ? terms
-            .map(known -> Times.instant(message.saidUs() + known.times().acceptByUs()))
+            .map(known -> Micros.instant(message.saidUs() + known.times().acceptByUs()))
             .orElse(null)
         : null;
   }
@@ -244,7 +244,7 @@ public final class MessageViews implements NodeQueries.Alarms {
                 each.body().language().orElse(null),
                 each.body().text().orElse(""),
                 signedBy(each),
-                Times.instant(each.saidUs())))
+                Micros.instant(each.saidUs())))
         .toList();
   }
 
@@ -334,7 +334,7 @@ public final class MessageViews implements NodeQueries.Alarms {
     Long index = message.index();
     Instant answered = last(steps, MessageStatus.Steps::answeredUs);
     return new Views.Delivery(
-        Times.instant(message.saidUs()),
+        Micros.instant(message.saidUs()),
         index == null ? null : context.view().receivedAt(index).orElse(null),
         index == null ? null : context.view().confirmedAt(index).orElse(null),
         last(steps, MessageStatus.Steps::deliveredUs),
@@ -356,7 +356,7 @@ public final class MessageViews implements NodeQueries.Alarms {
       }
       times.add(us);
     }
-    return times.stream().max(Comparator.naturalOrder()).map(Times::instant).orElse(null);
+    return times.stream().max(Comparator.naturalOrder()).map(Micros::instant).orElse(null);
   }
 
   private static @Nullable String join(
@@ -371,7 +371,7 @@ public final class MessageViews implements NodeQueries.Alarms {
       for (MessageStatus.Answered answer : each.answers()) {
         all.add(
             new Views.PartyAnswer(
-                each.party(), answer.word(), answer.text(), Times.instant(answer.timeUs())));
+                each.party(), answer.word(), answer.text(), Micros.instant(answer.timeUs())));
       }
     }
     all.sort(Comparator.comparing(Views.PartyAnswer::said));

@@ -3,7 +3,7 @@ package hotline.node.service.message;
 import hotline.line.body.Kind;
 import hotline.line.message.LiftText;
 import hotline.line.message.LineMessage;
-import hotline.node.base.Times;
+import hotline.node.base.Micros;
 import hotline.node.service.common.ServiceContext;
 import hotline.record.statement.StatementId;
 import java.time.Duration;
@@ -34,7 +34,7 @@ final class OpenMessages {
     this.context = context;
     this.finder = finder;
     this.lifted = finder.liftTimes().keySet();
-    this.nowUs = Times.micros(context.clock().instant());
+    this.nowUs = Micros.of(context.clock().instant());
   }
 
   /** The open messages together with these alarms, oldest first. */

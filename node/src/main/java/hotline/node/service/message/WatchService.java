@@ -9,7 +9,7 @@ import hotline.node.api.LineQueries;
 import hotline.node.api.Reply;
 import hotline.node.api.Views;
 import hotline.node.api.WatchRequest;
-import hotline.node.base.Times;
+import hotline.node.base.Micros;
 import hotline.node.service.common.ServiceContext;
 import hotline.node.service.common.StatementService;
 import hotline.record.statement.Mode;
@@ -65,7 +65,7 @@ public final class WatchService implements LineQueries.Watches {
                 post.party(),
                 post.post(),
                 known.officer(),
-                Times.instant(known.sinceUs()),
+                Micros.instant(known.sinceUs()),
                 known.handingTo(),
                 known.handingTo() == null ? null : said(known.index()),
                 known.open().stream().map(StatementId::toString).toList()))
@@ -76,7 +76,7 @@ public final class WatchService implements LineQueries.Watches {
     return context
         .record()
         .statement(index)
-        .map(each -> Times.instant(each.header().timeUs()))
+        .map(each -> Micros.instant(each.header().timeUs()))
         .orElse(null);
   }
 

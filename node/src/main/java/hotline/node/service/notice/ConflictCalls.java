@@ -11,7 +11,7 @@ import hotline.line.message.LineMessage;
 import hotline.line.planning.Conflict;
 import hotline.line.terms.Terms;
 import hotline.node.base.BoundedMap;
-import hotline.node.base.Times;
+import hotline.node.base.Micros;
 import hotline.node.details.ConflictBook;
 import hotline.node.details.ConflictBook.Knowledge;
 import hotline.node.details.ConflictBook.Meeting;
@@ -114,7 +114,7 @@ final class ConflictCalls {
 
   /** Whether a CONFLICT of this party gets through now (docs/rules.md, suspended). */
   private boolean passes(LineState state, Terms terms) {
-    long nowUs = Times.micros(context.clock().instant());
+    long nowUs = Micros.of(context.clock().instant());
     return terms.survives(Kind.CONFLICT)
         || !(isSuspended(state, context.party(), nowUs)
             || terms.partyNames().stream()
@@ -131,7 +131,7 @@ final class ConflictCalls {
   }
 
   private void call(Meeting meeting, Conflict conflict, Terms terms) {
-    long replyByUs = Times.micros(context.clock().instant()) + terms.times().replyByUs();
+    long replyByUs = Micros.of(context.clock().instant()) + terms.times().replyByUs();
     context
         .statements()
         .post(

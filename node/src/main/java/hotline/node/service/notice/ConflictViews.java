@@ -13,7 +13,7 @@ import hotline.node.api.DisclosureDirection;
 import hotline.node.api.LineQueries;
 import hotline.node.api.NodeQueries;
 import hotline.node.api.Views;
-import hotline.node.base.Times;
+import hotline.node.base.Micros;
 import hotline.node.details.ConflictBook;
 import hotline.node.details.ConflictBook.Knowledge;
 import hotline.node.details.ConflictBook.Meeting;
@@ -150,11 +150,11 @@ public final class ConflictViews implements NodeQueries.Disclosures, LineQueries
         certainty,
         state,
         toMove,
-        Times.instant(startUs),
-        Times.instant(endUs),
+        Micros.instant(startUs),
+        Micros.instant(endUs),
         PlaceText.band(heights),
         place,
-        closest == null ? null : Times.instant(closest.timeUs()),
+        closest == null ? null : Micros.instant(closest.timeUs()),
         closest == null ? null : closest.horizontalMm(),
         closest == null ? null : closest.verticalFeet(),
         id.map(StatementId::toString).orElse(null),

@@ -7,7 +7,7 @@ import hotline.line.notice.Notice;
 import hotline.line.terms.Terms;
 import hotline.node.api.NoticePreview;
 import hotline.node.api.Views;
-import hotline.node.base.Times;
+import hotline.node.base.Micros;
 import hotline.node.details.ConflictBook.Knowledge;
 import hotline.node.details.ConflictBook.Meeting;
 import hotline.node.details.DetailLoop;
@@ -123,6 +123,6 @@ final class DraftService {
 
   /** Now, µs since 1970 UTC. */
   long nowUs() {
-    return Times.micros(context.clock().instant());
+    return Micros.of(context.clock().instant());
   }
 }

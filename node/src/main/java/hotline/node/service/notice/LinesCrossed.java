@@ -4,10 +4,11 @@ import hotline.airspace.Extent;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.notice.Notice;
 import hotline.line.planning.Crossings;
+import hotline.line.planning.LineCrossing;
 import hotline.line.terms.Terms;
 import hotline.node.api.Crossing;
 import hotline.node.api.LineSort;
-import hotline.node.base.Times;
+import hotline.node.base.Micros;
 import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -55,16 +56,16 @@ final class LinesCrossed {
     return views(lines(terms).exact(volumes, nowUs));
   }
 
-  private static List<Crossing> views(List<hotline.line.planning.Crossing> crossings) {
+  private static List<Crossing> views(List<LineCrossing> crossings) {
     return crossings.stream().map(LinesCrossed::view).toList();
   }
 
-  private static Crossing view(hotline.line.planning.Crossing crossing) {
+  private static Crossing view(LineCrossing crossing) {
     return new Crossing(
         crossing.line().name(),
         LineSort.valueOf(crossing.line().sort().name()),
         crossing.exact(),
-        Times.instant(crossing.atUs()),
+        Micros.instant(crossing.atUs()),
         crossing.line().crossingLeadUs() / MICROS,
         Math.floorDiv(crossing.givenUs(), MICROS),
         crossing.isLate(),

@@ -27,7 +27,7 @@ import hotline.node.api.NoticeRequest;
 import hotline.node.api.NoticeStatus;
 import hotline.node.api.Reply;
 import hotline.node.api.Views;
-import hotline.node.base.Times;
+import hotline.node.base.Micros;
 import hotline.node.details.ConflictBook;
 import hotline.node.details.Details;
 import hotline.node.service.common.AircraftText;
@@ -204,7 +204,7 @@ public final class NoticeService implements LineQueries.Notices {
   Views.Notice seenByOthers(Notice notice, int conflicts, Terms terms) {
     Views.Delivery delivery =
         new Views.Delivery(
-            Times.instant(notice.saidUs()), null, null, null, null, null, null, null, null);
+            Micros.instant(notice.saidUs()), null, null, null, null, null, null, null, null);
     return view(notice, false, conflicts, delivery, Optional.of(terms), context.view().instant());
   }
 
@@ -216,7 +216,7 @@ public final class NoticeService implements LineQueries.Notices {
       Optional<Terms> terms,
       Instant now) {
     Map<Integer, ExactVolume> volumes = volumes(notice.ref(), own);
-    Instant start = Times.instant(notice.startUs());
+    Instant start = Micros.instant(notice.startUs());
     long leadUs = terms.map(known -> known.times().noticeLeadUs()).orElse(0L);
     return new Views.Notice(
         notice.entity().hex(),
@@ -229,7 +229,7 @@ public final class NoticeService implements LineQueries.Notices {
         own ? details.store().label(notice.entity()).orElse(null) : null,
         PlaceText.band(band(notice.extents())),
         start,
-        Times.instant(notice.endUs()),
+        Micros.instant(notice.endUs()),
         start.getEpochSecond() - now.getEpochSecond(),
         notice.startUs() - notice.saidUs() < leadUs,
         terms.map(known -> covered(notice, known, now)).orElse(List.of()),
@@ -244,7 +244,7 @@ public final class NoticeService implements LineQueries.Notices {
             .map(each ->
                 new Views.Dispute(
                     each.party(),
-                    Times.instant(each.saidUs()),
+                    Micros.instant(each.saidUs()),
                     DisputeGround.valueOf(each.ground().name()),
                     each.reason()))
             .toList(),
@@ -264,7 +264,7 @@ public final class NoticeService implements LineQueries.Notices {
 
   /** What volumes would cross if they were declared now. */
   List<Crossing> crossings(List<ExactVolume> volumes, Terms terms) {
-    return lines.drafted(volumes, Times.micros(context.clock().instant()), terms);
+    return lines.drafted(volumes, Micros.of(context.clock().instant()), terms);
   }
 
   /** What is still known of a notice that is over: little; the rest is in the record. */
@@ -298,7 +298,7 @@ public final class NoticeService implements LineQueries.Notices {
 
   private Views.Delivery delivery(long saidUs, long index) {
     return new Views.Delivery(
-        Times.instant(saidUs),
+        Micros.instant(saidUs),
         context.view().receivedAt(index).orElse(null),
         context.view().confirmedAt(index).orElse(null),
         null,
@@ -329,7 +329,7 @@ public final class NoticeService implements LineQueries.Notices {
     for (String party : terms.partyNames()) {
       context
           .read(state ->
-              state.statuses().now(party, Times.micros(now), List.of(notice.activity()), terms))
+              state.statuses().now(party, Micros.of(now), List.of(notice.activity()), terms))
           .ifPresent(status -> {
             var condition = status.condition();
             if (condition != null) {
@@ -380,8 +380,8 @@ public final class NoticeService implements LineQueries.Notices {
           case Outline _ -> null;
         },
         PlaceText.band(exact.volume().heights()),
-        Times.instant(exact.volume().times().startUs()),
-        Times.instant(exact.volume().times().endUs()),
+        Micros.instant(exact.volume().times().startUs()),
+        Micros.instant(exact.volume().times().endUs()),
         TypedPathPoint.lines(exact.path()));
   }
 }

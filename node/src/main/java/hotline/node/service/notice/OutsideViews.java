@@ -7,7 +7,7 @@ import hotline.node.api.LineQueries;
 import hotline.node.api.NoticeStatus;
 import hotline.node.api.TermsViews;
 import hotline.node.api.Views;
-import hotline.node.base.Times;
+import hotline.node.base.Micros;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.ServiceContext;
 import hotline.text.Sentence;
@@ -43,10 +43,10 @@ public final class OutsideViews implements LineQueries.OutsideNotices {
 
   @Override
   public TermsViews.Outside outside() {
-    long nowUs = Times.micros(context.view().instant());
+    long nowUs = Micros.of(context.view().instant());
     Outside found = at(nowUs);
     return new TermsViews.Outside(
-        found.sinceUs().isEmpty() ? null : Times.instant(found.sinceUs().getAsLong()),
+        found.sinceUs().isEmpty() ? null : Micros.instant(found.sinceUs().getAsLong()),
         views(found.outside(), nowUs),
         found.more(),
         views(found.again(), nowUs));
@@ -65,8 +65,8 @@ public final class OutsideViews implements LineQueries.OutsideNotices {
         notice.party().equals(context.party()),
         Math.toIntExact(notice.version()),
         NoticeStatus.valueOf(notice.state().name()),
-        Times.instant(notice.startUs()),
-        Times.instant(notice.endUs()),
+        Micros.instant(notice.startUs()),
+        Micros.instant(notice.endUs()),
         notice.state() != NoticeState.ACCEPTED || notice.startUs() <= nowUs,
         item.reasons().stream().map(this::view).toList());
   }
@@ -76,13 +76,13 @@ public final class OutsideViews implements LineQueries.OutsideNotices {
         reason.word().party(),
         reason.word().party().equals(context.party()),
         reason.word().statement().toString(),
-        Times.instant(reason.word().effectiveUs()),
+        Micros.instant(reason.word().effectiveUs()),
         reason.why());
   }
 
   /** For every page: that there are such notices. */
   Optional<Views.Trouble> trouble() {
-    Outside found = at(Times.micros(context.view().instant()));
+    Outside found = at(Micros.of(context.view().instant()));
     if (found.outside().isEmpty()) {
       return Optional.empty();
     }
@@ -102,7 +102,7 @@ public final class OutsideViews implements LineQueries.OutsideNotices {
             .orElseThrow();
     return Optional.of(
         new Views.Trouble(
-            Times.instant(sinceUs), "notices-outside", Sentence.of("notice.outside", all, named)));
+            Micros.instant(sinceUs), "notices-outside", Sentence.of("notice.outside", all, named)));
   }
 
   /** What is wrong here, and that. */

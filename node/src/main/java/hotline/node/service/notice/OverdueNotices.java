@@ -3,7 +3,7 @@ package hotline.node.service.notice;
 import hotline.line.body.Kind;
 import hotline.line.terms.Terms;
 import hotline.node.base.Loop;
-import hotline.node.base.Times;
+import hotline.node.base.Micros;
 import hotline.node.record.Applied;
 import hotline.node.service.common.ServiceContext;
 import hotline.record.statement.Statement;
@@ -56,7 +56,7 @@ public final class OverdueNotices implements Closeable {
     Instant now = context.clock().instant();
     for (Statement each : context.outbox().waiting()) {
       if (isNotice(each)
-          && Times.instant(each.header().timeUs()).plus(patience).isBefore(now)
+          && Micros.instant(each.header().timeUs()).plus(patience).isBefore(now)
           && !context.sender().isPromised(each.id())) {
         takeBack(each, patience);
       }

@@ -21,7 +21,7 @@ import hotline.node.api.NoticePreview;
 import hotline.node.api.NoticeRequest;
 import hotline.node.api.RefusedException;
 import hotline.node.api.Reply;
-import hotline.node.base.Times;
+import hotline.node.base.Micros;
 import hotline.node.details.Details;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.ServiceContext;
@@ -275,7 +275,7 @@ public final class PlanningService implements NodeQueries.Planning {
         .max(Long::compare)
         .filter(endUs -> endUs <= drafts.nowUs() && !Boolean.TRUE.equals(request.enteredLater()))
         .map(endUs ->
-            Reply.refused("flight-over", Sentence.of("notice.over", Times.instant(endUs))));
+            Reply.refused("flight-over", Sentence.of("notice.over", Micros.instant(endUs))));
   }
 
   private static Optional<Reply> count(List<ExactVolume> volumes, Terms terms) {

@@ -16,7 +16,7 @@ import hotline.line.planning.ShiftSearch;
 import hotline.line.terms.Terms;
 import hotline.node.api.NoticeRequest;
 import hotline.node.api.RefusedException;
-import hotline.node.base.Times;
+import hotline.node.base.Micros;
 import hotline.node.details.Details;
 import hotline.node.service.common.ServiceContext;
 import hotline.text.Sentence;
@@ -115,7 +115,7 @@ final class ShiftFinder {
   }
 
   private long nowUs() {
-    return Times.micros(context.clock().instant());
+    return Micros.of(context.clock().instant());
   }
 
   /** Everything that any allowed shift might meet, opened by its owners. */

@@ -9,7 +9,7 @@ import hotline.line.notice.Notice;
 import hotline.line.rule.Refusals;
 import hotline.node.api.RefusedException;
 import hotline.node.details.Details;
-import hotline.node.record.History;
+import hotline.node.record.PastStates;
 import hotline.node.service.common.ServiceContext;
 import hotline.record.cbor.Decoded;
 import hotline.record.merkle.Hash;
@@ -27,10 +27,10 @@ public final class VolumeDisclosure {
   private final ServiceContext context;
   private final Details details;
   private final NoticeService notices;
-  private final History history;
+  private final PastStates history;
 
   public VolumeDisclosure(
-      ServiceContext context, Details details, NoticeService notices, History history) {
+      ServiceContext context, Details details, NoticeService notices, PastStates history) {
     this.context = context;
     this.details = details;
     this.notices = notices;

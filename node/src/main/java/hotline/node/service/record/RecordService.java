@@ -9,7 +9,7 @@ import hotline.node.api.NodeQueries;
 import hotline.node.api.Reply;
 import hotline.node.api.SequencerState;
 import hotline.node.api.Views;
-import hotline.node.base.Times;
+import hotline.node.base.Micros;
 import hotline.node.peer.PeerEndpoints;
 import hotline.node.service.common.ServiceContext;
 import hotline.record.cbor.Decoded;
@@ -101,7 +101,7 @@ public final class RecordService implements NodeQueries.Entries {
     return new Views.Outbox.Waiting(
         statement.id().toString(),
         kind(statement.header()),
-        Times.instant(statement.header().timeUs()),
+        Micros.instant(statement.header().timeUs()),
         why);
   }
 
@@ -138,7 +138,7 @@ public final class RecordService implements NodeQueries.Entries {
             header.chain().node(),
             EntryLane.valueOf(header.chain().lane().name()),
             header.sequence(),
-            Times.instant(header.timeUs()),
+            Micros.instant(header.timeUs()),
             outcome
                 .map(leaf -> EntryVerdict.valueOf(leaf.verdict().name()))
                 .orElse(EntryVerdict.UNKNOWN),

@@ -5,7 +5,7 @@ import hotline.line.body.MessageBody;
 import hotline.node.api.RefusedException;
 import hotline.node.api.StickApi;
 import hotline.node.api.StickOutcome;
-import hotline.node.base.Times;
+import hotline.node.base.Micros;
 import hotline.node.peer.PeerAnswers;
 import hotline.node.peer.PeerEndpoints;
 import hotline.node.service.common.ServiceContext;
@@ -235,7 +235,7 @@ public final class StickService implements StickApi {
         statement.id().toString(),
         RecordService.kind(header),
         header.chain().party(),
-        Times.instant(header.timeUs()),
+        Micros.instant(header.timeUs()),
         became,
         code,
         sentence);
@@ -255,7 +255,7 @@ public final class StickService implements StickApi {
         statement.id().toString(),
         RecordService.kind(statement.header()),
         statement.header().chain().party(),
-        Times.instant(statement.header().timeUs()),
+        Micros.instant(statement.header().timeUs()),
         came,
         Body.of(statement, MessageBody.Message.class)
             .flatMap(MessageBody.Message::text)

@@ -7,7 +7,7 @@ import hotline.line.status.Contradiction;
 import hotline.node.api.LineQueries;
 import hotline.node.api.PartyState;
 import hotline.node.api.TermsViews;
-import hotline.node.base.Times;
+import hotline.node.base.Micros;
 import hotline.node.service.common.ServiceContext;
 import hotline.node.service.record.RecordService;
 import hotline.record.statement.StatementId;
@@ -32,7 +32,7 @@ public final class ChannelHistory implements LineQueries.Channel {
 
   @Override
   public List<TermsViews.ChannelWord> channelWords() {
-    long nowUs = Times.micros(context.view().instant());
+    long nowUs = Micros.of(context.view().instant());
     List<TermsViews.ChannelWord> all = new ArrayList<>();
     for (String party : context.everyParty()) {
       List<ChannelStatus> standing =
@@ -51,8 +51,8 @@ public final class ChannelHistory implements LineQueries.Channel {
         word.party().equals(context.party()),
         ConditionText.view(word.scope()),
         PartyState.valueOf(word.state().name()),
-        Times.instant(word.claimedUs()),
-        Times.instant(word.saidUs()),
+        Micros.instant(word.claimedUs()),
+        Micros.instant(word.saidUs()),
         ConditionText.view(word.condition()),
         word.words(),
         word.statement().toString(),
@@ -63,7 +63,7 @@ public final class ChannelHistory implements LineQueries.Channel {
 
   @Override
   public List<TermsViews.Contradiction> contradictions() {
-    long nowUs = Times.micros(context.view().instant());
+    long nowUs = Micros.of(context.view().instant());
     return context.everyParty().stream()
         .flatMap(party -> context.read(state -> state.statuses().contradictions(party)).stream())
         .sorted(Comparator.<Contradiction>comparingLong(each -> each.later().index()).reversed())
@@ -79,8 +79,8 @@ public final class ChannelHistory implements LineQueries.Channel {
         found.party(),
         view(found.earlier(), standing.contains(found.earlier())),
         view(found.later(), standing.contains(found.later())),
-        Times.instant(found.fromUs()),
-        toUs == null ? null : Times.instant(toUs));
+        Micros.instant(found.fromUs()),
+        toUs == null ? null : Micros.instant(toUs));
   }
 
   /** From the entry that suspended to the one that restored; {@code to} none: not yet. */

@@ -15,7 +15,7 @@ import hotline.node.api.Reply;
 import hotline.node.api.StatusRequest;
 import hotline.node.api.TermsViews;
 import hotline.node.api.Views;
-import hotline.node.base.Times;
+import hotline.node.base.Micros;
 import hotline.node.service.common.InputParser;
 import hotline.node.service.common.ServiceContext;
 import hotline.node.service.common.StatementService;
@@ -57,10 +57,7 @@ public final class StatusService implements LineQueries.Offers {
     for (String party : parties) {
       Optional<ChannelStatus> status =
           context.read(state ->
-              state
-                  .statuses()
-                  .now(party, Times.micros(now))
-                  .or(() -> state.statuses().latest(party)));
+              state.statuses().now(party, Micros.of(now)).or(() -> state.statuses().latest(party)));
       all.add(view(party, status.orElse(null), lastContact.apply(party).orElse(null), now));
     }
     return all;
@@ -69,13 +66,13 @@ public final class StatusService implements LineQueries.Offers {
   private Views.PartyStatus view(
       String party, @Nullable ChannelStatus status, @Nullable Instant lastContact, Instant now) {
     boolean own = party.equals(context.party());
-    List<TermsViews.PartStatus> parts = parts(party, status, Times.micros(now));
-    Instant restored = restored(party, Times.micros(now));
+    List<TermsViews.PartStatus> parts = parts(party, status, Micros.of(now));
+    Instant restored = restored(party, Micros.of(now));
     String telephone = context.keyring().telephone(party).orElse(null);
     Instant tested =
         context
             .read(state -> state.messages().lineProven(party, context.config().mode()))
-            .map(proof -> Times.instant(proof.timeUs()))
+            .map(proof -> Micros.instant(proof.timeUs()))
             .orElse(null);
     if (status == null) {
       return new Views.PartyStatus(
@@ -98,8 +95,8 @@ public final class StatusService implements LineQueries.Offers {
         party,
         own,
         PartyState.valueOf(status.state().name()),
-        Times.instant(status.effectiveUs()),
-        Times.instant(status.saidUs()),
+        Micros.instant(status.effectiveUs()),
+        Micros.instant(status.saidUs()),
         ConditionText.view(status.condition()),
         status.words(),
         status.statement().toString(),
@@ -123,7 +120,7 @@ public final class StatusService implements LineQueries.Offers {
         context.read(state -> state.statuses().standing(party, latest.effectiveUs() - 1)).stream()
             .filter(before -> before.state() == ChannelState.SUSPENDED)
             .anyMatch(before -> before.scope().isWhole() || !standing.contains(before));
-    return ends ? Times.instant(latest.effectiveUs()) : null;
+    return ends ? Micros.instant(latest.effectiveUs()) : null;
   }
 
   /** Where a party's word on a part of the line is another than that on the whole. */
@@ -152,7 +149,7 @@ public final class StatusService implements LineQueries.Offers {
     if (context.terms().isEmpty()) {
       return StatementService.refused(Refusals.NO_TERMS);
     }
-    if (request.after() != null && !isNewest(request.after(), Times.micros(now))) {
+    if (request.after() != null && !isNewest(request.after(), Micros.of(now))) {
       return Reply.refused("version-outdated", Sentence.of("status.outdated"));
     }
     try {
@@ -209,7 +206,7 @@ public final class StatusService implements LineQueries.Offers {
               new StatusBody.Offer(
                   ConditionText.read(request.condition()),
                   request.words(),
-                  Times.micros(lapses),
+                  Micros.of(lapses),
                   counters,
                   ConditionText.scope(request.scope())));
     } catch (IllegalArgumentException wrong) {
@@ -234,7 +231,7 @@ public final class StatusService implements LineQueries.Offers {
 
   @Override
   public List<Views.Offer> offers() {
-    long nowUs = Times.micros(context.view().instant());
+    long nowUs = Micros.of(context.view().instant());
     List<Offer> offers =
         new ArrayList<>(context.read(state -> List.copyOf(state.statuses().offers())));
     Collections.reverse(offers);
@@ -248,12 +245,12 @@ public final class StatusService implements LineQueries.Offers {
         .forEach(each ->
             answers.add(
                 new Views.PartyAnswer(
-                    each.party(), AnswerWord.ACCEPT, null, Times.instant(each.timeUs()))));
+                    each.party(), AnswerWord.ACCEPT, null, Micros.instant(each.timeUs()))));
     Offer.End end = offer.end();
     if (end != null && end.ending() == Offer.Ending.REFUSED) {
       answers.add(
           new Views.PartyAnswer(
-              end.by(), AnswerWord.REFUSE, end.reason(), Times.instant(end.timeUs())));
+              end.by(), AnswerWord.REFUSE, end.reason(), Micros.instant(end.timeUs())));
     }
     String state = offer.isLapsedAt(nowUs) ? "LAPSED" : "OPEN";
     if (end != null) {
@@ -268,8 +265,8 @@ public final class StatusService implements LineQueries.Offers {
         offer.party().equals(context.party()),
         ConditionText.view(offer.condition()),
         offer.words(),
-        Times.instant(offer.saidUs()),
-        Times.instant(offer.lapsesUs()),
+        Micros.instant(offer.saidUs()),
+        Micros.instant(offer.lapsesUs()),
         OfferState.valueOf(state),
         answers,
         ConditionText.view(offer.scope()),

@@ -5,7 +5,7 @@ import hotline.line.agreement.Newcomer;
 import hotline.line.body.TermsBody;
 import hotline.line.rule.Ruling;
 import hotline.node.api.Reply;
-import hotline.node.base.Times;
+import hotline.node.base.Micros;
 import hotline.node.peer.PeerAnswers;
 import hotline.node.peer.PeerEndpoints.PeerReply;
 import hotline.node.record.Keyring;
@@ -58,7 +58,7 @@ public final class Joining {
     // Looked at first: whoever can call must not be able to fill the record with refusals.
     Optional<Ruling.Refused> unfit =
         context.read(
-            state -> newcomer.unfit(state.agreement(), Times.micros(context.clock().instant())));
+            state -> newcomer.unfit(state.agreement(), Micros.of(context.clock().instant())));
     if (unfit.isPresent()) {
       return PeerAnswers.problem(
           409, unfit.get().refusal().code(), unfit.get().sentence().toString());

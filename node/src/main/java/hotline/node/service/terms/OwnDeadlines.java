@@ -7,7 +7,7 @@ import hotline.line.body.Body;
 import hotline.line.body.StatusBody;
 import hotline.line.body.TermsBody;
 import hotline.line.status.Offer;
-import hotline.node.base.Times;
+import hotline.node.base.Micros;
 import hotline.node.service.common.ServiceContext;
 import java.time.Duration;
 import java.time.Instant;
@@ -49,7 +49,7 @@ final class OwnDeadlines {
       return false;
     }
     Instant now = context.clock().instant();
-    List<Body> due = context.read(state -> due(state, Times.micros(now)));
+    List<Body> due = context.read(state -> due(state, Micros.of(now)));
     lastSent.keySet().retainAll(due);
     for (Body each : due) {
       Instant last = lastSent.get(each);

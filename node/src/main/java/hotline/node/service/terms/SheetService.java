@@ -7,7 +7,7 @@ import hotline.line.terms.TermsDefaults;
 import hotline.node.api.Reply;
 import hotline.node.api.SheetApi;
 import hotline.node.api.TermsRequest;
-import hotline.node.base.Times;
+import hotline.node.base.Micros;
 import hotline.node.service.common.ServiceContext;
 import hotline.node.service.common.StatementService;
 import hotline.text.Sentence;
@@ -89,7 +89,7 @@ public final class SheetService implements SheetApi {
   private SheetResult filled(TermsRequest.Sheet request, Optional<Terms> inForce) {
     Map<String, List<String>> given = new LinkedHashMap<>();
     request.clauses().forEach(clause -> given.put(clause.name(), clause.values()));
-    return of(inForce).fill(given, Times.micros(context.clock().instant()));
+    return of(inForce).fill(given, Micros.of(context.clock().instant()));
   }
 
   /** A sheet of other terms would silently undo what was agreed since. */

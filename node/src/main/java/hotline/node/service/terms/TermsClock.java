@@ -9,7 +9,7 @@ import hotline.line.body.TermsBody;
 import hotline.line.rule.Effect;
 import hotline.line.status.StatusEffect;
 import hotline.node.base.Loop;
-import hotline.node.base.Times;
+import hotline.node.base.Micros;
 import hotline.node.record.Applied;
 import hotline.node.service.common.ServiceContext;
 import hotline.record.merkle.Hash;
@@ -91,7 +91,7 @@ public final class TermsClock implements Closeable {
     }
     Instant now = context.clock().instant();
     Instant due =
-        agreed.get().terms().effectiveUs().map(Times::instant).orElse(now).plus(patience());
+        agreed.get().terms().effectiveUs().map(Micros::instant).orElse(now).plus(patience());
     Hash hash = agreed.get().hash();
     Instant last = lastSent.get(hash);
     if (!now.isBefore(due) && (last == null || now.isAfter(last.plus(AGAIN)))) {

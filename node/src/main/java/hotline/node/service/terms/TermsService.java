@@ -19,7 +19,7 @@ import hotline.node.api.TermsRequest;
 import hotline.node.api.TermsState;
 import hotline.node.api.TermsViews;
 import hotline.node.api.Views;
-import hotline.node.base.Times;
+import hotline.node.base.Micros;
 import hotline.node.service.common.InputParser;
 import hotline.node.service.common.PlaceText;
 import hotline.node.service.common.ServiceContext;
@@ -47,7 +47,7 @@ public final class TermsService implements LineQueries.AllTerms {
 
   @Override
   public List<TermsViews.Terms> terms() {
-    long nowUs = Times.micros(context.view().instant());
+    long nowUs = Micros.of(context.view().instant());
     return context.read(state -> {
       List<TermsViews.Terms> all = new ArrayList<>();
       Optional<TermsInForce> inForce = state.agreement().inForce();
@@ -90,7 +90,7 @@ public final class TermsService implements LineQueries.AllTerms {
               parties,
               TermsState.valueOf((lapsed ? ProposalEnd.Ending.LAPSED : end.ending()).name()),
               new TermsViews.Terms.End(
-                  end.by(), end.scope(), end.reason(), Times.instant(end.timeUs())));
+                  end.by(), end.scope(), end.reason(), Micros.instant(end.timeUs())));
         })
         .toList();
   }
@@ -187,8 +187,8 @@ public final class TermsService implements LineQueries.AllTerms {
         terms.separation().horizontalMm(),
         terms.separation().verticalFt(),
         proposal == null ? null : proposal.party(),
-        terms.effectiveUs().map(Times::instant).orElse(null),
-        lapsesUs == null ? null : Times.instant(lapsesUs),
+        terms.effectiveUs().map(Micros::instant).orElse(null),
+        lapsesUs == null ? null : Micros.instant(lapsesUs),
         end,
         terms.seats().stream()
             .map(each -> new TermsViews.Terms.Seats(each.party(), each.seats()))

@@ -12,7 +12,7 @@ import hotline.node.api.NoticeStatus;
 import hotline.node.api.Reply;
 import hotline.node.api.TrafficRequest;
 import hotline.node.api.TrafficViews;
-import hotline.node.base.Times;
+import hotline.node.base.Micros;
 import hotline.node.conformance.ConformanceStatus;
 import hotline.node.conformance.ConformanceWatch;
 import hotline.node.details.Details;
@@ -89,7 +89,7 @@ public final class ConformanceService implements ConformanceApi {
             : new TrafficViews.Aircraft(track.id(), track.callsign(), track.pressureFt(), true),
         track == null ? null : standing.by(),
         standing.state(),
-        Times.instant(standing.sinceUs()).truncatedTo(ChronoUnit.MILLIS),
+        Micros.instant(standing.sinceUs()).truncatedTo(ChronoUnit.MILLIS),
         fit == null ? null : fit.horizontalMm(),
         fit == null ? null : fit.verticalFeet(),
         fit == null ? null : fit.timeUs() / 1_000,

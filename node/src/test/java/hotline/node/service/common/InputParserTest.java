@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hotline.airspace.typed.InputReader;
 import hotline.line.body.EventTime;
-import hotline.node.base.Times;
+import hotline.node.base.Micros;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
@@ -24,7 +24,7 @@ class InputParserTest {
   void anEndIsThatOfItsBeginning() throws Exception {
     for (int minute = 0; minute < 1_440; minute++) {
       Instant now = MIDNIGHT.plus(Duration.ofMinutes(minute)).plusMillis(267);
-      InputReader input = InputReader.at(Times.micros(now));
+      InputReader input = InputReader.at(Micros.of(now));
       assertThat(us(InputParser.times(input.eventUs("1200Z"), "1210Z", input)))
           .isEqualTo(10 * MINUTE_US);
       assertThat(us(InputParser.times(input.eventUs("2350Z"), "00:10Z", input)))
@@ -43,7 +43,7 @@ class InputParserTest {
       long nowUs = now.getEpochSecond() * 1_000_000;
       assertThat(InputReader.at(nowUs).futureUs("2300Z")).isBetween(nowUs, nowUs + DAY_US - 1);
     }
-    InputReader input = InputReader.at(Times.micros(MIDNIGHT));
+    InputReader input = InputReader.at(Micros.of(MIDNIGHT));
     assertThat(input.futureUs("2030-11-02T12:00Z"))
         .isEqualTo(Instant.parse("2030-11-02T12:00:00Z").getEpochSecond() * 1_000_000);
     assertThatThrownBy(() -> input.futureUs("2020-11-02T12:00Z")).hasMessageContaining("to come");

@@ -25,7 +25,7 @@ class AirspaceFileTest {
   }
 
   /** The fault, or each part's radius or number of corners. */
-  private static String area(Item item) {
+  private static String area(AirspaceItem item) {
     return item.fault != null
         ? item.fault.key()
         : item.shapes.stream()
@@ -90,7 +90,7 @@ class AirspaceFileTest {
   @ParameterizedTest
   @ValueSource(strings = {"LSZH W0002/90 NOTAMC W0001/90\n\n", "12. W2/2090 NOTAMC W0001/90 "})
   void aCancellationInABriefingIsNoNewNotam(String header) {
-    List<Item> items = read(NOTAM + "PJE\n" + header + FIELDS + "CNL").items();
+    List<AirspaceItem> items = read(NOTAM + "PJE\n" + header + FIELDS + "CNL").items();
     assertThat(items).map(item -> item.cancels).containsExactly(false, true);
     assertThat(area(items.getFirst())).isEqualTo("import.superseded");
   }
@@ -123,7 +123,7 @@ class AirspaceFileTest {
         """;
     assertThat(values(text, "label")).containsExactly("First", "Second");
     assertThat(values(text, "ceiling")).containsExactly("5000 FT STD", "1000 FT ASFC");
-    List<Item> items = read(text).items();
+    List<AirspaceItem> items = read(text).items();
     assertThat(items).map(AirspaceFileTest::area).containsExactly("2 NM", "122");
     assertThat(items.getFirst().shapes.getFirst().positions())
         .containsExactly(Position.ofDegrees(47, 8));

@@ -1,0 +1,36 @@
+package hotline.casebook.play;
+
+import hotline.airspace.Position;
+import java.time.Duration;
+
+/**
+ * An invented aircraft that flies straight and level.
+ *
+ * @param address its 24-bit transponder address, as six hexadecimal digits
+ * @param level its flight level
+ * @param track degrees from true north
+ */
+public record InventedAircraft(String address, Position place, int level, int track, int knots) {
+  /** Millimetres in a nautical mile. */
+  public static final long NM = 1_852_000;
+
+  /** The place so many nautical miles from Zurich, on a bearing in degrees. */
+  public static Position fromZurich(double miles, int bearing) {
+    return Play.ZURICH.toward(bearing * 1_000L, Math.round(miles * NM));
+  }
+
+  public InventedAircraft after(Duration time) {
+    long flownMm = knots * NM * time.toMillis() / 3_600_000;
+    return new InventedAircraft(
+        address, place.toward(track * 1_000L, flownMm), level, track, knots);
+  }
+
+  /** The same aircraft after a turn to the right; to the left if negative. */
+  public InventedAircraft turned(int degrees) {
+    return new InventedAircraft(address, place, level, Math.floorMod(track + degrees, 360), knots);
+  }
+
+  public double milesFrom(Position other) {
+    return (double) place.distanceMm(other) / NM;
+  }
+}

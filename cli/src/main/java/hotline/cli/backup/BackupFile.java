@@ -1,0 +1,153 @@
+package hotline.cli.backup;
+
+import hotline.node.store.DiskReserve;
+import java.io.BufferedOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.zip.Deflater;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipException;
+import java.util.zip.ZipFile;
+import java.util.zip.ZipOutputStream;
+
+/**
+ * The file of a backup: a ZIP archive whose comment has the SHA-256 of all names, sizes and
+ * contents. The hash shows damage. It does not show who made the file.
+ */
+final class BackupFile {
+  private static final String COMMENT = "hotline-backup 1 sha256 ";
+
+  /** A record has about two files for 256 entries. */
+  private static final int FILES_MAX = 4_000_000;
+
+  /** What a file takes on the disk beyond its contents, at most: a block. */
+  private static final int BLOCK_BYTES = 4_096;
+
+  private static final int NAME_MAX = 1_024;
+  private static final Pattern PART = Pattern.compile("(?!\\.\\.?$)[^\\p{Cntrl}\\\\]+");
+
+  private BackupFile() {}
+
+  /** Where the files of an archive go. */
+  private interface Target {
+    OutputStream open(String name) throws IOException;
+  }
+
+  /** Packs the files of a folder, and reads the archive back. */
+  static void write(Path folder, Path file) throws IOException {
+    MessageDigest digest = sha256();
+    try (var zip = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(file)))) {
+      zip.setLevel(Deflater.BEST_SPEED);
+      for (Path each : WorkFolder.tree(folder)) {
+        if (Files.isRegularFile(each)) {
+          String name = folder.relativize(each).toString();
+          zip.putNextEntry(new ZipEntry(name));
+          try (InputStream in = Files.newInputStream(each)) {
+            transfer(name, Files.size(each), in, zip, digest);
+          }
+        }
+      }
+      zip.setComment(comment(digest));
+    }
+    WorkFolder.sync(file);
+    read(file, Long.MAX_VALUE, _ -> OutputStream.nullOutputStream());
+  }
+
+  /** Unpacks a hostile archive into an empty folder. It never fills the disk. */
+  static void unpack(Path file, Path folder) throws IOException {
+    read(
+        file,
+        Files.getFileStore(folder).getUsableSpace() - DiskReserve.LOW_BYTES,
+        name -> {
+          Path to = folder.resolve(name);
+          Files.createDirectories(to.resolveSibling(""));
+          return Files.newOutputStream(to, StandardOpenOption.CREATE_NEW);
+        });
+  }
+
+  private static void read(Path file, long roomBytes, Target target) throws IOException {
+    try (ZipFile zip = new ZipFile(file.toFile())) {
+      String comment = zip.getComment();
+      if (comment == null || !comment.startsWith(COMMENT) || zip.size() > FILES_MAX) {
+        throw new ZipException("hotline backup did not write it");
+      }
+      List<? extends ZipEntry> entries = zip.stream().toList();
+      requireFit(file, entries, roomBytes);
+      MessageDigest digest = sha256();
+      for (ZipEntry entry : entries) {
+        try (InputStream in = zip.getInputStream(entry);
+            OutputStream out = target.open(entry.getName())) {
+          transfer(entry.getName(), entry.getSize(), in, out, digest);
+        }
+      }
+      if (!comment.equals(comment(digest))) {
+        throw new ZipException("its hash does not match its contents");
+      }
+    } catch (ZipException | EOFException | IllegalArgumentException damaged) {
+      throw new IOException(
+          file + " is damaged, or is no backup: " + damaged.getMessage() + ". Use another backup.",
+          damaged);
+    }
+  }
+
+  private static void requireFit(Path file, List<? extends ZipEntry> entries, long roomBytes)
+      throws IOException {
+    long leftBytes = roomBytes;
+    for (ZipEntry entry : entries) {
+      if (!isAllowed(entry.getName()) || entry.getSize() < 0) {
+        throw new ZipException("it has a file that no backup has");
+      }
+      if (entry.getSize() > leftBytes - BLOCK_BYTES) {
+        throw new IOException(file + " needs more space than this disk has. Free space.");
+      }
+      leftBytes -= entry.getSize() + BLOCK_BYTES;
+    }
+  }
+
+  /** Only paths that stay inside the folder, and that a backup does not leave out. */
+  private static boolean isAllowed(String name) {
+    return name.length() <= NAME_MAX
+        && List.of(name.split("/", -1)).stream().allMatch(PART.asMatchPredicate())
+        && !Backup.isLeftOut(name);
+  }
+
+  /** Copies exactly {@code size} bytes, whatever the stream holds. */
+  private static void transfer(
+      String name, long size, InputStream in, OutputStream out, MessageDigest digest)
+      throws IOException {
+    digest.update((size + " " + name + "\n").getBytes(StandardCharsets.UTF_8));
+    byte[] buffer = new byte[1 << 16];
+    for (long left = size; left > 0; ) {
+      int count = in.read(buffer, 0, (int) Math.min(buffer.length, left));
+      if (count < 0) {
+        throw new EOFException("a file is cut short");
+      }
+      digest.update(buffer, 0, count);
+      out.write(buffer, 0, count);
+      left -= count;
+    }
+  }
+
+  private static String comment(MessageDigest digest) {
+    return COMMENT + HexFormat.of().formatHex(digest.digest());
+  }
+
+  private static MessageDigest sha256() {
+    try {
+      return MessageDigest.getInstance("SHA-256");
+    } catch (NoSuchAlgorithmException impossible) {
+      throw new IllegalStateException("every Java has SHA-256", impossible);
+    }
+  }
+}

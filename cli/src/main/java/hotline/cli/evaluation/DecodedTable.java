@@ -1,0 +1,227 @@
+package hotline.cli.evaluation;
+
+import hotline.node.feed.RecordingFile;
+import hotline.traffic.asterix.Asterix;
+import hotline.traffic.modes.BeastClock;
+import hotline.traffic.modes.BeastStream;
+import hotline.traffic.modes.ModeS;
+import hotline.traffic.modes.ModeSReports;
+import hotline.traffic.modes.TurnReport;
+import hotline.traffic.pcap.Capture;
+import hotline.traffic.pcap.CaptureReader;
+import hotline.traffic.report.Place;
+import hotline.traffic.report.TargetReport;
+import hotline.traffic.sbs.SbsLine;
+import java.math.BigDecimal;
+import java.nio.ByteBuffer;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Turns a file of wire bytes into the lines of a table as it is read, and counts. */
+final class DecodedTable {
+  private static final String REPORT =
+      "track_number,time_s,icao24,callsign,lat_deg,lon_deg,baro_alt_ft,ground_speed_kt,track_deg,"
+          + "vertical_rate_fpm,geo_alt_ft,on_ground,squawk,cleared_alt_ft";
+  private static final String FRAME =
+      "type,mlat_12mhz,signal,frame_hex,df,icao24,typecode,altitude_ft,callsign,ground_speed_kt,"
+          + "track_deg,vertical_rate_fpm,crc_ok,lat_deg,lon_deg,squawk";
+
+  private static final int BLOCK_HEADER = 3;
+  private static final int PIECE = 1 << 20;
+
+  private final RecordingFile file;
+  private final Map<String, Long> rejects = new TreeMap<>();
+  private long rows;
+
+  DecodedTable(RecordingFile file) {
+    this.file = file;
+  }
+
+  long rows() {
+    return rows;
+  }
+
+  /** What was not used, by reason. */
+  Map<String, Long> rejects() {
+    return rejects;
+  }
+
+  private void reject(String reason, long count) {
+    if (count > 0) {
+      rejects.merge(reason, count, Long::sum);
+    }
+  }
+
+  private void add(String row, Consumer<String> table) {
+    rows++;
+    table.accept(row);
+  }
+
+  /** Data blocks of one category: of the datagrams of a capture, or one after the other. */
+  void asterix(boolean capture, int category, Consumer<String> table) {
+    table.accept(REPORT);
+    CaptureReader packets =
+        capture ? new CaptureReader(file::bytes, reason -> reject(reason.name(), 1)) : null;
+    for (Capture.Datagram each = next(packets); each != null; each = next(packets)) {
+      Asterix decoded = Asterix.decode(each.payload(), each.timeUs(), category);
+      decoded.reports().stream()
+          .filter(report -> !report.endsTrack())
+          .forEach(report -> add(row(report, scaled(report.timeUs(), 6)), table));
+      decoded.rejects().forEach((reason, count) -> reject(reason.name(), count));
+    }
+  }
+
+  /** The next datagram, or without packets the next block; null at the end. */
+  private Capture.@Nullable Datagram next(@Nullable CaptureReader packets) {
+    if (packets != null) {
+      return packets.next();
+    }
+    byte[] header = file.bytes(BLOCK_HEADER);
+    int length = header.length < BLOCK_HEADER ? 0 : ByteBuffer.wrap(header).getChar(1);
+    if (length <= BLOCK_HEADER) {
+      reject(Asterix.Reject.BAD_LENGTH.name(), header.length == 0 ? 0 : 1);
+      return null;
+    }
+    byte[] rest = file.bytes(length - BLOCK_HEADER);
+    return new Capture.Datagram(
+        0, 0, ByteBuffer.allocate(BLOCK_HEADER + rest.length).put(header).put(rest).array());
+  }
+
+  /** Lines of the BaseStation format; receivers send empty ones, too, to show that they live. */
+  void sbs(Consumer<String> table) {
+    table.accept(REPORT);
+    file.lines()
+        .forEachRemaining(line -> {
+          switch (SbsLine.parse(line)) {
+            case SbsLine.Message(TargetReport report) ->
+                add(row(report, report.timeUs() == 0 ? "" : scaled(report.timeUs(), 6)), table);
+            case SbsLine.Rejected(SbsLine.Reject reason) ->
+                reject(reason.name(), line.isBlank() ? 0 : 1);
+          }
+        });
+  }
+
+  /** A Beast stream, frame by frame. */
+  void beast(Consumer<String> table) {
+    table.accept(FRAME);
+    BeastStream stream = new BeastStream();
+    ModeSReports reports = new ModeSReports();
+    byte[] piece = file.bytes(PIECE);
+    BeastClock clock = new BeastClock(new BeastStream().add(piece));
+    for (; piece.length > 0; piece = file.bytes(PIECE)) {
+      for (BeastStream.Frame frame : stream.add(piece)) {
+        switch (ModeS.read(frame.bytes())) {
+          case ModeS.Read(ModeS message) ->
+              add(row(frame, message, reports.report(message, clock.timeUs(frame))), table);
+          case ModeS.Rejected(ModeS.Reject reason) -> reject(reason.name(), 1);
+        }
+      }
+    }
+    reject("SKIPPED_BYTES", stream.skipped());
+    reject("RECEIVER_STATUS", stream.statusFrames());
+  }
+
+  private static String row(TargetReport report, String time) {
+    Place place = report.place();
+    return String.join(
+        ",",
+        text(report.trackNumber()),
+        time,
+        text(report.aircraft()),
+        text(report.callsign()),
+        place == null ? "" : scaled(place.latNanodegrees(), 9),
+        place == null ? "" : scaled(place.lngNanodegrees(), 9),
+        text(report.pressureFt()),
+        scaled(report.speedMilliknots()),
+        scaled(report.trackMillidegrees()),
+        text(report.climbFpm()),
+        text(report.geometricFt()),
+        report.onGround() == null ? "" : report.onGround() ? "1" : "0",
+        text(report.squawk()),
+        text(report.clearedFt()));
+  }
+
+  /** A frame with what it alone says; its place may need the one before. */
+  private static String row(BeastStream.Frame frame, ModeS message, Optional<TargetReport> report) {
+    Place place = report.map(TargetReport::place).orElse(null);
+    FrameColumns columns = FrameColumns.of(message);
+    return String.join(
+        ",",
+        String.valueOf(frame.type()),
+        String.valueOf(frame.counter()),
+        String.valueOf(frame.signal()),
+        HexFormat.of().formatHex(frame.bytes()),
+        String.valueOf(message.format()),
+        TargetReport.hex(message.aircraft()),
+        message.typeCode() < 0 ? "" : String.valueOf(message.typeCode()),
+        columns.height(),
+        columns.callsign(),
+        columns.knots(),
+        columns.track(),
+        columns.climb(),
+        message.format() == 17 || message.format() == 18 ? "True" : "",
+        place == null ? "" : scaled(place.latNanodegrees(), 9),
+        place == null ? "" : scaled(place.lngNanodegrees(), 9),
+        columns.squawk());
+  }
+
+  /** The columns of one frame. */
+  private record FrameColumns(
+      String height, String callsign, String knots, String track, String climb, String squawk) {
+    static FrameColumns of(ModeS message) {
+      FrameColumns own = of(message.content());
+      return switch (message.answer()) {
+        case ModeS.Identification(String callsign) ->
+            new FrameColumns(own.height, callsign, "", "", "", own.squawk);
+        case TurnReport turn ->
+            new FrameColumns(
+                own.height,
+                "",
+                String.valueOf(turn.knots()),
+                String.valueOf(turn.trackDegrees()),
+                "",
+                own.squawk);
+        case null, default -> own;
+      };
+    }
+
+    private static FrameColumns of(ModeS.Content content) {
+      return switch (content) {
+        case ModeS.Height(@Nullable Integer feet) ->
+            new FrameColumns(text(feet), "", "", "", "", "");
+        case ModeS.Airborne air -> new FrameColumns(text(air.heightFt()), "", "", "", "", "");
+        case ModeS.Identification(String callsign) ->
+            new FrameColumns("", callsign, "", "", "", "");
+        case ModeS.Squawk(int code) ->
+            new FrameColumns("", "", "", "", "", TargetReport.octal(code));
+        case ModeS.Surface ground ->
+            new FrameColumns(
+                "", "", real(ground.knots()), scaled(ground.trackMillidegrees()), "", "");
+        case ModeS.Velocity v ->
+            new FrameColumns(
+                "", "", real(v.knots()), real(v.trackDegrees()), text(v.climbFpm()), "");
+        default -> new FrameColumns("", "", "", "", "", "");
+      };
+    }
+  }
+
+  private static String real(double value) {
+    return Double.isNaN(value) ? "" : String.valueOf(value);
+  }
+
+  private static String text(@Nullable Object value) {
+    return value == null ? "" : value.toString();
+  }
+
+  private static String scaled(@Nullable Integer thousandths) {
+    return thousandths == null ? "" : scaled(thousandths, 3);
+  }
+
+  private static String scaled(long value, int digits) {
+    return BigDecimal.valueOf(value, digits).stripTrailingZeros().toPlainString();
+  }
+}

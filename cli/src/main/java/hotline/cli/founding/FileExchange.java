@@ -1,0 +1,190 @@
+package hotline.cli.founding;
+
+import hotline.cli.print.Plain;
+import hotline.cli.setup.PartyFolder;
+import hotline.line.base.RulesVersion;
+import hotline.line.disclosure.PartyFile;
+import hotline.line.party.Genesis;
+import hotline.node.config.NodeConfig;
+import hotline.node.keys.LineFolder;
+import hotline.node.record.SavedKeys;
+import hotline.record.cbor.CborBytes;
+import hotline.record.cbor.Decoded;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The files between the parties. A party gives the host its party file; the host gives every party
+ * the {@link LineFile}. Every check comes before the first write.
+ *
+ * <p>A file's phrase is its whole SHA-256. So it binds every key, address and the host's name. It
+ * is not shortened: a dishonest host can try keys until two line files have the same short phrase,
+ * which costs only half of its bits. It has no words, because the parties share no language. It is
+ * confirmed before the file is stored: a stored party file opens the record within seconds.
+ */
+final class FileExchange {
+  private final NodeConfig config;
+  private final PartyFolder folder;
+  private final LineFolder stored;
+  private final Dialog dialog;
+  private final List<String> phrases;
+
+  /** Without {@code phrases}, a person confirms each file. */
+  FileExchange(NodeConfig config, PartyFolder folder, Dialog dialog, List<String> phrases) {
+    this.config = config;
+    this.folder = folder;
+    this.stored = new LineFolder(config.data());
+    this.dialog = dialog;
+    this.phrases = List.copyOf(phrases);
+  }
+
+  /** At the host: takes in party files, and founds the line if there is none. */
+  LineFile admit(Map<Path, byte[]> files, @Nullable String name) throws IOException {
+    Map<String, byte[]> added = new TreeMap<>();
+    for (var file : files.entrySet()) {
+      if (LineFile.decode(file.getValue()).toOptional().isPresent()) {
+        throw new IOException(
+            file.getKey() + " is a line file, but this party hosts. Agree on one host.");
+      }
+      PartyFile party = LineFolder.open(file.getKey().toString(), file.getValue());
+      if (party.party().equals(config.party()) || added.containsKey(party.party())) {
+        throw new IOException(
+            file.getKey()
+                + " is a second file of "
+                + party.party()
+                + ". Give one file of each other party.");
+      }
+      requireKnownRoot(party);
+      added.put(party.party(), file.getValue());
+    }
+    Optional<Genesis> line = folder.genesis();
+    Map<String, CborBytes> all = knownFiles(line);
+    added.forEach((party, file) -> all.put(party, new CborBytes(file)));
+    if (all.size() > Genesis.PARTIES_MAX) {
+      throw new IOException("A line has at most " + Genesis.PARTIES_MAX + " parties.");
+    }
+    String title =
+        name == null ? Plain.cut(String.join("-", all.keySet()), Genesis.NAME_MAX) : name;
+    if (title.isBlank() || title.length() > Genesis.NAME_MAX) {
+      throw new IOException("Give --name with 1 to " + Genesis.NAME_MAX + " characters.");
+    }
+    List<CborBytes> handedOut = List.copyOf(all.values());
+    if (line.isPresent()) {
+      LineFile _ = new LineFile(config.party(), line.get(), handedOut);
+    }
+    for (byte[] file : added.values()) {
+      PartyFile party = LineFolder.open("this file", file);
+      describe(party);
+      dialog.confirm(file, phrases, party.party());
+    }
+    for (byte[] file : added.values()) {
+      PartyFile _ = folder.add(file);
+    }
+    Genesis genesis = line.isPresent() ? line.get() : folder.found(title, RulesVersion.NEWEST);
+    return new LineFile(config.party(), genesis, handedOut);
+  }
+
+  /** The parties by the terms in force. Before the first terms: none. */
+  private List<String> partiesInForce() throws IOException {
+    return SavedKeys.read(config.data().resolve("urgent.keys")).parties();
+  }
+
+  /** The files of this party and of the line's parties. Observers' files are not handed out. */
+  private Map<String, CborBytes> knownFiles(Optional<Genesis> line) throws IOException {
+    Set<String> parties = new TreeSet<>(partiesInForce());
+    parties.addAll(line.isPresent() ? line.get().parties() : stored.parties().keySet());
+    Map<String, CborBytes> files = new TreeMap<>();
+    for (byte[] file : stored.files()) {
+      files.put(LineFolder.open("a party file", file).party(), new CborBytes(file));
+    }
+    files.keySet().retainAll(parties);
+    Optional<byte[]> kept = folder.keptOwnFile();
+    byte[] own = kept.isPresent() ? kept.get() : folder.export(List.of()).file();
+    folder.keepOwnFile(own);
+    files.put(config.party(), new CborBytes(own));
+    return files;
+  }
+
+  /** At another party: takes in the host's line file. A party file that is here already stays. */
+  LineFile join(Path name, byte[] bytes) throws IOException {
+    LineFile line =
+        switch (LineFile.decode(bytes)) {
+          case Decoded.Value<LineFile>(LineFile good) -> good;
+          case Decoded.Fault<LineFile>(String why) ->
+              throw new IOException(
+                  PartyFile.open(bytes).toOptional().isPresent()
+                      ? name + " is a party file. Give it to the host, " + config.hostParty() + "."
+                      : name + " is no line file: " + why + ". Ask the host for it again.");
+        };
+    requireFit(line);
+    Map<String, PartyFile> others = line.parties();
+    others.remove(config.party());
+    dialog.output().line("Line " + line.genesis().name() + ", hosted by " + line.host() + ".");
+    others.values().forEach(this::describe);
+    dialog.confirm(bytes, phrases, Plain.list(new ArrayList<>(others.keySet())));
+    others.keySet().removeAll(stored.parties().keySet());
+    for (CborBytes file : line.files()) {
+      if (others.containsKey(LineFolder.open("a party file", file.bytes()).party())) {
+        PartyFile _ = folder.add(file.bytes());
+      }
+    }
+    byte[] genesis = line.genesis().encoded().encode();
+    boolean founder = line.genesis().parties().contains(config.party());
+    Genesis _ = founder ? folder.join(genesis) : folder.visit(genesis);
+    return line;
+  }
+
+  private void requireFit(LineFile line) throws IOException {
+    // Throws if this program does not know the rules.
+    RulesVersion _ = line.genesis().rules();
+    if (!line.host().equals(config.hostParty())) {
+      throw new IOException(
+          "By this file %s hosts, by your settings %s does. Agree on one host."
+              .formatted(line.host(), config.hostParty()));
+    }
+    Optional<Genesis> known = folder.genesis();
+    if (known.isPresent() && !known.get().equals(line.genesis())) {
+      throw new IOException(
+          "This file is of another line than " + config.data() + ". Call the host.");
+    }
+    Map<String, PartyFile> parties = line.parties();
+    PartyFile own = parties.remove(config.party());
+    if (own == null || !folder.isOwn(own)) {
+      throw new IOException(
+          "This file does not have your party file, or has other keys in its place. Call the"
+              + " host, and give it your party file again.");
+    }
+    for (PartyFile party : parties.values()) {
+      requireKnownRoot(party);
+    }
+  }
+
+  private void requireKnownRoot(PartyFile party) throws IOException {
+    PartyFile known = stored.parties().get(party.party());
+    if (known != null && !known.root().equals(party.root())) {
+      throw new IOException(
+          "This file has another root key of %s than the one known here. Nothing was changed. Call %s."
+              .formatted(party.party(), party.party()));
+    }
+  }
+
+  private void describe(PartyFile party) {
+    dialog.output().line("Party " + party.party() + ", at " + Plain.list(party.urls()) + ".");
+  }
+
+  /** Whether the settings call the host at an address that its party file names. */
+  boolean followsAsFileSays(LineFile line) {
+    return SetupChecks.hostUrls(config).stream()
+        .map(URI::toString)
+        .allMatch(line.hostUrls()::contains);
+  }
+}

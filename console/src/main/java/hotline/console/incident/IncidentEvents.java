@@ -1,0 +1,84 @@
+package hotline.console.incident;
+
+import hotline.console.page.Html;
+import hotline.console.page.PageContext;
+import hotline.node.api.CaseViews;
+import hotline.node.api.CaseViews.Exhibit;
+import hotline.node.api.Views;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * An incident in the order of events, with the messages and flights of that time.
+ *
+ * @param more how many later rows are left out
+ */
+public record IncidentEvents(List<Row> rows, int more) {
+  private static final Duration MARGIN = Duration.ofMinutes(10);
+  private static final int MESSAGES_MAX = 5_000;
+  private static final int ROWS_MAX = 120;
+
+  /** One event; {@code entered} is when its party signed it. */
+  public record Row(
+      Instant happened, Instant entered, String party, String address, Html name, String words) {}
+
+  public static IncidentEvents of(PageContext page, CaseViews.Incident incident) {
+    Predicate<Instant> near =
+        at ->
+            !at.isBefore(incident.from().minus(MARGIN)) && !at.isAfter(incident.to().plus(MARGIN));
+    List<Row> rows = new ArrayList<>();
+    incident
+        .exhibits()
+        .forEach(each -> rows.add(row(page, label(incident.exhibits(), each), each)));
+    page.view().messages(MESSAGES_MAX).stream()
+        .filter(message -> near.test(message.signed()))
+        .forEach(message -> rows.add(row(page, message)));
+    page.view().notices(true).stream()
+        .filter(notice -> near.test(notice.start()))
+        .forEach(notice -> rows.add(row(page, notice)));
+    Stream.of(incident.agreed(), incident.differing(), incident.findings())
+        .flatMap(List::stream)
+        .forEach(motion -> rows.add(row(page, motion)));
+    rows.sort(Comparator.comparing(Row::happened).thenComparing(Row::entered));
+    int shown = Math.min(rows.size(), ROWS_MAX);
+    return new IncidentEvents(rows.subList(0, shown), rows.size() - shown);
+  }
+
+  /** {@code E-1} for the first exhibit. */
+  public static String label(List<Exhibit> exhibits, Exhibit exhibit) {
+    return "E-" + (exhibits.indexOf(exhibit) + 1);
+  }
+
+  private static Row row(PageContext page, String label, Exhibit exhibit) {
+    CaseViews.By by = exhibit.by();
+    Instant happened = Objects.requireNonNullElse(exhibit.from(), by.said());
+    Html name = Html.all(Html.text(label + " "), page.word("exhibit.sort", exhibit.sort()));
+    String words = page.say(exhibit.what()).plain();
+    return new Row(happened, by.said(), by.party(), "#e-" + by.id(), name, words);
+  }
+
+  private static Row row(PageContext page, Views.Message message) {
+    Instant at = message.signed();
+    String words = Objects.toString(message.text(), "");
+    return new Row(
+        at, at, message.from(), page.message(message.id()), Html.of(message.kind().word()), words);
+  }
+
+  private static Row row(PageContext page, Views.Notice notice) {
+    Html name = page.text("timeline.flight", notice.reference(), notice.band().text());
+    String address = page.notice(notice.entity());
+    return new Row(notice.start(), notice.delivery().sent(), notice.party(), address, name, "");
+  }
+
+  private static Row row(PageContext page, CaseViews.Motion motion) {
+    CaseViews.By by = motion.by();
+    Html name = page.word("motion.sort", motion.sort());
+    return new Row(by.said(), by.said(), by.party(), "#m-" + by.id(), name, motion.words());
+  }
+}

@@ -1,0 +1,89 @@
+package hotline.line.terms;
+
+import static hotline.airspace.typed.TypedDistance.NAUTICAL_MILE_MM;
+import static hotline.line.terms.Unit.DISTANCE;
+import static hotline.line.terms.Unit.DURATION;
+import static hotline.line.terms.Unit.FEET;
+import static hotline.line.terms.Unit.HOUR_US;
+import static hotline.line.terms.Unit.SECOND_US;
+
+import hotline.airspace.HeightBand;
+import hotline.airspace.Minima;
+import hotline.line.body.Kind;
+
+/**
+ * How far apart the parties keep, and how much is put around a path for that.
+ *
+ * @param horizontalMm least distance over the ground, where the vertical one is not kept
+ * @param verticalFt least distance in height, where the horizontal one is not kept
+ * @param bufferHorizontalMm put around a path on every side
+ * @param bufferVerticalFt put above and below it
+ * @param bufferTimeUs put before and after it
+ * @param datumMarginFt by how much W84 and standard-pressure heights may be wrong to one another
+ */
+public record SeparationTerms(
+    long horizontalMm,
+    long verticalFt,
+    long bufferHorizontalMm,
+    long bufferVerticalFt,
+    long bufferTimeUs,
+    long datumMarginFt) {
+  static final long HORIZONTAL_MAX_MM = 1_000_000_000;
+  static final long VERTICAL_MAX_FT = 50_000;
+
+  private static final Figures<SeparationTerms> FIGURES =
+      new Figures<>(at -> new SeparationTerms(at[0], at[1], at[2], at[3], at[4], at[5]))
+          .part("separation", Kind.NOTICE, Kind.NOTICE_STATE, Kind.CONFLICT)
+          .figure(
+              "separation-horizontal",
+              SeparationTerms::horizontalMm,
+              DISTANCE,
+              1,
+              HORIZONTAL_MAX_MM)
+          .figure("separation-vertical", SeparationTerms::verticalFt, FEET, 1, VERTICAL_MAX_FT)
+          .part("buffers", Kind.NOTICE, Kind.CONFLICT)
+          .figure(
+              "buffer-horizontal",
+              SeparationTerms::bufferHorizontalMm,
+              DISTANCE,
+              0,
+              HORIZONTAL_MAX_MM)
+          .figure("buffer-vertical", SeparationTerms::bufferVerticalFt, FEET, 0, VERTICAL_MAX_FT)
+          .figure("buffer-time", SeparationTerms::bufferTimeUs, DURATION, 0, HOUR_US)
+          .part(
+              "datums",
+              Kind.STATUS,
+              Kind.OFFER,
+              Kind.OFFER_ACCEPT,
+              Kind.NOTICE,
+              Kind.NOTICE_STATE,
+              Kind.CONFLICT)
+          .figure(
+              "datum-margin",
+              SeparationTerms::datumMarginFt,
+              FEET,
+              0,
+              HeightBand.DATUM_MARGIN_MAX_FEET);
+
+  public static final Clause<SeparationTerms> CLAUSE =
+      FIGURES.clause(
+          7,
+          "separation",
+          new SeparationTerms(
+              5 * NAUTICAL_MILE_MM, 1_000, 5 * NAUTICAL_MILE_MM / 2, 500, 30 * SECOND_US, 3_000));
+
+  public SeparationTerms {
+    FIGURES.check(
+        horizontalMm,
+        verticalFt,
+        bufferHorizontalMm,
+        bufferVerticalFt,
+        bufferTimeUs,
+        datumMarginFt);
+  }
+
+  /** The minima between two flights. */
+  public Minima minima() {
+    return new Minima(horizontalMm, verticalFt, datumMarginFt);
+  }
+}

@@ -1,0 +1,21 @@
+package hotline.node.feed;
+
+import java.io.Closeable;
+import java.io.IOException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Closing what is given up anyway. */
+final class QuietClose {
+  private static final Logger LOG = LoggerFactory.getLogger(QuietClose.class);
+
+  private QuietClose() {}
+
+  static void quietly(Closeable part) {
+    try {
+      part.close();
+    } catch (IOException failed) {
+      LOG.atDebug().setCause(failed).log("a source did not close cleanly");
+    }
+  }
+}

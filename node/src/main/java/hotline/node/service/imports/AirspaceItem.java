@@ -1,0 +1,69 @@
+package hotline.node.service.imports;
+
+import hotline.text.BadInput;
+import hotline.text.Sentence;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** One feature, placemark, NOTAM or airspace of a file. Its parser fills it. */
+final class AirspaceItem {
+  /** Longer than any typed value, so that a text that was cut is never read as one. */
+  private static final int VALUE_MAX = 240;
+
+  final int line;
+  final Map<String, String> properties = new HashMap<>();
+  final List<Shape> shapes = new ArrayList<>();
+  final Set<Sentence> notes = new LinkedHashSet<>();
+
+  /** Doubts that keep it from being ticked in advance. */
+  final Set<Sentence> warnings = new LinkedHashSet<>();
+
+  /** Why it cannot be declared, whatever the mapping. */
+  @Nullable Sentence fault;
+
+  /** The number of the NOTAM that it replaces or cancels. */
+  @Nullable String supersedes;
+
+  boolean cancels;
+
+  AirspaceItem(int line) {
+    this.line = line;
+  }
+
+  void put(String name, String value) {
+    properties.put(cut(name), cut(value.strip()));
+  }
+
+  static String cut(String text) {
+    return text.substring(0, Math.min(text.length(), VALUE_MAX));
+  }
+
+  /** Runs one step of reading, and keeps the first fault. */
+  void attempt(Runnable step) {
+    try {
+      step.run();
+    } catch (BadInput wrong) {
+      fault = fault == null ? wrong.sentence() : fault;
+    }
+  }
+
+  /** An estimate in bytes. */
+  long memory() {
+    return 480
+        + memory(properties)
+        + shapes.stream()
+            .mapToLong(shape -> 80 + 8L * shape.lngLat().length + memory(shape.properties()))
+            .sum();
+  }
+
+  private static long memory(Map<String, String> properties) {
+    return properties.entrySet().stream()
+        .mapToLong(each -> 80 + each.getKey().length() + each.getValue().length())
+        .sum();
+  }
+}

@@ -1,0 +1,57 @@
+package hotline.traffic.report;
+
+import java.util.Optional;
+
+/** What an aircraft can do. A value beyond these limits is garbled, and is treated as not known. */
+public final class AircraftLimits {
+  /** Speed over ground. */
+  public static final double FASTEST_MPS = 600;
+
+  private static final int LOWEST_FT = -2_000;
+  private static final int HIGHEST_FT = 60_000;
+
+  /** Below 32,640 ft/min, which a transponder sends when all bits of the rate are set. */
+  private static final int STEEPEST_FPM = 30_000;
+
+  public static final double MPS_PER_KNOT = 1852 / 3600.0;
+  public static final double KNOTS_PER_MPS = 3600 / 1852.0;
+
+  private AircraftLimits() {}
+
+  /** The value of a report that is beyond its limit. The rest of the report is used. */
+  public enum Excess implements Reason {
+    IMPOSSIBLE_HEIGHT,
+    IMPOSSIBLE_RATE,
+    IMPOSSIBLE_SPEED
+  }
+
+  /** Whether an aircraft can be at this height. */
+  public static boolean isHeight(double feet) {
+    return feet >= LOWEST_FT && feet <= HIGHEST_FT;
+  }
+
+  /** Whether an aircraft can climb or descend so fast. */
+  public static boolean isRate(double feetPerMinute) {
+    return Math.abs(feetPerMinute) <= STEEPEST_FPM;
+  }
+
+  /** Whether an aircraft can fly so fast. */
+  public static boolean isSpeed(double knots) {
+    return knots >= 0 && knots * 1852 / 3600 <= FASTEST_MPS;
+  }
+
+  /** The first value of a report that is beyond its limit. */
+  public static Optional<Excess> excess(TargetReport report) {
+    if ((report.pressureFt() != null && !isHeight(report.pressureFt()))
+        || (report.geometricFt() != null && !isHeight(report.geometricFt()))) {
+      return Optional.of(Excess.IMPOSSIBLE_HEIGHT);
+    }
+    if (report.climbFpm() != null && !isRate(report.climbFpm())) {
+      return Optional.of(Excess.IMPOSSIBLE_RATE);
+    }
+    if (report.speedMilliknots() != null && !isSpeed(report.speedMilliknots() / 1000.0)) {
+      return Optional.of(Excess.IMPOSSIBLE_SPEED);
+    }
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,60 @@
+package hotline.traffic.watch;
+
+import hotline.traffic.report.AircraftLimits;
+import java.util.List;
+
+/**
+ * How much of a recording a {@link Replay} compares: only rows of one instant that have a pressure
+ * height. Without this, a recording that cannot be compared looks like a day without a loss.
+ *
+ * @param rowsWithoutHeight rows whose pressure height is not known, or cannot be
+ * @param pairsComparedPercent of the pairs that fly at the same time, those with rows of the same
+ *     instant; from a sample of the rows, and 100 if there is no pair
+ */
+public record ReplayCoverage(long rowsWithoutHeight, int pairsComparedPercent) {
+  /** Enough for a share that is right to a few percent. */
+  private static final int SAMPLE_ROWS = 1_000;
+
+  /** Counts it. */
+  public static ReplayCoverage of(Recording recording) {
+    List<Flight> flights = recording.flights();
+    long step = 1 + flights.stream().mapToLong(Flight::size).sum() / SAMPLE_ROWS;
+    long rows = 0;
+    long withoutHeight = 0;
+    long pairs = 0;
+    long compared = 0;
+    for (Flight flight : flights) {
+      for (int row = 0; row < flight.size(); row++) {
+        withoutHeight += AircraftLimits.isHeight(flight.sight(row).heightFt()) ? 0 : 1;
+        if (rows++ % step == 0) {
+          long timeUs = flight.timeUs(row);
+          for (Flight other : flights) {
+            long gapUs = other.equals(flight) ? Long.MAX_VALUE : gapUs(other, timeUs);
+            pairs += gapUs <= PairLoss.GAP_US ? 1 : 0;
+            compared += gapUs == 0 ? 1 : 0;
+          }
+        }
+      }
+    }
+    return new ReplayCoverage(withoutHeight, pairs == 0 ? 100 : (int) (100 * compared / pairs));
+  }
+
+  /** How far apart a flight's rows are around a time: 0 on a row, most outside the flight. */
+  private static long gapUs(Flight flight, long timeUs) {
+    int before = 0;
+    int after = flight.size() - 1;
+    if (timeUs < flight.timeUs(before) || timeUs > flight.timeUs(after)) {
+      return Long.MAX_VALUE;
+    }
+    while (after - before > 1) {
+      int middle = (before + after) >>> 1;
+      if (flight.timeUs(middle) < timeUs) {
+        before = middle;
+      } else {
+        after = middle;
+      }
+    }
+    boolean onRow = flight.timeUs(before) == timeUs || flight.timeUs(after) == timeUs;
+    return onRow ? 0 : flight.timeUs(after) - flight.timeUs(before);
+  }
+}
