@@ -1,5 +1,7 @@
 package hotline.airspace;
 
+import static hotline.airspace.Datum.TENTHS_OF_MM_PER_FOOT;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -15,8 +17,6 @@ import net.sf.geographiclib.GeodesicMask;
 final class Course {
   /** The longest straight line that stands for a part of a leg: 20 km. */
   static final double PIECE_MAX_M = 20_000;
-
-  private static final double TENTHS_OF_MM_PER_FOOT = 3_048;
 
   private final List<PathPoint> points;
   private final double feetPerUnit;
@@ -38,7 +38,7 @@ final class Course {
   }
 
   static Course along(List<PathPoint> points, Datum datum) {
-    double feetPerUnit = datum.tenthsOfMm(1) / TENTHS_OF_MM_PER_FOOT;
+    double feetPerUnit = (double) datum.tenthsOfMm(1) / TENTHS_OF_MM_PER_FOOT;
     List<Long> times = new ArrayList<>();
     List<Vec> places = new ArrayList<>();
     List<Double> heights = new ArrayList<>();

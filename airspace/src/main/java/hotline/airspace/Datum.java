@@ -8,6 +8,9 @@ public enum Datum {
   /** Whole feet on the standard pressure setting, 1013.25 hPa (FL 350 is 35,000). */
   STANDARD_PRESSURE(1, -6_000L, 500_000L, true, "STD");
 
+  /** A foot is 304.8 mm exactly, so tenths of a millimetre hold both units without rounding. */
+  public static final long TENTHS_OF_MM_PER_FOOT = 3_048;
+
   private final int code;
   private final long least;
   private final long most;
@@ -52,8 +55,7 @@ public enum Datum {
     return (inFeet ? "ft " : "mm ") + reference;
   }
 
-  /** A foot is 304.8 mm exactly, so tenths of a millimetre hold both units without rounding. */
   long tenthsOfMm(long height) {
-    return Math.multiplyExact(height, inFeet ? 3_048L : 10L);
+    return Math.multiplyExact(height, inFeet ? TENTHS_OF_MM_PER_FOOT : 10L);
   }
 }

@@ -1,5 +1,7 @@
 package hotline.airspace;
 
+import static hotline.airspace.Datum.TENTHS_OF_MM_PER_FOOT;
+
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -13,8 +15,6 @@ import java.util.OptionalLong;
 public record HeightBand(Datum datum, long floor, long ceiling) {
   /** The greatest margin that can be asked for where datums differ, in feet. */
   public static final long DATUM_MARGIN_MAX_FEET = 100_000;
-
-  private static final long TENTHS_OF_MM_PER_FOOT = 3_048;
 
   /** Refuses an empty band and heights that no aircraft or missile of this world reaches. */
   public HeightBand {

@@ -323,7 +323,9 @@ class ConsoleTest {
             Samples.NOW,
             Samples.NOW.plusSeconds(60),
             OfferState.OPEN,
-            List.of(new Views.PartyAnswer("north", AnswerWord.UNABLE, evil, Samples.NOW))));
+            List.of(new Views.PartyAnswer("north", AnswerWord.UNABLE, evil, Samples.NOW)),
+            new Views.Scope(null, null),
+            null));
     line.say(new WatchRequest.Take("duty", evil));
     line.troubles.add(new Views.Trouble(Samples.NOW, evil, evil));
     line.put(

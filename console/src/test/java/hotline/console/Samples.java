@@ -348,7 +348,9 @@ public final class Samples {
         NOW.minusSeconds(200),
         NOW.plusSeconds(13_100),
         OfferState.OPEN,
-        List.of());
+        List.of(),
+        new Views.Scope(null, null),
+        null);
   }
 
   /** The notice that a declaration becomes. */

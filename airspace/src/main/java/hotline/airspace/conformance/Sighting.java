@@ -1,5 +1,7 @@
 package hotline.airspace.conformance;
 
+import static hotline.airspace.Datum.TENTHS_OF_MM_PER_FOOT;
+
 import hotline.airspace.Datum;
 import hotline.airspace.Position;
 import java.util.OptionalLong;
@@ -19,7 +21,6 @@ public record Sighting(
     @Nullable Long pressureFt,
     @Nullable Long geometricMm,
     @Nullable Motion motion) {
-  private static final long MM_PER_FOOT_TENTHS = 3_048;
   private static final long MICROS = 1_000_000;
 
   /** Takes a height that no datum can write as one that is not known. */
@@ -66,7 +67,7 @@ public record Sighting(
         timeUs + seconds * MICROS,
         position.toward(motion.trackMillidegrees(), motion.speedMmPerS() * seconds),
         pressureFt == null ? null : pressureFt + feetTimes60 / 60,
-        geometricMm == null ? null : geometricMm + feetTimes60 * MM_PER_FOOT_TENTHS / 600,
+        geometricMm == null ? null : geometricMm + feetTimes60 * TENTHS_OF_MM_PER_FOOT / 600,
         motion);
   }
 

@@ -1,5 +1,7 @@
 package hotline.line.planning;
 
+import static hotline.airspace.Datum.TENTHS_OF_MM_PER_FOOT;
+
 import hotline.airspace.Datum;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.terms.Planning;
@@ -15,8 +17,6 @@ public sealed interface Shift {
    * @param feet not 0; positive is up
    */
   record InHeight(long feet) implements Shift {
-    private static final long TENTHS_OF_MM_PER_FOOT = 3_048;
-
     /** Refuses no move at all. */
     public InHeight {
       requireMove(feet);

@@ -1,5 +1,7 @@
 package hotline.line.planning;
 
+import static hotline.airspace.Datum.TENTHS_OF_MM_PER_FOOT;
+
 import hotline.airspace.Circle;
 import hotline.airspace.Datum;
 import hotline.airspace.FlightPath;
@@ -36,8 +38,6 @@ public final class TrackNotices {
 
   /** Everything this far from one place is within 250 km of the middle of all: {@link Outline}. */
   private static final long REACH_MAX_MM = 125_000_000;
-
-  private static final long TENTHS_OF_MM_PER_FOOT = 3_048;
 
   private TrackNotices() {}
 

@@ -170,9 +170,9 @@ public final class Views {
       return datum == Datum.STANDARD_PRESSURE;
     }
 
-    /** A height of this band in feet above its datum. A foot has 304.8 mm. */
+    /** A height of this band in feet above its datum. */
     public double feet(long height) {
-      return datum.isInFeet() ? height : height / 304.8;
+      return datum.isInFeet() ? height : height * 10.0 / Datum.TENTHS_OF_MM_PER_FOOT;
     }
   }
 
@@ -317,32 +317,7 @@ public final class Views {
       OfferState state,
       List<PartyAnswer> answers,
       Scope scope,
-      @Nullable String counters) {
-    /** Of the whole line, and in answer to none. */
-    public Offer(
-        String id,
-        String party,
-        boolean own,
-        @Nullable Condition condition,
-        String words,
-        Instant said,
-        Instant lapses,
-        OfferState state,
-        List<PartyAnswer> answers) {
-      this(
-          id,
-          party,
-          own,
-          condition,
-          words,
-          said,
-          lapses,
-          state,
-          answers,
-          new Scope(null, null),
-          null);
-    }
-  }
+      @Nullable String counters) {}
 
   /**
    * A post and who has the watch there; null officer: nobody has said so.

@@ -1,5 +1,6 @@
 package hotline.node.conformance;
 
+import static hotline.airspace.Datum.TENTHS_OF_MM_PER_FOOT;
 import static hotline.airspace.typed.TypedDistance.NAUTICAL_MILE_MM;
 
 import hotline.airspace.Position;
@@ -17,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 /** Follows the conformance of one own notice over time. */
 final class WatchedNotice {
   private static final long MICROS = 1_000_000;
-  private static final long TENTHS_OF_MM_PER_FOOT = 3_048;
 
   private final ConformanceConfig config;
   private Conformance conformance = new Conformance();
