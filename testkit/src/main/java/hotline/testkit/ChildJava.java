@@ -79,6 +79,8 @@ public final class ChildJava {
   /** A process that is not started; its errors go where those of this process go. */
   public ProcessBuilder process(Class<?> main, String... arguments) {
     List<String> command = command("-XX:AOTCache=" + CACHE);
+    // The JVM says on standard output when it makes a part of the cache anew.
+    command.add(1, "-Xlog:aot*=off");
     command.add(main.getName());
     command.addAll(List.of(arguments));
     return new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
