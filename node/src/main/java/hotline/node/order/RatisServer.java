@@ -152,6 +152,9 @@ final class RatisServer implements AutoRestart.Server {
    */
   @Override
   public void close() throws IOException {
+    if (adapter.broken() != null) {
+      division().ifPresent(UnappliedEntries::leave);
+    }
     server.close();
     // Ratis leaves it open where the server was never started.
     division().ifPresent(RaftServer.Division::close);
