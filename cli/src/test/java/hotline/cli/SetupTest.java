@@ -216,15 +216,15 @@ class SetupTest {
   /** North proposes the file of terms, and the others sign. */
   private void agree(String... others) {
     done("terms propose --data", at("north"), at("terms"));
-    String hash = "";
+    JsonNode all = await(at("north"), "terms show", terms -> has(terms, "state", "PROPOSED"));
+    String hash = all.get(all.size() - 1).get("hash").asString();
     for (String party : others) {
-      JsonNode all = await(at(party), "terms show", terms -> has(terms, "state", "PROPOSED"));
-      hash = all.get(all.size() - 1).get("hash").asString();
+      // By its hash: a node that catches up shows earlier terms as proposed for a moment.
+      await(at(party), "terms show", terms -> has(terms, "hash", hash));
       done("terms sign --data", at(party), hash);
     }
-    String signed = hash;
     for (String party : List.of("north", "south", others[others.length - 1])) {
-      await(at(party), "terms show", terms -> terms.size() == 1 && isInForce(terms.get(0), signed));
+      await(at(party), "terms show", terms -> terms.size() == 1 && isInForce(terms.get(0), hash));
     }
   }
 
