@@ -2,6 +2,7 @@ package hotline.cli.demo;
 
 import java.io.File;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,8 +26,8 @@ final class Program {
   static List<String> command() {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    Arrays.stream(ProcessHandle.current().info().arguments().orElse(new String[0]))
-        .takeWhile(word -> word.startsWith("-"))
+    // ProcessHandle knows no arguments of a command line that is longer than 4 KiB.
+    ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
         .filter(word -> word.startsWith("-XX:AOTCache=") || word.startsWith("-Xlog:"))
         .forEach(command::add);
     command.addAll(SHORT_LIVED);
