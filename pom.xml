@@ -46,10 +46,15 @@
     <ratis.version>3.3.0</ratis.version>
     <slf4j.version>2.0.20</slf4j.version>
 
-    <!-- More than the cores where the tests wait for processes and disks more than they compute. -->
-    <test.forks>2</test.forks>
-    <!-- In short tests the optimising JIT costs more than it gives. Empty where tests compute for long. -->
+    <!--
+      Tests that compute run in one JVM, a class on each core, so that their code is loaded and compiled once.
+      Tests with real nodes wait for disks and processes: their modules take more JVMs than cores, a class in each.
+    -->
+    <test.forks>1</test.forks>
+    <test.parallel>true</test.parallel>
+    <!-- In short tests the optimising JIT costs more than it gives. Longer ones take it, with less inlining. -->
     <test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.jit>
+    <jit.optimising>-XX:FreqInlineSize=60 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=5 -XX:LoopOptsCount=5</jit.optimising>
     <lint.more/>
     <!-- JaCoCo (-Pcoverage) fills it in; the same two switches stand in the launcher. -->
     <argLine/>
@@ -220,8 +225,13 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <argLine>@{argLine} ${jvm.switches} ${test.jit} -XX:+UseSerialGC</argLine>
+          <argLine>@{argLine} ${jvm.switches} ${test.jit} -XX:+UseSerialGC -Xmn256m</argLine>
           <forkCount>${test.forks}</forkCount>
+          <systemPropertyVariables>
+            <junit.jupiter.execution.parallel.enabled>${test.parallel}</junit.jupiter.execution.parallel.enabled>
+            <junit.jupiter.execution.parallel.mode.classes.default>concurrent</junit.jupiter.execution.parallel.mode.classes.default>
+            <junit.jupiter.execution.parallel.config.executor-service>worker_thread_pool</junit.jupiter.execution.parallel.config.executor-service>
+          </systemPropertyVariables>
         </configuration>
       </plugin>
     </plugins>
@@ -239,7 +249,10 @@
             <configuration>
               <!-- These tests start browsers and processes, which need the cores too. -->
               <forkCount>2</forkCount>
-              <systemPropertyVariables><hotline.full>true</hotline.full></systemPropertyVariables>
+              <systemPropertyVariables>
+                <hotline.full>true</hotline.full>
+                <junit.jupiter.execution.parallel.enabled>false</junit.jupiter.execution.parallel.enabled>
+              </systemPropertyVariables>
             </configuration>
           </plugin>
         </plugins>

@@ -10,7 +10,7 @@
   <artifactId>hotline-simulator</artifactId>
   <description>Whole lines in one thread from one seed.</description>
 
-  <properties><test.jit/></properties>
+  <properties><test.jit>${jit.optimising}</test.jit></properties>
 
   <dependencies>
     <dependency><groupId>hotline</groupId><artifactId>hotline-node</artifactId></dependency>

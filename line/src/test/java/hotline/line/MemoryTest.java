@@ -25,8 +25,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** A party that says the longest of everything takes a bounded part of every node's memory. */
+@Isolated("measures the heap")
 class MemoryTest {
   private static final long MIB = 1 << 20;
   private static final String LONG = "ю".repeat(1_000);

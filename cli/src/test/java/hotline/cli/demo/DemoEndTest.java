@@ -1,0 +1,65 @@
+package hotline.cli.demo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hotline.cli.RealNode;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A demo that is ended early, in order or by force. */
+class DemoEndTest {
+  private static final int END_WITHIN_S = 30;
+
+  @TempDir private Path temp;
+
+  @Test
+  void noNodeOutlivesTheDemoHoweverThatEnds() throws Exception {
+    for (boolean inGoodOrder : new boolean[] {true, false}) {
+      Path folder = Files.createDirectory(temp.resolve("tmp-" + inGoodOrder));
+      Process demo = start(folder);
+      List<ProcessHandle> nodes = demo.toHandle().children().toList();
+      assertThat(nodes).hasSize(2);
+      if (inGoodOrder) {
+        demo.destroy();
+      } else {
+        demo.destroyForcibly();
+      }
+      assertThat(demo.waitFor(END_WITHIN_S, TimeUnit.SECONDS)).isTrue();
+      for (ProcessHandle node : nodes) {
+        node.onExit().get(END_WITHIN_S, TimeUnit.SECONDS);
+      }
+      if (inGoodOrder) {
+        try (Stream<Path> left = Files.list(folder)) {
+          assertThat(left).as("temporary data").isEmpty();
+        }
+      }
+    }
+  }
+
+  /** A demo that has printed both pages' addresses; its temporary data lie in {@code folder}. */
+  private static Process start(Path folder) throws IOException {
+    ProcessBuilder starting = RealNode.hotline("demo").redirectErrorStream(true);
+    starting.command().add(1, "-Djava.io.tmpdir=" + folder);
+    Process demo = starting.start();
+    BufferedReader out =
+        new BufferedReader(new InputStreamReader(demo.getInputStream(), StandardCharsets.UTF_8));
+    List<String> output = new ArrayList<>();
+    for (String line = out.readLine(); line != null; line = out.readLine()) {
+      output.add(line);
+      if (line.startsWith("  South  http://127.0.0.1:")) {
+        return demo;
+      }
+    }
+    throw new AssertionError(String.join("\n", output));
+  }
+}
