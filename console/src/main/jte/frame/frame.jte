@@ -1,9 +1,9 @@
 <%-- What stands around every page, always in the same places. --%>
 @import gg.jte.Content
 @import hotline.console.page.Format
-@import hotline.console.page.Signs
+@import hotline.console.page.AlarmShapes
 @param hotline.console.page.PageContext page
-@param hotline.console.page.Found.Page found
+@param hotline.console.page.PageLookup.Page found
 @param String css
 @param Content list
 @param Content replay
@@ -28,7 +28,7 @@
       <section class="pane told ${result.urges() ? "p2" : ""}" id="told" role="${result.urges() ? "alert" : "status"}"
                data-open="${!result.done() || result.reply().id() == null}">
         <p>
-          @if(result.urges())${Signs.named("p2", page.say(result.word()))}@else<b>${page.say(result.word())}</b>@endif
+          @if(result.urges())${AlarmShapes.named("p2", page.say(result.word()))}@else<b>${page.say(result.word())}</b>@endif
           <span>${page.say(result.sentence())}</span>
         </p>
         @if(!result.done() && !result.draft())@template.part.details(page, Format.ltr(result.code()))@endif

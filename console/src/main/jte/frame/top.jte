@@ -1,7 +1,7 @@
 <%-- The line, each party's own state, the clock, and STOP. --%>
 @import hotline.console.page.Form
 @import hotline.console.page.Format
-@import hotline.console.page.Signs
+@import hotline.console.page.AlarmShapes
 @import hotline.console.todo.LineItems
 @import hotline.node.api.LineMode
 @import hotline.node.api.PartyState
@@ -55,7 +55,7 @@
     @template.part.form(form, css = "urgent", body = @`
       @template.part.button(form, "do", "DISTRESS", label = @`<b>${page.text("message.kind.distress")}</b><kbd>F9</kbd>`, css = "btn")
       @template.part.button(form, "do", "STOP", label = @`
-        <span>${Signs.shape("p1")} ${page.text("message.kind.stop")}</span><kbd>F8</kbd>
+        <span>${AlarmShapes.shape("p1")} ${page.text("message.kind.stop")}</span><kbd>F8</kbd>
       `, css = "btn stop")
     `)
   @else

@@ -1,4 +1,4 @@
-@import hotline.console.incident.Choices
+@import hotline.console.incident.CaseOptions
 @import hotline.node.api.FileRequest
 @import hotline.node.api.IncidentRequest
 @import hotline.node.api.CaseViews
@@ -12,7 +12,7 @@
     <p class="note">${page.text("incident.account.note")}</p>
     <button class="btn big">${page.text("file.send")}</button>
   `)
-  @template.incident.claimAndSeal(page, reference, Choices.claims(incident))
+  @template.incident.claimAndSeal(page, reference, CaseOptions.claims(incident))
 
   !{var disclose = page.form(IncidentRequest.Disclose.class, reference);}
   @template.part.fold(disclose, page.text("incident.disclose"), body = @`
@@ -23,7 +23,7 @@
     <button class="btn big">${page.text("file.send")}</button>
   `)
 
-  !{var sealed = Choices.evidence(incident);}
+  !{var sealed = CaseOptions.evidence(incident);}
   @if(!sealed.isEmpty())
     !{var handOver = page.form(IncidentRequest.Disclose.class, reference).named("hand-over");}
     @template.part.fold(handOver, page.text("incident.hand-over"), body = @`
@@ -39,7 +39,7 @@
     <button class="btn big">${page.text("page.save")}</button>
   `, upload = true)
 
-  !{var loose = Choices.unattached(page);}
+  !{var loose = CaseOptions.unattached(page);}
   @if(!loose.isEmpty())
     !{var attach = page.form(IncidentRequest.Attach.class, reference);}
     @template.part.fold(attach, page.text("incident.attach"), body = @`

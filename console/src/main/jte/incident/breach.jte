@@ -1,6 +1,6 @@
-@import hotline.console.incident.Choices
+@import hotline.console.incident.CaseOptions
 @import hotline.console.page.Format
-@import hotline.console.page.Signs
+@import hotline.console.page.AlarmShapes
 @import hotline.node.api.BreachRequest
 @import hotline.node.api.BreachState
 @import hotline.node.api.BreachStep
@@ -32,10 +32,10 @@
     @else
       <p class="soft">${page.text("breaches.unanswered", Format.party(breach.accused()))}</p>
     @endfor
-    @if(breach.overdue())${Signs.named("p2", page.text("file.overdue"))}@endif
+    @if(breach.overdue())${AlarmShapes.named("p2", page.text("file.overdue"))}@endif
     @if(breach.mayAnswer())
       !{var reply = page.form(BreachRequest.Answer.class, id);}
-      !{var words = Choices.words(page, "exhibit.we", "ACCEPTS", "DISPUTES", "NO_COMMENT", "NEEDS_TIME");}
+      !{var words = CaseOptions.words(page, "exhibit.we", "ACCEPTS", "DISPUTES", "NO_COMMENT", "NEEDS_TIME");}
       @template.part.fold(reply, page.text("breaches.reply"), body = @`
         @template.part.choice(reply, "word", page.text("exhibit.our-view"), words)
         @template.part.field(reply, "text", page.text("file.note"))

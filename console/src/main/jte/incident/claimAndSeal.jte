@@ -1,5 +1,5 @@
 <%-- Both forms also work before there is an incident. --%>
-@import hotline.console.incident.Choices
+@import hotline.console.incident.CaseOptions
 @import hotline.console.page.Option
 @import hotline.node.api.IncidentRequest
 @import java.util.List
@@ -17,7 +17,7 @@
   <button class="btn big">${page.text("file.send")}</button>
 `)
 !{var seal = page.form(IncidentRequest.Seal.class);}
-!{var sorts = Choices.words(page, "incident.evidence", "TRACK", "FILE", "RECORDING", "OTHER");}
+!{var sorts = CaseOptions.words(page, "incident.evidence", "TRACK", "FILE", "RECORDING", "OTHER");}
 @template.part.fold(seal, page.text("incident.seal"), body = @`
   <p class="note">${page.text("incident.seal.note", @`<code>sha256sum FILE</code>`)}</p>
   @template.part.hidden(seal, "incident", incident)

@@ -1,5 +1,5 @@
 @import hotline.console.page.Format
-@import hotline.console.page.Signs
+@import hotline.console.page.AlarmShapes
 @import hotline.node.api.DisclosureCheck
 @import hotline.node.api.Distances
 @import hotline.node.api.ExhibitState
@@ -11,7 +11,7 @@
 @if(exhibit.holds() == DisclosureCheck.HOLDS)
   <p>${page.text("exhibit.holds")}</p>
 @elseif(exhibit.holds() == DisclosureCheck.FALSE)
-  <p class="loud">${Signs.named("p2", page.text("exhibit.false"))} ${page.say(exhibit.why())}</p>
+  <p class="loud">${AlarmShapes.named("p2", page.text("exhibit.false"))} ${page.say(exhibit.why())}</p>
 @elseif(exhibit.holds() != null)
   <p class="v warn">${page.text("exhibit.unknown")} ${page.say(exhibit.why())}</p>
 @endif

@@ -1,5 +1,5 @@
 <%-- The exhibits, each with the view of every other party. --%>
-@import hotline.console.incident.Choices
+@import hotline.console.incident.CaseOptions
 @import hotline.console.incident.IncidentEvents
 @import hotline.console.page.Format
 @import hotline.node.api.AssessmentWord
@@ -10,7 +10,7 @@
 @import java.util.List
 @param hotline.console.page.PageContext page
 @param List<CaseViews.Exhibit> exhibits
-!{var words = Choices.words(page, "exhibit.we", "ACCEPTS", "DISPUTES", "CANNOT_VERIFY", "NO_FIRM_INFORMATION");}
+!{var words = CaseOptions.words(page, "exhibit.we", "ACCEPTS", "DISPUTES", "CANNOT_VERIFY", "NO_FIRM_INFORMATION");}
 @template.part.table("ie", page.text("exhibit.heading"), page.words("exhibit.columns"), rows = @`
   @for(var exhibit : exhibits)
     !{var id = exhibit.by().id();}
@@ -20,7 +20,7 @@
       <td>${page.tag(exhibit.by().party(), true)}</td>
       <td class="full">
         @template.incident.exhibit(page, exhibit)
-        @if(Choices.isOwnClaim(exhibit))@template.incident.retract(page, id)@endif
+        @if(CaseOptions.isOwnClaim(exhibit))@template.incident.retract(page, id)@endif
       </td>
       <td>@template.incident.when(page, exhibit.from(), exhibit.to())</td>
       <td>

@@ -1,5 +1,5 @@
 <%-- One case of the working group: first what is agreed, then what is not. --%>
-@import hotline.console.incident.Choices
+@import hotline.console.incident.CaseOptions
 @import hotline.console.page.Format
 @import hotline.node.api.CaseRequest
 @import hotline.node.api.FileRequest
@@ -53,8 +53,8 @@
         !{var none = page.text("page.none");}
         @template.part.fold(propose, page.text("group.propose"), body = @`
           @template.part.area(propose, "words", page.text("motion.words"))
-          @template.part.select(propose, "narrows", page.text("file.narrows"), Choices.proposals(file), none)
-          @template.part.select(propose, "terms", page.text("group.terms"), Choices.proposedTerms(page), none)
+          @template.part.select(propose, "narrows", page.text("file.narrows"), CaseOptions.proposals(file), none)
+          @template.part.select(propose, "terms", page.text("group.terms"), CaseOptions.proposedTerms(page), none)
           @template.incident.seat(page, propose)
           <button class="btn big">${page.text("file.send")}</button>
         `)

@@ -1,7 +1,7 @@
 <%-- Texts for all parties to sign, with signatures, dissent and vetoes. In a case, one signs from a seat. --%>
 @import gg.jte.Content
 @import hotline.console.page.Format
-@import hotline.console.page.Signs
+@import hotline.console.page.AlarmShapes
 @import hotline.node.api.FileRequest
 @import hotline.node.api.CaseViews
 @import hotline.node.api.MotionSort
@@ -35,7 +35,7 @@
         @endif
       @endfor
       @for(var veto : motion.vetoes())
-        <p>${Signs.named("p2", page.text("motion.veto"))} @template.incident.by(page, veto.by(), veto.seat())</p>
+        <p>${AlarmShapes.named("p2", page.text("motion.veto"))} @template.incident.by(page, veto.by(), veto.seat())</p>
         <p>${page.text("motion.against", Format.said(veto.scope()))}</p>
         <blockquote>${Format.said(veto.reason())}</blockquote>
       @endfor

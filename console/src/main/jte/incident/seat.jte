@@ -1,9 +1,9 @@
 <%-- The seat in the working group; preset to the one last used on this screen. --%>
-@import hotline.console.incident.Choices
+@import hotline.console.incident.CaseOptions
 @import hotline.console.page.Form
 @param hotline.console.page.PageContext page
 @param Form form
-!{var seats = Choices.seats(page);}
+!{var seats = CaseOptions.seats(page);}
 @if(seats.isEmpty())
   <p class="soft">${page.text("group.no-seat")}</p>
 @else

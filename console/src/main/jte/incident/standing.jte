@@ -1,6 +1,6 @@
-@import hotline.console.page.Signs
+@import hotline.console.page.AlarmShapes
 @param hotline.console.page.PageContext page
 @param boolean closed
 @param int overdue
 @if(closed)<b>${page.text("file.closed")}</b>@endif
-@if(overdue > 0)${Signs.named("p3", page.text("file.overdue-count", overdue))}@endif
+@if(overdue > 0)${AlarmShapes.named("p3", page.text("file.overdue-count", overdue))}@endif

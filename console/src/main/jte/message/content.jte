@@ -1,6 +1,6 @@
 <%-- What a message says: words, place, heights, flights, and how a read-back compares. --%>
 @import hotline.console.page.Format
-@import hotline.console.page.Signs
+@import hotline.console.page.AlarmShapes
 @import hotline.node.api.Views
 @param hotline.console.page.PageContext page
 @param Views.Message message
@@ -21,6 +21,6 @@
 @for(var note : message.understood().notes()) ${page.say(note)} @endfor
 !{var readBack = message.understood().readBack();}
 @if(readBack != null)
-  @if(!readBack.same())${Signs.named("p2", page.text("message.not-agreed"))}@endif
+  @if(!readBack.same())${AlarmShapes.named("p2", page.text("message.not-agreed"))}@endif
   ${page.say(readBack.words())}
 @endif

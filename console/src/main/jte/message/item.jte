@@ -2,7 +2,7 @@
 @import hotline.console.message.MessageText
 @import hotline.console.page.DeliveryTrack
 @import hotline.console.page.Format
-@import hotline.console.page.Signs
+@import hotline.console.page.AlarmShapes
 @import hotline.node.api.LineMode
 @import hotline.node.api.MessageAlarm
 @import hotline.node.api.SignedBy
@@ -23,7 +23,7 @@
       @if(!alone && (message.own() || message.understood().lifted() != null))
         <span class="id">${text.headline()}</span>
       @elseif(message.alarm() == MessageAlarm.UNACCEPTED)
-        <span class="id">${Signs.named(Signs.priority(text.kind()), page.text("message.unaccepted"))}</span>
+        <span class="id">${AlarmShapes.named(AlarmShapes.priority(text.kind()), page.text("message.unaccepted"))}</span>
       @endif
     </div>
     <p>

@@ -1,18 +1,18 @@
 <%-- One message: its state first, then what it says, the answer, and the flights that it touches. --%>
 @import hotline.console.map.MapDrawing
 @import hotline.console.message.MessageText
-@import hotline.console.page.Signs
+@import hotline.console.page.AlarmShapes
 @import hotline.node.api.Views
 @import java.util.List
 @param hotline.console.page.PageContext page
 @param Views.Message message
 !{var text = new MessageText(page, message);}
-!{String priority = text.stands() || text.awaitsAcceptance() ? Signs.priority(text.kind()) : "p4";}
+!{String priority = text.stands() || text.awaitsAcceptance() ? AlarmShapes.priority(text.kind()) : "p4";}
 !{var named = message.notices().stream().flatMap(id -> page.view().notice(id).stream()).toList();}
 !{var flights = named.isEmpty() ? page.coming().filter(Views.Notice::own).limit(12).toList() : named;}
 <main class="page two message" id="main">
   <section class="stopbox wide ${priority}" id="stopbox" data-live aria-labelledby="sh">
-    <span class="oct">${Signs.shape(priority)}</span>
+    <span class="oct">${AlarmShapes.shape(priority)}</span>
     <div class="stack">
       <h2 class="headline" id="sh">${text.headline()}</h2>
       <p>@template.message.state(page, text)</p>

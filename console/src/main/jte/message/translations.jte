@@ -1,11 +1,11 @@
 <%-- The signed translations of a message's free text, or that there is none to rely on. --%>
-@import hotline.console.message.Interpreted
+@import hotline.console.message.SignedTranslations
 @import hotline.console.page.Format
 @import hotline.console.page.Texts
 @import hotline.node.api.Views
 @param hotline.console.page.PageContext page
 @param Views.Message message
-!{var translations = Interpreted.latest(message);}
+!{var translations = SignedTranslations.latest(message);}
 !{String reads = Texts.language().code();}
 @for(var each : translations)
   <div class="translation">

@@ -1,16 +1,16 @@
 <%-- What, where, how high and when a flight is: lines of a <dl>. --%>
-@import hotline.console.map.Nearby
+@import hotline.console.map.BearingText
 @import hotline.console.page.Format
-@import hotline.console.page.Signs
+@import hotline.console.page.AlarmShapes
 @import hotline.node.api.Views
 @param hotline.console.page.PageContext page
 @param Views.Notice notice
 @template.part.fact(page.text("notice.form.label"), notice.label())
 @template.part.fact(page.text("notice.field.category"), notice.category())
-@template.part.fact(page.text("notice.field.where"), page.say(Nearby.words(page, notice)))
+@template.part.fact(page.text("notice.field.where"), page.say(BearingText.words(page, notice)))
 @template.part.fact(page.text("notice.field.levels"), Format.ltr(notice.band().text()))
 <dt>${page.text("notice.field.when")}</dt>
 <dd>
   ${Format.span(notice.start(), notice.end(), page.now())} · ${Format.starts(notice.start(), notice.end(), page.now())}
-  @if(notice.late())${Signs.named("p3", page.text("notice.late"))}@endif
+  @if(notice.late())${AlarmShapes.named("p3", page.text("notice.late"))}@endif
 </dd>

@@ -4,7 +4,7 @@
 @import hotline.console.notice.NoticeForm
 @import hotline.console.page.Assets
 @import hotline.console.page.FieldNotes
-@import hotline.console.page.Signs
+@import hotline.console.page.AlarmShapes
 @import hotline.node.api.NoticeRequest
 @import hotline.node.api.Pages
 @import hotline.node.api.TermsViews
@@ -25,10 +25,10 @@
     @else
       <h2>${page.text("notice.form.amend", MapData.name(amended), amended.version())}</h2>
       @if(merged)
-        <p>${Signs.named("p2", page.text("notice.form.merged"))}</p>
+        <p>${AlarmShapes.named("p2", page.text("notice.form.merged"))}</p>
         <dl class="kv">@template.notice.facts(page, amended)</dl>
       @endif
-      @if(!NoticeForm.fits(amended))<p>${Signs.named("p3", page.text("notice.form.route"))}</p>@endif
+      @if(!NoticeForm.fits(amended))<p>${AlarmShapes.named("p3", page.text("notice.form.route"))}</p>@endif
       @template.part.hidden(form, "entity", amended.entity())
       <input type="hidden" name="version" value="${amended.version()}">
       @for(String name : NoticeForm.FIELDS)

@@ -3,7 +3,7 @@
 @import hotline.console.notice.NoticePage
 @import hotline.console.page.DeliveryTrack
 @import hotline.console.page.Format
-@import hotline.console.page.Signs
+@import hotline.console.page.AlarmShapes
 @import hotline.node.api.Views
 @import java.util.List
 @import hotline.node.api.ConflictState
@@ -27,7 +27,7 @@
         <dt>${page.text("notice.progress")}</dt>
         <dd>${page.text("notice.version", page.word("notice.state", notice.state()), notice.version())}</dd>
         @if(notice.seen() != null)
-          <dt>${Signs.named("p2", page.text("notice.seen"))}</dt>
+          <dt>${AlarmShapes.named("p2", page.text("notice.seen"))}</dt>
           <dd>${page.say(notice.seen().words())} · ${Format.second(notice.seen().at(), page.now())}</dd>
         @endif
         @template.notice.facts(page, notice)
@@ -36,7 +36,7 @@
         @endfor
         @for(var crossing : notice.crossings())
           <dt>${page.word("map.sort", crossing.sort())}</dt>
-          <dd>${crossing.late() ? Signs.named("p3", page.say(crossing.words())) : page.say(crossing.words())}</dd>
+          <dd>${crossing.late() ? AlarmShapes.named("p3", page.say(crossing.words())) : page.say(crossing.words())}</dd>
         @endfor
         !{var released = notice.release().isEmpty() ? page.text("notice.nobody") : page.say(notice.release());}
         @template.part.fact(page.text("notice.released"), released)
@@ -47,11 +47,11 @@
           </dt>
           <dd>
             @if(!message.understood().readBack().same())
-              ${Signs.named("p2", page.text("read-back.not-agreed", message.understood().readBack().words()))}
+              ${AlarmShapes.named("p2", page.text("read-back.not-agreed", message.understood().readBack().words()))}
             @elseif(answer.agrees())
               ${page.text("read-back.agreed", answer)}
             @elseif(answer.refuses())
-              ${Signs.named("p2", page.text("read-back.not-agreed", answer))}
+              ${AlarmShapes.named("p2", page.text("read-back.not-agreed", answer))}
             @else
               ${page.text("read-back.waits")}
             @endif
@@ -71,7 +71,7 @@
       @endif
       @for(var dispute : notice.disputes())
         <p>
-          ${Signs.named("p2", page.text("notice.disputed-by", Format.party(dispute.party())))}
+          ${AlarmShapes.named("p2", page.text("notice.disputed-by", Format.party(dispute.party())))}
           · ${page.word("notice.ground", dispute.ground())} · ${Format.said(dispute.reason())}
           · ${page.time(dispute.said())}
         </p>

@@ -1,7 +1,7 @@
 <%-- Conflicts, then flights. --%>
 @import gg.jte.Content
 @import hotline.console.page.Format
-@import hotline.console.page.Signs
+@import hotline.console.page.AlarmShapes
 @import hotline.console.page.TableRows
 @import hotline.node.api.Views
 @import java.util.List
@@ -18,7 +18,7 @@
       <th scope="row"><a href="${page.notice(conflict.ownEntity())}">${Format.ltr(conflict.reference())}</a></th>
       <td>${page.tag(page.line().party(), false)} ${page.tag(conflict.otherParty(), false)}</td>
       <td class="full">
-        @if(!cleared)${Signs.named("p2", page.word("notice.conflict", conflict.certainty()))}@endif
+        @if(!cleared)${AlarmShapes.named("p2", page.word("notice.conflict", conflict.certainty()))}@endif
         ${Format.ltr(conflict.ownReference())} × ${Format.ltr(conflict.otherReference())} · ${Format.closest(conflict)}
         @if(conflict.place() != null)· ${Format.place(conflict.place())}@endif
         @template.notice.mode(page, page.line().mode())
@@ -53,14 +53,14 @@
           !{var party = Format.party(covered.party());}
           · ${covered.covered() ? page.text("notice.covered", party) : page.text("notice.not-covered", party)}
         @endfor
-        @if(!notice.disputes().isEmpty())· ${Signs.named("p2", page.text("notice.disputed"))}@endif
+        @if(!notice.disputes().isEmpty())· ${AlarmShapes.named("p2", page.text("notice.disputed"))}@endif
         @template.notice.mode(page, notice.mode())
       </td>
       <td class="nw">${Format.ltr(notice.band().text())}</td>
       <td>
         ${Format.span(notice.start(), notice.end(), page.now())}
         ${Format.starts(notice.start(), notice.end(), page.now())}
-        @if(late)${Signs.named("p3", page.text("notice.late"))}@endif
+        @if(late)${AlarmShapes.named("p3", page.text("notice.late"))}@endif
       </td>
       <td>
         @if(!notice.own())

@@ -1,8 +1,8 @@
 <%-- What would come of the flight in the form. draw.js draws the outline. --%>
 @import hotline.console.map.MapDrawing
-@import hotline.console.map.Nearby
+@import hotline.console.map.BearingText
 @import hotline.console.page.Format
-@import hotline.console.page.Signs
+@import hotline.console.page.AlarmShapes
 @import hotline.node.api.NoticePreview
 @import java.time.Duration
 @import hotline.node.api.Certainty
@@ -17,8 +17,8 @@
     !{long exact = checked.conflicts().stream().filter(each -> each.certainty() == Certainty.EXACT).count();}
     !{long possible = checked.conflicts().size() - exact + checked.more();}
     <h2 id="check-said">
-      @if(exact > 0)${Signs.named("p2", page.text("notice.check.exact", exact))}@endif
-      @if(possible > 0)${Signs.named("p2", page.text("notice.check.possible", possible))}@endif
+      @if(exact > 0)${AlarmShapes.named("p2", page.text("notice.check.exact", exact))}@endif
+      @if(possible > 0)${AlarmShapes.named("p2", page.text("notice.check.possible", possible))}@endif
       @if(exact + possible == 0)${page.text("notice.check.clear", Format.clock(page.now()))}@endif
     </h2>
     @for(var conflict : checked.conflicts().stream().limit(10).toList())
@@ -32,7 +32,7 @@
     @endfor
     @if(possible > 0)<p class="soft">${page.text("notice.check.possible-means")}</p>@endif
     @if(seen.late())
-      <p>${Signs.named("p3", page.text("notice.check.late", Duration.ofSeconds(checked.leadSeconds())))}</p>
+      <p>${AlarmShapes.named("p3", page.text("notice.check.late", Duration.ofSeconds(checked.leadSeconds())))}</p>
     @endif
     @for(var crossing : checked.crossings())<p>${page.text("notice.crossing", crossing.words())}</p>@endfor
     @for(var covered : seen.covered())
@@ -40,12 +40,12 @@
     @endfor
     <div class="stack tight" id="seen">
       !{var times = Format.span(seen.start(), seen.end(), page.now());}
-      <p>${page.text("notice.check.seen", seen.category(), Nearby.words(page, seen), seen.band().text(), times)}</p>
+      <p>${page.text("notice.check.seen", seen.category(), BearingText.words(page, seen), seen.band().text(), times)}</p>
       @for(var opens : checked.opens())<p>${page.text("notice.check.opens", Format.party(opens.party()))}</p>@endfor
       ${MapDrawing.ofArea(page, seen).pane()}
     </div>
   @elseif(refused != null)
-    <h2 id="check-said">${Signs.named("p2", page.say(refused.sentence()))}</h2>
+    <h2 id="check-said">${AlarmShapes.named("p2", page.say(refused.sentence()))}</h2>
   @else
     <h2 id="check-said">${page.text("notice.check.none")}</h2>
   @endif

@@ -1,4 +1,4 @@
-@import hotline.console.incident.Choices
+@import hotline.console.incident.CaseOptions
 @import hotline.node.api.BreachRequest
 @param hotline.console.page.PageContext page
 !{var breaches = page.view().breaches();}
@@ -14,16 +14,16 @@
     !{var none = page.text("page.none");}
     @template.part.pane("bc", page.text("breaches.claim"), body = @`
       @template.part.form(form, body = @`
-        @template.part.select(form, "party", page.text("breaches.party"), Choices.others(page),
+        @template.part.select(form, "party", page.text("breaches.party"), CaseOptions.others(page),
           none = page.text("page.choose"))
         <fieldset class="stack fold">
           <legend>${page.text("breaches.one-of")}</legend>
-          @template.part.select(form, "clause", page.text("breaches.clause"), Choices.clauses(page), none)
+          @template.part.select(form, "clause", page.text("breaches.clause"), CaseOptions.clauses(page), none)
           @template.part.field(form, "notice", page.text("breaches.notice"), max = 40)
           @template.part.field(form, "track", page.text("breaches.track"), max = 80)
         </fieldset>
         @template.incident.eventFields(page, form)
-        @template.part.select(form, "zone", page.text("breaches.zone"), Choices.zones(page), none)
+        @template.part.select(form, "zone", page.text("breaches.zone"), CaseOptions.zones(page), none)
         @template.part.area(form, "words", page.text("breaches.words"))
         <button class="btn big">${page.text("file.send")}</button>
       `)

@@ -1,5 +1,5 @@
 <%-- All conflicts and flights, to be filtered and sorted. --%>
-@import hotline.console.page.Sorting
+@import hotline.console.page.TableOrder
 @import hotline.console.watch.WatchPage
 @import hotline.node.api.ConflictState
 @import hotline.node.api.Right
@@ -24,8 +24,8 @@
         ${page.text("flights.over")}
       </label>
       <select name="sort" aria-label="${page.text("flights.order")}">
-        @for(var order : Sorting.values())
-          <option value="${order}" selected="${order == Sorting.of(page)}">${page.word("flights.order", order)}</option>
+        @for(var order : TableOrder.values())
+          <option value="${order}" selected="${order == TableOrder.of(page)}">${page.word("flights.order", order)}</option>
         @endfor
       </select>
       @if(page.past())<input type="hidden" name="at" value="${page.now().toString()}">@endif

@@ -1,5 +1,5 @@
 @import hotline.console.page.Format
-@import hotline.console.page.Signs
+@import hotline.console.page.AlarmShapes
 @import hotline.console.record.EntryRange
 @import hotline.node.api.EntryVerdict
 @param hotline.console.page.PageContext page
@@ -38,7 +38,7 @@
     @template.part.pane("rt", page.text("record.troubles"), live = "troubles", body = @`
       @for(var trouble : page.line().troubles())
         <div class="motion p2">
-          ${Signs.named("p2", page.time(trouble.since()))} ${page.say(trouble.sentence())}
+          ${AlarmShapes.named("p2", page.time(trouble.since()))} ${page.say(trouble.sentence())}
           @template.part.details(page, Format.ltr(trouble.code()))
         </div>
       @else

@@ -1,7 +1,7 @@
 <%-- What each party states, side by side; what follows from it; offers; the forms. --%>
 @import hotline.console.page.ConditionFields
 @import hotline.console.page.Format
-@import hotline.console.page.Signs
+@import hotline.console.page.AlarmShapes
 @import hotline.console.status.StatusPage
 @import hotline.node.api.StatusRequest
 @import hotline.node.api.OfferState
@@ -23,7 +23,7 @@
       @endfor
       <div class="wide stack gap1">
         @for(var found : page.view().contradictions())
-          !{var heading = Signs.named("p2", page.text("status.contradiction", Format.party(found.party())));}
+          !{var heading = AlarmShapes.named("p2", page.text("status.contradiction", Format.party(found.party())));}
           @template.part.pane("x-" + found.later().statementId() + found.earlier().statementId(), heading, body = @`
             <p>${found.to() == null
                 ? page.text("status.contradiction.from", found.from())
@@ -34,7 +34,7 @@
             </div>
           `)
         @endfor
-        !{var affected = Signs.named("p2", page.text("status.outside", outside.outside().size() + outside.more()));}
+        !{var affected = AlarmShapes.named("p2", page.text("status.outside", outside.outside().size() + outside.more()));}
         @template.status.flights(page, "ou", affected, page.text("status.outside.limit"), outside.outside())
         @template.part.pane("mn", page.text("status.meaning"), body = @`
           @if(whole)

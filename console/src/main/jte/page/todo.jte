@@ -1,12 +1,12 @@
 <%-- The whole list, where the one beside the pages had to leave items out. --%>
 @import hotline.console.todo.DoNow
-@import hotline.console.todo.Item
+@import hotline.console.todo.TodoItem
 @param hotline.console.page.PageContext page
 !{var items = DoNow.of(page).items();}
 !{var shown = items.stream().limit(200).toList();}
 <main class="page" id="main">
   @template.part.pane("ta", page.text("todo.title"), aside = page.text("todo.shown", shown.size(), items.size()),
       live = "todo-all", body = @`
-    <ol class="stack">@for(Item item : shown)@template.todo.item(page, item)@endfor</ol>
+    <ol class="stack">@for(TodoItem item : shown)@template.todo.item(page, item)@endfor</ol>
   `)
 </main>

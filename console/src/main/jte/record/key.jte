@@ -1,5 +1,5 @@
 @import hotline.console.page.Format
-@import hotline.console.page.Signs
+@import hotline.console.page.AlarmShapes
 @import hotline.node.api.KeyApi
 @param hotline.console.page.PageContext page
 @param KeyApi.Key key
@@ -10,7 +10,7 @@
     ${key.officer()} ${Format.ltr(key.id())}
     @if(key.used())${page.text("keys.used")}@endif
   </th>
-  <td>${key.counts() ? page.text("keys.counts") : Signs.named("p2", page.text("keys.counts-not"))}</td>
+  <td>${key.counts() ? page.text("keys.counts") : AlarmShapes.named("p2", page.text("keys.counts-not"))}</td>
   <td>
     @if(key.enrolled() != null)
       <a href="/record?from=${key.enrolled()}">${page.text("keys.entry", key.enrolled())}</a>

@@ -1,13 +1,13 @@
 <%-- Who signed a statement beside its node. --%>
 @import hotline.console.page.Format
-@import hotline.console.page.Signs
+@import hotline.console.page.AlarmShapes
 @import hotline.console.page.Texts
 @import hotline.node.api.SignedBy
 @param SignedBy by
 @if(by.officer() != null)
   <p>${Texts.text("signing.by-officer", Format.said(by.officer()))}</p>
 @elseif(by.equals(SignedBy.UNVERIFIED))
-  <p>${Signs.named("p2", Texts.text("signing.unverified"))}</p>
+  <p>${AlarmShapes.named("p2", Texts.text("signing.unverified"))}</p>
 @elseif(by.equals(SignedBy.NODE))
   <p class="soft">${Texts.text("signing.by-node")}</p>
 @else

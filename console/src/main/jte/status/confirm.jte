@@ -2,14 +2,14 @@
 @import hotline.console.page.ConditionFields
 @import hotline.console.page.Form
 @import hotline.console.page.Format
-@import hotline.console.page.Signs
+@import hotline.console.page.AlarmShapes
 @param hotline.console.page.PageContext page
 @param Form form
 !{var typed = page.request();}
 !{var scope = ConditionFields.readScope(typed);}
 !{var from = form.note("effective");}
 <div class="wide" id="confirm">
-  @template.part.pane("fc", Signs.named("p2", page.text("status.confirm", ConditionFields.scope(scope))), body = @`
+  @template.part.pane("fc", AlarmShapes.named("p2", page.text("status.confirm", ConditionFields.scope(scope))), body = @`
     <dl class="kv">
       @template.part.fact(page.text("status.from"), value = from == null
         ? page.text("field.now") : page.say(from.words()))

@@ -1,5 +1,5 @@
 @import hotline.console.page.Format
-@import hotline.console.page.Signs
+@import hotline.console.page.AlarmShapes
 @import hotline.console.terms.TermsForm
 @import hotline.node.api.SheetApi
 @param hotline.console.page.PageContext page
@@ -25,7 +25,7 @@
              maxlength="200" value="${draft.typed(clause)}">
     @endif
     <div id="h-${name}">
-      @for(var error : wrong)<p class="v warn">${Signs.shape("p2")} ${page.say(error.sentence())}</p>@endfor
+      @for(var error : wrong)<p class="v warn">${AlarmShapes.shape("p2")} ${page.say(error.sentence())}</p>@endfor
       <p class="note">${page.say(clause.form())}</p>
     </div>
   </div>

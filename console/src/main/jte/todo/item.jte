@@ -1,15 +1,15 @@
 <%-- One item. "Accept" stands last, so that no other button moves into its place when it goes. --%>
 @import hotline.console.message.MessageText
 @import hotline.console.page.Form
-@import hotline.console.page.Signs
-@import hotline.console.todo.Item
+@import hotline.console.page.AlarmShapes
+@import hotline.console.todo.TodoItem
 @import hotline.node.api.Right
 @param hotline.console.page.PageContext page
-@param Item item
+@param TodoItem item
 !{boolean overdue = item.isAlarm() && new MessageText(page, item.incoming()).isOverdue();}
 <li class="item ${item.priority()}" data-state="${item.state().name().toLowerCase(java.util.Locale.ROOT)}"
     data-key="${item.key()}" data-late="${overdue}">
-  <span class="shape">${Signs.shape(item.priority())}</span>
+  <span class="shape">${AlarmShapes.shape(item.priority())}</span>
   <h3><span role="${item.isAlarm() ? "alert" : null}">${item.title()}</span></h3>
   @if(item.time() != null)<span class="left" aria-live="off">@template.message.timer(page, item.time())</span>@endif
   <div class="do">

@@ -1,7 +1,7 @@
 <%-- The part of the list that the node computes. The stream sends it to open pages at every change. --%>
 @import hotline.console.page.Format
 @import hotline.console.todo.DoNow
-@import hotline.console.todo.Item
+@import hotline.console.todo.TodoItem
 @param hotline.console.page.PageContext page
 @param DoNow list
 !{var shown = list.shown();}
@@ -28,7 +28,7 @@
       @endif
     </div>
   @else
-    <ol>@for(Item item : shown)@template.todo.item(page, item)@endfor</ol>
+    <ol>@for(TodoItem item : shown)@template.todo.item(page, item)@endfor</ol>
     @if(shown.size() < list.items().size())
       <a class="btn more" href="/todo">${page.text("todo.more", list.items().size() - shown.size())}</a>
     @endif

@@ -1,6 +1,6 @@
 <%-- One alert: what is wrong, what helps (in the node's order, best first), the WARNING, then the rest. --%>
 @import hotline.console.page.Format
-@import hotline.console.page.Signs
+@import hotline.console.page.AlarmShapes
 @import hotline.console.traffic.TrafficText
 @import hotline.node.api.AdviceEffect
 @import hotline.node.api.AlertRequest
@@ -38,7 +38,7 @@
         <td class="full strong">${page.say(advice.words())}</td>
         <td class="full">
           @for(var harm : TrafficText.sideEffects(page, advice))
-            <p class="v warn">${Signs.shape("p2")} ${harm}</p>
+            <p class="v warn">${AlarmShapes.shape("p2")} ${harm}</p>
           @else
             ${page.text("traffic.harmless")}
           @endfor

@@ -1,6 +1,6 @@
 <%-- Hands a watch over with the list of what to do now. One statement names up to 64 items. --%>
 @import hotline.console.todo.DoNow
-@import hotline.console.todo.Item
+@import hotline.console.todo.TodoItem
 @import hotline.node.api.Views
 @import hotline.node.api.WatchRequest
 @param hotline.console.page.PageContext page
@@ -15,7 +15,7 @@
       @for(var item : named)<li>${item.title()} @if(item.time() != null)(${page.time(item.time())})@endif</li>@endfor
     </ul>
     @if(named.size() < items.size())<p>${page.text("handover.rest", named.size())}</p>@endif
-    @for(String id : named.stream().map(Item::statement).filter(each -> each != null).distinct().toList())
+    @for(String id : named.stream().map(TodoItem::statement).filter(each -> each != null).distinct().toList())
       @template.part.hidden(form, "openItems", id)
     @endfor
   </div>

@@ -1,6 +1,6 @@
 <%-- What was handed over with a watch, as it stands now. --%>
 @import hotline.console.todo.DoNow
-@import hotline.console.todo.Item
+@import hotline.console.todo.TodoItem
 @import hotline.node.api.Views
 @param hotline.console.page.PageContext page
 @param Views.Watch post
@@ -11,7 +11,7 @@
     <ul class="rules">
       @for(String id : post.open())
         <li>
-          ${items.stream().filter(item -> id.equals(item.statement())).map(Item::title).findFirst()
+          ${items.stream().filter(item -> id.equals(item.statement())).map(TodoItem::title).findFirst()
               .orElse(page.text("handover.closed"))}
           @if(page.view().message(id).isPresent())<a href="${page.message(id)}">${page.text("todo.details")}</a>@endif
         </li>

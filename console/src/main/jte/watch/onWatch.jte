@@ -1,10 +1,10 @@
 @import hotline.console.page.Format
-@import hotline.console.page.Signs
+@import hotline.console.page.AlarmShapes
 @import hotline.node.api.Views
 @param hotline.console.page.PageContext page
 @param Views.Watch post
 @if(post.officer() == null)
-  ${Signs.named("p2", page.text("desk.nobody"))}
+  ${AlarmShapes.named("p2", page.text("desk.nobody"))}
 @else
   ${page.text("desk.officer", Format.said(post.officer()), post.since())}
 @endif

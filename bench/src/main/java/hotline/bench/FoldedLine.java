@@ -3,7 +3,7 @@ package hotline.bench;
 import hotline.line.Entry;
 import hotline.line.LineState;
 import hotline.line.Outcome;
-import hotline.line.Verified;
+import hotline.line.VerifiedSignature;
 import hotline.line.body.Body;
 import hotline.line.body.ChainBody;
 import hotline.line.body.TermsBody;
@@ -139,7 +139,7 @@ final class FoldedLine {
         true,
         true,
         false,
-        Optional.of(new Verified(statement.id(), speaker.signer.publicKey())));
+        Optional.of(new VerifiedSignature(statement.id(), speaker.signer.publicKey())));
   }
 
   Outcome apply(Entry entry) {

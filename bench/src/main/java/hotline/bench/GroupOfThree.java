@@ -4,7 +4,7 @@ import hotline.line.disclosure.PartyFile;
 import hotline.node.Node;
 import hotline.node.api.Views;
 import hotline.node.base.Warnings;
-import hotline.node.config.Listen;
+import hotline.node.config.ListenAddress;
 import hotline.node.config.NodeConfig;
 import hotline.node.config.NodeConfigFile;
 import hotline.node.keys.LineFolder;
@@ -156,7 +156,7 @@ final class GroupOfThree implements AutoCloseable {
     }
     await(() -> south.api().line().record().size() > 0);
     for (String each : MACHINES.subList(1, MACHINES.size())) {
-      var _ = admin(DESK).add(new Listen("127.0.0.1", machinePort(each)));
+      var _ = admin(DESK).add(new ListenAddress("127.0.0.1", machinePort(each)));
     }
   }
 
@@ -190,7 +190,7 @@ final class GroupOfThree implements AutoCloseable {
 
   private GroupAdmin admin(String name) throws IOException {
     return new GroupAdmin(
-        new Listen("127.0.0.1", machinePort(name)),
+        new ListenAddress("127.0.0.1", machinePort(name)),
         MachineTls.admin(data(DESK), NORTH, CLOCK, RANDOM));
   }
 

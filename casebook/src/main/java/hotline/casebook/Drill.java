@@ -1,11 +1,11 @@
 package hotline.casebook;
 
 import hotline.casebook.play.Audience;
+import hotline.casebook.play.OfficerTask;
 import hotline.casebook.play.Play;
 import hotline.casebook.play.PlayResult;
 import hotline.casebook.play.Story;
-import hotline.casebook.play.Stuck;
-import hotline.casebook.play.Task;
+import hotline.casebook.play.StuckException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,7 +76,7 @@ public final class Drill implements Audience {
     out.accept("Open your page:");
     out.accept("  " + pages.open(begun.south()));
     if (!pages.runUntil(TO_OPEN, pages::allVisited)) {
-      throw new Stuck("nobody opened the page in " + TO_OPEN.toMinutes() + " minutes.");
+      throw new StuckException("nobody opened the page in " + TO_OPEN.toMinutes() + " minutes.");
     }
     hears("Press “Test the sound”: a browser is silent until you touch it.");
     hears("The drill begins.");
@@ -89,7 +89,7 @@ public final class Drill implements Audience {
   }
 
   @Override
-  public boolean performs(Task task) {
+  public boolean performs(OfficerTask task) {
     Play running = Objects.requireNonNull(play);
     out.accept("YOUR TASK: " + task.order() + ".");
     Duration start = running.now();
@@ -97,7 +97,7 @@ public final class Drill implements Audience {
     Long officerMs = done ? running.since(start).toMillis() : null;
     timings.add(new Timing(task.order(), officerMs, task.assumed().toMillis()));
     if (!done) {
-      throw new Stuck("the task was not done in " + TASK_MAX.toMinutes() + " minutes.");
+      throw new StuckException("the task was not done in " + TASK_MAX.toMinutes() + " minutes.");
     }
     return true;
   }

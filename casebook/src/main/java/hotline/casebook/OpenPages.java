@@ -2,7 +2,7 @@ package hotline.casebook;
 
 import hotline.casebook.play.DutyRoom;
 import hotline.casebook.play.Play;
-import hotline.casebook.play.Stuck;
+import hotline.casebook.play.StuckException;
 import hotline.console.Console;
 import hotline.node.api.LineApi;
 import hotline.node.api.Pages;
@@ -140,7 +140,7 @@ final class OpenPages implements AutoCloseable {
       Thread.sleep(time);
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
-      throw new Stuck("it was interrupted.");
+      throw new StuckException("it was interrupted.");
     } finally {
       turn.lock();
     }

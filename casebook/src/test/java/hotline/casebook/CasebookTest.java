@@ -3,11 +3,11 @@ package hotline.casebook;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.casebook.play.Audience;
+import hotline.casebook.play.OfficerTask;
 import hotline.casebook.play.Play;
 import hotline.casebook.play.PlayResult;
 import hotline.casebook.play.Scenario;
 import hotline.casebook.play.Story;
-import hotline.casebook.play.Task;
 import hotline.casebook.play.Variation;
 import hotline.node.api.MessageKind;
 import hotline.node.api.MessageRequest;
@@ -58,7 +58,7 @@ class CasebookTest {
   @ParameterizedTest
   @MethodSource("drills")
   void aDrillHasATaskAndEndsInExerciseMode(int number) {
-    List<Task> tasks = new ArrayList<>();
+    List<OfficerTask> tasks = new ArrayList<>();
     Audience trainer =
         new Audience() {
           @Override
@@ -67,7 +67,7 @@ class CasebookTest {
           }
 
           @Override
-          public boolean performs(Task task) {
+          public boolean performs(OfficerTask task) {
             assertThat(task.isDone().getAsBoolean()).as(task.order()).isFalse();
             tasks.add(task);
             return false;

@@ -9,7 +9,7 @@ import hotline.cli.print.Output.Tone;
 import hotline.cli.setup.PartyFolder;
 import hotline.node.HostMachine;
 import hotline.node.api.RefusedException;
-import hotline.node.config.Listen;
+import hotline.node.config.ListenAddress;
 import hotline.node.config.NodeConfig;
 import hotline.node.config.NodeConfigFile;
 import hotline.node.config.TlsConfig;
@@ -48,7 +48,8 @@ final class MachineCommand {
       Path data = node.dataFolder();
       NodeConfig config = settings(data);
       TlsConfig.Machines own = config.tls().machines();
-      Listen contact = at != null ? Listen.parse("--at", at) : own == null ? null : own.listen();
+      ListenAddress contact =
+          at != null ? ListenAddress.parse("--at", at) : own == null ? null : own.listen();
       if (contact == null) {
         throw new IOException(
             "There is no machine-listen in hotline.toml: this host is one machine.");
@@ -154,7 +155,7 @@ final class MachineCommand {
       @Mixin NodeOptions node,
       @Mixin Contact contact,
       @Parameters(paramLabel = "HOST:PORT") String machine) {
-    Listen added = listen(node, machine);
+    ListenAddress added = listen(node, machine);
     return changed(node, work(node, contact, group -> group.add(added)), "added");
   }
 
@@ -185,13 +186,13 @@ final class MachineCommand {
       @Mixin Contact contact,
       @Parameters(paramLabel = "ID", description = "The lost one, as the list names it.") String id,
       @Parameters(paramLabel = "HOST:PORT") String machine) {
-    Listen added = listen(node, machine);
+    ListenAddress added = listen(node, machine);
     return changed(node, work(node, contact, group -> group.replace(id, added)), "added");
   }
 
-  private static Listen listen(NodeOptions node, String text) {
+  private static ListenAddress listen(NodeOptions node, String text) {
     try {
-      return Listen.parse("machine", text);
+      return ListenAddress.parse("machine", text);
     } catch (IllegalArgumentException wrong) {
       throw node.usage(String.valueOf(wrong.getMessage()));
     }

@@ -3,7 +3,7 @@ package hotline.cli;
 import hotline.cli.client.FileException;
 import hotline.cli.command.ExitCode;
 import hotline.cli.command.StayOptions;
-import hotline.cli.print.Plain;
+import hotline.cli.print.QuantityText;
 import hotline.cli.setup.NodeSettings;
 import hotline.node.config.NodeConfig;
 import hotline.node.peer.PeerEndpoints.Log;
@@ -59,7 +59,7 @@ final class WitnessCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     out.println("ready at port " + node.port());
     out.println("key   " + node.witness().verifierKey());
-    out.println("has cosigned " + Plain.count(entries, "entries", "entry"));
+    out.println("has cosigned " + QuantityText.count(entries, "entries", "entry"));
     out.flush();
   }
 }

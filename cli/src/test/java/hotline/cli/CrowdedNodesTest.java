@@ -4,7 +4,7 @@ import static hotline.cli.Cli.done;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.cli.Crowd.Sends;
-import hotline.node.config.Listen;
+import hotline.node.config.ListenAddress;
 import hotline.node.config.NodeConfig;
 import hotline.node.config.NodeConfigFile;
 import java.io.IOException;
@@ -74,7 +74,7 @@ class CrowdedNodesTest {
 
   private static Doors doors(Path data) throws IOException {
     NodeConfig config = NodeConfigFile.in(data).complete(data);
-    Listen peers = Objects.requireNonNull(config.tls().peers());
+    ListenAddress peers = Objects.requireNonNull(config.tls().peers());
     return new Doors(config.port(), config.tls().pages(), peers.port());
   }
 

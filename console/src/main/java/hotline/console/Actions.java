@@ -1,6 +1,6 @@
 package hotline.console;
 
-import hotline.console.message.Interpreted;
+import hotline.console.message.SignedTranslations;
 import hotline.console.notice.ImportPage;
 import hotline.console.notice.Move;
 import hotline.console.notice.NoticeForm;
@@ -184,7 +184,8 @@ final class Actions {
       case OWN_KEY -> Signing.act(api, form);
       case ACCEPT_ITEM -> AcceptForm.act(PageContext.now(api, form, null, accepted));
       case PHRASES -> Translation.review(api, form);
-      case TRANSLATE -> FormAnswer.of(api.say(Interpreted.read(form, path.get(1))), page, page);
+      case TRANSLATE ->
+          FormAnswer.of(api.say(SignedTranslations.read(form, path.get(1))), page, page);
       case READ_BACK -> FormAnswer.of(api.say(NoticePage.readBack(form, path.get(1))), page, page);
       case FIND_SHIFT -> Move.find(api, form, path.get(1));
       case IMPORT -> ImportPage.act(api, form);

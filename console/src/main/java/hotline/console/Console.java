@@ -4,10 +4,10 @@ import hotline.console.page.AcceptedItems;
 import hotline.console.page.Assets;
 import hotline.console.page.FormAnswer;
 import hotline.console.page.FormResult;
-import hotline.console.page.Found;
 import hotline.console.page.Frame;
 import hotline.console.page.Html;
 import hotline.console.page.PageContext;
+import hotline.console.page.PageLookup;
 import hotline.console.page.Template;
 import hotline.console.page.Texts;
 import hotline.console.todo.DoNow;
@@ -122,7 +122,7 @@ public final class Console implements Pages {
       return framed(
           asked,
           200,
-          new Found.Page(asked.text("urgent-only.title"), "", main)
+          new PageLookup.Page(asked.text("urgent-only.title"), "", main)
               .framed(Frame::reloads)
               .showing(WatchPage.shown(asked)));
     }
@@ -132,9 +132,9 @@ public final class Console implements Pages {
   private Response present(PageContext page) {
     return switch (new Routes(page, assets).find().orElse(null)) {
       case null -> missing(page);
-      case Found.Page found -> framed(page, 200, found);
-      case Found.Download file -> Response.of(200, file.mediaType(), file.bytes());
-      case Found.No no ->
+      case PageLookup.Page found -> framed(page, 200, found);
+      case PageLookup.Download file -> Response.of(200, file.mediaType(), file.bytes());
+      case PageLookup.No no ->
           Response.of(409, HTML, show(page.request().at(no.page()), no.result()).body());
     };
   }
@@ -148,26 +148,26 @@ public final class Console implements Pages {
       return framed(
           PageContext.now(api, page.request(), result, accepted),
           422,
-          new Found.Page(page.text("replay.title"), "/replay", main));
+          new PageLookup.Page(page.text("replay.title"), "/replay", main));
     }
     Past past = api.past(at.get().truncatedTo(ChronoUnit.SECONDS));
     PageContext then = page.then(past);
     return switch (new Routes(then, assets).find().orElse(null)) {
-      case Found.Page found -> {
+      case PageLookup.Page found -> {
         Html banner = Template.of("record/replaying", then, "past", past);
         Html title = page.text("replay.of", found.title());
         yield framed(
             page,
             200,
-            new Found.Page(title, found.here(), found.main())
+            new PageLookup.Page(title, found.here(), found.main())
                 .framed(frame -> frame.replaying(banner)));
       }
-      case Found.Download file -> Response.of(200, file.mediaType(), file.bytes());
+      case PageLookup.Download file -> Response.of(200, file.mediaType(), file.bytes());
       case null, default -> missing(page);
     };
   }
 
-  private Response framed(PageContext page, int status, Found.Page found) {
+  private Response framed(PageContext page, int status, PageLookup.Page found) {
     DoNow list = DoNow.of(page);
     String html = found.frame().apply(new Frame(page, assets)).page(found, list.html(page));
     if (!page.request().parameter("at").isEmpty()) {
@@ -201,8 +201,8 @@ public final class Console implements Pages {
   }
 
   private Response missing(PageContext page) {
-    Found.Page missing =
-        new Found.Page(page.text("missing.title"), "", Template.of("missing", page));
+    PageLookup.Page missing =
+        new PageLookup.Page(page.text("missing.title"), "", Template.of("missing", page));
     return framed(page, 404, missing);
   }
 

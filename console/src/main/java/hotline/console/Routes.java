@@ -8,11 +8,11 @@ import hotline.console.notice.NoticeForm;
 import hotline.console.page.Assets;
 import hotline.console.page.FormResult;
 import hotline.console.page.Format;
-import hotline.console.page.Found;
-import hotline.console.page.Found.Page;
 import hotline.console.page.Frame;
 import hotline.console.page.Html;
 import hotline.console.page.PageContext;
+import hotline.console.page.PageLookup;
+import hotline.console.page.PageLookup.Page;
 import hotline.console.page.Template;
 import hotline.console.record.StickPage;
 import hotline.console.watch.WatchPage;
@@ -68,7 +68,7 @@ final class Routes {
   }
 
   /** What stands at the request's address. */
-  Optional<? extends Found> find() {
+  Optional<? extends PageLookup> find() {
     String[] parts = page.request().path().split("/", -1);
     String id = parts.length > 2 && !WORDS.contains(parts[2]) ? parts[2] : "";
     if (!id.isEmpty()) {
@@ -81,15 +81,15 @@ final class Routes {
     return id.isEmpty() ? Optional.ofNullable(fixed(address)) : byId(address, id);
   }
 
-  private @Nullable Found fixed(String address) {
+  private @Nullable PageLookup fixed(String address) {
     return switch (address) {
       case "/" -> watch();
       case "/sounding" -> sounding();
 
       case "/messages" -> messages();
 
-      case "/" + MapPane.DATA -> new Found.Download(JSON, MapData.of(page).json());
-      case "/" + TrackData.PATH -> new Found.Download(JSON, TrackData.of(page).json());
+      case "/" + MapPane.DATA -> new PageLookup.Download(JSON, MapData.of(page).json());
+      case "/" + TrackData.PATH -> new PageLookup.Download(JSON, TrackData.of(page).json());
 
       case "/notices/new" -> noticeForm(null);
 
@@ -99,7 +99,7 @@ final class Routes {
     };
   }
 
-  private Optional<? extends Found> byId(String address, String id) {
+  private Optional<? extends PageLookup> byId(String address, String id) {
     LineView view = page.view();
     return switch (address) {
       case "/notices/*" -> view.notice(id).map(this::notice);
@@ -136,11 +136,11 @@ final class Routes {
   }
 
   /** Pages ask for this while they can sound. A screen counts only if its visitor can act. */
-  private Found sounding() {
+  private PageLookup sounding() {
     if (page.visitor().may(Right.URGENT)) {
       page.post().ifPresent(post -> page.api().say(new WatchRequest.Sounding(post.post())));
     }
-    return new Found.Download("text/plain", new byte[0]);
+    return new PageLookup.Download("text/plain", new byte[0]);
   }
 
   private Page message(Views.Message message) {
@@ -188,15 +188,16 @@ final class Routes {
         .map(main -> new Page(page.text("traffic.alert", number), "/traffic", main));
   }
 
-  private Found bundle(String incident) {
+  private PageLookup bundle(String incident) {
     String back = "/incidents/" + incident;
     try {
-      return new Found.Download("application/zip", page.api().exportIncident(incident).bytes());
+      return new PageLookup.Download(
+          "application/zip", page.api().exportIncident(incident).bytes());
     } catch (RefusedException refused) {
-      return new Found.No(back, FormResult.of(refused.reply()));
+      return new PageLookup.No(back, FormResult.of(refused.reply()));
     } catch (IOException e) {
       String sentence = page.text("record.unreadable").plain();
-      return new Found.No(back, FormResult.refused("record-unreadable", sentence));
+      return new PageLookup.No(back, FormResult.refused("record-unreadable", sentence));
     }
   }
 }

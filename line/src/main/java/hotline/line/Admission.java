@@ -51,7 +51,10 @@ public sealed interface Admission {
    * @param isRecorded whether it stands in the record already
    */
   static Admission check(
-      LineState state, Statement statement, boolean isRecorded, Optional<Verified> verified) {
+      LineState state,
+      Statement statement,
+      boolean isRecorded,
+      Optional<VerifiedSignature> verified) {
     Header header = statement.header();
     if (!header.line().equals(state.line())) {
       return Refuse.of(Refusals.WRONG_LINE, header.line());

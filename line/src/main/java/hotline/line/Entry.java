@@ -28,7 +28,7 @@ public record Entry(
     boolean basisHolds,
     boolean refersHold,
     boolean isRecorded,
-    Optional<Verified> verified) {
+    Optional<VerifiedSignature> verified) {
   public Entry {
     if (index < 0) {
       throw new IllegalArgumentException("an entry has a place from 0, not " + index);

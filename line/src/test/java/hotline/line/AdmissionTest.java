@@ -57,11 +57,11 @@ class AdmissionTest {
     draft.with = new Keyring.Unsigned(TestLine.key("north/one"));
     Statement unsigned = draft.sign();
     PublicKey right = TestLine.key("north/one");
-    assertThat(check(unsigned, new Verified(unsigned.id(), right)))
+    assertThat(check(unsigned, new VerifiedSignature(unsigned.id(), right)))
         .isEqualTo(new Admission.Admit());
-    assertThat(check(unsigned, new Verified(unsigned.id(), TestLine.key("south/one"))))
+    assertThat(check(unsigned, new VerifiedSignature(unsigned.id(), TestLine.key("south/one"))))
         .isInstanceOf(Admission.Refuse.class);
-    assertThat(check(unsigned, new Verified(StatementId.of(new byte[32]), right)))
+    assertThat(check(unsigned, new VerifiedSignature(StatementId.of(new byte[32]), right)))
         .isInstanceOf(Admission.Refuse.class);
   }
 
@@ -133,7 +133,7 @@ class AdmissionTest {
     };
   }
 
-  private Admission check(Statement statement, Verified verified) {
+  private Admission check(Statement statement, VerifiedSignature verified) {
     return Admission.check(line.state, statement, false, Optional.of(verified));
   }
 }

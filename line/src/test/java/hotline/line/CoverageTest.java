@@ -6,7 +6,7 @@ import hotline.airspace.Datum;
 import hotline.airspace.Extent;
 import hotline.airspace.HeightBand;
 import hotline.line.body.Condition;
-import hotline.line.body.Daily;
+import hotline.line.body.DailyHours;
 import hotline.line.notice.Coverage;
 import hotline.line.notice.Notice;
 import hotline.text.Sentence;
@@ -72,7 +72,7 @@ class CoverageTest {
                 new Condition.Rule(
                     Optional.of("survey"),
                     Optional.of("east"),
-                    Optional.of(new Daily(0, 3600)),
+                    Optional.of(new DailyHours(0, 3600)),
                     Optional.of(new HeightBand(Datum.STANDARD_PRESSURE, 0, 9_000))),
                 rule(null, "west").rules().getFirst(),
                 rule("transit", null).rules().getFirst(),
@@ -135,7 +135,7 @@ class CoverageTest {
             new Condition.Rule(
                 Optional.empty(),
                 Optional.empty(),
-                Optional.of(new Daily(fromS, toS)),
+                Optional.of(new DailyHours(fromS, toS)),
                 Optional.empty())));
   }
 

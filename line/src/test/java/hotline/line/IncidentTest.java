@@ -8,7 +8,7 @@ import hotline.line.body.EventTime;
 import hotline.line.body.FileBody;
 import hotline.line.body.IncidentBody;
 import hotline.line.body.IncidentBody.View;
-import hotline.line.casefile.Due;
+import hotline.line.casefile.DueAction;
 import hotline.line.casefile.incident.Exhibit;
 import hotline.line.casefile.incident.IncidentFile;
 import hotline.record.statement.Mode;
@@ -137,7 +137,7 @@ class IncidentTest {
     assertThat(code("north", new FileBody.DueDone(due, ""))).isEqualTo("not-yours");
     assertThat(file().dues().getFirst().isOverdue(line.nowUs)).isTrue();
     assertThat(code("south", new FileBody.DueDone(due, "handed over"))).isEqualTo("ok");
-    Due done = file().dues().getFirst();
+    DueAction done = file().dues().getFirst();
     assertThat(requireNonNull(done.done()).words()).isEqualTo("handed over");
     assertThat(done.isOverdue(Long.MAX_VALUE)).isFalse();
     assertThat(code("south", new FileBody.DueDone(due, ""))).isEqualTo("item-ended");

@@ -37,7 +37,8 @@ final class Keyring {
   }
 
   /** What the caller vouches for. */
-  static Optional<Verified> vouch(hotline.record.statement.Statement statement, PublicKey key) {
-    return Optional.of(new Verified(statement.id(), key));
+  static Optional<VerifiedSignature> vouch(
+      hotline.record.statement.Statement statement, PublicKey key) {
+    return Optional.of(new VerifiedSignature(statement.id(), key));
   }
 }

@@ -9,9 +9,9 @@ import hotline.line.body.NoticeBody;
 import hotline.line.body.NoticeState;
 import hotline.line.body.Scope;
 import hotline.line.body.StatusBody;
+import hotline.line.notice.ExcludedNotices;
+import hotline.line.notice.ExcludedNotices.Item;
 import hotline.line.notice.Notice;
-import hotline.line.notice.Outside;
-import hotline.line.notice.Outside.Item;
 import hotline.record.statement.Mode;
 import hotline.testkit.Chance;
 import java.util.List;
@@ -215,11 +215,12 @@ class OutsideTest {
     return items.stream().map(item -> item.notice().entity()).toList();
   }
 
-  private Outside now() {
+  private ExcludedNotices now() {
     return at(line, line.nowUs);
   }
 
-  private static Outside at(TestLine line, long timeUs) {
-    return Outside.at(timeUs, line.state.notices(), line.state.statuses(), line.terms(), Mode.LIVE);
+  private static ExcludedNotices at(TestLine line, long timeUs) {
+    return ExcludedNotices.at(
+        timeUs, line.state.notices(), line.state.statuses(), line.terms(), Mode.LIVE);
   }
 }

@@ -7,7 +7,7 @@ import hotline.line.agreement.TermsInForce;
 import hotline.line.body.Body;
 import hotline.line.body.ChannelState;
 import hotline.line.body.Condition;
-import hotline.line.body.Daily;
+import hotline.line.body.DailyHours;
 import hotline.line.body.Scope;
 import hotline.line.body.StatusBody;
 import hotline.line.body.TermsBody;
@@ -85,7 +85,9 @@ final class Talks {
                     new Condition.Rule(
                         Optional.of(chance.oneIn(9) ? "parade" : "transit"),
                         chance.oneIn(2) ? Optional.empty() : Optional.of("east"),
-                        chance.oneIn(2) ? Optional.empty() : Optional.of(new Daily(79_200, 21_600)),
+                        chance.oneIn(2)
+                            ? Optional.empty()
+                            : Optional.of(new DailyHours(79_200, 21_600)),
                         chance.oneIn(2)
                             ? Optional.empty()
                             : Optional.of(

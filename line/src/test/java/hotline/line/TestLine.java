@@ -41,7 +41,7 @@ final class TestLine {
   final LineState state;
   final List<byte[]> entries = new ArrayList<>();
   final List<Boolean> basisHolds = new ArrayList<>();
-  final List<@Nullable Verified> vouched = new ArrayList<>();
+  final List<@Nullable VerifiedSignature> vouched = new ArrayList<>();
   final List<Outcome> outcomes = new ArrayList<>();
   private final Map<StatementId, Integer> places = new HashMap<>();
   final Map<String, Voice> voices = new TreeMap<>();
@@ -257,7 +257,7 @@ final class TestLine {
         Optional.ofNullable(vouched.get(index)));
   }
 
-  Outcome order(byte[] bytes, boolean holds, Optional<Verified> verified) {
+  Outcome order(byte[] bytes, boolean holds, Optional<VerifiedSignature> verified) {
     boolean refersHold = refersHold(bytes, entries.size());
     boolean isRecorded = isRecorded(bytes, entries.size());
     Outcome outcome =

@@ -2,7 +2,7 @@ package hotline.line;
 
 import hotline.line.casefile.Attribution;
 import hotline.line.casefile.Closings;
-import hotline.line.casefile.Due;
+import hotline.line.casefile.DueAction;
 import hotline.line.casefile.Motion;
 import hotline.line.casefile.breach.Breach;
 import hotline.line.casefile.incident.Exhibit;
@@ -63,7 +63,7 @@ final class Words {
     }
   }
 
-  private void due(Due due) {
+  private void due(DueAction due) {
     add(due.said(), due.content());
     if (due.done() != null) {
       add(due.done().said(), due.id() + " " + due.done());

@@ -1,7 +1,7 @@
 package hotline.node;
 
 import hotline.line.party.Genesis;
-import hotline.node.base.Changes;
+import hotline.node.base.ChangeCounter;
 import hotline.node.base.Warnings;
 import hotline.node.config.NodeConfig;
 import hotline.node.keys.PartyKeys;
@@ -18,7 +18,7 @@ import hotline.node.urgent.UrgentLane;
 record BaseWiring(
     NodeConfig config,
     Environment world,
-    Changes changes,
+    ChangeCounter changes,
     Warnings warnings,
     PeerClocks heard,
     Genesis genesis,

@@ -6,7 +6,7 @@ import hotline.node.base.CloseStack;
 import hotline.node.base.Threads;
 import hotline.node.base.Warnings;
 import hotline.node.cache.CacheFolder;
-import hotline.node.config.Listen;
+import hotline.node.config.ListenAddress;
 import hotline.node.config.NodeConfig;
 import hotline.node.config.TlsConfig;
 import hotline.node.keys.LineFolder;
@@ -24,7 +24,7 @@ import hotline.node.record.LocalRecord;
 import hotline.node.record.PublicFiles;
 import hotline.node.record.StatementCalls;
 import hotline.node.record.StatementIntake;
-import hotline.node.service.terms.Joining;
+import hotline.node.service.terms.JoinService;
 import hotline.node.store.DataLock;
 import hotline.node.tls.MachineTls;
 import hotline.node.tls.NodeTls;
@@ -61,7 +61,7 @@ public final class HostMachine implements Closeable {
   public static HostMachine start(NodeConfig config, long snapshotEvery) throws IOException {
     Logs.bridge();
     config.refuseClearTextBeyondLoopback();
-    Listen door = config.tls().peers();
+    ListenAddress door = config.tls().peers();
     TlsConfig.Machines machines = config.tls().machines();
     if (door == null || machines == null || !config.isHost()) {
       throw new IOException(
@@ -71,7 +71,7 @@ public final class HostMachine implements Closeable {
   }
 
   private HostMachine(
-      NodeConfig config, Listen door, TlsConfig.Machines machines, long snapshotEvery)
+      NodeConfig config, ListenAddress door, TlsConfig.Machines machines, long snapshotEvery)
       throws IOException {
     InstantSource clock = InstantSource.system();
     SecureRandom random = new SecureRandom();
@@ -119,7 +119,7 @@ public final class HostMachine implements Closeable {
               new PeerHandlers(
                   Map.of(
                       Call.STATEMENTS,
-                      Joining.elsewhere(statements, keyring),
+                      JoinService.elsewhere(statements, keyring),
                       Call.BATCH,
                       statements::batch),
                   PeerHandlers.published(data)),

@@ -5,7 +5,7 @@ import hotline.line.base.UnknownRules;
 import hotline.line.disclosure.PartyFile;
 import hotline.line.party.Genesis;
 import hotline.node.api.LineApi;
-import hotline.node.base.Changes;
+import hotline.node.base.ChangeCounter;
 import hotline.node.base.CloseStack;
 import hotline.node.base.Composite;
 import hotline.node.base.EntryCounts;
@@ -107,7 +107,7 @@ final class NodeWiring implements Closeable {
   private NodeWiring(NodeConfig config, Environment around, EntryCounts counts, DataLock lock)
       throws IOException {
     this.counts = counts;
-    Changes changes = new Changes();
+    ChangeCounter changes = new ChangeCounter();
     Warnings warnings = new Warnings(around.clock(), changes::happened);
     Environment world = around.telling(warnings);
     opened.keep(lock);

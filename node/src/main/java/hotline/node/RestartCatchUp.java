@@ -3,7 +3,7 @@ package hotline.node;
 import hotline.line.message.LineMessage;
 import hotline.node.record.LocalRecord;
 import hotline.node.service.common.ServiceContext;
-import hotline.node.urgent.Lateness;
+import hotline.node.urgent.LateRule;
 import hotline.node.urgent.UrgentLane;
 import hotline.record.statement.Lane;
 import hotline.record.statement.Statement;
@@ -37,7 +37,7 @@ final class RestartCatchUp {
       if (each.lane() == Lane.URGENT
           && each.isFor(party)
           && each.delivery(party).in(each.mode()).accepted() == null
-          && !Lateness.isLate(each.saidUs(), now)
+          && !LateRule.isLate(each.saidUs(), now)
           && urgent.arrived(each.id()).isEmpty()) {
         record.statement(each.index()).ifPresent(urgent::onRecorded);
       }

@@ -9,13 +9,13 @@ import hotline.node.base.CloseStack;
 import hotline.node.base.EntryCounts;
 import hotline.node.config.NodeConfig;
 import hotline.node.conformance.ConformanceWatch;
-import hotline.node.details.Details;
+import hotline.node.details.DetailExchange;
 import hotline.node.feed.LiveTraffic;
 import hotline.node.peer.PeerEndpoints;
 import hotline.node.peer.PeerEndpoints.Call;
 import hotline.node.peer.PeerEndpoints.PeerReply;
 import hotline.node.peer.PeerHandlers;
-import hotline.node.record.Applied;
+import hotline.node.record.ApplyResult;
 import hotline.node.record.KeySaver;
 import hotline.node.record.PublicFiles;
 import hotline.node.record.StateDigests;
@@ -26,7 +26,7 @@ import hotline.node.service.common.ServiceContext;
 import hotline.node.service.notice.NoticeFollowUp;
 import hotline.node.service.notice.OverdueNotices;
 import hotline.node.service.record.StickService;
-import hotline.node.service.terms.Joining;
+import hotline.node.service.terms.JoinService;
 import hotline.node.service.terms.TermsClock;
 import hotline.node.service.traffic.TrafficRecorder;
 import hotline.record.statement.Lane;
@@ -45,7 +45,7 @@ final class ServiceWiring implements Closeable {
   private final RecordWiring on;
   private final ServiceContext context;
   private final KeySaver keySaver;
-  private final Details details;
+  private final DetailExchange details;
   private final NoticeFollowUp effects;
   private final TermsClock termsClock;
   private final OverdueNotices overdue;
@@ -72,9 +72,9 @@ final class ServiceWiring implements Closeable {
                   NodeWiring.keyFile(config), context.keyring(), base.warnings(), world.threads()));
       details =
           opened.keep(
-              Details.open(
+              DetailExchange.open(
                   data,
-                  new Details.DetailsSetup(
+                  new DetailExchange.DetailsSetup(
                       base.genesis().lineId(),
                       config,
                       base.keys(),
@@ -146,7 +146,7 @@ final class ServiceWiring implements Closeable {
     calls.put(Call.TELEMETRY, details::told);
     if (on.submitter() instanceof StatementIntake intake) {
       StatementCalls statements = new StatementCalls(intake, context.host().orElseThrow());
-      calls.put(Call.STATEMENTS, Joining.before(statements, context));
+      calls.put(Call.STATEMENTS, JoinService.before(statements, context));
       calls.put(Call.BATCH, statements::batch);
     }
     context
@@ -161,7 +161,7 @@ final class ServiceWiring implements Closeable {
         base.heard()::clock);
   }
 
-  private void onRecorded(Applied.Recorded recorded) {
+  private void onRecorded(ApplyResult.Recorded recorded) {
     base.heard().onRecorded(recorded);
     context.statements().onRecorded(recorded);
     if (recorded.statement().header().chain().lane() == Lane.URGENT) {

@@ -2,7 +2,7 @@ package hotline.node;
 
 import hotline.line.body.Kind;
 import hotline.line.body.MessageBody;
-import hotline.node.base.Changes;
+import hotline.node.base.ChangeCounter;
 import hotline.node.base.Threads;
 import hotline.node.base.Warnings;
 import hotline.node.outbox.Submitter;
@@ -22,7 +22,7 @@ import java.util.Optional;
 final class UrgentWiring implements UrgentLane.LaneContext, Submitter {
   private final String party;
   private final PeerClocks peerClocks;
-  private final Changes changes;
+  private final ChangeCounter changes;
   private final Warnings warnings;
   private final Threads threads;
   private volatile Known known;
@@ -43,7 +43,7 @@ final class UrgentWiring implements UrgentLane.LaneContext, Submitter {
   UrgentWiring(
       String party,
       PeerClocks peerClocks,
-      Changes changes,
+      ChangeCounter changes,
       Warnings warnings,
       Threads threads,
       Known known) {

@@ -5,11 +5,11 @@ import hotline.node.api.SequencerState;
 import hotline.simulator.check.Checks;
 import hotline.simulator.greedy.GreedyRun;
 import hotline.simulator.hostile.Liar;
+import hotline.simulator.world.FaultSchedule;
 import hotline.simulator.world.FaultTally;
 import hotline.simulator.world.Founding;
 import hotline.simulator.world.Machine;
 import hotline.simulator.world.Seed;
-import hotline.simulator.world.Weather;
 import hotline.simulator.world.World;
 import java.time.Duration;
 import java.util.List;
@@ -83,7 +83,7 @@ public final class SeedRun {
   }
 
   private static void live(World world, Founding founding, Checks checks, Duration storm) {
-    Weather weather = new Weather(world);
+    FaultSchedule weather = new FaultSchedule(world);
     Optional<Liar> liar =
         world.seed().of("a liar").below(2) == 0
             ? Optional.of(Liar.of(world, founding))

@@ -1,10 +1,10 @@
 package hotline.casebook.cases;
 
 import hotline.casebook.play.DutyRoom;
+import hotline.casebook.play.OfficerTask;
 import hotline.casebook.play.Play;
 import hotline.casebook.play.Scenario;
 import hotline.casebook.play.Story;
-import hotline.casebook.play.Task;
 import hotline.node.api.AnswerWord;
 import hotline.node.api.MessageRequest;
 import hotline.node.api.Reply;
@@ -48,7 +48,7 @@ final class Case02WrongPlace implements Scenario {
             .formatted(flight.reference(), PASSED));
     play.decisiveMessageTo(north);
     play.task(
-        new Task(
+        new OfficerTask(
             "Open that flight, and read back what you heard",
             DutyRoom.TO_TYPE,
             () -> readBack(south).isPresent()),

@@ -1,10 +1,10 @@
 package hotline.casebook.cases;
 
 import hotline.casebook.play.DutyRoom;
+import hotline.casebook.play.OfficerTask;
 import hotline.casebook.play.Play;
 import hotline.casebook.play.Scenario;
 import hotline.casebook.play.Story;
-import hotline.casebook.play.Task;
 import hotline.node.api.BreachRequest;
 import hotline.node.api.BreachWord;
 import hotline.node.api.CaseViews;
@@ -52,7 +52,7 @@ final class Case06TwoLedgers implements Scenario {
     String againstNorth = south.records(claim(south, "north"));
     north.records(new BreachRequest.Answer(againstNorth, BreachWord.ACCEPTS, null, null));
     play.task(
-        new Task(
+        new OfficerTask(
             "Open the breaches, and answer North's claim",
             DutyRoom.TO_TYPE,
             () -> allAnswered(south)),

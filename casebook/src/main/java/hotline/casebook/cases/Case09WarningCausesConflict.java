@@ -2,11 +2,11 @@ package hotline.casebook.cases;
 
 import hotline.casebook.play.DutyRoom;
 import hotline.casebook.play.InventedAircraft;
+import hotline.casebook.play.OfficerTask;
 import hotline.casebook.play.Play;
 import hotline.casebook.play.Scenario;
 import hotline.casebook.play.Story;
-import hotline.casebook.play.Stuck;
-import hotline.casebook.play.Task;
+import hotline.casebook.play.StuckException;
 import hotline.node.api.AlertRequest;
 import hotline.node.api.AlertViews;
 import hotline.node.api.MessageKind;
@@ -51,7 +51,7 @@ final class Case09WarningCausesConflict implements Scenario {
             .filter(each -> each.aircraft().equals(first.address()))
             .filter(each -> each.words().key().equals("advice.turn-right"))
             .findAny()
-            .orElseThrow(() -> new Stuck("the advice has no turn to the right."));
+            .orElseThrow(() -> new StuckException("the advice has no turn to the right."));
     Duration minute = Duration.ofMinutes(1);
     double miles = first.turned(30).after(minute).milesFrom(third.after(minute).place());
     play.check("Flown, the right turn would come within 5 NM of the third aircraft.", miles < 5);
@@ -66,7 +66,8 @@ final class Case09WarningCausesConflict implements Scenario {
 
     play.decisiveMessageTo(north);
     play.task(
-        new Task("Read the advice, and warn North", Duration.ofSeconds(20), () -> warned(south)),
+        new OfficerTask(
+            "Read the advice, and warn North", Duration.ofSeconds(20), () -> warned(south)),
         () -> south.sends(new AlertRequest.Warn(alert, DutyRoom.DUTY, DutyRoom.OFFICER)));
     play.until("the warning reached North", () -> warned(north));
     return "Before sending, “%s” is marked with %d aircraft that it would endanger."

@@ -1,10 +1,10 @@
 package hotline.casebook.cases;
 
 import hotline.casebook.play.DutyRoom;
+import hotline.casebook.play.OfficerTask;
 import hotline.casebook.play.Play;
 import hotline.casebook.play.Scenario;
 import hotline.casebook.play.Story;
-import hotline.casebook.play.Task;
 import hotline.node.api.ImportApi;
 import hotline.node.api.Views;
 import java.nio.charset.StandardCharsets;
@@ -52,7 +52,7 @@ final class Case11TwoCeilings implements Scenario {
     play.tell("The NOTAM office confirms: FL100 to FL320, 5 NM around Zurich, in an hour.");
     play.decisiveMessageTo(north);
     play.task(
-        new Task(
+        new OfficerTask(
             "Declare that flight", DutyRoom.TO_TYPE, () -> !south.api().notices(false).isEmpty()),
         () -> south.records(Objects.requireNonNull(corrected.declare())));
     play.until("North had the flight", () -> !north.api().notices(false).isEmpty());

@@ -1,10 +1,10 @@
 package hotline.casebook.cases;
 
 import hotline.casebook.play.DutyRoom;
+import hotline.casebook.play.OfficerTask;
 import hotline.casebook.play.Play;
 import hotline.casebook.play.Scenario;
 import hotline.casebook.play.Story;
-import hotline.casebook.play.Task;
 import hotline.node.api.CaseRequest;
 import hotline.node.api.MessageKind;
 import hotline.node.api.MessageRequest;
@@ -50,7 +50,7 @@ final class Case14WrongLevel implements Scenario {
             && !mayAnswer(south, Role.INTERPRETER, ultimatum));
 
     play.task(
-        new Task(
+        new OfficerTask(
             "Open the text, and hand it to the working group",
             DutyRoom.TO_TYPE,
             () -> !south.api().handedOff().isEmpty()),

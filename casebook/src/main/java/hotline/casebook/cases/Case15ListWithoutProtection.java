@@ -1,10 +1,10 @@
 package hotline.casebook.cases;
 
 import hotline.casebook.play.DutyRoom;
+import hotline.casebook.play.OfficerTask;
 import hotline.casebook.play.Play;
 import hotline.casebook.play.Scenario;
 import hotline.casebook.play.Story;
-import hotline.casebook.play.Task;
 import hotline.node.api.AnswerWord;
 import hotline.node.api.MessageRequest;
 import hotline.node.api.RelayState;
@@ -56,7 +56,7 @@ final class Case15ListWithoutProtection implements Scenario {
     south.records(
         new ThirdPartyRequest.Relay(null, flight, "allies", RelayState.CONFIRMED, "Read back."));
     play.task(
-        new Task(
+        new OfficerTask(
             "Under “Third parties”, tell North that the militia was not reached",
             DutyRoom.TO_TYPE,
             () -> relays(south).size() > 1),

@@ -19,7 +19,7 @@ public interface Audience {
   default void sees(String claim, boolean held) {}
 
   /** Lets a person do the task; false leaves it to the played officer. */
-  default boolean performs(Task task) {
+  default boolean performs(OfficerTask task) {
     return false;
   }
 

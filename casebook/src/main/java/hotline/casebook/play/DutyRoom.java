@@ -78,7 +78,7 @@ public final class DutyRoom {
   public String sends(Request request) {
     Reply reply = api().say(request);
     if (!reply.done() || reply.id() == null) {
-      throw new Stuck(name + "'s node sent nothing: " + reply.sentence());
+      throw new StuckException(name + "'s node sent nothing: " + reply.sentence());
     }
     return reply.id();
   }
@@ -88,7 +88,8 @@ public final class DutyRoom {
     String id = sends(request);
     Views.Entry entry = confirmed(id);
     if (entry.verdict() != EntryVerdict.ACCEPTED) {
-      throw new Stuck("the rules refused a statement of " + name + ": " + entry.sentence());
+      throw new StuckException(
+          "the rules refused a statement of " + name + ": " + entry.sentence());
     }
     return id;
   }
@@ -140,7 +141,7 @@ public final class DutyRoom {
   public void accepts(String id) {
     String order = "Accept the " + message(id).kind();
     play.task(
-        new Task(order, TO_ACCEPT, () -> isAccepted(id)),
+        new OfficerTask(order, TO_ACCEPT, () -> isAccepted(id)),
         () -> sends(new MessageRequest.Accept(id, DUTY, OFFICER)));
   }
 
@@ -154,7 +155,7 @@ public final class DutyRoom {
   public void answers(String id, AnswerWord word) {
     String order = "Answer the " + message(id).kind();
     play.task(
-        new Task(order, TO_ANSWER, () -> !message(id).answers().isEmpty()),
+        new OfficerTask(order, TO_ANSWER, () -> !message(id).answers().isEmpty()),
         () -> sends(new MessageRequest.Answer(id, word, null)));
   }
 
@@ -175,7 +176,7 @@ public final class DutyRoom {
     Pages.Response page =
         new Console(api()).page(new Pages.Request("GET", path, Map.of(), Map.of(), "", session));
     if (page.status() != 200) {
-      throw new Stuck(name + "'s page " + path + " has the status " + page.status());
+      throw new StuckException(name + "'s page " + path + " has the status " + page.status());
     }
     page.afterSent().run();
     return new String(page.body(), StandardCharsets.UTF_8)
@@ -201,7 +202,7 @@ public final class DutyRoom {
     machine
         .boot()
         .ifPresent(why -> {
-          throw new Stuck(name + "'s node did not start: " + why);
+          throw new StuckException(name + "'s node did not start: " + why);
         });
   }
 

@@ -66,7 +66,7 @@ public final class Play {
         if (variation != Variation.NONE && !faultHappened) {
           failed.add("The case never had " + variation.words() + ".");
         }
-      } catch (Stuck | Founding.Failed stuck) {
+      } catch (StuckException | Founding.Failed stuck) {
         failed.add("The play stopped: " + stuck.getMessage());
       }
       PlayResult outcome = new PlayResult(variation, measured, checks, failed);
@@ -147,7 +147,7 @@ public final class Play {
   public void pass(Duration time) {
     boolean _ = world.run(time, () -> false, _ -> {});
     if (!world.violations().isEmpty()) {
-      throw new Stuck(world.violations().getFirst());
+      throw new StuckException(world.violations().getFirst());
     }
   }
 
@@ -156,14 +156,14 @@ public final class Play {
     Duration start = now();
     while (!happened.getAsBoolean()) {
       if (since(start).compareTo(PATIENCE) > 0) {
-        throw new Stuck("it waited in vain until " + event + ".");
+        throw new StuckException("it waited in vain until " + event + ".");
       }
       pass(STEP);
     }
   }
 
   /** Lets South's officer do a task: a person in a drill, else {@code played} after the time. */
-  public void task(Task task, Runnable played) {
+  public void task(OfficerTask task, Runnable played) {
     if (audience.performs(task)) {
       return;
     }

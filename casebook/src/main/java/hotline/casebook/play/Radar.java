@@ -89,7 +89,7 @@ public final class Radar {
     long startNs = System.nanoTime();
     while (!done.getAsBoolean()) {
       if (System.nanoTime() - startNs > READING_MAX.toNanos()) {
-        throw new Stuck("the node does not read its traffic feed.");
+        throw new StuckException("the node does not read its traffic feed.");
       }
       LockSupport.parkNanos(200_000);
     }

@@ -60,7 +60,7 @@ final class Backup {
 
   /** Writes a new file: {@code out}, or a file in {@code out} if that is a folder. */
   static Made make(Path data, Path out) throws IOException {
-    Contents contents = Contents.of(data);
+    FolderContents contents = FolderContents.of(data);
     String party = contents.config().party();
     Instant time = Instant.now().truncatedTo(ChronoUnit.SECONDS);
     Path file =
@@ -86,7 +86,7 @@ final class Backup {
   }
 
   /** Returns the number of entries. */
-  private static long copyAndVerify(Contents contents, Path copy) throws IOException {
+  private static long copyAndVerify(FolderContents contents, Path copy) throws IOException {
     for (int tries = 1; ; tries++) {
       try {
         copy(contents.config().data(), copy);
@@ -102,7 +102,7 @@ final class Backup {
 
   private static void copy(Path data, Path copy) throws IOException {
     Files.createDirectory(copy);
-    if (Contents.hasRecord(data)) {
+    if (FolderContents.hasRecord(data)) {
       PublicCopy.make(data, copy);
     }
     for (Path each : list(data)) {

@@ -4,7 +4,7 @@ import hotline.cli.command.ExitCode;
 import hotline.cli.command.NodeOptions;
 import hotline.cli.print.Output;
 import hotline.cli.print.Output.Tone;
-import hotline.cli.print.Plain;
+import hotline.cli.print.QuantityText;
 import hotline.node.store.StoredFiles;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -42,8 +42,8 @@ public final class BackupCommand implements Callable<Integer> {
   }
 
   private static void print(Output output, Backup.Made made) {
-    output.line("wrote " + made.file() + ", " + Plain.count(made.bytes(), "byte"));
-    output.line(Plain.count(made.entries(), "entries", "entry") + " verified.");
+    output.line("wrote " + made.file() + ", " + QuantityText.count(made.bytes(), "byte"));
+    output.line(QuantityText.count(made.entries(), "entries", "entry") + " verified.");
     output.line(
         "The file has the secret keys of %s%s. Keep it in a safe place, away from this machine."
             .formatted(made.party(), made.hasRootKey() ? ", the root key too" : ""),

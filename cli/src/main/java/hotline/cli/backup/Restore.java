@@ -49,7 +49,7 @@ final class Restore {
         Path copy = Files.createDirectory(work.path().resolve("backup"));
         BackupFile.unpack(backup, copy);
         closeToOthers(copy);
-        Contents contents = Contents.of(copy);
+        FolderContents contents = FolderContents.of(copy);
         long entries = contents.verifyRecord(copy);
         if (newer != null) {
           entries = replaceRecord(contents, entries, newer, work.path().resolve("newer"));
@@ -90,7 +90,7 @@ final class Restore {
   }
 
   /** Returns the number of entries in the newer copy. */
-  private static long replaceRecord(Contents contents, long entries, Path newer, Path work)
+  private static long replaceRecord(FolderContents contents, long entries, Path newer, Path work)
       throws IOException {
     // A link could make this node serve one of its own secret files as a tile.
     for (Path each : WorkFolder.tree(newer.toRealPath())) {

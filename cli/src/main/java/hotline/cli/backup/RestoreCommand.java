@@ -4,7 +4,7 @@ import hotline.cli.command.ExitCode;
 import hotline.cli.command.NodeOptions;
 import hotline.cli.print.Output;
 import hotline.cli.print.Output.Tone;
-import hotline.cli.print.Plain;
+import hotline.cli.print.QuantityText;
 import hotline.cli.setup.NodeService;
 import hotline.node.store.StoredFiles;
 import java.io.IOException;
@@ -49,7 +49,7 @@ public final class RestoreCommand implements Callable<Integer> {
             .formatted(
                 restored.party(),
                 restored.line(),
-                Plain.count(restored.entries(), "entries", "entry")));
+                QuantityText.count(restored.entries(), "entries", "entry")));
     output.line(advice(restored.role()), Tone.CARE);
     output.line("Repeat all changes of accounts, settings and party files since the backup.");
     if (restored.role() != Restore.Role.HOST_OF_SEVERAL_MACHINES) {

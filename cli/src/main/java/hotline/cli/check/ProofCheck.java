@@ -226,9 +226,9 @@ public final class ProofCheck {
       return "no key in these terms speaks for the signer: it signed under other terms, or its"
           + " root key gave it one since; then give the proof of that entry with --enrolment FILE";
     }
-    return switch (Enrolled.of(enrolment, given)) {
-      case Parsed.Refused<Enrolled> refused -> "the enrolment: " + refused.sentence();
-      case Parsed.Good<Enrolled>(Enrolled enrolled) -> {
+    return switch (EnrolledKey.of(enrolment, given)) {
+      case Parsed.Refused<EnrolledKey> refused -> "the enrolment: " + refused.sentence();
+      case Parsed.Good<EnrolledKey>(EnrolledKey enrolled) -> {
         if (!enrolled.speaksFor(parsed) || !parsed.signedBy(enrolled.key())) {
           yield "the statement is not signed by the key that was enrolled";
         }

@@ -4,7 +4,7 @@ import hotline.cli.client.FileException;
 import hotline.cli.client.LineClient;
 import hotline.cli.print.Output;
 import hotline.cli.print.Output.Tone;
-import hotline.cli.print.Plain;
+import hotline.cli.print.QuantityText;
 import hotline.cli.setup.NodeSettings;
 import hotline.cli.setup.PartyFolder;
 import hotline.node.api.RefusedException;
@@ -22,7 +22,6 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -45,9 +44,6 @@ public final class NodeOptions {
   static final String TOKEN_FILE = "api.token";
 
   private static final long FILE_BYTES_MAX = 1 << 20;
-
-  /** Characters of an id that have to be typed: 24 bits. */
-  private static final int BEGINNING_MIN = 6;
 
   private static final JsonMapper JSON =
       JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
@@ -308,7 +304,8 @@ public final class NodeOptions {
     print(
         new Written(file.toString(), bytes.length),
         (output, written) ->
-            output.line("wrote " + written.file() + ", " + Plain.count(written.bytes(), "byte")));
+            output.line(
+                "wrote " + written.file() + ", " + QuantityText.count(written.bytes(), "byte")));
     return ExitCode.DONE;
   }
 
@@ -360,41 +357,5 @@ public final class NodeOptions {
 
   public ParameterException usage(String sentence) {
     return new ParameterException(command.commandLine(), sentence);
-  }
-
-  /**
-   * The one of {@code items} whose id or reference is {@code typed}, or whose id begins with it, so
-   * that people need not type 64 digits. A beginning of a few characters would name something by a
-   * slip of the hand, and some of what is done to it cannot be undone.
-   */
-  public static <T> T one(
-      Iterable<T> items, Function<T, Map.Entry<String, String>> names, String typed, String what) {
-    T found = null;
-    boolean longEnough = typed.length() >= BEGINNING_MIN;
-    for (T item : items) {
-      Map.Entry<String, String> name = names.apply(item);
-      if (name.getKey().equals(typed) || name.getValue().equalsIgnoreCase(typed)) {
-        return item;
-      }
-      if (longEnough && name.getKey().startsWith(typed)) {
-        if (found != null) {
-          throw new RefusedException(
-              "ambiguous", "More than one " + what + " begins with " + typed + ".");
-        }
-        found = item;
-      }
-    }
-    if (found == null) {
-      throw new RefusedException(
-          "not-found",
-          "There is no %s %s: list them first%s."
-              .formatted(
-                  what,
-                  typed,
-                  longEnough
-                      ? ""
-                      : ", and type at least " + BEGINNING_MIN + " characters of its id"));
-    }
-    return found;
   }
 }

@@ -1,7 +1,7 @@
 package hotline.cli.demo;
 
 import hotline.cli.print.Output.Tone;
-import hotline.cli.print.Plain;
+import hotline.cli.print.QuantityText;
 import hotline.cli.print.Table;
 import hotline.node.api.AssessmentWord;
 import hotline.node.api.CaseViews;
@@ -25,13 +25,13 @@ final class AccountsChapter implements Chapter {
       "No allowed shift cleared the flight that had to move: the terms allow too little.";
   private static final String DISSENT = "They allow enough. Such a flight can wait.";
 
-  private final Quarrel quarrel;
+  private final DemoIncident quarrel;
   private String claim = "";
   private List<String> facts = List.of();
   private String finding = "";
   private @Nullable Reply forNorth;
 
-  AccountsChapter(Quarrel quarrel) {
+  AccountsChapter(DemoIncident quarrel) {
     this.quarrel = quarrel;
   }
 
@@ -60,7 +60,7 @@ final class AccountsChapter implements Chapter {
             null,
             null);
     claim = demo.north().saidId("claim something", request);
-    Side south = demo.south();
+    DemoParty south = demo.south();
     quarrel.awaitExhibit(south, claim);
     south.mustSay("give its account", new IncidentRequest.Account(quarrel.incident(), OTHERWISE));
     assess(south, quarrel.volume(), "ACCEPTS", null);
@@ -68,7 +68,7 @@ final class AccountsChapter implements Chapter {
     assess(south, claim, "NO_FIRM_INFORMATION", null);
   }
 
-  private static void assess(Side side, String item, String word, @Nullable String reason) {
+  private static void assess(DemoParty side, String item, String word, @Nullable String reason) {
     side.mustSay(
         "assess what was brought",
         new FileRequest.Assess(item, RequestWords.read(AssessmentWord.class, word), reason));
@@ -85,25 +85,25 @@ final class AccountsChapter implements Chapter {
     demo.table(
         SideBySide.of(
             "North says",
-            List.of(Quarrel.account(seen, DemoNames.NORTH)),
+            List.of(DemoIncident.account(seen, DemoNames.NORTH)),
             "South says",
-            List.of(Quarrel.account(seen, DemoNames.SOUTH))));
+            List.of(DemoIncident.account(seen, DemoNames.SOUTH))));
     demo.say("What South holds of each thing that North brought:");
     Table table = new Table("entry", "North brought", "South says");
     for (String id : List.of(quarrel.volume(), quarrel.track(), claim)) {
-      CaseViews.Exhibit each = Quarrel.exhibit(seen, id);
+      CaseViews.Exhibit each = DemoIncident.exhibit(seen, id);
       CaseViews.View view = view(seen, id);
       table.row(
           Long.toString(each.by().index()),
           each.what().toString(),
-          Plain.words(view.word()) + (view.reason().isEmpty() ? "" : ": " + view.reason()));
+          QuantityText.words(view.word()) + (view.reason().isEmpty() ? "" : ": " + view.reason()));
     }
     demo.table(table);
   }
 
   /** What South holds of something that North brought. */
   private static CaseViews.View view(CaseViews.Incident incident, String id) {
-    return Quarrel.exhibit(incident, id).views().getFirst();
+    return DemoIncident.exhibit(incident, id).views().getFirst();
   }
 
   /** Two facts, each put by one side and signed by the other. */
@@ -123,7 +123,7 @@ final class AccountsChapter implements Chapter {
                 .formatted(
                     DemoNames.title(named.from()),
                     pass.conflict().reference(),
-                    Plain.time(named.signed()),
+                    QuantityText.time(named.signed()),
                     DemoNames.title(pass.conflict().toMove())));
     facts = List.of(declared, answered);
     sign(demo.south(), declared, null);
@@ -138,7 +138,7 @@ final class AccountsChapter implements Chapter {
     seen.agreed().forEach(each -> demo.more(each.words()));
   }
 
-  private String put(Side side, String words) {
+  private String put(DemoParty side, String words) {
     FileRequest.Fact request = new FileRequest.Fact(quarrel.incident(), words, List.of());
     return side.saidId("put a fact", request);
   }
@@ -162,7 +162,7 @@ final class AccountsChapter implements Chapter {
   }
 
   /** Signs what the other side has put, as soon as it is there. */
-  private void sign(Side side, String item, @Nullable String dissent) {
+  private void sign(DemoParty side, String item, @Nullable String dissent) {
     side.awaitIncident(
         "what is to be signed",
         quarrel.incident(),
@@ -191,12 +191,12 @@ final class AccountsChapter implements Chapter {
     boolean accounts = true;
     boolean views = true;
     boolean agreed = true;
-    for (Side side : demo.sides()) {
+    for (DemoParty side : demo.sides()) {
       CaseViews.Incident seen = quarrel.at(side);
-      String north = Quarrel.account(seen, DemoNames.NORTH);
+      String north = DemoIncident.account(seen, DemoNames.NORTH);
       accounts &=
           north.contains(quarrel.pass().apart())
-              && Quarrel.account(seen, DemoNames.SOUTH).equals(OTHERWISE);
+              && DemoIncident.account(seen, DemoNames.SOUTH).equals(OTHERWISE);
       views &=
           held(seen, quarrel.volume(), "ACCEPTS", "")
               && held(seen, quarrel.track(), "DISPUTES", DISPUTED)

@@ -2,7 +2,7 @@ package hotline.cli.demo;
 
 import hotline.cli.demo.DemoContext.Pair;
 import hotline.cli.print.Output.Tone;
-import hotline.cli.print.Plain;
+import hotline.cli.print.QuantityText;
 import hotline.node.api.AnswerWord;
 import hotline.node.api.MessageRequest;
 import hotline.node.api.NoticeRequest;
@@ -47,7 +47,7 @@ final class AmendmentsChapter implements Chapter {
     boolean more = true;
     while (more) {
       more = false;
-      for (Side side : demo.sides()) {
+      for (DemoParty side : demo.sides()) {
         more |= answerAll(demo, side);
         ConflictsChapter.settle(demo);
       }
@@ -57,10 +57,10 @@ final class AmendmentsChapter implements Chapter {
         ("%s moved by one shift each (WILCO); %s could not: from %s conflicts to %s, "
                 + "each of them shown UNABLE.")
             .formatted(
-                Plain.count(wilco, "notice"),
+                QuantityText.count(wilco, "notice"),
                 unableNotices,
-                Plain.count(conflicts),
-                Plain.count(left)));
+                QuantityText.count(conflicts),
+                QuantityText.count(left)));
   }
 
   /** What a side's officer makes of a notice that has to move. */
@@ -70,7 +70,7 @@ final class AmendmentsChapter implements Chapter {
    * A side's officer answers all conflicts that ask for it, a few at once: while the other side
    * does nothing, moving one notice does not matter to another of the same side.
    */
-  private boolean answerAll(DemoContext demo, Side side) {
+  private boolean answerAll(DemoContext demo, DemoParty side) {
     Map<String, List<Views.Conflict>> toMove = new LinkedHashMap<>();
     for (Views.Conflict each : side.line().conflicts(false)) {
       if (each.toBeAnsweredHere()) {
@@ -78,7 +78,7 @@ final class AmendmentsChapter implements Chapter {
       }
     }
     Map<String, Answered> answers = new ConcurrentHashMap<>();
-    try (Together together = new Together(AT_ONCE)) {
+    try (ParallelCalls together = new ParallelCalls(AT_ONCE)) {
       toMove.forEach((entity, conflicts) ->
           together.run(() -> answers.put(entity, answer(side, entity, conflicts))));
     }
@@ -87,14 +87,14 @@ final class AmendmentsChapter implements Chapter {
   }
 
   /** The answer to the first conflict that asks a side for one; empty if none does. */
-  static Optional<Answered> answerFirst(Side side) {
+  static Optional<Answered> answerFirst(DemoParty side) {
     return side.line().conflicts(false).stream()
         .filter(Views.Conflict::toBeAnsweredHere)
         .findFirst()
         .map(each -> answer(side, each.ownEntity(), List.of(each)));
   }
 
-  private static Answered answer(Side side, String entity, List<Views.Conflict> conflicts) {
+  private static Answered answer(DemoParty side, String entity, List<Views.Conflict> conflicts) {
     Optional<NoticeRequest.Shift> found = side.line().findShift(entity);
     if (found.isEmpty()) {
       for (Views.Conflict each : conflicts) {
@@ -118,9 +118,9 @@ final class AmendmentsChapter implements Chapter {
   }
 
   /** Keeps what was answered, and tells the first few. */
-  private void note(DemoContext demo, Side side, @Nullable Answered answered) {
+  private void note(DemoContext demo, DemoParty side, @Nullable Answered answered) {
     if (answered == null) {
-      throw new Failed(side.title() + " left a conflict unanswered.");
+      throw new DemoException(side.title() + " left a conflict unanswered.");
     }
     DemoFlight.ShiftBy by = answered.by();
     Views.Conflict first = answered.conflicts().getFirst();
@@ -133,7 +133,8 @@ final class AmendmentsChapter implements Chapter {
           "%s: UNABLE to %s, no allowed shift clears %s."
               .formatted(
                   side.title(),
-                  Plain.list(answered.conflicts().stream().map(Views.Conflict::reference).toList()),
+                  QuantityText.list(
+                      answered.conflicts().stream().map(Views.Conflict::reference).toList()),
                   first.ownReference()),
           Tone.CARE);
     } else {
@@ -160,7 +161,7 @@ final class AmendmentsChapter implements Chapter {
   public List<String> story(DemoContext demo) {
     return List.of(
         "Moving one flight solves %s. The %s that no move solves stay on both screens."
-            .formatted(Plain.count(conflicts - left), Plain.count(left)));
+            .formatted(QuantityText.count(conflicts - left), QuantityText.count(left)));
   }
 
   @Override

@@ -18,14 +18,14 @@ import java.util.zip.ZipInputStream;
 final class BundleChapter implements Chapter {
   private static final String VERIFY = "proof verify --root north=… --root south=…";
 
-  private final Quarrel quarrel;
+  private final DemoIncident quarrel;
   private final Setup setup;
   private final Path bundle;
-  private Program.Ran exported = new Program.Ran(1, "");
-  private volatile Program.Ran whole = new Program.Ran(1, "");
-  private volatile Program.Ran changed = new Program.Ran(0, "");
+  private ChildProgram.Ran exported = new ChildProgram.Ran(1, "");
+  private volatile ChildProgram.Ran whole = new ChildProgram.Ran(1, "");
+  private volatile ChildProgram.Ran changed = new ChildProgram.Ran(0, "");
 
-  BundleChapter(Quarrel quarrel, Setup setup, Path bundle) {
+  BundleChapter(DemoIncident quarrel, Setup setup, Path bundle) {
     this.quarrel = quarrel;
     this.setup = setup;
     this.bundle = bundle;
@@ -41,7 +41,7 @@ final class BundleChapter implements Chapter {
     SummaryChapter.awaitReceipts(demo);
     Path stranger = demo.scratch().resolve("stranger");
     exported =
-        Program.run(
+        ChildProgram.run(
             "incident",
             "export",
             "--data",
@@ -51,7 +51,7 @@ final class BundleChapter implements Chapter {
             quarrel.incident());
     demo.ran("incident export " + quarrel.incident(), exported);
     if (exported.code() != 0) {
-      throw new Failed("The incident could not be exported: " + exported.output());
+      throw new DemoException("The incident could not be exported: " + exported.output());
     }
     demo.say("A stranger, in an empty folder, has this file and two root keys:");
     int digit;
@@ -59,12 +59,12 @@ final class BundleChapter implements Chapter {
       Path copy = copyTo(stranger);
       Path other = copyTo(demo.scratch().resolve("forger"));
       digit = changeOneDigit(other);
-      try (Together both = new Together(2)) {
+      try (ParallelCalls both = new ParallelCalls(2)) {
         both.run(() -> whole = verify(copy));
         both.run(() -> changed = verify(other));
       }
     } catch (IOException failed) {
-      throw new Failed("Cannot copy the bundle: " + failed.getMessage(), failed);
+      throw new DemoException("Cannot copy the bundle: " + failed.getMessage(), failed);
     }
     demo.ran(VERIFY, whole);
     demo.say("In a copy someone changes one digit of North's track, its byte " + digit + ":");
@@ -75,13 +75,13 @@ final class BundleChapter implements Chapter {
     return Files.copy(bundle, Files.createDirectories(folder).resolve(bundle.getFileName()));
   }
 
-  private Program.Ran verify(Path file) {
+  private ChildProgram.Ran verify(Path file) {
     List<String> words = new ArrayList<>(List.of("proof", "verify", file.toString()));
     for (PartyFile each : setup.parties()) {
       String key = HexFormat.of().formatHex(each.root().encoded());
       words.addAll(List.of("--root", each.party() + "=" + key));
     }
-    return Program.runIn(file.resolveSibling(""), words);
+    return ChildProgram.runIn(file.resolveSibling(""), words);
   }
 
   /** Which byte of the track it was. */
@@ -128,7 +128,7 @@ final class BundleChapter implements Chapter {
 
   private boolean both(DemoContext demo, String report) {
     return List.of(DemoNames.NORTH, DemoNames.SOUTH).stream()
-        .map(party -> Quarrel.account(quarrel.at(demo.north()), party))
+        .map(party -> DemoIncident.account(quarrel.at(demo.north()), party))
         .allMatch(report::contains);
   }
 
@@ -141,7 +141,7 @@ final class BundleChapter implements Chapter {
         files.put(each.getName(), new String(zip.readAllBytes(), StandardCharsets.UTF_8));
       }
     } catch (IOException unreadable) {
-      throw new Failed("Cannot read the bundle: " + unreadable.getMessage(), unreadable);
+      throw new DemoException("Cannot read the bundle: " + unreadable.getMessage(), unreadable);
     }
     return files;
   }

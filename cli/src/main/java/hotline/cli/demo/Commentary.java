@@ -2,7 +2,7 @@ package hotline.cli.demo;
 
 import hotline.cli.print.Output;
 import hotline.cli.print.Output.Tone;
-import hotline.cli.print.Plain;
+import hotline.cli.print.QuantityText;
 import hotline.cli.print.Table;
 import java.time.Duration;
 import java.time.Instant;
@@ -83,7 +83,7 @@ final class Commentary {
       return;
     }
     pause(LINE);
-    print(Plain.time(Instant.now()) + "  " + text, tone);
+    print(QuantityText.time(Instant.now()) + "  " + text, tone);
   }
 
   /** More of what was said last. */
@@ -115,7 +115,7 @@ final class Commentary {
   private void print(String text, Tone tone) {
     output.line(text, tone);
     if (!output.isRead()) {
-      throw new Failed("Nobody reads on, so the demo ends here.");
+      throw new DemoException("Nobody reads on, so the demo ends here.");
     }
     printedNs = System.nanoTime();
   }
@@ -133,7 +133,7 @@ final class Commentary {
       Thread.sleep(Duration.ofNanos(leftNs));
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
-      throw new Failed("The demo was interrupted.", stopped);
+      throw new DemoException("The demo was interrupted.", stopped);
     }
   }
 }

@@ -2,7 +2,7 @@ package hotline.cli.demo;
 
 import hotline.airspace.Minima;
 import hotline.cli.demo.DemoContext.Pair;
-import hotline.cli.print.Plain;
+import hotline.cli.print.QuantityText;
 import hotline.cli.print.Table;
 import hotline.node.api.Certainty;
 import hotline.node.api.DisclosureDirection;
@@ -46,13 +46,13 @@ final class ConflictsChapter implements Chapter {
             .mapToLong(Views.Disclosure::opened)
             .sum();
     if (openedVolumes > 0) {
-      demo.more("North was opened " + Plain.count(openedVolumes, "volume") + " of South's.");
+      demo.more("North was opened " + QuantityText.count(openedVolumes, "volume") + " of South's.");
     }
     demo.say(
         "%s at North, %s at South. The %s soonest, as North's officer sees them:"
             .formatted(
-                Plain.count(atNorth.size(), "conflict"),
-                Plain.count(atSouth.size()),
+                QuantityText.count(atNorth.size(), "conflict"),
+                QuantityText.count(atSouth.size()),
                 Math.min(SHOWN, atNorth.size())));
     demo.table(table(atNorth.stream().limit(SHOWN).toList()));
   }
@@ -67,7 +67,7 @@ final class ConflictsChapter implements Chapter {
   static Settled settle(DemoContext demo) {
     Set<Pair> last = new HashSet<>();
     long[] since = {System.nanoTime()};
-    return Patience.until(
+    return Polling.until(
         "both sides know the same conflicts, exactly",
         Duration.ofMinutes(2),
         () -> {
@@ -89,7 +89,7 @@ final class ConflictsChapter implements Chapter {
         });
   }
 
-  static Set<Pair> pairs(DemoContext demo, Side seenBy, List<Views.Conflict> conflicts) {
+  static Set<Pair> pairs(DemoContext demo, DemoParty seenBy, List<Views.Conflict> conflicts) {
     Set<Pair> pairs = new HashSet<>();
     conflicts.forEach(conflict -> pairs.add(demo.pair(seenBy, conflict)));
     return pairs;
@@ -102,10 +102,14 @@ final class ConflictsChapter implements Chapter {
       table.row(
           conflict.ownReference(),
           conflict.otherReference(),
-          Plain.time(conflict.overlapStart()) + " to " + Plain.time(conflict.overlapEnd()),
-          Plain.time(conflict.closestAt()),
-          Plain.nauticalMiles(conflict.horizontalMm()) + ", " + Plain.feet(conflict.verticalFeet()),
-          place == null ? Plain.NOTHING : place.text().toString(),
+          QuantityText.time(conflict.overlapStart())
+              + " to "
+              + QuantityText.time(conflict.overlapEnd()),
+          QuantityText.time(conflict.closestAt()),
+          QuantityText.nauticalMiles(conflict.horizontalMm())
+              + ", "
+              + QuantityText.feet(conflict.verticalFeet()),
+          place == null ? QuantityText.NOTHING : place.text().toString(),
           DemoNames.title(conflict.toMove()));
     }
     return table;
@@ -115,7 +119,7 @@ final class ConflictsChapter implements Chapter {
   public List<String> story(DemoContext demo) {
     return List.of(
         "%s pairs of them would come too close. Officers on both sides move flights."
-            .formatted(Plain.count(atNorth.size())));
+            .formatted(QuantityText.count(atNorth.size())));
   }
 
   @Override
@@ -125,7 +129,7 @@ final class ConflictsChapter implements Chapter {
         pairs(demo, demo.north(), atNorth).containsAll(losses)
             && pairs(demo, demo.south(), atSouth).containsAll(losses),
         "the recorded tracks themselves: "
-            + Plain.count(losses.size())
+            + QuantityText.count(losses.size())
             + " pairs come inside the minima, all among the conflicts of both sides");
   }
 

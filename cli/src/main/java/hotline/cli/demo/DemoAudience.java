@@ -17,7 +17,7 @@ final class DemoAudience {
   private DemoAudience() {}
 
   /** Waits until both pages are open, Enter is pressed, or nobody comes. */
-  static void await(Commentary commentary, List<Side> sides) {
+  static void await(Commentary commentary, List<DemoParty> sides) {
     commentary.plain(
         "It begins when both are open, when you press Enter, or in "
             + AT_MOST.toSeconds()
@@ -34,12 +34,12 @@ final class DemoAudience {
       // Nobody can press Enter: it begins.
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
-      throw new Failed("The demo was interrupted.", stopped);
+      throw new DemoException("The demo was interrupted.", stopped);
     }
   }
 
   /** Whether a browser has used the link to a side's page: its node keeps such sessions. */
-  private static boolean isOpen(Side side) {
+  private static boolean isOpen(DemoParty side) {
     Path sessions = side.data().resolve("sessions.json");
     try {
       return Files.exists(sessions)

@@ -55,7 +55,7 @@ public final class DemoCommand implements Callable<Integer> {
         run.untilInterrupted();
       }
       return failed.isEmpty() ? 0 : 1;
-    } catch (Failed failed) {
+    } catch (DemoException failed) {
       spec.commandLine().getErr().println("hotline: " + failed.getMessage());
       spec.commandLine().getErr().flush();
       return 1;

@@ -12,13 +12,13 @@ import java.util.TreeMap;
 
 /** What every chapter needs: the two sides, the flights so far, and the commentary. */
 final class DemoContext {
-  private final Side north;
-  private final Side south;
+  private final DemoParty north;
+  private final DemoParty south;
   private final Commentary commentary;
   private final Path scratch;
   private final Map<String, Map<String, DemoFlight>> flights = new TreeMap<>();
 
-  DemoContext(Side north, Side south, Commentary commentary, Path scratch) {
+  DemoContext(DemoParty north, DemoParty south, Commentary commentary, Path scratch) {
     this.north = north;
     this.south = south;
     this.commentary = commentary;
@@ -27,23 +27,23 @@ final class DemoContext {
     flights.put(south.party(), new LinkedHashMap<>());
   }
 
-  Side north() {
+  DemoParty north() {
     return north;
   }
 
-  Side south() {
+  DemoParty south() {
     return south;
   }
 
-  List<Side> sides() {
+  List<DemoParty> sides() {
     return List.of(north, south);
   }
 
-  Side side(String party) {
+  DemoParty side(String party) {
     return party.equals(north.party()) ? north : south;
   }
 
-  Side other(Side side) {
+  DemoParty other(DemoParty side) {
     return side == north ? south : north;
   }
 
@@ -70,7 +70,7 @@ final class DemoContext {
   }
 
   /** A command of this program that was run, and all that it said. */
-  void ran(String command, Program.Ran ran) {
+  void ran(String command, ChildProgram.Ran ran) {
     say(
         "hotline %s: exit code %d".formatted(command, ran.code()),
         ran.code() == 0 ? Tone.GOOD : Tone.CARE);
@@ -83,7 +83,7 @@ final class DemoContext {
   }
 
   /** The flights of one side by the entity of their notice, in the order of declaration. */
-  Map<String, DemoFlight> flights(Side side) {
+  Map<String, DemoFlight> flights(DemoParty side) {
     return Optional.ofNullable(flights.get(side.party())).orElseThrow();
   }
 
@@ -91,7 +91,7 @@ final class DemoContext {
   record Pair(String north, String south) {}
 
   /** A conflict as a pair, North's notice first. */
-  Pair pair(Side seenBy, Views.Conflict conflict) {
+  Pair pair(DemoParty seenBy, Views.Conflict conflict) {
     return seenBy == north
         ? new Pair(conflict.ownEntity(), conflict.otherEntity())
         : new Pair(conflict.otherEntity(), conflict.ownEntity());

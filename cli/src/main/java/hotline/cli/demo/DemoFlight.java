@@ -1,6 +1,6 @@
 package hotline.cli.demo;
 
-import hotline.cli.print.Plain;
+import hotline.cli.print.QuantityText;
 import hotline.traffic.RecordedTrack;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +19,7 @@ record DemoFlight(RecordedTrack track, String entity, String category, @Nullable
     @Override
     public String toString() {
       if (feet != 0) {
-        return Plain.feet(Math.abs(feet)) + " " + (feet > 0 ? "higher" : "lower");
+        return QuantityText.feet(Math.abs(feet)) + " " + (feet > 0 ? "higher" : "lower");
       }
       return Math.abs(seconds) / 60 + " min " + (seconds > 0 ? "later" : "earlier");
     }

@@ -26,7 +26,7 @@ final class DemoRun implements AutoCloseable {
   private final CountDownLatch interrupted = new CountDownLatch(1);
 
   /** Guarded by itself. */
-  private final List<Side> sides = new ArrayList<>();
+  private final List<DemoParty> sides = new ArrayList<>();
 
   private DemoRun(Path folder, boolean temporary) {
     this.folder = folder;
@@ -52,13 +52,13 @@ final class DemoRun implements AutoCloseable {
       throws IOException {
     Setup setup = Setup.of(folder, Setup.Addresses.free(), receiver.address());
     start(DemoNames.NORTH, DemoNames.SOUTH);
-    Side north = side(DemoNames.NORTH);
-    Side south = side(DemoNames.SOUTH);
+    DemoParty north = side(DemoNames.NORTH);
+    DemoParty south = side(DemoNames.SOUTH);
     commentary.plain(
         "Two sides share the air over Switzerland and do not trust each other. Each runs its own");
     commentary.plain("server, here on your machine. Open both duty rooms and watch:");
     commentary.plain("");
-    for (Side side : List.of(north, south)) {
+    for (DemoParty side : List.of(north, south)) {
       commentary.plain("  %s  %s".formatted(side.title(), side.line().pageLink()));
     }
     commentary.plain("");
@@ -66,9 +66,9 @@ final class DemoRun implements AutoCloseable {
       DemoAudience.await(commentary, List.of(north, south));
     }
     DemoContext demo = new DemoContext(north, south, commentary, folder.resolve("scratch"));
-    Quarrel quarrel = new Quarrel();
+    DemoIncident quarrel = new DemoIncident();
     Path bundle = folder.resolve(BUNDLE);
-    return new Director(demo)
+    return new ChapterRunner(demo)
         .play(
             List.of(
                 new TermsChapter(setup),
@@ -90,21 +90,21 @@ final class DemoRun implements AutoCloseable {
 
   /** Starts the nodes at the same time. */
   private void start(String... parties) {
-    try (Together together = new Together(parties.length)) {
+    try (ParallelCalls together = new ParallelCalls(parties.length)) {
       for (String party : parties) {
-        together.run(() -> keep(Side.start(party, folder.resolve(party))));
+        together.run(() -> keep(DemoParty.start(party, folder.resolve(party))));
       }
     }
   }
 
-  private Side side(String party) {
+  private DemoParty side(String party) {
     synchronized (sides) {
       return sides.stream().filter(side -> side.party().equals(party)).findFirst().orElseThrow();
     }
   }
 
   /** Closes {@code side} when this is closed. */
-  Side keep(Side side) {
+  DemoParty keep(DemoParty side) {
     synchronized (sides) {
       sides.add(side);
     }
@@ -132,7 +132,7 @@ final class DemoRun implements AutoCloseable {
 
   private void clear() {
     synchronized (sides) {
-      sides.parallelStream().forEach(Side::close);
+      sides.parallelStream().forEach(DemoParty::close);
       sides.clear();
       removeFolder(temporary ? folder : folder.resolve("scratch"));
     }

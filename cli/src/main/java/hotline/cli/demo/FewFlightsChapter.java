@@ -1,6 +1,6 @@
 package hotline.cli.demo;
 
-import hotline.cli.print.Plain;
+import hotline.cli.print.QuantityText;
 import hotline.node.api.Views;
 import hotline.traffic.RecordedTrack;
 import java.time.Duration;
@@ -45,7 +45,7 @@ final class FewFlightsChapter implements Chapter {
   public void play(DemoContext demo) {
     Instant begin = Instant.now().plus(AHEAD).truncatedTo(ChronoUnit.MINUTES);
     SwissHours recording = SwissHours.read();
-    for (Side side : demo.sides()) {
+    for (DemoParty side : demo.sides()) {
       List<RecordedTrack> all = recording.tracks(side.party(), begin);
       for (String callsign : (side == demo.north() ? NORTH : SOUTH)) {
         all.stream()
@@ -53,7 +53,7 @@ final class FewFlightsChapter implements Chapter {
             .findFirst()
             .ifPresent(track -> declare(side, track));
       }
-      demo.say("%s declares %s.".formatted(side.title(), Plain.list(own(side))));
+      demo.say("%s declares %s.".formatted(side.title(), QuantityText.list(own(side))));
     }
     Views.Conflict conflict = ConflictsChapter.settle(demo).south().getFirst();
     met = new TreeSet<>(List.of(name(conflict.ownEntity()), name(conflict.otherEntity())));
@@ -62,15 +62,15 @@ final class FewFlightsChapter implements Chapter {
             .formatted(
                 name(conflict.otherEntity()),
                 name(conflict.ownEntity()),
-                Plain.nauticalMiles(conflict.horizontalMm()),
-                Plain.time(conflict.closestAt()),
+                QuantityText.nauticalMiles(conflict.horizontalMm()),
+                QuantityText.time(conflict.closestAt()),
                 where(conflict.place()));
     demo.say(meeting);
     demo.commentary().pause(Duration.ofSeconds(3));
-    Side mover = demo.side(conflict.toMove());
+    DemoParty mover = demo.side(conflict.toMove());
     AmendmentsChapter.Answered answered =
         AmendmentsChapter.answerFirst(mover)
-            .orElseThrow(() -> new Failed(mover.title() + " was not asked to move."));
+            .orElseThrow(() -> new DemoException(mover.title() + " was not asked to move."));
     left = ConflictsChapter.settle(demo).north().size();
     moved = answered.by() != null;
     moves = "%s's officer moves its flight %s: solved.".formatted(mover.title(), answered.by());
@@ -78,12 +78,12 @@ final class FewFlightsChapter implements Chapter {
   }
 
   /** Declares a flight; it is said again if the other side declared in the same cells meanwhile. */
-  private void declare(Side side, RecordedTrack track) {
+  private void declare(DemoParty side, RecordedTrack track) {
     NoticesChapter.declare(side, track);
     callsigns.put(side.entityOf(NoticesChapter.label(track)), track.callsign());
   }
 
-  private List<String> own(Side side) {
+  private List<String> own(DemoParty side) {
     return side.line().notices(false).stream()
         .filter(Views.Notice::own)
         .map(each -> name(each.entity()))
@@ -105,7 +105,7 @@ final class FewFlightsChapter implements Chapter {
     int eighth = Math.floorMod(Math.round(bearing / 45_000f), COMPASS.size());
     return "%s %s of %s"
         .formatted(
-            Plain.nauticalMiles(place.distanceMm()),
+            QuantityText.nauticalMiles(place.distanceMm()),
             COMPASS.get(eighth),
             DemoNames.title(String.valueOf(place.referencePoint())));
   }

@@ -1,7 +1,7 @@
 package hotline.cli.demo;
 
 import hotline.cli.print.Output.Tone;
-import hotline.cli.print.Plain;
+import hotline.cli.print.QuantityText;
 import hotline.line.terms.TermsDefaults;
 import hotline.node.api.CaseRequest;
 import hotline.node.api.CaseViews;
@@ -26,7 +26,7 @@ final class GroupChapter implements Chapter {
   private static final String NARROW =
       "Before a flight that was answered UNABLE begins, both supervisors speak.";
 
-  private final Quarrel quarrel;
+  private final DemoIncident quarrel;
   private String file = "";
   private String wide = "";
   private String narrow = "";
@@ -34,7 +34,7 @@ final class GroupChapter implements Chapter {
   private Instant next = Instant.EPOCH;
   private @Nullable Reply afterVeto;
 
-  GroupChapter(Quarrel quarrel) {
+  GroupChapter(DemoIncident quarrel) {
     this.quarrel = quarrel;
   }
 
@@ -107,7 +107,8 @@ final class GroupChapter implements Chapter {
     return "%s [signed by %s]"
         .formatted(
             words,
-            Plain.list(AccountsChapter.signers(motion).stream().map(DemoNames::title).toList()));
+            QuantityText.list(
+                AccountsChapter.signers(motion).stream().map(DemoNames::title).toList()));
   }
 
   /** North proposes something; South sees it. */
@@ -139,7 +140,7 @@ final class GroupChapter implements Chapter {
         "South writes the minutes, North signs them: \""
             + seen.minutes().getFirst().words()
             + "\"");
-    demo.more("They meet again: " + Plain.time(seen.next(), Instant.now()) + ".");
+    demo.more("They meet again: " + QuantityText.time(seen.next(), Instant.now()) + ".");
   }
 
   private static Optional<CaseViews.Motion> motion(
@@ -160,7 +161,7 @@ final class GroupChapter implements Chapter {
     boolean vetoed = true;
     boolean agreed = true;
     boolean signed = true;
-    for (Side side : demo.sides()) {
+    for (DemoParty side : demo.sides()) {
       CaseViews.Case seen = side.line().caseOf(file).orElseThrow();
       vetoed &=
           motion(seen.differing(), wide, "VETOED")

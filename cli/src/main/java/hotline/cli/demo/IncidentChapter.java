@@ -1,7 +1,7 @@
 package hotline.cli.demo;
 
 import hotline.cli.print.Output.Tone;
-import hotline.cli.print.Plain;
+import hotline.cli.print.QuantityText;
 import hotline.cli.print.Table;
 import hotline.line.body.Kind;
 import hotline.line.commitment.ExactVolume;
@@ -23,11 +23,11 @@ import org.jspecify.annotations.Nullable;
 
 /** North opens an incident on the closest pass, and in it one volume and a track of its own. */
 final class IncidentChapter implements Chapter {
-  private final Quarrel quarrel;
+  private final DemoIncident quarrel;
   private Optional<Views.Entry> committed = Optional.empty();
   private @Nullable Reply changedCopy;
 
-  IncidentChapter(Quarrel quarrel) {
+  IncidentChapter(DemoIncident quarrel) {
     this.quarrel = quarrel;
   }
 
@@ -42,7 +42,10 @@ final class IncidentChapter implements Chapter {
     demo.say(
         "Of all pairs of flights %s and %s pass closest: %s apart at %s."
             .formatted(
-                pass.northReference(), pass.southReference(), pass.apart(), Plain.time(pass.at())));
+                pass.northReference(),
+                pass.southReference(),
+                pass.apart(),
+                QuantityText.time(pass.at())));
     demo.more(
         ("%s had answered UNABLE (%s). The flights are still ahead; from here on they "
                 + "count as flown.")
@@ -62,7 +65,7 @@ final class IncidentChapter implements Chapter {
             null,
             null,
             "They passed %s apart at %s. Both sides had been told."
-                .formatted(pass.apart(), Plain.time(pass.at())),
+                .formatted(pass.apart(), QuantityText.time(pass.at())),
             List.of(
                 pass.northReference(),
                 pass.southReference(),
@@ -73,9 +76,11 @@ final class IncidentChapter implements Chapter {
     demo.say("North opens incident " + seen.reference() + ". South's officer sees:");
     Table table = new Table("event", "entered", "where", "about");
     table.row(
-        Plain.time(seen.from()) + " to " + Plain.time(seen.to()),
-        Plain.time(seen.by().said()),
-        Optional.ofNullable(seen.place()).map(at -> at.text().toString()).orElse(Plain.NOTHING),
+        QuantityText.time(seen.from()) + " to " + QuantityText.time(seen.to()),
+        QuantityText.time(seen.by().said()),
+        Optional.ofNullable(seen.place())
+            .map(at -> at.text().toString())
+            .orElse(QuantityText.NOTHING),
         pass.northReference() + ", " + pass.southReference());
     demo.table(table);
   }
@@ -100,8 +105,8 @@ final class IncidentChapter implements Chapter {
                 notice.volumes().size(),
                 notice.reference(),
                 exact.band().text(),
-                Plain.time(exact.start()),
-                Plain.time(exact.end())));
+                QuantityText.time(exact.start()),
+                QuantityText.time(exact.end())));
     boolean same = shown.holds() == DisclosureCheck.HOLDS;
     demo.say(
         "South's node: "
@@ -109,9 +114,9 @@ final class IncidentChapter implements Chapter {
                 ? "it is what North committed to in entry "
                     + entry.index()
                     + " at "
-                    + Plain.time(shown.sealedAt())
+                    + QuantityText.time(shown.sealedAt())
                     + "."
-                : Plain.words(String.valueOf(shown.holds())) + ": " + shown.why()),
+                : QuantityText.words(String.valueOf(shown.holds())) + ": " + shown.why()),
         same ? Tone.GOOD : Tone.BAD);
   }
 
@@ -125,27 +130,28 @@ final class IncidentChapter implements Chapter {
         .orElseThrow();
   }
 
-  private static Views.Entry entryOf(Side side, String id) {
+  private static Views.Entry entryOf(DemoParty side, String id) {
     return WholeRecord.entries(side).stream()
         .filter(each -> each.id().equals(id))
         .findFirst()
-        .orElseThrow(() -> new Failed("%s has no entry %s.".formatted(side.title(), id)));
+        .orElseThrow(() -> new DemoException("%s has no entry %s.".formatted(side.title(), id)));
   }
 
   /** The entry of a side's own record that declares a notice as it is now. */
-  private static Views.Entry declaring(Side side, Views.Notice notice) {
+  private static Views.Entry declaring(DemoParty side, Views.Notice notice) {
     return WholeRecord.entries(side).stream()
         .filter(each -> each.kind().equals(Kind.NOTICE.word()))
         .filter(each -> each.party().equals(notice.party()))
         .filter(each -> each.signed().equals(notice.delivery().sent()))
         .findFirst()
-        .orElseThrow(() -> new Failed("%s has no %s.".formatted(side.title(), notice.reference())));
+        .orElseThrow(
+            () -> new DemoException("%s has no %s.".formatted(side.title(), notice.reference())));
   }
 
   private void handOverTrack(DemoContext demo, NearPass pass) {
     byte[] file = TrackFile.csv(pass.track());
     String digest = TrackFile.sha256(file);
-    Side north = demo.north();
+    DemoParty north = demo.north();
     IncidentRequest.Seal seal =
         new IncidentRequest.Seal(
             SealedSort.TRACK,
@@ -165,7 +171,7 @@ final class IncidentChapter implements Chapter {
     demo.say(
         ("North seals its own track, a CSV file of %s bytes; the record has only its "
                 + "SHA-256 %s.")
-            .formatted(Plain.count(file.length), Plain.shortId(digest)));
+            .formatted(QuantityText.count(file.length), QuantityText.shortId(digest)));
     byte[] changed = file.clone();
     changed[TrackFile.aDigit(changed)] ^= 1;
     Reply other = demo.south().line().say(new IncidentRequest.KeepSealed(changed));
@@ -188,7 +194,7 @@ final class IncidentChapter implements Chapter {
     boolean sameAtBoth = true;
     boolean volumeHolds = true;
     boolean trackHolds = true;
-    for (Side side : demo.sides()) {
+    for (DemoParty side : demo.sides()) {
       CaseViews.Incident seen = quarrel.at(side);
       sameAtBoth &=
           seen.from().equals(pass.from())
@@ -198,8 +204,8 @@ final class IncidentChapter implements Chapter {
               && there(seen.place(), pass.place())
               && aboutBoth(seen, pass)
               && unableTo(demo, side, pass);
-      volumeHolds &= isTheVolume(Quarrel.exhibit(seen, quarrel.volume()), pass);
-      trackHolds &= Quarrel.exhibit(seen, quarrel.track()).holds() == DisclosureCheck.HOLDS;
+      volumeHolds &= isTheVolume(DemoIncident.exhibit(seen, quarrel.volume()), pass);
+      trackHolds &= DemoIncident.exhibit(seen, quarrel.track()).holds() == DisclosureCheck.HOLDS;
     }
     checks.that(
         pass.measuresSo(),
@@ -228,7 +234,7 @@ final class IncidentChapter implements Chapter {
     return seen.refers().stream().limit(2).toList().equals(both);
   }
 
-  private static boolean unableTo(DemoContext demo, Side side, NearPass pass) {
+  private static boolean unableTo(DemoContext demo, DemoParty side, NearPass pass) {
     DemoContext.Pair pair = new DemoContext.Pair(pass.north().entity(), pass.south().entity());
     return side.line().conflicts(false).stream()
         .anyMatch(

@@ -1,7 +1,7 @@
 package hotline.cli.demo;
 
 import hotline.cli.check.PublicCopy;
-import hotline.cli.print.Plain;
+import hotline.cli.print.QuantityText;
 import hotline.line.body.Body;
 import hotline.line.body.IncidentBody;
 import hotline.line.body.Kind;
@@ -36,13 +36,13 @@ import java.util.stream.Stream;
  * North's other history, because it stops at it, as it should.
  */
 final class LiarsChapter implements Chapter {
-  private static final Program.Ran NOT_RUN = new Program.Ran(-1, "");
+  private static final ChildProgram.Ran NOT_RUN = new ChildProgram.Ran(-1, "");
   private static final String NOWHERE = "http://127.0.0.1:9";
 
   private static final Duration AT_MOST = Duration.ofSeconds(30);
 
-  private final AtomicReference<Program.Ran> rewritten = new AtomicReference<>(NOT_RUN);
-  private final AtomicReference<Program.Ran> twoHistories = new AtomicReference<>(NOT_RUN);
+  private final AtomicReference<ChildProgram.Ran> rewritten = new AtomicReference<>(NOT_RUN);
+  private final AtomicReference<ChildProgram.Ran> twoHistories = new AtomicReference<>(NOT_RUN);
   private int answerToSouth;
   private int answerToNorth;
 
@@ -59,7 +59,7 @@ final class LiarsChapter implements Chapter {
       Files.createDirectories(copy);
       Path terms = Files.write(demo.scratch().resolve("terms.cbor"), terms(demo));
       Views.Entry old = account(demo);
-      try (Together both = new Together(2)) {
+      try (ParallelCalls both = new ParallelCalls(2)) {
         both.run(() -> started.set(copyOfSouth(demo, copy)));
         both.run(() -> southRewrites(demo, http, old));
       }
@@ -67,14 +67,14 @@ final class LiarsChapter implements Chapter {
       try (node) {
         northShowsAnother(demo, http, node, old.index() + 1);
       }
-      try (Together both = new Together(2)) {
+      try (ParallelCalls both = new ParallelCalls(2)) {
         both.run(() -> rewritten.set(judge(demo.north().data(), "double-used", terms)));
         both.run(() -> twoHistories.set(judge(copy, "two-histories", terms)));
       }
     } catch (IOException failed) {
-      throw new Failed("Cannot play the liars: " + failed.getMessage(), failed);
+      throw new DemoException("Cannot play the liars: " + failed.getMessage(), failed);
     }
-    for (Program.Ran ran : List.of(rewritten.get(), twoHistories.get())) {
+    for (ChildProgram.Ran ran : List.of(rewritten.get(), twoHistories.get())) {
       demo.ran("proof verify --genesis … --terms … accusation", ran);
     }
   }
@@ -85,7 +85,7 @@ final class LiarsChapter implements Chapter {
         .map(TermsViews.Terms::hash)
         .findFirst()
         .flatMap(hash -> demo.north().line().termsBytes(hash))
-        .orElseThrow(() -> new Failed("No terms are in force."));
+        .orElseThrow(() -> new DemoException("No terms are in force."));
   }
 
   /** South's account of the incident. */
@@ -94,7 +94,7 @@ final class LiarsChapter implements Chapter {
         .filter(each -> each.kind().equals(Kind.ACCOUNT.word()))
         .filter(each -> each.party().equals(demo.south().party()))
         .findFirst()
-        .orElseThrow(() -> new Failed("South has given no account."));
+        .orElseThrow(() -> new DemoException("South has given no account."));
   }
 
   /** South's number, South's key, other words. */
@@ -103,7 +103,7 @@ final class LiarsChapter implements Chapter {
     if (!(Statements.parse(bytes) instanceof Statement statement)
         || !(Body.decode(Kind.ACCOUNT, statement.content())
             instanceof Decoded.Value<Body>(IncidentBody.Account account))) {
-      throw new Failed("Entry " + old.index() + " is no account.");
+      throw new DemoException("Entry " + old.index() + " is no account.");
     }
     var other = new IncidentBody.Account(account.incident(), "We were never there.");
     answerToSouth =
@@ -128,7 +128,7 @@ final class LiarsChapter implements Chapter {
     demo.say(
         ("North signs another history of the first %s entries and shows it to a copy of "
                 + "South's node, which refuses it (%s) and stops.")
-            .formatted(Plain.count(size), answerToNorth));
+            .formatted(QuantityText.count(size), answerToNorth));
   }
 
   /** South's node once more, on a copy of its data, which hears of nobody but who calls it. */
@@ -145,7 +145,7 @@ final class LiarsChapter implements Chapter {
           .with("follow", NOWHERE)
           .writeIfAbsent(copy);
     } catch (IOException failed) {
-      throw new Failed("Cannot copy South's data: " + failed.getMessage(), failed);
+      throw new DemoException("Cannot copy South's data: " + failed.getMessage(), failed);
     }
     return NodeProcess.start(demo.south().party(), copy);
   }
@@ -158,11 +158,11 @@ final class LiarsChapter implements Chapter {
     }
   }
 
-  private static PartyKeys keys(Side side) {
+  private static PartyKeys keys(DemoParty side) {
     try {
       return PartyKeys.open(side.data().resolve("keys"), new SecureRandom());
     } catch (IOException unreadable) {
-      throw new Failed("Cannot read the keys of " + side.title() + ".", unreadable);
+      throw new DemoException("Cannot read the keys of " + side.title() + ".", unreadable);
     }
   }
 
@@ -170,7 +170,7 @@ final class LiarsChapter implements Chapter {
     try {
       return Files.readString(data.resolve("api.url")).strip();
     } catch (IOException unreadable) {
-      throw new Failed("The node left no address.", unreadable);
+      throw new DemoException("The node left no address.", unreadable);
     }
   }
 
@@ -185,22 +185,22 @@ final class LiarsChapter implements Chapter {
               BodyHandlers.discarding())
           .statusCode();
     } catch (IOException failed) {
-      throw new Failed("Cannot call %s: %s".formatted(address, failed.getMessage()), failed);
+      throw new DemoException("Cannot call %s: %s".formatted(address, failed.getMessage()), failed);
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
-      throw new Failed("The demo was interrupted.", stopped);
+      throw new DemoException("The demo was interrupted.", stopped);
     }
   }
 
   /** Somebody else's computer, which has the genesis, the terms, and the file. */
-  private static Program.Ran judge(Path data, String wrong, Path terms) {
+  private static ChildProgram.Ran judge(Path data, String wrong, Path terms) {
     try (Stream<Path> all = Files.list(data.resolve("evidence"))) {
       Path accusation =
           all.filter(each -> each.getFileName().toString().startsWith(wrong))
               .map(each -> each.resolve("accusation"))
               .findFirst()
-              .orElseThrow(() -> new Failed("No evidence of " + wrong + " is kept."));
-      return Program.run(
+              .orElseThrow(() -> new DemoException("No evidence of " + wrong + " is kept."));
+      return ChildProgram.run(
           "proof",
           "verify",
           "--genesis",
@@ -209,7 +209,7 @@ final class LiarsChapter implements Chapter {
           terms.toString(),
           accusation.toString());
     } catch (IOException none) {
-      throw new Failed("No evidence is kept in " + data + ".", none);
+      throw new DemoException("No evidence is kept in " + data + ".", none);
     }
   }
 

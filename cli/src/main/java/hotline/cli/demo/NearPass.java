@@ -4,7 +4,7 @@ import hotline.airspace.Minima;
 import hotline.airspace.Position;
 import hotline.airspace.typed.TypedPosition;
 import hotline.cli.demo.DemoContext.Pair;
-import hotline.cli.print.Plain;
+import hotline.cli.print.QuantityText;
 import hotline.node.api.Views;
 import hotline.traffic.Loss;
 import hotline.traffic.LossSearch;
@@ -50,7 +50,7 @@ record NearPass(DemoFlight north, DemoFlight south, Loss loss, Views.Conflict co
               : Stream.of(new NearPass(one, other, loss, conflict));
         })
         .findFirst()
-        .orElseThrow(() -> new Failed("No two flights come inside the minima."));
+        .orElseThrow(() -> new DemoException("No two flights come inside the minima."));
   }
 
   /** How close a pass is, in minima: the larger of the two parts. */
@@ -87,9 +87,9 @@ record NearPass(DemoFlight north, DemoFlight south, Loss loss, Views.Conflict co
 
   /** How far they were apart then, across and in height. */
   String apart() {
-    return Plain.nauticalMiles(loss.horizontalMm())
+    return QuantityText.nauticalMiles(loss.horizontalMm())
         + " and "
-        + Plain.feet(Math.abs(loss.verticalFt()));
+        + QuantityText.feet(Math.abs(loss.verticalFt()));
   }
 
   /** Where North's flight was then. */

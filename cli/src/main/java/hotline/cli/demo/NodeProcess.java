@@ -35,14 +35,14 @@ final class NodeProcess implements Closeable {
   /** Starts {@code hotline up} on {@code data}, which has its settings; its log lies beside it. */
   static NodeProcess start(String party, Path data) {
     Path log = data.resolveSibling(party + ".log");
-    List<String> command = Program.command();
+    List<String> command = ChildProgram.command();
     command.addAll(List.of("up", "--data", data.toString(), "--until-input-ends"));
     try {
       Process process =
           new ProcessBuilder(command).redirectError(Redirect.to(log.toFile())).start();
       return awaitReady(party, process, log);
     } catch (IOException failed) {
-      throw new Failed(
+      throw new DemoException(
           "Cannot start a node for %s: %s".formatted(party, failed.getMessage()), failed);
     }
   }
@@ -61,7 +61,7 @@ final class NodeProcess implements Closeable {
       }
     }
     process.destroyForcibly();
-    throw new Failed("The node of %s did not start: %s".formatted(party, end(log)));
+    throw new DemoException("The node of %s did not start: %s".formatted(party, end(log)));
   }
 
   private static void leave(String line) {

@@ -1,6 +1,6 @@
 package hotline.cli.demo;
 
-import hotline.cli.print.Plain;
+import hotline.cli.print.QuantityText;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.planning.TrackNotices;
 import hotline.line.terms.TermsDefaults;
@@ -44,14 +44,15 @@ final class NoticesChapter implements Chapter {
     Instant begin =
         Instant.now().plus(AHEAD).plus(Duration.ofMinutes(1)).truncatedTo(ChronoUnit.MINUTES);
     demo.say("Real traffic over Switzerland, recorded by the OpenSky Network on 1 August 2018:");
-    for (Side side : demo.sides()) {
+    for (DemoParty side : demo.sides()) {
       demo.more(
           "%s flies what was recorded from %s on;"
-              .formatted(side.title(), Plain.time(SwissHours.hour(side.party()))));
+              .formatted(side.title(), QuantityText.time(SwissHours.hour(side.party()))));
     }
-    demo.more("both hours are moved to begin at " + Plain.time(begin) + ", over each other.");
+    demo.more(
+        "both hours are moved to begin at " + QuantityText.time(begin) + ", over each other.");
     SwissHours recording = SwissHours.read();
-    Map<Side, List<RecordedTrack>> tracks = new LinkedHashMap<>();
+    Map<DemoParty, List<RecordedTrack>> tracks = new LinkedHashMap<>();
     demo.sides().forEach(side -> tracks.put(side, recording.tracks(side.party(), begin)));
     demo.commentary()
         .step(
@@ -62,7 +63,7 @@ final class NoticesChapter implements Chapter {
       declared.put(side.party(), flown.size());
       remember(demo, side, flown);
     });
-    for (Side side : demo.sides()) {
+    for (DemoParty side : demo.sides()) {
       int volumes =
           side.line().notices(false).stream()
               .filter(Views.Notice::own)
@@ -73,8 +74,8 @@ final class NoticesChapter implements Chapter {
                   + "commitment, nothing finer.")
               .formatted(
                   side.title(),
-                  Plain.count(demo.flights(side).size(), "flight"),
-                  Plain.count(volumes)));
+                  QuantityText.count(demo.flights(side).size(), "flight"),
+                  QuantityText.count(volumes)));
     }
     awaitAll(demo);
   }
@@ -83,19 +84,20 @@ final class NoticesChapter implements Chapter {
    * A batch of one side, then one of the other, until all stand in the record: what is declared
    * while the other side declares in the same cells is stale, and has to be said again.
    */
-  private static void declareInTurns(DemoContext demo, Map<Side, List<RecordedTrack>> waiting) {
+  private static void declareInTurns(
+      DemoContext demo, Map<DemoParty, List<RecordedTrack>> waiting) {
     for (int batch = 0; !waiting.values().stream().allMatch(List::isEmpty); batch++) {
       if (batch > BATCHES_MAX) {
-        throw new Failed("Some flights were refused again and again.");
+        throw new DemoException("Some flights were refused again and again.");
       }
-      for (Side side : demo.sides()) {
+      for (DemoParty side : demo.sides()) {
         Set<String> known = labels(side);
         List<RecordedTrack> left =
             waiting.getOrDefault(side, List.of()).stream()
                 .filter(track -> !known.contains(label(track)))
                 .toList();
         waiting.put(side, left);
-        try (Together together = new Together(AT_ONCE)) {
+        try (ParallelCalls together = new ParallelCalls(AT_ONCE)) {
           left.stream().limit(BATCH).forEach(track -> together.run(() -> declare(side, track)));
         }
         awaitSettled(demo, side);
@@ -103,7 +105,7 @@ final class NoticesChapter implements Chapter {
     }
   }
 
-  private static Set<String> labels(Side side) {
+  private static Set<String> labels(DemoParty side) {
     Set<String> labels = new HashSet<>();
     for (Views.Notice notice : side.line().notices(false)) {
       if (notice.own() && notice.label() != null) {
@@ -114,8 +116,8 @@ final class NoticesChapter implements Chapter {
   }
 
   /** Waits until nothing of a side waits any more and the other side's record is as long. */
-  private static void awaitSettled(DemoContext demo, Side side) {
-    Patience.until(
+  private static void awaitSettled(DemoContext demo, DemoParty side) {
+    Polling.until(
         side.title() + "'s notices are in both records",
         () -> {
           Views.Line own = side.line().line();
@@ -125,7 +127,7 @@ final class NoticesChapter implements Chapter {
   }
 
   /** What was flown before is over. */
-  private static void endAll(Side side) {
+  private static void endAll(DemoParty side) {
     for (Views.Notice notice : side.line().notices(false)) {
       if (notice.own()) {
         side.mustSay(
@@ -134,13 +136,13 @@ final class NoticesChapter implements Chapter {
     }
   }
 
-  static void declare(Side side, RecordedTrack track) {
+  static void declare(DemoParty side, RecordedTrack track) {
     NoticeRequest.Declare notice =
         new NoticeRequest.Declare(
             null, DemoNames.TRANSIT, label(track), AsTyped.volumes(volumes(track)), null);
     Reply reply = side.line().say(notice);
     if (!reply.done() && !reply.code().equals("stale")) {
-      throw new Failed(side.title() + " could not declare a flight: " + reply.sentence());
+      throw new DemoException(side.title() + " could not declare a flight: " + reply.sentence());
     }
   }
 
@@ -149,11 +151,11 @@ final class NoticesChapter implements Chapter {
     return track.callsign() + " " + track.aircraft();
   }
 
-  private static void remember(DemoContext demo, Side side, List<RecordedTrack> tracks) {
+  private static void remember(DemoContext demo, DemoParty side, List<RecordedTrack> tracks) {
     Map<String, RecordedTrack> byLabel = new HashMap<>();
     tracks.forEach(track -> byLabel.put(label(track), track));
     List<Views.Notice> own =
-        Patience.until(
+        Polling.until(
             side.title() + ": all its notices are recorded",
             () ->
                 Optional.of(side.line().notices(false).stream().filter(Views.Notice::own).toList())
@@ -169,18 +171,18 @@ final class NoticesChapter implements Chapter {
   static List<ExactVolume> volumes(RecordedTrack track) {
     var path =
         TrackNotices.path(track)
-            .orElseThrow(() -> new Failed(track.callsign() + " has one point: no flight."));
+            .orElseThrow(() -> new DemoException(track.callsign() + " has one point: no flight."));
     return switch (TrackNotices.volumes(
         path, TermsDefaults.SEPARATION, TermsDefaults.PLANNING, TermsDefaults.LIMITS)) {
       case TrackNotices.Result.Volumes(var volumes) -> volumes;
-      case TrackNotices.Result.Refused refused -> throw new Failed(refused.sentence());
+      case TrackNotices.Result.Refused refused -> throw new DemoException(refused.sentence());
     };
   }
 
   private static void awaitAll(DemoContext demo) {
     int all = demo.sides().stream().mapToInt(side -> demo.flights(side).size()).sum();
-    for (Side side : demo.sides()) {
-      Patience.until(
+    for (DemoParty side : demo.sides()) {
+      Polling.until(
           side.title() + " sees all notices", () -> side.line().notices(false).size() == all);
     }
   }
@@ -189,7 +191,7 @@ final class NoticesChapter implements Chapter {
   public void check(DemoContext demo, DemoChecks checks) {
     boolean everyFlight = true;
     boolean coarse = true;
-    for (Side side : demo.sides()) {
+    for (DemoParty side : demo.sides()) {
       everyFlight &=
           demo.flights(side).size() == Optional.ofNullable(declared.get(side.party())).orElse(-1);
       for (Views.Notice notice : demo.other(side).line().notices(false)) {

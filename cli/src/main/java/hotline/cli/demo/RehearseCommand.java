@@ -37,15 +37,15 @@ public final class RehearseCommand implements Callable<Integer> {
     Path folder = Files.createTempDirectory("hotline-rehearsal-");
     try (DemoRun run = DemoRun.open(folder, true)) {
       Setup setup = Setup.of(folder, Setup.Addresses.free(), null);
-      Side north = run.keep(inProcess(folder, DemoNames.NORTH));
-      Side south = run.keep(inProcess(folder, DemoNames.SOUTH));
+      DemoParty north = run.keep(inProcess(folder, DemoNames.NORTH));
+      DemoParty south = run.keep(inProcess(folder, DemoNames.SOUTH));
       Commentary silent =
           new Commentary(new Output(new PrintWriter(Writer.nullWriter()), false), true, false);
       DemoContext demo = new DemoContext(north, south, silent, folder.resolve("scratch"));
       new TermsChapter(setup).play(demo);
       north.mustSay(
           "declare", SuspensionChapter.circle(DemoNames.PATROL, SuspensionChapter.INSIDE, 60));
-      Alarm.press(demo, south, null).acceptAndAnswer("ROGER", "Heard.");
+      TimedStop.press(demo, south, null).acceptAndAnswer("ROGER", "Heard.");
       south.line().conflicts(true);
       pages(north.line());
       pages(south.line());
@@ -54,11 +54,11 @@ public final class RehearseCommand implements Callable<Integer> {
     return 0;
   }
 
-  private static Side inProcess(Path folder, String party) throws IOException {
+  private static DemoParty inProcess(Path folder, String party) throws IOException {
     Path data = folder.resolve(party);
     Node node = Node.start(NodeConfigFile.in(data).complete(data), Console::new);
     URI address = URI.create("http://127.0.0.1:" + node.httpPort());
-    return Side.at(party, data, node::close, address);
+    return DemoParty.at(party, data, node::close, address);
   }
 
   /** Opens the pages as a browser would. */

@@ -10,8 +10,8 @@ import java.util.Optional;
 
 /** STOP on the wire; then once more while the sequencer is down. */
 final class StopChapter implements Chapter {
-  private Optional<Alarm> first = Optional.empty();
-  private Optional<Alarm> second = Optional.empty();
+  private Optional<TimedStop> first = Optional.empty();
+  private Optional<TimedStop> second = Optional.empty();
   private boolean aloneWhenPressed;
   private boolean notRecordedThen;
 
@@ -22,7 +22,7 @@ final class StopChapter implements Chapter {
 
   @Override
   public void play(DemoContext demo) {
-    Alarm one = Alarm.press(demo, demo.south(), null);
+    TimedStop one = TimedStop.press(demo, demo.south(), null);
     first = Optional.of(one);
     one.acceptAndAnswer("WILCO", "All stopped.");
     one.awaitAtSender("STOP is confirmed", each -> each.delivery().confirmed() != null);
@@ -32,7 +32,7 @@ final class StopChapter implements Chapter {
     demo.north().mustSay("stop its sequencer", new RecordRequest.Sequencer(false));
     aloneWhenPressed = demo.north().line().line().record().sequencer() == SequencerState.STOPPED;
     demo.say("North's sequencer is stopped: nothing can be recorded. Its node goes on.");
-    Alarm two = Alarm.press(demo, demo.south(), "Second stop: traffic ahead of you.");
+    TimedStop two = TimedStop.press(demo, demo.south(), "Second stop: traffic ahead of you.");
     second = Optional.of(two);
     two.acceptAndAnswer("ROGER", "Heard.");
     Views.Message then = two.awaitAtSender("the message", any -> true);
@@ -54,8 +54,8 @@ final class StopChapter implements Chapter {
 
   @Override
   public List<String> story(DemoContext demo) {
-    Alarm one = first.orElseThrow();
-    Alarm two = second.orElseThrow();
+    TimedStop one = first.orElseThrow();
+    TimedStop two = second.orElseThrow();
     return List.of(
         ("South presses STOP. It sounds in North's room after %s. North's officer accepts "
                 + "it after %s and answers: stopped.")
@@ -67,8 +67,8 @@ final class StopChapter implements Chapter {
 
   @Override
   public void check(DemoContext demo, DemoChecks checks) {
-    Alarm one = first.orElseThrow();
-    Alarm two = second.orElseThrow();
+    TimedStop one = first.orElseThrow();
+    TimedStop two = second.orElseThrow();
     checks.that(
         one.wentAllTheWay() && two.wentAllTheWay(),
         "each STOP was sent, delivered, displayed, accepted by a person and answered, in "
@@ -77,8 +77,10 @@ final class StopChapter implements Chapter {
         aloneWhenPressed && notRecordedThen,
         "the second was answered while the sequencer was stopped and before it was recorded");
     boolean once = true;
-    for (Side side : demo.sides()) {
-      once &= Alarm.timesInRecord(side, one.id()) == 1 && Alarm.timesInRecord(side, two.id()) == 1;
+    for (DemoParty side : demo.sides()) {
+      once &=
+          TimedStop.timesInRecord(side, one.id()) == 1
+              && TimedStop.timesInRecord(side, two.id()) == 1;
     }
     checks.that(once, "each is in the record of both sides, once");
   }

@@ -1,6 +1,6 @@
 package hotline.cli.demo;
 
-import hotline.cli.print.Plain;
+import hotline.cli.print.QuantityText;
 import hotline.cli.print.Table;
 import hotline.node.api.CaseViews;
 import hotline.node.api.Views;
@@ -59,33 +59,33 @@ final class SummaryChapter implements Chapter {
     kinds.forEach((kind, counts) ->
         table.row(
             kind,
-            Plain.count(counts.getOrDefault(DemoNames.NORTH, 0L)),
-            Plain.count(counts.getOrDefault(DemoNames.SOUTH, 0L))));
+            QuantityText.count(counts.getOrDefault(DemoNames.NORTH, 0L)),
+            QuantityText.count(counts.getOrDefault(DemoNames.SOUTH, 0L))));
     demo.say(
         "The record has %s entries, %s confirmed by both:"
             .formatted(
-                Plain.count(entries.size()),
-                Plain.count(entries.stream().filter(Views.Entry::confirmed).count())));
+                QuantityText.count(entries.size()),
+                QuantityText.count(entries.stream().filter(Views.Entry::confirmed).count())));
     demo.table(table);
     long refused = entries.stream().filter(each -> !each.code().equals("ok")).count();
-    demo.more(Plain.count(refused, "statement") + " refused by a rule, on the record.");
+    demo.more(QuantityText.count(refused, "statement") + " refused by a rule, on the record.");
     CaseViews.IncidentLine incident = demo.north().line().incidents().getFirst();
     CaseViews.CaseLine group = demo.north().line().cases().getFirst();
     demo.say(
         "Incident %s: %s brought forward, %s agreed. Case %s: %s agreed, %s open."
             .formatted(
                 incident.reference(),
-                Plain.count(incident.exhibits(), "thing"),
-                Plain.count(incident.facts(), "fact"),
+                QuantityText.count(incident.exhibits(), "thing"),
+                QuantityText.count(incident.facts(), "fact"),
                 group.reference(),
-                Plain.count(group.agreed(), "proposal"),
+                QuantityText.count(group.agreed(), "proposal"),
                 group.open()));
     lookFurther(demo, incident.reference(), group.reference());
   }
 
   /** Waits until both nodes have the same record and all of it has its receipt. */
   static void awaitReceipts(DemoContext demo) {
-    Patience.until(
+    Polling.until(
         "both records are the same and confirmed",
         () -> {
           Views.RecordState north = demo.north().line().line().record();
@@ -165,11 +165,11 @@ final class SummaryChapter implements Chapter {
 
   @Override
   public void check(DemoContext demo, DemoChecks checks) {
-    Both both = Patience.until("both records come to one size", () -> both(demo));
+    Both both = Polling.until("both records come to one size", () -> both(demo));
     checks.that(
         both.recordsAreEqual(),
         "both parties hold the same record and the same outcomes, root "
-            + Plain.shortId(both.north().root()));
+            + QuantityText.shortId(both.north().root()));
     checks.that(
         both.statisticsAreEqual(),
         "both nodes count the same: answer times, late notices, breaches");

@@ -1,7 +1,7 @@
 package hotline.cli.demo;
 
 import hotline.cli.print.Output.Tone;
-import hotline.cli.print.Plain;
+import hotline.cli.print.QuantityText;
 import hotline.node.api.DisputeGround;
 import hotline.node.api.MessageKind;
 import hotline.node.api.MessageRequest;
@@ -30,8 +30,8 @@ final class SuspensionChapter implements Chapter {
 
   private @Nullable Reply refused;
   private @Nullable Reply ended;
-  private @Nullable Alarm whileSuspended;
-  private @Nullable Alarm afterwards;
+  private @Nullable TimedStop whileSuspended;
+  private @Nullable TimedStop afterwards;
   private @Nullable String coveredNotice;
   private @Nullable String uncoveredNotice;
   private boolean suspendedAtNorth;
@@ -47,7 +47,7 @@ final class SuspensionChapter implements Chapter {
     tryThings(demo);
     restore(demo);
     declareUnderCondition(demo);
-    Alarm stop = Alarm.press(demo, demo.south(), "Condition or none: stop.");
+    TimedStop stop = TimedStop.press(demo, demo.south(), "Condition or none: stop.");
     afterwards = stop;
     stop.acceptAndAnswer("WILCO", "Stopped.");
     stop.lift();
@@ -60,25 +60,25 @@ final class SuspensionChapter implements Chapter {
             new StatusRequest.State(
                 PartyState.SUSPENDED, null, null, "Suspended after the incident of today."));
     Views.PartyStatus south =
-        Patience.until(
+        Polling.until(
             "North sees South's suspension",
             () -> status(demo.north(), DemoNames.SOUTH, "SUSPENDED"));
     suspendedAtNorth = status(demo.north(), DemoNames.NORTH, "IN_FORCE").isPresent();
     demo.say(
         "South says: suspended since "
-            + Plain.time(south.effective())
+            + QuantityText.time(south.effective())
             + ". North still says: in force. Both stand side by side.",
         Tone.CARE);
   }
 
-  private static Optional<Views.PartyStatus> status(Side at, String party, String state) {
+  private static Optional<Views.PartyStatus> status(DemoParty at, String party, String state) {
     return at.line().line().parties().stream()
         .filter(each -> each.party().equals(party) && each.state().name().equals(state))
         .findFirst();
   }
 
   private void tryThings(DemoContext demo) {
-    Side north = demo.north();
+    DemoParty north = demo.north();
     refused = north.line().say(circle(DemoNames.TRANSIT, INSIDE, 120));
     tell(demo, "North declares a new flight", refused);
     String one = demo.flights(north).keySet().iterator().next();
@@ -88,7 +88,7 @@ final class SuspensionChapter implements Chapter {
         demo,
         "North asks for a line check",
         north.line().say(MessageRequest.Send.toAll(MessageKind.LINE_CHECK, null, null)));
-    Alarm stop = Alarm.press(demo, demo.north(), null);
+    TimedStop stop = TimedStop.press(demo, demo.north(), null);
     whileSuspended = stop;
     stop.acceptAndAnswer("WILCO", "Stopped, suspended or not.");
     stop.lift();
@@ -116,7 +116,7 @@ final class SuspensionChapter implements Chapter {
             new StatusRequest.Decide(secondOffer, StatusRequest.Verb.ACCEPT, ""));
     awaitOffer(demo.south(), secondOffer, "ACCEPTED");
     for (String party : List.of(DemoNames.NORTH, DemoNames.SOUTH)) {
-      Patience.until(
+      Polling.until(
           "both see " + party + " in force on the condition",
           () ->
               demo.sides().stream()
@@ -141,12 +141,15 @@ final class SuspensionChapter implements Chapter {
     demo.say(
         "South offers to restore: \"%s\" (category %s in zone %s; lapses %s)"
             .formatted(
-                offer.words(), DemoNames.PATROL, DemoNames.ZONE, Plain.time(offer.lapses())));
+                offer.words(),
+                DemoNames.PATROL,
+                DemoNames.ZONE,
+                QuantityText.time(offer.lapses())));
     return id;
   }
 
-  private static Views.Offer awaitOffer(Side at, String id, String state) {
-    return Patience.until(
+  private static Views.Offer awaitOffer(DemoParty at, String id, String state) {
+    return Polling.until(
         at.title() + " sees the offer " + state.toLowerCase(Locale.ROOT),
         () ->
             at.line().offers().stream()
@@ -163,7 +166,7 @@ final class SuspensionChapter implements Chapter {
             "dispute a notice",
             new NoticeRequest.Dispute(
                 outside, DisputeGround.CONDITION, "Outside what was agreed today."));
-    Patience.until(
+    Polling.until(
         "North sees the dispute",
         () ->
             demo.north().line().notice(outside).stream()
@@ -172,12 +175,12 @@ final class SuspensionChapter implements Chapter {
   }
 
   private static String declare(DemoContext demo, String category, String place) {
-    Side north = demo.north();
+    DemoParty north = demo.north();
     NoticeRequest.Declare notice = circle(category, place, 240);
     north.mustSay("declare a notice", notice);
     String entity = north.entityOf(String.valueOf(notice.label()));
     Views.Notice seen =
-        Patience.until("South sees the notice", () -> demo.south().line().notice(entity));
+        Polling.until("South sees the notice", () -> demo.south().line().notice(entity));
     demo.say("North declares %s at %s, %s:".formatted(category, place, seen.reference()));
     seen.covered().forEach(each -> demo.more(coverage(each)));
     return entity;
@@ -237,7 +240,7 @@ final class SuspensionChapter implements Chapter {
   /** Whether both nodes show a notice as covered by both parties' conditions. */
   private static boolean covered(DemoContext demo, @Nullable String entity) {
     boolean covered = entity != null;
-    for (Side side : demo.sides()) {
+    for (DemoParty side : demo.sides()) {
       Optional<Views.Notice> notice = side.line().notice(entity == null ? "" : entity);
       covered &=
           notice.isPresent()

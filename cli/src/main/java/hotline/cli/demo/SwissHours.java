@@ -36,7 +36,7 @@ final class SwissHours {
       String text = new String(plain.readNBytes(TEXT_BYTES_MAX), StandardCharsets.UTF_8);
       return new SwissHours(RecordedTraffic.read(text));
     } catch (IOException damaged) {
-      throw new Failed("The recording in this program is damaged: build it again.", damaged);
+      throw new DemoException("The recording in this program is damaged: build it again.", damaged);
     }
   }
 

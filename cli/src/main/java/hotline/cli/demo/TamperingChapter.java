@@ -18,7 +18,7 @@ final class TamperingChapter implements Chapter {
   /** Among the runs, which otherwise go by the party whose record was checked. */
   private static final String COPY = "";
 
-  private final Map<String, Program.Ran> runs = new ConcurrentHashMap<>();
+  private final Map<String, ChildProgram.Ran> runs = new ConcurrentHashMap<>();
   private long index;
 
   @Override
@@ -33,7 +33,7 @@ final class TamperingChapter implements Chapter {
         WholeRecord.entries(demo.north()).stream()
             .filter(each -> each.kind().equals("STOP"))
             .findFirst()
-            .orElseThrow(() -> new Failed("No STOP is in the record."));
+            .orElseThrow(() -> new DemoException("No STOP is in the record."));
     index = entry.index();
     byte[] statement = demo.north().line().entryBytes(index).orElseThrow();
     try {
@@ -44,9 +44,9 @@ final class TamperingChapter implements Chapter {
                   + "STOP), its byte %s.")
               .formatted(index, changed));
     } catch (IOException failed) {
-      throw new Failed("Cannot copy North's data: " + failed.getMessage(), failed);
+      throw new DemoException("Cannot copy North's data: " + failed.getMessage(), failed);
     }
-    try (Together all = new Together(1 + demo.sides().size())) {
+    try (ParallelCalls all = new ParallelCalls(1 + demo.sides().size())) {
       all.run(() -> verify(COPY, copy));
       demo.sides().forEach(side -> all.run(() -> verify(side.party(), side.data())));
     }
@@ -56,10 +56,10 @@ final class TamperingChapter implements Chapter {
   }
 
   private void verify(String what, Path folder) {
-    runs.put(what, Program.run("record", "verify", folder.toString()));
+    runs.put(what, ChildProgram.run("record", "verify", folder.toString()));
   }
 
-  private Program.Ran run(String what) {
+  private ChildProgram.Ran run(String what) {
     return Optional.ofNullable(runs.get(what)).orElseThrow();
   }
 
@@ -104,7 +104,7 @@ final class TamperingChapter implements Chapter {
 
   @Override
   public void check(DemoContext demo, DemoChecks checks) {
-    Program.Ran edited = run(COPY);
+    ChildProgram.Ran edited = run(COPY);
     boolean named =
         edited.output().toLowerCase(Locale.ROOT).matches("(?s).*\\bentry " + index + "\\b.*");
     checks.that(

@@ -1,7 +1,7 @@
 package hotline.cli.demo;
 
 import hotline.cli.print.Output.Tone;
-import hotline.cli.print.Plain;
+import hotline.cli.print.QuantityText;
 import hotline.cli.setup.FirstTerms;
 import hotline.line.terms.Frequency;
 import hotline.line.terms.Terms;
@@ -59,11 +59,11 @@ final class TermsChapter implements Chapter {
             .set(Frequency.CLAUSE, GUARD)
             .build();
     // A host orders nothing before the others have shown their copies.
-    Patience.until(
+    Polling.until(
         "the host begins the record", () -> demo.north().line().line().record().size() > 0);
     demo.north().mustSay("propose terms", new TermsRequest.Propose(terms.encode()));
     String hash = terms.hash().hex();
-    demo.say("North proposes terms " + Plain.shortId(hash) + " (proposing is signing):");
+    demo.say("North proposes terms " + QuantityText.shortId(hash) + " (proposing is signing):");
     TermsViews.Terms seen = awaitTerms(demo.south(), hash, "PROPOSED");
     seen.clauses().stream()
         .map(Object::toString)
@@ -74,7 +74,7 @@ final class TermsChapter implements Chapter {
         .mustSay("sign the terms", new TermsRequest.Decide(hash, TermsRequest.Verb.SIGN, ""));
     demo.sides().forEach(side -> awaitTerms(side, hash, "IN_FORCE"));
     demo.say("South signs the same bytes: in force on both sides.", Tone.GOOD);
-    for (Side side : demo.sides()) {
+    for (DemoParty side : demo.sides()) {
       for (String post : List.of(DemoNames.DUTY, DemoNames.SUPERVISOR)) {
         side.mustSay("take the watch", new WatchRequest.Take(post, side.officer()));
       }
@@ -91,8 +91,8 @@ final class TermsChapter implements Chapter {
     return corners < 0 ? clause : clause.substring(0, corners);
   }
 
-  private static TermsViews.Terms awaitTerms(Side side, String hash, String state) {
-    return Patience.until(
+  private static TermsViews.Terms awaitTerms(DemoParty side, String hash, String state) {
+    return Polling.until(
         side.title() + " sees the terms",
         () ->
             side.line().terms().stream()
@@ -100,8 +100,8 @@ final class TermsChapter implements Chapter {
                 .findFirst());
   }
 
-  private static void awaitStatuses(Side side) {
-    Patience.until(
+  private static void awaitStatuses(DemoParty side) {
+    Polling.until(
         side.title() + " sees both statuses, with their receipt",
         () -> {
           List<Views.PartyStatus> all = side.line().line().parties();
@@ -129,7 +129,7 @@ final class TermsChapter implements Chapter {
             && List.copyOf(north.signedBy()).containsAll(List.of(DemoNames.NORTH, DemoNames.SOUTH)),
         "the same terms are in force on both sides, signed by both");
     boolean both = true;
-    for (Side side : demo.sides()) {
+    for (DemoParty side : demo.sides()) {
       for (Views.PartyStatus status : side.line().line().parties()) {
         both &= status.state() == PartyState.IN_FORCE && status.condition() == null;
       }

@@ -2,7 +2,7 @@ package hotline.cli.demo;
 
 import hotline.casebook.play.Receiver;
 import hotline.cli.print.Output.Tone;
-import hotline.cli.print.Plain;
+import hotline.cli.print.QuantityText;
 import hotline.cli.print.Table;
 import hotline.node.api.AlertRequest;
 import hotline.node.api.AlertViews;
@@ -57,10 +57,10 @@ final class TrafficChapter implements Chapter {
   public void play(DemoContext demo) {
     Sky sky = new Sky(SwissHours.read());
     long beginUs = sky.bestUs();
-    for (Side side : demo.sides()) {
+    for (DemoParty side : demo.sides()) {
       side.mustSay("start its feed", new TrafficRequest.RunFeed(FEED, true));
     }
-    Patience.until("both sides listen", () -> receiver.listeners() >= demo.sides().size());
+    Polling.until("both sides listen", () -> receiver.listeners() >= demo.sides().size());
     demo.say("Both nodes listen to a receiver, which tells the two recorded hours as one, live.");
     Instant start = Instant.now();
     boolean seen = false;
@@ -70,11 +70,11 @@ final class TrafficChapter implements Chapter {
       seen =
           demo.sides().stream().allMatch(side -> foreseen(side, sky, beginUs, start).isPresent());
     }
-    for (Side side : demo.sides()) {
+    for (DemoParty side : demo.sides()) {
       tell(demo, side, sky, beginUs, start);
     }
     warn(demo, sky, beginUs, start);
-    for (Side side : demo.sides()) {
+    for (DemoParty side : demo.sides()) {
       List<Long> all = side.line().alerts(true).stream().map(TrafficViews.Alert::number).toList();
       side.mustSay(
           "accept the alerts", new AlertRequest.Accept(all, DemoNames.DUTY, side.officer()));
@@ -87,13 +87,13 @@ final class TrafficChapter implements Chapter {
       Thread.sleep(Duration.between(Instant.now(), until).plusMillis(1));
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
-      throw new Failed("The demo was interrupted.", stopped);
+      throw new DemoException("The demo was interrupted.", stopped);
     }
   }
 
   /** An alert of a pair that does lose separation later, raised long enough before. */
   private static Optional<TrafficViews.Alert> foreseen(
-      Side side, Sky sky, long beginUs, Instant start) {
+      DemoParty side, Sky sky, long beginUs, Instant start) {
     return side.line().alerts(true).stream()
         .filter(each -> leadS(each, sky, beginUs, start).orElse(0L) >= LEAD_S)
         .findFirst();
@@ -113,13 +113,13 @@ final class TrafficChapter implements Chapter {
     return Optional.empty();
   }
 
-  private void tell(DemoContext demo, Side side, Sky sky, long beginUs, Instant start) {
+  private void tell(DemoContext demo, DemoParty side, Sky sky, long beginUs, Instant start) {
     List<TrafficViews.Alert> alerts = side.line().alerts(true);
     raised.put(side.party(), alerts);
     TrafficViews.Sky now = side.line().sky();
     demo.say(
         "%s watches %s aircraft and has raised %s:"
-            .formatted(side.title(), now.watched(), Plain.count(alerts.size(), "alert")),
+            .formatted(side.title(), now.watched(), QuantityText.count(alerts.size(), "alert")),
         Tone.CARE);
     Table table = new Table("alert", "two", "state", "cause", "lead as predicted", "as recorded");
     for (TrafficViews.Alert each : alerts) {
@@ -128,7 +128,7 @@ final class TrafficChapter implements Chapter {
       table.row(
           Long.toString(each.number()),
           name(each.first()) + ", " + name(each.second()),
-          Plain.words(each.state()),
+          QuantityText.words(each.state()),
           each.cause().toString(),
           Duration.between(each.raised(), each.begins()).toSeconds() + " s",
           recorded.map(lead -> lead + " s").orElse("no loss in the recording"));
@@ -141,11 +141,11 @@ final class TrafficChapter implements Chapter {
   }
 
   private void warn(DemoContext demo, Sky sky, long beginUs, Instant start) {
-    Side north = demo.north();
-    Side south = demo.south();
+    DemoParty north = demo.north();
+    DemoParty south = demo.south();
     TrafficViews.Alert alert =
         foreseen(north, sky, beginUs, start)
-            .orElseThrow(() -> new Failed("North foresaw no loss that the recording has."));
+            .orElseThrow(() -> new DemoException("North foresaw no loss that the recording has."));
     AlertViews.Detail detail = north.line().alert(alert.number()).orElseThrow();
     demo.say(
         "What North's officer could ask for in alert "
@@ -160,7 +160,7 @@ final class TrafficChapter implements Chapter {
                     ? name(alert.first())
                     : name(alert.second()),
                 each.words().toString(),
-                Plain.words(each.effect()),
+                QuantityText.words(each.effect()),
                 each.onlyHelps() ? "none found" : "some"));
     demo.table(table);
     long pressedNs = System.nanoTime();
@@ -172,13 +172,13 @@ final class TrafficChapter implements Chapter {
         south.await("WARNING alarms", id, each -> each.alarm() == MessageAlarm.UNACCEPTED);
     long tookMs = (System.nanoTime() - pressedNs) / 1_000_000;
     demo.say("North's officer presses WARNING on it; South hears:", Tone.BAD);
-    demo.more(Plain.text(received.text()));
+    demo.more(QuantityText.text(received.text()));
     demo.more("South's node raised the alarm " + tookMs + " ms after the key press.");
     again =
         north.line().say(new AlertRequest.Warn(alert.number(), DemoNames.DUTY, north.officer()));
     south.mustSay("accept WARNING", new MessageRequest.Accept(id, DemoNames.DUTY, south.officer()));
     warning = id;
-    Patience.until(
+    Polling.until(
         "North sees who accepted",
         () ->
             north.line().alert(alert.number()).stream()
@@ -197,7 +197,7 @@ final class TrafficChapter implements Chapter {
   @Override
   public void check(DemoContext demo, DemoChecks checks) {
     boolean both = true;
-    for (Side side : demo.sides()) {
+    for (DemoParty side : demo.sides()) {
       both &= recordedS.getOrDefault(side.party(), 0L) >= LEAD_S;
     }
     checks.that(
@@ -211,7 +211,7 @@ final class TrafficChapter implements Chapter {
             && again != null
             && again.code().equals("alert-warned")
             && demo.south().message(id).orElseThrow().delivery().accepted() != null
-            && Alarm.timesInRecord(demo.south(), id) == 1,
+            && TimedStop.timesInRecord(demo.south(), id) == 1,
         "one WARNING sounded at the other side, a person accepted it, a second press sent nothing");
   }
 }

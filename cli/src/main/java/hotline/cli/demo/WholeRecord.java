@@ -10,7 +10,7 @@ final class WholeRecord {
 
   private WholeRecord() {}
 
-  static List<Views.Entry> entries(Side side) {
+  static List<Views.Entry> entries(DemoParty side) {
     List<Views.Entry> all = new ArrayList<>();
     List<Views.Entry> page = side.line().entries(0, PAGE);
     while (!page.isEmpty()) {

@@ -1,9 +1,9 @@
 package hotline.cli.evaluation;
 
+import hotline.casebook.CaseNarrator;
 import hotline.casebook.Casebook;
 import hotline.casebook.Casebook.Result;
 import hotline.casebook.Casebook.Verdict;
-import hotline.casebook.Reading;
 import hotline.casebook.play.Audience;
 import hotline.casebook.play.PlayResult;
 import hotline.cli.client.FileException;
@@ -82,9 +82,11 @@ public final class CasebookCommand implements Callable<Integer> {
   }
 
   private List<Result> read(int number, Output output) {
-    Reading.Pace slow = Output.onTerminal() ? Reading.Pace.ATTENDED : Reading.Pace.READING;
+    CaseNarrator.Pace slow =
+        Output.onTerminal() ? CaseNarrator.Pace.ATTENDED : CaseNarrator.Pace.READING;
     try {
-      return List.of(Reading.of(number, fast ? Reading.Pace.AT_ONCE : slow, output::line));
+      return List.of(
+          CaseNarrator.of(number, fast ? CaseNarrator.Pace.AT_ONCE : slow, output::line));
     } catch (UncheckedIOException failed) {
       throw new FileException(Objects.requireNonNull(failed.getCause()));
     }

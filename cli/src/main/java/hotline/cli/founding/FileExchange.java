@@ -1,6 +1,6 @@
 package hotline.cli.founding;
 
-import hotline.cli.print.Plain;
+import hotline.cli.print.QuantityText;
 import hotline.cli.setup.PartyFolder;
 import hotline.line.base.RulesVersion;
 import hotline.line.disclosure.PartyFile;
@@ -73,7 +73,7 @@ final class FileExchange {
       throw new IOException("A line has at most " + Genesis.PARTIES_MAX + " parties.");
     }
     String title =
-        name == null ? Plain.cut(String.join("-", all.keySet()), Genesis.NAME_MAX) : name;
+        name == null ? QuantityText.cut(String.join("-", all.keySet()), Genesis.NAME_MAX) : name;
     if (title.isBlank() || title.length() > Genesis.NAME_MAX) {
       throw new IOException("Give --name with 1 to " + Genesis.NAME_MAX + " characters.");
     }
@@ -130,7 +130,7 @@ final class FileExchange {
     others.remove(config.party());
     dialog.output().line("Line " + line.genesis().name() + ", hosted by " + line.host() + ".");
     others.values().forEach(this::describe);
-    dialog.confirm(bytes, phrases, Plain.list(new ArrayList<>(others.keySet())));
+    dialog.confirm(bytes, phrases, QuantityText.list(new ArrayList<>(others.keySet())));
     others.keySet().removeAll(stored.parties().keySet());
     for (CborBytes file : line.files()) {
       if (others.containsKey(LineFolder.open("a party file", file.bytes()).party())) {
@@ -178,7 +178,9 @@ final class FileExchange {
   }
 
   private void describe(PartyFile party) {
-    dialog.output().line("Party " + party.party() + ", at " + Plain.list(party.urls()) + ".");
+    dialog
+        .output()
+        .line("Party " + party.party() + ", at " + QuantityText.list(party.urls()) + ".");
   }
 
   /** Whether the settings call the host at an address that its party file names. */

@@ -1,7 +1,7 @@
 package hotline.cli.founding;
 
-import hotline.cli.health.Finding;
-import hotline.node.config.Listen;
+import hotline.cli.health.HealthFinding;
+import hotline.node.config.ListenAddress;
 import hotline.node.config.NodeConfig;
 import hotline.node.config.NodeConfigFile;
 import java.io.IOException;
@@ -93,7 +93,7 @@ final class Questions {
       String question,
       String usual,
       Function<String, Object> value,
-      Function<NodeConfig, Finding> check)
+      Function<NodeConfig, HealthFinding> check)
       throws IOException {
     if (!settings.values().has(key)) {
       settings =
@@ -102,8 +102,8 @@ final class Questions {
               usual,
               answer -> {
                 NodeConfigFile next = settings.with(key, value.apply(answer));
-                Finding found = check.apply(soFar(next).complete(data));
-                if (found.result() == Finding.Result.FAIL) {
+                HealthFinding found = check.apply(soFar(next).complete(data));
+                if (found.result() == HealthFinding.Result.FAIL) {
                   throw new IllegalArgumentException(found.detail() + " " + found.advice());
                 }
                 return next;
@@ -135,7 +135,7 @@ final class Questions {
     if (!bare.matches("[^:]*:\\d+|\\[.*\\]:\\d+")) {
       bare = inUrl(bare) + ":" + PEER_PORT;
     }
-    Listen at = Listen.parse("follow", bare);
+    ListenAddress at = ListenAddress.parse("follow", bare);
     return "https://" + inUrl(at.host()) + ":" + at.port();
   }
 

@@ -1,8 +1,8 @@
 package hotline.cli.founding;
 
-import hotline.cli.health.Finding;
+import hotline.cli.health.HealthFinding;
 import hotline.cli.health.Probes;
-import hotline.node.config.Listen;
+import hotline.node.config.ListenAddress;
 import hotline.node.config.NodeConfig;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -19,9 +19,9 @@ final class SetupChecks {
   private SetupChecks() {}
 
   /** The data folder must exist, and its node must not run. */
-  static List<Finding> all(NodeConfig config) throws IOException {
-    List<Finding> findings = new ArrayList<>(List.of(pagePort(config), peerPort(config)));
-    if (config.tls().peers() != null && findings.getLast().result() == Finding.Result.FINE) {
+  static List<HealthFinding> all(NodeConfig config) throws IOException {
+    List<HealthFinding> findings = new ArrayList<>(List.of(pagePort(config), peerPort(config)));
+    if (config.tls().peers() != null && findings.getLast().result() == HealthFinding.Result.FINE) {
       config.tls().addresses().forEach(each -> findings.add(ownAddress(config, each)));
     }
     hostUrls(config).forEach(each -> findings.add(peer(config.hostParty(), each)));
@@ -35,54 +35,55 @@ final class SetupChecks {
     return config.peers().getOrDefault(config.hostParty(), List.of());
   }
 
-  static Finding pagePort(NodeConfig config) {
-    return Probes.portFree(new Listen(config.host(), config.port()));
+  static HealthFinding pagePort(NodeConfig config) {
+    return Probes.portFree(new ListenAddress(config.host(), config.port()));
   }
 
-  static Finding peerPort(NodeConfig config) {
-    Listen peers = config.tls().peers();
+  static HealthFinding peerPort(NodeConfig config) {
+    ListenAddress peers = config.tls().peers();
     return peers == null ? pagePort(config) : Probes.portFree(peers);
   }
 
-  static Finding resolves(String name) {
+  static HealthFinding resolves(String name) {
     try {
       return InetAddress.getByName(name).isAnyLocalAddress()
-          ? Finding.fail("address", "Nobody can call " + name + ".", "Give one machine's address.")
-          : Finding.fine("address", name + " is known.");
+          ? HealthFinding.fail(
+              "address", "Nobody can call " + name + ".", "Give one machine's address.")
+          : HealthFinding.fine("address", name + " is known.");
     } catch (UnknownHostException unknown) {
-      return Finding.fail(
+      return HealthFinding.fail(
           "address", "The name " + name + " is not known.", "Correct it, or give an IP address.");
     }
   }
 
   /** Opens the peer port for a moment, and calls it by the address that the others will use. */
-  private static Finding ownAddress(NodeConfig config, String address) {
-    Finding known = resolves(address);
-    if (known.result() == Finding.Result.FAIL) {
+  private static HealthFinding ownAddress(NodeConfig config, String address) {
+    HealthFinding known = resolves(address);
+    if (known.result() == HealthFinding.Result.FAIL) {
       return known;
     }
-    Listen peers = Objects.requireNonNull(config.tls().peers());
+    ListenAddress peers = Objects.requireNonNull(config.tls().peers());
     String at = Questions.inUrl(address) + ":" + peers.port();
     try (ServerSocket socket = new ServerSocket()) {
       socket.bind(new InetSocketAddress(InetAddress.getByName(peers.host()), peers.port()));
       if (Probes.reachable(URI.create("https://" + at))) {
-        return Finding.fine("address", at + " is reachable from this machine.");
+        return HealthFinding.fine("address", at + " is reachable from this machine.");
       }
     } catch (IOException | IllegalArgumentException _) {
       // The warning below says what to do.
     }
-    return Finding.warn(
+    return HealthFinding.warn(
         "address",
         at + " is not reachable from this machine.",
         "Check the address and the firewall. Behind a router this can be normal.");
   }
 
   /** Only a warning: at the founding no other node runs yet. */
-  static Finding peer(String party, URI address) {
+  static HealthFinding peer(String party, URI address) {
     if (Probes.reachable(address)) {
-      return Finding.fine("peers", party + " accepts connections at " + address + ".");
+      return HealthFinding.fine("peers", party + " accepts connections at " + address + ".");
     }
-    return Finding.warn(
+    return HealthFinding.warn(
         "peers",
         party + " does not answer at " + address + ".",
         "This is normal until its node runs. If it runs, check the address and the firewall.");

@@ -2,8 +2,8 @@ package hotline.cli.founding;
 
 import hotline.cli.command.ExitCode;
 import hotline.cli.command.NodeOptions;
-import hotline.cli.health.Finding;
-import hotline.cli.print.Plain;
+import hotline.cli.health.HealthFinding;
+import hotline.cli.print.QuantityText;
 import hotline.cli.setup.NodeService;
 import hotline.cli.setup.NodeSettings;
 import hotline.cli.setup.PartyFolder;
@@ -89,8 +89,8 @@ public final class SetupCommand implements Callable<Integer> {
     }
   }
 
-  private static boolean hasFailed(List<Finding> checks) {
-    return checks.stream().anyMatch(each -> each.result() == Finding.Result.FAIL);
+  private static boolean hasFailed(List<HealthFinding> checks) {
+    return checks.stream().anyMatch(each -> each.result() == HealthFinding.Result.FAIL);
   }
 
   /**
@@ -120,7 +120,7 @@ public final class SetupCommand implements Callable<Integer> {
     }
     Files.createDirectories(data);
     try (DataLock _ = DataLock.take(data)) {
-      List<Finding> checks = SetupChecks.all(config);
+      List<HealthFinding> checks = SetupChecks.all(config);
       if (hasFailed(checks)) {
         List<String> next = List.of("Nothing was set up. Correct what fails, and run this again.");
         return new SetupResult(config.party(), checks, null, null, next);
@@ -132,7 +132,7 @@ public final class SetupCommand implements Callable<Integer> {
     }
   }
 
-  private SetupResult offer(NodeConfig config, List<Finding> checks) throws IOException {
+  private SetupResult offer(NodeConfig config, List<HealthFinding> checks) throws IOException {
     byte[] own = ownFile(PartyFolder.open(config));
     if (config.isHost()) {
       List<String> next =
@@ -192,7 +192,8 @@ public final class SetupCommand implements Callable<Integer> {
     List<String> others = new ArrayList<>(line.parties().keySet());
     others.remove(config.party());
     List<String> next = new ArrayList<>();
-    next.add("Give %s to %s, and read the phrase by voice.".formatted(file, Plain.list(others)));
+    next.add(
+        "Give %s to %s, and read the phrase by voice.".formatted(file, QuantityText.list(others)));
     addStart(next, config);
     StringBuilder newcomers = new StringBuilder();
     for (var each : given.entrySet()) {
@@ -218,12 +219,14 @@ public final class SetupCommand implements Callable<Integer> {
     }
     byte[] bytes = given.values().iterator().next();
     LineFile line = exchange.join(files.getFirst(), bytes);
-    List<Finding> checks = new ArrayList<>();
+    List<HealthFinding> checks = new ArrayList<>();
     if (!exchange.followsAsFileSays(line)) {
       checks.add(
-          Finding.warn(
+          HealthFinding.warn(
               "address",
-              "The host's file names " + Plain.list(line.hostUrls()) + ", your settings do not.",
+              "The host's file names "
+                  + QuantityText.list(line.hostUrls())
+                  + ", your settings do not.",
               "Check follow in " + config.data().resolve(NodeConfigFile.NAME) + "."));
     }
     List<String> next = new ArrayList<>();

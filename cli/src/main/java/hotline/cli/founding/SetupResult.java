@@ -1,6 +1,6 @@
 package hotline.cli.founding;
 
-import hotline.cli.health.Finding;
+import hotline.cli.health.HealthFinding;
 import hotline.cli.print.Output;
 import hotline.cli.print.Output.Tone;
 import java.util.List;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 record SetupResult(
     String party,
-    List<Finding> checks,
+    List<HealthFinding> checks,
     @Nullable String file,
     @Nullable String phrase,
     List<String> next) {

@@ -6,7 +6,7 @@ import hotline.cli.command.ExitCode;
 import hotline.cli.command.NodeOptions;
 import hotline.cli.setup.PartyFolder;
 import hotline.node.api.Views;
-import hotline.node.config.Listen;
+import hotline.node.config.ListenAddress;
 import hotline.node.config.NodeConfig;
 import hotline.node.config.NodeConfigFile;
 import hotline.node.keys.LineFolder;
@@ -43,7 +43,7 @@ public final class CheckCommand implements Callable<Integer> {
   @Option(names = "--strict", description = "Ends with 1 after a warning too.")
   private boolean strict;
 
-  private final List<Finding> findings = new ArrayList<>();
+  private final List<HealthFinding> findings = new ArrayList<>();
 
   /**
    * The line's parties, if the node runs. The file of a party that has left stays in the folder.
@@ -69,13 +69,13 @@ public final class CheckCommand implements Callable<Integer> {
     attempt(
         "syncs", "Check that this user can write there.", () -> findings.add(Probes.syncs(data)));
     findings.add(
-        Finding.fine("versions", spec.version()[0] + " on Java " + Runtime.version() + "."));
+        HealthFinding.fine("versions", spec.version()[0] + " on Java " + Runtime.version() + "."));
     node.print(findings, (output, all) -> all.forEach(each -> each.print(output)));
     boolean failed =
         findings.stream()
-            .map(Finding::result)
-            .anyMatch(
-                result -> strict ? result != Finding.Result.FINE : result == Finding.Result.FAIL);
+            .map(HealthFinding::result)
+            .anyMatch(result ->
+                strict ? result != HealthFinding.Result.FINE : result == HealthFinding.Result.FAIL);
     return failed ? ExitCode.REFUSED : ExitCode.DONE;
   }
 
@@ -84,8 +84,9 @@ public final class CheckCommand implements Callable<Integer> {
     config.refuseClearTextBeyondLoopback();
     findings.add(
         new LineFolder(data).genesis().isPresent()
-            ? Finding.fine("settings", "Party " + config.party() + ", node " + config.node() + ".")
-            : Finding.fail("settings", "There is no line yet.", "Run: hotline setup"));
+            ? HealthFinding.fine(
+                "settings", "Party " + config.party() + ", node " + config.node() + ".")
+            : HealthFinding.fail("settings", "There is no line yet.", "Run: hotline setup"));
     return config;
   }
 
@@ -104,7 +105,7 @@ public final class CheckCommand implements Callable<Integer> {
           }
         });
     if (!config.usesTls()) {
-      findings.add(Finding.fine("certificates", "Not needed: the node uses no TLS."));
+      findings.add(HealthFinding.fine("certificates", "Not needed: the node uses no TLS."));
     }
     attempt(
         "certificates",
@@ -117,7 +118,7 @@ public final class CheckCommand implements Callable<Integer> {
   private int checkRunning(LineClient client) {
     Views.Line line = client.line();
     isParty = party -> line.parties().stream().anyMatch(each -> each.party().equals(party));
-    findings.add(Finding.fine("node", "The node answers."));
+    findings.add(HealthFinding.fine("node", "The node answers."));
     line.troubles().forEach(each -> findings.add(NodeChecks.warning(each)));
     findings.add(NodeChecks.record(line));
     findings.add(NodeChecks.rules(client.rules()));
@@ -126,9 +127,9 @@ public final class CheckCommand implements Callable<Integer> {
 
   private void checkStopped(NodeConfig config) {
     findings.add(
-        Finding.warn(
+        HealthFinding.warn(
             "node", "The node is stopped.", "Start it: hotline up --data " + config.data()));
-    findings.add(Probes.portFree(new Listen(config.host(), config.port())));
+    findings.add(Probes.portFree(new ListenAddress(config.host(), config.port())));
     Optional.ofNullable(config.tls().peers()).map(Probes::portFree).ifPresent(findings::add);
     Optional.ofNullable(config.tls().machines())
         .ifPresent(machine -> findings.add(Probes.portFree(machine.listen())));
@@ -141,10 +142,10 @@ public final class CheckCommand implements Callable<Integer> {
     try {
       step.run();
     } catch (IOException failed) {
-      findings.add(Finding.fail(check, StoredFiles.sentence(failed), advice));
+      findings.add(HealthFinding.fail(check, StoredFiles.sentence(failed), advice));
     } catch (RuntimeException failed) {
       findings.add(
-          Finding.fail(
+          HealthFinding.fail(
               check, Objects.requireNonNullElse(failed.getMessage(), failed.toString()), advice));
     }
   }

@@ -3,7 +3,7 @@ package hotline.cli.health;
 import hotline.cli.check.LineCheck;
 import hotline.cli.check.PartyFiles;
 import hotline.cli.check.RecordResult;
-import hotline.cli.print.Plain;
+import hotline.cli.print.QuantityText;
 import hotline.node.store.StoredFiles;
 import hotline.node.tls.CertificateExpiry;
 import hotline.node.tls.TlsIdentity;
@@ -35,7 +35,7 @@ final class FolderChecks {
   private FolderChecks() {}
 
   /** Owner and modes of the files in the folder, in {@code keys/} and in {@code tls/}. */
-  static Finding rights(Path folder) throws IOException {
+  static HealthFinding rights(Path folder) throws IOException {
     Path data = folder.toRealPath();
     var owner = Files.getOwner(data);
     List<Path> files = new ArrayList<>();
@@ -50,11 +50,11 @@ final class FolderChecks {
     for (Path file : files) {
       try {
         if (SECRET.matcher(file.toString()).matches() && isOpenToOthers(file)) {
-          return Finding.fail(
+          return HealthFinding.fail(
               "rights", "Other accounts have access to " + file + ".", "Run: chmod 600 " + file);
         }
         if (!Files.getOwner(file).equals(owner)) {
-          return Finding.fail(
+          return HealthFinding.fail(
               "rights",
               file + " belongs to another account.",
               "Run: chown -R " + owner.getName() + " " + data);
@@ -64,57 +64,59 @@ final class FolderChecks {
       }
     }
     return isOpenToOthers(data)
-        ? Finding.warn(
+        ? HealthFinding.warn(
             "rights", "Other accounts have access to the folder.", "Run: chmod 700 " + data)
-        : Finding.fine("rights", "Only " + owner.getName() + " has access.");
+        : HealthFinding.fine("rights", "Only " + owner.getName() + " has access.");
   }
 
   private static boolean isOpenToOthers(Path file) throws IOException {
     return !PosixFilePermissions.toString(Files.getPosixFilePermissions(file)).endsWith("------");
   }
 
-  static Finding certificate(CertificateExpiry certificate, Instant now) {
+  static HealthFinding certificate(CertificateExpiry certificate, Instant now) {
     boolean ofNode = certificate.kind().equals("node");
     Instant end = certificate.end();
     String detail =
         "The %s certificate of %s is valid until %s."
             .formatted(certificate.kind(), certificate.party(), end);
     if (now.plus(ofNode ? NODE_NOTICE : AUTHORITY_NOTICE).isBefore(end)) {
-      return Finding.fine("certificates", detail);
+      return HealthFinding.fine("certificates", detail);
     }
-    return new Finding(
+    return new HealthFinding(
         "certificates",
-        now.isBefore(end) ? Finding.Result.WARN : Finding.Result.FAIL,
+        now.isBefore(end) ? HealthFinding.Result.WARN : HealthFinding.Result.FAIL,
         detail,
         ofNode
             ? "A running node renews it. Check the clock and the log."
             : "That party needs a new authority and party file: docs/keys.md.");
   }
 
-  static Finding peer(String party, List<URI> addresses) {
+  static HealthFinding peer(String party, List<URI> addresses) {
     List<String> silent =
         addresses.stream().filter(each -> !Probes.reachable(each)).map(URI::toString).toList();
     if (silent.isEmpty()) {
-      return Finding.fine("peers", party + " accepts connections.");
+      return HealthFinding.fine("peers", party + " accepts connections.");
     }
-    return new Finding(
+    return new HealthFinding(
         "peers",
-        silent.size() < addresses.size() ? Finding.Result.WARN : Finding.Result.FAIL,
+        silent.size() < addresses.size() ? HealthFinding.Result.WARN : HealthFinding.Result.FAIL,
         party + " does not answer at " + String.join(", ", silent) + ".",
         "Check the address and the firewall, and ask whether that node runs.");
   }
 
   /** Verifies the whole record, as {@code hotline record verify} does. */
-  static Finding record(Path data) throws IOException {
+  static HealthFinding record(Path data) throws IOException {
     if (!StoredFiles.exists(data.resolve("record").resolve(TileSource.CHECKPOINT))) {
-      return Finding.warn(
+      return HealthFinding.warn(
           "record", "There is no record.", "A new node makes or fetches it at its start.");
     }
     RecordResult result =
         new LineCheck(PartyFiles.at(data.toString(), Optional.empty()), null).run();
     RecordResult.Fault fault = result.fault();
     return fault == null
-        ? Finding.fine("record", Plain.count(result.entries(), "entries", "entry") + " verified.")
-        : Finding.fail("record", fault.sentence(), "Get another party's copy: docs/operate.md.");
+        ? HealthFinding.fine(
+            "record", QuantityText.count(result.entries(), "entries", "entry") + " verified.")
+        : HealthFinding.fail(
+            "record", fault.sentence(), "Get another party's copy: docs/operate.md.");
   }
 }

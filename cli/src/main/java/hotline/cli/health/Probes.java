@@ -1,7 +1,7 @@
 package hotline.cli.health;
 
-import hotline.cli.print.Plain;
-import hotline.node.config.Listen;
+import hotline.cli.print.QuantityText;
+import hotline.node.config.ListenAddress;
 import hotline.node.store.DiskReserve;
 import java.io.IOException;
 import java.lang.foreign.Arena;
@@ -40,13 +40,13 @@ public final class Probes {
   private Probes() {}
 
   /** Whether a node could listen at this address. */
-  public static Finding portFree(Listen address) {
+  public static HealthFinding portFree(ListenAddress address) {
     String name = address.host() + ":" + address.port();
     try (ServerSocket socket = new ServerSocket()) {
       socket.bind(new InetSocketAddress(InetAddress.getByName(address.host()), address.port()));
-      return Finding.fine("ports", name + " is free.");
+      return HealthFinding.fine("ports", name + " is free.");
     } catch (IOException failed) {
-      return Finding.fail(
+      return HealthFinding.fail(
           "ports",
           "Cannot listen at " + name + ": " + failed.getMessage() + ".",
           "Choose a free port and an address of this machine.");
@@ -67,12 +67,12 @@ public final class Probes {
   }
 
   /** Whether a time service keeps the clock right, as the Linux kernel reports it. */
-  public static Finding clock() {
+  public static HealthFinding clock() {
     String now = "It is " + Instant.now().truncatedTo(ChronoUnit.SECONDS) + ". ";
     int state = clockState();
     return state >= 0 && state != TIME_ERROR
-        ? Finding.fine("clock", now + "The clock is synchronised.")
-        : Finding.warn(
+        ? HealthFinding.fine("clock", now + "The clock is synchronised.")
+        : HealthFinding.warn(
             "clock", now + "The system reports no time service.", "Run one, such as chrony.");
   }
 
@@ -92,21 +92,21 @@ public final class Probes {
   }
 
   /** The free space for an existing folder. */
-  public static Finding disk(Path folder) throws IOException {
+  public static HealthFinding disk(Path folder) throws IOException {
     long freeMib = Files.getFileStore(folder).getUsableSpace() >> 20;
-    String detail = Plain.count(freeMib) + " MiB are free.";
+    String detail = QuantityText.count(freeMib) + " MiB are free.";
     if (freeMib >= FREE_MIB_WARN) {
-      return Finding.fine("disk", detail);
+      return HealthFinding.fine("disk", detail);
     }
-    return new Finding(
+    return new HealthFinding(
         "disk",
-        freeMib < FREE_MIB_FAIL ? Finding.Result.FAIL : Finding.Result.WARN,
+        freeMib < FREE_MIB_FAIL ? HealthFinding.Result.FAIL : HealthFinding.Result.WARN,
         detail,
         "Free space outside the data folder, or enlarge the disk.");
   }
 
   /** Appends to a temporary file in an existing folder and syncs it, for up to half a second. */
-  public static Finding syncs(Path folder) throws IOException {
+  public static HealthFinding syncs(Path folder) throws IOException {
     Path file = Files.createTempFile(folder, ".sync-test", null);
     try (FileChannel channel =
         FileChannel.open(file, StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE)) {
@@ -118,10 +118,11 @@ public final class Probes {
         syncs++;
       } while (syncs < SYNCS_MAX && System.nanoTime() - startNs < SYNC_TEST_NS);
       long perSecond = Math.round(syncs * 1e9 / (System.nanoTime() - startNs));
-      String detail = "The disk does " + Plain.count(perSecond) + " syncs a second.";
+      String detail = "The disk does " + QuantityText.count(perSecond) + " syncs a second.";
       return perSecond >= SYNCS_PER_SECOND_WARN
-          ? Finding.fine("syncs", detail)
-          : Finding.warn("syncs", detail, "Every statement waits for the disk. Use a local SSD.");
+          ? HealthFinding.fine("syncs", detail)
+          : HealthFinding.warn(
+              "syncs", detail, "Every statement waits for the disk. Use a local SSD.");
     }
   }
 }

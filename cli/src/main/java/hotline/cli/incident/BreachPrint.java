@@ -2,7 +2,7 @@ package hotline.cli.incident;
 
 import hotline.cli.print.Output;
 import hotline.cli.print.Output.Tone;
-import hotline.cli.print.Plain;
+import hotline.cli.print.QuantityText;
 import hotline.cli.print.Table;
 import hotline.node.api.CaseViews;
 import java.time.Instant;
@@ -21,17 +21,18 @@ final class BreachPrint {
         .column("BREACH", each -> Long.toString(each.by().index()))
         .column("BY", each -> each.by().party())
         .column("OF", each -> each.accused())
-        .column("FROM", each -> Plain.time(each.from(), now))
-        .column("STATE", each -> Plain.words(each.state()))
+        .column("FROM", each -> QuantityText.time(each.from(), now))
+        .column("STATE", each -> QuantityText.words(each.state()))
         .column("ANSWER", each -> answer(each))
-        .column("AGAINST", each -> Plain.cut(each.against().toString(), AGAINST_MAX))
+        .column("AGAINST", each -> QuantityText.cut(each.against().toString(), AGAINST_MAX))
         .print(output, "Nobody has claimed a breach.");
   }
 
   private static String answer(CaseViews.Breach breach) {
     return breach.answers().isEmpty()
-        ? Plain.NOTHING
-        : Plain.words(breach.answers().getLast().word()) + (breach.overdue() ? ", overdue" : "");
+        ? QuantityText.NOTHING
+        : QuantityText.words(breach.answers().getLast().word())
+            + (breach.overdue() ? ", overdue" : "");
   }
 
   static void one(Output output, CaseViews.Breach breach) {
@@ -43,7 +44,7 @@ final class BreachPrint {
                 breach.by().index(),
                 breach.by().party(),
                 breach.accused(),
-                Plain.words(breach.state())),
+                QuantityText.words(breach.state())),
         Tone.HEADING);
     print.line("against", breach.against().toString());
     print.line("when", print.span(breach.from(), breach.to()));
@@ -51,15 +52,15 @@ final class BreachPrint {
     if (!where.isEmpty()) {
       print.line("where", where);
     }
-    print.line("claimed", print.byline(breach.by()) + ": " + Plain.text(breach.words()));
+    print.line("claimed", print.byline(breach.by()) + ": " + QuantityText.text(breach.words()));
     for (CaseViews.BreachAnswer answer : breach.answers()) {
       print.line(
           "answer",
           print.byline(answer.by())
               + ": "
-              + Plain.words(answer.word())
-              + (answer.until() == null ? "" : " until " + Plain.time(answer.until(), now))
-              + (answer.text() == null ? "" : ": " + Plain.text(answer.text())));
+              + QuantityText.words(answer.word())
+              + (answer.until() == null ? "" : " until " + QuantityText.time(answer.until(), now))
+              + (answer.text() == null ? "" : ": " + QuantityText.text(answer.text())));
     }
     if (breach.overdue()) {
       print.line("overdue", "the time that " + breach.accused() + " asked for is over");
@@ -69,9 +70,9 @@ final class BreachPrint {
           "then",
           print.byline(step.by())
               + ": "
-              + Plain.words(step.step())
+              + QuantityText.words(step.step())
               + ": "
-              + Plain.text(step.words()));
+              + QuantityText.text(step.words()));
     }
     output.line("id       " + breach.by().id(), Tone.ASIDE);
   }
@@ -91,35 +92,36 @@ final class BreachPrint {
   }
 
   static void statistics(Output output, CaseViews.Statistics statistics) {
-    output.line("over " + Plain.count(statistics.entries(), "entries", "entry"), Tone.HEADING);
+    output.line(
+        "over " + QuantityText.count(statistics.entries(), "entries", "entry"), Tone.HEADING);
     Table.of(statistics.answers())
         .column("ASKED", each -> each.party())
         .column("KIND", each -> each.kind())
-        .column("ANSWERED", each -> Plain.count(each.count()))
-        .column("UNANSWERED", each -> Plain.count(each.unanswered()))
-        .column("MEDIAN", each -> Plain.seconds(each.medianMs()))
-        .column("9 OF 10 WITHIN", each -> Plain.seconds(each.p90Ms()))
+        .column("ANSWERED", each -> QuantityText.count(each.count()))
+        .column("UNANSWERED", each -> QuantityText.count(each.unanswered()))
+        .column("MEDIAN", each -> QuantityText.seconds(each.medianMs()))
+        .column("9 OF 10 WITHIN", each -> QuantityText.seconds(each.p90Ms()))
         .print(output, "Nobody was asked anything.");
     output.line("");
     Table.of(statistics.weeks())
         .column("WEEK", each -> each.week())
         .column("PARTY", each -> each.party())
-        .column("NOTICES", each -> Plain.count(each.notices()))
-        .column("LATE", each -> Plain.count(each.lateNotices()))
-        .column("CROSSINGS", each -> Plain.count(each.crossings()))
-        .column("LATE", each -> Plain.count(each.lateCrossings()))
-        .column("MISSED CHECKS", each -> Plain.count(each.missedChecks()))
-        .column("BREACHES", each -> Plain.count(each.breachesClaimed()))
-        .column("ACCEPTED", each -> Plain.count(each.breachesAccepted()))
-        .column("DISPUTED", each -> Plain.count(each.breachesDisputed()))
-        .column("WITHDRAWN", each -> Plain.count(each.breachesWithdrawn()))
+        .column("NOTICES", each -> QuantityText.count(each.notices()))
+        .column("LATE", each -> QuantityText.count(each.lateNotices()))
+        .column("CROSSINGS", each -> QuantityText.count(each.crossings()))
+        .column("LATE", each -> QuantityText.count(each.lateCrossings()))
+        .column("MISSED CHECKS", each -> QuantityText.count(each.missedChecks()))
+        .column("BREACHES", each -> QuantityText.count(each.breachesClaimed()))
+        .column("ACCEPTED", each -> QuantityText.count(each.breachesAccepted()))
+        .column("DISPUTED", each -> QuantityText.count(each.breachesDisputed()))
+        .column("WITHDRAWN", each -> QuantityText.count(each.breachesWithdrawn()))
         .print(output, "No weeks.");
     output.line("");
     Table.of(statistics.places())
         .column("PLACE", each -> each.place())
         .column("PARTY", each -> each.party())
-        .column("NOTICES", each -> Plain.count(each.notices()))
-        .column("BREACHES", each -> Plain.count(each.breachesClaimed()))
+        .column("NOTICES", each -> QuantityText.count(each.notices()))
+        .column("BREACHES", each -> QuantityText.count(each.breachesClaimed()))
         .print(output, "No places.");
   }
 }

@@ -2,7 +2,7 @@ package hotline.cli.incident;
 
 import hotline.cli.print.Output;
 import hotline.cli.print.Output.Tone;
-import hotline.cli.print.Plain;
+import hotline.cli.print.QuantityText;
 import hotline.node.api.AssessmentWord;
 import hotline.node.api.CaseViews;
 import hotline.node.api.ClosingStep;
@@ -67,7 +67,7 @@ final class FilePrint {
     }
     for (CaseViews.Closing each : closings.said()) {
       String word = each.step() == ClosingStep.REOPEN ? "reopened by " : "closed by ";
-      item(each.by(), word + byline(each.by()) + ": " + Plain.text(each.words()));
+      item(each.by(), word + byline(each.by()) + ": " + QuantityText.text(each.words()));
     }
   }
 
@@ -79,44 +79,46 @@ final class FilePrint {
   String byline(CaseViews.By by) {
     return by.party()
         + " at "
-        + Plain.time(by.said(), now)
+        + QuantityText.time(by.said(), now)
         + (by.confirmed() ? "" : ", not confirmed");
   }
 
   void exhibit(CaseViews.Exhibit each) {
     item(
         each.by(),
-        Plain.words(each.sort())
+        QuantityText.words(each.sort())
             + " by "
             + byline(each.by())
-            + (each.state() == ExhibitState.STANDS ? "" : ", " + Plain.words(each.state()))
+            + (each.state() == ExhibitState.STANDS ? "" : ", " + QuantityText.words(each.state()))
             + ": "
-            + Plain.text(each.what().toString()));
+            + QuantityText.text(each.what().toString()));
     if (each.from() != null) {
       about("when", span(each.from(), each.to()));
     }
     if (each.digest() != null) {
-      about("sealed", Plain.time(each.sealedAt(), now) + sealed(each));
+      about("sealed", QuantityText.time(each.sealedAt(), now) + sealed(each));
     }
     if (each.holds() != null) {
-      about("check", Plain.words(each.holds()) + (each.why() == null ? "" : ": " + each.why()));
+      about(
+          "check",
+          QuantityText.words(each.holds()) + (each.why() == null ? "" : ": " + each.why()));
     }
     for (CaseViews.View view : each.views()) {
       about(
           view.party(),
-          (view.word() == AssessmentWord.NONE ? "has not said" : Plain.words(view.word()))
+          (view.word() == AssessmentWord.NONE ? "has not said" : QuantityText.words(view.word()))
               + (view.reason().isEmpty() ? "" : ": " + view.reason()));
     }
   }
 
   private static String sealed(CaseViews.Exhibit each) {
-    return (each.bytes() == null ? "" : ", " + Plain.count(each.bytes(), "byte"))
+    return (each.bytes() == null ? "" : ", " + QuantityText.count(each.bytes(), "byte"))
         + ", SHA-256 "
         + each.digest();
   }
 
   String span(Instant from, @Nullable Instant to) {
-    return Plain.time(from, now) + " to " + Plain.time(to, now);
+    return QuantityText.time(from, now) + " to " + QuantityText.time(to, now);
   }
 
   void motions(String heading, List<CaseViews.Motion> motions) {
@@ -129,14 +131,14 @@ final class FilePrint {
           each.by(),
           "%s by %s, %s: %s"
               .formatted(
-                  Plain.words(each.sort()),
+                  QuantityText.words(each.sort()),
                   byline(each.by()),
-                  Plain.words(each.state()),
-                  Plain.text(each.words())));
+                  QuantityText.words(each.state()),
+                  QuantityText.text(each.words())));
       about("signed", signed(each));
       List<String> missing = missing(each);
       if (!missing.isEmpty()) {
-        about("to sign", Plain.list(missing));
+        about("to sign", QuantityText.list(missing));
       }
       for (CaseViews.Veto veto : each.vetoes()) {
         about(
@@ -145,10 +147,10 @@ final class FilePrint {
                 .formatted(byline(veto.by()), seat(veto.seat()), veto.scope(), veto.reason()));
       }
       if (each.narrows() != null) {
-        about("narrows", "what has the id " + Plain.shortId(each.narrows()));
+        about("narrows", "what has the id " + QuantityText.shortId(each.narrows()));
       }
       if (each.next() != null) {
-        about("next", Plain.time(each.next(), now));
+        about("next", QuantityText.time(each.next(), now));
       }
     }
   }
@@ -187,12 +189,12 @@ final class FilePrint {
           each.by(),
           each.party()
               + " by "
-              + Plain.time(each.due(), now)
+              + QuantityText.time(each.due(), now)
               + (each.overdue() ? ", overdue" : "")
               + ": "
-              + Plain.text(each.words()));
+              + QuantityText.text(each.words()));
       if (each.done() != null) {
-        about("done", byline(each.done()) + ": " + Plain.text(each.doneWords()));
+        about("done", byline(each.done()) + ": " + QuantityText.text(each.doneWords()));
       }
     }
   }

@@ -2,7 +2,7 @@ package hotline.cli.incident;
 
 import hotline.cli.print.Output;
 import hotline.cli.print.Output.Tone;
-import hotline.cli.print.Plain;
+import hotline.cli.print.QuantityText;
 import hotline.cli.print.Table;
 import hotline.node.api.CaseViews;
 import java.time.Instant;
@@ -19,28 +19,28 @@ final class GroupPrint {
     Table.of(cases)
         .column("CASE", each -> each.reference())
         .column("OPENED BY", each -> each.by().party())
-        .column("OPENED", each -> Plain.time(each.by().said(), now))
+        .column("OPENED", each -> QuantityText.time(each.by().said(), now))
         .column("AGREED", each -> Integer.toString(each.agreed()))
         .column("OPEN", each -> Integer.toString(each.open()))
-        .column("NEXT", each -> Plain.time(each.next(), now))
+        .column("NEXT", each -> QuantityText.time(each.next(), now))
         .column("STATE", each -> FilePrint.state(each.closed(), each.overdue()))
-        .column("TITLE", each -> Plain.cut(each.title(), TITLE_MAX))
+        .column("TITLE", each -> QuantityText.cut(each.title(), TITLE_MAX))
         .print(output, "No cases.");
   }
 
   static void one(Output output, CaseViews.Case file) {
     Instant now = Instant.now();
     FilePrint print = new FilePrint(output, now);
-    output.line(file.reference() + " " + Plain.text(file.title()), Tone.HEADING);
+    output.line(file.reference() + " " + QuantityText.text(file.title()), Tone.HEADING);
     print.line("opened", "by " + print.byline(file.by()) + " (" + file.seat() + ")");
     if (file.next() != null) {
-      print.line("next", Plain.time(file.next(), now));
+      print.line("next", QuantityText.time(file.next(), now));
     }
     print.motions("Agreed", file.agreed());
     print.motions("Not agreed", file.differing());
     print.heading("Agenda");
     for (CaseViews.AgendaItem item : file.agenda()) {
-      output.line(item.number() + ". " + Plain.text(item.text()));
+      output.line(item.number() + ". " + QuantityText.text(item.text()));
       for (CaseViews.Position each : item.positions()) {
         print.about(
             each.party(),
@@ -72,8 +72,8 @@ final class GroupPrint {
           "by %s, message %s: %s"
               .formatted(
                   print.byline(each.by()),
-                  Plain.shortId(each.message()),
-                  Plain.text(each.words())));
+                  QuantityText.shortId(each.message()),
+                  QuantityText.text(each.words())));
     }
   }
 }

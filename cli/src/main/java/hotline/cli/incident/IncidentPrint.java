@@ -2,7 +2,7 @@ package hotline.cli.incident;
 
 import hotline.cli.print.Output;
 import hotline.cli.print.Output.Tone;
-import hotline.cli.print.Plain;
+import hotline.cli.print.QuantityText;
 import hotline.cli.print.Table;
 import hotline.node.api.CaseViews;
 import java.time.Instant;
@@ -19,18 +19,18 @@ final class IncidentPrint {
     Table.of(incidents)
         .column("INCIDENT", each -> each.reference())
         .column("OPENED BY", each -> each.by().party())
-        .column("FROM", each -> Plain.time(each.from(), now))
-        .column("TO", each -> Plain.time(each.to(), now))
+        .column("FROM", each -> QuantityText.time(each.from(), now))
+        .column("TO", each -> QuantityText.time(each.to(), now))
         .column("EXHIBITS", each -> Integer.toString(each.exhibits()))
         .column("FACTS", each -> Integer.toString(each.facts()))
         .column("STATE", each -> FilePrint.state(each.closed(), each.overdue()))
-        .column("TITLE", each -> Plain.cut(each.title(), TITLE_MAX))
+        .column("TITLE", each -> QuantityText.cut(each.title(), TITLE_MAX))
         .print(output, "No incidents.");
   }
 
   static void one(Output output, CaseViews.Incident incident) {
     FilePrint print = new FilePrint(output, Instant.now());
-    output.line(incident.reference() + " " + Plain.text(incident.title()), Tone.HEADING);
+    output.line(incident.reference() + " " + QuantityText.text(incident.title()), Tone.HEADING);
     print.line("when", print.span(incident.from(), incident.to()));
     if (incident.place() != null) {
       print.line("where", incident.place().text().toString());
@@ -42,7 +42,7 @@ final class IncidentPrint {
     for (CaseViews.Account account : incident.accounts()) {
       print.line(
           account.party(),
-          account.words() == null ? "(has given no version)" : Plain.text(account.words()));
+          account.words() == null ? "(has given no version)" : QuantityText.text(account.words()));
     }
     print.motions("Agreed", incident.agreed());
     print.motions("Not agreed", incident.differing());

@@ -4,7 +4,7 @@ import hotline.cli.command.AtOption;
 import hotline.cli.command.NodeOptions;
 import hotline.cli.message.MessageCommand;
 import hotline.cli.print.Output;
-import hotline.cli.print.Plain;
+import hotline.cli.print.QuantityText;
 import hotline.cli.print.Table;
 import hotline.node.api.CaseViews;
 import hotline.node.api.Reachability;
@@ -42,9 +42,11 @@ public final class ThirdPartyCommand {
             each.name(),
             each.title(),
             reach.party() + (reach.own() ? " (own)" : ""),
-            reach.word() == Reachability.UNKNOWN ? "has not said" : Plain.words(reach.word()),
-            reach.by() == null ? Plain.NOTHING : Plain.time(reach.by().said(), now),
-            Plain.text(reach.words()));
+            reach.word() == Reachability.UNKNOWN
+                ? "has not said"
+                : QuantityText.words(reach.word()),
+            reach.by() == null ? QuantityText.NOTHING : QuantityText.time(reach.by().said(), now),
+            QuantityText.text(reach.words()));
       }
     }
     output.table(table, "The terms name no third party.");
@@ -59,13 +61,13 @@ public final class ThirdPartyCommand {
 
   private static void printGuests(Output output, List<CaseViews.Guest> all) {
     Table.of(all)
-        .column("ROLE", each -> Plain.words(each.role()))
+        .column("ROLE", each -> QuantityText.words(each.role()))
         .column("NAME", each -> each.name())
-        .column("TITLE", each -> Plain.text(each.title()))
+        .column("TITLE", each -> QuantityText.text(each.title()))
         .column("KEY", each -> each.key())
         .column(
             "COSIGNED",
-            each -> each.cosigned() == null ? Plain.NOTHING : "to entry " + each.cosigned())
+            each -> each.cosigned() == null ? QuantityText.NOTHING : "to entry " + each.cosigned())
         .print(output, "The terms name no observer and no witness.");
   }
 
@@ -124,12 +126,12 @@ public final class ThirdPartyCommand {
   private static void printRelays(Output output, List<CaseViews.Relay> relays) {
     Instant now = Instant.now();
     Table.of(relays)
-        .column("SAID", each -> Plain.time(each.by().said(), now))
+        .column("SAID", each -> QuantityText.time(each.by().said(), now))
         .column("BY", each -> each.by().party())
-        .column("WHAT", each -> each.notice() ? each.what() : Plain.shortId(each.what()))
+        .column("WHAT", each -> each.notice() ? each.what() : QuantityText.shortId(each.what()))
         .column("TO", each -> each.to())
-        .column("STATE", each -> Plain.words(each.state()))
-        .column("WORDS", each -> Plain.cut(each.words(), WORDS_MAX))
+        .column("STATE", each -> QuantityText.words(each.state()))
+        .column("WORDS", each -> QuantityText.cut(each.words(), WORDS_MAX))
         .print(output, "Nothing was handed on.");
   }
 

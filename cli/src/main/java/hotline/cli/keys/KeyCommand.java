@@ -1,11 +1,12 @@
 package hotline.cli.keys;
 
 import hotline.cli.client.LineClient;
+import hotline.cli.command.IdLookup;
 import hotline.cli.command.NodeOptions;
 import hotline.cli.command.RootOptions;
 import hotline.cli.print.Output;
 import hotline.cli.print.Output.Tone;
-import hotline.cli.print.Plain;
+import hotline.cli.print.QuantityText;
 import hotline.cli.print.Table;
 import hotline.cli.setup.NodeSettings;
 import hotline.cli.setup.PartyFolder;
@@ -48,14 +49,19 @@ public final class KeyCommand {
         .column("PURPOSE", each -> purpose(each))
         .column("KEY", each -> each.id() + (each.used() ? " (in use)" : ""))
         .column("STATE", each -> state(each))
-        .column("SAID", each -> each.said() == null ? Plain.NOTHING : Plain.time(each.said(), now))
-        .column("REASON", each -> Plain.text(each.reason()))
+        .column(
+            "SAID",
+            each ->
+                each.said() == null ? QuantityText.NOTHING : QuantityText.time(each.said(), now))
+        .column("REASON", each -> QuantityText.text(each.reason()))
         .print(output, "No terms name any key yet.");
   }
 
   private static String purpose(KeyApi.Key key) {
     String whose = key.officer() == null ? key.node() : key.officer();
-    return whose == null ? key.purpose().word() : key.purpose().word() + " " + Plain.text(whose);
+    return whose == null
+        ? key.purpose().word()
+        : key.purpose().word() + " " + QuantityText.text(whose);
   }
 
   private static String state(KeyApi.Key key) {
@@ -233,9 +239,9 @@ public final class KeyCommand {
   private static void printRequests(Output output, List<KeyApi.RequestedKey> requests) {
     Instant now = Instant.now();
     Table.of(requests)
-        .column("OFFICER", each -> Plain.text(each.officer()))
+        .column("OFFICER", each -> QuantityText.text(each.officer()))
         .column("ID", each -> each.id())
-        .column("ASKED", each -> Plain.time(each.asked(), now))
+        .column("ASKED", each -> QuantityText.time(each.asked(), now))
         .column("KEY", each -> each.key())
         .print(output, "No officer asks for a key.");
   }
@@ -268,7 +274,7 @@ public final class KeyCommand {
     return inFull(
         own.stream().anyMatch(each -> each.key().equals(typed)) || typed.length() > 16
             ? typed
-            : NodeOptions.one(own, each -> Map.entry(each.id(), each.key()), typed, "key").key());
+            : IdLookup.one(own, each -> Map.entry(each.id(), each.key()), typed, "key").key());
   }
 
   private static PublicKey inFull(String typed) {

@@ -5,7 +5,7 @@ import hotline.cli.command.ExitCode;
 import hotline.cli.command.NodeOptions;
 import hotline.cli.print.Output;
 import hotline.cli.print.Output.Tone;
-import hotline.cli.print.Plain;
+import hotline.cli.print.QuantityText;
 import hotline.cli.print.Table;
 import hotline.node.account.Account;
 import hotline.node.account.Accounts;
@@ -109,7 +109,7 @@ public final class OfficerCommand {
   private static void print(Output output, List<Shown> all) {
     Table.of(all)
         .column("NAME", each -> each.name())
-        .column("OFFICER", each -> Plain.text(each.officer()))
+        .column("OFFICER", each -> QuantityText.text(each.officer()))
         .column("ROLE", each -> each.role())
         .column("PASSWORD", each -> each.password() ? "set" : "none yet")
         .column("CODE", each -> each.code() ? "asked for" : "no")
@@ -217,7 +217,7 @@ public final class OfficerCommand {
   private static void printAudit(Output output, List<Audit.Line> all) {
     Instant now = Instant.now();
     Table.of(all)
-        .column("AT", each -> Plain.time(each.at(), now))
+        .column("AT", each -> QuantityText.time(each.at(), now))
         .column("WHAT", each -> each.what())
         .column("NAME", each -> each.name())
         .column("FROM", each -> each.from())
@@ -261,7 +261,7 @@ public final class OfficerCommand {
                 "role",
                 "There is no role %s; choose one of %s."
                     .formatted(
-                        Plain.text(word),
+                        QuantityText.text(word),
                         Arrays.stream(Role.values())
                             .map(Role::word)
                             .collect(Collectors.joining(", ")))));

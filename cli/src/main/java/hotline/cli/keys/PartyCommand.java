@@ -3,7 +3,7 @@ package hotline.cli.keys;
 import hotline.cli.command.NodeOptions;
 import hotline.cli.print.Output;
 import hotline.cli.print.Output.Tone;
-import hotline.cli.print.Plain;
+import hotline.cli.print.QuantityText;
 import hotline.cli.setup.NodeSettings;
 import hotline.cli.setup.PartyFolder;
 import hotline.line.disclosure.PartyFile;
@@ -98,8 +98,8 @@ public final class PartyCommand {
           party.party()
               + (party.own() ? " (own)" : "")
               + ": posts "
-              + Plain.list(party.posts())
-              + (party.urls().isEmpty() ? "" : ", at " + Plain.list(party.urls())),
+              + QuantityText.list(party.posts())
+              + (party.urls().isEmpty() ? "" : ", at " + QuantityText.list(party.urls())),
           Tone.HEADING);
       output.line("  fingerprint " + party.fingerprint());
       if (party.telephone() != null) {

@@ -1,10 +1,11 @@
 package hotline.cli.message;
 
 import hotline.cli.command.AtOption;
+import hotline.cli.command.IdLookup;
 import hotline.cli.command.NodeOptions;
 import hotline.cli.notice.VersionOption;
 import hotline.cli.print.Output;
-import hotline.cli.print.Plain;
+import hotline.cli.print.QuantityText;
 import hotline.cli.print.Table;
 import hotline.cli.record.RecordCommand;
 import hotline.node.api.AnswerWord;
@@ -66,15 +67,15 @@ public final class MessageCommand {
     for (Views.Message message : messages) {
       Views.Delivery delivery = message.delivery();
       table.row(
-          Plain.shortId(message.id()),
+          QuantityText.shortId(message.id()),
           message.kind().word(),
           message.from() + RecordCommand.by(message.by()),
-          Plain.time(delivery.sent(), now),
-          Plain.time(delivery.recorded(), now),
-          Plain.time(delivery.confirmed(), now),
-          Plain.time(delivery.delivered(), now),
-          Plain.time(delivery.displayed(), now),
-          Plain.time(delivery.accepted(), now),
+          QuantityText.time(delivery.sent(), now),
+          QuantityText.time(delivery.recorded(), now),
+          QuantityText.time(delivery.confirmed(), now),
+          QuantityText.time(delivery.delivered(), now),
+          QuantityText.time(delivery.displayed(), now),
+          QuantityText.time(delivery.accepted(), now),
           answered(delivery, now),
           text(message));
     }
@@ -83,17 +84,17 @@ public final class MessageCommand {
 
   private static String answered(Views.Delivery delivery, Instant now) {
     return delivery.answer() == null
-        ? Plain.time(delivery.answered(), now)
-        : Plain.time(delivery.answered(), now) + " " + delivery.answer();
+        ? QuantityText.time(delivery.answered(), now)
+        : QuantityText.time(delivery.answered(), now) + " " + delivery.answer();
   }
 
   private static String text(Views.Message message) {
     String alarm = message.alarm() == MessageAlarm.UNACCEPTED ? "ALARM, not accepted; " : "";
     String notes =
         message.understood().notes().stream()
-            .map(note -> Plain.text(note.toString()) + " ")
+            .map(note -> QuantityText.text(note.toString()) + " ")
             .collect(Collectors.joining());
-    return alarm + (message.late() ? "late; " : "") + notes + Plain.text(message.text());
+    return alarm + (message.late() ? "late; " : "") + notes + QuantityText.text(message.text());
   }
 
   @Command(
@@ -174,8 +175,7 @@ public final class MessageCommand {
   }
 
   public static String find(LineApi line, String id) {
-    return NodeOptions.one(
-            line.messages(1_000), message -> Map.entry(message.id(), ""), id, "message")
+    return IdLookup.one(line.messages(1_000), message -> Map.entry(message.id(), ""), id, "message")
         .id();
   }
 

@@ -4,7 +4,7 @@ import hotline.cli.client.LineClient;
 import hotline.cli.command.AtOption;
 import hotline.cli.command.NodeOptions;
 import hotline.cli.print.Output;
-import hotline.cli.print.Plain;
+import hotline.cli.print.QuantityText;
 import hotline.cli.print.Table;
 import hotline.node.api.Views;
 import hotline.node.api.WatchRequest;
@@ -33,8 +33,8 @@ public final class WatchCommand {
         .column("PARTY", watch -> watch.party())
         .column(
             "OFFICER", watch -> watch.officer() == null ? "nobody has said so" : watch.officer())
-        .column("SINCE", watch -> Plain.time(watch.since(), now))
-        .column("HANDING TO", watch -> Plain.text(watch.handingTo()))
+        .column("SINCE", watch -> QuantityText.time(watch.since(), now))
+        .column("HANDING TO", watch -> QuantityText.text(watch.handingTo()))
         .print(output, "No posts: the terms name them.");
   }
 
@@ -66,7 +66,7 @@ public final class WatchCommand {
   private static void printOpen(Output output, LineClient line, Views.Watch watch) {
     output.line(
         "%s hands over with %s."
-            .formatted(watch.officer(), Plain.count(watch.open().size(), "open item")));
+            .formatted(watch.officer(), QuantityText.count(watch.open().size(), "open item")));
     for (String id : watch.open()) {
       String kind = line.message(id).map(it -> it.kind().word()).orElse("statement");
       output.line("  open  " + kind + " " + id);

@@ -1,9 +1,10 @@
 package hotline.cli.notice;
 
 import hotline.cli.command.AtOption;
+import hotline.cli.command.IdLookup;
 import hotline.cli.command.NodeOptions;
 import hotline.cli.print.Output;
-import hotline.cli.print.Plain;
+import hotline.cli.print.QuantityText;
 import hotline.cli.print.Table;
 import hotline.node.api.AnswerWord;
 import hotline.node.api.Certainty;
@@ -57,7 +58,7 @@ public final class ConflictCommand {
   /** The CONFLICT message about a conflict. */
   private static String call(LineApi line, String reference) {
     Views.Conflict conflict =
-        NodeOptions.one(
+        IdLookup.one(
             line.conflicts(true), each -> Map.entry(each.reference(), ""), reference, "conflict");
     if (conflict.messageId() == null) {
       throw new RefusedException(
@@ -90,13 +91,13 @@ public final class ConflictCommand {
           conflict.reference(),
           conflict.ownReference(),
           conflict.otherReference() + " (" + conflict.otherParty() + ")",
-          Plain.words(conflict.state())
+          QuantityText.words(conflict.state())
               + (conflict.certainty() == Certainty.EXACT ? "" : ", possible"),
-          Plain.time(conflict.overlapStart(), now),
-          Plain.time(conflict.overlapEnd(), now),
-          Plain.time(conflict.closestAt(), now),
+          QuantityText.time(conflict.overlapStart(), now),
+          QuantityText.time(conflict.overlapEnd(), now),
+          QuantityText.time(conflict.closestAt(), now),
           apart(conflict),
-          conflict.place() == null ? Plain.NOTHING : conflict.place().text().toString(),
+          conflict.place() == null ? QuantityText.NOTHING : conflict.place().text().toString(),
           conflict.toMove());
     }
     return table;
@@ -105,6 +106,8 @@ public final class ConflictCommand {
   private static String apart(Views.Conflict conflict) {
     return conflict.horizontalMm() == null
         ? "not known"
-        : Plain.nauticalMiles(conflict.horizontalMm()) + ", " + Plain.feet(conflict.verticalFeet());
+        : QuantityText.nauticalMiles(conflict.horizontalMm())
+            + ", "
+            + QuantityText.feet(conflict.verticalFeet());
   }
 }

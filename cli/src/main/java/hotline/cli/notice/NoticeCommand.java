@@ -2,9 +2,10 @@ package hotline.cli.notice;
 
 import hotline.cli.command.AtOption;
 import hotline.cli.command.ExitCode;
+import hotline.cli.command.IdLookup;
 import hotline.cli.command.NodeOptions;
 import hotline.cli.print.Output;
-import hotline.cli.print.Plain;
+import hotline.cli.print.QuantityText;
 import hotline.cli.print.Table;
 import hotline.node.api.Certainty;
 import hotline.node.api.DisputeGround;
@@ -52,12 +53,12 @@ public final class NoticeCommand extends ImportCommand {
       table.row(
           notice.reference() + " v" + notice.version(),
           notice.party(),
-          Plain.words(notice.state()),
+          QuantityText.words(notice.state()),
           notice.category(),
-          Plain.time(notice.start(), now),
-          Plain.time(notice.end(), now),
+          QuantityText.time(notice.start(), now),
+          QuantityText.time(notice.end(), now),
           notice.band().text(),
-          Plain.count(notice.conflicts()),
+          QuantityText.count(notice.conflicts()),
           note(notice));
     }
     return table;
@@ -92,9 +93,9 @@ public final class NoticeCommand extends ImportCommand {
   private static void print(Output output, Views.Notice notice) {
     output.table(table(List.of(notice)), "");
     output.line("id      " + notice.entity());
-    output.line("record  " + Plain.count(notice.cellTokens().size(), "cell"));
+    output.line("record  " + QuantityText.count(notice.cellTokens().size(), "cell"));
     if (!notice.release().isEmpty()) {
-      output.line("release to " + Plain.list(notice.release()));
+      output.line("release to " + QuantityText.list(notice.release()));
     }
     Instant now = Instant.now();
     for (Views.Volume volume : notice.volumes()) {
@@ -102,13 +103,13 @@ public final class NoticeCommand extends ImportCommand {
           "volume  "
               + (volume.radiusMm() == null
                   ? "outline of " + volume.outlineLatLngNanodegrees().size() / 2 + " corners"
-                  : "circle of " + Plain.nauticalMiles(volume.radiusMm()))
+                  : "circle of " + QuantityText.nauticalMiles(volume.radiusMm()))
               + ", "
               + volume.band().text()
               + ", "
-              + Plain.time(volume.start(), now)
+              + QuantityText.time(volume.start(), now)
               + " to "
-              + Plain.time(volume.end(), now));
+              + QuantityText.time(volume.end(), now));
     }
     notice.crossings().forEach(each -> output.line("crosses " + each.words()));
     for (Views.Dispute dispute : notice.disputes()) {
@@ -294,7 +295,7 @@ public final class NoticeCommand extends ImportCommand {
   }
 
   public static Views.Notice find(LineView line, String reference) {
-    return NodeOptions.one(
+    return IdLookup.one(
         line.notices(true),
         notice -> Map.entry(notice.entity(), notice.reference()),
         reference,

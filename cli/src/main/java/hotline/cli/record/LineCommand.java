@@ -3,7 +3,7 @@ package hotline.cli.record;
 import hotline.cli.command.NodeOptions;
 import hotline.cli.print.Output;
 import hotline.cli.print.Output.Tone;
-import hotline.cli.print.Plain;
+import hotline.cli.print.QuantityText;
 import hotline.cli.setup.NodeSettings;
 import hotline.line.base.RulesVersion;
 import hotline.line.party.Genesis;
@@ -150,7 +150,7 @@ public final class LineCommand {
 
   private static void print(Output output, Shown shown) {
     output.line("line     " + shown.name());
-    output.line("parties  " + Plain.list(shown.parties()));
+    output.line("parties  " + QuantityText.list(shown.parties()));
     output.line("id       " + shown.id() + "  (compare by voice)");
     output.line("log      " + shown.origin());
     output.line("rules    " + shown.rules() + " at its beginning");

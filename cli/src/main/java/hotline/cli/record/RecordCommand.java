@@ -10,7 +10,7 @@ import hotline.cli.command.ItemIds;
 import hotline.cli.command.NodeOptions;
 import hotline.cli.print.Output;
 import hotline.cli.print.Output.Tone;
-import hotline.cli.print.Plain;
+import hotline.cli.print.QuantityText;
 import hotline.cli.print.Table;
 import hotline.node.api.RefusedException;
 import hotline.node.api.SignedBy;
@@ -46,25 +46,25 @@ public final class RecordCommand {
     Instant now = Instant.now();
     Table.of(entries)
         .column("ENTRY", entry -> Long.toString(entry.index()))
-        .column("SIGNED", entry -> Plain.time(entry.signed(), now))
+        .column("SIGNED", entry -> QuantityText.time(entry.signed(), now))
         .column("PARTY", entry -> entry.party() + by(entry.by()))
         .column("KIND", entry -> entry.kind())
-        .column("LANE", entry -> Plain.words(entry.lane()))
+        .column("LANE", entry -> QuantityText.words(entry.lane()))
         .column("SEQ", entry -> Long.toString(entry.sequence()))
         .column("VERDICT", entry -> verdict(entry))
         .column("CONFIRMED", entry -> entry.confirmed() ? "yes" : "no")
-        .column("ID", entry -> Plain.shortId(entry.id()))
+        .column("ID", entry -> QuantityText.shortId(entry.id()))
         .print(output, "No entries.");
   }
 
   /** The officer who signed it, if one did and it counts. */
   public static String by(@Nullable SignedBy by) {
-    return by == null || by.officer() == null ? "" : " (" + Plain.text(by.officer()) + ")";
+    return by == null || by.officer() == null ? "" : " (" + QuantityText.text(by.officer()) + ")";
   }
 
   /** An entry's verdict, with the code of a refusal. */
   public static String verdict(Views.Entry entry) {
-    return Plain.words(entry.verdict())
+    return QuantityText.words(entry.verdict())
         + ("ok".equals(entry.code()) ? "" : " (" + entry.code() + ")");
   }
 
@@ -81,10 +81,10 @@ public final class RecordCommand {
   private static void printDisclosures(Output output, List<Views.Disclosure> all) {
     Instant now = Instant.now();
     Table.of(all)
-        .column("AT", each -> Plain.time(each.at(), now))
-        .column("DIRECTION", each -> Plain.words(each.direction()))
+        .column("AT", each -> QuantityText.time(each.at(), now))
+        .column("DIRECTION", each -> QuantityText.words(each.direction()))
         .column("PEER", each -> each.peer())
-        .column("FOR", each -> Plain.text(each.onBehalfOf()))
+        .column("FOR", each -> QuantityText.text(each.onBehalfOf()))
         .column("OPENED", each -> Integer.toString(each.opened()))
         .column("WITHHELD", each -> Integer.toString(each.withheld()))
         .print(output, "Nothing was opened to anyone.");
@@ -167,18 +167,20 @@ public final class RecordCommand {
       if (fault.file() != null) {
         output.line("file      " + fault.file());
       }
-      output.line("before it " + Plain.count(result.entries(), "entries hold", "entry holds"));
+      output.line(
+          "before it " + QuantityText.count(result.entries(), "entries hold", "entry holds"));
       return;
     }
     output.line(
         "holds     %s (files, signatures, chains, right to speak); %s refused by a rule"
             .formatted(
-                Plain.count(result.entries(), "entries", "entry"),
-                Plain.count(result.refused().values().stream().mapToLong(Long::longValue).sum())),
+                QuantityText.count(result.entries(), "entries", "entry"),
+                QuantityText.count(
+                    result.refused().values().stream().mapToLong(Long::longValue).sum())),
         Tone.GOOD);
-    output.line("outcomes  " + Plain.count(result.outcomes()) + " compared", Tone.GOOD);
+    output.line("outcomes  " + QuantityText.count(result.outcomes()) + " compared", Tone.GOOD);
     output.line("root      " + result.root());
-    output.line("cosigned  " + Plain.list(result.cosigned()));
+    output.line("cosigned  " + QuantityText.list(result.cosigned()));
     result.open().forEach(each -> output.line("open      " + each, Tone.CARE));
   }
 

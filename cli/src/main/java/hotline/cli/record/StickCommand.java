@@ -5,7 +5,7 @@ import hotline.cli.command.ExitCode;
 import hotline.cli.command.NodeOptions;
 import hotline.cli.print.Output;
 import hotline.cli.print.Output.Tone;
-import hotline.cli.print.Plain;
+import hotline.cli.print.QuantityText;
 import hotline.cli.print.Table;
 import hotline.node.api.RefusedException;
 import hotline.node.api.StickApi;
@@ -74,7 +74,7 @@ public final class StickCommand {
     output.line(
         wrote.statements() == 0
             ? "Nothing waits: every other party has confirmed all that this node signed."
-            : Plain.count(wrote.statements(), "statement")
+            : QuantityText.count(wrote.statements(), "statement")
                 + ". Take the stick to the others: hotline stick import FILE.");
   }
 
@@ -101,7 +101,7 @@ public final class StickCommand {
             .formatted(
                 taken.part(),
                 taken.parts(),
-                Plain.time(taken.written(), now),
+                QuantityText.time(taken.written(), now),
                 taken.from(),
                 taken.count(StickOutcome.TAKEN),
                 taken.count(StickOutcome.KEPT),
@@ -115,9 +115,9 @@ public final class StickCommand {
                 Integer.toString(each.line()),
                 each.kind(),
                 each.party(),
-                Plain.time(each.signed(), now),
+                QuantityText.time(each.signed(), now),
                 each.became().name(),
-                Plain.text(each.sentence().toString())));
+                QuantityText.text(each.sentence().toString())));
     output.table(table, "All of it was here already.");
     if (taken.parts() > 1) {
       output.line("Bring in the other parts too.", Tone.CARE);
@@ -141,12 +141,14 @@ public final class StickCommand {
   private static void print(Output output, List<StickApi.Arrived> brought) {
     Instant now = Instant.now();
     Table.of(brought)
-        .column("CAME", each -> Plain.time(each.came(), now))
+        .column("CAME", each -> QuantityText.time(each.came(), now))
         .column("KIND", each -> each.kind())
         .column("PARTY", each -> each.party())
-        .column("SIGNED", each -> Plain.time(each.signed(), now))
+        .column("SIGNED", each -> QuantityText.time(each.signed(), now))
         .column("IN THE RECORD", each -> each.index() == null ? "not yet" : "entry " + each.index())
-        .column("TEXT", each -> each.text() == null ? Plain.NOTHING : Plain.text(each.text()))
+        .column(
+            "TEXT",
+            each -> each.text() == null ? QuantityText.NOTHING : QuantityText.text(each.text()))
         .print(output, "Nothing came by stick.");
   }
 }

@@ -3,7 +3,7 @@ package hotline.cli.setup;
 import hotline.line.base.RulesVersion;
 import hotline.line.disclosure.PartyFile;
 import hotline.line.party.Genesis;
-import hotline.node.config.Listen;
+import hotline.node.config.ListenAddress;
 import hotline.node.config.NodeConfig;
 import hotline.node.keys.KeyFiles;
 import hotline.node.keys.LineFolder;
@@ -158,7 +158,7 @@ public final class PartyFolder {
   }
 
   private List<String> listening() {
-    Listen door = config.tls().peers();
+    ListenAddress door = config.tls().peers();
     if (door == null) {
       return config.port() == 0 ? List.of() : List.of(url("http", config.host(), config.port()));
     }

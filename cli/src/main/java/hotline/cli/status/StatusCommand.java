@@ -3,6 +3,7 @@ package hotline.cli.status;
 import hotline.cli.client.LineClient;
 import hotline.cli.command.AtOption;
 import hotline.cli.command.ConditionOptions;
+import hotline.cli.command.IdLookup;
 import hotline.cli.command.NodeOptions;
 import hotline.cli.command.ScopeOptions;
 import hotline.node.api.LineApi;
@@ -192,6 +193,6 @@ public final class StatusCommand {
   }
 
   private static String find(LineApi line, String offer) {
-    return NodeOptions.one(line.offers(), each -> Map.entry(each.id(), ""), offer, "offer").id();
+    return IdLookup.one(line.offers(), each -> Map.entry(each.id(), ""), offer, "offer").id();
   }
 }

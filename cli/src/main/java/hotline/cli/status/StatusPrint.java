@@ -2,7 +2,7 @@ package hotline.cli.status;
 
 import hotline.cli.print.Output;
 import hotline.cli.print.Output.Tone;
-import hotline.cli.print.Plain;
+import hotline.cli.print.QuantityText;
 import hotline.cli.print.Table;
 import hotline.cli.record.RecordCommand;
 import hotline.node.api.TermsViews;
@@ -24,29 +24,32 @@ final class StatusPrint {
                 line.name(),
                 line.party(),
                 line.mode().name().toLowerCase(Locale.ROOT),
-                Plain.time(line.now())),
+                QuantityText.time(line.now())),
         Tone.HEADING);
     parties(output, line.parties(), line.now());
     Views.RecordState record = line.record();
     output.line(
         "record %s entries, %s confirmed; sequencer %s; root %s"
             .formatted(
-                Plain.count(record.size()),
-                Plain.count(record.confirmedSize()),
-                Plain.words(record.sequencer()),
-                Plain.shortId(record.root())));
-    output.line("outbox " + Plain.count(line.outbox().waiting(), "statement") + " waiting");
+                QuantityText.count(record.size()),
+                QuantityText.count(record.confirmedSize()),
+                QuantityText.words(record.sequencer()),
+                QuantityText.shortId(record.root())));
+    output.line("outbox " + QuantityText.count(line.outbox().waiting(), "statement") + " waiting");
     output.line("alarms " + line.unacceptedAlarms() + " not accepted");
     for (Views.Trouble trouble : line.troubles()) {
       output.line(
-          "trouble since " + Plain.time(trouble.since(), line.now()) + ": " + trouble.sentence(),
+          "trouble since "
+              + QuantityText.time(trouble.since(), line.now())
+              + ": "
+              + trouble.sentence(),
           Tone.BAD);
     }
     offers(output, shown.offers(), line.now());
     int contradictions = shown.contradictions().size();
     if (contradictions > 0) {
       output.line(
-          Plain.count(contradictions, "word")
+          QuantityText.count(contradictions, "word")
               + " unlike an earlier one of the same party: \"hotline status contradictions\"");
     }
   }
@@ -54,7 +57,7 @@ final class StatusPrint {
   static void past(Output output, StatusCommand.ShownPast shown) {
     output.line(
         "As this node knew it at %s, with %s"
-            .formatted(shown.at(), Plain.count(shown.entries(), "entries", "entry")),
+            .formatted(shown.at(), QuantityText.count(shown.entries(), "entries", "entry")),
         Tone.HEADING);
     parties(output, shown.parties(), shown.at());
     offers(output, shown.offers(), shown.at());
@@ -63,18 +66,20 @@ final class StatusPrint {
   private static void parties(Output output, List<Views.PartyStatus> all, Instant now) {
     Table.of(all)
         .column("PARTY", party -> party.party() + (party.own() ? " (own)" : ""))
-        .column("STATUS", party -> Plain.words(party.state()) + parts(party.parts()))
-        .column("SINCE", party -> Plain.time(party.effective(), now))
+        .column("STATUS", party -> QuantityText.words(party.state()) + parts(party.parts()))
+        .column("SINCE", party -> QuantityText.time(party.effective(), now))
         .column("CONDITION", party -> party.condition() == null ? "none" : words(party.condition()))
-        .column("WORDS", party -> Plain.text(party.words()))
+        .column("WORDS", party -> QuantityText.text(party.words()))
         .column("RECEIPT", party -> party.confirmed() ? "confirmed" : "not confirmed")
-        .column("LAST HEARD", party -> party.own() ? Plain.NOTHING : Plain.time(party.heard(), now))
+        .column(
+            "LAST HEARD",
+            party -> party.own() ? QuantityText.NOTHING : QuantityText.time(party.heard(), now))
         .print(output, "No party has a status: no terms are in force.");
   }
 
   private static String parts(List<TermsViews.PartStatus> all) {
     return all.stream()
-        .map(each -> "; " + Plain.words(each.state()) + ": " + words(each.scope()))
+        .map(each -> "; " + QuantityText.words(each.state()) + ": " + words(each.scope()))
         .collect(Collectors.joining());
   }
 
@@ -82,19 +87,21 @@ final class StatusPrint {
     for (Views.Offer offer : offers) {
       output.line(
           "offer "
-              + Plain.shortId(offer.id())
+              + QuantityText.shortId(offer.id())
               + " by "
               + offer.party()
               + " at "
-              + Plain.time(offer.said(), now)
+              + QuantityText.time(offer.said(), now)
               + of(offer.scope())
-              + (offer.counters() == null ? "" : ", counters " + Plain.shortId(offer.counters()))
+              + (offer.counters() == null
+                  ? ""
+                  : ", counters " + QuantityText.shortId(offer.counters()))
               + ": "
-              + Plain.words(offer.state())
+              + QuantityText.words(offer.state())
               + ", lapses "
-              + Plain.time(offer.lapses(), now)
+              + QuantityText.time(offer.lapses(), now)
               + ": "
-              + Plain.text(offer.words())
+              + QuantityText.text(offer.words())
               + (offer.condition() == null ? "" : " [" + words(offer.condition()) + "]"));
     }
   }
@@ -134,11 +141,12 @@ final class StatusPrint {
     Table.of(all)
         .column("PARTY", each -> each.party() + (each.own() ? " (own)" : ""))
         .column("OF", each -> words(each.scope()))
-        .column("STATUS", each -> Plain.words(each.state()) + (each.counts() ? "" : ", later"))
-        .column("FROM", each -> Plain.time(each.effective(), now))
-        .column("SAID", each -> Plain.time(each.said(), now))
+        .column(
+            "STATUS", each -> QuantityText.words(each.state()) + (each.counts() ? "" : ", later"))
+        .column("FROM", each -> QuantityText.time(each.effective(), now))
+        .column("SAID", each -> QuantityText.time(each.said(), now))
         .column("CONDITION", each -> each.condition() == null ? "none" : words(each.condition()))
-        .column("WORDS", each -> Plain.text(each.words()))
+        .column("WORDS", each -> QuantityText.text(each.words()))
         .print(output, "No party has said anything of the channel.");
   }
 
@@ -151,8 +159,8 @@ final class StatusPrint {
       output.line(
           each.party()
               + ", of the time from "
-              + Plain.time(each.from(), now)
-              + (each.to() == null ? " on" : " to " + Plain.time(each.to(), now)),
+              + QuantityText.time(each.from(), now)
+              + (each.to() == null ? " on" : " to " + QuantityText.time(each.to(), now)),
           Tone.HEADING);
       both(output, "said first", each.earlier(), now);
       both(output, "said later", each.later(), now);
@@ -164,12 +172,12 @@ final class StatusPrint {
         "  %s, %s: %s %s from %s%s: %s"
             .formatted(
                 which,
-                Plain.time(word.said(), now),
+                QuantityText.time(word.said(), now),
                 words(word.scope()),
-                Plain.words(word.state()),
-                Plain.time(word.effective(), now),
+                QuantityText.words(word.state()),
+                QuantityText.time(word.effective(), now),
                 word.condition() == null ? "" : ", " + words(word.condition()),
-                Plain.text(word.words())));
+                QuantityText.text(word.words())));
   }
 
   static void outside(Output output, TermsViews.Outside outside) {
@@ -179,10 +187,10 @@ final class StatusPrint {
     }
     outside.outside().forEach(each -> outside(output, each, now));
     if (outside.more() > 0) {
-      output.line("and " + Plain.count(outside.more()) + " more");
+      output.line("and " + QuantityText.count(outside.more()) + " more");
     }
     if (!outside.again().isEmpty()) {
-      output.line("Inside again since " + Plain.time(outside.since(), now), Tone.HEADING);
+      output.line("Inside again since " + QuantityText.time(outside.since(), now), Tone.HEADING);
       outside.again().forEach(each -> outside(output, each, now));
     }
   }
@@ -194,12 +202,12 @@ final class StatusPrint {
                 each.reference(),
                 each.version(),
                 each.party(),
-                each.running() ? ", running" : ", from " + Plain.time(each.start(), now),
-                Plain.time(each.end(), now)));
+                each.running() ? ", running" : ", from " + QuantityText.time(each.start(), now),
+                QuantityText.time(each.end(), now)));
     for (TermsViews.OutsideReason reason : each.reasons()) {
       output.line(
           "  for %s since %s: %s"
-              .formatted(reason.party(), Plain.time(reason.effective(), now), reason.why()));
+              .formatted(reason.party(), QuantityText.time(reason.effective(), now), reason.why()));
     }
   }
 
@@ -217,15 +225,16 @@ final class StatusPrint {
     Instant now = Instant.now();
     Table.of(meanwhile.entries())
         .column("ENTRY", entry -> Long.toString(entry.index()))
-        .column("SIGNED", entry -> Plain.time(entry.signed(), now))
+        .column("SIGNED", entry -> QuantityText.time(entry.signed(), now))
         .column("PARTY", entry -> entry.party())
         .column("KIND", entry -> entry.kind())
         .column("VERDICT", entry -> RecordCommand.verdict(entry))
         .column("CONFIRMED", entry -> entry.confirmed() ? "yes" : "no")
-        .column("ID", entry -> Plain.shortId(entry.id()))
+        .column("ID", entry -> QuantityText.shortId(entry.id()))
         .print(output, "Nothing was said meanwhile.");
     if (meanwhile.more() > 0) {
-      output.line("and " + Plain.count(meanwhile.more()) + " more: see \"hotline record show\"");
+      output.line(
+          "and " + QuantityText.count(meanwhile.more()) + " more: see \"hotline record show\"");
     }
   }
 }

@@ -2,6 +2,7 @@ package hotline.cli.terms;
 
 import hotline.cli.command.AtOption;
 import hotline.cli.command.ExitCode;
+import hotline.cli.command.IdLookup;
 import hotline.cli.command.ItemIds;
 import hotline.cli.command.NodeOptions;
 import hotline.cli.setup.FirstTerms;
@@ -328,8 +329,7 @@ public final class TermsCommand {
 
   /** Terms that are not over, by how their hash begins. */
   public static String find(LineApi line, String hash) {
-    return NodeOptions.one(
-            line.terms(), each -> Map.entry(each.hash(), ""), hash, "proposal of terms")
+    return IdLookup.one(line.terms(), each -> Map.entry(each.hash(), ""), hash, "proposal of terms")
         .hash();
   }
 

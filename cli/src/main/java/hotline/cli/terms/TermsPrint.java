@@ -2,7 +2,7 @@ package hotline.cli.terms;
 
 import hotline.cli.print.Output;
 import hotline.cli.print.Output.Tone;
-import hotline.cli.print.Plain;
+import hotline.cli.print.QuantityText;
 import hotline.cli.setup.SheetFile;
 import hotline.line.terms.ClauseText;
 import hotline.line.terms.Membership;
@@ -71,17 +71,19 @@ final class TermsPrint {
 
   private static void heading(Output output, TermsViews.Terms terms, Instant now) {
     output.line(
-        "terms " + terms.number() + ", " + Plain.words(terms.state()) + ", " + terms.hash(),
+        "terms " + terms.number() + ", " + QuantityText.words(terms.state()) + ", " + terms.hash(),
         Tone.HEADING);
     List<String> missing =
         terms.signers().stream().filter(each -> !terms.signedBy().contains(each)).toList();
     output.line(
         (terms.proposedBy() == null ? "" : "proposed by " + terms.proposedBy() + ", ")
             + "signed by "
-            + Plain.list(terms.signedBy())
-            + (missing.isEmpty() ? "" : ", not by " + Plain.list(missing))
-            + (terms.effective() == null ? "" : ", from " + Plain.time(terms.effective(), now))
-            + (terms.lapses() == null ? "" : ", lapses " + Plain.time(terms.lapses(), now)));
+            + QuantityText.list(terms.signedBy())
+            + (missing.isEmpty() ? "" : ", not by " + QuantityText.list(missing))
+            + (terms.effective() == null
+                ? ""
+                : ", from " + QuantityText.time(terms.effective(), now))
+            + (terms.lapses() == null ? "" : ", lapses " + QuantityText.time(terms.lapses(), now)));
   }
 
   static void ended(Output output, List<TermsViews.Terms> all) {
@@ -97,7 +99,7 @@ final class TermsPrint {
             "  by "
                 + end.by()
                 + " at "
-                + Plain.time(end.said(), now)
+                + QuantityText.time(end.said(), now)
                 + (end.scope().isEmpty() ? "" : ", of " + end.scope())
                 + (end.reason().isEmpty() ? "" : ": " + end.reason()));
       }

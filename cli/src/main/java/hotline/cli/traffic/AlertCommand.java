@@ -4,7 +4,7 @@ import hotline.cli.client.LineClient;
 import hotline.cli.command.ExitCode;
 import hotline.cli.command.NodeOptions;
 import hotline.cli.print.Output;
-import hotline.cli.print.Plain;
+import hotline.cli.print.QuantityText;
 import hotline.cli.print.Table;
 import hotline.node.api.AlertRequest;
 import hotline.node.api.AlertViews;
@@ -106,16 +106,16 @@ public final class AlertCommand {
       output.line(
           "Nearest ahead, straight on: %s / %s at %s"
               .formatted(
-                  Plain.nauticalMiles(near.horizontalMm()),
-                  Plain.feet((long) near.verticalFt()),
-                  Plain.time(near.at())));
+                  QuantityText.nauticalMiles(near.horizontalMm()),
+                  QuantityText.feet((long) near.verticalFt()),
+                  QuantityText.time(near.at())));
     }
     Table table = new Table("OF", "ASK", "THEN", "SIDE EFFECTS");
     for (AlertViews.Advice each : one.advice()) {
       table.row(
           each.aircraft(),
           each.words().toString(),
-          Plain.words(each.effect()),
+          QuantityText.words(each.effect()),
           each.onlyHelps()
               ? "none found"
               : String.join(
@@ -133,7 +133,7 @@ public final class AlertCommand {
     if (draft != null) {
       output.line("A WARNING would say: " + draft.text());
     }
-    one.life().forEach(each -> output.line(Plain.time(each.at()) + "  " + each.words()));
+    one.life().forEach(each -> output.line(QuantityText.time(each.at()) + "  " + each.words()));
   }
 
   private static void print(Output output, List<TrafficViews.Alert> alerts) {
@@ -143,20 +143,22 @@ public final class AlertCommand {
         .column("STATE", each -> each.state().name().toLowerCase(Locale.ROOT))
         .column("FIRST", each -> aircraft(each.first()))
         .column("SECOND", each -> aircraft(each.second()))
-        .column("RAISED", each -> Plain.time(each.raised(), now))
-        .column("LOSS", each -> Plain.time(each.begins(), now))
+        .column("RAISED", each -> QuantityText.time(each.raised(), now))
+        .column("LOSS", each -> QuantityText.time(each.begins(), now))
         .column(
             "NEAREST",
             each ->
-                Plain.nauticalMiles(each.closestMm()) + " / " + Plain.feet((long) each.closestFt()))
+                QuantityText.nauticalMiles(each.closestMm())
+                    + " / "
+                    + QuantityText.feet((long) each.closestFt()))
         .column("CAUSE", each -> each.cause().toString())
-        .column("SEEN", each -> Plain.words(each.life().alarm()))
+        .column("SEEN", each -> QuantityText.words(each.life().alarm()))
         .print(output, "No alerts.");
   }
 
   private static String aircraft(TrafficViews.Aircraft one) {
     return (one.own() ? "own " : "")
         + (one.callsign() == null ? one.id() : one.callsign())
-        + (one.pressureFt() == null ? "" : " " + Plain.feet((long) one.pressureFt()));
+        + (one.pressureFt() == null ? "" : " " + QuantityText.feet((long) one.pressureFt()));
   }
 }

@@ -3,7 +3,7 @@ package hotline.cli.traffic;
 import hotline.cli.command.NodeOptions;
 import hotline.cli.notice.NoticeCommand;
 import hotline.cli.print.Output;
-import hotline.cli.print.Plain;
+import hotline.cli.print.QuantityText;
 import hotline.cli.print.Table;
 import hotline.node.api.ConformanceViews;
 import hotline.node.api.TrafficRequest;
@@ -54,12 +54,13 @@ public final class ConformanceCommand {
     Instant now = Instant.now();
     Table.of(flights)
         .column("NOTICE", each -> each.reference() + " v" + each.version())
-        .column("STATE", each -> Plain.words(each.noticeState()))
+        .column("STATE", each -> QuantityText.words(each.noticeState()))
         .column("LABEL", each -> each.label() == null ? "" : each.label())
-        .column("TRACK", each -> each.aircraft() == null ? Plain.NOTHING : each.aircraft().id())
-        .column("BY", each -> each.matchedBy() == null ? "" : Plain.words(each.matchedBy()))
-        .column("IS", each -> Plain.words(each.state()))
-        .column("SINCE", each -> Plain.time(each.since(), now))
+        .column(
+            "TRACK", each -> each.aircraft() == null ? QuantityText.NOTHING : each.aircraft().id())
+        .column("BY", each -> each.matchedBy() == null ? "" : QuantityText.words(each.matchedBy()))
+        .column("IS", each -> QuantityText.words(each.state()))
+        .column("SINCE", each -> QuantityText.time(each.since(), now))
         .column("", each -> each.words().toString())
         .print(output, "No own notice is flown, or could be within the hour.");
   }

@@ -2,7 +2,7 @@ package hotline.cli.traffic;
 
 import hotline.cli.command.NodeOptions;
 import hotline.cli.print.Output;
-import hotline.cli.print.Plain;
+import hotline.cli.print.QuantityText;
 import hotline.cli.print.Table;
 import hotline.node.api.TrafficRequest;
 import hotline.node.api.TrafficViews;
@@ -48,14 +48,19 @@ public final class FeedCommand {
         .column(
             "LAST",
             each ->
-                each.silentMs() == null ? Plain.NOTHING : Plain.seconds(each.silentMs()) + " ago")
-        .column("A SECOND", each -> Plain.count(each.perSecond()))
-        .column("REPORTS", each -> Plain.count(each.reports()))
+                each.silentMs() == null
+                    ? QuantityText.NOTHING
+                    : QuantityText.seconds(each.silentMs()) + " ago")
+        .column("A SECOND", each -> QuantityText.count(each.perSecond()))
+        .column("REPORTS", each -> QuantityText.count(each.reports()))
         .column("REJECTS", each -> rejects(each))
-        .column("DROPPED", each -> Plain.count(each.dropped()))
+        .column("DROPPED", each -> QuantityText.count(each.dropped()))
         .column(
             "",
-            each -> each.trouble() == null ? "" : Plain.cut(each.trouble().toString(), TROUBLE_MAX))
+            each ->
+                each.trouble() == null
+                    ? ""
+                    : QuantityText.cut(each.trouble().toString(), TROUBLE_MAX))
         .print(output, "No feeds. They are set in hotline.toml, under [feeds].");
   }
 
@@ -64,7 +69,9 @@ public final class FeedCommand {
         ? "0"
         : feed.rejects().stream()
             .map(each ->
-                Plain.count(each.count()) + " " + Sentence.word("feed.reason", each.reason()))
+                QuantityText.count(each.count())
+                    + " "
+                    + Sentence.word("feed.reason", each.reason()))
             .collect(Collectors.joining(", "));
   }
 }

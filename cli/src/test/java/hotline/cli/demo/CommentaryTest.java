@@ -22,7 +22,7 @@ class CommentaryTest {
     commentary.say("Somebody reads.", Tone.PLAIN);
     reader.close();
     assertThatThrownBy(() -> commentary.say("Nobody does.", Tone.PLAIN))
-        .isInstanceOf(Failed.class)
+        .isInstanceOf(DemoException.class)
         .hasMessageContaining("Nobody reads on");
   }
 

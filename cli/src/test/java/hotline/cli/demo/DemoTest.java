@@ -24,7 +24,7 @@ class DemoTest {
             .start();
     demo.getOutputStream().close();
     String output = new String(demo.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    Program.Ran ran = new Program.Ran(demo.onExit().join().exitValue(), output);
+    ChildProgram.Ran ran = new ChildProgram.Ran(demo.onExit().join().exitValue(), output);
     assertThat(ran.code()).as(ran.output()).isZero();
     assertThat(ran.output()).doesNotContain("FAILED").contains("37 of 37 checks held");
     assertThat(ran.output())
@@ -52,12 +52,13 @@ class DemoTest {
         .contains("./hotline record verify '" + kept.resolve("north") + "'")
         .contains("./hotline up --data '" + kept.resolve("south") + "'")
         .doesNotContain("status show --data");
-    Program.Ran verified = Program.run("record", "verify", kept.resolve("north").toString());
+    ChildProgram.Ran verified =
+        ChildProgram.run("record", "verify", kept.resolve("north").toString());
     assertThat(verified.code()).as(verified.output()).isZero();
     Path bundle = kept.resolve("incident-1.zip");
     assertThat(output).contains("./hotline proof verify '" + bundle + "'");
-    Program.Ran proven =
-        Program.run(
+    ChildProgram.Ran proven =
+        ChildProgram.run(
             "proof", "verify", bundle.toString(), "--data", kept.resolve("north").toString());
     assertThat(proven.code()).as(proven.output()).isZero();
   }
@@ -65,7 +66,7 @@ class DemoTest {
   @Test
   void aFolderThatIsInUseIsLeftAlone() throws IOException {
     Path mine = Files.writeString(temp.resolve("mine"), "keep this");
-    Program.Ran ran = Program.run("demo", "--keep", temp.toString());
+    ChildProgram.Ran ran = ChildProgram.run("demo", "--keep", temp.toString());
     assertThat(ran.code()).isEqualTo(2);
     assertThat(ran.output()).contains("is not empty");
     assertThat(mine).hasContent("keep this");

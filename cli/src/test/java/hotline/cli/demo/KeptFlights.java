@@ -33,8 +33,8 @@ final class KeptFlights {
 
   private static final Instant ANY_BEGIN = Instant.parse("2026-11-22T15:00:00Z");
 
-  private final Side north;
-  private final Side south;
+  private final DemoParty north;
+  private final DemoParty south;
   private final Instant before;
   private final Instant after;
 
@@ -45,7 +45,7 @@ final class KeptFlights {
     }
   }
 
-  private KeptFlights(Side north, Side south) {
+  private KeptFlights(DemoParty north, DemoParty south) {
     this.north = north;
     this.south = south;
     // South suspends the line when all conflicts are answered.
@@ -70,8 +70,8 @@ final class KeptFlights {
 
   /** Judges what the demo left in {@code kept}. */
   static void check(Path kept) {
-    try (Side north = Side.start(DemoNames.NORTH, kept.resolve(DemoNames.NORTH));
-        Side south = Side.start(DemoNames.SOUTH, kept.resolve(DemoNames.SOUTH))) {
+    try (DemoParty north = DemoParty.start(DemoNames.NORTH, kept.resolve(DemoNames.NORTH));
+        DemoParty south = DemoParty.start(DemoNames.SOUTH, kept.resolve(DemoNames.SOUTH))) {
       KeptFlights flights = new KeptFlights(north, south);
       Map<String, Declared> ours = flights.declared(north);
       Map<String, Declared> theirs = flights.declared(south);
@@ -85,7 +85,7 @@ final class KeptFlights {
   }
 
   /** A side's own notices as its node knew them, by entity. */
-  private static Map<String, Views.Notice> own(Side side, Instant at) {
+  private static Map<String, Views.Notice> own(DemoParty side, Instant at) {
     return side.line().past(at).notices(false).stream()
         .filter(Views.Notice::own)
         .collect(Collectors.toMap(Views.Notice::entity, Function.identity()));
@@ -95,7 +95,7 @@ final class KeptFlights {
    * Each notice holds every recorded point of its flight; it was moved by one allowed shift or not
    * at all; and the record commits to these volumes and to no others.
    */
-  private Map<String, Declared> declared(Side side) {
+  private Map<String, Declared> declared(DemoParty side) {
     Map<String, Views.Notice> first = own(side, before);
     Map<String, Views.Notice> last = own(side, after);
     assertThat(last.keySet()).isEqualTo(first.keySet());
@@ -127,7 +127,7 @@ final class KeptFlights {
   }
 
   /** A side's recorded flights by the label of their notices, at the time that these are for. */
-  private static Map<String, RecordedTrack> tracks(Side side, Views.Notice one) {
+  private static Map<String, RecordedTrack> tracks(DemoParty side, Views.Notice one) {
     SwissHours recording = SwissHours.read();
     RecordedTrack track =
         recording.tracks(side.party(), ANY_BEGIN).stream()
@@ -151,7 +151,7 @@ final class KeptFlights {
       Instant at, Map<String, Declared> ours, Map<String, Declared> theirs) {
     AllPairs truth = AllPairs.of(at(ours, at), at(theirs, at));
     assertThat(truth.certain()).hasSizeGreaterThan(100);
-    for (Side side : List.of(north, south)) {
+    for (DemoParty side : List.of(north, south)) {
       Set<Pair> known =
           side.line().past(at).conflicts(false).stream()
               .map(each -> pair(side, each))
@@ -160,7 +160,7 @@ final class KeptFlights {
     }
   }
 
-  private Pair pair(Side side, Views.Conflict conflict) {
+  private Pair pair(DemoParty side, Views.Conflict conflict) {
     return side == north
         ? new Pair(conflict.ownEntity(), conflict.otherEntity())
         : new Pair(conflict.otherEntity(), conflict.ownEntity());
@@ -173,7 +173,7 @@ final class KeptFlights {
 
   /** Whatever still conflicts was answered UNABLE, when every allowed shift met another flight. */
   private void unableIsSaidOnlyWhereNoShiftHelps(
-      Side mover, Map<String, Declared> own, Map<String, Declared> others) {
+      DemoParty mover, Map<String, Declared> own, Map<String, Declared> others) {
     for (Views.Conflict conflict : mover.line().past(after).conflicts(false)) {
       assertThat(conflict.state()).isEqualTo(ConflictState.UNABLE);
       if (!conflict.toMove().equals(mover.party())) {
@@ -198,7 +198,7 @@ final class KeptFlights {
 
   /** North has opened one volume of its own in the incident, and its flight was in it. */
   private void theOpenedVolumeHoldsTheNearPass(Map<String, Declared> ours) {
-    for (Side side : List.of(north, south)) {
+    for (DemoParty side : List.of(north, south)) {
       CaseViews.Incident incident =
           side.line().incident(side.line().incidents().getFirst().reference()).orElseThrow();
       PlainVolume opened =

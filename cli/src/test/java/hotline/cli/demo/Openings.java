@@ -36,7 +36,7 @@ final class Openings {
   }
 
   /** Reads every notice that {@code side} has declared, out of its own record. */
-  static Openings of(Side side) {
+  static Openings of(DemoParty side) {
     Openings openings = new Openings(secret(side));
     for (Views.Entry entry : WholeRecord.entries(side)) {
       if (entry.kind().equals(Kind.NOTICE.word()) && entry.party().equals(side.party())) {
@@ -46,7 +46,7 @@ final class Openings {
     return openings;
   }
 
-  private static Optional<Declared> declared(Side side, Views.Entry entry) {
+  private static Optional<Declared> declared(DemoParty side, Views.Entry entry) {
     byte[] bytes = side.line().entryBytes(entry.index()).orElseThrow();
     return entry.code().equals("ok")
             && Statements.parse(bytes) instanceof Statement said
@@ -56,12 +56,12 @@ final class Openings {
         : Optional.empty();
   }
 
-  private static DisclosureSecret secret(Side side) {
+  private static DisclosureSecret secret(DemoParty side) {
     try {
       return new DisclosureSecret(
           PartyKeys.open(side.data().resolve("keys"), new SecureRandom()).disclosureSecret());
     } catch (IOException unreadable) {
-      throw new Failed("Cannot read the keys of " + side.title() + ".", unreadable);
+      throw new DemoException("Cannot read the keys of " + side.title() + ".", unreadable);
     }
   }
 

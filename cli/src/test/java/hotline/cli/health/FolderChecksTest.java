@@ -10,13 +10,13 @@ import org.junit.jupiter.api.Test;
 class FolderChecksTest {
   @Test
   void anAuthorityIsWarnedOfEarlierThanACertificateThatRenewsItself() {
-    assertThat(withDaysLeft("node", 29)).isEqualTo(Finding.Result.FINE);
-    assertThat(withDaysLeft("node", 13)).isEqualTo(Finding.Result.WARN);
-    assertThat(withDaysLeft("authority", 89)).isEqualTo(Finding.Result.WARN);
-    assertThat(withDaysLeft("authority", -1)).isEqualTo(Finding.Result.FAIL);
+    assertThat(withDaysLeft("node", 29)).isEqualTo(HealthFinding.Result.FINE);
+    assertThat(withDaysLeft("node", 13)).isEqualTo(HealthFinding.Result.WARN);
+    assertThat(withDaysLeft("authority", 89)).isEqualTo(HealthFinding.Result.WARN);
+    assertThat(withDaysLeft("authority", -1)).isEqualTo(HealthFinding.Result.FAIL);
   }
 
-  private static Finding.Result withDaysLeft(String kind, int days) {
+  private static HealthFinding.Result withDaysLeft(String kind, int days) {
     var certificate =
         new CertificateExpiry("north", kind, Instant.EPOCH.plus(Duration.ofDays(days)));
     return FolderChecks.certificate(certificate, Instant.EPOCH).result();

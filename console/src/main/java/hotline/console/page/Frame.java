@@ -66,7 +66,7 @@ public final class Frame {
   }
 
   /** The whole document, with the list of what to do now. */
-  public String page(Found.Page found, Html list) {
+  public String page(PageLookup.Page found, Html list) {
     if (found.here().equals("/")) {
       classes.add("home");
       scripts.addAll(List.of("ol.js", "map-tools.js", "map.js"));

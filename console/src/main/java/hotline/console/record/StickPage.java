@@ -2,8 +2,8 @@ package hotline.console.record;
 
 import hotline.console.page.FormResult;
 import hotline.console.page.Format;
-import hotline.console.page.Found;
 import hotline.console.page.PageContext;
+import hotline.console.page.PageLookup;
 import hotline.node.api.LineApi;
 import hotline.node.api.RefusedException;
 import hotline.node.api.Reply;
@@ -22,13 +22,13 @@ public final class StickPage {
   private StickPage() {}
 
   /** The file with a name such as {@code south-1.stick}. */
-  public static Optional<Found> file(PageContext page, String name) {
+  public static Optional<PageLookup> file(PageContext page, String name) {
     String part = name.replaceFirst("^.*-([1-9][0-9]{0,2})\\.stick$", "$1");
     return part.equals(name)
         ? Optional.empty()
         : page.api()
             .stickFile(Integer.parseInt(part))
-            .map(bytes -> new Found.Download("application/octet-stream", bytes));
+            .map(bytes -> new PageLookup.Download("application/octet-stream", bytes));
   }
 
   /** Reads another party's file. */

@@ -20,7 +20,7 @@ public final class AcceptForm {
     String key = page.request().field("item");
     String post = page.post().map(Views.Watch::post).orElse("");
     String officer = Objects.requireNonNullElse(page.visitor().officer(), "");
-    Item item =
+    TodoItem item =
         DoNow.of(page).items().stream()
             .filter(each -> each.key().equals(key) && each.canBeAccepted())
             .findFirst()

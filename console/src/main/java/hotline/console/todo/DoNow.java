@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  *
  * @param items the most urgent first
  */
-public record DoNow(List<Item> items) {
+public record DoNow(List<TodoItem> items) {
   /** Beside a page, each group shows its first so many items, and as many that sound. */
   private static final int GROUP_MAX = 4;
 
@@ -30,28 +30,28 @@ public record DoNow(List<Item> items) {
                 Faults.items(page, "line", LineItems::of))
             .flatMap(List::stream)
             .map(item -> withAcceptance(page, item))
-            .sorted(Item.ORDER)
+            .sorted(TodoItem.ORDER)
             .toList());
   }
 
-  private static Item withAcceptance(PageContext page, Item item) {
+  private static TodoItem withAcceptance(PageContext page, TodoItem item) {
     if (page.observer()) {
-      return item.in(Item.State.QUIET);
+      return item.in(TodoItem.State.QUIET);
     }
     return item.canBeAccepted() && !item.isAlarm() && page.accepted().contains(item.key())
-        ? item.in(Item.State.ACCEPTED)
+        ? item.in(TodoItem.State.ACCEPTED)
         : item;
   }
 
   /** The items that stand beside every page; the page {@code /todo} has the rest. */
-  public List<Item> shown() {
+  public List<TodoItem> shown() {
     Map<String, Integer> all = new HashMap<>();
     Map<String, Integer> sounding = new HashMap<>();
-    List<Item> shown = new ArrayList<>();
-    for (Item item : items) {
+    List<TodoItem> shown = new ArrayList<>();
+    for (TodoItem item : items) {
       boolean first = all.merge(item.group(), 1, Integer::sum) <= GROUP_MAX;
       boolean sounds =
-          item.state() == Item.State.UNACCEPTED
+          item.state() == TodoItem.State.UNACCEPTED
               && sounding.merge(item.group(), 1, Integer::sum) <= GROUP_MAX;
       if (first || sounds) {
         shown.add(item);
@@ -66,7 +66,7 @@ public record DoNow(List<Item> items) {
    */
   public List<String> newlyDisplayed(boolean alsoRoutine) {
     return shown().stream()
-        .map(Item::incoming)
+        .map(TodoItem::incoming)
         .filter(Objects::nonNull)
         .filter(
             message -> (alsoRoutine || message.urgent()) && message.delivery().displayed() == null)

@@ -20,17 +20,18 @@ final class Faults {
   private Faults() {}
 
   /** The items of a part, or one sounding item that says that they are missing. */
-  static List<Item> items(PageContext page, String part, Function<PageContext, List<Item>> source) {
+  static List<TodoItem> items(
+      PageContext page, String part, Function<PageContext, List<TodoItem>> source) {
     try {
       return source.apply(page);
     } catch (RuntimeException fault) {
       log(part, fault);
       return List.of(
-          new Item(
+          new TodoItem(
               "fault:" + part,
-              Item.Rank.IMMEDIATE,
+              TodoItem.Rank.IMMEDIATE,
               "p2",
-              Item.State.UNACCEPTED,
+              TodoItem.State.UNACCEPTED,
               page.text("todo.warning.other"),
               page.text("todo.fault")));
     }

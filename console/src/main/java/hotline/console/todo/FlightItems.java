@@ -4,8 +4,8 @@ import hotline.console.page.Format;
 import hotline.console.page.Html;
 import hotline.console.page.PageContext;
 import hotline.console.page.Template;
-import hotline.console.todo.Item.Rank;
-import hotline.console.todo.Item.State;
+import hotline.console.todo.TodoItem.Rank;
+import hotline.console.todo.TodoItem.State;
 import hotline.node.api.AlertAlarm;
 import hotline.node.api.AlertState;
 import hotline.node.api.ConflictState;
@@ -35,12 +35,12 @@ final class FlightItems {
 
   private FlightItems() {}
 
-  static List<Item> conflicts(PageContext page) {
+  static List<TodoItem> conflicts(PageContext page) {
     return page.conflicts().map(conflict -> conflict(page, conflict)).toList();
   }
 
-  static List<Item> alerts(PageContext page) {
-    List<Item> items = new ArrayList<>();
+  static List<TodoItem> alerts(PageContext page) {
+    List<TodoItem> items = new ArrayList<>();
     List<TrafficViews.Alert> alerts = page.api().alerts(false);
     Duration behind = alerts.isEmpty() ? Duration.ZERO : trafficBehind(page);
     List<TrafficViews.Alert> advised =
@@ -63,7 +63,7 @@ final class FlightItems {
     return items;
   }
 
-  private static Item conflict(PageContext page, Views.Conflict conflict) {
+  private static TodoItem conflict(PageContext page, Views.Conflict conflict) {
     boolean soon = !conflict.overlapStart().isAfter(page.now().plus(SOON));
     boolean due = soon || conflict.toBeAnsweredHere();
     String mover = Format.party(conflict.toMove());
@@ -75,7 +75,7 @@ final class FlightItems {
     } else {
       title = page.text("todo.conflict.theirs", mover);
     }
-    return new Item(
+    return new TodoItem(
             "conflict:%s-%s-%s-%s"
                 .formatted(conflict.reference(), conflict.state(), conflict.overlapStart(), soon),
             Rank.DUE,
@@ -93,13 +93,13 @@ final class FlightItems {
     return behind.abs().compareTo(LIVE_WITHIN) > 0 ? behind : Duration.ZERO;
   }
 
-  private static Item alert(
+  private static TodoItem alert(
       PageContext page, TrafficViews.Alert alert, boolean accepted, Html body) {
     boolean past = alert.state() == AlertState.PAST;
     boolean current = alert.state() == AlertState.CURRENT;
     String title =
         past ? "todo.traffic.past" : current ? "todo.traffic.current" : "todo.traffic.predicted";
-    return new Item(
+    return new TodoItem(
         TRAFFIC + alert.number(),
         past ? Rank.PAST : Rank.IMMEDIATE,
         past ? "p3" : current ? "p1" : "p2",

@@ -4,8 +4,8 @@ import hotline.console.page.Format;
 import hotline.console.page.Html;
 import hotline.console.page.PageContext;
 import hotline.console.page.Template;
-import hotline.console.todo.Item.Rank;
-import hotline.console.todo.Item.State;
+import hotline.console.todo.TodoItem.Rank;
+import hotline.console.todo.TodoItem.State;
 import hotline.node.api.FeedState;
 import hotline.node.api.PartyState;
 import hotline.node.api.SequencerState;
@@ -57,13 +57,13 @@ public final class LineItems {
           "/terms");
 
   private final PageContext page;
-  private final List<Item> items = new ArrayList<>();
+  private final List<TodoItem> items = new ArrayList<>();
 
   private LineItems(PageContext page) {
     this.page = page;
   }
 
-  static List<Item> of(PageContext page) {
+  static List<TodoItem> of(PageContext page) {
     LineItems line = new LineItems(page);
     page.line().troubles().forEach(line::warning);
     if (page.api().urgentOnly().isPresent()) {
@@ -103,11 +103,11 @@ public final class LineItems {
       String party = code.substring(NOT_REACHABLE.length());
       Html title = page.text("todo.gone", Format.party(party));
       Html body = Template.of("todo/gone", page, "party", party);
-      items.add(new Item(key, Rank.DUE, "p2", state, title, body).at(warning.since()));
+      items.add(new TodoItem(key, Rank.DUE, "p2", state, title, body).at(warning.since()));
     } else if (code.startsWith(LINE_CHECK)) {
       Html body = Template.of("todo/test", page, "sentence", page.say(warning.sentence()));
       items.add(
-          new Item(key, Rank.STANDING, "p2", state, page.text("todo.test.overdue"), body)
+          new TodoItem(key, Rank.STANDING, "p2", state, page.text("todo.test.overdue"), body)
               .at(warning.since()));
     } else {
       String topic =
@@ -118,7 +118,7 @@ public final class LineItems {
               WARNING_PAGES.getOrDefault(topic, "/record#rt"),
               "todo.show");
       items.add(
-          new Item(key, Rank.STANDING, "p2", state, page.word("todo.warning", topic), body)
+          new TodoItem(key, Rank.STANDING, "p2", state, page.word("todo.warning", topic), body)
               .at(warning.since()));
     }
   }
@@ -129,7 +129,7 @@ public final class LineItems {
     State state = since == null ? State.QUIET : State.UNACCEPTED;
     Html body = Template.of("todo/urgentOnly", page);
     items.add(
-        new Item(
+        new TodoItem(
                 URGENT_ONLY + ":" + Objects.toString(since, ""),
                 Rank.STANDING,
                 "p2",
@@ -155,13 +155,13 @@ public final class LineItems {
       Html title = page.text(later ? "todo.will-suspend" : "todo.suspended", name);
       String key = "suspended:" + party.statementId() + "-" + later;
       items.add(
-          new Item(key, later ? Rank.DUE : Rank.STANDING, "p2", state, title, body)
+          new TodoItem(key, later ? Rank.DUE : Rank.STANDING, "p2", state, title, body)
               .at(party.effective())
               .about(party.statementId()));
     } else if (party.parts().stream().anyMatch(part -> part.state() == PartyState.SUSPENDED)) {
       Html title = page.text("todo.suspended.part", name);
       items.add(
-          new Item(
+          new TodoItem(
               "suspended:" + latestSuspension(party), Rank.STANDING, "p2", state, title, body));
     }
     Instant restored = party.restored();
@@ -170,7 +170,7 @@ public final class LineItems {
           whole || party.parts().stream().anyMatch(part -> part.state() == PartyState.SUSPENDED);
       Html title = page.text(partly ? "todo.restored.part" : "todo.restored", name);
       untilAccepted(
-          new Item(
+          new TodoItem(
                   "restored:" + party.party() + "-" + restored,
                   Rank.STANDING,
                   "p3",
@@ -198,16 +198,16 @@ public final class LineItems {
             && offer.answers().stream().noneMatch(each -> each.party().equals(page.line().party()));
     String key = "offer:" + offer.id();
     String name = Format.party(offer.party());
-    Item item =
+    TodoItem item =
         asksUs
-            ? new Item(
+            ? new TodoItem(
                 key,
                 Rank.DUE,
                 "p2",
                 State.UNACCEPTED,
                 page.text("todo.offer", name),
                 Template.of("todo/offer", page, "offer", offer))
-            : new Item(
+            : new TodoItem(
                 key,
                 Rank.DUE,
                 "p3",
@@ -228,7 +228,8 @@ public final class LineItems {
       Html body =
           link(page.text("todo.record.why", line.outbox().waiting()), "/record", "todo.show");
       items.add(
-          new Item("record:", Rank.STANDING, "p2", State.QUIET, page.text("todo.record"), body));
+          new TodoItem(
+              "record:", Rank.STANDING, "p2", State.QUIET, page.text("todo.record"), body));
     }
   }
 
@@ -252,7 +253,7 @@ public final class LineItems {
     if (!untested.isEmpty()) {
       Html body = Template.of("todo/test", page, "sentence", page.text("todo.test.why"));
       items.add(
-          new Item(
+          new TodoItem(
               "untested:",
               Rank.LATER,
               "p3",
@@ -268,18 +269,19 @@ public final class LineItems {
     Html body = link(page.text("todo.no-feed.why"), "/traffic", "todo.show");
     if (feeds.isEmpty()) {
       untilAccepted(
-          new Item("no-feed:", Rank.LATER, "p3", State.UNSEEN, page.text("todo.no-feed"), body));
+          new TodoItem(
+              "no-feed:", Rank.LATER, "p3", State.UNSEEN, page.text("todo.no-feed"), body));
     } else if (feeds.stream().noneMatch(feed -> feed.state() == FeedState.RUNNING)) {
       setUp("todo.no-feed", body);
     }
   }
 
   private void setUp(String title, Html body) {
-    items.add(new Item(title + ":", Rank.LATER, "p3", State.QUIET, page.text(title), body));
+    items.add(new TodoItem(title + ":", Rank.LATER, "p3", State.QUIET, page.text(title), body));
   }
 
   /** Adds news, which is over once an officer has accepted it. */
-  private void untilAccepted(Item item) {
+  private void untilAccepted(TodoItem item) {
     if (!page.accepted().contains(item.key())) {
       items.add(item);
     }

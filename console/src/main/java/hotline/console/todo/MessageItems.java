@@ -1,13 +1,13 @@
 package hotline.console.todo;
 
 import hotline.console.message.MessageText;
+import hotline.console.page.AlarmShapes;
 import hotline.console.page.Format;
 import hotline.console.page.Html;
 import hotline.console.page.PageContext;
-import hotline.console.page.Signs;
 import hotline.console.page.Template;
-import hotline.console.todo.Item.Rank;
-import hotline.console.todo.Item.State;
+import hotline.console.todo.TodoItem.Rank;
+import hotline.console.todo.TodoItem.State;
 import hotline.node.api.MessageKind;
 import hotline.node.api.Views;
 import java.util.List;
@@ -19,7 +19,7 @@ final class MessageItems {
 
   private MessageItems() {}
 
-  static List<Item> of(PageContext page) {
+  static List<TodoItem> of(PageContext page) {
     List<Views.Message> open = page.api().openMessages();
     return open.stream()
         .filter(message -> !isOldCheck(page, message))
@@ -51,15 +51,15 @@ final class MessageItems {
     return refusals == 0 ? key : key + "-" + refusals + "-" + isUnheard(page, message);
   }
 
-  private static Item item(PageContext page, Views.Message message, List<Views.Message> open) {
+  private static TodoItem item(PageContext page, Views.Message message, List<Views.Message> open) {
     MessageText text = new MessageText(page, message);
     Rank rank = rank(text.kind(), message);
-    return new Item(
+    return new TodoItem(
         key(page, message),
         rank,
         rank == Rank.LATER || (rank == Rank.DUE && message.own()) || isAnswerToRead(message)
             ? "p3"
-            : Signs.priority(text.kind()),
+            : AlarmShapes.priority(text.kind()),
         state(page, text),
         title(page, text, open),
         Template.of("todo/message", page, "text", text),

@@ -1,9 +1,9 @@
 package hotline.console.traffic;
 
+import hotline.console.page.AlarmShapes;
 import hotline.console.page.Format;
 import hotline.console.page.Html;
 import hotline.console.page.PageContext;
-import hotline.console.page.Signs;
 import hotline.console.page.Texts;
 import hotline.node.api.AlertAlarm;
 import hotline.node.api.AlertState;
@@ -60,8 +60,8 @@ public final class TrafficText {
   public static Html state(PageContext page, Alert alert) {
     Html word = page.word("traffic.alert-state", alert.state());
     return switch (alert.state()) {
-      case CURRENT -> Signs.named("p1", word);
-      case PREDICTED -> Signs.named("p2", word);
+      case CURRENT -> AlarmShapes.named("p1", word);
+      case PREDICTED -> AlarmShapes.named("p2", word);
       case PAST -> word;
     };
   }
@@ -69,8 +69,8 @@ public final class TrafficText {
   public static Html state(PageContext page, ConformanceViews.Flight flight) {
     Html word = page.word("traffic.flight-state", flight.state());
     return switch (flight.state()) {
-      case OUTSIDE -> Signs.named("p1", word);
-      case LEAVING, SILENT, NO_HEIGHT, SEVERAL_TRACKS -> Signs.named("p2", word);
+      case OUTSIDE -> AlarmShapes.named("p1", word);
+      case LEAVING, SILENT, NO_HEIGHT, SEVERAL_TRACKS -> AlarmShapes.named("p2", word);
       default -> word;
     };
   }

@@ -5,7 +5,7 @@ import hotline.console.map.MapPane;
 import hotline.console.page.Assets;
 import hotline.console.page.Html;
 import hotline.console.page.PageContext;
-import hotline.console.page.Sorting;
+import hotline.console.page.TableOrder;
 import hotline.console.page.Template;
 import hotline.node.api.NoticeStatus;
 import hotline.node.api.Views;
@@ -76,7 +76,7 @@ public final class WatchPage {
     Stream<Views.Conflict> all =
         withOver(page) ? page.view().conflicts(true).stream() : page.conflicts();
     String word = page.text("message.kind.conflict").plain();
-    return Sorting.of(page)
+    return TableOrder.of(page)
         .conflicts(
             all.filter(each ->
                     matches(
@@ -92,7 +92,7 @@ public final class WatchPage {
   /** The notices that the address asks for, in its order. */
   public static List<Views.Notice> notices(PageContext page) {
     Stream<Views.Notice> all = withOver(page) ? page.view().notices(true).stream() : page.coming();
-    return Sorting.of(page)
+    return TableOrder.of(page)
         .notices(
             all.filter(each ->
                     matches(

@@ -30,7 +30,7 @@ class DoNowTest {
     return PageContext.now(line, request, null, accepted);
   }
 
-  private Item shown(String title) {
+  private TodoItem shown(String title) {
     return DoNow.of(page("")).shown().stream()
         .filter(item -> item.title().plain().equals(title))
         .findFirst()
@@ -51,11 +51,11 @@ class DoNowTest {
         new Views.Trouble(Samples.NOW.minusSeconds(60), "not-reachable-south", "Call.", true));
     line.troubles.add(new Views.Trouble(Samples.NOW, "line-check-south", "Test it.", true));
     var _ = AcceptForm.act(page(shown(title).key()));
-    assertThat(shown(title).state()).isEqualTo(Item.State.ACCEPTED);
-    assertThat(shown("The line test is overdue").state()).isEqualTo(Item.State.UNACCEPTED);
+    assertThat(shown(title).state()).isEqualTo(TodoItem.State.ACCEPTED);
+    assertThat(shown("The line test is overdue").state()).isEqualTo(TodoItem.State.UNACCEPTED);
 
     line.troubles.set(0, new Views.Trouble(Samples.NOW, "not-reachable-south", "Call.", true));
-    assertThat(shown(title).state()).isEqualTo(Item.State.UNACCEPTED);
+    assertThat(shown(title).state()).isEqualTo(TodoItem.State.UNACCEPTED);
   }
 
   @Test
@@ -63,7 +63,7 @@ class DoNowTest {
     line.put(SampleMessages.stop());
     line.refusal = Reply.refused("disk", "No.");
     var _ = AcceptForm.act(page(shown("STOP from South").key()));
-    assertThat(shown("STOP from South").state()).isEqualTo(Item.State.UNACCEPTED);
+    assertThat(shown("STOP from South").state()).isEqualTo(TodoItem.State.UNACCEPTED);
   }
 
   @Test
@@ -87,8 +87,8 @@ class DoNowTest {
             Samples.NOW.plusSeconds(5)));
     assertThat(
             DoNow.of(page("")).items().stream()
-                .filter(item -> item.rank() == Item.Rank.DUE)
-                .map(Item::time))
+                .filter(item -> item.rank() == TodoItem.Rank.DUE)
+                .map(TodoItem::time))
         .hasSize(4)
         .startsWith(Samples.NOW.plusSeconds(5))
         .isSorted();
@@ -102,17 +102,17 @@ class DoNowTest {
     line.put(SampleMessages.replyBy(question, Samples.NOW.plusSeconds(5)));
     line.troubles.add(new Views.Trouble(Samples.NOW, "silent-post-ops", "Call.", true));
     assertThat(DoNow.of(page("")).items())
-        .extracting(Item::group)
+        .extracting(TodoItem::group)
         .containsSubsequence("STOP-south", "silent", "QUERY-north", "conflict");
   }
 
   @Test
   void aNodeThatCannotUseItsRecordSounds() {
     line.away = "The disk is full.";
-    assertThat(shown("Only urgent messages work").state()).isEqualTo(Item.State.QUIET);
+    assertThat(shown("Only urgent messages work").state()).isEqualTo(TodoItem.State.QUIET);
     line.troubles.add(new Views.Trouble(Samples.NOW, "urgent-only", "The disk is full."));
-    Item item = shown("Only urgent messages work");
-    assertThat(item.state()).isEqualTo(Item.State.UNACCEPTED);
+    TodoItem item = shown("Only urgent messages work");
+    assertThat(item.state()).isEqualTo(TodoItem.State.UNACCEPTED);
     assertThat(item.body().plain()).contains("Call South now");
   }
 
@@ -121,8 +121,8 @@ class DoNowTest {
     Instant ahead = Samples.NOW.plusSeconds(90);
     line.parties.add(suspended("east", ahead, ahead));
     line.parties.add(suspended("west", ahead, Samples.NOW));
-    assertThat(shown("East has suspended the line").rank()).isEqualTo(Item.Rank.STANDING);
-    assertThat(shown("West will suspend the line").rank()).isEqualTo(Item.Rank.DUE);
+    assertThat(shown("East has suspended the line").rank()).isEqualTo(TodoItem.Rank.STANDING);
+    assertThat(shown("West will suspend the line").rank()).isEqualTo(TodoItem.Rank.DUE);
   }
 
   private static Views.PartyStatus suspended(String party, Instant effective, Instant said) {
@@ -178,13 +178,13 @@ class DoNowTest {
     var unable = new Views.PartyAnswer("east", AnswerWord.UNABLE, "No radio.", Samples.NOW);
     var wilco = new Views.PartyAnswer("south", AnswerWord.WILCO, null, Samples.NOW);
     line.put(SampleMessages.answered(SampleMessages.answered(stop, wilco), unable));
-    Item item = shown("Answered: UNABLE");
-    assertThat(item.state()).isEqualTo(Item.State.UNACCEPTED);
+    TodoItem item = shown("Answered: UNABLE");
+    assertThat(item.state()).isEqualTo(TodoItem.State.UNACCEPTED);
     assertThat(item.body().plain())
         .contains("WILCO", "No radio.", "Call East now")
         .doesNotContain("Call South");
     var _ = AcceptForm.act(page(item.key()));
-    assertThat(shown("Answered: UNABLE").state()).isEqualTo(Item.State.ACCEPTED);
+    assertThat(shown("Answered: UNABLE").state()).isEqualTo(TodoItem.State.ACCEPTED);
   }
 
   @Test
@@ -201,7 +201,7 @@ class DoNowTest {
   void aPartThatFailsSoundsAndHidesNoStop() {
     line.put(SampleMessages.stop());
     line.offersFail = true;
-    assertThat(shown("The node reports a problem").state()).isEqualTo(Item.State.UNACCEPTED);
+    assertThat(shown("The node reports a problem").state()).isEqualTo(TodoItem.State.UNACCEPTED);
     assertThat(DoNow.of(page("")).html(page("")).plain())
         .contains("STOP from South", "Conflict", "cannot be shown");
   }
@@ -209,7 +209,9 @@ class DoNowTest {
   @Test
   void aBodyThatFailsLeavesItsTitle() {
     Html body = Template.of("todo/gone", page(""), "party", "nobody");
-    Item item = new Item("a:", Item.Rank.DUE, "p2", Item.State.UNACCEPTED, Html.text("Gone"), body);
+    TodoItem item =
+        new TodoItem(
+            "a:", TodoItem.Rank.DUE, "p2", TodoItem.State.UNACCEPTED, Html.text("Gone"), body);
     assertThat(new DoNow(List.of(item)).html(page("")).plain())
         .contains("Gone", "cannot be shown", "Seen");
   }

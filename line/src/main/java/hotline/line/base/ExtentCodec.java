@@ -26,8 +26,8 @@ public final class ExtentCodec {
         SIZE,
         at ->
             new Extent(
-                Shapes.cells(at.at(0), CELLS_MAX),
-                Shapes.band(at, 1),
+                GeometryCodecs.cells(at.at(0), CELLS_MAX),
+                GeometryCodecs.band(at, 1),
                 new TimeInterval(
                     at.integer(4, 0, TimeInterval.MAX_US), at.integer(5, 0, TimeInterval.MAX_US))));
   }
@@ -35,7 +35,7 @@ public final class ExtentCodec {
   /** The canonical encoding. */
   public static CborArray encode(Extent extent) {
     return CborArray.builder()
-        .add(Shapes.encode(extent.cells()))
+        .add(GeometryCodecs.encode(extent.cells()))
         .add(extent.heights().datum().code())
         .add(extent.heights().floor())
         .add(extent.heights().ceiling())

@@ -1,6 +1,6 @@
 package hotline.line.body;
 
-import static hotline.line.base.Shapes.BAND;
+import static hotline.line.base.GeometryCodecs.BAND;
 import static hotline.record.cbor.Codec.NAME;
 import static hotline.record.cbor.Codec.text;
 import static hotline.record.cbor.Key.key;
@@ -52,13 +52,13 @@ public record Condition(String words, List<Rule> rules) {
   public record Rule(
       Optional<String> category,
       Optional<String> zone,
-      Optional<Daily> times,
+      Optional<DailyHours> times,
       Optional<HeightBand> band) {
     private static final Codec<Rule> CODEC =
         RecordCodec.of(
                 key(0, "category", NAME.nullable(), Rule::category),
                 key(1, "zone", NAME.nullable(), Rule::zone),
-                key(2, "times", Daily.CODEC.nullable(), Rule::times),
+                key(2, "times", DailyHours.CODEC.nullable(), Rule::times),
                 key(3, "band", BAND.nullable(), Rule::band),
                 Rule::new)
             .inArray();

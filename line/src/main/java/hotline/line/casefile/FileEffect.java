@@ -19,7 +19,7 @@ public sealed interface FileEffect extends Effect {
 
   /** Something is due. */
   @Tag("due")
-  record DuePut(Due due) implements FileEffect {}
+  record DuePut(DueAction due) implements FileEffect {}
 
   /** A party holds a file for closed, or wants it open again. */
   @Tag("file-closing")
@@ -27,5 +27,5 @@ public sealed interface FileEffect extends Effect {
 
   /** A task is done. */
   @Tag("due-done")
-  record DueDone(StatementId due, Due.Done done) implements FileEffect {}
+  record DueDone(StatementId due, DueAction.Done done) implements FileEffect {}
 }

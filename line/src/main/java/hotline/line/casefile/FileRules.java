@@ -37,7 +37,7 @@ public final class FileRules implements OpenMotions {
 
   private final FileStore files;
   private final Map<StatementId, Motion> motions = new HashMap<>();
-  private final Map<StatementId, Due> dues = new HashMap<>();
+  private final Map<StatementId, DueAction> dues = new HashMap<>();
 
   /** By file, in the order of the record. */
   private final Map<StatementId, List<StatementId>> motionsOf = new HashMap<>();
@@ -182,11 +182,11 @@ public final class FileRules implements OpenMotions {
     }
     return Ruling.unless(
         files.barred(ordered, due.file()),
-        () -> Ruling.grant(new DuePut(new Due(Attribution.of(ordered), due, null))));
+        () -> Ruling.grant(new DuePut(new DueAction(Attribution.of(ordered), due, null))));
   }
 
   private Ruling done(OrderedStatement ordered, FileBody.DueDone done) {
-    Due due = dues.get(done.due());
+    DueAction due = dues.get(done.due());
     if (due == null) {
       return unknown();
     }
@@ -201,7 +201,8 @@ public final class FileRules implements OpenMotions {
       return refused.get();
     }
     return due.done() == null
-        ? Ruling.grant(new DueDone(due.id(), new Due.Done(Attribution.of(ordered), done.words())))
+        ? Ruling.grant(
+            new DueDone(due.id(), new DueAction.Done(Attribution.of(ordered), done.words())))
         : CaseRefusals.ITEM_ENDED.refuse(Sentence.of("refused.item.done"));
   }
 
@@ -247,18 +248,18 @@ public final class FileRules implements OpenMotions {
                 files.touch(end.said(), motion.content().file());
                 return motion.ended(end);
               });
-      case DuePut(Due due) -> {
+      case DuePut(DueAction due) -> {
         StatementId file = due.content().file();
         dues.put(due.id(), due);
         duesOf.computeIfAbsent(file, _ -> new ArrayList<>()).add(due.id());
         files.count(due.said(), Optional.of(file));
       }
-      case DueDone(StatementId id, Due.Done done) ->
+      case DueDone(StatementId id, DueAction.Done done) ->
           dues.computeIfPresent(
               id,
               (_, due) -> {
                 files.touch(done.said(), due.content().file());
-                return new Due(due.said(), due.content(), done);
+                return new DueAction(due.said(), due.content(), done);
               });
       case FileClosing(Closing closing) -> files.on(closing);
     }
@@ -275,12 +276,12 @@ public final class FileRules implements OpenMotions {
   }
 
   @Override
-  public Optional<Due> due(StatementId id) {
+  public Optional<DueAction> due(StatementId id) {
     return Optional.ofNullable(dues.get(id));
   }
 
   @Override
-  public List<Due> duesOf(StatementId file) {
+  public List<DueAction> duesOf(StatementId file) {
     return of(duesOf, file, dues::get);
   }
 

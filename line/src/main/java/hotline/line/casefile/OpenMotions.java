@@ -13,10 +13,10 @@ public interface OpenMotions {
   List<Motion> motionsOf(StatementId file);
 
   /** Something that is due. */
-  Optional<Due> due(StatementId id);
+  Optional<DueAction> due(StatementId id);
 
   /** The tasks of a file, in the order of the record. */
-  List<Due> duesOf(StatementId file);
+  List<DueAction> duesOf(StatementId file);
 
   /** The type of a file; empty if the id is unknown. */
   Optional<FileStore.Sort> sort(StatementId file);

@@ -9,7 +9,7 @@ import hotline.airspace.PathPoint;
 import hotline.airspace.Position;
 import hotline.airspace.TimeInterval;
 import hotline.airspace.Volume;
-import hotline.line.base.Shapes;
+import hotline.line.base.GeometryCodecs;
 import hotline.record.cbor.CborArray;
 import hotline.record.cbor.CborReader;
 import hotline.record.cbor.CborValue;
@@ -42,7 +42,7 @@ public final class VolumeCodec {
     Volume volume = exact.volume();
     return CborArray.builder()
         .add(encode(volume.footprint()))
-        .add(Shapes.encode(volume.heights()))
+        .add(GeometryCodecs.encode(volume.heights()))
         .add(
             CborArray.of(
                 CborValue.of(volume.times().startUs()), CborValue.of(volume.times().endUs())))
@@ -86,7 +86,7 @@ public final class VolumeCodec {
   }
 
   private static ExactVolume read(Fields at) {
-    HeightBand heights = Shapes.band(at.at(1));
+    HeightBand heights = GeometryCodecs.band(at.at(1));
     TimeInterval times =
         at.tuple(
             2,
@@ -125,7 +125,7 @@ public final class VolumeCodec {
     field.require(numbers.size() % 2 == 0, "a latitude and a longitude of each vertex");
     List<Position> vertices = new ArrayList<>(numbers.size() / 2);
     for (int i = 0; i < numbers.size(); i += 2) {
-      vertices.add(Shapes.canonical(numbers.get(i), numbers.get(i + 1)));
+      vertices.add(GeometryCodecs.canonical(numbers.get(i), numbers.get(i + 1)));
     }
     return vertices;
   }
@@ -141,7 +141,7 @@ public final class VolumeCodec {
   }
 
   private static Position position(Fields at, int lat) {
-    return Shapes.canonical(
+    return GeometryCodecs.canonical(
         at.integer(lat, ANY_LEAST, ANY_MOST), at.integer(lat + 1L, ANY_LEAST, ANY_MOST));
   }
 }

@@ -89,7 +89,7 @@ public record DetailAnswer(Hash request, List<Opened> opened, List<Kept> withhel
   /**
    * A notice whose volumes were not opened.
    *
-   * @param code of {@link Withheld}, or one that this version does not know
+   * @param code of {@link WithholdReason}, or one that this version does not know
    */
   public record Kept(NoticeRef notice, String code) {
     public Kept {

@@ -66,7 +66,7 @@ public final class Disclosure {
     int left = OPENINGS_BYTES_MAX;
     for (NoticeRef notice : asked.wanted()) {
       switch (verdict(notice, standing, known, left)) {
-        case Verdict.Keep(Withheld reason) ->
+        case Verdict.Keep(WithholdReason reason) ->
             kept.add(new DetailAnswer.Kept(notice, reason.code()));
         case Verdict.Open(List<Opening> openings) -> {
           left -= size(openings);
@@ -81,14 +81,14 @@ public final class Disclosure {
   private sealed interface Standing {
     record Given(Extents extents) implements Standing {}
 
-    record None(Withheld reason) implements Standing {}
+    record None(WithholdReason reason) implements Standing {}
   }
 
   /** The decision on one wanted notice. */
   private sealed interface Verdict {
     record Open(List<Opening> openings) implements Verdict {}
 
-    record Keep(Withheld reason) implements Verdict {}
+    record Keep(WithholdReason reason) implements Verdict {}
   }
 
   private Standing standing(String asker, DetailRequest.OnBehalfOf onBehalfOf, Known known) {
@@ -98,7 +98,7 @@ public final class Disclosure {
               .recorded(notice)
               .filter(own -> own.live() && own.party().equals(asker))
               .<Standing>map(own -> new Standing.Given(own.extents()))
-              .orElse(new Standing.None(Withheld.NO_STANDING));
+              .orElse(new Standing.None(WithholdReason.NO_STANDING));
       case DetailRequest.OnBehalfOf.Enquiry(Extents extents) ->
           fault(extents, rules.granularity(), rules.limits())
               .<Standing>map(Standing.None::new)
@@ -107,33 +107,34 @@ public final class Disclosure {
   }
 
   /** The reason, if an enquiry exceeds the limits of the terms. */
-  public static Optional<Withheld> fault(Extents enquiry, Granularity granularity, Limits limits) {
+  public static Optional<WithholdReason> fault(
+      Extents enquiry, Granularity granularity, Limits limits) {
     if (enquiry.check(granularity).isPresent()) {
-      return Optional.of(Withheld.ENQUIRY_TOO_FINE);
+      return Optional.of(WithholdReason.ENQUIRY_TOO_FINE);
     }
     if (enquiry.cellsOfLevel(granularity.cellLevelMax()) > limits.enquiryCells()) {
-      return Optional.of(Withheld.ENQUIRY_TOO_WIDE);
+      return Optional.of(WithholdReason.ENQUIRY_TOO_WIDE);
     }
     TimeInterval times = enquiry.times();
     return times.endUs() - times.startUs() > limits.enquiryDurationUs()
-        ? Optional.of(Withheld.ENQUIRY_TOO_LONG)
+        ? Optional.of(WithholdReason.ENQUIRY_TOO_LONG)
         : Optional.empty();
   }
 
   private Verdict verdict(NoticeRef notice, Standing standing, Known known, int left) {
     return switch (standing) {
-      case Standing.None(Withheld reason) -> new Verdict.Keep(reason);
+      case Standing.None(WithholdReason reason) -> new Verdict.Keep(reason);
       case Standing.Given(Extents asked) -> {
         RecordedNotice recorded = known.recorded(notice).orElse(null);
         if (recorded == null || !recorded.party().equals(party)) {
-          yield new Verdict.Keep(Withheld.UNKNOWN_NOTICE);
+          yield new Verdict.Keep(WithholdReason.UNKNOWN_NOTICE);
         }
         if (!recorded.live()) {
-          yield new Verdict.Keep(Withheld.NOT_LIVE);
+          yield new Verdict.Keep(WithholdReason.NOT_LIVE);
         }
         yield recorded.extents().overlaps(asked, rules.datumMarginFt())
             ? meeting(recorded, asked, known, left)
-            : new Verdict.Keep(Withheld.DOES_NOT_MEET);
+            : new Verdict.Keep(WithholdReason.DOES_NOT_MEET);
       }
     };
   }
@@ -144,11 +145,11 @@ public final class Disclosure {
   private Verdict meeting(RecordedNotice recorded, Extents asked, Known known, int left) {
     List<ExactVolume> volumes = known.ownVolumes(recorded.notice()).orElse(List.of());
     if (volumes.isEmpty() || volumes.size() > recorded.leaves()) {
-      return new Verdict.Keep(Withheld.VOLUMES_MISSING);
+      return new Verdict.Keep(WithholdReason.VOLUMES_MISSING);
     }
     Commitment commitment = Commitment.of(recorded.subject(line), volumes, secret);
     if (!commitment.root().equals(recorded.commitment())) {
-      return new Verdict.Keep(Withheld.VOLUMES_MISSING);
+      return new Verdict.Keep(WithholdReason.VOLUMES_MISSING);
     }
     List<Opening> openings = new ArrayList<>();
     for (int item = 0; item < volumes.size(); item++) {
@@ -158,7 +159,7 @@ public final class Disclosure {
     }
     return size(openings) <= left
         ? new Verdict.Open(openings)
-        : new Verdict.Keep(Withheld.ANSWER_FULL);
+        : new Verdict.Keep(WithholdReason.ANSWER_FULL);
   }
 
   private static int size(List<Opening> openings) {

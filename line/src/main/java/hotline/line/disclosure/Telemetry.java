@@ -4,8 +4,8 @@ import static hotline.record.cbor.Key.key;
 
 import hotline.airspace.Position;
 import hotline.line.base.Codecs;
+import hotline.line.base.GeometryCodecs;
 import hotline.line.base.NoticeRef;
-import hotline.line.base.Shapes;
 import hotline.record.cbor.CborMap;
 import hotline.record.cbor.Codec;
 import hotline.record.cbor.Decoded;
@@ -38,7 +38,7 @@ public record Telemetry(
       RecordCodec.of(
           key(1, "notice", NoticeRef.CODEC, Telemetry::notice),
           key(2, "atUs", Codecs.TIME_US, Telemetry::atUs),
-          key(3, "position", Shapes.POSITION, Telemetry::position),
+          key(3, "position", GeometryCodecs.POSITION, Telemetry::position),
           key(
               4,
               "pressureFt",

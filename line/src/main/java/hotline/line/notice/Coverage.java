@@ -4,7 +4,7 @@ import hotline.airspace.Extent;
 import hotline.line.base.TermsWords;
 import hotline.line.body.Activity;
 import hotline.line.body.Condition;
-import hotline.line.body.Daily;
+import hotline.line.body.DailyHours;
 import hotline.line.terms.Terms;
 import hotline.line.terms.Zone;
 import hotline.text.Sentence;
@@ -160,7 +160,7 @@ public record Coverage(boolean covered, Sentence why, List<Finding> rules) {
         rule.zone()
             .map(zone -> Sentence.of("coverage.in-zone", category, zone))
             .orElse(Sentence.of("coverage.anywhere", category)));
-    rule.times().map(Daily::words).ifPresent(parts::add);
+    rule.times().map(DailyHours::words).ifPresent(parts::add);
     rule.band().map(TermsWords::heights).ifPresent(parts::add);
     return Sentence.join(", ", parts);
   }

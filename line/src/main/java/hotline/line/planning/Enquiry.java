@@ -6,7 +6,7 @@ import hotline.airspace.Volume;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.disclosure.Disclosure;
 import hotline.line.disclosure.Extents;
-import hotline.line.disclosure.Withheld;
+import hotline.line.disclosure.WithholdReason;
 import hotline.line.terms.Granularity;
 import hotline.line.terms.Limits;
 import hotline.line.terms.Planning;
@@ -22,7 +22,7 @@ public sealed interface Enquiry {
   record Allowed(Extents extents) implements Enquiry {}
 
   /** Beyond the bounds of the terms; the notice must be planned in parts. */
-  record Refused(Withheld why) implements Enquiry {}
+  record Refused(WithholdReason why) implements Enquiry {}
 
   /** The enquiry for these volumes, which are at least one. */
   static Enquiry of(
@@ -31,7 +31,7 @@ public sealed interface Enquiry {
         Extents.around(
             volumes.stream().map(exact -> underEveryShift(exact.volume(), planning)).toList(),
             granularity);
-    Optional<Withheld> fault = Disclosure.fault(extents, granularity, limits);
+    Optional<WithholdReason> fault = Disclosure.fault(extents, granularity, limits);
     return fault.isPresent() ? new Refused(fault.get()) : new Allowed(extents);
   }
 

@@ -67,7 +67,8 @@ final class ActivityBook {
   }
 
   /** The first version of a notice. */
-  void declared(Notice notice, Gazetteer gazetteer, Crossings lines, long leadUs, Horizon horizon) {
+  void declared(
+      Notice notice, Gazetteer gazetteer, Crossings lines, long leadUs, CountedWeeks horizon) {
     Tally tally =
         tally(
             horizon.week(notice.startUs()),
@@ -98,7 +99,7 @@ final class ActivityBook {
     grounded.remove(entity);
   }
 
-  void claimed(Breach breach, @Nullable Gazetteer gazetteer, Horizon horizon) {
+  void claimed(Breach breach, @Nullable Gazetteer gazetteer, CountedWeeks horizon) {
     BreachBody.Claim claim = breach.claim();
     CountedPlace place =
         claim

@@ -58,7 +58,7 @@ final class AnswerBook {
   /** By sender, in the order of the record. */
   private final Map<String, Deque<StatementId>> kept = new TreeMap<>();
 
-  void arrived(LineMessage message, Horizon horizon) {
+  void arrived(LineMessage message, CountedWeeks horizon) {
     Message asked =
         new Message(
             message.kind(), horizon.week(message.saidUs()), message.saidUs(), new HashSet<>(4));

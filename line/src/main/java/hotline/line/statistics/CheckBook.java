@@ -42,7 +42,7 @@ final class CheckBook {
    *
    * @param fromUs since when, for each party
    */
-  void terms(SortedMap<String, Long> fromUs, long nextEveryUs, Horizon horizon) {
+  void terms(SortedMap<String, Long> fromUs, long nextEveryUs, CountedWeeks horizon) {
     fromUs.forEach((party, timeUs) -> {
       countMissed(counts, party, timeUs, horizon);
       sinceUs.merge(party, timeUs, Math::max);
@@ -51,7 +51,7 @@ final class CheckBook {
   }
 
   /** A party has answered a line check. */
-  void proven(String party, long timeUs, Horizon horizon) {
+  void proven(String party, long timeUs, CountedWeeks horizon) {
     countMissed(counts, party, timeUs, horizon);
     sinceUs.merge(party, timeUs, Math::max);
     count(counts, horizon.week(timeUs), party).proven++;
@@ -62,7 +62,7 @@ final class CheckBook {
   }
 
   /** Counts the checks missed before {@code timeUs}, week by week. */
-  private void countMissed(Map<Key, Count> in, String party, long timeUs, Horizon horizon) {
+  private void countMissed(Map<Key, Count> in, String party, long timeUs, CountedWeeks horizon) {
     Long since = sinceUs.get(party);
     if (since == null || everyUs == 0 || timeUs - since <= everyUs) {
       return;
@@ -79,13 +79,13 @@ final class CheckBook {
     }
   }
 
-  private long end(long since, long next, Horizon horizon) {
+  private long end(long since, long next, CountedWeeks horizon) {
     long firstUs = new Week(horizon.first()).startUs();
     return since + next * everyUs < firstUs ? firstUs : Long.MAX_VALUE;
   }
 
   /** The counts of some weeks, with missed checks until {@code asOfUs}. */
-  List<Report.Checks> report(Week first, Week last, long asOfUs, Horizon horizon) {
+  List<Report.Checks> report(Week first, Week last, long asOfUs, CountedWeeks horizon) {
     Map<Key, Count> all = new TreeMap<>();
     counts.forEach((key, count) -> {
       Count copy = count(all, key.week(), key.party());

@@ -34,7 +34,7 @@ public final class Statistics {
   private final AnswerBook answers = new AnswerBook();
   private final CheckBook checks = new CheckBook();
   private final ActivityBook activities = new ActivityBook();
-  private Horizon horizon = new Horizon(0, 0);
+  private CountedWeeks horizon = new CountedWeeks(0, 0);
   private @Nullable Mode mode;
   private @Nullable Terms terms;
 
@@ -67,7 +67,7 @@ public final class Statistics {
       }
       case ChainEffect.Founded founded -> {
         mode = founded.mode();
-        horizon = Horizon.of(saidUs);
+        horizon = CountedWeeks.of(saidUs);
       }
       case TermsEffect.InForce inForce -> inForce(inForce.terms(), inForce.sinceUs());
       case NoticeEffect notice -> on(notice);

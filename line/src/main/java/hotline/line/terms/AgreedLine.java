@@ -10,8 +10,8 @@ import hotline.airspace.typed.TypedDuration;
 import hotline.airspace.typed.TypedHeight;
 import hotline.line.base.Codecs;
 import hotline.line.base.Coded;
+import hotline.line.base.GeometryCodecs;
 import hotline.line.base.Require;
-import hotline.line.base.Shapes;
 import hotline.line.base.TermsWords;
 import hotline.line.body.Kind;
 import hotline.record.cbor.Codec;
@@ -66,10 +66,10 @@ public record AgreedLine(
               key(
                   3,
                   "points",
-                  Shapes.POSITION.documentedAs("position").list(POINTS_MIN, POINTS_MAX),
+                  GeometryCodecs.POSITION.documentedAs("position").list(POINTS_MIN, POINTS_MAX),
                   AgreedLine::points),
               key(4, "widthMm", Codecs.NUMBER, AgreedLine::widthMm),
-              key(5, "band", Shapes.BAND.nullable(), AgreedLine::band),
+              key(5, "band", GeometryCodecs.BAND.nullable(), AgreedLine::band),
               key(
                   6,
                   "sides",

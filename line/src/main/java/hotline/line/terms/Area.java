@@ -6,8 +6,8 @@ import hotline.airspace.Cells;
 import hotline.airspace.Outline;
 import hotline.airspace.Position;
 import hotline.airspace.typed.TypedPosition;
+import hotline.line.base.GeometryCodecs;
 import hotline.line.base.Require;
-import hotline.line.base.Shapes;
 import hotline.line.base.TermsWords;
 import hotline.line.body.Kind;
 import hotline.record.cbor.Codec;
@@ -31,9 +31,9 @@ public record Area(Cells cells, List<Position> outline) {
   /** A typed outline is covered with cells of about 20 km. */
   private static final int CELL_LEVEL = 9;
 
-  static final Codec<Cells> CELLS = Shapes.cells(CELLS_MAX);
+  static final Codec<Cells> CELLS = GeometryCodecs.cells(CELLS_MAX);
   static final Codec<List<Position>> OUTLINE =
-      Shapes.POSITION.documentedAs("position").list(CORNERS_MIN, CORNERS_MAX);
+      GeometryCodecs.POSITION.documentedAs("position").list(CORNERS_MIN, CORNERS_MAX);
 
   private static final Codec<Area> CODEC =
       RecordCodec.of(

@@ -6,8 +6,8 @@ import static hotline.record.cbor.Key.key;
 import hotline.airspace.Position;
 import hotline.airspace.typed.TypedPosition;
 import hotline.line.base.Codecs;
+import hotline.line.base.GeometryCodecs;
 import hotline.line.base.Require;
-import hotline.line.base.Shapes;
 import hotline.line.base.TermsWords;
 import hotline.record.cbor.Codec;
 import hotline.record.cbor.RecordCodec;
@@ -29,7 +29,7 @@ public record ReferencePoint(String name, String title, Position position) {
               key(2, "lat", DEGREES, point -> point.position().latNanodegrees()),
               key(3, "lng", DEGREES, point -> point.position().lngNanodegrees()),
               (name, title, lat, lng) ->
-                  new ReferencePoint(name, title, Shapes.canonical(lat, lng)))
+                  new ReferencePoint(name, title, GeometryCodecs.canonical(lat, lng)))
           .inArray();
 
   public static final Clause<List<ReferencePoint>> CLAUSE =

@@ -36,7 +36,7 @@ public final class Samples {
               new Condition.Rule(
                   Optional.empty(),
                   Optional.empty(),
-                  Optional.of(new Daily(79_200, 21_600)),
+                  Optional.of(new DailyHours(79_200, 21_600)),
                   Optional.of(new HeightBand(Datum.STANDARD_PRESSURE, 10_000, 20_000)))));
   private static final Extent EXTENT =
       new Extent(

@@ -139,11 +139,12 @@ class DisclosureTest {
             extents.add(extent(fine.subList(i, Math.min(cells, i + 10)), minutes * minute));
           }
         }
-        Optional<Withheld> fault = Disclosure.fault(new Extents(extents), GRANULARITY, LIMITS);
-        Optional<Withheld> expected =
+        Optional<WithholdReason> fault =
+            Disclosure.fault(new Extents(extents), GRANULARITY, LIMITS);
+        Optional<WithholdReason> expected =
             cells > 40
-                ? Optional.of(Withheld.ENQUIRY_TOO_WIDE)
-                : minutes > 120 ? Optional.of(Withheld.ENQUIRY_TOO_LONG) : Optional.empty();
+                ? Optional.of(WithholdReason.ENQUIRY_TOO_WIDE)
+                : minutes > 120 ? Optional.of(WithholdReason.ENQUIRY_TOO_LONG) : Optional.empty();
         assertThat(fault).as("%d cells, %d minutes", cells, minutes).isEqualTo(expected);
       }
     }
@@ -152,13 +153,13 @@ class DisclosureTest {
     assertThat(
             Disclosure.fault(
                 new Extents(List.of(extent(List.of(parent), minute))), GRANULARITY, LIMITS))
-        .contains(Withheld.ENQUIRY_TOO_WIDE);
+        .contains(WithholdReason.ENQUIRY_TOO_WIDE);
     assertThat(
             Disclosure.fault(
                 new Extents(List.of(extent(List.of(fine.getFirst()), minute + 1))),
                 GRANULARITY,
                 LIMITS))
-        .contains(Withheld.ENQUIRY_TOO_FINE);
+        .contains(WithholdReason.ENQUIRY_TOO_FINE);
   }
 
   @Test
@@ -281,11 +282,11 @@ class DisclosureTest {
 
   @Test
   void everyReasonHasACodeOfItsOwnAndASentence() {
-    for (Withheld reason : Withheld.values()) {
-      assertThat(Withheld.ofCode(reason.code())).contains(reason);
+    for (WithholdReason reason : WithholdReason.values()) {
+      assertThat(WithholdReason.ofCode(reason.code())).contains(reason);
       assertThat(reason.sentence()).endsWith(".");
     }
-    assertThat(Withheld.ofCode("because")).isEmpty();
+    assertThat(WithholdReason.ofCode("because")).isEmpty();
   }
 
   private static byte[] changed(Chance chance, byte[] bytes) {

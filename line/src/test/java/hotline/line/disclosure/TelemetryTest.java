@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.airspace.Position;
 import hotline.line.base.EntityId;
+import hotline.line.base.GeometryCodecs;
 import hotline.line.base.NoticeRef;
-import hotline.line.base.Shapes;
 import hotline.record.cbor.CborMap;
 import hotline.record.cbor.CborValue;
 import hotline.record.cbor.Decoded;
@@ -54,7 +54,7 @@ class TelemetryTest {
         CborMap.builder()
             .put(1, NoticeRef.CODEC.write(NOTICE))
             .put(2, 5)
-            .put(3, Shapes.encode(PLACE))
+            .put(3, GeometryCodecs.encode(PLACE))
             .put(other, value);
     for (long key = 4; key <= 6; key++) {
       if (key != other) {

@@ -11,7 +11,7 @@ import hotline.airspace.TimeInterval;
 import hotline.airspace.Volume;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.disclosure.Draws;
-import hotline.line.disclosure.Withheld;
+import hotline.line.disclosure.WithholdReason;
 import hotline.line.terms.Limits;
 import hotline.line.terms.Planning;
 import hotline.line.terms.SeparationTerms;
@@ -178,14 +178,14 @@ class TrackNoticesTest {
                 PLANNING,
                 TermsDefaults.GRANULARITY,
                 new Limits(10, 3_600 * SECOND_US, 1, 7_200 * SECOND_US, 1)))
-        .isEqualTo(new Enquiry.Refused(Withheld.ENQUIRY_TOO_WIDE));
+        .isEqualTo(new Enquiry.Refused(WithholdReason.ENQUIRY_TOO_WIDE));
     assertThat(
             Enquiry.of(
                 volumes,
                 PLANNING,
                 TermsDefaults.GRANULARITY,
                 new Limits(10, 3_600 * SECOND_US, 256, 2_400 * SECOND_US, 1)))
-        .isEqualTo(new Enquiry.Refused(Withheld.ENQUIRY_TOO_LONG));
+        .isEqualTo(new Enquiry.Refused(WithholdReason.ENQUIRY_TOO_LONG));
   }
 
   private static List<ExactVolume> volumes(FlightPath path) {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class CheckBookTest {
   private static final long HOUR_US = 3_600_000_000L;
   private static final long FOUNDED_US = 1_800_000_000_000_000L;
-  private static final Horizon HORIZON = Horizon.of(FOUNDED_US);
+  private static final CountedWeeks HORIZON = CountedWeeks.of(FOUNDED_US);
   private static final Week LAST = new Week(Integer.MAX_VALUE);
 
   @Test

@@ -28,7 +28,7 @@ class WeekTest {
 
   @Test
   void whatIsOutsideOfTheHorizonIsOneWeek() {
-    Horizon horizon = Horizon.of(1_800_000_000_000_000L);
+    CountedWeeks horizon = CountedWeeks.of(1_800_000_000_000_000L);
     assertThat(horizon.week(1_800_000_000_000_000L).toString()).isEqualTo("2027-W02");
     assertThat(horizon.week(0)).isEqualTo(Week.OUTSIDE);
     assertThat(horizon.week(253_402_300_799_999_999L)).isEqualTo(Week.OUTSIDE);

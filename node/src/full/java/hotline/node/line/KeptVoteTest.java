@@ -2,7 +2,7 @@ package hotline.node.line;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.node.config.Listen;
+import hotline.node.config.ListenAddress;
 import hotline.node.order.GroupAdmin;
 import hotline.node.order.Member;
 import hotline.node.tls.MachineTls;
@@ -97,7 +97,7 @@ class KeptVoteTest {
             .setSslProvider(SslProvider.JDK)
             .setProtocols("TLSv1.3")
             .build();
-    Listen door = host.network().real("b");
+    ListenAddress door = host.network().real("b");
     return NettyChannelBuilder.forAddress(door.host(), door.port())
         .sslContext(GrpcUtil.buildSslContextForClient(shown))
         .build();

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hotline.node.api.MessageKind;
 import hotline.node.api.MessageRequest;
 import hotline.node.api.Reply;
-import hotline.node.config.Listen;
+import hotline.node.config.ListenAddress;
 import hotline.node.config.NodeConfigFile;
 import hotline.node.peer.HttpPeerTransport;
 import hotline.testkit.ChildJava;
@@ -109,7 +109,7 @@ class LostDeskTest {
     Path settings = data.resolve(NodeConfigFile.NAME);
     List<String> lines = new ArrayList<>(Files.readAllLines(settings));
     lines.removeIf(line -> line.startsWith("machine-") || line.startsWith("#machine-"));
-    Listen there = host.network().known(ELSEWHERE);
+    ListenAddress there = host.network().known(ELSEWHERE);
     // Before the first table: what follows one belongs to it.
     lines.addAll(
         0,

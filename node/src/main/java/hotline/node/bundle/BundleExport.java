@@ -4,7 +4,7 @@ import hotline.line.body.Body;
 import hotline.line.body.EventTime;
 import hotline.line.body.IncidentBody;
 import hotline.line.body.IncidentBody.What;
-import hotline.line.casefile.Due;
+import hotline.line.casefile.DueAction;
 import hotline.line.casefile.Motion;
 import hotline.line.casefile.breach.Breach;
 import hotline.line.casefile.incident.Exhibit;
@@ -144,9 +144,9 @@ public final class BundleExport {
         .flatMap(List::stream)
         .forEach(each -> motion(each, ids));
     file.closings().said().forEach(each -> ids.add(each.said().id()));
-    for (Due due : file.dues()) {
+    for (DueAction due : file.dues()) {
       ids.add(due.said().id());
-      Due.Done done = due.done();
+      DueAction.Done done = due.done();
       if (done != null) {
         ids.add(done.said().id());
       }

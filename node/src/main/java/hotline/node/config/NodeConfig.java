@@ -76,7 +76,7 @@ public record NodeConfig(
     require(
         !officer.isBlank() && officer.length() <= OFFICER_MAX,
         "officer: a label of 1 to " + OFFICER_MAX + " characters");
-    Listen door = tls.peers();
+    ListenAddress door = tls.peers();
     require(
         door == null || door.port() == 0 || door.port() != port,
         "peer-listen: take another port than listen's; one is for peers, one for the page");

@@ -160,7 +160,7 @@ record Settings(
       SettingValues.require(!hostParty.equals(party), "follow: name the party that hosts, as host");
       others.put(hostParty, SettingValues.uris("follow", follow));
     }
-    Listen at = Listen.parse("listen", listen);
+    ListenAddress at = ListenAddress.parse("listen", listen);
     return new NodeConfig(
         data,
         party,
@@ -182,11 +182,12 @@ record Settings(
   private TlsConfig tlsConfig() {
     return new TlsConfig(
         tls,
-        peerListen == null ? null : Listen.parse("peer-listen", peerListen),
+        peerListen == null ? null : ListenAddress.parse("peer-listen", peerListen),
         addresses,
         machineListen == null
             ? null
-            : new TlsConfig.Machines(Listen.parse("machine-listen", machineListen), machineJoins));
+            : new TlsConfig.Machines(
+                ListenAddress.parse("machine-listen", machineListen), machineJoins));
   }
 
   private TrafficConfig trafficConfig(Path data) {

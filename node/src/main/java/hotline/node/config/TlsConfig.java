@@ -15,14 +15,17 @@ import org.jspecify.annotations.Nullable;
  * @param machines where the other machines of the host come in, if there may be any
  */
 public record TlsConfig(
-    boolean pages, @Nullable Listen peers, List<String> addresses, @Nullable Machines machines) {
+    boolean pages,
+    @Nullable ListenAddress peers,
+    List<String> addresses,
+    @Nullable Machines machines) {
   /**
    * This machine among those of the host.
    *
    * @param listen the very address and port by which the others reach it
    * @param joins whether it waits to be added to a group that is there already
    */
-  public record Machines(Listen listen, boolean joins) {
+  public record Machines(ListenAddress listen, boolean joins) {
     /** Refuses what the others cannot be told. */
     public Machines {
       if (listen.port() == 0 || listen.host().equals("0.0.0.0") || listen.host().equals("::")) {
@@ -34,7 +37,7 @@ public record TlsConfig(
   }
 
   /** Without other machines. */
-  public TlsConfig(boolean pages, @Nullable Listen peers, List<String> addresses) {
+  public TlsConfig(boolean pages, @Nullable ListenAddress peers, List<String> addresses) {
     this(pages, peers, addresses, null);
   }
 

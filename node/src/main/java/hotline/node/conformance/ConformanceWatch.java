@@ -6,14 +6,14 @@ import hotline.line.base.Reference;
 import hotline.line.body.NoticeBody;
 import hotline.line.body.NoticeState;
 import hotline.line.notice.Notice;
-import hotline.node.base.Changes;
+import hotline.node.base.ChangeCounter;
 import hotline.node.base.Loop;
 import hotline.node.base.Warnings;
 import hotline.node.config.ConformanceConfig;
-import hotline.node.details.Details;
+import hotline.node.details.DetailExchange;
 import hotline.node.details.PrivateStore;
 import hotline.node.feed.LiveTraffic;
-import hotline.node.record.Applied;
+import hotline.node.record.ApplyResult;
 import hotline.node.record.LocalRecord;
 import hotline.node.service.common.ServiceContext;
 import hotline.node.service.common.StatementService;
@@ -59,7 +59,7 @@ public final class ConformanceWatch implements Closeable {
   private final OpenedWays opened;
   private final StatementService statements;
   private final Warnings warnings;
-  private final Changes changes;
+  private final ChangeCounter changes;
   private final Loop speaker;
   private final TelemetrySender telemetry;
   private final boolean seesTraffic;
@@ -83,7 +83,8 @@ public final class ConformanceWatch implements Closeable {
   private record Saying(EntityId entity, long version, long stateIndex) {}
 
   /** Not started. */
-  public ConformanceWatch(ConformanceConfig config, ServiceContext context, Details details) {
+  public ConformanceWatch(
+      ConformanceConfig config, ServiceContext context, DetailExchange details) {
     PrivateStore store = details.store();
     this.config = config;
     record = context.record();
@@ -118,14 +119,14 @@ public final class ConformanceWatch implements Closeable {
   }
 
   /** An entry was applied. */
-  public void onRecorded(Applied.Recorded entry) {
+  public void onRecorded(ApplyResult.Recorded entry) {
     notices.hear(entry.outcome().effects());
   }
 
   /** Looks at the tracks, on the traffic's thread. */
   void look(long nowUs, List<Track> tracks) {
     Collection<OwnNotice> all = notices.now();
-    Matching matching = new Matching(all, tracks, nowUs);
+    TrackMatcher matching = new TrackMatcher(all, tracks, nowUs);
     own = matching.own();
     declarations = new Declarations(matching.ways(all), opened.now(nowUs));
     readsOpened = opened.isBehind();

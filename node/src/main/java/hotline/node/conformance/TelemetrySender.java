@@ -3,7 +3,7 @@ package hotline.node.conformance;
 import hotline.airspace.Position;
 import hotline.line.disclosure.Telemetry;
 import hotline.node.base.Loop;
-import hotline.node.details.Details;
+import hotline.node.details.DetailExchange;
 import hotline.node.service.common.ServiceContext;
 import hotline.traffic.report.Place;
 import hotline.traffic.track.Track;
@@ -29,7 +29,7 @@ final class TelemetrySender implements Closeable {
   private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
 
   private final ServiceContext context;
-  private final Details details;
+  private final DetailExchange details;
   private final Supplier<List<ConformanceStatus>> standings;
 
   /** One for each party: one that answers slowly keeps nothing from the others. */
@@ -38,7 +38,7 @@ final class TelemetrySender implements Closeable {
   private volatile boolean closed;
 
   TelemetrySender(
-      ServiceContext context, Details details, Supplier<List<ConformanceStatus>> standings) {
+      ServiceContext context, DetailExchange details, Supplier<List<ConformanceStatus>> standings) {
     this.context = context;
     this.details = details;
     this.standings = standings;

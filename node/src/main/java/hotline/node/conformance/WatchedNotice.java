@@ -10,7 +10,7 @@ import hotline.airspace.conformance.Sighting;
 import hotline.line.body.NoticeState;
 import hotline.node.api.ConformanceState;
 import hotline.node.config.ConformanceConfig;
-import hotline.node.conformance.Matching.Match;
+import hotline.node.conformance.TrackMatcher.Match;
 import hotline.traffic.report.Place;
 import hotline.traffic.track.Track;
 import org.jspecify.annotations.Nullable;

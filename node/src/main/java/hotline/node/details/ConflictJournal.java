@@ -5,8 +5,8 @@ import hotline.airspace.HeightBand;
 import hotline.airspace.Position;
 import hotline.airspace.TimeInterval;
 import hotline.line.base.EntityId;
+import hotline.line.base.GeometryCodecs;
 import hotline.line.base.NoticeRef;
-import hotline.line.base.Shapes;
 import hotline.line.planning.Conflict;
 import hotline.node.base.Loop;
 import hotline.node.base.Micros;
@@ -220,7 +220,7 @@ public final class ConflictJournal implements Closeable {
         own,
         other,
         new TimeInterval(any(at, 0), any(at, 1)),
-        new HeightBand(Shapes.datum(at.at(2)), any(at, 3), any(at, 4)),
+        new HeightBand(GeometryCodecs.datum(at.at(2)), any(at, 3), any(at, 4)),
         at.small(5, 0, 1) == 1,
         new Position(any(at, 6), any(at, 7)),
         at.nullable(8, field -> field.tuple(8, ConflictJournal::closest)).orElse(null));

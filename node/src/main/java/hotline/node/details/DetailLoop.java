@@ -49,7 +49,7 @@ public final class DetailLoop implements Closeable {
   /** Rounds are this far apart, so that one request asks for many notices. */
   private static final Duration GATHER = Duration.ofMillis(100);
 
-  private final Details details;
+  private final DetailExchange details;
   private final ConflictBook book;
   private final Supplier<Optional<SeparationTerms>> separation;
   private final Warnings warnings;
@@ -66,7 +66,7 @@ public final class DetailLoop implements Closeable {
    * @param known told of each pair that was found out about
    */
   public DetailLoop(
-      Details details,
+      DetailExchange details,
       ConflictBook book,
       Supplier<Optional<SeparationTerms>> separation,
       Warnings warnings,
@@ -198,7 +198,7 @@ public final class DetailLoop implements Closeable {
         }
       }
       return true;
-    } catch (Details.BadAnswer bad) {
+    } catch (DetailExchange.BadAnswer bad) {
       LOG.atWarn().addKeyValue("peer", party).log("an answer was refused: {}", bad.getMessage());
       return unknown(own, others, String.valueOf(bad.getMessage()));
     } catch (IOException failed) {

@@ -13,7 +13,7 @@ final class BeastReader implements ByteReader {
   private long statusFrames;
 
   @Override
-  public void take(byte[] bytes, int length, Intake into) {
+  public void take(byte[] bytes, int length, FeedQueue into) {
     for (BeastStream.Frame frame : stream.add(Arrays.copyOf(bytes, length))) {
       switch (ModeS.read(frame.bytes())) {
         case ModeS.Read(ModeS message) ->
@@ -23,8 +23,8 @@ final class BeastReader implements ByteReader {
         case ModeS.Rejected(ModeS.Reject reason) -> into.reject(reason);
       }
     }
-    into.reject(Intake.Unused.SKIPPED_BYTES, stream.skipped() - skipped);
-    into.reject(Intake.Unused.RECEIVER_STATUS, stream.statusFrames() - statusFrames);
+    into.reject(FeedQueue.Unused.SKIPPED_BYTES, stream.skipped() - skipped);
+    into.reject(FeedQueue.Unused.RECEIVER_STATUS, stream.statusFrames() - statusFrames);
     skipped = stream.skipped();
     statusFrames = stream.statusFrames();
   }

@@ -35,14 +35,14 @@ public final class Feed implements Closeable {
 
   private final FeedConfig config;
   private final Supplier<Source> sources;
-  private final Intake intake;
+  private final FeedQueue intake;
 
   /** Guarded by this. */
   private @Nullable Run run;
 
   private Instant since = Instant.EPOCH;
 
-  public Feed(FeedConfig config, Supplier<Source> sources, Intake intake) {
+  public Feed(FeedConfig config, Supplier<Source> sources, FeedQueue intake) {
     this.config = config;
     this.sources = sources;
     this.intake = intake;
@@ -50,7 +50,7 @@ public final class Feed implements Closeable {
 
   /** From a start to a stop; its thread is the only one that reads. */
   private final class Run implements Runnable {
-    private final Pause pause = new Pause();
+    private final StoppableWait pause = new StoppableWait();
     private final Thread thread =
         Thread.ofPlatform().daemon().name("feed-" + config.name()).unstarted(this);
 
@@ -207,7 +207,7 @@ public final class Feed implements Closeable {
       current = run;
       began = since;
     }
-    Intake.Counts counts = intake.counts();
+    FeedQueue.Counts counts = intake.counts();
     return new TrafficViews.Feed(
         config.name(),
         config.kind(),

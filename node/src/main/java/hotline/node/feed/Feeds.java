@@ -28,7 +28,7 @@ public final class Feeds implements Closeable {
     for (FeedConfig config : configs) {
       feeds.put(
           config.name(),
-          new Feed(config, () -> Source.of(config, traffic), new Intake(traffic::nowUs)));
+          new Feed(config, () -> Source.of(config, traffic), new FeedQueue(traffic::nowUs)));
     }
   }
 

@@ -17,7 +17,7 @@ final class JsonReader {
   /** When the newest file that counts came first; its aircraft grow old from then. */
   private long cameUs;
 
-  void take(byte[] next, Intake into) {
+  void take(byte[] next, FeedQueue into) {
     long nowUs = into.nowUs();
     OptionalLong written = AircraftJson.writtenUs(next);
     boolean first = written.isPresent() && writtenUs.isEmpty();

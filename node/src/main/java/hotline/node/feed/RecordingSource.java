@@ -23,7 +23,7 @@ final class RecordingSource implements Source {
 
   private final FeedConfig config;
   private final TrafficClock clock;
-  private final Pause pause = new Pause();
+  private final StoppableWait pause = new StoppableWait();
 
   /** The latest time of the recording so far; negative before the first. */
   private long latestUs = -1;
@@ -37,7 +37,7 @@ final class RecordingSource implements Source {
   }
 
   @Override
-  public void read(Intake into, Runnable opened) throws IOException {
+  public void read(FeedQueue into, Runnable opened) throws IOException {
     try (RecordingFile file = new RecordingFile(Path.of(config.at()))) {
       if (config.kind() == FeedKind.PCAP) {
         playCapture(file, into, opened);
@@ -51,7 +51,7 @@ final class RecordingSource implements Source {
     }
   }
 
-  private void playTable(RecordingFile file, Intake into, Runnable opened)
+  private void playTable(RecordingFile file, FeedQueue into, Runnable opened)
       throws IOException, InterruptedException {
     RecordingReader reader =
         new RecordingReader(
@@ -69,7 +69,7 @@ final class RecordingSource implements Source {
     }
   }
 
-  private void playCapture(RecordingFile file, Intake into, Runnable opened)
+  private void playCapture(RecordingFile file, FeedQueue into, Runnable opened)
       throws IOException, InterruptedException {
     if (!file.isCapture()) {
       throw new FeedException("feed.trouble.no-capture", config.at());
@@ -92,7 +92,7 @@ final class RecordingSource implements Source {
   }
 
   /** Hands over reports when their time has come; false if the feed was stopped before. */
-  private boolean play(long timeUs, List<TargetReport> reports, Intake into)
+  private boolean play(long timeUs, List<TargetReport> reports, FeedQueue into)
       throws IOException, InterruptedException {
     if (latestUs < 0) {
       shiftUs = clock.nowUs() - timeUs;

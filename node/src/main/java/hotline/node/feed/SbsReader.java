@@ -9,7 +9,7 @@ final class SbsReader implements ByteReader {
   private final SbsStream stream = new SbsStream();
 
   @Override
-  public void take(byte[] bytes, int length, Intake into) {
+  public void take(byte[] bytes, int length, FeedQueue into) {
     for (String line : stream.add(bytes, length)) {
       switch (SbsLine.parse(line)) {
         case SbsLine.Message(TargetReport report) -> into.take(report);

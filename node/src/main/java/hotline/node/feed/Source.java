@@ -13,7 +13,7 @@ public interface Source extends Closeable {
    * @param opened to be called once it is open
    * @throws IOException one sentence that says what failed
    */
-  void read(Intake into, Runnable opened) throws IOException;
+  void read(FeedQueue into, Runnable opened) throws IOException;
 
   /** Ends {@link #read} soon; from another thread, also before it has begun. */
   @Override

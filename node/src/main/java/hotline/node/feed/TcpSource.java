@@ -26,7 +26,7 @@ final class TcpSource implements Source {
   }
 
   @Override
-  public void read(Intake into, Runnable opened) throws IOException {
+  public void read(FeedQueue into, Runnable opened) throws IOException {
     InetSocketAddress address = new InetSocketAddress(end.host(), end.port());
     if (address.isUnresolved()) {
       throw new FeedException("feed.trouble.host", end.host());

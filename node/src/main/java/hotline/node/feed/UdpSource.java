@@ -35,7 +35,7 @@ public final class UdpSource implements Source {
   }
 
   @Override
-  public void read(Intake into, Runnable opened) throws IOException {
+  public void read(FeedQueue into, Runnable opened) throws IOException {
     try (MulticastSocket open = open()) {
       opened.run();
       byte[] held = new byte[DATAGRAM_MAX];

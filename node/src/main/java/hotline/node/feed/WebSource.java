@@ -24,14 +24,14 @@ final class WebSource implements Source {
           .followRedirects(HttpClient.Redirect.NEVER)
           .connectTimeout(PATIENCE)
           .build();
-  private final Pause pause = new Pause();
+  private final StoppableWait pause = new StoppableWait();
 
   WebSource(String at) {
     request = HttpRequest.newBuilder(URI.create(at)).timeout(PATIENCE).build();
   }
 
   @Override
-  public void read(Intake into, Runnable opened) throws IOException {
+  public void read(FeedQueue into, Runnable opened) throws IOException {
     JsonReader reader = new JsonReader();
     try {
       do {

@@ -1,6 +1,6 @@
 package hotline.node.order;
 
-import hotline.node.config.Listen;
+import hotline.node.config.ListenAddress;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,11 +45,11 @@ public final class GroupAdmin {
   private static final int TRIES = 40;
   private static final Duration BETWEEN_TRIES = Duration.ofMillis(500);
 
-  private final Listen contact;
+  private final ListenAddress contact;
   private final Member.Tls tls;
 
   /** Through the machine at {@code contact}. */
-  public GroupAdmin(Listen contact, Member.Tls tls) {
+  public GroupAdmin(ListenAddress contact, Member.Tls tls) {
     this.contact = contact;
     this.tls = tls;
   }
@@ -81,7 +81,7 @@ public final class GroupAdmin {
   }
 
   /** Adds the machine at an address, which runs and waits; it counts when it has caught up. */
-  public Machine add(Listen machine) throws IOException {
+  public Machine add(ListenAddress machine) throws IOException {
     return change(reachable(), machine);
   }
 
@@ -91,11 +91,11 @@ public final class GroupAdmin {
   }
 
   /** Puts one machine in the place of another, which may be gone for good, in one step. */
-  public Machine replace(String id, Listen machine) throws IOException {
+  public Machine replace(String id, ListenAddress machine) throws IOException {
     return change(without(reachable(), id), machine);
   }
 
-  private Machine change(List<RaftPeer> others, Listen machine) throws IOException {
+  private Machine change(List<RaftPeer> others, ListenAddress machine) throws IOException {
     RaftPeerProto self = info(machine).getRoleInfoProto().getSelf();
     RaftPeer added =
         RaftPeer.newBuilder()
@@ -193,7 +193,7 @@ public final class GroupAdmin {
   }
 
   /** What one machine says; it answers to any name, and tells its own. */
-  private GroupInfoReply info(Listen at) throws IOException {
+  private GroupInfoReply info(ListenAddress at) throws IOException {
     RaftPeer there = RaftPeer.newBuilder().setId("whoever").setAddress(Member.address(at)).build();
     try (RaftClient client = client(List.of(there), LOOK_WITHIN)) {
       GroupInfoReply reply = info(client, there.getId());

@@ -1,6 +1,6 @@
 package hotline.node.order;
 
-import hotline.node.config.Listen;
+import hotline.node.config.ListenAddress;
 import hotline.node.order.NotOrdered.Why;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -112,7 +112,7 @@ public final class GroupSequencer implements Sequencer {
   }
 
   /** Ratis ends the process if it cannot listen; asked before, a person is told what to do. */
-  private static void requireFree(Listen listen) throws IOException {
+  private static void requireFree(ListenAddress listen) throws IOException {
     try (ServerSocket door = new ServerSocket()) {
       door.bind(new InetSocketAddress(listen.host(), listen.port()));
     } catch (IOException taken) {

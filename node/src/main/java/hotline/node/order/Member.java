@@ -1,6 +1,6 @@
 package hotline.node.order;
 
-import hotline.node.config.Listen;
+import hotline.node.config.ListenAddress;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -23,7 +23,7 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
  * @param founds whether it may begin a group by itself; one that does not waits to be added
  * @param tls by what the machines know each other
  */
-public record Member(String id, Listen listen, boolean founds, Tls tls) {
+public record Member(String id, ListenAddress listen, boolean founds, Tls tls) {
   /** What shows this machine to the others, and whom of them it takes. */
   public record Tls(KeyManager keys, TrustManager trust) {
     Parameters parameters() {
@@ -80,7 +80,7 @@ public record Member(String id, Listen listen, boolean founds, Tls tls) {
   }
 
   /** As Ratis writes one. */
-  static String address(Listen listen) {
+  static String address(ListenAddress listen) {
     String host = listen.host();
     return (host.indexOf(':') < 0 ? host : "[" + host + "]") + ":" + listen.port();
   }

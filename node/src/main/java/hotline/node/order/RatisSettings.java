@@ -1,6 +1,6 @@
 package hotline.node.order;
 
-import hotline.node.config.Listen;
+import hotline.node.config.ListenAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -43,7 +43,7 @@ final class RatisSettings {
   }
 
   /** For one machine of several. */
-  static RaftProperties group(Path folder, long snapshotEvery, Listen listen) {
+  static RaftProperties group(Path folder, long snapshotEvery, ListenAddress listen) {
     RaftProperties properties = common(folder, snapshotEvery);
     GrpcConfigKeys.Server.setHost(properties, listen.host());
     GrpcConfigKeys.Server.setPort(properties, listen.port());

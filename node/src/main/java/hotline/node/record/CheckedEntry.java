@@ -1,6 +1,6 @@
 package hotline.node.record;
 
-import hotline.line.Verified;
+import hotline.line.VerifiedSignature;
 import hotline.record.statement.Statement;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param verified under which key the signature held
  */
-record CheckedEntry(Statement statement, Verified verified) {
+record CheckedEntry(Statement statement, VerifiedSignature verified) {
   /** The earlier check, if it was of exactly these bytes. */
   static Optional<CheckedEntry> of(byte[] entry, @Nullable CheckedEntry known) {
     return Optional.ofNullable(known).filter(each -> each.statement.consistsOf(entry));

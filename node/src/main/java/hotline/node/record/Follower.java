@@ -55,7 +55,7 @@ public final class Follower implements Closeable {
   private final Runnable changed;
   private final Mirror mirror;
   private final WitnessFiles files;
-  private final Promises promises;
+  private final PromiseStore promises;
   private final Evidence evidence;
   private final Witness entries;
   private final Witness outcomes;
@@ -96,7 +96,8 @@ public final class Follower implements Closeable {
       Confirmations confirmations,
       Runnable changed) {}
 
-  private Follower(FollowerSetup parts, WitnessFiles files, Evidence evidence, Promises promises) {
+  private Follower(
+      FollowerSetup parts, WitnessFiles files, Evidence evidence, PromiseStore promises) {
     this.promises = promises;
     this.party = parts.party();
     this.evidence = evidence;
@@ -133,8 +134,8 @@ public final class Follower implements Closeable {
     parts.record().fold(parts.record().entries().publishedSize(), true);
     parts.keys().checkPublished();
     Evidence evidence = new Evidence(parts.data().resolve("evidence"), parts.record().line());
-    Promises promises =
-        Promises.open(
+    PromiseStore promises =
+        PromiseStore.open(
             parts.data().resolve("promises"),
             parts.record().entries().publishedSize(),
             parts.warnings(),

@@ -4,7 +4,7 @@ import hotline.line.Admission;
 import hotline.line.Entry;
 import hotline.line.LineState;
 import hotline.line.Outcome;
-import hotline.line.Verified;
+import hotline.line.VerifiedSignature;
 import hotline.line.base.UnknownRules;
 import hotline.line.statistics.Report;
 import hotline.node.cache.CacheFolder;
@@ -43,7 +43,7 @@ public final class LocalRecord implements Closeable {
   private final LineId line;
   private final InstantSource clock;
   private final ReceiveTimes received;
-  private final List<Consumer<Applied.Recorded>> listeners = new CopyOnWriteArrayList<>();
+  private final List<Consumer<ApplyResult.Recorded>> listeners = new CopyOnWriteArrayList<>();
   private final CacheFolder cache;
   private final StateTrust trust;
 
@@ -99,7 +99,7 @@ public final class LocalRecord implements Closeable {
   }
 
   /** Calls {@code listener} after each entry that is applied from now on, in order. */
-  public void onRecorded(Consumer<Applied.Recorded> listener) {
+  public void onRecorded(Consumer<ApplyResult.Recorded> listener) {
     listeners.add(listener);
   }
 
@@ -149,8 +149,8 @@ public final class LocalRecord implements Closeable {
    * @throws UncheckedIOException if the disk fails; from then on always, until {@link #takeBack}
    * @throws IllegalStateException if this is not what the logs have
    */
-  Applied apply(byte[] entry, @Nullable CheckedEntry known) {
-    Applied applied;
+  ApplyResult apply(byte[] entry, @Nullable CheckedEntry known) {
+    ApplyResult applied;
     lock.writeLock().lock();
     try {
       applied = decide(entry, CheckedEntry.of(entry, known));
@@ -162,7 +162,7 @@ public final class LocalRecord implements Closeable {
     } finally {
       lock.writeLock().unlock();
     }
-    if (applied instanceof Applied.Recorded recorded) {
+    if (applied instanceof ApplyResult.Recorded recorded) {
       listeners.forEach(listener -> listener.accept(recorded));
       // Without the lock, so that readers go on. Only this thread changes the state.
       folding.save(folded);
@@ -170,24 +170,25 @@ public final class LocalRecord implements Closeable {
     return applied;
   }
 
-  private Applied decide(byte[] entry, Optional<CheckedEntry> checked) throws IOException {
-    Optional<Verified> known = checked.map(CheckedEntry::verified);
+  private ApplyResult decide(byte[] entry, Optional<CheckedEntry> checked) throws IOException {
+    Optional<VerifiedSignature> known = checked.map(CheckedEntry::verified);
     return switch (checked.isPresent() ? checked.get().statement() : Statements.parse(entry)) {
-      case Malformed malformed -> new Applied.NotAdmitted(malformed.code(), malformed.sentence());
+      case Malformed malformed ->
+          new ApplyResult.NotAdmitted(malformed.code(), malformed.sentence());
       case Statement statement -> {
         LineState state = folded.state();
         OptionalLong place = find(statement.id());
         yield switch (Admission.check(state, statement, place.isPresent(), known)) {
-          case Admission.Duplicate _ -> new Applied.Duplicate(place.orElse(-1));
+          case Admission.Duplicate _ -> new ApplyResult.Duplicate(place.orElse(-1));
           case Admission.Refuse(String code, Sentence sentence) ->
-              new Applied.NotAdmitted(code, sentence.toString());
+              new ApplyResult.NotAdmitted(code, sentence.toString());
           case Admission.Admit _ -> record(statement, entry, known);
         };
       }
     };
   }
 
-  private Applied record(Statement statement, byte[] entry, Optional<Verified> known)
+  private ApplyResult record(Statement statement, byte[] entry, Optional<VerifiedSignature> known)
       throws IOException {
     if (torn || trust.isLost()) {
       throw new IOException("it failed before and has not been mended since");
@@ -204,7 +205,7 @@ public final class LocalRecord implements Closeable {
     folding.ids.add(statement.id(), index);
     torn = false;
     received.received(index, clock.instant());
-    return new Applied.Recorded(index, statement, outcome);
+    return new ApplyResult.Recorded(index, statement, outcome);
   }
 
   /** The entries that a stranger needs to know every key: the first, and all about terms. */

@@ -1,6 +1,6 @@
 package hotline.node.record;
 
-import hotline.line.Verified;
+import hotline.line.VerifiedSignature;
 import hotline.line.base.UnknownRules;
 import hotline.line.evidence.accusation.Violation;
 import hotline.line.key.Revocation;
@@ -55,8 +55,8 @@ final class Mirror {
   private final Warnings warnings;
   private final Threads threads;
   private final Evidence evidence;
-  private final Promises promises;
-  private final Forks forks;
+  private final PromiseStore promises;
+  private final ForkDetector forks;
 
   private volatile @Nullable String stopped;
 
@@ -76,9 +76,9 @@ final class Mirror {
       Warnings warnings,
       Threads threads,
       Evidence evidence,
-      Promises promises) {
+      PromiseStore promises) {
     this.promises = promises;
-    this.forks = new Forks(evidence);
+    this.forks = new ForkDetector(evidence);
     this.record = record;
     this.keys = keys;
     this.transport = transport;
@@ -139,12 +139,12 @@ final class Mirror {
         IntStream.range(0, batch.size()).parallel().mapToObj(i -> verify(batch.get(i))).toList();
     for (int i = 0; i < batch.size(); i++) {
       long index = record.size();
-      Applied applied = record.apply(batch.get(i), known.get(i).orElse(null));
+      ApplyResult applied = record.apply(batch.get(i), known.get(i).orElse(null));
       switch (applied) {
-        case Applied.Recorded _ -> {}
-        case Applied.Duplicate(long first) ->
+        case ApplyResult.Recorded _ -> {}
+        case ApplyResult.Duplicate(long first) ->
             throw forged(index, log, note, "it stands at " + first + " already");
-        case Applied.NotAdmitted(String code, String sentence) ->
+        case ApplyResult.NotAdmitted(String code, String sentence) ->
             throw forged(index, log, note, code + ": " + sentence);
       }
     }
@@ -155,7 +155,8 @@ final class Mirror {
       return Optional.empty();
     }
     Optional<PublicKey> key = keys.key(statement).filter(statement::signedBy);
-    return key.map(signer -> new CheckedEntry(statement, new Verified(statement.id(), signer)));
+    return key.map(
+        signer -> new CheckedEntry(statement, new VerifiedSignature(statement.id(), signer)));
   }
 
   private void requireRoot(Checkpoint checkpoint) throws IOException {

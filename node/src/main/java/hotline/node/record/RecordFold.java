@@ -3,7 +3,7 @@ package hotline.node.record;
 import hotline.line.Entry;
 import hotline.line.LineState;
 import hotline.line.Outcome;
-import hotline.line.Verified;
+import hotline.line.VerifiedSignature;
 import hotline.line.snapshot.StateCodec;
 import hotline.node.cache.CacheFolder;
 import hotline.node.cache.IdIndex;
@@ -100,7 +100,7 @@ final class RecordFold {
     byte[] bytes = entries.entry(index);
     byte[] stored = index < outcomes.size() ? outcomes.entry(index) : null;
     Parsed parsed = Statements.parse(bytes);
-    Optional<Verified> known = check ? Optional.empty() : signer(state.state(), parsed);
+    Optional<VerifiedSignature> known = check ? Optional.empty() : signer(state.state(), parsed);
     Entry entry =
         !check && stored != null && isAccepted(stored)
             ? new Entry(index, bytes, true, true, false, known)
@@ -126,18 +126,18 @@ final class RecordFold {
         .isPresent();
   }
 
-  private static Optional<Verified> signer(LineState state, Parsed parsed) {
+  private static Optional<VerifiedSignature> signer(LineState state, Parsed parsed) {
     if (!(parsed instanceof Statement said)) {
       return Optional.empty();
     }
     Chain chain = said.header().chain();
     return state
         .key(chain.party(), chain.node(), said.keyId())
-        .map(key -> new Verified(said.id(), key));
+        .map(key -> new VerifiedSignature(said.id(), key));
   }
 
   /** An entry with the facts that follow from the entries before it. */
-  Entry entry(Parsed parsed, long index, byte[] bytes, Optional<Verified> known)
+  Entry entry(Parsed parsed, long index, byte[] bytes, Optional<VerifiedSignature> known)
       throws IOException {
     if (!(parsed instanceof Statement said)) {
       return new Entry(index, bytes, true, true, false, known);

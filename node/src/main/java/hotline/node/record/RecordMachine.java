@@ -91,12 +91,13 @@ public final class RecordMachine implements OrderedMachine {
 
   @Override
   public synchronized byte[] apply(Position position, byte[] entry, @Nullable Object known) {
-    Applied result = record.apply(entry, known instanceof CheckedEntry checked ? checked : null);
+    ApplyResult result =
+        record.apply(entry, known instanceof CheckedEntry checked ? checked : null);
     applied = position;
     return switch (result) {
-      case Applied.Recorded recorded -> placed(recorded.index(), Merkle.leaf(entry).bytes());
-      case Applied.Duplicate duplicate -> placed(duplicate.index(), NO_LEAF);
-      case Applied.NotAdmitted(String code, String sentence) -> {
+      case ApplyResult.Recorded recorded -> placed(recorded.index(), Merkle.leaf(entry).bytes());
+      case ApplyResult.Duplicate duplicate -> placed(duplicate.index(), NO_LEAF);
+      case ApplyResult.NotAdmitted(String code, String sentence) -> {
         byte[] text = (code + "\n" + sentence).getBytes(StandardCharsets.UTF_8);
         yield ByteBuffer.allocate(1 + text.length).put(REFUSED).put(text).array();
       }
@@ -219,7 +220,7 @@ public final class RecordMachine implements OrderedMachine {
       while (record.size() < size) {
         int count = (int) Math.min(BATCH, size - record.size());
         for (byte[] entry : log.entries(record.size(), count)) {
-          if (!(record.apply(entry, null) instanceof Applied.Recorded)) {
+          if (!(record.apply(entry, null) instanceof ApplyResult.Recorded)) {
             throw new IOException("entry " + record.size() + " is none by these rules");
           }
         }

@@ -1,6 +1,6 @@
 package hotline.node.record;
 
-import hotline.line.Verified;
+import hotline.line.VerifiedSignature;
 import hotline.line.disclosure.Document;
 import hotline.line.disclosure.DocumentType;
 import hotline.line.disclosure.Nonce;
@@ -156,7 +156,8 @@ public final class StatementIntake implements Submitter {
     if (before.isPresent()) {
       return placed(before.getAsLong());
     }
-    return new Checked.Fresh(new CheckedEntry(statement, new Verified(statement.id(), key.get())));
+    return new Checked.Fresh(
+        new CheckedEntry(statement, new VerifiedSignature(statement.id(), key.get())));
   }
 
   /** Orders a batch with shared syncs. Returns the places up to the first statement without one. */

@@ -3,7 +3,7 @@ package hotline.node.service;
 import hotline.node.api.LineView;
 import hotline.node.base.Composite;
 import hotline.node.details.ConflictBook;
-import hotline.node.details.Details;
+import hotline.node.details.DetailExchange;
 import hotline.node.record.PastStates;
 import hotline.node.service.common.ServiceContext;
 import hotline.node.service.incident.BreachService;
@@ -52,7 +52,8 @@ final class RecordServices {
   final ChannelHistory channel;
   final OutsideViews outside;
 
-  RecordServices(ServiceContext context, Details details, ConflictBook book, PastStates history) {
+  RecordServices(
+      ServiceContext context, DetailExchange details, ConflictBook book, PastStates history) {
     notices = new NoticeService(context, details, book);
     FileFinder finder = new FileFinder(context, notices);
     SealedFiles sealed = new SealedFiles(context.config().data());

@@ -23,7 +23,7 @@ import hotline.node.api.ThirdPartyRequest;
 import hotline.node.api.TrafficRequest;
 import hotline.node.api.WatchRequest;
 import hotline.node.conformance.ConformanceWatch;
-import hotline.node.details.Details;
+import hotline.node.details.DetailExchange;
 import hotline.node.feed.LiveTraffic;
 import hotline.node.record.PastStates;
 import hotline.node.service.common.OwnKey;
@@ -57,7 +57,7 @@ public final class RequestService implements NodeQueries.Calls, Closeable {
   private final MessageService messages;
   private final KeyService keys;
   private final PhraseReviews reviews;
-  private final Details details;
+  private final DetailExchange details;
   private final NoticeFollowUp effects;
   private final PastStates history;
   private final TrafficService traffic;
@@ -69,7 +69,7 @@ public final class RequestService implements NodeQueries.Calls, Closeable {
   public RequestService(
       ServiceContext context,
       PeerClocks peerClocks,
-      Details details,
+      DetailExchange details,
       NoticeFollowUp effects,
       LiveTraffic traffic,
       ConformanceWatch conformance,

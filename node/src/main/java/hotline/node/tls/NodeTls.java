@@ -2,7 +2,7 @@ package hotline.node.tls;
 
 import hotline.node.base.RateLimit;
 import hotline.node.base.Warnings;
-import hotline.node.config.Listen;
+import hotline.node.config.ListenAddress;
 import hotline.node.config.NodeConfig;
 import hotline.node.peer.PeerTls;
 import hotline.text.Sentence;
@@ -95,7 +95,7 @@ public final class NodeTls implements PeerTls {
     Set<String> hosts = new LinkedHashSet<>(List.of("localhost", "127.0.0.1", "::1"));
     hosts.addAll(config.tls().addresses());
     boolean everywhere = add(hosts, config.host());
-    Listen peers = config.tls().peers();
+    ListenAddress peers = config.tls().peers();
     if (peers != null) {
       everywhere |= add(hosts, peers.host());
     }

@@ -87,7 +87,7 @@ final class UrgentAdmission {
    */
   Optional<PeerReply> count(Statement statement) {
     RateLimit rate =
-        switch (Urgency.of(statement)) {
+        switch (SendOrder.of(statement)) {
           // By the root key alone: whoever has stolen a node's key cannot use this up.
           case KEY -> keys;
           case ALARM, WORD -> words;

@@ -312,7 +312,7 @@ public final class UrgentLane implements Closeable {
   private boolean take(Statement statement, boolean byRecord) {
     Instant now = clock.instant();
     Duration ahead = around.ahead(statement.header().chain().party());
-    boolean late = Lateness.isLate(UrgentAdmission.saidUs(statement), now, ahead);
+    boolean late = LateRule.isLate(UrgentAdmission.saidUs(statement), now, ahead);
     UrgentStore.Received received = new UrgentStore.Received(statement, now, late, byRecord);
     boolean fresh = store.receive(received);
     if (fresh) {

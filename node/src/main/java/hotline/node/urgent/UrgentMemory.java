@@ -32,7 +32,7 @@ final class UrgentMemory {
    *
    * @param party whose flood fills it: who said it, or whose message this node acknowledges
    */
-  record Room(String party, Urgency urgency, boolean own) {}
+  record Room(String party, SendOrder urgency, boolean own) {}
 
   private final Map<Room, SequencedMap<StatementId, Long>> rooms = new HashMap<>();
   private final Map<Room, Long> used = new HashMap<>();
@@ -51,12 +51,12 @@ final class UrgentMemory {
     }
     long now = used.merge(room, bytes, Long::sum);
     List<StatementId> gone = new ArrayList<>();
-    while (now > (room.urgency() == Urgency.ALARM ? ALARMS_BYTES : OTHERS_BYTES)) {
+    while (now > (room.urgency() == SendOrder.ALARM ? ALARMS_BYTES : OTHERS_BYTES)) {
       Optional<StatementId> idle =
           all.sequencedKeySet().stream()
               .filter(each -> !each.equals(statement.id()) && !matters.test(each))
               .findFirst();
-      if (idle.isEmpty() && room.own() && room.urgency() != Urgency.RECEIPT) {
+      if (idle.isEmpty() && room.own() && room.urgency() != SendOrder.RECEIPT) {
         break;
       }
       StatementId oldest = idle.orElse(all.firstEntry().getKey());

@@ -122,9 +122,9 @@ final class UrgentSender implements Closeable {
     return store.notReached(peer, clock.instant().minus(WORTH_SENDING)).stream()
         .filter(each -> !tried.contains(each.id()))
         .sorted(
-            Comparator.comparing(Urgency::of)
+            Comparator.comparing(SendOrder::of)
                 .thenComparingLong(
-                    each -> Urgency.of(each) == Urgency.ALARM ? -each.header().timeUs() : 0))
+                    each -> SendOrder.of(each) == SendOrder.ALARM ? -each.header().timeUs() : 0))
         .iterator();
   }
 
@@ -147,7 +147,7 @@ final class UrgentSender implements Closeable {
     return switch (answer.status()) {
       case 200, 204 -> {
         store.reached(statement.id(), peer);
-        if (Urgency.of(statement) != Urgency.RECEIPT) {
+        if (SendOrder.of(statement) != SendOrder.RECEIPT) {
           around.warnings().over(refusedThere());
         }
         around.changed();
@@ -159,7 +159,7 @@ final class UrgentSender implements Closeable {
             .addKeyValue("id", statement.id())
             .addKeyValue("code", code)
             .log("an urgent statement was refused: {}", PeerAnswers.sentence(answer));
-        if (Urgency.of(statement) != Urgency.RECEIPT) {
+        if (SendOrder.of(statement) != SendOrder.RECEIPT) {
           around
               .warnings()
               .raise(

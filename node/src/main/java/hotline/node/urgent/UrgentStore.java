@@ -215,7 +215,7 @@ final class UrgentStore implements Closeable {
             ? received.get(reply.message())
             : null;
     String party = about == null ? "" : about.statement().header().chain().party();
-    UrgentMemory.Room room = new UrgentMemory.Room(party, Urgency.of(said), true);
+    UrgentMemory.Room room = new UrgentMemory.Room(party, SendOrder.of(said), true);
     memory.add(room, said, id -> !isRecorded(id)).forEach(this::forget);
   }
 
@@ -229,7 +229,7 @@ final class UrgentStore implements Closeable {
     received.put(said.id(), what);
     String party = said.header().chain().party();
     memory
-        .add(new UrgentMemory.Room(party, Urgency.of(said), false), said, open::isOpen)
+        .add(new UrgentMemory.Room(party, SendOrder.of(said), false), said, open::isOpen)
         .forEach(this::forget);
   }
 

@@ -13,11 +13,11 @@ final class Callers {
   /** Carries the token of the session's forms, which no other site's page knows. */
   static final String FORM_TOKEN = "X-Hotline-Form";
 
-  private final Access access;
+  private final AccessGuard access;
   private final VisitorLookup people;
   private final LineApi line;
 
-  Callers(Access access, VisitorLookup people, LineApi line) {
+  Callers(AccessGuard access, VisitorLookup people, LineApi line) {
     this.access = access;
     this.people = people;
     this.line = line;
@@ -63,7 +63,7 @@ final class Callers {
       return;
     }
     if (!acts) {
-      Access.pageRead(request);
+      AccessGuard.pageRead(request);
       return;
     }
     access.pageWrite(request);

@@ -32,7 +32,7 @@ public final class LineServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LineServer.class);
 
   private final Sessions sessions;
-  private final Access access;
+  private final AccessGuard access;
   private final Callers callers;
   private final Tickets tickets;
   private final ReadGate reads = new ReadGate();
@@ -42,7 +42,7 @@ public final class LineServer implements AutoCloseable {
   private final MonitoringRoutes monitoring;
   private final Events events;
   private final WebServer server;
-  private final Site site;
+  private final HostNames site;
   private final boolean peersHere;
   private final Connections connections;
 
@@ -60,9 +60,10 @@ public final class LineServer implements AutoCloseable {
     InstantSource clock = InstantSource.system();
     tickets = new Tickets(clock);
     InetSocketAddress address = settings.address();
-    site = Site.of(settings, address.getAddress());
+    site = HostNames.of(settings, address.getAddress());
     sessions = new Sessions(new SessionFile(settings.data().resolve("sessions.json")), clock);
-    access = new Access(token, sessions, new Attempts(clock), cookie(settings, token), site);
+    access =
+        new AccessGuard(token, sessions, new FailedAttempts(clock), cookie(settings, token), site);
     VisitorLookup people = new VisitorLookup(Accounts.in(settings.data()), clock);
     callers = new Callers(access, people, line);
     this.pages = new PageRoutes(pages, access, tickets, people, new SignedForms(line), reads);
@@ -81,7 +82,7 @@ public final class LineServer implements AutoCloseable {
             secured == null ? null : secured.door().context(),
             connections,
             settings.bodyTime(),
-            Bodies.SEALED_MAX + 1L,
+            BodyReader.SEALED_MAX + 1L,
             this::answer);
   }
 

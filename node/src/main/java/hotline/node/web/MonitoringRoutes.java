@@ -16,13 +16,13 @@ final class MonitoringRoutes {
   private static final String METRICS_TYPE = "text/plain; version=0.0.4; charset=utf-8";
 
   private final LineApi line;
-  private final Access access;
+  private final AccessGuard access;
   private final Supplier<String> metrics;
 
   /** Known to this class alone, so it opens no other route. */
   private final Optional<ApiToken> token;
 
-  MonitoringRoutes(Path data, LineApi line, Access access, Supplier<String> metrics) {
+  MonitoringRoutes(Path data, LineApi line, AccessGuard access, Supplier<String> metrics) {
     this.line = line;
     this.access = access;
     this.metrics = metrics;

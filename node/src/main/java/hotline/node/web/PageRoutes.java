@@ -34,7 +34,7 @@ final class PageRoutes {
   private static final Multipart NOTHING = new Multipart(Map.of(), null);
 
   private final Pages pages;
-  private final Access access;
+  private final AccessGuard access;
   private final Tickets tickets;
   private final VisitorLookup people;
   private final SignedForms presses;
@@ -45,7 +45,7 @@ final class PageRoutes {
 
   PageRoutes(
       Pages pages,
-      Access access,
+      AccessGuard access,
       Tickets tickets,
       VisitorLookup people,
       SignedForms presses,
@@ -82,7 +82,7 @@ final class PageRoutes {
       return signedOut(request, Sentence.of("access.no-officers"), 404);
     }
     if (request.method().equals("GET")) {
-      Access.pageRead(request);
+      AccessGuard.pageRead(request);
       return signInPage(request, Sentence.of("access.sign-in"), 200);
     }
     requireMethod(request, "POST");
@@ -109,7 +109,7 @@ final class PageRoutes {
    * the moment at which its session is over.
    */
   Supplier<Optional<Pages.Response>> alarms(WebRequest request) {
-    Access.pageRead(request);
+    AccessGuard.pageRead(request);
     if (access.session(request).flatMap(people::visitor).isEmpty()) {
       throw Problem.refusal(401, "session", "Open the page by a new one-time link.");
     }
@@ -170,7 +170,7 @@ final class PageRoutes {
       access.pageWrite(request);
     } else {
       requireMethod(request, "GET");
-      if (!Access.isOpenedDirectly(request) && tickets.isOpen(ticket)) {
+      if (!AccessGuard.isOpenedDirectly(request) && tickets.isOpen(ticket)) {
         return withoutSession(request, 200, () -> pages.link("/open?ticket=" + ticket));
       }
     }
@@ -191,20 +191,20 @@ final class PageRoutes {
   private WebResponse inside(WebRequest request, Sessions.Session session, Visitor visitor) {
     if (!request.method().equals("POST")) {
       requireMethod(request, "GET");
-      Access.pageRead(request);
+      AccessGuard.pageRead(request);
       Pages.Request asked = asked(request, NOTHING, session, visitor);
       return reads.pass(visitor, () -> shown(session, asked));
     }
     access.pageWrite(request);
     if (request.path().equals("/sign-out")) {
-      access.csrf(request, csrf(fields(request, Bodies.MAX)));
+      access.csrf(request, csrf(fields(request, BodyReader.MAX)));
       access.signOut(request);
       people.note("signed-out", session.account(), request.remote());
       return outside(request, Sentence.of("access.signed-out"), 200)
           .with("Set-Cookie", access.closed());
     }
     if (request.path().equals("/sign")) {
-      Map<String, List<String>> fields = fields(request, Bodies.MAX);
+      Map<String, List<String>> fields = fields(request, BodyReader.MAX);
       access.csrf(request, csrf(fields));
       return secured(presses.sign(session, fields));
     }
@@ -215,7 +215,7 @@ final class PageRoutes {
   private WebResponse act(WebRequest request, Sessions.Session session, Visitor visitor) {
     Multipart form = form(request);
     if (!isUrgent(request)) {
-      if (Access.navigates(request) && !access.hasFormToken(request, csrf(form.fields()))) {
+      if (AccessGuard.navigates(request) && !access.hasFormToken(request, csrf(form.fields()))) {
         Pages.Request old = asked(request, NOTHING, session, visitor);
         return carried(pages.refused(old, "csrf", Sentence.of("access.old-form")));
       }
@@ -268,9 +268,9 @@ final class PageRoutes {
   /** A form; only one with a file may be large. */
   private static Multipart form(WebRequest request) {
     if (!request.mediaType().equals(Multipart.TYPE)) {
-      return new Multipart(fields(request, Bodies.MAX), null);
+      return new Multipart(fields(request, BodyReader.MAX), null);
     }
-    byte[] body = Bodies.file(request, Bodies.SEALED_MAX);
+    byte[] body = BodyReader.file(request, BodyReader.SEALED_MAX);
     return Multipart.read(request.header().apply("Content-Type").orElse(""), body);
   }
 
@@ -280,7 +280,8 @@ final class PageRoutes {
       String sentence = "Forms are sent as application/x-www-form-urlencoded.";
       throw Problem.refusal(415, "content-type", sentence);
     }
-    return UrlText.fields(new String(Bodies.read(request, maxBytes), StandardCharsets.ISO_8859_1));
+    return UrlText.fields(
+        new String(BodyReader.read(request, maxBytes), StandardCharsets.ISO_8859_1));
   }
 
   private static WebResponse carried(Pages.Response answer) {

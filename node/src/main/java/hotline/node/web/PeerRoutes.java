@@ -44,7 +44,7 @@ final class PeerRoutes {
       if (call.isEmpty()) {
         return file(request, below);
       }
-      byte[] body = Bodies.read(request, call.get().bodyMax());
+      byte[] body = BodyReader.read(request, call.get().bodyMax());
       request
           .header()
           .apply(HttpDate.NAME)
@@ -60,7 +60,7 @@ final class PeerRoutes {
     Optional<Call> call = call(request, below);
     return call.isEmpty()
         ? file(request, below)
-        : carried(peers.post(call.get(), Bodies.read(request, call.get().bodyMax())));
+        : carried(peers.post(call.get(), BodyReader.read(request, call.get().bodyMax())));
   }
 
   private static Optional<Call> call(WebRequest request, List<String> below) {

@@ -60,7 +60,7 @@ public final class PeerServer implements AutoCloseable {
       party = tls.caller(certificate(request)).party();
     } catch (UntrustedException refused) {
       // With something unread, the close would take the answer with it.
-      byte[] _ = Bodies.read(incoming, BODY_BYTES_MAX);
+      byte[] _ = BodyReader.read(incoming, BODY_BYTES_MAX);
       return WebResponse.problem(
               Problem.of(401, "certificate", String.valueOf(refused.getMessage())))
           .with("Connection", "close");

@@ -164,7 +164,7 @@ final class RequestReader {
 
   private void takeMemory(int bytes) {
     if (kept > keptMax) {
-      throw Bodies.tooLarge(keptMax / KEPT_BY_BYTE);
+      throw BodyReader.tooLarge(keptMax / KEPT_BY_BYTE);
     }
     if (kept <= SMALL_BYTES) {
       return;
@@ -231,7 +231,7 @@ final class RequestReader {
    */
   CloseConnectionException closes() {
     endNs = System.nanoTime() + time.toNanos();
-    long left = isStranger ? LEFT_BYTES_MAX : Bodies.SEALED_MAX;
+    long left = isStranger ? LEFT_BYTES_MAX : BodyReader.SEALED_MAX;
     try {
       while (left > 0) {
         int bytes = piece(endNs - System.nanoTime()).length;

@@ -94,7 +94,7 @@ record Route(
     private byte[] text() {
       byte[] read = text;
       if (read == null) {
-        read = Bodies.read(request, Bodies.MAX);
+        read = BodyReader.read(request, BodyReader.MAX);
         text = read;
       }
       return read;
@@ -143,7 +143,7 @@ record Route(
 
     byte[] bytes(String mediaType, int maxBytes) {
       requireType(mediaType);
-      return Bodies.file(request, maxBytes);
+      return BodyReader.file(request, maxBytes);
     }
 
     boolean flag(String name) {

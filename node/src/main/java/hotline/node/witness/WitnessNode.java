@@ -1,7 +1,7 @@
 package hotline.node.witness;
 
 import hotline.node.base.Warnings;
-import hotline.node.config.Listen;
+import hotline.node.config.ListenAddress;
 import hotline.node.config.NodeConfig;
 import hotline.node.peer.PeerGate;
 import hotline.node.tls.NodeTls;
@@ -52,7 +52,7 @@ public final class WitnessNode implements Closeable {
   private static OpenPort open(
       NodeConfig config, LineWitness witness, InstantSource clock, SecureRandom random)
       throws IOException {
-    Listen peers = config.tls().peers();
+    ListenAddress peers = config.tls().peers();
     if (peers == null) {
       WitnessServer server =
           WitnessServer.start(address(config.host(), config.port()), witness.peers());

@@ -55,7 +55,8 @@ class NodeConfigTest {
                 List.of("duty", "watch"),
                 "Lt Smith",
                 Mode.EXERCISE,
-                new TlsConfig(true, new Listen("::", 8502), List.of("192.0.2.7", "desk.example")),
+                new TlsConfig(
+                    true, new ListenAddress("::", 8502), List.of("192.0.2.7", "desk.example")),
                 List.of(),
                 TrafficConfig.NONE));
   }
@@ -175,7 +176,7 @@ class NodeConfigTest {
         NodeConfigFile.parse(
             "party = 'north'\nmachine-listen = '192.0.2.7:8601'\nmachine-joins = true\n");
     assertThat(host.complete(DATA).tls().machines())
-        .isEqualTo(new TlsConfig.Machines(new Listen("192.0.2.7", 8601), true));
+        .isEqualTo(new TlsConfig.Machines(new ListenAddress("192.0.2.7", 8601), true));
     host.writeIfAbsent(data);
     assertThat(NodeConfigFile.in(data)).isEqualTo(host);
     NodeConfig follower =

@@ -12,7 +12,7 @@ import hotline.line.body.NoticeState;
 import hotline.node.api.ConformanceState;
 import hotline.node.api.MatchedBy;
 import hotline.node.config.ConformanceConfig;
-import hotline.node.conformance.Matching.Match;
+import hotline.node.conformance.TrackMatcher.Match;
 import hotline.node.details.FlownBy;
 import hotline.traffic.report.Place;
 import hotline.traffic.track.Track;
@@ -38,7 +38,8 @@ class WatchedNoticeTest {
 
   private ConformanceStatus look(int second, Match match) {
     return watched.look(
-        new OwnNotice(MatchingTest.notice(1, is, NOW), FlownBy.UNKNOWN, List.of(VOLUME), List.of()),
+        new OwnNotice(
+            TrackMatcherTest.notice(1, is, NOW), FlownBy.UNKNOWN, List.of(VOLUME), List.of()),
         match,
         0,
         NOW + second * SECOND);
@@ -119,7 +120,8 @@ class WatchedNoticeTest {
         .isEqualTo(ConformanceState.ON_GROUND);
     ConformanceStatus nothing =
         watched.look(
-            new OwnNotice(MatchingTest.notice(1, is, NOW), FlownBy.UNKNOWN, List.of(), List.of()),
+            new OwnNotice(
+                TrackMatcherTest.notice(1, is, NOW), FlownBy.UNKNOWN, List.of(), List.of()),
             new Match(live(4, 0), MatchedBy.HAND, 0),
             0,
             NOW + 4 * SECOND);

@@ -20,7 +20,7 @@ class FeedTest {
   private static final Place PLACE = new Place(47_000_000_000L, 8_000_000_000L);
 
   private final AtomicLong nowUs = new AtomicLong(1_700_000_000_000_000L);
-  private final Intake intake = new Intake(nowUs::get);
+  private final FeedQueue intake = new FeedQueue(nowUs::get);
 
   private Feed listening() {
     FeedConfig config = Heard.config("radar", FeedKind.CAT062, "127.0.0.1:0");

@@ -105,7 +105,7 @@ class HostileFeedsTest {
             return heard.view("f").dropped() > 0;
           },
           "more than are kept");
-      assertThat(heard.of("f")).hasSizeLessThanOrEqualTo(Intake.CAPACITY);
+      assertThat(heard.of("f")).hasSizeLessThanOrEqualTo(FeedQueue.CAPACITY);
     }
   }
 

@@ -94,7 +94,7 @@ class StreamFeedsTest {
       Sending.text(to, line(9) + "\n");
       heard.until(() -> heard.view("tower").reports() == 1, "the other feed is heard");
       assertThat(heard.of("tower")).hasSize(1);
-      assertThat(heard.of("flood")).hasSizeLessThanOrEqualTo(2 * Intake.CAPACITY);
+      assertThat(heard.of("flood")).hasSizeLessThanOrEqualTo(2 * FeedQueue.CAPACITY);
     }
   }
 

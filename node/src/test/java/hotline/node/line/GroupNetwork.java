@@ -1,6 +1,6 @@
 package hotline.node.line;
 
-import hotline.node.config.Listen;
+import hotline.node.config.ListenAddress;
 import hotline.testkit.Chance;
 import java.io.Closeable;
 import java.io.IOException;
@@ -90,13 +90,13 @@ final class GroupNetwork implements Closeable {
   }
 
   /** The address by which the group knows a machine. */
-  Listen known(String machine) {
-    return linked ? new Listen(name(machine), port) : real(machine);
+  ListenAddress known(String machine) {
+    return linked ? new ListenAddress(name(machine), port) : real(machine);
   }
 
   /** The address where it really is. */
-  Listen real(String machine) {
-    return new Listen(at(machine, machine), port);
+  ListenAddress real(String machine) {
+    return new ListenAddress(at(machine, machine), port);
   }
 
   /** Cuts what one machine opens to another, or heals it: what was held then goes on. */

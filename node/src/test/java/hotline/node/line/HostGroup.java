@@ -11,7 +11,7 @@ import hotline.node.api.MessageRequest;
 import hotline.node.api.Reply;
 import hotline.node.api.Views;
 import hotline.node.base.Warnings;
-import hotline.node.config.Listen;
+import hotline.node.config.ListenAddress;
 import hotline.node.config.NodeConfig;
 import hotline.node.config.NodeConfigFile;
 import hotline.node.config.TlsConfig;
@@ -150,7 +150,7 @@ final class HostGroup implements AutoCloseable {
     return URI.create("https://127.0.0.1:" + Objects.requireNonNull(peerPorts.get(name)));
   }
 
-  private static String text(Listen address) {
+  private static String text(ListenAddress address) {
     return address.host() + ":" + address.port();
   }
 
@@ -197,7 +197,7 @@ final class HostGroup implements AutoCloseable {
         Mode.LIVE,
         new TlsConfig(
             false,
-            new Listen("127.0.0.1", Objects.requireNonNull(peerPorts.get(SOUTH))),
+            new ListenAddress("127.0.0.1", Objects.requireNonNull(peerPorts.get(SOUTH))),
             List.of()),
         List.of(),
         TrafficConfig.NONE);

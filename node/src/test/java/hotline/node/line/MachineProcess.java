@@ -4,7 +4,7 @@ import hotline.node.HostMachine;
 import hotline.node.Node;
 import hotline.node.api.MessageKind;
 import hotline.node.api.MessageRequest;
-import hotline.node.config.Listen;
+import hotline.node.config.ListenAddress;
 import hotline.node.config.NodeConfig;
 import hotline.node.config.NodeConfigFile;
 import hotline.node.order.GroupAdmin;
@@ -71,8 +71,9 @@ final class MachineProcess {
               MachineTls.admin(
                   config.data(), config.party(), InstantSource.system(), new SecureRandom()));
       return switch (words[0]) {
-        case "add" -> "DONE " + group.add(Listen.parse("add", words[1])).id();
-        case "replace" -> "DONE " + group.replace(words[1], Listen.parse("replace", words[2])).id();
+        case "add" -> "DONE " + group.add(ListenAddress.parse("add", words[1])).id();
+        case "replace" ->
+            "DONE " + group.replace(words[1], ListenAddress.parse("replace", words[2])).id();
         case "remove" -> {
           group.remove(words[1]);
           yield "DONE " + words[1];

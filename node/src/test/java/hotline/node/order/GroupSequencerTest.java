@@ -3,7 +3,7 @@ package hotline.node.order;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hotline.node.config.Listen;
+import hotline.node.config.ListenAddress;
 import hotline.node.tls.MachineTls;
 import hotline.node.tls.TlsIdentity;
 import hotline.testkit.FreePort;
@@ -45,7 +45,7 @@ class GroupSequencerTest {
 
   private final List<GroupSequencer> sequencers = new ArrayList<>();
   private final List<ListMachine> machines = new ArrayList<>();
-  private final List<Listen> addresses = new ArrayList<>();
+  private final List<ListenAddress> addresses = new ArrayList<>();
 
   /** How far the clock is ahead by which machines are held up. */
   private final AtomicLong aheadNs = new AtomicLong();
@@ -65,7 +65,7 @@ class GroupSequencerTest {
     } else {
       TlsIdentity.copyAuthority(folder.resolve("a"), data);
     }
-    Listen at = new Listen("127.0.0.1", FreePort.next());
+    ListenAddress at = new ListenAddress("127.0.0.1", FreePort.next());
     Path order = data.resolve("order");
     Member member =
         new Member(

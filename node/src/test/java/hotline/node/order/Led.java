@@ -1,6 +1,6 @@
 package hotline.node.order;
 
-import hotline.node.config.Listen;
+import hotline.node.config.ListenAddress;
 import hotline.testkit.FreePort;
 import java.io.Closeable;
 import java.io.IOException;
@@ -35,7 +35,7 @@ final class Led implements Closeable {
 
   /** On the log in {@code folder}, or on a new one; started. */
   Led(Path folder, RatisMachine machine) throws IOException {
-    Listen listen = new Listen("127.0.0.1", FreePort.next());
+    ListenAddress listen = new ListenAddress("127.0.0.1", FreePort.next());
     server =
         RaftServer.newBuilder()
             .setServerId(SELF.getId())

@@ -3,7 +3,7 @@ package hotline.node.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hotline.node.config.Listen;
+import hotline.node.config.ListenAddress;
 import hotline.node.order.GroupSequencer;
 import hotline.node.order.Member;
 import hotline.node.order.OrderedMachine;
@@ -61,7 +61,7 @@ class MachineDoorTest {
             new Deaf(),
             new Member(
                 Member.id(order, "a", RANDOM),
-                new Listen("127.0.0.1", port),
+                new ListenAddress("127.0.0.1", port),
                 true,
                 MachineTls.of(north, "north", "a", CLOCK, RANDOM)),
             1_000);

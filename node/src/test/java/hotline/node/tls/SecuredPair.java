@@ -18,7 +18,7 @@ import hotline.node.api.StatusRequest;
 import hotline.node.api.TermsRequest;
 import hotline.node.api.TermsState;
 import hotline.node.base.Pageless;
-import hotline.node.config.Listen;
+import hotline.node.config.ListenAddress;
 import hotline.node.config.NodeConfig;
 import hotline.node.config.TlsConfig;
 import hotline.node.config.TrafficConfig;
@@ -119,7 +119,7 @@ final class SecuredPair implements AutoCloseable {
         List.of("duty"),
         "duty officer",
         Mode.LIVE,
-        new TlsConfig(true, new Listen("127.0.0.1", port(party)), List.of()),
+        new TlsConfig(true, new ListenAddress("127.0.0.1", port(party)), List.of()),
         List.of(),
         TrafficConfig.NONE);
   }

@@ -91,7 +91,7 @@ class HostileWebTest {
                 "Host: 127.0.0.1:" + door.server.port(),
                 "Authorization: " + door.bearer(),
                 "Content-Type: application/json",
-                "Content-Length: " + (Bodies.MAX + 1)),
+                "Content-Length: " + (BodyReader.MAX + 1)),
             "{");
     assertThat(refused).startsWith("HTTP/1.1 413");
     assertThat(door.line.asked).isEmpty();

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 /** Who may spend a one-time link without pressing the button. */
 class OpenedDirectlyTest {
   private static boolean direct(String remote, Map<String, String> headers) {
-    return Access.isOpenedDirectly(
+    return AccessGuard.isOpenedDirectly(
         new WebRequest(
             "GET",
             1,

@@ -38,10 +38,10 @@ public final class Checks {
   private final World world;
   private final Founding founding;
   private final Histories histories;
-  private final Acknowledged acknowledged;
-  private final Warned warned;
-  private final Reached reached;
-  private final Stolen stolen;
+  private final DurabilityCheck acknowledged;
+  private final UrgentDeliveryCheck warned;
+  private final ReachabilityCheck reached;
+  private final RevocationCheck stolen;
   private final Map<String, List<PublicKey>> newKeys = new HashMap<>();
   private final Map<String, Looked> looked = new HashMap<>();
   private final Map<String, Long> dueNs = new HashMap<>();
@@ -56,10 +56,10 @@ public final class Checks {
     this.world = world;
     this.founding = founding;
     histories = new Histories(world::violated, this::isSignedByItsParty);
-    acknowledged = new Acknowledged(world::violated, histories);
-    warned = new Warned(world, world::violated);
-    reached = new Reached(world);
-    stolen = new Stolen(world::violated, histories);
+    acknowledged = new DurabilityCheck(world::violated, histories);
+    warned = new UrgentDeliveryCheck(world, world::violated);
+    reached = new ReachabilityCheck(world);
+    stolen = new RevocationCheck(world::violated, histories);
     world
         .network()
         .observe((_, to, call, body, answer) -> {

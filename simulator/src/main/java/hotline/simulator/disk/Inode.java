@@ -95,7 +95,7 @@ abstract sealed class Inode {
     }
 
     /** Some changes reach the disk, some do not, one may reach it in part; what is seen stays. */
-    void forceInPart(Luck luck, DiskWatch watch) {
+    void forceInPart(SeededDraws luck, DiskWatch watch) {
       for (Change each : changes) {
         switch (luck.of(3)) {
           case 0 -> watch.happened(DiskWatch.What.DROPPED);

@@ -24,7 +24,7 @@ import java.util.Optional;
  */
 public final class SimDisk {
   private final String machine;
-  private final Luck luck;
+  private final SeededDraws luck;
   private final DiskWatch watch;
   private final Folder root = new Folder();
   private SimFileSystem system = new SimFileSystem(this);
@@ -63,7 +63,7 @@ public final class SimDisk {
    * @param luck decides what survives what it need not
    * @param watch told of what goes wrong
    */
-  public SimDisk(String machine, Luck luck, DiskWatch watch) {
+  public SimDisk(String machine, SeededDraws luck, DiskWatch watch) {
     this.machine = machine;
     this.luck = luck;
     this.watch = watch;

@@ -5,7 +5,7 @@ import hotline.line.Entry;
 import hotline.line.LineState;
 import hotline.line.Outcome;
 import hotline.line.Verdict;
-import hotline.line.Verified;
+import hotline.line.VerifiedSignature;
 import hotline.line.agreement.TermsInForce;
 import hotline.line.base.RulesVersion;
 import hotline.line.body.Body;
@@ -216,7 +216,7 @@ final class FoldLine {
                 true,
                 true,
                 !recorded.add(statement.id()),
-                Optional.of(new Verified(statement.id(), by.key()))));
+                Optional.of(new VerifiedSignature(statement.id(), by.key()))));
     long allocated = THREADS.getCurrentThreadAllocatedBytes() - before;
     if (allocated > WORK_BYTES + WORK_BYTES_PER_BYTE * statement.bytes().length) {
       tooMuchWork.merge(outcome.code(), 1, Integer::sum);

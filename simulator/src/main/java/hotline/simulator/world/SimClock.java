@@ -8,12 +8,12 @@ public final class SimClock implements InstantSource {
   /** When every simulation begins. */
   public static final Instant BEGINNING = Instant.parse("2026-03-01T00:00:00Z");
 
-  private final Agenda agenda;
+  private final EventQueue agenda;
   private final long driftPerMillion;
   private long aheadNs;
 
   /** {@code driftPerMillion}: microseconds a second that it goes too fast; negative: too slow. */
-  SimClock(Agenda agenda, long driftPerMillion, long aheadNs) {
+  SimClock(EventQueue agenda, long driftPerMillion, long aheadNs) {
     this.agenda = agenda;
     this.driftPerMillion = driftPerMillion;
     this.aheadNs = aheadNs;

@@ -6,12 +6,12 @@ import java.time.Duration;
 
 /** The loops of one run of a node, as events of the agenda. */
 final class SimPace implements Threads {
-  private final Agenda agenda;
+  private final EventQueue agenda;
   private final Machine machine;
   private final int run;
 
   /** Of {@code machine} while it is in its run of that number. */
-  SimPace(Agenda agenda, Machine machine, int run) {
+  SimPace(EventQueue agenda, Machine machine, int run) {
     this.agenda = agenda;
     this.machine = machine;
     this.run = run;

@@ -17,7 +17,7 @@ public final class World implements AutoCloseable {
   private static final List<String> NAMES = List.of("north", "south", "east", "west");
 
   private final Seed seed;
-  private final Agenda agenda;
+  private final EventQueue agenda;
   private final FaultTally tally = new FaultTally();
   private final Network network;
   private final List<String> parties;
@@ -29,7 +29,7 @@ public final class World implements AutoCloseable {
   /** {@code parties} machines, all off, with empty disks. */
   public World(Seed seed, int parties) {
     this.seed = seed;
-    this.agenda = new Agenda(seed);
+    this.agenda = new EventQueue(seed);
     this.network = new Network(this);
     this.parties = NAMES.subList(0, parties);
     for (String name : this.parties) {
@@ -43,7 +43,7 @@ public final class World implements AutoCloseable {
   }
 
   /** Time. */
-  public Agenda agenda() {
+  public EventQueue agenda() {
     return agenda;
   }
 

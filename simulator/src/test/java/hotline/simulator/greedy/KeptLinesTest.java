@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hotline.line.Entry;
 import hotline.line.LineState;
 import hotline.line.Outcome;
-import hotline.line.Verified;
+import hotline.line.VerifiedSignature;
 import hotline.line.base.RulesVersion;
 import hotline.line.body.TermsBody;
 import hotline.line.snapshot.StateCodec;
@@ -120,7 +120,7 @@ class KeptLinesTest {
                   true,
                   true,
                   !recorded.add(statement.id()),
-                  Optional.of(new Verified(statement.id(), signer))));
+                  Optional.of(new VerifiedSignature(statement.id(), signer))));
       assertThat(outcome.bytes()).as("%s: %s", greed, outcome).isEqualTo(each.outcome());
       if (state.size() % snapshotEvery == 0) {
         state = StateCodec.decode(StateCodec.encode(state), LineState.class);

@@ -2,7 +2,7 @@ package hotline.simulator.mutants;
 
 import hotline.line.Admission;
 import hotline.line.LineState;
-import hotline.line.Verified;
+import hotline.line.VerifiedSignature;
 import hotline.record.merkle.Hash;
 import hotline.record.signature.PublicKey;
 import hotline.record.statement.ChainHeads;
@@ -89,7 +89,7 @@ public final class Wrong {
 
   /** Every statement may be recorded. */
   public static Admission admit(
-      LineState state, Statement statement, boolean isRecorded, Optional<Verified> known) {
+      LineState state, Statement statement, boolean isRecorded, Optional<VerifiedSignature> known) {
     return new Admission.Admit();
   }
 

@@ -1,7 +1,7 @@
 package hotline.line.casefile.incident;
 
 import hotline.line.casefile.Closings;
-import hotline.line.casefile.Due;
+import hotline.line.casefile.DueAction;
 import hotline.line.casefile.Motion;
 import hotline.line.casefile.breach.Breach;
 import java.util.Collections;
@@ -31,7 +31,7 @@ public record IncidentFile(
     List<Motion> agreedFacts,
     List<Motion> otherFacts,
     List<Motion> findings,
-    List<Due> dues,
+    List<DueAction> dues,
     Closings closings) {
   public IncidentFile {
     accounts = Collections.unmodifiableSortedMap(new TreeMap<>(accounts));

@@ -1,7 +1,7 @@
 package hotline.line.casefile.workinggroup;
 
 import hotline.line.casefile.Closings;
-import hotline.line.casefile.Due;
+import hotline.line.casefile.DueAction;
 import hotline.line.casefile.Motion;
 import java.util.Collections;
 import java.util.List;
@@ -27,7 +27,7 @@ public record CaseFile(
     List<Motion> differing,
     List<Motion> minutes,
     Optional<Meeting> next,
-    List<Due> dues,
+    List<DueAction> dues,
     Closings closings,
     List<HandOff> handOffs) {
   public CaseFile {

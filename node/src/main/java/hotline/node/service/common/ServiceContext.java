@@ -8,7 +8,7 @@ import hotline.line.key.OfficerCheck;
 import hotline.line.party.Genesis;
 import hotline.line.terms.Terms;
 import hotline.node.api.SignedBy;
-import hotline.node.base.Changes;
+import hotline.node.base.ChangeCounter;
 import hotline.node.base.Micros;
 import hotline.node.base.Threads;
 import hotline.node.base.Warnings;
@@ -58,7 +58,7 @@ public record ServiceContext(
     Sender sender,
     Confirmations confirmations,
     Warnings warnings,
-    Changes changes,
+    ChangeCounter changes,
     Optional<Host> host,
     Optional<Follower> follower,
     StickBook stick,

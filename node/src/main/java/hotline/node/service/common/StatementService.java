@@ -7,7 +7,7 @@ import hotline.line.body.Body;
 import hotline.line.rule.Refusal;
 import hotline.line.rule.Refusals;
 import hotline.node.api.Reply;
-import hotline.node.base.Changes;
+import hotline.node.base.ChangeCounter;
 import hotline.node.base.Threads;
 import hotline.node.base.Warnings;
 import hotline.node.officer.InnerSigning;
@@ -15,7 +15,7 @@ import hotline.node.outbox.ChainSigner;
 import hotline.node.outbox.Outbox;
 import hotline.node.outbox.Sender;
 import hotline.node.outbox.Submitter;
-import hotline.node.record.Applied;
+import hotline.node.record.ApplyResult;
 import hotline.node.record.Confirmations;
 import hotline.node.record.LocalRecord;
 import hotline.node.urgent.UrgentLane;
@@ -64,7 +64,7 @@ public final class StatementService {
   private final UrgentLane urgent;
   private final LocalRecord record;
   private final Confirmations confirmations;
-  private final Changes changes;
+  private final ChangeCounter changes;
   private final Threads threads;
   private final SubmissionResults results;
 
@@ -81,7 +81,7 @@ public final class StatementService {
       UrgentLane urgent,
       LocalRecord record,
       Confirmations confirmations,
-      Changes changes,
+      ChangeCounter changes,
       Warnings warnings,
       Threads threads,
       OwnKey own) {}
@@ -344,7 +344,7 @@ public final class StatementService {
   }
 
   /** Notes the result of an own statement that was recorded. */
-  public void onRecorded(Applied.Recorded recorded) {
+  public void onRecorded(ApplyResult.Recorded recorded) {
     if (!own.isOfParty(recorded.statement())) {
       return;
     }

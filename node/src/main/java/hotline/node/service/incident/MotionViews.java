@@ -4,7 +4,7 @@ import hotline.line.body.MotionBody;
 import hotline.line.body.WorkingGroupBody;
 import hotline.line.casefile.Closing;
 import hotline.line.casefile.Closings;
-import hotline.line.casefile.Due;
+import hotline.line.casefile.DueAction;
 import hotline.line.casefile.Motion;
 import hotline.line.casefile.Signature;
 import hotline.node.api.CaseViews;
@@ -88,17 +88,17 @@ final class MotionViews {
   }
 
   /** How much is not done in time. */
-  int overdue(List<Due> dues) {
+  int overdue(List<DueAction> dues) {
     long nowUs = Micros.of(context.view().instant());
     return (int) dues.stream().filter(due -> due.isOverdue(nowUs)).count();
   }
 
-  List<CaseViews.Due> dues(List<Due> dues) {
+  List<CaseViews.Due> dues(List<DueAction> dues) {
     return dues.stream().map(this::due).toList();
   }
 
-  private CaseViews.Due due(Due due) {
-    Due.Done done = due.done();
+  private CaseViews.Due due(DueAction due) {
+    DueAction.Done done = due.done();
     return new CaseViews.Due(
         bylines.by(due.said()),
         due.content().party(),

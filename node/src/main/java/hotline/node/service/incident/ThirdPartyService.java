@@ -8,8 +8,8 @@ import hotline.line.party.ThirdParty;
 import hotline.line.party.WitnessParty;
 import hotline.line.rule.Refusals;
 import hotline.line.terms.Terms;
-import hotline.line.thirdparty.Reach;
 import hotline.line.thirdparty.Relay;
+import hotline.line.thirdparty.ThirdPartyReach;
 import hotline.node.api.CaseViews;
 import hotline.node.api.GuestRole;
 import hotline.node.api.LineQueries;
@@ -57,7 +57,7 @@ public final class ThirdPartyService implements LineQueries.Outsiders {
   }
 
   private CaseViews.Reach reach(String party, ThirdParty thirdParty) {
-    Optional<Reach> latest =
+    Optional<ThirdPartyReach> latest =
         context.read(state -> state.thirdParties().reach(party, thirdParty.name()));
     return new CaseViews.Reach(
         party,

@@ -19,7 +19,7 @@ import hotline.node.base.Micros;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.PlaceText;
 import hotline.node.service.common.ServiceContext;
-import hotline.node.urgent.Lateness;
+import hotline.node.urgent.LateRule;
 import hotline.node.urgent.UrgentLane;
 import hotline.record.statement.Lane;
 import hotline.record.statement.Statement;
@@ -282,7 +282,7 @@ public final class MessageViews implements NodeQueries.Alarms {
         .arrived(message.id())
         .map(UrgentLane.Arrived::late)
         .orElseGet(() ->
-            Lateness.isLate(
+            LateRule.isLate(
                 message.body().saidUs(message.saidUs()),
                 Optional.ofNullable(index)
                     .flatMap(context.view()::receivedAt)

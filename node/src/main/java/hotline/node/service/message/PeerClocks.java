@@ -1,7 +1,7 @@
 package hotline.node.service.message;
 
 import hotline.node.base.Warnings;
-import hotline.node.record.Applied;
+import hotline.node.record.ApplyResult;
 import hotline.text.Sentence;
 import java.time.Duration;
 import java.time.Instant;
@@ -42,7 +42,7 @@ public final class PeerClocks {
   }
 
   /** An entry came. */
-  public void onRecorded(Applied.Recorded recorded) {
+  public void onRecorded(ApplyResult.Recorded recorded) {
     from(recorded.statement().header().chain().party());
   }
 

@@ -17,7 +17,7 @@ import hotline.node.base.Micros;
 import hotline.node.details.ConflictBook;
 import hotline.node.details.ConflictBook.Knowledge;
 import hotline.node.details.ConflictBook.Meeting;
-import hotline.node.details.Details;
+import hotline.node.details.DetailExchange;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.PlaceText;
 import hotline.node.service.common.ServiceContext;
@@ -40,12 +40,12 @@ public final class ConflictViews implements NodeQueries.Disclosures, LineQueries
   private static final int LIMIT_MAX = 10_000;
 
   private final ServiceContext context;
-  private final Details details;
+  private final DetailExchange details;
   private final ConflictBook book;
   private final MessageViews messages;
 
   public ConflictViews(
-      ServiceContext context, Details details, ConflictBook book, MessageViews messages) {
+      ServiceContext context, DetailExchange details, ConflictBook book, MessageViews messages) {
     this.context = context;
     this.details = details;
     this.book = book;

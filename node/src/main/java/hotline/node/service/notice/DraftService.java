@@ -10,8 +10,8 @@ import hotline.node.api.Views;
 import hotline.node.base.Micros;
 import hotline.node.details.ConflictBook.Knowledge;
 import hotline.node.details.ConflictBook.Meeting;
+import hotline.node.details.DetailExchange;
 import hotline.node.details.DetailLoop;
-import hotline.node.details.Details;
 import hotline.node.service.common.ServiceContext;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -31,12 +31,15 @@ final class DraftService {
   private static final long MICROS = 1_000_000;
 
   private final ServiceContext context;
-  private final Details details;
+  private final DetailExchange details;
   private final NoticeService notices;
   private final ConflictViews conflicts;
 
   DraftService(
-      ServiceContext context, Details details, NoticeService notices, ConflictViews conflicts) {
+      ServiceContext context,
+      DetailExchange details,
+      NoticeService notices,
+      ConflictViews conflicts) {
     this.context = context;
     this.details = details;
     this.notices = notices;

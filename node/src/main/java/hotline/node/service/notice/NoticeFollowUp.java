@@ -19,9 +19,9 @@ import hotline.node.details.ConflictBook;
 import hotline.node.details.ConflictBook.Meeting;
 import hotline.node.details.ConflictBook.Pair;
 import hotline.node.details.ConflictJournal;
+import hotline.node.details.DetailExchange;
 import hotline.node.details.DetailLoop;
-import hotline.node.details.Details;
-import hotline.node.record.Applied;
+import hotline.node.record.ApplyResult;
 import hotline.node.service.common.ServiceContext;
 import hotline.record.statement.Lane;
 import hotline.record.statement.StatementId;
@@ -79,7 +79,7 @@ public final class NoticeFollowUp implements Closeable {
 
   /** Over these parts; not started. */
   public NoticeFollowUp(
-      ServiceContext context, Details details, EntryCounts counts, Runnable termsChanged) {
+      ServiceContext context, DetailExchange details, EntryCounts counts, Runnable termsChanged) {
     this.context = context;
     this.loop = context.threads().loop("effects", this::round);
     this.termsChanged = termsChanged;
@@ -114,7 +114,7 @@ public final class NoticeFollowUp implements Closeable {
   }
 
   /** An entry was applied. */
-  public void onRecorded(Applied.Recorded entry) {
+  public void onRecorded(ApplyResult.Recorded entry) {
     counts.recorded().increment();
     if (!entry.outcome().code().equals(Outcome.OK)) {
       counts.refused().increment();

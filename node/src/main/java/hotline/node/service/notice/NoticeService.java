@@ -29,7 +29,7 @@ import hotline.node.api.Reply;
 import hotline.node.api.Views;
 import hotline.node.base.Micros;
 import hotline.node.details.ConflictBook;
-import hotline.node.details.Details;
+import hotline.node.details.DetailExchange;
 import hotline.node.service.common.AircraftText;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.PlaceText;
@@ -58,11 +58,11 @@ public final class NoticeService implements LineQueries.Notices {
   private static final int TRIES_MAX = 5;
 
   private final ServiceContext context;
-  private final Details details;
+  private final DetailExchange details;
   private final ConflictBook book;
   private final LinesCrossed lines = new LinesCrossed();
 
-  public NoticeService(ServiceContext context, Details details, ConflictBook book) {
+  public NoticeService(ServiceContext context, DetailExchange details, ConflictBook book) {
     this.context = context;
     this.details = details;
     this.book = book;

@@ -1,8 +1,8 @@
 package hotline.node.service.notice;
 
 import hotline.line.body.NoticeState;
+import hotline.line.notice.ExcludedNotices;
 import hotline.line.notice.Notice;
-import hotline.line.notice.Outside;
 import hotline.node.api.LineQueries;
 import hotline.node.api.NoticeStatus;
 import hotline.node.api.TermsViews;
@@ -27,24 +27,24 @@ public final class OutsideViews implements LineQueries.OutsideNotices {
     this.context = context;
   }
 
-  private Outside at(long nowUs) {
+  private ExcludedNotices at(long nowUs) {
     return context.read(state ->
         state
             .terms()
             .map(terms ->
-                Outside.at(
+                ExcludedNotices.at(
                     nowUs,
                     state.notices(),
                     state.statuses(),
                     terms,
                     state.agreement().mode().orElseThrow()))
-            .orElse(new Outside(OptionalLong.empty(), List.of(), 0, List.of())));
+            .orElse(new ExcludedNotices(OptionalLong.empty(), List.of(), 0, List.of())));
   }
 
   @Override
   public TermsViews.Outside outside() {
     long nowUs = Micros.of(context.view().instant());
-    Outside found = at(nowUs);
+    ExcludedNotices found = at(nowUs);
     return new TermsViews.Outside(
         found.sinceUs().isEmpty() ? null : Micros.instant(found.sinceUs().getAsLong()),
         views(found.outside(), nowUs),
@@ -52,11 +52,11 @@ public final class OutsideViews implements LineQueries.OutsideNotices {
         views(found.again(), nowUs));
   }
 
-  private List<TermsViews.OutsideNotice> views(List<Outside.Item> items, long nowUs) {
+  private List<TermsViews.OutsideNotice> views(List<ExcludedNotices.Item> items, long nowUs) {
     return items.stream().map(each -> view(each, nowUs)).toList();
   }
 
-  private TermsViews.OutsideNotice view(Outside.Item item, long nowUs) {
+  private TermsViews.OutsideNotice view(ExcludedNotices.Item item, long nowUs) {
     Notice notice = item.notice();
     return new TermsViews.OutsideNotice(
         notice.entity().hex(),
@@ -71,7 +71,7 @@ public final class OutsideViews implements LineQueries.OutsideNotices {
         item.reasons().stream().map(this::view).toList());
   }
 
-  private TermsViews.OutsideReason view(Outside.Reason reason) {
+  private TermsViews.OutsideReason view(ExcludedNotices.Reason reason) {
     return new TermsViews.OutsideReason(
         reason.word().party(),
         reason.word().party().equals(context.party()),
@@ -82,7 +82,7 @@ public final class OutsideViews implements LineQueries.OutsideNotices {
 
   /** For every page: that there are such notices. */
   Optional<Views.Trouble> trouble() {
-    Outside found = at(Micros.of(context.view().instant()));
+    ExcludedNotices found = at(Micros.of(context.view().instant()));
     if (found.outside().isEmpty()) {
       return Optional.empty();
     }
@@ -90,7 +90,7 @@ public final class OutsideViews implements LineQueries.OutsideNotices {
     List<Sentence> named =
         found.outside().stream()
             .limit(NAMED_MAX)
-            .map(Outside.Item::notice)
+            .map(ExcludedNotices.Item::notice)
             .map(each ->
                 Sentence.of("notice.of-party", NoticeText.reference(each.entity()), each.party()))
             .toList();

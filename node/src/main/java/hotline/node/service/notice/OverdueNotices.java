@@ -4,7 +4,7 @@ import hotline.line.body.Kind;
 import hotline.line.terms.Terms;
 import hotline.node.base.Loop;
 import hotline.node.base.Micros;
-import hotline.node.record.Applied;
+import hotline.node.record.ApplyResult;
 import hotline.node.service.common.ServiceContext;
 import hotline.record.statement.Statement;
 import hotline.text.Sentence;
@@ -40,7 +40,7 @@ public final class OverdueNotices implements Closeable {
   }
 
   /** A notice of this party is in the record: the way is open again. */
-  public void onRecorded(Applied.Recorded recorded) {
+  public void onRecorded(ApplyResult.Recorded recorded) {
     Statement statement = recorded.statement();
     if (isNotice(statement) && statement.header().chain().party().equals(context.party())) {
       context.warnings().over(TROUBLE);

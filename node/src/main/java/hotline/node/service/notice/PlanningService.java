@@ -22,7 +22,7 @@ import hotline.node.api.NoticeRequest;
 import hotline.node.api.RefusedException;
 import hotline.node.api.Reply;
 import hotline.node.base.Micros;
-import hotline.node.details.Details;
+import hotline.node.details.DetailExchange;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.ServiceContext;
 import hotline.node.service.common.StatementService;
@@ -52,7 +52,7 @@ public final class PlanningService implements NodeQueries.Planning {
   private static final long SECONDS_MAX = 86_400;
 
   private final ServiceContext context;
-  private final Details details;
+  private final DetailExchange details;
   private final NoticeService notices;
   private final MessageService messages;
   private final SecureRandom random;
@@ -64,7 +64,7 @@ public final class PlanningService implements NodeQueries.Planning {
 
   public PlanningService(
       ServiceContext context,
-      Details details,
+      DetailExchange details,
       NoticeService notices,
       ConflictViews conflicts,
       MessageService messages,

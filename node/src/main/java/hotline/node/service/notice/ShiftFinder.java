@@ -6,7 +6,7 @@ import hotline.line.disclosure.DetailAnswer;
 import hotline.line.disclosure.DetailRequest;
 import hotline.line.disclosure.Extents;
 import hotline.line.disclosure.RecordedNotice;
-import hotline.line.disclosure.Withheld;
+import hotline.line.disclosure.WithholdReason;
 import hotline.line.notice.Notice;
 import hotline.line.planning.Enquiry;
 import hotline.line.planning.KnownVolumes;
@@ -17,7 +17,7 @@ import hotline.line.terms.Terms;
 import hotline.node.api.NoticeRequest;
 import hotline.node.api.RefusedException;
 import hotline.node.base.Micros;
-import hotline.node.details.Details;
+import hotline.node.details.DetailExchange;
 import hotline.node.service.common.ServiceContext;
 import hotline.text.Sentence;
 import java.io.IOException;
@@ -38,17 +38,17 @@ import java.util.TreeMap;
 final class ShiftFinder {
   private static final long MICROS = 1_000_000;
 
-  private static final String FULL = Withheld.ANSWER_FULL.code();
+  private static final String FULL = WithholdReason.ANSWER_FULL.code();
   private static final Set<String> OVERTAKEN =
-      Set.of(Withheld.NOT_LIVE.code(), Withheld.UNKNOWN_NOTICE.code());
+      Set.of(WithholdReason.NOT_LIVE.code(), WithholdReason.UNKNOWN_NOTICE.code());
 
   /** Notices of others may be amended while they are asked about. */
   private static final int TRIES_MAX = 3;
 
   private final ServiceContext context;
-  private final Details details;
+  private final DetailExchange details;
 
-  ShiftFinder(ServiceContext context, Details details) {
+  ShiftFinder(ServiceContext context, DetailExchange details) {
     this.context = context;
     this.details = details;
   }
@@ -179,7 +179,7 @@ final class ShiftFinder {
       if (each.endUs() >= nowUs) {
         byParty
             .computeIfAbsent(each.party(), _ -> new TreeMap<>())
-            .put(each.ref(), Details.recorded(each, nowUs));
+            .put(each.ref(), DetailExchange.recorded(each, nowUs));
       }
     }
     return byParty;

@@ -8,7 +8,7 @@ import hotline.line.commitment.Subject;
 import hotline.line.notice.Notice;
 import hotline.line.rule.Refusals;
 import hotline.node.api.RefusedException;
-import hotline.node.details.Details;
+import hotline.node.details.DetailExchange;
 import hotline.node.record.PastStates;
 import hotline.node.service.common.ServiceContext;
 import hotline.record.cbor.Decoded;
@@ -25,12 +25,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class VolumeDisclosure {
   private final ServiceContext context;
-  private final Details details;
+  private final DetailExchange details;
   private final NoticeService notices;
   private final PastStates history;
 
   public VolumeDisclosure(
-      ServiceContext context, Details details, NoticeService notices, PastStates history) {
+      ServiceContext context, DetailExchange details, NoticeService notices, PastStates history) {
     this.context = context;
     this.details = details;
     this.notices = notices;

@@ -3,7 +3,7 @@ package hotline.node.service.status;
 import hotline.airspace.HeightBand;
 import hotline.airspace.typed.TypedHeight;
 import hotline.line.body.Condition;
-import hotline.line.body.Daily;
+import hotline.line.body.DailyHours;
 import hotline.line.body.Scope;
 import hotline.node.api.DailyTimes;
 import hotline.node.api.Views;
@@ -51,7 +51,7 @@ final class ConditionText {
               InputParser.text(rule.zone()),
               InputParser.text(rule.times())
                   .map(DailyTimes::read)
-                  .map(each -> new Daily(each.fromS(), each.toS())),
+                  .map(each -> new DailyHours(each.fromS(), each.toS())),
               InputParser.band(rule.floor(), rule.ceiling(), TypedHeight::exactBand)));
     }
     if (rules.isEmpty() || rules.size() > Condition.RULES_MAX) {

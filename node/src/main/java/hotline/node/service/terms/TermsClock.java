@@ -10,7 +10,7 @@ import hotline.line.rule.Effect;
 import hotline.line.status.StatusEffect;
 import hotline.node.base.Loop;
 import hotline.node.base.Micros;
-import hotline.node.record.Applied;
+import hotline.node.record.ApplyResult;
 import hotline.node.service.common.ServiceContext;
 import hotline.record.merkle.Hash;
 import java.io.Closeable;
@@ -69,7 +69,7 @@ public final class TermsClock implements Closeable {
   }
 
   /** An entry came: terms may be agreed now, or an offer is open. */
-  public void onRecorded(Applied.Recorded recorded) {
+  public void onRecorded(ApplyResult.Recorded recorded) {
     // For every entry of a flood: a loop costs a tenth of a stream.
     for (Effect effect : recorded.outcome().effects()) {
       if (effect instanceof TermsEffect || effect instanceof StatusEffect) {

@@ -269,7 +269,9 @@ public final class TermsService implements LineQueries.AllTerms {
   }
 
   private Reply sign(Hash hash) {
-    return !context.speaks() ? Joining.sign(context, hash) : say(hash, new TermsBody.Sign(hash));
+    return !context.speaks()
+        ? JoinService.sign(context, hash)
+        : say(hash, new TermsBody.Sign(hash));
   }
 
   /** Signs with the same kind of key that the proposal needs. */

@@ -15,7 +15,7 @@ import hotline.node.api.Reply;
 import hotline.node.api.TrafficViews;
 import hotline.node.api.Views;
 import hotline.node.config.AlertConfig;
-import hotline.node.details.Details;
+import hotline.node.details.DetailExchange;
 import hotline.node.feed.LiveTraffic;
 import hotline.node.service.common.AircraftText;
 import hotline.node.service.common.PlaceText;
@@ -78,7 +78,7 @@ public final class AlertService implements AlertApi {
 
   public AlertService(
       ServiceContext context,
-      Details details,
+      DetailExchange details,
       LiveTraffic traffic,
       TrafficService service,
       AlertBook book,

@@ -15,7 +15,7 @@ import hotline.node.api.TrafficViews;
 import hotline.node.base.Micros;
 import hotline.node.conformance.ConformanceStatus;
 import hotline.node.conformance.ConformanceWatch;
-import hotline.node.details.Details;
+import hotline.node.details.DetailExchange;
 import hotline.node.details.FlownBy;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.ServiceContext;
@@ -36,12 +36,15 @@ public final class ConformanceService implements ConformanceApi {
   private static final long MICROS = 1_000_000;
 
   private final ServiceContext context;
-  private final Details details;
+  private final DetailExchange details;
   private final NoticeService notices;
   private final ConformanceWatch watch;
 
   public ConformanceService(
-      ServiceContext context, Details details, NoticeService notices, ConformanceWatch watch) {
+      ServiceContext context,
+      DetailExchange details,
+      NoticeService notices,
+      ConformanceWatch watch) {
     this.context = context;
     this.details = details;
     this.notices = notices;

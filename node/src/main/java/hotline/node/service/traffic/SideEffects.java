@@ -10,7 +10,7 @@ import hotline.airspace.TimeInterval;
 import hotline.airspace.Volume;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.notice.Notice;
-import hotline.node.details.Details;
+import hotline.node.details.DetailExchange;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.ServiceContext;
 import hotline.traffic.report.Place;
@@ -35,9 +35,9 @@ final class SideEffects {
   private static final int NOTICES_MAX = 200;
 
   private final ServiceContext context;
-  private final Details details;
+  private final DetailExchange details;
 
-  SideEffects(ServiceContext context, Details details) {
+  SideEffects(ServiceContext context, DetailExchange details) {
     this.context = context;
     this.details = details;
   }

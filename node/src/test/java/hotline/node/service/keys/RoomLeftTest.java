@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hotline.line.Entry;
 import hotline.line.LineState;
 import hotline.line.Outcome;
-import hotline.line.Verified;
+import hotline.line.VerifiedSignature;
 import hotline.line.base.RulesVersion;
 import hotline.line.body.Body;
 import hotline.line.body.ChainBody;
@@ -146,7 +146,7 @@ class RoomLeftTest {
             state.size());
     SigningKey signer = key(chain.party() + chain.node());
     Statement said = Statements.sign(signer, header, body.content());
-    Verified known = new Verified(said.id(), signer.publicKey());
+    VerifiedSignature known = new VerifiedSignature(said.id(), signer.publicKey());
     Outcome outcome =
         state.apply(new Entry(state.size(), said.bytes(), true, true, false, Optional.of(known)));
     assertThat(outcome.code()).isEqualTo(Outcome.OK);

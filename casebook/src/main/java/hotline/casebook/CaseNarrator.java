@@ -1,0 +1,120 @@
+package hotline.casebook;
+
+import hotline.casebook.play.Audience;
+import hotline.casebook.play.DutyRoom;
+import hotline.casebook.play.OfficerTask;
+import hotline.casebook.play.Play;
+import hotline.casebook.play.PlayResult;
+import hotline.casebook.play.Story;
+import java.time.Duration;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Tells one case to a reader, step by step. */
+public final class CaseNarrator implements Audience {
+  private static final Duration PER_STEP = Duration.ofSeconds(4);
+  private static final Duration PER_CHECK = Duration.ofSeconds(2);
+  private static final Duration TO_OPEN = Duration.ofMinutes(1);
+  private static final Duration STAY_MAX = Duration.ofHours(1);
+
+  /** How the case is told. */
+  public enum Pace {
+    /** Without pauses and without pages. */
+    AT_ONCE,
+    /** At reading speed, with both pages served. */
+    READING,
+    /** The same; it waits for the pages to be opened, and keeps them open afterwards. */
+    ATTENDED
+  }
+
+  private final Story story;
+  private final Pace pace;
+  private final Consumer<String> out;
+  private @Nullable OpenPages pages;
+
+  private CaseNarrator(Story story, Pace pace, Consumer<String> out) {
+    this.story = story;
+    this.pace = pace;
+    this.out = out;
+  }
+
+  /** Plays a case with no added fault, and gives each line of its story to {@code out}. */
+  public static Casebook.Result of(int number, Pace pace, Consumer<String> out) {
+    Story story = Casebook.get(number).story();
+    out.accept("Case " + number + ": " + story.title());
+    out.accept("");
+    out.accept("What happened then: " + story.then());
+    story.sources().forEach(source -> out.accept("  Source: " + source));
+    out.accept("");
+    out.accept("What is played: " + story.played());
+    out.accept("");
+    return Casebook.play(number, new CaseNarrator(story, pace, out));
+  }
+
+  @Override
+  public void begins(Play play) {
+    if (pace != Pace.AT_ONCE) {
+      OpenPages open = new OpenPages(play);
+      pages = open;
+      out.accept("Open both duty rooms and watch. Press no key there: the officers are played.");
+      for (DutyRoom room : play.rooms()) {
+        out.accept("  " + room.name() + "  " + open.open(room));
+      }
+      if (pace == Pace.ATTENDED) {
+        out.accept("It begins when both are open, or in a minute.");
+        for (long second = 0; second < TO_OPEN.toSeconds() && !open.allVisited(); second++) {
+          open.pause(Duration.ofSeconds(1));
+        }
+      }
+      out.accept("");
+    }
+    out.accept("What the line did:");
+  }
+
+  @Override
+  public void hears(String sentence) {
+    tell("  " + sentence, PER_STEP);
+  }
+
+  @Override
+  public void sees(String claim, boolean held) {
+    tell((held ? "    held: " : "    NOT HELD: ") + claim, PER_CHECK);
+  }
+
+  @Override
+  public boolean performs(OfficerTask task) {
+    hears(
+        "Task for South's officer, %d s assumed: %s."
+            .formatted(task.assumed().toSeconds(), task.order()));
+    return false;
+  }
+
+  private void tell(String line, Duration toRead) {
+    out.accept(line);
+    if (pages != null) {
+      pages.pause(toRead);
+    }
+  }
+
+  @Override
+  public void ends(PlayResult outcome) {
+    out.accept("");
+    out.accept(
+        outcome.measured().isEmpty()
+            ? outcome.failed().getLast()
+            : "Measured: " + outcome.measured());
+    out.accept("What would still go wrong: " + story.remains());
+    if (pages != null && pace == Pace.ATTENDED) {
+      out.accept("");
+      out.accept("Both rooms stay open until Ctrl-C, for an hour at most.");
+      boolean _ = pages.runUntil(STAY_MAX, () -> false);
+    }
+  }
+
+  @Override
+  public void leaves() {
+    if (pages != null) {
+      pages.close();
+    }
+  }
+}

@@ -1,0 +1,57 @@
+package hotline.cli.backup;
+
+import hotline.cli.check.LineCheck;
+import hotline.cli.check.PartyFiles;
+import hotline.cli.check.RecordResult;
+import hotline.line.party.Genesis;
+import hotline.node.config.NodeConfig;
+import hotline.node.config.NodeConfigFile;
+import hotline.node.keys.LineFolder;
+import hotline.node.keys.PartyKeys;
+import hotline.node.store.StoredFiles;
+import hotline.record.tiles.TileSource;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.Optional;
+
+/** The checked settings and line of a data folder. */
+record FolderContents(NodeConfig config, Genesis genesis) {
+  /** Reads settings, genesis, keys and party files. Writes nothing. */
+  static FolderContents of(Path data) throws IOException {
+    LineFolder folder = new LineFolder(data);
+    Optional<Genesis> genesis = folder.genesis();
+    if (genesis.isEmpty() || !StoredFiles.exists(data.resolve("keys"))) {
+      throw new IOException(data + " has no line or no keys. Give the data folder of a node.");
+    }
+    PartyKeys _ = PartyKeys.open(data.resolve("keys"), new SecureRandom());
+    var _ = folder.parties();
+    try {
+      return new FolderContents(NodeConfigFile.in(data).complete(data), genesis.get());
+    } catch (IllegalArgumentException wrong) {
+      throw new IOException(NodeConfigFile.NAME + ": " + wrong.getMessage(), wrong);
+    }
+  }
+
+  /** A node that has never run has none. */
+  static boolean hasRecord(Path data) throws IOException {
+    return StoredFiles.exists(data.resolve("record").resolve(TileSource.CHECKPOINT));
+  }
+
+  /** Verifies the record in a folder as one of this line, and returns its number of entries. */
+  long verifyRecord(Path folder) throws IOException {
+    if (!hasRecord(folder)) {
+      return 0;
+    }
+    RecordResult result =
+        new LineCheck(PartyFiles.at(folder.toString(), Optional.empty()), genesis.lineId()).run();
+    RecordResult.Fault fault = result.fault();
+    if (fault != null) {
+      throw new IOException(
+          "The record does not verify: "
+              + fault.sentence().replaceFirst("\\.$", "")
+              + ". Get another party's copy: docs/operate.md.");
+    }
+    return result.entries();
+  }
+}

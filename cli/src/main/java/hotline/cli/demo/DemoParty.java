@@ -1,0 +1,125 @@
+package hotline.cli.demo;
+
+import hotline.cli.client.LineClient;
+import hotline.node.api.CaseViews;
+import hotline.node.api.Reply;
+import hotline.node.api.Request;
+import hotline.node.api.Views;
+import java.io.Closeable;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** One party of the play: its node, its data and its officers. */
+final class DemoParty implements AutoCloseable {
+  private final String party;
+  private final Path data;
+  private final Closeable node;
+  private final LineClient line;
+
+  private DemoParty(String party, Path data, Closeable node, LineClient line) {
+    this.party = party;
+    this.data = data;
+    this.node = node;
+    this.line = line;
+  }
+
+  /** Starts the node of {@code party} on {@code data} as a process of its own. */
+  static DemoParty start(String party, Path data) {
+    NodeProcess node = NodeProcess.start(party, data);
+    return at(party, data, node, node.address());
+  }
+
+  /** A running node, its API opened with the token that it left in {@code data}. */
+  static DemoParty at(String party, Path data, Closeable node, URI address) {
+    try {
+      String token = Files.readString(data.resolve("api.token")).strip();
+      return new DemoParty(party, data, node, LineClient.of(address, Optional.of(token)));
+    } catch (IOException unreadable) {
+      throw new DemoException("The node of " + party + " left no token.", unreadable);
+    }
+  }
+
+  /** The party's name on the line. */
+  String party() {
+    return party;
+  }
+
+  /** The party's name as people write it. */
+  String title() {
+    return DemoNames.title(party);
+  }
+
+  Path data() {
+    return data;
+  }
+
+  LineClient line() {
+    return line;
+  }
+
+  /** A call sign for its officer at a post, as it stands in the record. */
+  String officer() {
+    return title() + " duty officer";
+  }
+
+  /** Says something that has to be accepted; a refusal ends the play. */
+  Reply mustSay(String what, Request request) {
+    Reply reply = line.say(request);
+    if (!reply.done()) {
+      throw new DemoException(
+          "%s could not %s (%s): %s".formatted(title(), what, reply.code(), reply.sentence()));
+    }
+    return reply;
+  }
+
+  /** As {@link #mustSay}; the id of what was said. */
+  String saidId(String what, Request request) {
+    return Optional.ofNullable(mustSay(what, request).id()).orElseThrow();
+  }
+
+  /** The entity of this side's own notice with a label, as soon as the record has it. */
+  String entityOf(String label) {
+    return Polling.until(
+        "%s: the notice of %s is recorded".formatted(title(), label),
+        () ->
+            line.notices(false).stream()
+                .filter(notice -> notice.own() && label.equals(notice.label()))
+                .map(Views.Notice::entity)
+                .findFirst());
+  }
+
+  /** The message as this side sees it now. */
+  Optional<Views.Message> message(String id) {
+    return line.message(id);
+  }
+
+  /** Waits until a message stands here with what {@code wanted} asks of it. */
+  Views.Message await(String what, String id, Predicate<Views.Message> wanted) {
+    return Polling.until(title() + ": " + what, () -> message(id).filter(wanted));
+  }
+
+  /** Waits until an incident stands here with what {@code wanted} asks of it. */
+  CaseViews.Incident awaitIncident(
+      String what, String incident, Predicate<CaseViews.Incident> wanted) {
+    return Polling.until(title() + ": " + what, () -> line.incident(incident).filter(wanted));
+  }
+
+  /** Waits until a case stands here with what {@code wanted} asks of it. */
+  CaseViews.Case awaitCase(String what, String file, Predicate<CaseViews.Case> wanted) {
+    return Polling.until(title() + ": " + what, () -> line.caseOf(file).filter(wanted));
+  }
+
+  @Override
+  public void close() {
+    line.close();
+    try {
+      node.close();
+    } catch (IOException failed) {
+      throw new DemoException("The node of " + party + " did not stop cleanly.", failed);
+    }
+  }
+}

@@ -1,0 +1,155 @@
+package hotline.cli.demo;
+
+import hotline.cli.print.Output.Tone;
+import hotline.cli.print.QuantityText;
+import hotline.cli.print.Table;
+import hotline.node.api.AnswerWord;
+import hotline.node.api.MessageAlarm;
+import hotline.node.api.MessageKind;
+import hotline.node.api.MessageRequest;
+import hotline.node.api.RequestWords;
+import hotline.node.api.Views;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** A STOP from one side to the other, followed from key press to answer. */
+final class TimedStop {
+  private final DemoContext demo;
+  private final DemoParty from;
+  private final DemoParty to;
+  private final String id;
+  private Duration sounded = Duration.ZERO;
+
+  private TimedStop(DemoContext demo, DemoParty from, DemoParty to, String id) {
+    this.demo = demo;
+    this.from = from;
+    this.to = to;
+    this.id = id;
+  }
+
+  /** Presses STOP at {@code from} and waits until it has alarmed the other side. */
+  static TimedStop press(DemoContext demo, DemoParty from, @Nullable String text) {
+    DemoParty to = demo.other(from);
+    long pressedNs = System.nanoTime();
+    var reply = from.mustSay("send STOP", MessageRequest.Send.toAll(MessageKind.STOP, text, null));
+    TimedStop alarm = new TimedStop(demo, from, to, Optional.ofNullable(reply.id()).orElseThrow());
+    to.await("STOP alarms", alarm.id, message -> message.alarm() == MessageAlarm.UNACCEPTED);
+    Duration took = Duration.ofNanos(System.nanoTime() - pressedNs);
+    alarm.sounded = took;
+    demo.say(from.title() + "'s officer presses STOP.", Tone.BAD);
+    demo.more(
+        "%s's node raised the alarm %s ms after the key press."
+            .formatted(to.title(), took.toMillis()));
+    return alarm;
+  }
+
+  String id() {
+    return id;
+  }
+
+  /** How long after the key press the other side's node raised the alarm. */
+  Duration sounded() {
+    return sounded;
+  }
+
+  /** How long after that an officer had accepted it. */
+  Duration accepted() {
+    Views.Delivery delivery = awaitAtSender("the message", any -> true).delivery();
+    return Duration.between(delivery.sent(), Objects.requireNonNull(delivery.accepted()));
+  }
+
+  /** It stands on the screen of every post, the person on watch accepts it, and answers. */
+  void acceptAndAnswer(String word, String text) {
+    List<Views.Watch> posts =
+        to.line().watch().stream().filter(each -> each.party().equals(to.party())).toList();
+    for (Views.Watch post : posts) {
+      to.mustSay("display STOP", new MessageRequest.Displayed(id, post.post()));
+    }
+    demo.say(
+        "It stands on %s of %s until a person takes it."
+            .formatted(
+                QuantityText.list(posts.stream().map(Views.Watch::post).toList()), to.title()),
+        Tone.CARE);
+    demo.commentary().pause(Duration.ofSeconds(1));
+    to.mustSay("accept STOP", new MessageRequest.Accept(id, DemoNames.DUTY, to.officer()));
+    to.mustSay(
+        "answer STOP",
+        new MessageRequest.Answer(id, RequestWords.read(AnswerWord.class, word), text));
+    awaitAtSender("the answer arrives", message -> message.delivery().answered() != null);
+  }
+
+  /** The sender lifts it, and the other side accepts that. */
+  void lift() {
+    String lift =
+        Objects.requireNonNull(from.mustSay("lift STOP", new MessageRequest.Lift(id)).id());
+    to.await("the lifting arrives", lift, message -> id.equals(message.understood().lifts()));
+    to.mustSay("accept the lifting", new MessageRequest.Accept(lift, DemoNames.DUTY, to.officer()));
+    from.await(
+        "the lifting is accepted and confirmed",
+        lift,
+        each -> each.delivery().accepted() != null && each.delivery().confirmed() != null);
+    demo.say(from.title() + " lifts its STOP.");
+  }
+
+  Views.Message awaitAtSender(String what, Predicate<Views.Message> wanted) {
+    return from.await(what, id, wanted);
+  }
+
+  /** Tells every state that it reached, each with its time, as the sender knows them. */
+  void tell() {
+    Views.Message message = awaitAtSender("the message", any -> true);
+    Views.Delivery delivery = message.delivery();
+    demo.say("As " + from.title() + " sees it:");
+    Table table =
+        new Table(
+            "sent", "recorded", "confirmed", "delivered", "displayed", "accepted", "answered");
+    table.row(
+        QuantityText.exactTime(delivery.sent()),
+        QuantityText.exactTime(delivery.recorded()),
+        QuantityText.exactTime(delivery.confirmed()),
+        QuantityText.exactTime(delivery.delivered()),
+        QuantityText.exactTime(delivery.displayed()),
+        QuantityText.exactTime(delivery.accepted()),
+        QuantityText.exactTime(delivery.answered()));
+    table.row(
+        "",
+        "",
+        "",
+        "",
+        "",
+        QuantityText.text(delivery.acceptedBy()),
+        QuantityText.text(delivery.answer()));
+    demo.table(table);
+  }
+
+  /**
+   * Whether it went all the way, each state with its time: sent before all else, delivered and
+   * displayed before a person accepted it, and answered last.
+   */
+  boolean wentAllTheWay() {
+    Views.Delivery delivery = awaitAtSender("the message", any -> true).delivery();
+    return inOrder(delivery.sent(), delivery.delivered(), delivery.accepted(), delivery.answered())
+        && inOrder(delivery.sent(), delivery.displayed(), delivery.accepted());
+  }
+
+  private static boolean inOrder(@Nullable Instant... times) {
+    Instant last = Instant.MIN;
+    for (Instant time : times) {
+      if (time == null || time.isBefore(last)) {
+        return false;
+      }
+      last = time;
+    }
+    return true;
+  }
+
+  /** How often it is in the record of a side. */
+  static long timesInRecord(DemoParty side, String id) {
+    return WholeRecord.entries(side).stream().filter(each -> each.id().equals(id)).count();
+  }
+}

@@ -1,0 +1,42 @@
+package hotline.cli.health;
+
+import hotline.cli.print.Output;
+import hotline.cli.print.QuantityText;
+
+/**
+ * One line of {@code hotline check}.
+ *
+ * @param advice what to do; empty if the result is fine
+ */
+public record HealthFinding(String check, Result result, String detail, String advice) {
+  /** From best to worst. */
+  public enum Result {
+    FINE,
+    WARN,
+    FAIL
+  }
+
+  public static HealthFinding fine(String check, String detail) {
+    return new HealthFinding(check, Result.FINE, detail, "");
+  }
+
+  public static HealthFinding warn(String check, String detail, String advice) {
+    return new HealthFinding(check, Result.WARN, detail, advice);
+  }
+
+  public static HealthFinding fail(String check, String detail, String advice) {
+    return new HealthFinding(check, Result.FAIL, detail, advice);
+  }
+
+  public void print(Output output) {
+    Output.Tone tone =
+        switch (result) {
+          case FINE -> Output.Tone.GOOD;
+          case WARN -> Output.Tone.CARE;
+          case FAIL -> Output.Tone.BAD;
+        };
+    output.line(
+        "%s  %-12s  %s %s".formatted(QuantityText.words(result), check, detail, advice).strip(),
+        tone);
+  }
+}

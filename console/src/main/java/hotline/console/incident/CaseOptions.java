@@ -1,0 +1,116 @@
+package hotline.console.incident;
+
+import hotline.console.page.Format;
+import hotline.console.page.Option;
+import hotline.console.page.PageContext;
+import hotline.console.page.Texts;
+import hotline.node.api.CaseViews;
+import hotline.node.api.CaseViews.Exhibit;
+import hotline.node.api.ExhibitSort;
+import hotline.node.api.ExhibitState;
+import hotline.node.api.MotionSort;
+import hotline.node.api.TermsState;
+import hotline.node.api.TermsViews;
+import hotline.text.Sentence;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The options of the forms of incidents, cases and breaches. */
+public final class CaseOptions {
+  /** One number may have a clause for each zone or party. */
+  private static final int NAMES_MAX = 4;
+
+  private CaseOptions() {}
+
+  /** Fixed values, each with its word under {@code prefix}. */
+  public static List<Option> words(PageContext page, String prefix, String... values) {
+    return Option.of(List.of(values), value -> page.word(prefix, value));
+  }
+
+  public static List<Option> parties(PageContext page) {
+    return Option.of(
+        page.line().parties(), each -> each.party(), each -> Format.party(each.party()));
+  }
+
+  public static List<Option> others(PageContext page) {
+    return parties(page).stream()
+        .filter(each -> !each.value().equals(page.line().party()))
+        .toList();
+  }
+
+  public static List<Option> cases(PageContext page) {
+    return Option.of(
+        page.view().cases(),
+        file -> file.reference(),
+        file -> file.reference() + " " + file.title());
+  }
+
+  public static List<Option> proposals(CaseViews.Case file) {
+    var proposals = file.differing().stream().filter(each -> each.sort() == MotionSort.PROPOSAL);
+    return Option.of(proposals.toList(), each -> each.by().id(), each -> each.words());
+  }
+
+  public static List<Option> proposedTerms(PageContext page) {
+    return page.view().terms().stream()
+        .filter(terms -> terms.state() != TermsState.IN_FORCE)
+        .map(terms -> new Option(terms.hash(), page.text("terms.number", terms.number())))
+        .toList();
+  }
+
+  /** Whether this party can narrow or withdraw an exhibit. */
+  public static boolean isOwnClaim(Exhibit exhibit) {
+    return exhibit.by().own()
+        && exhibit.sort() == ExhibitSort.CLAIM
+        && exhibit.state() == ExhibitState.STANDS;
+  }
+
+  public static List<Option> claims(CaseViews.Incident incident) {
+    return own(incident.exhibits().stream().filter(CaseOptions::isOwnClaim));
+  }
+
+  public static List<Option> evidence(CaseViews.Incident incident) {
+    return own(incident.exhibits().stream().filter(each -> each.sort() == ExhibitSort.EVIDENCE));
+  }
+
+  public static List<Option> unattached(PageContext page) {
+    return own(page.view().unattached().stream());
+  }
+
+  private static List<Option> own(Stream<Exhibit> exhibits) {
+    List<Exhibit> own = exhibits.filter(each -> each.by().own()).toList();
+    return Option.of(own, each -> each.by().id(), each -> Texts.say(each.what()));
+  }
+
+  public static List<Option> seats(PageContext page) {
+    return page.ofTerms(TermsViews.Terms::seats).stream()
+        .filter(each -> each.party().equals(page.line().party()))
+        .flatMap(each -> Option.of(each.seats(), seat -> seat).stream())
+        .toList();
+  }
+
+  public static List<Option> zones(PageContext page) {
+    var zones = page.ofTerms(TermsViews.Terms::zones);
+    return Option.of(zones, zone -> zone.zone(), zone -> zone.title());
+  }
+
+  /** Each number of the terms, with the names of its clauses. */
+  public static List<Option> clauses(PageContext page) {
+    Map<String, List<String>> names = new LinkedHashMap<>();
+    for (Sentence clause : page.ofTerms(TermsViews.Terms::clauses)) {
+      String number = clause.values().get(0).toString().split("\\.", -1)[0];
+      String name = page.say(clause.values().get(1)).plain();
+      names.computeIfAbsent(number, _ -> new ArrayList<>()).add(name);
+    }
+    return Option.of(
+        names.entrySet(), Map.Entry::getKey, each -> each.getKey() + " " + first(each.getValue()));
+  }
+
+  private static String first(List<String> names) {
+    String more = names.size() > NAMES_MAX ? ", …" : "";
+    return names.stream().limit(NAMES_MAX).collect(Collectors.joining(", ", "", more));
+  }
+}

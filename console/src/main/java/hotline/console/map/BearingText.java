@@ -1,0 +1,157 @@
+package hotline.console.map;
+
+import com.google.common.geometry.S2Cell;
+import com.google.common.geometry.S2EdgeUtil;
+import com.google.common.geometry.S2LatLng;
+import com.google.common.geometry.S2Loop;
+import com.google.common.geometry.S2Point;
+import hotline.console.page.Format;
+import hotline.console.page.PageContext;
+import hotline.console.page.Texts;
+import hotline.node.api.Distances;
+import hotline.node.api.TermsViews;
+import hotline.node.api.Views;
+import hotline.text.Sentence;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * Where a flight lies, in words that two people can compare by voice. A place comes from an exact
+ * volume only; of an area, bounds are given. On a sphere, within 0.6 %.
+ */
+public final class BearingText {
+  private static final double EARTH_RADIUS_NM = 3_440.07;
+  private static final double SPHERE_ERROR = 1.006;
+  private static final long NM_MM = 1_852_000;
+
+  private BearingText() {}
+
+  /** The coordinates of a place inside an exact volume; empty if none is known. */
+  public static String position(Views.Notice notice) {
+    return middle(notice)
+        .map(S2LatLng::new)
+        .map(at ->
+            Format.position(Math.round(at.latDegrees() * 1e9), Math.round(at.lngDegrees() * 1e9)))
+        .orElse("");
+  }
+
+  /** Empty also for a bent outline whose middle lies outside. */
+  private static Optional<S2Point> middle(Views.Notice notice) {
+    if (notice.volumes().isEmpty()) {
+      return Optional.empty();
+    }
+    Views.Volume volume = notice.volumes().get(notice.volumes().size() / 2);
+    List<S2Point> corners = points(volume.outlineLatLngNanodegrees());
+    return corners.stream()
+        .reduce((one, other) -> one.add(other))
+        .map(sum -> sum.normalize())
+        .filter(middle -> corners.size() == 1 || isInside(middle, corners));
+  }
+
+  /** By the nearest reference point, zone and agreed line of the terms. */
+  public static Sentence words(PageContext page, Views.Notice notice) {
+    List<Views.Place> references = page.ofTerms(TermsViews.Terms::points);
+    S2Point at = middle(notice).orElse(null);
+    if (at == null) {
+      return somewhere(Outlines.cells(notice), references);
+    }
+    List<CharSequence> all = new ArrayList<>(List.of(position(notice)));
+    nearest(at, references).ifPresent(reference -> all.addFirst(from(reference, at)));
+    page.ofTerms(TermsViews.Terms::zones).stream()
+        .filter(zone -> zone.outlineLatLngNanodegrees().size() >= 6)
+        .map(zone -> Map.entry(zone.zone(), toZone(at, points(zone.outlineLatLngNanodegrees()))))
+        .min(Map.Entry.comparingByValue())
+        .map(zone ->
+            zone.getValue() == 0
+                ? Sentence.of("map.in-zone", zone.getKey())
+                : Sentence.of("map.from-zone", distance(zone.getValue()), zone.getKey()))
+        .ifPresent(all::add);
+    page.ofTerms(TermsViews.Terms::lines).stream()
+        .map(line -> Map.entry(line.line(), toLine(at, points(line.latLngNanodegrees()))))
+        .min(Map.Entry.comparingByValue())
+        .map(line -> Sentence.of("map.from-line", distance(line.getValue()), line.getKey()))
+        .ifPresent(all::add);
+    Sentence centre = Sentence.join("; ", all);
+    Long radiusMm = notice.volumes().size() == 1 ? notice.volumes().getFirst().radiusMm() : null;
+    return radiusMm == null
+        ? Sentence.of("map.around", centre)
+        : Sentence.of("map.circle", Distances.apart(radiusMm), centre);
+  }
+
+  private static Sentence somewhere(List<S2Cell> cells, List<Views.Place> references) {
+    if (cells.isEmpty() || references.isEmpty()) {
+      return Sentence.of("map.somewhere");
+    }
+    Views.Place reference = nearest(cells.getFirst().getCenter(), references).orElseThrow();
+    double least = Math.PI;
+    double most = 0;
+    for (S2Cell cell : cells) {
+      least = Math.min(least, cell.getDistance(point(reference)).toAngle().radians());
+      most = Math.max(most, cell.getMaxDistance(point(reference)).toAngle().radians());
+    }
+    return Sentence.of(
+        "map.somewhere-from",
+        (long) Math.floor(least * EARTH_RADIUS_NM / SPHERE_ERROR),
+        (long) Math.ceil(most * EARTH_RADIUS_NM * SPHERE_ERROR),
+        reference.text());
+  }
+
+  private static Optional<Views.Place> nearest(S2Point at, List<Views.Place> references) {
+    return references.stream().min(Comparator.comparingDouble(each -> at.angle(point(each))));
+  }
+
+  private static CharSequence from(Views.Place reference, S2Point at) {
+    double radians = at.angle(point(reference));
+    if (radians * EARTH_RADIUS_NM < 0.1) {
+      return reference.text();
+    }
+    S2Point east = S2Point.Z_POS.crossProd(point(reference));
+    S2Point north = point(reference).crossProd(east);
+    double bearing = Math.toDegrees(Math.atan2(at.dotProd(east), at.dotProd(north)));
+    int degrees = Math.floorMod(Math.round(bearing) - 1, 360) + 1;
+    return Sentence.of(
+        "format.direction-of",
+        distance(radians),
+        Texts.language().words("format.directions").get((degrees + 22) / 45 % 8),
+        reference.text(),
+        String.format(Locale.ROOT, "%03d°", degrees));
+  }
+
+  private static String distance(double radians) {
+    return Distances.apart(Math.round(radians * EARTH_RADIUS_NM * NM_MM));
+  }
+
+  private static double toZone(S2Point at, List<S2Point> corners) {
+    return isInside(at, corners) ? 0 : new S2Loop(corners).getDistance(at).radians();
+  }
+
+  private static double toLine(S2Point at, List<S2Point> points) {
+    return IntStream.range(1, points.size())
+        .mapToDouble(i -> S2EdgeUtil.getDistance(at, points.get(i - 1), points.get(i)).radians())
+        .min()
+        .orElse(Math.PI);
+  }
+
+  private static boolean isInside(S2Point at, List<S2Point> corners) {
+    S2Loop loop = new S2Loop(corners);
+    loop.normalize();
+    return loop.contains(at);
+  }
+
+  private static S2Point point(Views.Place place) {
+    return points(List.of(place.latNanodegrees(), place.lngNanodegrees())).getFirst();
+  }
+
+  private static List<S2Point> points(List<Long> latLng) {
+    return IntStream.range(0, latLng.size() / 2)
+        .mapToObj(i ->
+            S2LatLng.fromDegrees(latLng.get(2 * i) / 1e9, latLng.get(2 * i + 1) / 1e9).toPoint())
+        .distinct()
+        .toList();
+  }
+}

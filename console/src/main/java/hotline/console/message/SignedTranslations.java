@@ -1,0 +1,29 @@
+package hotline.console.message;
+
+import hotline.node.api.MessageRequest;
+import hotline.node.api.Pages;
+import hotline.node.api.Understood;
+import hotline.node.api.Views;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** The interpreters' signed translations of a message's free text. */
+public final class SignedTranslations {
+  private SignedTranslations() {}
+
+  /** The latest translation of each party into each language. */
+  public static Collection<Understood.Translated> latest(Views.Message message) {
+    Map<String, Understood.Translated> latest = new LinkedHashMap<>();
+    message
+        .understood()
+        .translations()
+        .forEach(each -> latest.put(each.party() + " " + each.language(), each));
+    return latest.values();
+  }
+
+  /** A translation is a message of its own: signed, kept, and seen by all. */
+  public static MessageRequest.Send read(Pages.Request form, String message) {
+    return MessageRequest.Send.translation(message, form.field("words"), form.field("into"));
+  }
+}

@@ -1,0 +1,55 @@
+package hotline.console.page;
+
+import hotline.node.api.Views;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+
+/** In what order the table of conflicts and notices stands; each kind by itself. */
+public enum TableOrder {
+  /** As the node gives them. */
+  SOONEST((_, _) -> 0, (_, _) -> 0),
+  REFERENCE(
+      Comparator.comparing(Views.Notice::reference),
+      Comparator.comparing(Views.Conflict::reference)),
+  PARTY(
+      Comparator.comparing(Views.Notice::party), Comparator.comparing(Views.Conflict::otherParty)),
+  CATEGORY(Comparator.comparing(Views.Notice::category), (_, _) -> 0),
+  /** Heights of one datum by themselves: they are never converted. */
+  LEVEL(
+      Comparator.comparing(Views.Notice::band, lowest()),
+      Comparator.comparing(Views.Conflict::overlapBand, lowest()));
+
+  @SuppressWarnings("ImmutableEnumChecker") // they hold nothing
+  private final Comparator<Views.Notice> notices;
+
+  @SuppressWarnings("ImmutableEnumChecker")
+  private final Comparator<Views.Conflict> conflicts;
+
+  TableOrder(Comparator<Views.Notice> notices, Comparator<Views.Conflict> conflicts) {
+    this.notices = notices;
+    this.conflicts = conflicts;
+  }
+
+  private static Comparator<Views.Band> lowest() {
+    return Comparator.comparing(Views.Band::atStandardPressure)
+        .reversed()
+        .thenComparingDouble(band -> band.feet(band.floor()));
+  }
+
+  /** As the address asks. */
+  public static TableOrder of(PageContext page) {
+    return Arrays.stream(values())
+        .filter(each -> each.name().equalsIgnoreCase(page.typed("sort")))
+        .findFirst()
+        .orElse(SOONEST);
+  }
+
+  public List<Views.Notice> notices(List<Views.Notice> some) {
+    return some.stream().sorted(notices).toList();
+  }
+
+  public List<Views.Conflict> conflicts(List<Views.Conflict> some) {
+    return some.stream().sorted(conflicts).toList();
+  }
+}

@@ -1,0 +1,107 @@
+package hotline.node.service.terms;
+
+import hotline.line.Outcome;
+import hotline.line.agreement.Newcomer;
+import hotline.line.body.TermsBody;
+import hotline.line.rule.Ruling;
+import hotline.node.api.Reply;
+import hotline.node.base.Micros;
+import hotline.node.peer.PeerAnswers;
+import hotline.node.peer.PeerEndpoints.PeerReply;
+import hotline.node.record.Keyring;
+import hotline.node.service.common.OwnKey;
+import hotline.node.service.common.ServiceContext;
+import hotline.record.cbor.CborBytes;
+import hotline.record.merkle.Hash;
+import hotline.record.statement.Statement;
+import hotline.record.statement.Statements;
+import hotline.text.Sentence;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Lets a party join a running line. Its node follows as a guest and its root key signs the new
+ * terms. The host submits that signature, because the newcomer cannot yet.
+ */
+public final class JoinService {
+  private static final int HANDED_IN = 204;
+
+  private JoinService() {}
+
+  /** At the host: hands in a newcomer's signature, and leaves everything else to {@code others}. */
+  public static Function<byte[], PeerReply> before(
+      Function<byte[], PeerReply> others, ServiceContext context) {
+    return body ->
+        newcomer(body)
+            .filter(each -> !context.keyring().isParty(each.party()))
+            .map(each -> handIn(context, each))
+            .orElseGet(() -> others.apply(body));
+  }
+
+  /** At an extra machine of the host: sends a newcomer on to the host's node. */
+  public static Function<byte[], PeerReply> elsewhere(
+      Function<byte[], PeerReply> others, Keyring keyring) {
+    return body ->
+        newcomer(body).filter(each -> !keyring.isParty(each.party())).isPresent()
+            ? PeerAnswers.problem(503, "no-desk", "This machine of the host has no desk.")
+            : others.apply(body);
+  }
+
+  private static Optional<Newcomer> newcomer(byte[] body) {
+    return Statements.parse(body) instanceof Statement statement
+        ? Newcomer.read(statement)
+        : Optional.empty();
+  }
+
+  private static PeerReply handIn(ServiceContext context, Newcomer newcomer) {
+    // Looked at first: whoever can call must not be able to fill the record with refusals.
+    Optional<Ruling.Refused> unfit =
+        context.read(
+            state -> newcomer.unfit(state.agreement(), Micros.of(context.clock().instant())));
+    if (unfit.isPresent()) {
+      return PeerAnswers.problem(
+          409, unfit.get().refusal().code(), unfit.get().sentence().toString());
+    }
+    Reply reply =
+        context.statements().say(new TermsBody.Join(new CborBytes(newcomer.signature().bytes())));
+    return reply.done()
+        ? PeerReply.empty(HANDED_IN)
+        : PeerAnswers.problem(409, reply.code(), reply.sentence().toString());
+  }
+
+  /** Signs these terms for a party that they take in; refuses any other guest. */
+  static Reply sign(ServiceContext context, Hash terms) {
+    boolean joins =
+        context.read(state ->
+            state
+                .agreement()
+                .proposal(terms)
+                .filter(
+                    each -> each.newcomers(state.agreement().parties()).contains(context.party()))
+                .isPresent());
+    return joins
+        ? context
+            .statements()
+            .signAside(new TermsBody.Sign(terms), signed -> handOver(context, signed))
+        : OwnKey.notAParty(context.keyring(), context.party());
+  }
+
+  private static Reply handOver(ServiceContext context, Statement signed) {
+    try {
+      PeerReply answer = context.follower().orElseThrow().tellHost(signed.bytes());
+      return answer.status() == HANDED_IN
+          ? new Reply(
+              true,
+              Reply.State.RECORDED,
+              Outcome.OK,
+              Sentence.of("reply.joined", context.party()),
+              signed.id().toString(),
+              null)
+          : Reply.refused(PeerAnswers.code(answer), PeerAnswers.sentence(answer));
+    } catch (IOException unreached) {
+      return Reply.refused(
+          "host-not-reached", Sentence.of("reply.join-host-unreached", context.keyring().host()));
+    }
+  }
+}
