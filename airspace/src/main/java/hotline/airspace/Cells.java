@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * latitude and longitude are taken as the sphere's, so that a cell is the same place for everyone
  * who knows S2.
  *
- * <p>Whoever declares a volume computes its covering, in doubles; two machines may differ there by
+ * <p>The declaring node computes a volume's covering, in doubles; two machines may differ there by
  * a cell, and need not agree. To everyone else the ids are data: {@link #check}, {@link #meets},
  * {@link #contains}, {@link #union} work on integers alone and give the same everywhere.
  */

@@ -7,10 +7,10 @@ import com.google.common.geometry.S2LatLng;
 /**
  * The search for a place of a footprint that lies outside cells that are said to hold it.
  *
- * <p>What is found convicts whoever said so, so nothing doubtful counts: a place is the centre of a
- * cell, down to level {@value Cells#LEVEL_MAX}, that is outside and whose centre the footprint
- * contains. Centres lie hundreds of metres from any border of those cells, far beyond what two
- * machines could see differently. A sliver that holds no such centre is not found.
+ * <p>A place that is found convicts the declaring party, so nothing doubtful counts: a place is the
+ * centre of a cell, down to level {@value Cells#LEVEL_MAX}, that is outside and whose centre the
+ * footprint contains. Centres lie hundreds of metres from any border of those cells, far beyond
+ * what two machines could see differently. A sliver that holds no such centre is not found.
  */
 final class UncoveredPlaceSearch {
   /** A bound on the work that a hostile footprint can ask for; beyond it nothing is claimed. */

@@ -91,7 +91,7 @@ public final class UpCommand implements Callable<Integer> {
   }
 
   /**
-   * How a browser gets in. Whoever reads this log could open a one-time link and speak for the
+   * How a browser gets in. Any reader of this log could open a one-time link and speak for the
    * party without a name, so there is none once officers have accounts.
    */
   public static String wayIn(Path data, String address, Supplier<String> link) {

@@ -16,7 +16,7 @@ public final class FreePort {
   private static final int RANGES = 24;
   private static final int PORTS = 500;
 
-  /** Whoever listens on the first port of a range has it, as long as the process lives. */
+  /** The process that listens on the first port of a range owns the range. */
   private static final ServerSocket RANGE = range();
 
   private static final AtomicInteger NEXT = new AtomicInteger();

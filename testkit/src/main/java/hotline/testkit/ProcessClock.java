@@ -65,8 +65,8 @@ public final class ProcessClock {
   }
 
   /**
-   * Lets this time pass quickly for the processes: whoever waits wakes when it is over. One that is
-   * stopped finds, when it goes on, that it has slept.
+   * Lets this time pass quickly for the processes: a waiting thread wakes when it is over. One that
+   * is stopped finds, when it goes on, that it has slept.
    */
   public void run(Duration time) {
     for (long steps = time.dividedBy(STEP); steps > 0; steps--) {

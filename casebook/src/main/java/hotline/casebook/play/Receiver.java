@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * A receiver as stand on roofs: whoever connects on loopback hears BaseStation lines. It has its
- * port from the beginning of the play; it tells nothing before it is given something to tell.
+ * An ADS-B receiver that sends BaseStation lines to each client on loopback. Its port is open from
+ * the start of the case.
  */
 public final class Receiver implements AutoCloseable {
   private static final int LISTENERS_MAX = 8;

@@ -14,7 +14,7 @@ public final class StayOptions {
   @Option(
       names = "--until-input-ends",
       hidden = true,
-      description = "Stop when standard input closes: for whoever started this as a child.")
+      description = "Stop when standard input closes: for a parent process.")
   private boolean untilInputEnds;
 
   /** One permit for each signal. Signals that come during a reload cause one more reload. */

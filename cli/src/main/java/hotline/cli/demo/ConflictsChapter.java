@@ -62,7 +62,7 @@ final class ConflictsChapter implements Chapter {
 
   /**
    * Waits until both sides know the same conflicts, all of them exactly and all of them named to
-   * whoever has to move, and nothing changes.
+   * the party that has to move, and nothing changes.
    */
   static Settled settle(DemoContext demo) {
     Set<Pair> last = new HashSet<>();

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The nodes of the play and the folder they live in. Closing it ends the nodes and, where the data
- * are temporary, removes them; the JVM's end closes it too, whoever asks for that.
+ * are temporary, removes them; the end of the JVM closes it too.
  */
 final class DemoRun implements AutoCloseable {
   /** The incident of the play, beside the parties' data. */

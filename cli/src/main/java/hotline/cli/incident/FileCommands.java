@@ -44,7 +44,7 @@ abstract class FileCommands {
   @Command(
       description = {
         "Signs what is put to all parties: a fact, a finding, a proposal, minutes.",
-        "Whoever words one has signed it by that."
+        "Its author has signed it already."
       },
       footer = "${PARENT-COMMAND-FULL-NAME} sign --data south 52")
   int sign(

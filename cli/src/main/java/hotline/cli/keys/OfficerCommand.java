@@ -114,7 +114,7 @@ public final class OfficerCommand {
         .column("PASSWORD", each -> each.password() ? "set" : "none yet")
         .column("CODE", each -> each.code() ? "asked for" : "no")
         .column("STATE", each -> each.disabled() ? "disabled" : "may sign in")
-        .print(output, "No officers are set up: whoever opens the page speaks for the party.");
+        .print(output, "No officers are set up: anybody who opens the page speaks for the party.");
   }
 
   @Command(

@@ -118,7 +118,7 @@ public final class SignIns {
       return new SignInResult.No(BUSY, Sentence.of("access.stopping"));
     }
     try {
-      // Whoever sends many at once has waited beside his own wrong ones.
+      // Checked again: attempts that were sent together may have failed during the wait.
       return isTooMany(name, address, now) ? TOO_MANY : check(name, password, code, address, now);
     } finally {
       working.release();

@@ -7,7 +7,7 @@ public sealed interface AlertRequest extends Request {
   /**
    * A person has seen these alerts: they stop sounding. Said to nobody.
    *
-   * @param officer who; empty: whoever has the watch at this post
+   * @param officer empty: the officer on watch at this post
    */
   @Operation(
       path = "/alerts/accept",

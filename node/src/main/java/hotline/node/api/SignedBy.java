@@ -8,8 +8,7 @@ import org.jspecify.annotations.Nullable;
  * @param officer as the party has enrolled the key; null: its node signed alone, as far as it
  *     counts
  * @param code {@code ok} with an officer; {@code none}: no officer's signature is inside; else why
- *     the one that is inside does not count; {@code sender-not-verified}: whoever sent it is not
- *     known
+ *     the one that is inside does not count; {@code sender-not-verified}: the sender is not known
  */
 public record SignedBy(@Nullable String officer, String code) {
   /**

@@ -146,8 +146,8 @@ public final class GroupAdmin {
 
   /**
    * The machines of the group as the others can reach them. One that was a host alone is known by
-   * no address at first: it is told its own before anybody joins it, as whoever joins asks it by
-   * that.
+   * no address at first: it is told its own before anybody joins it, because a joining machine
+   * calls that address.
    */
   private List<RaftPeer> reachable() throws IOException {
     RaftGroup group = info(contact).getGroup();

@@ -38,7 +38,7 @@ public final class GroupSequencer implements Sequencer {
   /** How many entries lie between two snapshots, as long as nobody says otherwise. */
   public static final long SNAPSHOT_EVERY = RatisSequencer.SNAPSHOT_EVERY;
 
-  /** After that, whoever handed an entry in does so again: under the same id it counts once. */
+  /** After that, the sender submits the entry again: under the same id it counts once. */
   private static final Duration ANSWER_WITHIN = Duration.ofSeconds(4);
 
   private final Path folder;
@@ -150,8 +150,7 @@ public final class GroupSequencer implements Sequencer {
     return now.server
         .submit(entry, known)
         .thenCompose(said ->
-            // Who was cut off from the others knows none that leads; whoever asked finds one
-            // sooner.
+            // A machine that was cut off knows no leader; the caller finds one sooner.
             said.getException() instanceof NotLeaderException another
                     && another.getSuggestedLeader() != null
                 ? elsewhere(now, entry)

@@ -62,7 +62,7 @@ final class RatisSettings {
     return properties;
   }
 
-  /** For whoever asks a group, with this time for each try. */
+  /** For a client of a group, with this time for each try. */
   static RaftProperties client(RaftProperties properties, Duration within) {
     RaftClientConfigKeys.Rpc.setRequestTimeout(properties, time(within));
     return properties;

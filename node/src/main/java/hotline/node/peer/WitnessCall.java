@@ -11,8 +11,9 @@ import java.time.Duration;
 
 /**
  * The C2SP witness call to a witness that is no node of Hotline: {@code <prefix>/add-checkpoint},
- * without a certificate of ours. Over {@code https} whoever this machine's own authorities vouch
- * for answers; nothing rests on that, since only a cosignature by the witness's key is believed.
+ * without a certificate of ours. Over {@code https} any server that this machine's authorities
+ * vouch for can answer; nothing rests on that, since only a cosignature by the witness's key is
+ * believed.
  */
 public final class WitnessCall implements Closeable {
   private static final Duration WITHIN = Duration.ofSeconds(20);

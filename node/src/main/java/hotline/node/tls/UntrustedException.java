@@ -16,7 +16,7 @@ public final class UntrustedException extends CertificateException {
    *
    * @param party whom it names, or who was called; empty if it names nobody
    * @param vouched whether that party's authority did issue it, so that the word is about the party
-   *     and not about whoever uses its name
+   *     and not about a stranger who uses its name
    */
   UntrustedException(String party, boolean vouched, CharSequence sentence) {
     super(sentence.toString());

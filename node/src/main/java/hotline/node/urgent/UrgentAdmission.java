@@ -88,7 +88,7 @@ final class UrgentAdmission {
   Optional<PeerReply> count(Statement statement) {
     RateLimit rate =
         switch (SendOrder.of(statement)) {
-          // By the root key alone: whoever has stolen a node's key cannot use this up.
+          // By the root key alone: the thief of a node key cannot use this up.
           case KEY -> keys;
           case ALARM, WORD -> words;
           case RECEIPT -> receipts;

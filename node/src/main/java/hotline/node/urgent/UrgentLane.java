@@ -98,7 +98,7 @@ public final class UrgentLane implements Closeable {
   /**
    * Whose lane it is.
    *
-   * @param peers whoever has an address; only those that are parties are sent anything
+   * @param peers all nodes with an address; only parties get messages
    */
   public record Identity(
       LineId line, String party, String node, Mode mode, Signer signer, Set<String> peers) {

@@ -11,7 +11,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 /**
  * The secret that every call of {@code /line/v1} carries: one line in {@code DATA/api.token}, which
  * only the owner may read. Made at the first start, kept afterwards. Officers have no tokens of
- * their own for the command line: whoever can use it on this machine can read this one.
+ * their own for the command line: anybody who can use it on this machine can read this one.
  */
 final class ApiToken {
 

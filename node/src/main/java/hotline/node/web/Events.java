@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * the parties agree on, or are inside again. Pages are sent their alarms first, as they are to be
  * shown, in an {@code alarms} event before each {@code change}.
  *
- * <p>Whoever may accept alarms has room for {@value #ALARMED_MAX} streams; everybody else for
+ * <p>A caller who may accept alarms has room for {@value #ALARMED_MAX} streams; everybody else for
  * {@value #OTHERS_MAX}, of {@value #ALL_OTHERS_MAX} for all of them together.
  */
 final class Events {

@@ -37,7 +37,7 @@ final class Listener {
    *
    * @param flag the setting that names another address
    * @param tls {@code null} for clear text
-   * @param connections the door's own; closed by whoever closes the server
+   * @param connections those of this port; the caller closes them with the server
    * @param time for the headers of a request, and for its body
    */
   static WebServer of(
@@ -74,7 +74,7 @@ final class Listener {
             .directHandlers(refusals())
             .routing(routing -> routing.any(handler));
     if (tls != null) {
-      // By channels, this server would look up the name of whoever connects before it answers.
+      // By channels, this server would look up the name of each client before it answers.
       server.useNio(false).tls(Tls.builder().sslContext(tls).build());
     }
     return server.build();

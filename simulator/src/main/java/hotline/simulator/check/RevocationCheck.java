@@ -19,9 +19,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a revoked key signs counts for nothing: with whoever has heard of it, in the urgent lane; by
- * the record, from the revocation's entry on. What it signed before that entry stays as good as it
- * was, a thief's words too.
+ * What a revoked key signs counts for nothing: at each node that has heard of the revocation, in
+ * the urgent lane; by the record, from the revocation's entry on. What it signed before that entry
+ * stays as good as it was, a thief's words too.
  */
 final class RevocationCheck {
   private final Consumer<String> violated;

@@ -16,8 +16,8 @@
  *       revocation on a key says nothing, and what it said before stays. An officer's key likewise,
  *       but never keeps an urgent statement out.
  *   <li>No trouble and no evidence accuses an honest party. Each folder of evidence convinces a
- *       stranger ({@code Convictions}). Whoever was shown another history, or other outcomes than
- *       its own, twice has evidence; nobody cosigns a forged checkpoint.
+ *       stranger ({@code Convictions}). A node that was shown another history, or other outcomes
+ *       than its own, twice has evidence; nobody cosigns a forged checkpoint.
  *   <li>15 minutes after all is repaired everything said is recorded and confirmed everywhere. No
  *       loop, call or start ends in an exception, and a node starts after every cut on a disk that
  *       works.

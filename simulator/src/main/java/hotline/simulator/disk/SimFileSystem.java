@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A simulated disk as one run of a machine sees it. Whoever still holds it after the power was cut
- * is a ghost, and meets the cut again at the next touch.
+ * A simulated disk as one run of a machine sees it. After a power cut, each further access by that
+ * run fails.
  */
 final class SimFileSystem extends FileSystem {
   private final SimDisk disk;

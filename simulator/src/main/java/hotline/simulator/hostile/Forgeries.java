@@ -28,7 +28,7 @@ public final class Forgeries {
     return Statements.sign(node, old.header(), content).bytes();
   }
 
-  /** A STOP in the urgent lane, in the name of a party's node, whoever signs it. */
+  /** A STOP in the urgent lane, in the name of a party's node, signed by any key. */
   static Statement stop(
       LineId line,
       String party,

@@ -14,8 +14,8 @@ import hotline.simulator.world.Seed;
 import hotline.simulator.world.World;
 
 /**
- * Whoever has a copy of the key that a party's node signs or once signed with, and its way to the
- * others.
+ * An attacker with a copy of a present or former key of a party's node, who can call the other
+ * nodes.
  */
 public final class Thief {
   private final World world;

@@ -32,7 +32,7 @@ final class ListCheck {
 
   private final List<Op> entries;
 
-  /** What stands at each place, by whoever read it first. */
+  /** What stands at each place, by its first reader. */
   private final Map<Long, Op> placed = new HashMap<>();
 
   private final Map<String, Long> places = new HashMap<>();

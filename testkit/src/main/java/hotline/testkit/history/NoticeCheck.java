@@ -15,17 +15,17 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Notices as a sequential object that is compared and set: whoever sets it names how much of the
- * record was compared, and it is set if and only if nobody else has set it since. Every notice of a
+ * Notices as a sequential object that is compared and set: the writer names how much of the record
+ * was compared, and it is set if and only if nobody else has set it since. Every notice of a
  * history meets every other. The record shows the order, so that none has to be searched.
  *
- * <p>Whoever was refused and has read that is set at the next try, whatever others set meanwhile.
+ * <p>A writer that has read its refusal succeeds at the next try, whatever others set meanwhile.
  */
 final class NoticeCheck {
   private final List<Op> declares;
   private final List<Op> reads;
 
-  /** What stands at each place, by whoever read it first. */
+  /** What stands at each place, by its first reader. */
   private final Map<Long, Op> placed = new TreeMap<>();
 
   private final Map<String, Op> byId = new HashMap<>();

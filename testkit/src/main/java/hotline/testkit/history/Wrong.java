@@ -20,7 +20,7 @@ public record Wrong(Rule rule, String sentence) {
     ORDER,
     /** The host's record has all that was acknowledged before it was asked. */
     STALE,
-    /** Whoever reads a place, anywhere and ever, reads the same. */
+    /** All readers of a place read the same, at every node and time. */
     FORKED,
     /** The record of one start of a node never gets shorter. */
     BACKWARDS,

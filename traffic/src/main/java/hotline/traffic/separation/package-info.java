@@ -4,7 +4,8 @@
  *
  * <p>This is geometry: metres and seconds as doubles, in a flat frame, straight motion at a
  * constant speed. What a curved earth, a turn or a level-off does to such a prediction is the
- * business of whoever sets up the frame. Numbers that are not finite are refused at the door.
+ * business of the caller that sets up the frame. Numbers that are not finite are refused at the
+ * door.
  */
 @NullMarked
 package hotline.traffic.separation;

@@ -143,7 +143,7 @@ public final class Tracks {
     Numbered own = new Numbered(feed, report.tracker(), number);
     Assignment before = assignments.get(own);
     if (before == null || report.timeUs() - before.timeUs > LOST_US) {
-      // Trackers use their numbers again: whoever had this one is gone.
+      // Trackers use their numbers again: the aircraft that had this one is gone.
       aircraft.remove(id(own));
       before = null;
     }

@@ -253,7 +253,7 @@ public final class StatementService {
    * Takes back a planning statement that nobody has ordered yet, as far as known; if the host has
    * ordered it after all, the record says so and it counts.
    *
-   * @param why told to whoever asks what became of it
+   * @param why the reason, for a caller that asks for the statement's result
    * @return false if it no longer waits, or is of a chain from before the last start
    */
   public boolean withdraw(Statement original, CharSequence why) throws IOException {

@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 public final class MessageViews implements NodeQueries.Alarms {
   private static final int LIMIT_MAX = 10_000;
 
-  /** Whoever was not reached by then was called, or is not there. */
+  /** A party that was not reached by then was telephoned, or is absent. */
   private static final long UNHEARD_MAX_US = 3_600_000_000L;
 
   private final ServiceContext context;

@@ -55,7 +55,7 @@ public final class JoinService {
   }
 
   private static PeerReply handIn(ServiceContext context, Newcomer newcomer) {
-    // Looked at first: whoever can call must not be able to fill the record with refusals.
+    // Checked first: a caller must not be able to fill the record with refusals.
     Optional<Ruling.Refused> unfit =
         context.read(
             state -> newcomer.unfit(state.agreement(), Micros.of(context.clock().instant())));
