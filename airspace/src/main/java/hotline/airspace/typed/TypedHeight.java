@@ -5,6 +5,7 @@ import hotline.airspace.HeightBand;
 import hotline.text.BadInput;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.util.Locale;
 
 /**
  * Heights with their datum: {@code FL310}, {@code 31000 ft STD}, {@code 9450 m W84}. A floor or a
@@ -100,6 +101,11 @@ public final class TypedHeight {
     }
     long ground = limit.reference() == VerticalLimit.Reference.GROUND ? LOWEST_GROUND_FEET : 0;
     return datumMarginFeet + GEOID_FEET - ground;
+  }
+
+  /** A flight level as people write it: {@code FL090} for 90 hundreds of feet. */
+  public static String flightLevel(long hundredsOfFeet) {
+    return String.format(Locale.ROOT, "FL%03d", hundredsOfFeet);
   }
 
   /** The text that reads back as exactly this. */

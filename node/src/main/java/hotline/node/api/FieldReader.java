@@ -18,7 +18,6 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -123,7 +122,7 @@ public final class FieldReader {
 
   private static String level(Datum datum, long height) {
     return datum == Datum.STANDARD_PRESSURE && height >= 0 && height < 100_000 && height % 100 == 0
-        ? String.format(Locale.ROOT, "FL%03d", height / 100)
+        ? TypedHeight.flightLevel(height / 100)
         : TypedHeight.write(datum, height);
   }
 

@@ -1,5 +1,6 @@
 package hotline.node.service.common;
 
+import hotline.airspace.typed.TypedHeight;
 import hotline.line.disclosure.Telemetry;
 import hotline.line.terms.Terms;
 import hotline.node.api.ConformanceViews;
@@ -58,7 +59,7 @@ public final class AircraftText {
   /** A pressure height as people say it. */
   public static String level(int feet) {
     int hundreds = Math.floorDiv(feet + 50, 100);
-    return hundreds < 0 ? feet + " ft STD" : String.format(Locale.ROOT, "FL%03d", hundreds);
+    return hundreds < 0 ? feet + " ft STD" : TypedHeight.flightLevel(hundreds);
   }
 
   /** Of µs since 1970 UTC. */

@@ -5,6 +5,7 @@ import static hotline.airspace.typed.TypedDistance.NAUTICAL_MILE_MM;
 import hotline.airspace.Datum;
 import hotline.airspace.HeightBand;
 import hotline.airspace.Position;
+import hotline.airspace.typed.TypedHeight;
 import hotline.airspace.typed.TypedPosition;
 import hotline.line.terms.ReferencePoint;
 import hotline.line.terms.Terms;
@@ -67,7 +68,7 @@ public final class PlaceText {
 
   private static String level(Datum datum, long height) {
     if (datum == Datum.STANDARD_PRESSURE && height >= 0 && height % 100 == 0) {
-      return String.format(Locale.ROOT, "FL%03d", height / 100);
+      return TypedHeight.flightLevel(height / 100);
     }
     return (datum.isInFeet() ? height : Math.round(height / 1000.0)) + " " + datum.shownUnit();
   }

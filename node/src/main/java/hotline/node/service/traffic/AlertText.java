@@ -2,6 +2,7 @@ package hotline.node.service.traffic;
 
 import hotline.airspace.Position;
 import hotline.airspace.typed.TypedDistance;
+import hotline.airspace.typed.TypedHeight;
 import hotline.airspace.typed.TypedPosition;
 import hotline.line.terms.Frequency;
 import hotline.line.terms.Terms;
@@ -98,8 +99,8 @@ final class AlertText {
                 + (radio.isEmpty() ? "" : " Radio: " + String.join(", ", radio) + "."),
             TypedPosition.write(middle),
             PlaceText.place(middle, terms).text().toString(),
-            String.format(Locale.ROOT, "FL%03d", floor / 100),
-            String.format(Locale.ROOT, "FL%03d", ceiling / 100)));
+            TypedHeight.flightLevel(floor / 100),
+            TypedHeight.flightLevel(ceiling / 100)));
   }
 
   /** What the parties agreed to be called by. */
