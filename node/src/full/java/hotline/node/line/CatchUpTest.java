@@ -12,7 +12,6 @@ import hotline.record.statement.Chain;
 import hotline.record.statement.Statement;
 import hotline.record.statement.StatementId;
 import hotline.record.tiles.TileSource;
-import hotline.testkit.ChildJava;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -38,8 +37,7 @@ class CatchUpTest {
 
   @Test
   void whoJoinsLateOrComesBackLateHasBothLogsByTheirTiles() throws Exception {
-    ChildJava unused = KillableHost.java();
-    try (HostGroup host = new HostGroup(folder, unused, List.of("a", "b", "c"));
+    try (HostGroup host = new HostGroup(folder, List.of("a", "b", "c"));
         HttpPeerTransport way = host.transport()) {
       long left;
       try (Node desk = Machines.desk(host.deskConfig(), SNAPSHOT_EVERY)) {

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * nothing that it acknowledged, and goes on when there is room again.
  */
 class FullDiskTest {
+  private static final int END_WITHIN_MINUTES = 3;
   private static final List<String> SAYINGS = List.of("TEXT", "STOP", "NOTICE");
   private static final String WHAT_TO_DO = "(?s).*([Ff]ree space|[Cc]heck free space).*";
 
@@ -91,7 +93,11 @@ class FullDiskTest {
     @Override
     public void close() throws IOException {
       in.close();
-      process.onExit().join();
+      try {
+        process.onExit().orTimeout(END_WITHIN_MINUTES, TimeUnit.MINUTES).join();
+      } finally {
+        process.destroyForcibly();
+      }
     }
   }
 

@@ -3,7 +3,6 @@ package hotline.node.line;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.node.peer.HttpPeerTransport;
-import hotline.testkit.ChildJava;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -26,11 +25,10 @@ class FullMachineTest {
 
   @Test
   void theOthersOrderOnAndItComesBackWhenThereIsRoom() throws Exception {
-    ChildJava java = KillableHost.java();
     PowerCut disk = new PowerCut(Files.createDirectory(folder.resolve("disk")));
     Path full = folder.resolve("full");
     Path log = folder.resolve("said");
-    try (HostGroup host = HostGroup.linked(folder, java, List.of(HostGroup.DESK, "b", FULL));
+    try (HostGroup host = HostGroup.linked(folder, List.of(HostGroup.DESK, "b", FULL));
         HttpPeerTransport way = host.transport()) {
       host.processes().putUnder(FULL, under(disk, host.data(FULL), full, log));
       host.processes().start(HostGroup.DESK, "b", FULL);

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.node.line.GroupWriters.Pinned;
 import hotline.node.peer.HttpPeerTransport;
-import hotline.testkit.ChildJava;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -32,8 +31,7 @@ class HostGroupFaultsTest {
 
   @Test
   void nothingAcknowledgedIsLostOrHasTwoPlaces() throws Exception {
-    ChildJava java = KillableHost.java();
-    try (HostGroup host = HostGroup.linked(folder, java, List.of("a", "b", "c", "d"));
+    try (HostGroup host = HostGroup.linked(folder, List.of("a", "b", "c", "d"));
         HttpPeerTransport way = host.transport()) {
       host.processes().start("a", "b", "c");
       GroupWriters writers = new GroupWriters(host, way);

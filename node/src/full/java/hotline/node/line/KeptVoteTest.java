@@ -6,7 +6,6 @@ import hotline.node.config.ListenAddress;
 import hotline.node.order.GroupAdmin;
 import hotline.node.order.Member;
 import hotline.node.tls.MachineTls;
-import hotline.testkit.ChildJava;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -46,9 +45,8 @@ class KeptVoteTest {
 
   @Test
   void aVoteThatWasToldSurvivesAPowerCut() throws Exception {
-    ChildJava java = KillableHost.java();
     PowerCut power = new PowerCut(Files.createDirectory(folder.resolve("power")));
-    try (HostGroup host = HostGroup.linked(folder, java, List.of(HostGroup.DESK, "b"))) {
+    try (HostGroup host = HostGroup.linked(folder, List.of(HostGroup.DESK, "b"))) {
       host.processes()
           .putUnder(
               "b",

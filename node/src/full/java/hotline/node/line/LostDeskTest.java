@@ -8,7 +8,6 @@ import hotline.node.api.Reply;
 import hotline.node.config.ListenAddress;
 import hotline.node.config.NodeConfigFile;
 import hotline.node.peer.HttpPeerTransport;
-import hotline.testkit.ChildJava;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -40,8 +39,7 @@ class LostDeskTest {
 
   @Test
   void theLineGoesOnAndTheDeskComesBackWithNothingLost() throws Exception {
-    ChildJava java = KillableHost.java();
-    try (HostGroup host = HostGroup.linked(folder, java, List.of(DESK, "b", "c", ELSEWHERE));
+    try (HostGroup host = HostGroup.linked(folder, List.of(DESK, "b", "c", ELSEWHERE));
         HttpPeerTransport way = host.transport()) {
       host.processes().start(DESK, "b", "c");
       GroupWriters writers = new GroupWriters(host, way);

@@ -37,7 +37,7 @@ class PausedHostTest {
     Path alone = KillableHost.prepare(folder.resolve("alone"));
     List<String> machines = List.of(HostGroup.DESK, "b", "c");
     try (HostGroup host =
-            HostGroup.linked(Files.createDirectory(folder.resolve("group")), java, machines);
+            HostGroup.linked(Files.createDirectory(folder.resolve("group")), machines);
         HttpPeerTransport way = host.transport()) {
       host.processes().start(HostGroup.DESK, "b", "c");
       GroupWriters writers = new GroupWriters(host, way);

@@ -32,7 +32,6 @@ import hotline.record.statement.LineId;
 import hotline.record.statement.Mode;
 import hotline.record.statement.Statement;
 import hotline.testkit.Chance;
-import hotline.testkit.ChildJava;
 import hotline.testkit.FreePort;
 import java.io.IOException;
 import java.net.URI;
@@ -78,19 +77,18 @@ final class HostGroup implements AutoCloseable {
   private final Node south;
 
   /** The same, with links between the machines, which then have to be processes. */
-  static HostGroup linked(Path folder, ChildJava java, List<String> machines) throws IOException {
-    return new HostGroup(folder, java, machines, true);
+  static HostGroup linked(Path folder, List<String> machines) throws IOException {
+    return new HostGroup(folder, machines, true);
   }
 
   /** With machines of these names, the desk among them; none of them is started. */
-  HostGroup(Path folder, ChildJava java, List<String> machines) throws IOException {
-    this(folder, java, machines, false);
+  HostGroup(Path folder, List<String> machines) throws IOException {
+    this(folder, machines, false);
   }
 
-  private HostGroup(Path folder, ChildJava java, List<String> machines, boolean linked)
-      throws IOException {
+  private HostGroup(Path folder, List<String> machines, boolean linked) throws IOException {
     this.folder = folder;
-    this.processes = new HostProcesses(folder, java);
+    this.processes = new HostProcesses(folder);
     this.network = new GroupNetwork(folder, machines, linked, Chance.of(Long.getLong("seed", 1)));
     for (String each : machines) {
       peerPorts.put(each, FreePort.next());

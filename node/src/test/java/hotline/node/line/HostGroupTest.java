@@ -9,7 +9,6 @@ import hotline.node.keys.PartyKeys;
 import hotline.node.peer.HttpPeerTransport;
 import hotline.node.peer.PeerEndpoints.Call;
 import hotline.record.statement.Statement;
-import hotline.testkit.ChildJava;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -30,9 +29,8 @@ class HostGroupTest {
 
   @Test
   void theLeaderDiesAndNothingAcknowledgedIsLostOrHasTwoPlaces() throws Exception {
-    ChildJava java = KillableHost.java();
     List<String> machines = List.of("a", "b", "c");
-    try (HostGroup host = new HostGroup(folder, java, machines);
+    try (HostGroup host = new HostGroup(folder, machines);
         HostMachine _ = host.machine("b", SNAPSHOT_EVERY);
         HostMachine _ = host.machine("c", SNAPSHOT_EVERY);
         HttpPeerTransport way = host.transport()) {

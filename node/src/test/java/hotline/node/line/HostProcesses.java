@@ -2,7 +2,6 @@ package hotline.node.line;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.ChildJava;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -26,7 +25,6 @@ final class HostProcesses implements AutoCloseable {
   private static final long PACE_NS = 50_000_000;
 
   private final Path folder;
-  private final ChildJava java;
   private final Map<String, Process> processes = new TreeMap<>();
 
   /** What each process says. */
@@ -36,9 +34,8 @@ final class HostProcesses implements AutoCloseable {
   private final Map<String, UnaryOperator<ProcessBuilder>> under = new TreeMap<>();
 
   /** Each machine's data is in {@code folder} under its name. */
-  HostProcesses(Path folder, ChildJava java) {
+  HostProcesses(Path folder) {
     this.folder = folder;
-    this.java = java;
   }
 
   /** From its next start on a machine runs on something else than this one's disk. */
@@ -67,7 +64,8 @@ final class HostProcesses implements AutoCloseable {
   }
 
   private void launch(String name) throws IOException {
-    ProcessBuilder starting = java.process(MachineProcess.class, folder.resolve(name).toString());
+    ProcessBuilder starting =
+        KillableHost.java().process(MachineProcess.class, folder.resolve(name).toString());
     starting.command().add(1, GroupNetwork.option(folder, name));
     Process process = under.getOrDefault(name, each -> each).apply(starting).start();
     processes.put(name, process);
