@@ -1,0 +1,58 @@
+package hotline.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.ColorScheme;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** On common screens, no part of a STOP's page covers another. */
+class LayoutBrowserTest extends BrowserTest {
+  private static final List<Integer> WIDTHS = List.of(390, 1200, 1280, 1440, 1920);
+
+  /** The words and times of a delivery that touch those of another step. */
+  private static final String TOUCHING =
+      """
+      steps => {
+        const box = (text) => {
+          const range = document.createRange();
+          range.selectNodeContents(text);
+          return range.getBoundingClientRect();
+        };
+        const touch = (a, b) =>
+            a.left - 2 < b.right && b.left - 2 < a.right && a.top < b.bottom && b.top < a.bottom;
+        return steps
+            .filter((a) => steps.some((b) => a.parentNode !== b.parentNode && touch(box(a), box(b))))
+            .map((text) => text.textContent);
+      }
+      """;
+
+  private Page stop() {
+    Page page = open(true, ColorScheme.LIGHT);
+    go(page, "/messages/" + Samples.id(94));
+    page.locator(".frame[data-sound=off]").waitFor();
+    return page;
+  }
+
+  @Test
+  void theStepsOfADeliveryStandApart() {
+    Page page = stop();
+    var texts = page.locator(".track li > :not(.hide):visible");
+    for (int width : WIDTHS) {
+      page.setViewportSize(width, 720);
+      assertThat(texts.count()).isEqualTo(14);
+      assertThat(texts.evaluateAll(TOUCHING)).as("at " + width).isEqualTo(List.of());
+    }
+  }
+
+  @Test
+  void theMenuCoversNothingOfTheList() {
+    Page page = stop();
+    page.setViewportSize(1280, 720);
+    // The menu has a second row when the sentence about signing is long.
+    page.evaluate("document.getElementById('signs').style.flexBasis = '100%'");
+    var list = page.locator("#todo").boundingBox();
+    assertThat(list.y + list.height).isLessThanOrEqualTo(page.locator(".bar").boundingBox().y);
+  }
+}
