@@ -53,7 +53,7 @@ public final class Cells {
   }
 
   /**
-   * What is wrong with these ids as canonical cells, if anything.
+   * Why these ids are not canonical cells; empty if they are.
    *
    * @param levelMax the finest level allowed, by the terms; 0 to {@value #LEVEL_MAX}
    * @param countMax the most cells allowed; 1 to {@value #COUNT_MAX}
@@ -200,8 +200,8 @@ public final class Cells {
 
   /**
    * Whether no part of the footprint is seen outside these cells; see {@link UncoveredPlaceSearch}.
-   * What a {@link #covering} was made of is always held by it; what reaches a kilometre or two
-   * beyond is not.
+   * A {@link #covering} always holds its own footprint, and none that reaches a kilometre or two
+   * beyond.
    */
   public boolean hold(Footprint footprint) {
     return !new UncoveredPlaceSearch(this, footprint).isSeen();

@@ -17,7 +17,7 @@ public record Circle(Position centre, long radiusMm) implements Footprint {
     ValueChecks.of(fault(radiusMm));
   }
 
-  /** What is wrong with this radius, if anything. */
+  /** Why this radius is invalid; empty if it is valid. */
   public static Optional<String> check(long radiusMm) {
     return fault(radiusMm).map(Sentence::toString);
   }

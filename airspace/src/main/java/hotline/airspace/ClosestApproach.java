@@ -22,7 +22,7 @@ public record ClosestApproach(
     Position positionOfA,
     Position positionOfB,
     boolean datumsDiffer) {
-  /** What may be added to the least horizontal distance while it is below 50 km, in millimetres. */
+  /** The largest error of the least horizontal distance while it is below 50 km, in millimetres. */
   public static final long ERROR_BOUND_MM = 200;
 
   /** Whether both distances are below the minima. */

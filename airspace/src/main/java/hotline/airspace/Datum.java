@@ -1,6 +1,6 @@
 package hotline.airspace;
 
-/** What a height is counted from, and in which whole unit. Datums are never mixed silently. */
+/** The reference of a height, and its whole unit. Datums are never mixed silently. */
 public enum Datum {
   /** Millimetres above the W84 ellipsoid. */
   W84(0, -2_000_000L, 150_000_000L, false, "W84"),

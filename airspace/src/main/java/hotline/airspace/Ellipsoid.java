@@ -1,8 +1,8 @@
 package hotline.airspace;
 
 /**
- * The figures of W84 (NGA.STND.0036: a = 6,378,137 m, 1/f = 298.257223563), and what follows from
- * them for lengths measured on the unit sphere of normals ({@link Vec}).
+ * The figures of W84 (NGA.STND.0036: a = 6,378,137 m, 1/f = 298.257223563), and their bounds for
+ * lengths measured on the unit sphere of normals ({@link Vec}).
  *
  * <p>A step of dφ north is M dφ on the ground and one of cos φ dλ east is N cos φ dλ, with the
  * radii of curvature M and N both between b²/a and a²/b. So a curve of length θ on the sphere is
@@ -86,7 +86,7 @@ public final class Ellipsoid {
    * The most by which a geodesic whose ends are {@code angle} apart (radians, below 2.5) strays
    * from the great circle through them, in radians. Of the curves with |k| ≤ κ none strays further
    * than the one of constant κ; from y'' + y = κ, y(±θ/2) = 0 that is κ (1/cos(θ/2) − 1), here with
-   * 2 % added for what the linear equation leaves out.
+   * 2 % added for the terms that the linear equation omits.
    */
   static double swayRadians(double angle) {
     double cosHalf = Math.cos(angle / 2);

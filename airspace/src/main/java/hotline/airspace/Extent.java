@@ -1,8 +1,8 @@
 package hotline.airspace;
 
 /**
- * What may be said of a volume to everyone: cells, heights and times, each rounded outward. The
- * volume itself lies wholly inside.
+ * The public form of a volume: cells, heights and times, each rounded outward. The volume itself
+ * lies wholly inside.
  */
 public record Extent(Cells cells, HeightBand heights, TimeInterval times) {
   /**

@@ -33,7 +33,7 @@ public final class FlightPath {
     this.course = Course.along(this.points, datum);
   }
 
-  /** What is wrong with these points as a path, if anything. */
+  /** Why these points are no path; empty if they are one. */
   public static Optional<String> check(List<PathPoint> points, Datum datum) {
     return fault(points, datum).map(Sentence::toString);
   }
@@ -76,7 +76,7 @@ public final class FlightPath {
     return points;
   }
 
-  /** What the heights are counted from. */
+  /** The reference of the heights. */
   public Datum datum() {
     return datum;
   }

@@ -21,7 +21,7 @@ public record HeightBand(Datum datum, long floor, long ceiling) {
     ValueChecks.of(check(datum, floor, ceiling));
   }
 
-  /** What is wrong with these three as a band, if anything. */
+  /** Why these values are no band; empty if they are one. */
   public static Optional<String> check(Datum datum, long floor, long ceiling) {
     if (floor < datum.least() || ceiling > datum.most()) {
       return Optional.of(
@@ -71,8 +71,8 @@ public record HeightBand(Datum datum, long floor, long ceiling) {
 
   /**
    * By how many feet a height lies outside of this band, rounded up; 0 inside, ends included. In
-   * one datum exact. Between datums the margin decides: what is outside even if the two differ by
-   * all of it is outside, what is inside even then is inside, and of the rest nothing is known.
+   * one datum exact. Between datums the margin decides: a height is outside or inside only if it
+   * stays so when the datums differ by the whole margin. Otherwise the result is unknown.
    *
    * @param height in the unit of its datum, one that {@link Datum} can write
    * @param datumMarginFeet as for {@link #compare}

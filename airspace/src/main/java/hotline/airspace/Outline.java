@@ -45,7 +45,7 @@ public final class Outline implements Footprint {
     return Around.path(path, radiusMm);
   }
 
-  /** What is wrong with these vertices as an outline, if anything. */
+  /** Why these vertices are no outline; empty if they are one. */
   public static Optional<String> check(List<Position> vertices) {
     return checkCount(vertices)
         .or(() -> Ring.of(List.copyOf(vertices)).check())

@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /**
  * An outline's vertices as vectors, with a ball around each side and a cap around all, so that most
- * of what is asked of it is answered without looking at a side closely. Immutable.
+ * queries need no exact test of a side. Immutable.
  */
 final class Ring {
   /** {@link Outline#REACH_MAX_M} as an angle, on the safe side. */
@@ -47,7 +47,7 @@ final class Ring {
     return new Ring(vertices, vecs, middle, reach);
   }
 
-  /** What is wrong with it as an outline, if anything. */
+  /** Why it is no valid outline; empty if it is one. */
   Optional<Sentence> check() {
     // A sum of vectors that cancel out has no direction; then reach is not a number.
     if (!(reach <= REACH_MAX)) {

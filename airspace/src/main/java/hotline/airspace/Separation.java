@@ -54,7 +54,8 @@ public record Separation(long horizontalMm, HeightComparison heights) {
           case Circle circle -> distanceM(circle.centre(), place) - circle.radiusM();
           case Outline outline -> Nearest.between(place, outline);
         };
-    // What is not contained is farther than the bound: it is never rounded to nothing.
+    // A point that is not contained is farther than the bound, so its distance is never rounded to
+    // 0.
     return Math.max(1, Math.round(1000 * apartM));
   }
 

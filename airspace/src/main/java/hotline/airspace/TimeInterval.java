@@ -19,7 +19,7 @@ public record TimeInterval(long startUs, long endUs) {
     ValueChecks.of(check(startUs, endUs));
   }
 
-  /** What is wrong with these two as an interval, if anything. */
+  /** Why these times are no interval; empty if they are one. */
   public static Optional<String> check(long startUs, long endUs) {
     if (startUs < 0 || endUs > MAX_US) {
       return Optional.of(
@@ -47,7 +47,7 @@ public record TimeInterval(long startUs, long endUs) {
     return startUs <= other.endUs && other.startUs <= endUs;
   }
 
-  /** What both span, if they overlap. */
+  /** The common interval, if they overlap. */
   public Optional<TimeInterval> common(TimeInterval other) {
     return overlaps(other)
         ? Optional.of(

@@ -11,12 +11,12 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What overlaps an extent, found without looking at what is elsewhere or at other times.
+ * Finds the extents that overlap a given one, without looking at other places or times.
  *
  * <p>Each key has one or several extents. They are shelved by their height datum and by the length
  * of their interval, in steps of eight, so that on one {@link Shelf} all reach about as far in
  * time; there they stand along a curve through place and time, with bounds in both and in height
- * over every stretch of it. A query goes down only where its own bounds reach, and what it finds is
+ * over every stretch of it. A query goes down only where its own bounds reach, and each hit is
  * judged by its cells.
  *
  * <p>The answer is exact at this coarse level (it is {@link Extent#overlaps} of every pair) and in
@@ -38,7 +38,7 @@ public final class VolumeIndex<K extends Comparable<? super K>> {
   /** The longest interval of each class but the last, as a power of two of microseconds. */
   private static final int[] LENGTH_BITS = {28, 31, 34, 37, 40, 43};
 
-  /** What belongs to one key: its extents and the number each has in {@link #owners}. */
+  /** The extents of one key, and the number each has in {@link #owners}. */
   private static final class Entry<K> {
     private final K key;
     private final List<Extent> extents;
@@ -154,7 +154,7 @@ public final class VolumeIndex<K extends Comparable<? super K>> {
     return Optional.empty();
   }
 
-  /** What may overlap, but for the cells. */
+  /** The candidates for an overlap, before the cells are compared. */
   private Hits hits(Extent query, long datumMarginFeet) {
     Hits hits = new Hits();
     Space space = Space.of(query.cells());

@@ -18,8 +18,8 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
 /**
- * What meets an extent, asked of an index of notices of one hour, spread over 1,500 × 1,500 km and
- * over time so that about as many are live at once whatever their number (a query has a few hits).
+ * Queries for an extent in an index of notices of one hour, spread over 1,500 × 1,500 km and over
+ * time so that about as many are live at once whatever their number (a query has a few hits).
  */
 @State(Scope.Benchmark)
 public class IndexBenchmark {

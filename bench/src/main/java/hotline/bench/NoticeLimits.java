@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * What the notices of greedy parties cost every node: the heap of ten parties that declare as much
+ * The cost of greedy parties' notices at every node: the heap of ten parties that declare as much
  * as the rules let them, and the time of one notice among 100,000 over the same place.
  */
 public final class NoticeLimits {

@@ -18,7 +18,7 @@ import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
 
-/** What a statement of about 600 bytes costs: to sign, to read, to check. */
+/** The time to sign, read and check a statement of about 600 bytes. */
 @State(Scope.Thread)
 public class StatementBenchmark {
   private final SigningKey key = SigningKey.fromSeed(new byte[32]);

@@ -19,7 +19,7 @@ public final class Casebook {
 
   private Casebook() {}
 
-  /** What a case comes to, over all its plays. */
+  /** The result of a case over all its plays. */
   public enum Verdict {
     HELD("held"),
     /** Every check held, but no software can stop this failure. */

@@ -41,8 +41,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What the forms do. A form at {@code /act} and the path of an operation asks for its {@link
- * Request}; a few others are acts of the pages' own.
+ * The actions behind the forms. A form at {@code /act} and the path of an operation asks for its
+ * {@link Request}; a few others are acts of the pages' own.
  */
 final class Actions {
   private static final int SEAT_KEPT_MAX = 64;
@@ -99,7 +99,7 @@ final class Actions {
       return unknown();
     }
     String page = PageContext.pageOf(form);
-    // What was typed may ask for more than the address says.
+    // The form's fields may need a further right than its address.
     Optional<Rights.Denial> no = Rights.refusal(form.visitor(), act, api);
     if (no.isPresent()) {
       return new FormAnswer(FormResult.refused(no.get().code(), no.get().sentence()), page);
@@ -165,7 +165,7 @@ final class Actions {
     };
   }
 
-  /** What a screen goes by until another is said: its post, and the seat someone speaks from. */
+  /** The choices that a screen remembers: its post and its seat. */
   private static Map<String, String> keep(Request asked, Pages.Request form) {
     if (asked instanceof WatchRequest.Take take) {
       String deaf = form.field("sound").equals("no") ? "yes" : "";

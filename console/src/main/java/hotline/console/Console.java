@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The pages of one node. Thread-safe. */
 public final class Console implements Pages {
-  /** What a node answers as ever while it is without its record. */
+  /** The pages that work while the node is without its record. */
   private static final Set<String> URGENT_PAGES = Set.of("messages", "paper", "sounding");
 
   private static final String HTML = "text/html; charset=utf-8";
@@ -109,7 +109,7 @@ public final class Console implements Pages {
     return Response.see(answer.page() + join + "said=" + key, answer.keep());
   }
 
-  /** The page of a form, with what was typed and the file that came with it. */
+  /** The page of a form, with the typed values and the uploaded file. */
   private static Request at(Request request, String page) {
     return request.at(page, request.form(), request.upload());
   }

@@ -67,7 +67,7 @@ final class Routes {
     this.assets = assets;
   }
 
-  /** What stands at the request's address. */
+  /** The page or file at the request's address. */
   Optional<? extends PageLookup> find() {
     String[] parts = page.request().path().split("/", -1);
     String id = parts.length > 2 && !WORDS.contains(parts[2]) ? parts[2] : "";

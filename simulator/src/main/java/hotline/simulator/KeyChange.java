@@ -48,7 +48,7 @@ final class KeyChange {
   private boolean ended;
   private boolean over;
 
-  /** What is to be done next. */
+  /** The next step. */
   private enum Step {
     MAKE,
     ENROL,

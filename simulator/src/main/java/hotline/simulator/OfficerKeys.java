@@ -47,7 +47,7 @@ final class OfficerKeys {
   private Optional<Statement> word = Optional.empty();
   private boolean over;
 
-  /** What is to be done next. */
+  /** The next step. */
   private enum Step {
     ENROL,
     ENROL_ANOTHER,

@@ -27,7 +27,7 @@ public final class SeedRun {
   private SeedRun() {}
 
   /**
-   * What became of it.
+   * The result of one seed.
    *
    * @param simulated how much time passed in that world
    * @param statements how many entries its records have

@@ -11,7 +11,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What came of a run.
+ * The result of a run.
  *
  * @param seeds how many were run to their end
  * @param simulatedSeconds how much time passed in their worlds, together

@@ -49,7 +49,7 @@ public final class ProcessClock {
     String _ = process.environment().put("CLOCK_AHEAD", file.toString());
   }
 
-  /** What the processes take for the time. */
+  /** The time that the processes see. */
   public Instant now() {
     return Instant.now().plusNanos((long) NUMBER.getVolatile(ahead, DAY));
   }

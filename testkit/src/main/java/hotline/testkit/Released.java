@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * What commit 021419b was released with, kept so that later builds are held to it: the files beside
- * {@code released/README.md} of this package.
+ * The data, API and commands of commit 021419b, against which later builds are tested: the files
+ * beside {@code released/README.md} of this package.
  */
 public final class Released {
   /** Just after both nodes stopped for the last time: what ends with time has not ended then. */
@@ -25,7 +25,7 @@ public final class Released {
 
   private Released() {}
 
-  /** Unpacks the parties' data folders and what lies beside them into {@code folder}. */
+  /** Unpacks the parties' data folders and their other files into {@code folder}. */
   public static void unpack(Path folder) throws IOException {
     Path packed = folder.resolve("folders.zip");
     try (InputStream in = open("folders.zip")) {

@@ -102,7 +102,7 @@ public final class LossSearch {
     return inside;
   }
 
-  /** What a pair's stretches inside the minima add up to. */
+  /** The sum of a pair's stretches inside the minima. */
   private static final class Inside {
     private boolean any;
     private long fromUs;

@@ -10,9 +10,8 @@ import java.util.Optional;
  * <p>Between two points the aircraft is taken to have moved evenly in latitude, longitude (the
  * short way round) and height. Against the geodesic through the two points that is off by at most
  * {@code 1.2 L² tan|lat| / (8 R)} for points {@code L} apart: 0.2 m for 2.5 km (ten seconds of
- * flight), 8 m for 17 km (a minute), at 47°. What the aircraft itself did between its points nobody
- * knows; that is why a track ends where the gap is longer than {@link
- * RecordedTraffic#GAP_LIMIT_US}.
+ * flight), 8 m for 17 km (a minute), at 47°. The aircraft's way between its points is unknown, so a
+ * track ends where the gap is longer than {@link RecordedTraffic#GAP_LIMIT_US}.
  *
  * @param aircraft transponder address, six lower-case hex digits
  * @param callsign the call sign first heard; a later one does not split the track; may be empty

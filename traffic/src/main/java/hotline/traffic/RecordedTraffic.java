@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A recording as tracks, and what of it was left out.
+ * A recording as tracks, and the parts that were left out.
  *
  * @param tracks by aircraft, then by time; an aircraft has one track for each unbroken stretch
  * @param rejects how many rows were left out, for each reason that occurred

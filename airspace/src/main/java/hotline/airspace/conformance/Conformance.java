@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>It is outside from when it is farther out than the tolerance, and inside again from when it is
  * in a volume: between the two what held before goes on to hold, so that jitter of less than the
- * tolerance changes nothing. What is first seen in between is outside. While nothing can be said of
- * the height it is neither, and how long it has been outside goes on to count until it is seen
- * inside.
+ * tolerance changes nothing. An aircraft that is first seen in between is outside. While nothing
+ * can be said of the height it is neither, and how long it has been outside goes on to count until
+ * it is seen inside.
  *
  * <p>It is leaving when it is inside and would be farther out than the tolerance within {@link
  * #AHEAD_S} if it went straight on, or if it were there still when the last volume ends; told once
@@ -35,7 +35,7 @@ public final class Conformance {
   private int leavesInS;
   private boolean leavingConfirmed;
 
-  /** What is said of an aircraft. */
+  /** The verdict on an aircraft. */
   public sealed interface Verdict {
     /**
      * It is in a volume, or was last and is within the tolerance of one.
@@ -59,7 +59,7 @@ public final class Conformance {
     record Outside(Fit.Outside fit, long sinceUs) implements Verdict {}
 
     /**
-     * Nothing can be said of its height, and that is what it takes.
+     * The verdict depends on its height, which is not known.
      *
      * @param outsideSinceUs since when it was outside when it was known last; null: it was inside,
      *     or never known

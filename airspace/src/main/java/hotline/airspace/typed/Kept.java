@@ -26,7 +26,7 @@ public record Kept<T>(T value, String typed) {
         .orElseGet(() -> reader.apply(typed).then(v -> new Typed.Value<>(new Kept<>(v, typed))));
   }
 
-  /** What is wrong with a text to be kept, if anything. */
+  /** Why a text cannot be kept; empty if it can. */
   public static Optional<String> check(String typed) {
     if (typed.isBlank() || typed.length() > Typed.LENGTH_MAX) {
       return Optional.of(

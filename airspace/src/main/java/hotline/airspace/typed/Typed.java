@@ -6,7 +6,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * What was made of a text that someone typed.
+ * The result of reading a typed text.
  *
  * @param <T> what was to be read
  */

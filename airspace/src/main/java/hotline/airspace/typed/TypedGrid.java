@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 
 /**
  * Positions of the military grid (MGRS) on W84, between 80° S and 84° N: {@code 32T MT 49791
- * 60945}. Lettering by NGA.STND.0037; the poles' own grid is not read. What is typed names a
+ * 60945}. Lettering by NGA.STND.0037; the poles' own grid is not read. A grid reference names a
  * square; the position is its middle, so that with ten digits it is true to 0.71 m, with six to 71
  * m. Fewer than six digits name no position. The library mil.nga:mgrs reads more loosely.
  */

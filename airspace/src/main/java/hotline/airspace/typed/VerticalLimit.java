@@ -21,7 +21,7 @@ record VerticalLimit(Reference reference, BigDecimal mm) {
   /** Tens of metres in a flight plan: S on standard pressure, M above sea level. */
   private static final Pattern METRIC = Pattern.compile("[SM]\\d{4}");
 
-  /** What a height is counted from. */
+  /** The reference of a height. */
   enum Reference {
     PRESSURE("STD|QNE"),
     ELLIPSOID("W84|WGS[ -]?84|HAE"),

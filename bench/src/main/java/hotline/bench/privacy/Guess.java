@@ -13,10 +13,9 @@ import java.util.List;
 import java.util.stream.LongStream;
 
 /**
- * What an adversary makes of one notice: a way through the middles of its extents, and through the
- * middle of what one has in common with the next at the time at which it hands over. Before the
- * first and after the last it goes on as far as it came. It knows the terms: by how much volumes
- * are buffered, and to what extents are rounded.
+ * An adversary's guess of a notice's way: through the middle of each extent, and through the middle
+ * of its overlap with the next when that begins. Before the first and after the last it goes on as
+ * far as it came. It knows the terms: the buffers of volumes and the rounding of extents.
  */
 final class Guess {
   /** A flight that is not inside of a notice is not its flight; looked at every half minute. */
@@ -27,7 +26,7 @@ final class Guess {
 
   private record Knot(double timeUs, Spot spot) {}
 
-  /** Of the extents in the record; {@code lostUs} is what is lost at either end on average. */
+  /** Of the extents in the record; {@code lostUs} is the mean time lost at either end. */
   Guess(List<Extent> extents, double lostUs) {
     this.extents =
         extents.stream().sorted(Comparator.comparingLong(each -> each.times().startUs())).toList();

@@ -24,7 +24,7 @@ import java.util.zip.GZIPInputStream;
 /**
  * Reconstructs recorded flights from their notices as they stand in the record, at several
  * granularities, and says in numbers how well: docs/trust.md. The same volumes and extents as a
- * node makes of the demo's two hours, by the default terms but for what extents are rounded to.
+ * node makes of the demo's two hours, by the default terms with another rounding of extents.
  */
 public final class Privacy {
   private static final long MINUTE_US = 60_000_000;
@@ -44,7 +44,7 @@ public final class Privacy {
           new Setting("level 8", new Granularity(8, 16, 15 * MINUTE_US, 1_500_000, 5_000)),
           new Setting("level 6", new Granularity(6, 8, 60 * MINUTE_US, 3_000_000, 10_000)));
 
-  /** A flight of one of two parties, and what its party keeps to itself. */
+  /** A flight of one of two parties, and its exact volumes. */
   private record Flight(boolean norths, RecordedTrack track, List<ExactVolume> volumes) {}
 
   private Privacy() {}
@@ -120,7 +120,7 @@ public final class Privacy {
     }
   }
 
-  /** What the padded number of leaves adds to what the times say already. */
+  /** How much the padded number of leaves reveals beyond the times. */
   private static void leaves(List<Flight> flights) {
     int foretold = 0;
     TreeSet<Integer> counts = new TreeSet<>();

@@ -1,9 +1,8 @@
 /**
- * What the record alone tells of flights: an adversary with nothing but notices, measured against
- * the tracks that they were made from. Recorded traffic enters, a table leaves.
+ * Measures how much the record alone reveals of flights: an adversary with nothing but notices,
+ * measured against the tracks that they were made from. Recorded traffic enters, a table leaves.
  *
- * <p>What must never happen here: that the adversary looks at anything but what stands in the
- * record.
+ * <p>What must never happen here: that the adversary reads anything but the record.
  */
 @NullMarked
 package hotline.bench.privacy;

@@ -22,7 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** One party in a play: its node, its screens, and what its officer does there. */
+/** One party in a play: its node, its screens, and its officer's actions. */
 public final class DutyRoom {
   /** The post of the officer on watch. */
   public static final String DUTY = "duty";

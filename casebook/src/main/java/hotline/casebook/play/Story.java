@@ -3,7 +3,7 @@ package hotline.casebook.play;
 import java.util.List;
 
 /**
- * What is known of a case before it is played. Line breaks in a text count as spaces.
+ * The description of a case. Line breaks in a text count as spaces.
  *
  * @param then what happened, as the sources report it
  * @param sources each as its address, or as its site with the date or number of the page

@@ -31,7 +31,7 @@ final class BackupFile {
   /** A record has about two files for 256 entries. */
   private static final int FILES_MAX = 4_000_000;
 
-  /** What a file takes on the disk beyond its contents, at most: a block. */
+  /** The most disk space that a file takes beyond its contents: one block. */
   private static final int BLOCK_BYTES = 4_096;
 
   private static final int NAME_MAX = 1_024;

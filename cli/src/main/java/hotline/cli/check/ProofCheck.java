@@ -37,7 +37,7 @@ public final class ProofCheck {
    * The result of the check.
    *
    * @param held what holds, in the order in which it was checked
-   * @param open what could not be checked with what was given
+   * @param open the checks that the given files did not allow
    * @param fault the first thing that does not hold; null if all does
    */
   public record Result(List<String> held, List<String> open, @Nullable String fault) {}

@@ -73,7 +73,7 @@ public final class ProofKeys {
     return Policy.of(genesis.recordKey(host), cosigners, terms.quorum() - 1);
   }
 
-  /** Whose word on the log counts. */
+  /** The keys whose signatures on the log count. */
   Policy policy() {
     return policy;
   }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param outcomes how many entries of the outcome log were compared
  * @param root of the record, if all of it holds
  * @param cosigned who has cosigned the checkpoint, and when
- * @param open what could not be checked with what was there
+ * @param open the checks that the given files did not allow
  * @param fault the first thing that does not hold; null if everything does
  */
 public record RecordResult(

@@ -12,7 +12,9 @@ import javax.net.ssl.SSLContext;
  * that it will not; what became of a request is a reply in both cases.
  */
 public interface LineClient extends LineApi, AutoCloseable {
-  /** The API of the node at {@code node}; {@code token} is what {@code DATA/api.token} holds. */
+  /**
+   * The API of the node at {@code node}; {@code token} is the content of {@code DATA/api.token}.
+   */
   static LineClient of(URI node, Optional<String> token) {
     return of(node, token, Optional.empty());
   }

@@ -31,7 +31,7 @@ public final class RequestClient {
     this.wire = wire;
   }
 
-  /** Asks for what the record of a request describes: see {@link Operation}. */
+  /** Sends a request as its record describes it: see {@link Operation}. */
   public Reply say(Request request) {
     Operation operation = request.getClass().getAnnotation(Operation.class);
     List<String> query = new ArrayList<>();

@@ -19,7 +19,7 @@ public final class ItemIds {
 
   private ItemIds() {}
 
-  /** The id of what was said in an entry of the record; any other text is an id already. */
+  /** The id of the statement in an entry of the record; any other text is an id already. */
   public static String id(LineApi line, String typed) {
     if (!ENTRY.matcher(typed).matches()) {
       return typed;
@@ -34,7 +34,7 @@ public final class ItemIds {
                 "not-found", "The record of this node has no entry " + typed + " yet."));
   }
 
-  /** As {@link #id}, of what need not be given. */
+  /** As {@link #id}, for an optional argument. */
   public static @Nullable String idOrNull(LineApi line, @Nullable String typed) {
     return typed == null ? null : id(line, typed);
   }
@@ -44,7 +44,7 @@ public final class ItemIds {
     return typed == null ? List.of() : typed.stream().map(each -> id(line, each)).toList();
   }
 
-  /** Whether this is what was named. */
+  /** Whether the typed text names this item. */
   public static boolean is(CaseViews.By by, String typed) {
     return ENTRY.matcher(typed).matches()
         ? by.index() == Long.parseLong(typed)

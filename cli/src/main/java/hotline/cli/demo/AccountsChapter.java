@@ -16,7 +16,9 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** South tells the incident otherwise; what both sides sign, and what one signs with dissent. */
+/**
+ * South tells the incident otherwise; both sign facts, and South signs the finding with dissent.
+ */
 final class AccountsChapter implements Chapter {
   private static final String NOT_HEARD = "South's crew did not answer our call by radio.";
   private static final String OTHERWISE = "Our flight kept to its notice. Nobody was in danger.";
@@ -101,7 +103,7 @@ final class AccountsChapter implements Chapter {
     demo.table(table);
   }
 
-  /** What South holds of something that North brought. */
+  /** South's assessment of an item from North. */
   private static CaseViews.View view(CaseViews.Incident incident, String id) {
     return DemoIncident.exhibit(incident, id).views().getFirst();
   }

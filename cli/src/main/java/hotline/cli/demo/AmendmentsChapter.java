@@ -63,7 +63,7 @@ final class AmendmentsChapter implements Chapter {
                 QuantityText.count(left)));
   }
 
-  /** What a side's officer makes of a notice that has to move. */
+  /** An officer's answer for a notice that has to move. */
   record Answered(String entity, List<Views.Conflict> conflicts, DemoFlight.@Nullable ShiftBy by) {}
 
   /**

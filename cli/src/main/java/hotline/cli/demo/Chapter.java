@@ -7,10 +7,10 @@ interface Chapter {
   /** Its heading. */
   String title();
 
-  /** What the officers do. */
+  /** The officers' actions. */
   void play(DemoContext demo);
 
-  /** What came of it in an officer's words, if it is told: step by step, once every check held. */
+  /** The chapter's steps in an officer's words, printed once every check has held. */
   default List<String> story(DemoContext demo) {
     return List.of();
   }

@@ -15,10 +15,10 @@ import java.util.stream.Collectors;
 final class ChildProgram {
   private ChildProgram() {}
 
-  /** What a run said, and how it ended. */
+  /** The exit code and output of a run. */
   record Ran(int code, String output) {}
 
-  /** What lives a minute would not earn back what the optimising compiler costs it. */
+  /** A process that lives a minute gains less from the optimising compiler than it costs. */
   private static final List<String> SHORT_LIVED =
       List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
 

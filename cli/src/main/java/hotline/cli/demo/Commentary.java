@@ -86,7 +86,7 @@ final class Commentary {
     print(QuantityText.time(Instant.now()) + "  " + text, tone);
   }
 
-  /** More of what was said last. */
+  /** Continues the last line. */
   void more(String text) {
     if (verbose) {
       print(MARGIN + text, Tone.PLAIN);

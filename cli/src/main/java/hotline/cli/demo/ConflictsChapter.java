@@ -57,7 +57,7 @@ final class ConflictsChapter implements Chapter {
     demo.table(table(atNorth.stream().limit(SHOWN).toList()));
   }
 
-  /** What both sides know once nothing changes any more. */
+  /** The conflicts that both sides know once nothing changes. */
   record Settled(List<Views.Conflict> north, List<Views.Conflict> south) {}
 
   /**

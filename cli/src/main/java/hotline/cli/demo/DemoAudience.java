@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** Who watches the play in a browser: it begins when both rooms are open. */
+/** Waits for the viewers: the demo begins when both rooms are open. */
 final class DemoAudience {
   /** It begins without them after this time. */
   private static final Duration AT_MOST = Duration.ofSeconds(60);

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** What every chapter needs: the two sides, the flights so far, and the commentary. */
+/** The state that the chapters share: the two sides, the flights so far, and the commentary. */
 final class DemoContext {
   private final DemoParty north;
   private final DemoParty south;
@@ -60,7 +60,7 @@ final class DemoContext {
     commentary.say(text, tone);
   }
 
-  /** More of what was said last. */
+  /** Continues the last line. */
   void more(String text) {
     commentary.more(text);
   }

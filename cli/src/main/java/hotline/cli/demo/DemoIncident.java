@@ -11,7 +11,7 @@ final class DemoIncident {
   private String track = "";
   private byte[] trackFile = {};
 
-  /** What it is about. */
+  /** The near pass that is investigated. */
   NearPass pass() {
     return pass.orElseThrow();
   }

@@ -76,7 +76,7 @@ final class DemoParty implements AutoCloseable {
     return reply;
   }
 
-  /** As {@link #mustSay}; the id of what was said. */
+  /** As {@link #mustSay}; returns the statement's id. */
   String saidId(String what, Request request) {
     return Optional.ofNullable(mustSay(what, request).id()).orElseThrow();
   }
@@ -97,18 +97,18 @@ final class DemoParty implements AutoCloseable {
     return line.message(id);
   }
 
-  /** Waits until a message stands here with what {@code wanted} asks of it. */
+  /** Waits until this node has the message, and {@code wanted} accepts it. */
   Views.Message await(String what, String id, Predicate<Views.Message> wanted) {
     return Polling.until(title() + ": " + what, () -> message(id).filter(wanted));
   }
 
-  /** Waits until an incident stands here with what {@code wanted} asks of it. */
+  /** Waits until this node has the incident, and {@code wanted} accepts it. */
   CaseViews.Incident awaitIncident(
       String what, String incident, Predicate<CaseViews.Incident> wanted) {
     return Polling.until(title() + ": " + what, () -> line.incident(incident).filter(wanted));
   }
 
-  /** Waits until a case stands here with what {@code wanted} asks of it. */
+  /** Waits until this node has the case, and {@code wanted} accepts it. */
   CaseViews.Case awaitCase(String what, String file, Predicate<CaseViews.Case> wanted) {
     return Polling.until(title() + ": " + what, () -> line.caseOf(file).filter(wanted));
   }

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * @param conflict of their notices, as North's node has it
  */
 record NearPass(DemoFlight north, DemoFlight south, Loss loss, Views.Conflict conflict) {
-  /** What {@link LossSearch#continuous} may be off by. */
+  /** The largest error of {@link LossSearch#continuous}. */
   private static final long TOLERANCE_MM = 35_000;
 
   /** The closest of all whose notices both stand. */

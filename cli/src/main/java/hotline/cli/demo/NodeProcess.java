@@ -54,7 +54,7 @@ final class NodeProcess implements Closeable {
     for (String line = out.readLine(); line != null; line = out.readLine()) {
       if (line.startsWith(READY)) {
         URI address = URI.create(line.substring(READY.length()).strip());
-        // What else it prints is nobody's here, but a full pipe would stop it. A thread of the
+        // Its further output is not needed, but a full pipe would stop it. A thread of the
         // system's: a virtual one that reads a pipe keeps a processor from all the others.
         var _ = Thread.ofPlatform().daemon().start(() -> out.lines().forEach(NodeProcess::leave));
         return new NodeProcess(party, process, address);

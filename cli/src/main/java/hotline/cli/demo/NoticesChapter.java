@@ -126,7 +126,7 @@ final class NoticesChapter implements Chapter {
         });
   }
 
-  /** What was flown before is over. */
+  /** Ends the notices of earlier chapters. */
   private static void endAll(DemoParty side) {
     for (Views.Notice notice : side.line().notices(false)) {
       if (notice.own()) {

@@ -12,7 +12,7 @@ final class Polling {
 
   private Polling() {}
 
-  /** What {@code look} finds, as soon as it does; fails with {@code what} when it never does. */
+  /** The first result of {@code look}; after the time limit it fails, naming {@code what}. */
   static <T> T until(String what, Supplier<Optional<T>> look) {
     return until(what, AT_MOST, look);
   }
@@ -38,7 +38,7 @@ final class Polling {
     until(what, () -> holds.getAsBoolean() ? Optional.of(true) : Optional.empty());
   }
 
-  /** At least as long as the look took: who is asked has to get on with what is waited for. */
+  /** At least as long as the look took: the node that is polled needs time for its work. */
   private static void sleep(Duration looked) {
     try {
       Thread.sleep(looked.compareTo(LOOK_EVERY) > 0 ? looked : LOOK_EVERY);

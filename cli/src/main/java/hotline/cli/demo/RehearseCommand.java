@@ -22,8 +22,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
 /**
- * {@code hotline rehearse}: two nodes in this process do once what nodes do, so that the JVM learns
- * what to load at a start. The launcher runs it after a build.
+ * {@code hotline rehearse}: two nodes in this process run once through their usual work, so that
+ * the JVM learns which classes to load at a start. The launcher runs it after a build.
  */
 @Command(
     name = "rehearse",

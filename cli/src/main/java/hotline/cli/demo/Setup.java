@@ -17,8 +17,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the two sides' people did before the play: each made its keys, they exchanged party files,
- * North founded the line and South joined it.
+ * The steps before the demo: each side made its keys, they exchanged party files, North founded the
+ * line and South joined it.
  */
 final class Setup {
   private static final String LINE = "Demo line";

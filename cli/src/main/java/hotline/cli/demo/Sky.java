@@ -80,7 +80,7 @@ final class Sky {
     return best;
   }
 
-  /** What the receiver hears at this time of the hour, told as of {@code now}. */
+  /** The receiver's lines for this time of the hour, dated {@code now}. */
   String lines(long atUs, Instant now) {
     StringBuilder lines = new StringBuilder();
     for (int i = 0; i < north.size(); i++) {

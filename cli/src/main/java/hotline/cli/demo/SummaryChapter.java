@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** What the record holds now, counted, and how to look further. */
+/** Counts the entries of the record, and says how to look further. */
 final class SummaryChapter implements Chapter {
   private static final Pattern PLAIN_WORD = Pattern.compile("[\\w./:@%+=,-]+");
 
@@ -29,7 +29,7 @@ final class SummaryChapter implements Chapter {
     this.bundle = bundle;
   }
 
-  /** What there will be to look at when the play is over. */
+  /** The pages or files that remain after the demo. */
   enum Afterwards {
     /** Both nodes, until Ctrl-C. */
     NODES_STAY,
@@ -139,7 +139,7 @@ final class SummaryChapter implements Chapter {
     return PLAIN_WORD.matcher(text).matches() ? text : "'" + text.replace("'", "'\\''") + "'";
   }
 
-  /** What both nodes say at one size of the record. */
+  /** The views of both nodes at one size of the record. */
   private record Both(
       Views.RecordState north, Views.RecordState south, boolean statisticsAreEqual) {
     boolean recordsAreEqual() {

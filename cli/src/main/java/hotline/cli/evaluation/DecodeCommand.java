@@ -63,7 +63,7 @@ public final class DecodeCommand implements Callable<Integer> {
     }
   }
 
-  /** What came of it. */
+  /** The rows written, and the rejected records by reason. */
   private record Counts(long rows, Map<String, Long> rejects) {}
 
   @Override

@@ -45,7 +45,7 @@ final class DecodedTable {
     return rows;
   }
 
-  /** What was not used, by reason. */
+  /** The number of unused records, by reason. */
   Map<String, Long> rejects() {
     return rejects;
   }
@@ -145,7 +145,7 @@ final class DecodedTable {
         text(report.clearedFt()));
   }
 
-  /** A frame with what it alone says; its place may need the one before. */
+  /** The row of one frame; its place may need the frame before. */
   private static String row(BeastStream.Frame frame, ModeS message, Optional<TargetReport> report) {
     Place place = report.map(TargetReport::place).orElse(null);
     FrameColumns columns = FrameColumns.of(message);

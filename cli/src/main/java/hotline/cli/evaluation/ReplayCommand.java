@@ -113,7 +113,7 @@ public final class ReplayCommand implements Callable<Integer> {
   @Option(names = "--json", description = "Answer with JSON, for programs.")
   private boolean json;
 
-  /** What is printed for programs. */
+  /** The output of {@code --json}. */
   private record Result(
       int aircraft,
       long rows,

@@ -19,7 +19,7 @@ final class Dialog {
   private final PrintWriter writer;
   private final Output output;
 
-  /** Takes an answer, or throws {@link IllegalArgumentException} with what is wrong. */
+  /** Takes an answer, or throws {@link IllegalArgumentException} with the reason. */
   interface Check<T> {
     T take(String answer) throws IOException;
   }

@@ -7,7 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one run of {@code hotline setup} has done.
+ * The result of one run of {@code hotline setup}.
  *
  * @param file the file for the other parties; null if this run wrote none
  * @param phrase of the file that was written, or of the line file that was taken in

@@ -10,7 +10,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** What is done alike with things in an incident and in a case of the working group. */
+/** The commands that incidents and cases of the working group share. */
 abstract class FileCommands {
   /** How an incident or a case is named, for help texts. */
   static final String WHICH = "Its reference or id.";

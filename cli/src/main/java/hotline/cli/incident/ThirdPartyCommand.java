@@ -19,7 +19,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code hotline third-party …}: those outside of the line, and what was handed on to them. */
+/** {@code hotline third-party …}: organisations outside of the line, and the relays to them. */
 @Command(
     name = "third-party",
     description = "Those outside of the line: who can reach them, and what was handed on.")

@@ -27,7 +27,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code hotline key …}: the keys of the parties, and what a root key says of them. */
+/** {@code hotline key …}: the keys of the parties, their enrolment and revocation. */
 @Command(
     name = "key",
     description = {

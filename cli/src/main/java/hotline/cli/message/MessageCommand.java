@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code hotline message …}, and what {@code hotline stop} shares with it. */
+/** {@code hotline message …}, and the options that {@code hotline stop} shares. */
 @Command(
     name = "message",
     description = "Messages between posts, with every step that each has reached.")

@@ -273,7 +273,7 @@ public final class PartyFolder {
     return folder.genesis();
   }
 
-  /** A party file, and what it says. */
+  /** A party file, as bytes and as read. */
   @SuppressWarnings("ArrayRecordComponent") // made here, and only written to a file
   public record Exported(byte[] file, Known known) {}
 

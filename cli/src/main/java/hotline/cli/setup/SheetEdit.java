@@ -84,7 +84,7 @@ public final class SheetEdit {
     return this;
   }
 
-  /** Leaves out what has one of these names, of whatever list. */
+  /** Removes the rows with these names from every list. */
   public SheetEdit without(List<String> names) {
     if (!names.isEmpty()) {
       for (String clause : NAMED) {

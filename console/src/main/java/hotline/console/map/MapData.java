@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * What the map draws, as JSON: the same things that stand in the tables. Texts of others are shown
- * here as on every page: what turns or hides text is its visible code.
+ * The map's data as JSON: the same items as in the tables. Texts of others are shown here as on
+ * every page: what turns or hides text is its visible code.
  *
  * @param made the node's clock, or the instant that is looked at
  * @param notices soonest first, at most {@link #NOTICES_MAX}

@@ -11,8 +11,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Which heights and which instant the map shows. What stands in the address or was typed counts
- * only where it is a whole number in range.
+ * Which heights and which instant the map shows. A value from the address or a field counts only if
+ * it is a whole number in range.
  *
  * @param lowFeet standard pressure; a height of the other datum is widened by {@link #MARGIN_FEET}
  *     before it is left out, never converted into a level
@@ -24,7 +24,7 @@ public record MapFilter(long lowFeet, long highFeet, int step) {
   private static final int STEPS_MAX = 145;
   private static final Duration STEP = Duration.ofMinutes(5);
 
-  /** What was asked for; everything where nothing was. */
+  /** The filter of the request; without one, everything is shown. */
   public static MapFilter read(PageContext page) {
     long low = number(page, "low", 0, LEVEL_MAX);
     long high = number(page, "high", LEVEL_MAX, LEVEL_MAX);

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is drawn of a notice, as latitudes and longitudes by turns in 10⁻⁹ degree. For looking only:
+ * The outlines of a notice, as latitudes and longitudes by turns in 10⁻⁹ degree. For looking only:
  * a circle is a polygon on a sphere, within 0.6 % of its radius.
  */
 public final class Outlines {

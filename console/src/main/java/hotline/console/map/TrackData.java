@@ -20,7 +20,7 @@ import tools.jackson.databind.json.JsonMapper;
  * @param tracks live ones first
  */
 public record TrackData(List<Plane> tracks) {
-  /** What the page asks for. */
+  /** The address that the page's script calls. */
   public static final String PATH = "tracks.json";
 
   private static final JsonMapper MAPPER = JsonMapper.builder().build();

@@ -21,7 +21,7 @@ public record MessageText(PageContext page, Views.Message message) {
     return message.kind();
   }
 
-  /** What the message is called in a sentence. */
+  /** The message's name in a sentence. */
   public Html name() {
     return lifts() ? page.text("message.lifting") : page.word("message.kind", kind());
   }
@@ -136,7 +136,7 @@ public record MessageText(PageContext page, Views.Message message) {
         .toList();
   }
 
-  /** Whom the sender should call: who refuses an alarm, has not accepted it, or answers late. */
+  /** The parties to call: those that refuse an alarm, have not accepted it, or answer late. */
   public List<String> toCall() {
     if (!message.own() || message.understood().lifted() != null) {
       return List.of();
@@ -153,7 +153,7 @@ public record MessageText(PageContext page, Views.Message message) {
     return List.copyOf(latest.values());
   }
 
-  /** What its timer counts to, or from. */
+  /** The time that its timer counts to, or from. */
   public Instant time() {
     Instant due =
         awaitsAcceptance()

@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 public record ImportPage(@Nullable ImportReview review, @Nullable Sentence failure) {
   public static final String PAGE = "/notices/import";
 
-  /** What the page shows: the file that was just read, or the one that its address names. */
+  /** The page of the file that was just read, or of the one that its address names. */
   public static ImportPage of(PageContext page) {
     FormResult last = page.result();
     String id = last != null && last.reply().id() != null ? last.reply().id() : page.typed("id");
@@ -90,7 +90,7 @@ public record ImportPage(@Nullable ImportReview review, @Nullable Sentence failu
     return sources;
   }
 
-  /** What declaring an item would run into: conflicts, agreed lines, or a refusal. */
+  /** The results of declaring an item: conflicts, agreed lines, or a refusal. */
   public static List<? extends CharSequence> forecast(PageContext page, ImportItem item) {
     if (item.declare() == null) {
       return List.of();

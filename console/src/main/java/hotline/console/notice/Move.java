@@ -68,7 +68,7 @@ public record Move(long feet, long seconds) {
     }
   }
 
-  /** What this screen has just found for this version; null if nothing. */
+  /** The shift that this screen has just found for this version; null if none. */
   public static @Nullable Move found(PageContext page, Views.Notice notice) {
     String kept = page.request().kept().getOrDefault(KEPT, "");
     String[] parts = kept.split(" ", -1);

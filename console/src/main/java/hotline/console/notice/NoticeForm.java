@@ -188,7 +188,7 @@ public final class NoticeForm {
         });
   }
 
-  /** What would come of the flight, once {@code notes} has no error. */
+  /** The preview of the flight, once {@code notes} has no error. */
   public Html verdict(PageContext page, FieldNotes notes) {
     Map<String, Object> parameters = new HashMap<>(Map.of("page", page));
     new FieldNotes()

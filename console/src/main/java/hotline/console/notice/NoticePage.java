@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What the template {@code notice/page} needs beyond its notice. */
+/** Computed values for the template {@code notice/page}. */
 public final class NoticePage {
   private static final int MESSAGES_MAX = 1_000;
 

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
-/** What stands beside the fields of one form: what was understood, or what is wrong. */
+/** The notes beside a form's fields: the value as it was understood, or an error. */
 public final class FieldNotes {
   private final Map<String, Note> notes = new LinkedHashMap<>();
 

@@ -64,7 +64,7 @@ public record Form(PageContext page, String id, String action, Set<String> field
     return page.refused() && page.request().field("form").equals(id);
   }
 
-  /** What a field shows: what was typed, else the address's parameter, else the preset. */
+  /** A field's value: the typed text, else the address's parameter, else the preset. */
   public String value(String field, String preset) {
     if (returned()) {
       return page.request().field(field);
@@ -73,7 +73,7 @@ public record Form(PageContext page, String id, String action, Set<String> field
     return given.isEmpty() ? preset : given;
   }
 
-  /** What stands beside a field of a returned form; null if nothing. */
+  /** The note beside a field of a returned form; null if none. */
   public FieldNotes.@Nullable Note note(String field) {
     FormResult result = page.result();
     return result != null && returned() ? result.notes().get(field) : null;

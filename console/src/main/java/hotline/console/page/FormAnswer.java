@@ -4,7 +4,7 @@ import hotline.node.api.Reply;
 import java.util.Map;
 
 /**
- * What a browser gets after a form.
+ * The response to a form.
  *
  * @param page the page to show then; after a refusal the one with the form
  * @param keep what to keep with the session

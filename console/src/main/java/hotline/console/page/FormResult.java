@@ -49,7 +49,7 @@ public record FormResult(Reply reply, Map<String, FieldNotes.Note> notes) {
     return of(Reply.refused(code, sentence));
   }
 
-  /** The form comes back with what it would do; nothing was said, and nothing was refused. */
+  /** The form comes back with a preview; nothing was sent or refused. */
   public static FormResult drafted(CharSequence sentence) {
     return refused(DRAFT, sentence);
   }
@@ -64,7 +64,7 @@ public record FormResult(Reply reply, Map<String, FieldNotes.Note> notes) {
     return !done() || code().equals(NOT_DELIVERED);
   }
 
-  /** What became of the form. */
+  /** The form's result in a word. */
   public Sentence word() {
     if (done()) {
       return Sentence.of(urges() ? "result.sent" : queued() ? "result.queued" : "result.done");

@@ -37,7 +37,7 @@ public final class Format {
     return timeElement(at, sameDay(at, now) ? CLOCK.format(at) : onDay(at, now));
   }
 
-  /** {@code 21 Nov 21:17:31Z}: to the second on any day, for what happened. */
+  /** {@code 21 Nov 21:17:31Z}: to the second on any day, for past events. */
   public static Html second(Instant at, Instant now) {
     return timeElement(
         at, sameDay(at, now) ? CLOCK.format(at) : dayAndMonth(at) + " " + CLOCK.format(at));
@@ -182,7 +182,7 @@ public final class Format {
         Map.of("text", content(text), "dir", textDirection(text), "css", "wrap-ok"));
   }
 
-  /** What a person typed: kept apart from its surroundings, in its own direction. */
+  /** A person's text: kept apart from its surroundings, in its own direction. */
   public static Html said(CharSequence text) {
     return text instanceof Sentence
         ? new Template("inline/sentence", Map.of("text", content(text)))

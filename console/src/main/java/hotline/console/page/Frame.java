@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** What a page asks of the frame around it. {@code frame/frame.jte} writes the frame. */
+/** A page's settings for the frame around it. {@code frame/frame.jte} writes the frame. */
 public final class Frame {
   /** The pages that the menu always shows. */
   public static final List<String> MENU =

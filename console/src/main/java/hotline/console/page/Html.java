@@ -171,7 +171,7 @@ public sealed interface Html extends Content
     }
   }
 
-  /** A piece, and what is written in its place if it throws. */
+  /** A piece, and its replacement if it throws. */
   record Guarded(Html piece, Function<RuntimeException, Html> instead) implements Html {
     @Override
     public void to(StringBuilder out) {

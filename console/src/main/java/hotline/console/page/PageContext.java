@@ -89,7 +89,7 @@ public record PageContext(
         : Optional.of(new Past.Traffic(now(), api.tracks(TRACKS_MAX), api.alerts(false)));
   }
 
-  /** Who asks. */
+  /** The caller. */
   public Visitor visitor() {
     return request.visitor();
   }
@@ -196,7 +196,7 @@ public record PageContext(
     return view.conflicts(false).stream().filter(one -> one.overlapEnd().isAfter(now()));
   }
 
-  /** What was typed: of a form that was refused, or of the address. */
+  /** A typed value: from a refused form, or from the address. */
   public String typed(String name) {
     return request.form().isEmpty() ? request.parameter(name) : request.field(name);
   }

@@ -3,7 +3,7 @@ package hotline.console.page;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** What stands at an address. */
+/** The page or file at an address. */
 public sealed interface PageLookup {
   /**
    * A page.

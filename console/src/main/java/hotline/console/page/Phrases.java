@@ -53,7 +53,10 @@ public record Phrases(Language language) {
     return language.text(PREFIX + key);
   }
 
-  /** What an interpreter signs: the SHA-256 of the phrase and its translation, in hexadecimal. */
+  /**
+   * The text that an interpreter signs: the SHA-256 of the phrase and its translation, in
+   * hexadecimal.
+   */
   public String wording(String key) {
     String read = String.join("\n", key, ENGLISH.phrase(key), language.code(), phrase(key));
     try {

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What people type, as values. */
+/** Reads typed text as values. */
 public final class TypedText {
   private TypedText() {}
 

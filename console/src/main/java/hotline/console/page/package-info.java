@@ -1,4 +1,4 @@
-/** What all pages share: HTML, forms, the frame, the alarm strip, phrases. */
+/** The parts that all pages share: HTML, forms, the frame, the alarm strip, phrases. */
 @NullMarked
 package hotline.console.page;
 

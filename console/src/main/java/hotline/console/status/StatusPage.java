@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What the templates of the status page compute, and the reading of its forms. */
+/** Computed values for the status page, and the reading of its forms. */
 public final class StatusPage {
   /** Kinds that lie somewhere, so that a suspension of a part can refuse them. */
   private static final List<String> PLACED =

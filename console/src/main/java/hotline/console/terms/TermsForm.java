@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A draft of the next terms.
  *
- * @param filled the node's check of what was typed; null before the form is sent
+ * @param filled the node's check of the typed values; null before the form is sent
  */
 public record TermsForm(
     Pages.Request request, SheetApi.Sheet sheet, SheetApi.@Nullable Filled filled) {
@@ -80,7 +80,7 @@ public record TermsForm(
     return sheet.clauses().stream().filter(clause -> Part.of(clause) == part).toList();
   }
 
-  /** What was typed for a clause, else its values in force. */
+  /** The typed text of a clause, else its values in force. */
   public String typed(SheetApi.Clause clause) {
     List<String> values = request.form().getOrDefault(FIELD + clause.name(), clause.values());
     return String.join(clause.many() ? "\n" : " ", values);

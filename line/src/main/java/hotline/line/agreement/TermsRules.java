@@ -44,8 +44,8 @@ import org.jspecify.annotations.Nullable;
  * than half of the parties, and two at least, have said TERMS-BEGIN, each signed at that time or
  * later: nothing here looks at a clock. Under rules 1 one party's TERMS-BEGIN is enough. Until all
  * have signed, one refusal ends a proposal and all signatures under it; after that only its
- * proposer can take it back, until it is in force. What changes a key is signed with root keys, and
- * so are the first terms.
+ * proposer can take it back, until it is in force. Root keys sign the first terms, and all terms
+ * that change a key.
  *
  * <p>Terms that take in a party, or leave one out, are signed by all before them and all after.
  */

@@ -62,7 +62,7 @@ public enum Kind implements Coded {
   WATCH_TAKE(60, content(WatchBody.Take.class, WatchBody.Take.CODEC)),
   WATCH_HANDOVER(61, content(WatchBody.Handover.class, WatchBody.Handover.CODEC)),
 
-  // Who quarrels must be able to go on talking: all that follows passes a suspension.
+  // Parties in a dispute must be able to talk: all following kinds pass a suspension.
   BREACH(70, content(BreachBody.Claim.class, BreachBody.Claim.CODEC)),
   BREACH_ANSWER(71, content(BreachBody.Answer.class, BreachBody.Answer.CODEC)),
   BREACH_FOLLOW_UP(72, content(BreachBody.FollowUp.class, BreachBody.FollowUp.CODEC)),

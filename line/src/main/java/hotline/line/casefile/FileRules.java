@@ -98,7 +98,7 @@ public final class FileRules implements OpenMotions {
     if (refused.isPresent()) {
       return refused.get();
     }
-    // Who does not have to sign may do so after it was agreed, too.
+    // A party that need not sign may also sign after the motion was agreed.
     if (motion.state() == State.VETOED || motion.state() == State.RETRACTED) {
       return ended(motion);
     }

@@ -22,10 +22,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Bounds</b>, of each party for itself, so that none can take another's room: {@value
  * #FILES_MAX} files, {@value #IN_FILE_MAX} statements in one file, {@value #IN_ALL_MAX} in all and
- * outside of any, and their texts as {@link TextBudget} has it. What ends, signs or vetoes
- * something always has room if it is short: there is one at most of each party for each thing. A
- * file is closed and reopened as often as the parties like; of each party the latest {@value
- * #CLOSINGS_MAX} closings, and as many reopenings, are known.
+ * outside of any, and their texts as {@link TextBudget} has it. A short statement that ends, signs
+ * or vetoes always has room: each party has at most one for each item. A file is closed and
+ * reopened as often as the parties like; of each party the latest {@value #CLOSINGS_MAX} closings,
+ * and as many reopenings, are known.
  */
 public final class FileStore {
   /** Files that one party opens. */

@@ -129,7 +129,7 @@ public record DetailAnswer(Hash request, List<Opened> opened, List<Kept> withhel
    * @param asked the digest of the request
    * @param answerer the party that was asked and that signed
    * @param record the notices of the record
-   * @return every wanted notice with what was told of it
+   * @return every wanted notice with its answer
    */
   public Decoded<SortedMap<NoticeRef, Told>> check(
       Hash asked,

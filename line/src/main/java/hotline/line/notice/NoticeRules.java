@@ -36,8 +36,8 @@ import org.jspecify.annotations.Nullable;
  * The rules of notices.
  *
  * <p><b>Basis.</b> A version, or an activation, is refused as stale, once, if something that its
- * signer had to know was recorded at or after its basis; see {@link Staleness}. What the signer
- * itself said never makes it stale.
+ * signer had to know was recorded at or after its basis; see {@link Staleness}. The signer's own
+ * statements never make it stale.
  *
  * <p><b>Bounds.</b> The live notices of a party have {@link #BYTES_MAX} bytes of memory; the latest
  * that are over are known by their names. Under rules 1 it is a number of notices and extents.

@@ -26,9 +26,8 @@ import java.util.function.LongFunction;
  *
  * <p><b>Two tries are enough.</b> A notice that was refused as stale counts at the next try that
  * has seen this refusal, whatever others say meanwhile. So nobody can keep a party from planning by
- * speaking fast. What the notice meets is found all the same, at every node, when it counts. A
- * limit on amendments would not help: a slow flood is enough, and an honest party in a storm needs
- * them.
+ * speaking fast. Every node still finds the notice's conflicts when it counts. A limit on
+ * amendments would not help: a slow flood is enough, and an honest party in a storm needs them.
  */
 final class Staleness {
   /** Refused notices of one party whose next try counts; the latest. */

@@ -14,10 +14,11 @@ import java.util.stream.Stream;
 /**
  * A place that two intersecting footprints share, for a person to look at on a map.
  *
- * <p>The middle of what corners, centres and points of a rim of one lie in the other; where none
- * does, sides cross, and the crossing is worked on the plane of latitude and longitude; where they
- * do not quite, it is the corner that is nearest to the other footprint. A rim is taken as {@value
- * #RIM_POINTS} points, so all this is right to about a thousandth of the size of the footprints.
+ * <p>The middle of those corners, centres and rim points of one footprint that lie in the other;
+ * where none does, sides cross, and the crossing is worked on the plane of latitude and longitude;
+ * where they do not quite, it is the corner that is nearest to the other footprint. A rim is taken
+ * as {@value #RIM_POINTS} points, so all this is right to about a thousandth of the size of the
+ * footprints.
  */
 final class CommonPlace {
   private static final int RIM_POINTS = 64;

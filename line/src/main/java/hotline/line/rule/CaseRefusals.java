@@ -12,7 +12,7 @@ public enum CaseRefusals implements Refusal {
   LEDGER_FULL,
   SAID_ENOUGH,
 
-  // Incidents and cases, and what the parties sign in them.
+  // Incidents and cases, and their motions.
   FILE_UNKNOWN,
   FILE_FULL,
   FILE_CLOSED,

@@ -84,7 +84,7 @@ public enum Refusals implements Refusal {
   MEETS_TOO_MANY,
   TOO_MANY_DISPUTES,
 
-  // Messages, and what is said of them.
+  // Messages, and their receipts and answers.
   ADDRESSEE_UNKNOWN,
   CONFLICT_NEEDS_TWO,
   MESSAGE_UNKNOWN,

@@ -7,9 +7,9 @@ import java.util.TreeMap;
 /**
  * Many durations in little room: counted in steps that grow with them.
  *
- * <p>Below 128 ms each millisecond is a step; above, each doubling has 64. What is read from it is
- * the upper end of a step: never less than the true figure, and at most 1/64 more. Some 2,500 steps
- * cover all times that a statement can carry.
+ * <p>Below 128 ms each millisecond is a step; above, each doubling has 64. Each figure that it
+ * returns is the upper end of a step: never less than the true figure, and at most 1/64 more. Some
+ * 2,500 steps cover all times that a statement can carry.
  */
 final class Durations {
   private static final long US_IN_MS = 1_000;

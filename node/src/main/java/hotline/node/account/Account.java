@@ -57,7 +57,7 @@ public record Account(
     return NAME.matcher(text).matches();
   }
 
-  /** Marks that turn the direction of what follows. */
+  /** Marks that turn the direction of the following text. */
   private static boolean isDirection(int c) {
     return (c >= 0x202a && c <= 0x202e)
         || (c >= 0x2066 && c <= 0x2069)

@@ -45,7 +45,7 @@ public final class Audit {
   }
 
   /**
-   * Notes something. What a stranger typed is noted only if it could be a name.
+   * Notes something. A stranger's text is noted only if it could be a name.
    *
    * @param what a word, such as {@code signed-in}
    * @param from an address, or {@code command-line}

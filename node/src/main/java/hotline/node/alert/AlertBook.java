@@ -25,8 +25,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The alerts of this node: as long as the watch shows a situation, with what people did about it;
- * on disk, as counts. Thread-safe. It follows the watch on a loop of its own, so that a slow disk
+ * The alerts of this node: as long as the watch shows a situation, with the officers' actions; on
+ * disk, as counts. Thread-safe. It follows the watch on a loop of its own, so that a slow disk
  * delays no alert: what is shown is in memory first.
  */
 public final class AlertBook implements Closeable {
@@ -41,7 +41,7 @@ public final class AlertBook implements Closeable {
   private final Supplier<List<Situation>> situations;
   private final Loop loop;
 
-  /** By number; guarded by this, as is what is to be kept. */
+  /** By number; guarded by this, as are the unsaved changes. */
   private final TreeMap<Long, AlertLife> lives = new TreeMap<>();
 
   private final Set<Long> unkept = new HashSet<>();

@@ -32,7 +32,7 @@ public record AlertLife(
    */
   public record Warned(Instant at, String by, String message, boolean automatic) {}
 
-  /** What it asks of a person now. */
+  /** The alarm that it needs now. */
   public AlertAlarm alarm() {
     if (accepted != null) {
       return AlertAlarm.ACCEPTED;

@@ -1,6 +1,6 @@
 package hotline.node.api;
 
-/** What a manoeuvre does to a loss of separation. */
+/** The effect of a manoeuvre on a loss of separation. */
 public enum AdviceEffect {
   SOLVES,
   SHORTENS,

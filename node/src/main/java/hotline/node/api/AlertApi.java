@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /** Queries on the alerts of live traffic. */
 public interface AlertApi {
-  /** One alert with all that is known, and what could be asked for; none if it is long past. */
+  /** One alert with its details and possible manoeuvres; none if it is long past. */
   @Query(
       value = "/alerts/{number}",
       shows = "One alert with all that is known, and what each side could be asked for")

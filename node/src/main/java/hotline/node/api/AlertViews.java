@@ -39,7 +39,7 @@ public final class AlertViews {
   public record Approach(Instant at, long horizontalMm, int verticalFt) {}
 
   /**
-   * A manoeuvre that could be asked for, and what it would lead to.
+   * A manoeuvre that could be asked for, and its effect.
    *
    * @param aircraft the track that it is asked of
    * @param words as one would ask: {@code TURN LEFT 30°, TRACK 330}

@@ -13,7 +13,7 @@ public final class CaseViews {
   private CaseViews() {}
 
   /**
-   * Whose word something is.
+   * The author of a statement.
    *
    * @param id of the statement
    * @param said when it was signed, by the signer's clock
@@ -177,10 +177,10 @@ public final class CaseViews {
       @Nullable Instant next,
       boolean maySign) {}
 
-  /** A signature, with what the signer does not agree with. */
+  /** A signature, with the signer's dissent. */
   public record Signature(By by, @Nullable String dissent, @Nullable String seat) {}
 
-  /** A veto: who, of what scope, why. */
+  /** A veto: its author, scope and reason. */
   public record Veto(By by, String scope, String reason, @Nullable String seat) {}
 
   /** Something that a party is to do by a time; {@code done} is null until it says so. */
@@ -281,7 +281,7 @@ public final class CaseViews {
       long entries, List<AnswerTimes> answers, List<WeekCount> weeks, List<PlaceCount> places) {}
 
   /**
-   * Milliseconds from a message to its answer, of what one party was asked, by kind.
+   * Milliseconds from a message to its answer, for the messages to one party, by kind.
    *
    * @param count how many it has answered
    * @param unanswered how many it has not

@@ -11,7 +11,7 @@ public interface ConformanceApi {
       shows = "Own notices that are flown, or may be, and how their aircraft keep to them")
   List<ConformanceViews.Flight> conformance();
 
-  /** What was saved about the aircraft of an own notice; empty if nothing was. */
+  /** The saved identifiers of an own notice's aircraft; empty if there are none. */
   @Query(
       value = "/notices/{notice}/flown-by",
       shows = "By what the aircraft of an own notice is known")

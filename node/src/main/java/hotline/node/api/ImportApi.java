@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Files of airspace: GeoJSON, ED-318, KML, KMZ, NOTAM and OpenAir. Nothing here declares anything.
- * Both methods throw {@link BadInput} for what they cannot read.
+ * Both methods throw {@link BadInput} for unreadable input.
  */
 public interface ImportApi {
   int IMPORT_BYTES_MAX = 64 << 20;
@@ -23,7 +23,7 @@ public interface ImportApi {
   /** After a field's name: the setting with its value for items that have none. */
   String DEFAULT = "-default";
 
-  /** What bare numbers mean, and the highest ground under ceilings that are counted from it. */
+  /** The units of bare numbers, and the highest ground under ceilings that are counted from it. */
   List<String> UNITS = List.of("height-unit", "height-reference", "radius-unit", "ground");
 
   List<String> SETTINGS =

@@ -9,7 +9,7 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.RECORD_COMPONENT)
 public @interface InForm {
-  /** What a text means; the form reads it back beside its field. */
+  /** The quantity of a text; the form reads it back beside its field. */
   Quantity as() default Quantity.TEXT;
 
   /**

@@ -55,7 +55,8 @@ public interface KeyApi {
    * @param officer whose it is, if it is a person's
    * @param id as statements name it
    * @param key algorithm and key in hexadecimal digits
-   * @param counts whether it counts now; of what is not recorded, for what comes directly
+   * @param counts whether it counts now; a key that is not recorded yet counts for urgent
+   *     statements only
    * @param enrolled the entry from which on it counts; null: by the terms, or not recorded yet
    * @param revoked the entry from which on it counts no more; null: not, or not recorded yet
    * @param recorded whether the record has the latest word about it

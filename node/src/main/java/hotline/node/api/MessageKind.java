@@ -2,7 +2,10 @@ package hotline.node.api;
 
 import java.util.List;
 
-/** The kinds of message, with what each asks of an officer. Named as the kinds of the line. */
+/**
+ * The kinds of message, with the reaction that each needs from an officer. Named as the kinds of
+ * the line.
+ */
 public enum MessageKind {
   STOP(Attention.STANDS),
   DISTRESS(Attention.STANDS),

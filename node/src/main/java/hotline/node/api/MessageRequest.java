@@ -164,7 +164,7 @@ public sealed interface MessageRequest extends Request {
       right = Right.SPEAK)
   record Answer(String message, AnswerWord word, @Nullable String text, @Nullable Integer version)
       implements MessageRequest {
-    /** Whatever the version. */
+    /** Without a check of the notice's version. */
     public Answer(String message, AnswerWord word, @Nullable String text) {
       this(message, word, text, null);
     }

@@ -94,8 +94,8 @@ public interface NodeQueries {
 
   interface SealedBytes {
     /**
-     * The bytes of a sealed thing by the id of what sealed it, or handed it over; empty if they are
-     * not kept here.
+     * The bytes of a sealed file, by the id of the statement that sealed or disclosed it; empty if
+     * they are not kept here.
      *
      * @throws IOException if they cannot be read, or are not what was sealed any more
      */
@@ -122,7 +122,7 @@ public interface NodeQueries {
 
     /**
      * Why only STOP, DISTRESS, WARNING and line checks work now, for want of the record; empty: all
-     * does. Whatever else is asked for is empty then, and says nothing of the line.
+     * does. All other views are empty then, and say nothing of the line.
      */
     default Optional<Sentence> urgentOnly() {
       return Optional.empty();

@@ -26,9 +26,9 @@ public enum PageAct {
   CHECK("check", Right.SEE),
   /** Looks for a shift that clears a notice. */
   FIND_SHIFT("notices/{notice}/find-shift", Right.SPEAK),
-  /** Looks at what would come of a notice. */
+  /** Previews a notice. */
   LOOK_AT_NOTICE("notices/draft", Right.SPEAK),
-  /** Looks at what a filled sheet of terms would change. */
+  /** Previews the changes of a filled sheet of terms. */
   LOOK_AT_TERMS("terms/sheet/check", Right.DECIDE),
   /** Reads notices out of a file, to be looked at. */
   IMPORT("import", Right.SPEAK),

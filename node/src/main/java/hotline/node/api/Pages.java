@@ -126,7 +126,7 @@ public interface Pages {
       return at(page, Map.of(), null);
     }
 
-    /** Another page for the same visitor, with what was typed in a form. */
+    /** Another page for the same visitor, with a form's typed values. */
     public Request at(String page, Map<String, List<String>> typed, byte @Nullable [] file) {
       return new Request(method, page, Map.of(), typed, file, csrf, kept, visitor);
     }

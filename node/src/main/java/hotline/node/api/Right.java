@@ -10,13 +10,13 @@ public enum Right {
   URGENT,
   /** Take and hand over the watch. */
   WATCH,
-  /** Messages, answers, notices, and what is relayed to third parties. */
+  /** Messages, answers, notices, and relays to third parties. */
   SPEAK,
-  /** Translations of what was said, by which the party stands. */
+  /** Translations of messages, signed for the party. */
   INTERPRET,
   /** Channel status, offers and terms. */
   DECIDE,
-  /** The breach ledger, incidents, and what stands in their files. */
+  /** The breach ledger, incidents, and their items. */
   INVESTIGATE,
   /** Cases of the working group. */
   GROUP,

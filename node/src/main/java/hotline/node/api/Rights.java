@@ -19,7 +19,7 @@ public final class Rights {
   /**
    * An attempted action.
    *
-   * @param path the thing and what is done to it: what follows {@code /act/} or {@code /line/v1/}
+   * @param path the subject and the action: the path after {@code /act/} or {@code /line/v1/}
    * @param field a text that is sent with it, by its name; empty: there is none
    */
   public record Act(List<String> path, UnaryOperator<String> field) {

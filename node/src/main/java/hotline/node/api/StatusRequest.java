@@ -20,7 +20,7 @@ public sealed interface StatusRequest extends Request {
       Views.@Nullable Scope scope,
       @Nullable String after)
       implements StatusRequest {
-    /** Whatever was stated before. */
+    /** Without a check of the last status. */
     public State(
         PartyState state,
         @Nullable String effective,

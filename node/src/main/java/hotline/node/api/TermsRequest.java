@@ -37,8 +37,8 @@ public sealed interface TermsRequest extends Request {
    *
    * @param after the hash of the terms it was drafted from, as its sheet said; null: whatever is in
    *     force, or the first terms
-   * @param clauses what is filled in; what is left out stays as the sheet has it
-   * @param hash of what was looked at before it is proposed; null: nothing was
+   * @param clauses the changed clauses; the others stay as the sheet has them
+   * @param hash of the previewed terms; null without a preview
    * @param lapses who signs later comes too late; null: no such time
    */
   @Operation(

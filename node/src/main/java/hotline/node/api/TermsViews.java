@@ -42,7 +42,7 @@ public final class TermsViews {
    * The entries made during the last suspension of the channel or a part of it.
    *
    * @param suspendedBy whose word suspended it, at entry {@code suspendedAt}
-   * @param scope of what
+   * @param scope of the suspension
    * @param restoredAt the entry from which no party's channel was suspended, or this one's on that
    *     part; null: not yet
    * @param entries in between, oldest first, at most 1,000
@@ -57,8 +57,8 @@ public final class TermsViews {
       long more) {}
 
   /**
-   * Running and soon starting notices, of either party, that lie outside of what the parties agree
-   * on: the same at every node.
+   * Running and soon starting notices, of either party, that a suspension or condition excludes:
+   * the same at every node.
    *
    * @param since when the latest word of a party took effect; null: nobody has said anything
    * @param outside soonest first, at most 1,000; {@code more}: how many besides
@@ -145,7 +145,7 @@ public final class TermsViews {
         long widthMm,
         Views.@Nullable Band band) {}
 
-    /** Whose statement ended a proposal, and why; scope and reason may be empty. */
+    /** The party that ended a proposal, and why; scope and reason may be empty. */
     public record End(String by, String scope, String reason, Instant said) {}
   }
 

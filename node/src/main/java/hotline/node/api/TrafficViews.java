@@ -56,7 +56,8 @@ public final class TrafficViews {
       boolean whole) {}
 
   /**
-   * One aircraft across all feeds. What moves is null when it was not said for 15 s.
+   * One aircraft across all feeds. Heights, speed, track and rate are null when they were not
+   * reported for 15 s.
    *
    * @param id transponder address, or {@code feed/number}
    * @param source the feed that the place is of

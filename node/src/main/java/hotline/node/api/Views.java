@@ -300,8 +300,7 @@ public final class Views {
   public record PartyAnswer(String party, AnswerWord word, @Nullable String text, Instant said) {}
 
   /**
-   * An offer to restore, and what became of it: open, accepted, refused, withdrawn, lapsed,
-   * overtaken.
+   * An offer to restore, and its state: open, accepted, refused, withdrawn, lapsed, overtaken.
    *
    * @param scope what would be restored
    * @param counters the other party's offer that it answers

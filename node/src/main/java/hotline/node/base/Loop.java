@@ -25,8 +25,8 @@ public interface Loop extends Closeable {
   boolean isClosed();
 
   /**
-   * Stops it and waits until its round is over. What a round may wait for outside must be closed
-   * first, or be bounded.
+   * Stops it and waits until its round is over. The caller first closes any resource that a round
+   * waits for without a bound.
    */
   @Override
   void close();

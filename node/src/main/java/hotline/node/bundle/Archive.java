@@ -19,7 +19,7 @@ import java.util.zip.ZipOutputStream;
  * is refused, which rules out ambiguity, ZIP bombs and hidden bytes.
  */
 public final class Archive {
-  /** No archive is longer: all files, and what the archive itself adds to each. */
+  /** No archive is longer: all files, and the archive's header for each. */
   public static final long BYTES_MAX = BundleFiles.BYTES_MAX + BundleFiles.FILES_MAX * 256L;
 
   /**

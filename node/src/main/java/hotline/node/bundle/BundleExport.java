@@ -128,7 +128,7 @@ public final class BundleExport {
     return Checkpoint.of(note).size();
   }
 
-  /** Everything that was said of the incident, and what that refers to. */
+  /** All statements about the incident, and those that they refer to. */
   private static List<StatementId> statements(IncidentFile file) {
     List<StatementId> ids = new ArrayList<>();
     ids.add(file.incident().id());

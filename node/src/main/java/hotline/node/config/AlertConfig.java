@@ -10,7 +10,7 @@ public record AlertConfig(Warn warn, boolean callsigns) {
   /** An officer decides; no call signs. */
   public static final AlertConfig STANDARD = new AlertConfig(Warn.OFFICER, false);
 
-  /** Who sends the WARNING of an alert. */
+  /** The sender of an alert's WARNING: an officer or the node. */
   public enum Warn {
     /** A person, by one press. */
     OFFICER,

@@ -21,7 +21,7 @@ public record ConformanceConfig(Raise raise, Tolerance tolerance, int afterS, in
   public static final ConformanceConfig STANDARD =
       new ConformanceConfig(Raise.PROPOSE, new Tolerance(370_400, 200, 30 * MICROS), 10, 60);
 
-  /** Who says it. */
+  /** The sender of the new state: an officer or the node. */
   public enum Raise {
     /** An officer, to whom it is proposed. */
     PROPOSE,

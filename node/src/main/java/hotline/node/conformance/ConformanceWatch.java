@@ -93,7 +93,8 @@ public final class ConformanceWatch implements Closeable {
     changes = context.changes();
     notices = new OwnNotices(context.config().party(), record, store);
     opened = new OpenedWays(record, store);
-    // What is said goes to the disk and what was opened comes from it: neither holds up traffic.
+    // A loop of its own writes statements and reads opened volumes, so the disk never delays
+    // traffic.
     speaker = context.threads().loop("conformance", this::speak);
     telemetry = new TelemetrySender(context, details, this::standings);
     seesTraffic = !context.config().traffic().feeds().isEmpty();
@@ -184,7 +185,7 @@ public final class ConformanceWatch implements Closeable {
           }
         }
       }
-      // What is no longer due may be said again another time.
+      // A report that is no longer due may be sent again later.
       var _ = said.retainAll(due);
     }
     if (any) {
@@ -217,7 +218,7 @@ public final class ConformanceWatch implements Closeable {
     }
   }
 
-  /** Tells people of what waits for them, and wakes the pages when something is another. */
+  /** Warns officers of waiting proposals, and wakes the pages after a change. */
   private void tell(List<ConformanceStatus> now) {
     List<String> left =
         now.stream()

@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pairs of an own notice and another party's that meet coarsely, and what is known of each:
+ * The pairs of an own notice and another party's that meet coarsely, and the state of each:
  * possible until the other's details are here, then exact or clear. Where very many meet, the
  * nearest are here; see {@link NearestPairs}. Thread-safe.
  */
@@ -42,7 +42,7 @@ public final class ConflictBook {
   /** An own notice and another party's, through all their versions. */
   public record Pair(EntityId own, EntityId other) {}
 
-  /** What is known of a pair. */
+  /** The state of a pair. */
   public sealed interface Knowledge {
     /** The other's volumes are not known here: it may be a conflict, and counts as one. */
     record Possible(String why) implements Knowledge {}

@@ -61,7 +61,7 @@ public final class DetailExchange implements Closeable {
   private final FalseDetails lies;
   private final TelemetryBook telemetry = new TelemetryBook();
 
-  /** A party answered with something that is no answer to what it was asked. */
+  /** A party answered with bytes that do not answer the request. */
   static final class BadAnswer extends IOException {
     private static final long serialVersionUID = 1;
 
@@ -326,7 +326,7 @@ public final class DetailExchange implements Closeable {
     try {
       DetailAnswer answer = disclosure.answer(asker, question.digest(), request, new FromHere());
       Document signed = sign(asker, DocumentType.DETAIL_ANSWER, answer.content());
-      // What is not logged does not leave.
+      // No volume leaves before it is logged.
       log(Exchange.GIVEN, asker, request, answer, question, signed.bytes());
       return PeerReply.cose(200, signed.bytes());
     } catch (IOException | UncheckedIOException failed) {

@@ -44,7 +44,7 @@ final class FalseDetails {
   private final Keyring keys;
   private final PeerTransport transport;
 
-  /** Guarded by this, as is what waits. */
+  /** Guarded by this, as are the waiting accusations. */
   private final Set<NoticeRef> notices = new HashSet<>();
 
   private final Set<Lie> waiting = new LinkedHashSet<>();
@@ -77,7 +77,7 @@ final class FalseDetails {
   }
 
   /**
-   * Tries again, and asks others' nodes for what the accused have signed.
+   * Tries again, and asks others' nodes for the accused parties' signatures.
    *
    * @return whether one still waits for a signature of who is accused
    */

@@ -95,7 +95,7 @@ public final class Feed implements Closeable {
       } catch (IOException failed) {
         set(FeedState.WAITING, FeedException.sentence(failed));
       } catch (RuntimeException wrong) {
-        // Whatever bytes did this: this feed is tried again, and nobody else notices.
+        // Any bytes may have caused this: the feed is tried again, and the others go on.
         LOG.atError().setCause(wrong).log("feed {} failed", config.name());
         set(FeedState.WAITING, Sentence.of("feed.trouble.fault", wrong.getClass().getSimpleName()));
       }
@@ -122,7 +122,10 @@ public final class Feed implements Closeable {
       return trouble;
     }
 
-    /** What is wrong with it. Silence is: an empty sky looks just like a blind receiver. */
+    /**
+     * The feed's problem; null if it has none. Silence is: an empty sky looks just like a blind
+     * receiver.
+     */
     private synchronized @Nullable Sentence trouble(long heardUs, long nowUs) {
       Sentence known = trouble != null ? trouble : intake.trouble();
       if (known != null) {

@@ -19,7 +19,7 @@ public final class FeedException extends IOException {
     this(Sentence.of(key, values));
   }
 
-  /** What to tell an officer of any failure of a source. */
+  /** The officer's sentence for any failure of a source. */
   public static Sentence sentence(IOException failed) {
     return switch (failed) {
       case FeedException own -> own.sentence;

@@ -13,8 +13,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one feed has brought: a bounded hand-over, and counts. Its own thread fills it, the watch
- * empties it, views read it; thread-safe, and nobody waits for anybody.
+ * A bounded queue of one feed's reports, with counts. Its own thread fills it, the watch empties
+ * it, views read it; thread-safe, and nobody waits for anybody.
  */
 public final class FeedQueue {
   /** More reports that nobody has taken: the oldest are dropped. */
@@ -66,7 +66,7 @@ public final class FeedQueue {
   }
 
   /**
-   * What it has brought so far.
+   * The counts since the start.
    *
    * @param lastUs of when the newest report is, −1 if none came
    * @param perSecond reports a second over the last ten
@@ -168,7 +168,7 @@ public final class FeedQueue {
     return share.trouble();
   }
 
-  /** What came since the last call, oldest first. */
+  /** The reports since the last call, oldest first. */
   List<TargetReport> drain() {
     ArrayDeque<TargetReport> taken;
     synchronized (this) {

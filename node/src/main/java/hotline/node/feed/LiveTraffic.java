@@ -29,8 +29,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The watch over live traffic: takes what the feeds brought, keeps the tracks, and looks at all
- * pairs twice a second of the traffic's time. What it sees is read by anybody at any time; nobody
- * waits for it. It runs only where there are feeds.
+ * pairs twice a second of the traffic's time. Any thread can read its picture without waiting. It
+ * runs only where there are feeds.
  */
 public final class LiveTraffic implements Closeable {
   private static final Logger LOG = LoggerFactory.getLogger(LiveTraffic.class);
@@ -67,7 +67,7 @@ public final class LiveTraffic implements Closeable {
   }
 
   /**
-   * What was seen at one time.
+   * The traffic at one time.
    *
    * @param nowUs the traffic's time, µs since 1970 UTC; 0 before the first update
    * @param watched tracks that could be predicted from
@@ -170,7 +170,7 @@ public final class LiveTraffic implements Closeable {
     try {
       before.at(nowUs, all);
     } catch (RuntimeException failed) {
-      // Whatever failed there, pairs are looked at all the same.
+      // Pairs are compared even after this failure.
       LOG.atError().setCause(failed).log("own tracks could not be looked at");
     }
   }
@@ -229,12 +229,12 @@ public final class LiveTraffic implements Closeable {
     return feeds;
   }
 
-  /** What was seen last. */
+  /** The latest picture. */
   public Picture picture() {
     return picture;
   }
 
-  /** What a situation that was seen last will come to. */
+  /** The latest scene, to predict a situation's outcome. */
   public Scene scene() {
     return scene;
   }

@@ -49,7 +49,7 @@ final class RefusedShare {
     }
   }
 
-  /** What is wrong; null if few are refused. */
+  /** The warning; null if few records are refused. */
   @Nullable Sentence trouble() {
     Map<String, Long> reasons = new TreeMap<>(before.refused);
     running.refused.forEach((reason, count) -> reasons.merge(reason, count, Long::sum));

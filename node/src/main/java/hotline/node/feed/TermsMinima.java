@@ -16,8 +16,8 @@ import java.util.Optional;
  * How near live aircraft may come, by the terms in force: their minima, those of the zones that
  * have their own, and above FL 410, where reported heights are less exact, 2,000 ft.
  *
- * <p>Reported heights jitter: aircraft properly 1,000 ft apart read up to 100 ft less each. What
- * the settings give for that is taken off every vertical minimum, but never more than half of it.
+ * <p>Reported heights jitter: aircraft properly 1,000 ft apart read up to 100 ft less each. The
+ * jitter of the settings is taken off every vertical minimum, but never more than half of it.
  */
 public final class TermsMinima implements LiveWatch.MinimaByPlace {
   /** Above it levels are 2,000 ft apart. */

@@ -16,7 +16,7 @@ public final class UdpSource implements Source {
   /** The largest that UDP carries. */
   private static final int DATAGRAM_MAX = 65_535;
 
-  /** What the system may keep while this thread does not run: some seconds of a busy feed. */
+  /** The socket's buffer, for times when this thread does not run: some seconds of a busy feed. */
   private static final int BUFFER = 4 << 20;
 
   private final FeedConfig.Endpoint end;

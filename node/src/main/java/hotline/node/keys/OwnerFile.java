@@ -61,7 +61,7 @@ public final class OwnerFile<T extends Record> {
     throw new IOException(path + " is too large. " + remedy);
   }
 
-  /** Takes the place of what was written before; on disk when this returns. */
+  /** Replaces the file's content; on disk when this returns. */
   public void write(T value) throws IOException {
     SecretFiles.replace(path, JSON.writeValueAsString(value) + "\n");
   }

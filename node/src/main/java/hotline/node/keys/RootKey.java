@@ -31,7 +31,7 @@ public final class RootKey implements Signer {
     return Files.exists(file);
   }
 
-  /** What to do when it does not. */
+  /** The advice for a missing key. */
   public Sentence whereTo() {
     return Sentence.of("reply.root-away", file);
   }
@@ -53,7 +53,7 @@ public final class RootKey implements Signer {
   }
 
   /**
-   * Signs with what lies in the file now.
+   * Signs with the key that is in the file now.
    *
    * @throws IllegalStateException if {@link #read} does not give the key
    */

@@ -21,13 +21,13 @@ public interface InnerSigning {
   }
 
   /**
-   * The officer's signature, checked; waits for it, an instant for what is urgent and some seconds
-   * for the rest.
+   * The officer's signature, checked; waits for it, an instant for an urgent statement and some
+   * seconds for others.
    *
    * @param timeUs by the node's clock, µs since 1970 UTC
    * @return empty if none came in time: the node says it alone
-   * @throws WrongSignature if one came that does not hold; never for what is urgent, which the node
-   *     then says alone
+   * @throws WrongSignature if one came that does not hold; never for an urgent statement, which the
+   *     node then signs alone
    */
   Optional<Officer> sign(LineId line, Officer.Act act, long timeUs, boolean urgent)
       throws WrongSignature;

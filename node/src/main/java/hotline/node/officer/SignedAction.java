@@ -182,7 +182,7 @@ public final class SignedAction<T> implements InnerSigning {
     lock.lock();
     try {
       if (asked != null) {
-        // What has not the length of a signature is none, and is refused as a wrong one.
+        // Bytes of another length are refused as a wrong signature.
         given =
             signature.length == Algorithm.SIGNATURE_BYTES
                 ? signature.clone()

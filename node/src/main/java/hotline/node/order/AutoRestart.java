@@ -44,7 +44,7 @@ final class AutoRestart<S extends AutoRestart.Server> implements Closeable {
   /** Whether the loop was started. Guarded by this. */
   private boolean watched;
 
-  /** What is started again. */
+  /** The server that is restarted. */
   interface Server extends Closeable {
     /** Why it can order nothing any more; empty while it can. */
     Optional<Throwable> fault();
@@ -64,7 +64,7 @@ final class AutoRestart<S extends AutoRestart.Server> implements Closeable {
     this.loop = Threads.real().loop("sequencer", this::round);
   }
 
-  /** What runs; null while nothing does. */
+  /** The running server; null while there is none. */
   @Nullable S server() {
     return server;
   }

@@ -24,8 +24,8 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 
 /**
- * Looks at the host's group and changes it, through any one of its machines. Who may is decided by
- * the certificate alone.
+ * Looks at the host's group and changes it, through any one of its machines. The certificate alone
+ * decides who has access.
  */
 public final class GroupAdmin {
   /** One machine less than half may be gone; more machines make every answer slower. */
@@ -192,7 +192,7 @@ public final class GroupAdmin {
     return leader.getId().isEmpty() ? "" : id(leader);
   }
 
-  /** What one machine says; it answers to any name, and tells its own. */
+  /** One machine's view of the group; it answers to any name, and returns its own. */
   private GroupInfoReply info(ListenAddress at) throws IOException {
     RaftPeer there = RaftPeer.newBuilder().setId("whoever").setAddress(Member.address(at)).build();
     try (RaftClient client = client(List.of(there), LOOK_WITHIN)) {

@@ -93,7 +93,7 @@ final class GroupMachine extends RatisMachine {
    * Whether this machine caught up by tiles and Ratis goes on as if it had not. It does so where
    * the leader found meanwhile that its log goes back far enough: the leader sends entries, and
    * this machine's Ratis refuses them because it waits to be told once more that tiles are needed.
-   * What was fetched counts when the log is opened again.
+   * Fetched entries count when the log is opened again.
    */
   boolean isStuck() {
     long sinceNs = caughtUpNs;

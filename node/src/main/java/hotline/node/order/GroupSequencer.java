@@ -75,7 +75,7 @@ public final class GroupSequencer implements Sequencer {
     return new GroupSequencer(folder, machine, member, snapshotEvery, System::nanoTime);
   }
 
-  /** What runs; another one after it was started again. */
+  /** The running server; a restart makes a new one. */
   Optional<Running> server() {
     return Optional.ofNullable(running.server());
   }
@@ -199,7 +199,7 @@ public final class GroupSequencer implements Sequencer {
     return info().filter(DivisionInfo::isLeaderReady).isPresent();
   }
 
-  /** What this machine does in the group; empty while it can do nothing. */
+  /** This machine's role in the group; empty while it cannot work. */
   private Optional<DivisionInfo> info() {
     return server().filter(now -> now.fault().isEmpty()).flatMap(now -> now.server.info());
   }
@@ -230,7 +230,7 @@ public final class GroupSequencer implements Sequencer {
         member.tls().parameters());
   }
 
-  /** What runs, from a start to its end. */
+  /** One run of the server, from start to end. */
   final class Running implements AutoRestart.Server {
     private final RatisServer server;
     private final GroupMachine adapter;

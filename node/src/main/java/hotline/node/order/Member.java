@@ -24,7 +24,7 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
  * @param tls by what the machines know each other
  */
 public record Member(String id, ListenAddress listen, boolean founds, Tls tls) {
-  /** What shows this machine to the others, and whom of them it takes. */
+  /** This machine's certificate, and its check of the other machines' certificates. */
   public record Tls(KeyManager keys, TrustManager trust) {
     Parameters parameters() {
       GrpcTlsConfig.Builder tls = new GrpcTlsConfig.Builder();
@@ -42,7 +42,7 @@ public record Member(String id, ListenAddress listen, boolean founds, Tls tls) {
 
   private static final String FILE = "machine";
 
-  /** What a log is called that was begun by a machine alone. */
+  /** The machine's name in a log that it began alone. */
   private static final String ALONE = "self";
 
   private static final int SALT_BYTES = 4;

@@ -4,8 +4,9 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What ordered entries are applied to. Its state depends on the entries and their order alone. One
- * thread at a time calls it; it outlives the sequencer that drives it, which may stop and start.
+ * The state machine to which ordered entries are applied. Its state depends on the entries and
+ * their order alone. One thread at a time calls it; it outlives the sequencer that drives it, which
+ * may stop and start.
  */
 public interface OrderedMachine {
   /**
@@ -29,7 +30,7 @@ public interface OrderedMachine {
    * Goes to where {@code mark} was made; entries above it follow. Called before the first entry of
    * this process, and only then.
    *
-   * @throws IOException if what the machine keeps on disk is not what the mark says
+   * @throws IOException if the machine's files do not match the mark
    */
   void restore(Mark mark) throws IOException;
 
@@ -43,11 +44,11 @@ public interface OrderedMachine {
   }
 
   /**
-   * Goes to where another machine made {@code mark}, with what that one answers, all of it checked;
-   * durable some time after this returns ({@link #durable}). Nothing is applied meanwhile. Does
-   * nothing if this machine is as far.
+   * Advances to another machine's {@code mark}, and checks all that machine's answers; durable some
+   * time after this returns ({@link #durable}). Nothing is applied meanwhile. Does nothing if this
+   * machine is as far.
    *
-   * @throws IOException if what is answered is not what the mark says, or nothing is
+   * @throws IOException if there is no answer, or it does not match the mark
    */
   default void catchUp(Mark mark, Asking other) throws IOException {
     throw new IOException("this machine cannot catch up from another");
@@ -56,7 +57,7 @@ public interface OrderedMachine {
   /** The way to another machine of the group. */
   @FunctionalInterface
   interface Asking {
-    /** What {@link #tell} says there. */
+    /** The other machine's answer from {@link #tell}. */
     byte[] ask(byte[] question) throws IOException;
   }
 
@@ -68,7 +69,7 @@ public interface OrderedMachine {
 
   /**
    * Called before a sequencer starts. After an entry that could not be applied whole, goes back to
-   * {@link #durable}; {@link #applied} says so, and what follows is applied again.
+   * {@link #durable}; {@link #applied} says so, and the later entries are applied again.
    */
   default void mend() throws IOException {}
 

@@ -51,7 +51,9 @@ class RatisMachine extends BaseStateMachine {
   /** Set before the log is opened. */
   private volatile @Nullable DurableNames names;
 
-  /** What submitters know of their entries, by call number; bounded by the entries under way. */
+  /**
+   * The submitters' hints about their entries, by call number; bounded by the entries under way.
+   */
   private final Map<Long, Object> known = new ConcurrentHashMap<>();
 
   /** Writes the log; null until it has forced something. */
@@ -77,7 +79,7 @@ class RatisMachine extends BaseStateMachine {
     known.remove(call);
   }
 
-  /** What stopped it, if anything did. */
+  /** The failure that stopped it, if any. */
   @Nullable Throwable broken() {
     return broken.get();
   }

@@ -78,7 +78,7 @@ final class RatisServer implements AutoRestart.Server {
     }
   }
 
-  /** Closes it because of a failure, which is what counts. */
+  /** Closes it because of this failure; a failure of closing does not replace it. */
   void closeAfter(Exception failed) {
     try {
       close();
@@ -92,7 +92,7 @@ final class RatisServer implements AutoRestart.Server {
     return Files.isDirectory(folder.resolve(GROUP.getUuid().toString()));
   }
 
-  /** What this machine does in its group; empty if Ratis has none. */
+  /** This machine's role in its group; empty if Ratis has none. */
   Optional<DivisionInfo> info() {
     return division().map(RaftServer.Division::getInfo);
   }
@@ -118,7 +118,7 @@ final class RatisServer implements AutoRestart.Server {
     return open ? Optional.empty() : Optional.of(new IOException("it ended by itself"));
   }
 
-  /** Hands in an entry, with what is known of it. */
+  /** Hands in an entry, with the submitter's hint. */
   CompletableFuture<RaftClientReply> submit(byte[] entry, @Nullable Object known) {
     long call = calls.incrementAndGet();
     if (known != null) {

@@ -89,9 +89,9 @@ final class RatisSettings {
     RaftServerConfigKeys.Log.setAsyncFlushEnabled(properties, false);
     // Without it the commit index is not kept, and a restart applies later than it could.
     RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, true);
-    // What a machine confirms must be on its disk. Ratis 3.3.0 composes what is being written with
-    // what comes next by where both begin: of a batch that is sent again with more it confirms the
-    // rest, and never writes it.
+    // An entry that a machine confirms must be on its disk. Ratis 3.3.0 merges two appends that
+    // begin at the same index: if a batch is sent again with more entries, it confirms those and
+    // never writes them.
     RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
     // A power cut leaves half an entry with the preallocated zeros behind it, which must not keep
     // the node down. That nothing promised went with it is checked against the published record.

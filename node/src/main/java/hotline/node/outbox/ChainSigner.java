@@ -45,7 +45,7 @@ public final class ChainSigner {
   private final String party;
   private final String node;
 
-  /** The chain; guarded by this, as are its next sequence and what that links to. */
+  /** The chain; guarded by this, as are its next sequence and the previous id. */
   private Incarnation incarnation;
 
   private long sequence;
@@ -108,7 +108,7 @@ public final class ChainSigner {
   }
 
   /**
-   * As {@link #say(Body, Standpoint)}, for what speaks of the very time at which it is signed.
+   * As {@link #say(Body, Standpoint)}, for content that contains its own signing time.
    *
    * @param body of that time, µs since 1970 UTC
    */
@@ -140,7 +140,7 @@ public final class ChainSigner {
       Body agreed = body.apply(officer.timeUs());
       long timeUs = Math.max(nowUs(), officer.timeUs());
       if (!body.apply(timeUs).content().equals(agreed.content())) {
-        // What speaks of the time at which it is signed keeps the officer's, if that is not past.
+        // Content with its own signing time keeps the officer's time, if that is not past.
         if (officer.timeUs() < lastTimeUs) {
           return Optional.empty();
         }
@@ -216,7 +216,7 @@ public final class ChainSigner {
   private void beginChain() throws IOException {
     leaveLostChain();
     if (sequence == 0) {
-      // The BEGIN and what follows it go to disk together.
+      // The BEGIN and the next statement go to disk together.
       keep(signBegin());
     }
   }

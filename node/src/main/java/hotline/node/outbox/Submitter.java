@@ -8,7 +8,7 @@ import java.util.List;
 @FunctionalInterface
 public interface Submitter {
   /**
-   * Hands in one statement and waits for what becomes of it.
+   * Hands in one statement and waits for its result.
    *
    * @throws IOException if that is not known: it has to be handed in again
    */

@@ -6,9 +6,9 @@ import javax.net.ssl.SSLContext;
 /** The TLS of calls to other parties. Thread-safe. */
 public interface PeerTls {
   /**
-   * What a call to {@code party} has to be made with: it shows this node's certificate and takes
-   * that party's alone. Another object as soon as new connections are to be made: when the party's
-   * authority is another, and long before a certificate ends that was shown on the old ones.
+   * The context for calls to {@code party}: it shows this node's certificate and takes that party's
+   * alone. Another object as soon as new connections are to be made: when the party's authority is
+   * another, and long before a certificate ends that was shown on the old ones.
    *
    * @throws IOException if no authority of the party is known
    */

@@ -4,7 +4,7 @@ import java.io.Closeable;
 import java.io.IOException;
 
 /**
- * Carries this node's calls to the other parties' nodes. What comes back is hostile. Thread-safe;
+ * Carries this node's calls to the other parties' nodes. Every reply is hostile input. Thread-safe;
  * an urgent call never waits behind another kind.
  */
 public interface PeerTransport extends Closeable {

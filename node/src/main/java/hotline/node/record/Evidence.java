@@ -50,7 +50,7 @@ public final class Evidence {
 
   /**
    * Keeps an accusation, and beside it the same as files that standard tools read. Under a name of
-   * the wrong and a hash of what shows it, so that the same evidence is kept once.
+   * the wrong and a hash of its proof, so that the same evidence is kept once.
    *
    * @param parts as {@link Violation} names them
    * @param beside more files, for people and other tools

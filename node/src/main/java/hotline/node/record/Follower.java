@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A follower's side of the record: takes the host's checkpoints by the C2SP witness call, brings
- * its own copy there, and only then cosigns. What the host does not bring it fetches.
+ * its own copy there, and only then cosigns. It fetches the entries that the host does not bring.
  */
 public final class Follower implements Closeable {
   private static final Logger LOG = LoggerFactory.getLogger(Follower.class);
@@ -270,7 +270,7 @@ public final class Follower implements Closeable {
     return transport.post(keys.host(), PeerEndpoints.Call.STATEMENTS, body);
   }
 
-  /** Sees whether the host is there and what the other parties have cosigned. */
+  /** Checks that the host answers, and reads the other parties' cosignatures. */
   private Duration look() {
     evidence.keepAll();
     boolean before = reached;

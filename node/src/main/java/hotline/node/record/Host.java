@@ -66,7 +66,7 @@ public final class Host implements Closeable, Cosigning.Sink, StatementCalls.Ord
    * Not started.
    *
    * @param config who is asked to cosign, and where: the other parties, who may be a witness of the
-   *     terms, and witnesses that are no nodes. Who has no address cannot be asked anything
+   *     terms, and witnesses that are no nodes. A party without an address cannot be asked anything
    */
   public Host(HostSetup parts, NodeConfig config) {
     this.record = parts.record();
@@ -118,7 +118,7 @@ public final class Host implements Closeable, Cosigning.Sink, StatementCalls.Ord
   /**
    * Starts the sequencer and brings the record to where it was.
    *
-   * @throws IOException if what is on disk does not fit together; says what to do
+   * @throws IOException if the files on disk contradict each other; says what to do
    */
   public void start() throws IOException {
     try {

@@ -32,7 +32,7 @@ public final class KeySaver implements Closeable {
     this.loop = threads.loop("save the keys", this::save);
   }
 
-  /** Begins, with what the record has now. */
+  /** Starts with the record's present keys. */
   public void start() {
     loop.start();
   }

@@ -82,7 +82,7 @@ public final class Keyring {
     return Optional.ofNullable(files.get(party)).flatMap(PartyFile::telephone);
   }
 
-  /** The same without a record: the saved keys count, and what is heard from now on. */
+  /** The same without a record: the saved keys count, and key statements that arrive later. */
   public Keyring without(SavedKeys last) {
     return new Keyring(genesis, host, files, record, heard, last);
   }
@@ -205,7 +205,7 @@ public final class Keyring {
         || record.keys().revoked(party, kid).isPresent();
   }
 
-  /** Takes note of what a party's root key says of its keys; its signature has been checked. */
+  /** Applies an enrolment or revocation by a party's root key; its signature has been checked. */
   public void hear(Statement statement) {
     // The record refuses to end these. A thief of the root key would shut its owner out here.
     boolean isRefused =

@@ -142,8 +142,8 @@ public final class LocalRecord implements Closeable {
   }
 
   /**
-   * Decides on {@code entry} and, if it is admitted, makes it the next entry of both logs. What the
-   * logs have already, from before a crash, is compared instead of written.
+   * Decides on {@code entry} and, if it is admitted, makes it the next entry of both logs. An entry
+   * that the logs have from before a crash is compared instead of written.
    *
    * @param known what the caller found these bytes to be
    * @throws UncheckedIOException if the disk fails; from then on always, until {@link #takeBack}

@@ -99,8 +99,8 @@ final class PromiseStore implements Closeable {
   }
 
   /**
-   * Holds the host to what it promised below this checkpoint, which this node has verified and
-   * whose entries are {@code entries}.
+   * Holds the host to its promises below this checkpoint, which this node has verified and whose
+   * entries are {@code entries}.
    */
   synchronized void hold(String host, Checkpoint checkpoint, Note note, LogStore entries)
       throws IOException {

@@ -25,7 +25,7 @@ final class Pruning implements Closeable {
     this.loop = threads.writer("pruning", Duration.ZERO, this::round);
   }
 
-  /** Begins with what an earlier run has left. */
+  /** Begins with the files that an earlier run has left. */
   void start() {
     loop.start();
   }

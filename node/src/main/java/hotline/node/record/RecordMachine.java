@@ -81,7 +81,8 @@ public final class RecordMachine implements OrderedMachine {
     /**
      * It has this place.
      *
-     * @param leaf what stands there; empty for what came again, perhaps with another signature
+     * @param leaf the leaf at that index; empty for a statement that came again, perhaps with
+     *     another signature
      */
     record Placed(long index, Optional<Hash> leaf) implements Placement {}
 

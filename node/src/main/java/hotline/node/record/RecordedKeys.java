@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Who is a party, by which terms, and with which keys: a copy from the state that never changes. It
- * is read without the record's lock, so that a STOP does not wait for an entry or for the disk.
+ * The parties, their terms and their keys: an immutable copy from the state. It is read without the
+ * record's lock, so that a STOP does not wait for an entry or for the disk.
  */
 public final class RecordedKeys {
   private record Speaker(String party, String node, KeyId kid) {}

@@ -16,9 +16,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The cosignatures of the other parties that the host shows to a follower. They count for what the
- * follower has verified itself, and an entry has its receipt when both logs have theirs.
- * Thread-safe.
+ * The cosignatures of the other parties that the host shows to a follower. They count for
+ * checkpoints that the follower has verified itself, and an entry has its receipt when both logs
+ * have theirs. Thread-safe.
  */
 final class SeenCosignatures {
   private final Keyring keys;

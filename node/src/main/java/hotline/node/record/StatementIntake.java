@@ -98,7 +98,7 @@ public final class StatementIntake implements Submitter {
     };
   }
 
-  /** The same, and what stands at the place that it was given, if it was given one now. */
+  /** The same, with the leaf at its place, if it got that place now. */
   public CompletableFuture<RecordMachine.Placement> order(Statement statement) {
     return order(check(statement));
   }
@@ -111,7 +111,7 @@ public final class StatementIntake implements Submitter {
     };
   }
 
-  /** What is known of a statement before the sequencer has it. */
+  /** The result of the checks before the sequencer. */
   private sealed interface Checked {
     record Answered(CompletableFuture<RecordMachine.Placement> answer) implements Checked {}
 
@@ -258,7 +258,7 @@ public final class StatementIntake implements Submitter {
 
   /**
    * The host's signed word for an entry of the record: at one machine, the same bytes whenever it
-   * is asked for. It names the leaf that the record has, never one made of what was handed in: a
+   * is asked for. It names the leaf that the record has, never one made of the submitted bytes: a
    * statement can come again with another signature, and a promise of that would convict the host.
    *
    * @param to the party whose statement it is

@@ -53,7 +53,7 @@ final class PastService implements LineQueries.Moment {
 
   @Override
   public Replay replay() {
-    // What happened within the last second is this instant's own event.
+    // An event within the last second belongs to this instant.
     Instant before = at.truncatedTo(ChronoUnit.SECONDS).minusSeconds(1);
     return new Replay(
         wholeSecond(eventsAround(before).floor(before)),

@@ -29,7 +29,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node answers while its record cannot be used: STOP, DISTRESS, WARNING and line checks, and
+ * The node's service while its record cannot be used: STOP, DISTRESS, WARNING and line checks, and
  * their receipts and answers.
  */
 public final class UrgentOnlyService implements NodeQueries.Calls, LineQueries.Watches {

@@ -23,9 +23,9 @@ import org.slf4j.LoggerFactory;
  * an unfinished one is whole or absent. Thread-safe; concurrent appends share one sync.
  *
  * <p>A failed write or sync loses what was enqueued until then, and says so to all who wait. The
- * next write first cuts the file back to what is known to be on disk: it goes on by itself when
- * there is room again. It is read in one piece, so its owner has to {@link #rewrite} it when it
- * {@link #isOvergrown}.
+ * next write first cuts the file back to its last durable length: it goes on by itself when there
+ * is room again. It is read in one piece, so its owner has to {@link #rewrite} it when it {@link
+ * #isOvergrown}.
  */
 public final class FramedFile implements Closeable {
   private static final Logger LOG = LoggerFactory.getLogger(FramedFile.class);
@@ -84,7 +84,7 @@ public final class FramedFile implements Closeable {
     }
   }
 
-  /** An open file and what was in it. */
+  /** An open file and its contents. */
   public record Opened(FramedFile file, List<byte[]> contents) {}
 
   /**
@@ -147,7 +147,7 @@ public final class FramedFile implements Closeable {
   }
 
   /**
-   * As {@link #enqueue(byte[])}, for what means nothing without {@code after}; empty if that was
+   * As {@link #enqueue(byte[])}, for an entry that depends on {@code after}; empty if that was
    * lost.
    */
   public synchronized Optional<Ticket> enqueue(byte[] bytes, @Nullable Ticket after)
@@ -185,7 +185,7 @@ public final class FramedFile implements Closeable {
   /**
    * The same, for a limited time.
    *
-   * @return false if the disk has been at what another one writes for so long
+   * @return false if another thread's write has taken that long
    */
   public boolean awaitDurable(Ticket ticket, Duration most) throws IOException {
     List<Ticket> mine;

@@ -19,8 +19,8 @@ public final class StoredFiles {
   /**
    * Whether there is such a file or folder.
    *
-   * @throws IOException if this user may not know; {@link Files#exists} says no then, and what
-   *     cannot be read would be made anew or asked back from a backup
+   * @throws IOException if this user may not know; {@link Files#exists} says no then, and an
+   *     unreadable file would be made anew or asked back from a backup
    */
   public static boolean exists(Path path) throws IOException {
     try {
@@ -51,7 +51,7 @@ public final class StoredFiles {
     };
   }
 
-  /** The same for what was done with {@code file}, which not every failure names. */
+  /** The same for an operation on {@code file}, which not every failure names. */
   public static String sentence(Path file, IOException failed) {
     return failed instanceof FileSystemException
         ? sentence(failed)

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Whom a certificate names: the only {@code hotline:PARTY/NODE} among its subject alternative
- * names.
+ * The node that a certificate names: the only {@code hotline:PARTY/NODE} among its subject
+ * alternative names.
  */
 public record NodeName(String party, String node) {
   /** Of a node, which speaks with other parties. */

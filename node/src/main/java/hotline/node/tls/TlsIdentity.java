@@ -329,7 +329,7 @@ public final class TlsIdentity {
     return authority.certificate();
   }
 
-  /** Whose node this is. */
+  /** This node's party. */
   String party() {
     return name.party();
   }

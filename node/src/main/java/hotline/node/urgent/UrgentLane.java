@@ -96,7 +96,7 @@ public final class UrgentLane implements Closeable {
   public record Sent(Statement statement, boolean kept) {}
 
   /**
-   * Whose lane it is.
+   * The node that owns the lane.
    *
    * @param peers all nodes with an address; only parties get messages
    */

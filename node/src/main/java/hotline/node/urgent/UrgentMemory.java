@@ -38,7 +38,7 @@ final class UrgentMemory {
   private final Map<Room, Long> used = new HashMap<>();
 
   /**
-   * Adds a statement. What people of this party said stays until the record has it.
+   * Adds a statement. Statements of this party's people stay until the record has them.
    *
    * @param matters whether an older one is to stay for as long as others can leave
    * @return what leaves the memory

@@ -354,8 +354,8 @@ final class UrgentStore implements Closeable {
   }
 
   /**
-   * Own statements that this party's node does not have, as far as known; oldest first. What is in
-   * the record and was signed before {@code worth} is left to the record.
+   * Own statements that this party's node does not have, as far as known; oldest first. A recorded
+   * statement that was signed before {@code worth} is not sent directly.
    */
   synchronized List<Statement> notReached(String party, Instant worth) {
     return own.values().stream()

@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The stream of changes. An {@code entry} event for every entry of the record after {@code
  * Last-Event-ID}, with the log index as its id; a {@code change} event whenever anything changed
- * (also what is not in the record yet), and at least once a second, so that silence means that the
- * node is gone; an {@code outside} event when other running notices than before lie outside of what
- * the parties agree on, or are inside again. Pages are sent their alarms first, as they are to be
+ * (also before it is recorded), and at least once a second, so that silence means that the node is
+ * gone; an {@code outside} event when other running notices than before lie outside of what the
+ * parties agree on, or are inside again. Pages are sent their alarms first, as they are to be
  * shown, in an {@code alarms} event before each {@code change}.
  *
  * <p>A caller who may accept alarms has room for {@value #ALARMED_MAX} streams; everybody else for

@@ -25,8 +25,8 @@ final class Exchange {
   private Exchange() {}
 
   /**
-   * Answers a request with what {@code work} makes of it, or with the problem that it ends in;
-   * {@code work} returns nothing if it has answered itself.
+   * Answers a request with the result of {@code work}, or with its failure as a problem; {@code
+   * work} returns nothing if it has answered itself.
    */
   static void handle(
       ServerRequest request,
@@ -86,8 +86,8 @@ final class Exchange {
   }
 
   /**
-   * Sends it; of what is asked with HEAD the length alone. The server would send the body as well,
-   * which the caller takes for the beginning of the next answer.
+   * Sends it; for HEAD, only the length. The server would send the body as well, which the caller
+   * takes for the beginning of the next answer.
    */
   private static void send(
       ServerRequest request, ServerResponse response, WebResponse answer, RequestReader intake) {

@@ -126,7 +126,7 @@ public final class LineServer implements AutoCloseable {
         });
   }
 
-  /** Whose connection it is: one person's, one browser's, or this machine's own programs'. */
+  /** The connection's owner: one person, one browser, or this machine's programs. */
   private Optional<Object> owner(WebRequest request) {
     return access.hasToken(request)
         ? Optional.of(access)

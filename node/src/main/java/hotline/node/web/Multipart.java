@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A form with one file, as browsers send it (RFC 7578), from a body that is read whole: at most
- * {@value #PARTS_MAX} parts, one of them a file, the texts short. What is not in that form is
- * refused, so that no two readers see two forms in it.
+ * {@value #PARTS_MAX} parts, one of them a file, the texts short. Any other layout is refused, so
+ * that no two readers see two forms in it.
  *
  * @param fields the texts, by name
  * @param file the bytes of the file; null: none was chosen

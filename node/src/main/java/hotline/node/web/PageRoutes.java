@@ -237,8 +237,8 @@ final class PageRoutes {
   }
 
   /**
-   * What a page of before the last sign-in says as well: its token is out of date, and no STOP is
-   * lost for that. It has come from this very origin, with the session's cookie.
+   * Requests that also count from a page older than the last sign-in: an outdated token must lose
+   * no STOP. It has come from this very origin, with the session's cookie.
    */
   private static boolean isUrgent(WebRequest request) {
     return Rights.isUrgent(request.path());

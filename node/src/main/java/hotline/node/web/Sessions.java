@@ -146,7 +146,7 @@ final class Sessions implements AutoCloseable {
     return open.entrySet().stream().map(each -> each.getValue().kept(each.getKey())).toList();
   }
 
-  /** Writes what is left to write; whatever comes later is not kept. */
+  /** Writes the unsaved sessions; later changes are not kept. */
   @Override
   public void close() {
     synchronized (file) {

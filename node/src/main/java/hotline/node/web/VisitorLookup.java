@@ -34,7 +34,7 @@ final class VisitorLookup {
   }
 
   /**
-   * Who asks; empty if the account is gone, was disabled, or has another password since: the page
+   * The caller; empty if the account is gone, was disabled, or has another password since: the page
    * is over as well. A link replaces no sign-in for longer than a day, and is all there is where
    * nobody signs in.
    */

@@ -4,8 +4,8 @@ package hotline.record.cbor;
  * A text, as its author typed it.
  *
  * <p>It is not normalised: two texts that look alike may differ, and both keep their bytes, since a
- * signature stands over them. What a field may hold is for {@link Field#text}; how to show it
- * without harm (bidi controls, look-alikes) is for the page.
+ * signature stands over them. {@link Field#text} limits a field's characters; the page shows them
+ * without harm (bidi controls, look-alikes).
  *
  * @param value any Unicode text without half a surrogate pair
  */

@@ -11,7 +11,7 @@ public sealed interface Decoded<T> {
   /**
    * The input was malformed.
    *
-   * @param sentence where and what, for the sender's engineer
+   * @param sentence the place and the fault, for the sender's engineer
    */
   record Fault<T>(String sentence) implements Decoded<T> {}
 

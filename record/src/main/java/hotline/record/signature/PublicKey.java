@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A public key that has been enrolled: canonical, on its curve and, for Ed25519, torsion-free.
  *
- * <p>There is no instance that was not enrolled; that is what makes the verdict of every good
- * engine the same. Thread-safe.
+ * <p>There is no instance that was not enrolled; this makes the verdict of every good engine the
+ * same. Thread-safe.
  */
 public final class PublicKey {
   private final Algorithm algorithm;

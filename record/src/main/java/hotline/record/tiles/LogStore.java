@@ -21,9 +21,9 @@ import java.util.Optional;
  * A party's own log on disk: one writer, any number of readers.
  *
  * <p>An entry goes three steps. {@link #append}: in memory, seen by every reader at once. {@link
- * #sync}: durable, in tiles and bundles. {@link #publish}: covered by a signed checkpoint, which is
- * what others are shown and all that is kept over a restart. Durable entries beyond the checkpoint
- * are let go at the next start; the caller's write-ahead log feeds them again.
+ * #sync}: durable, in tiles and bundles. {@link #publish}: covered by a signed checkpoint, which
+ * others see, and which alone is kept over a restart. Durable entries beyond the checkpoint are let
+ * go at the next start; the caller's write-ahead log feeds them again.
  *
  * <p>{@code append}, {@code sync} and {@code publish} may be called from different threads;
  * appending goes on while a sync waits for the disk. A failed {@code sync} or {@code publish}

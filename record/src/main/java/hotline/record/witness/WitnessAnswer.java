@@ -39,7 +39,7 @@ public sealed interface WitnessAnswer {
    * Refused for good: asking the same again is of no use.
    *
    * @param status the HTTP status
-   * @param sentence the beginning of what the witness said, for people; control characters removed
+   * @param sentence the beginning of the witness's reply, for people; control characters removed
    */
   record Refused(int status, String sentence) implements WitnessAnswer {}
 

@@ -46,7 +46,7 @@ public final class Checks {
   private final Map<String, Looked> looked = new HashMap<>();
   private final Map<String, Long> dueNs = new HashMap<>();
 
-  /** Who does wrong; nobody until it is known. */
+  /** The lying party; empty until it is known. */
   private Optional<Liar> liar = Optional.empty();
 
   private record Looked(int run, long changes) {}
@@ -113,7 +113,7 @@ public final class Checks {
     stolen.early(id);
   }
 
-  /** An honest node said yes to what its party never signed. */
+  /** An honest node accepted a statement that its party never signed. */
   private void tookForged(Machine to, Call call, byte[] body, PeerReply answer) {
     boolean taken =
         (call == Call.URGENT && answer.status() == 204)
@@ -152,7 +152,7 @@ public final class Checks {
   private void state(Machine machine, Views.Line line) {
     histories.look(machine, line.record());
     // Of n parties with one liar a receipt has the words of ⌊(n+1)/2⌋+1, the host among them.
-    // What the liar says is not counted here.
+    // The liar's signatures are not counted here.
     int needed = (world.parties().size() + 1) / 2 - (liar.isPresent() ? 1 : 0);
     long confirmedSize = line.record().confirmedSize();
     if (machine.party().equals(world.host())
@@ -175,7 +175,7 @@ public final class Checks {
     }
   }
 
-  /** What was answered once is shown once. */
+  /** Each answer is shown once. */
   private void answers(Machine machine) {
     for (Views.Message message : machine.api().messages(30)) {
       List<Views.PartyAnswer> answers = message.answers();

@@ -58,7 +58,7 @@ final class Convictions {
       try (Stream<Path> folders = Files.list(evidence)) {
         for (Path each : folders.sorted().toList()) {
           String name = String.valueOf(each.getFileName());
-          // What begins with a dot is a draft, and shown to nobody.
+          // A name that begins with a dot is a draft, and is shown to nobody.
           if (!name.startsWith(".")) {
             all.add(new Found(name, fault(name, each)));
           }
@@ -134,7 +134,7 @@ final class Convictions {
         && !promise.leaf().equals(entry.get().leaf());
   }
 
-  /** Whose they are, the check of who lies says. */
+  /** The check of the liar decides who signed them. */
   private static boolean doubleUsed(Path folder) throws IOException {
     return Statements.parse(Files.readAllBytes(folder.resolve("first"))) instanceof Statement first
         && Statements.parse(Files.readAllBytes(folder.resolve("second")))

@@ -29,12 +29,15 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** What anybody was told is safe: by a node to its officer, or to another node. */
+/**
+ * Checks that each statement survives that a node has acknowledged, to its officer or to another
+ * node.
+ */
 final class DurabilityCheck {
   private final Consumer<String> violated;
   private final Histories histories;
 
-  /** What officers were told is kept; by statement, with the party. */
+  /** The statements that were acknowledged to officers, each with its party. */
   private final Map<StatementId, String> said = new TreeMap<>(DurabilityCheck::byBytes);
 
   /** The host's promises, by place. */

@@ -21,7 +21,7 @@ final class ReachabilityCheck {
     this.world = world;
   }
 
-  /** What {@code from} shows now. */
+  /** Checks the warnings that {@code from} shows now. */
   void look(Machine from, List<Views.Trouble> troubles, Predicate<Machine> liar) {
     long nowNs = world.agenda().nowNs();
     for (Machine to : world.machines()) {

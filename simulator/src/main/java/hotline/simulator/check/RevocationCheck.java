@@ -19,21 +19,23 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a revoked key signs counts for nothing: at each node that has heard of the revocation, in
- * the urgent lane; by the record, from the revocation's entry on. What it signed before that entry
- * stays as good as it was, a thief's words too.
+ * A revoked key's statements count for nothing: at each node that has heard of the revocation, in
+ * the urgent lane; by the record, from the revocation's entry on. Its statements before that entry
+ * stay valid, a thief's too.
  */
 final class RevocationCheck {
   private final Consumer<String> violated;
   private final Histories histories;
   private @Nullable PublicKey key;
 
-  /** What machines took before they had heard; they may say again that they have it. */
+  /**
+   * Statements that machines accepted before the revocation arrived; they may confirm those again.
+   */
   private final Map<String, Set<StatementId>> taken = new HashMap<>();
 
   private final Set<StatementId> before = new HashSet<>();
 
-  /** What a thief said while the key still counted. */
+  /** A thief's statements from while the key still counted. */
   private final Set<StatementId> early = new HashSet<>();
 
   RevocationCheck(Consumer<String> violated, Histories histories) {
@@ -46,7 +48,7 @@ final class RevocationCheck {
     early.add(id);
   }
 
-  /** What this key has signed so far is its party's, as far as anybody can tell. */
+  /** This key's statements so far are its party's, as far as anybody can tell. */
   void take(PublicKey stolen) {
     key = stolen;
     for (int index = 0; index < histories.size(); index++) {

@@ -21,7 +21,7 @@ final class UrgentDeliveryCheck {
   /** The longest wait between two tries, 2 s, and the time that simulated calls and disks take. */
   private static final Duration BOUND = Duration.ofSeconds(4);
 
-  /** What comes this soon after it was said is not late for anybody. */
+  /** A message that arrives this soon is late for no party. */
   private static final Duration FRESH = Duration.ofMinutes(5);
 
   private final World world;
@@ -54,7 +54,7 @@ final class UrgentDeliveryCheck {
     for (Iterator<Pending> all = pending.iterator(); all.hasNext(); ) {
       Pending each = all.next();
       if (liar.test(each.to()) || (!each.from().isUp() && !each.kept())) {
-        // What is not kept is gone if the node stops, and the officer was told so.
+        // A message that is not kept is gone if the node stops, and the officer was told so.
         all.remove();
         continue;
       }

@@ -1,5 +1,5 @@
 /**
- * What must hold in every simulated world. Checkers see what a party or a network could see: a
+ * The invariants of every simulated world. Checkers see what a party or a network could see: a
  * node's answers to its officer and to its peers, and the bytes of its copy. They share no rule
  * with the node, so that a rule that is wrong there is not wrong here too.
  *
@@ -10,11 +10,11 @@
  *   <li>No statement stands twice; chains have no gap, and their times do not go back.
  *   <li>Every copy is a prefix of the longest, byte by byte. Confirmed entries never shrink while a
  *       node runs, and the host shows none as confirmed that too few have cosigned.
- *   <li>An urgent message arrives within 4 s of an open way between two running nodes. Who cannot
- *       be reached is told within 20 s, and no longer than 4 s after the way is open.
+ *   <li>An urgent message arrives within 4 s of an open way between two running nodes. An
+ *       unreachable party is reported within 20 s, and no longer than 4 s after the way is open.
  *   <li>Everything that an honest node accepts is signed by its party, for this line. From its
- *       revocation on a key says nothing, and what it said before stays. An officer's key likewise,
- *       but never keeps an urgent statement out.
+ *       revocation on a key signs nothing valid, and its earlier statements stay. An officer's key
+ *       likewise, but never keeps an urgent statement out.
  *   <li>No trouble and no evidence accuses an honest party. Each folder of evidence convinces a
  *       stranger ({@code Convictions}). A node that was shown another history, or other outcomes
  *       than its own, twice has evidence; nobody cosigns a forged checkpoint.

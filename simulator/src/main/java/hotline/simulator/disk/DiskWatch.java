@@ -1,8 +1,8 @@
 package hotline.simulator.disk;
 
-/** Told of what a disk does to its users. */
+/** Listens to a disk's faults. */
 public interface DiskWatch {
-  /** What can go wrong. */
+  /** The kinds of fault. */
   enum What {
     /** Something that was not forced is gone after a cut, or after a force that failed. */
     DROPPED,

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** What a name stands for: as programs see it, and as it would be found after a cut. */
+/** A file or folder, as programs see it, and as it would be found after a cut. */
 abstract sealed class Inode {
   private Set<PosixFilePermission> permissions;
 
@@ -39,7 +39,7 @@ abstract sealed class Inode {
     private byte[] bytes = {};
     private int size;
 
-    /** The bytes that survive, and what was done to them since. */
+    /** The bytes that survive, and the later writes. */
     private byte[] durable = {};
 
     private final List<Change> changes = new ArrayList<>();

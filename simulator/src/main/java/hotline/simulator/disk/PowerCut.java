@@ -1,7 +1,7 @@
 package hotline.simulator.disk;
 
 /**
- * The machine stands still in the middle of what it did. Not an exception: nothing in a node may
+ * The machine stands still in the middle of an operation. Not an exception: nothing in a node may
  * handle it, as nothing handles a real one.
  */
 public final class PowerCut extends Error {

@@ -1,6 +1,6 @@
 package hotline.simulator.disk;
 
-/** Draws of what is left to luck; the same from the same seed. */
+/** Random draws of a disk; one seed gives the same draws. */
 @FunctionalInterface
 public interface SeededDraws {
   /** One of 0 to {@code bound - 1}. */

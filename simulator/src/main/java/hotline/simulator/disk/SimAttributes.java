@@ -9,7 +9,7 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.UserPrincipal;
 import java.util.Set;
 
-/** What is said of a file beside its bytes; there are no users and no times. */
+/** A file's attributes; there are no users and no times. */
 record SimAttributes(Inode node) implements PosixFileAttributes {
   private static final FileTime NEVER = FileTime.fromMillis(0);
 

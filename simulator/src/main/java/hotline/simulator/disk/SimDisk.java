@@ -17,8 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The disk of one machine. After {@link #cut} it holds what was forced, and of the rest whatever
- * luck leaves: single writes to a file, part of one, single changes of names. For one thread.
+ * The disk of one machine. After {@link #cut} it holds all forced data, and a random part of the
+ * rest: single writes to a file, part of one, single changes of names. For one thread.
  *
  * <p>Libraries that keep files in memory do not tell forced bytes from others.
  */
@@ -60,8 +60,8 @@ public final class SimDisk {
   /**
    * An empty disk.
    *
-   * @param luck decides what survives what it need not
-   * @param watch told of what goes wrong
+   * @param luck decides which unforced changes survive
+   * @param watch is told of each fault
    */
   public SimDisk(String machine, SeededDraws luck, DiskWatch watch) {
     this.machine = machine;
@@ -117,12 +117,12 @@ public final class SimDisk {
     }
   }
 
-  /** The power goes: everyone who uses the disk is stopped, and what was not forced is in doubt. */
+  /** The power goes: everyone who uses the disk is stopped, and unforced changes are in doubt. */
   public void stop() {
     system.vanish();
   }
 
-  /** What is found when the power is back. */
+  /** Restores the power, with the data that survived. */
   public void cut() {
     system.vanish();
     unforced.forEach(change -> {
@@ -238,7 +238,7 @@ public final class SimDisk {
   void write(SimPath path, Plain file, int at, byte[] bytes) throws IOException {
     change();
     if (full && at + bytes.length > file.size()) {
-      // What there is room for goes in: a file system fills its last block.
+      // The bytes that fit are written: a file system fills its last block.
       file.write(at, Arrays.copyOf(bytes, luck.of(bytes.length + 1)));
       needsRoom(path);
     }

@@ -58,7 +58,7 @@ final class FloodGreed {
     });
   }
 
-  /** What the others have on the line for it to speak of. */
+  /** Makes the others' statements that the flood refers to. */
   private void begin() {
     long nowUs = line.nowUs();
     FoldNode node = line.otherNode();

@@ -38,7 +38,7 @@ import java.util.TreeMap;
 
 /**
  * A line that is its fold alone: statements are signed, ordered and judged, and no record is kept.
- * Signatures and what a basis and a reference name are vouched for.
+ * Signatures and the targets of a basis and a reference are assumed valid.
  */
 final class FoldLine {
   static final long SECOND_US = 1_000_000;
@@ -46,7 +46,7 @@ final class FoldLine {
   static final long HOUR_US = 60 * MINUTE_US;
   static final long DAY_US = 24 * HOUR_US;
 
-  /** What parties declare. */
+  /** The category of all notices. */
   static final String CATEGORY = "transit";
 
   /** A watch of each party. */
@@ -58,10 +58,10 @@ final class FoldLine {
   /** 2027-01-15 08:00 UTC. */
   private static final long BEGIN_US = 1_800_000_000_000_000L;
 
-  /** What the host lets pass: 25 statements a second. */
+  /** The host's rate limit: 25 statements a second. */
   private static final long STATEMENT_US = SECOND_US / 25;
 
-  /** What judging an entry may allocate, and for each byte of it. */
+  /** The bytes that judging an entry may allocate: fixed, and for each of its bytes. */
   private static final long WORK_BYTES = 200_000;
 
   private static final long WORK_BYTES_PER_BYTE = 200;
@@ -77,7 +77,7 @@ final class FoldLine {
   private Frontier outcomes = Frontier.EMPTY;
   private long nowUs = BEGIN_US;
 
-  /** Is told what was ordered, whose key has signed it, and what became of it. */
+  /** Receives each ordered statement, its signer and its outcome. */
   @FunctionalInterface
   interface Recorder {
     /** Keeps nothing. */
@@ -187,7 +187,7 @@ final class FoldLine {
     return outcomes.root();
   }
 
-  /** What an honest node decides about a statement now. */
+  /** An honest node's header fields for a statement now. */
   FoldNode.Choices now(Body body) {
     return new FoldNode.Choices(
         nowUs,

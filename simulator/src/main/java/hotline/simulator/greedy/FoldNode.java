@@ -40,7 +40,7 @@ final class FoldNode {
     this.urgent = routine;
   }
 
-  /** Who has a stolen key begins chains of its own. */
+  /** The thief of a key begins chains of its own. */
   private Incarnation incarnation(long start) {
     return new Incarnation(key.id().bits(), start);
   }
@@ -54,7 +54,7 @@ final class FoldNode {
   }
 
   /**
-   * What a node decides about a statement besides its content.
+   * The header fields that a node chooses for a statement.
    *
    * @param basis how many entries of the record the signer had verified
    * @param terms the hash of the terms that the signer goes by

@@ -4,7 +4,10 @@ import java.util.EnumSet;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** What a greedy party does. Each harms another party under rules 1, and none under newer ones. */
+/**
+ * One strategy of a greedy party. Each harms another party under rules 1, and none under newer
+ * ones.
+ */
 enum Greed {
   KEY_WORDS(KeyGreed::words, "keys come and go until none can be revoked"),
   STARTS(KeyGreed::starts, "a node starts until it is no longer recorded"),

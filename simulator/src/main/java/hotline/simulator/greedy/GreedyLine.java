@@ -15,7 +15,7 @@ import hotline.simulator.world.Seed;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A line with one greedy party, and what was found on it that must never be. */
+/** A line with one greedy party, and the violations found on it. */
 final class GreedyLine {
   private final FoldLine line;
   private final Seed.Draws draws;
@@ -73,7 +73,7 @@ final class GreedyLine {
     return NoticeSizes.first(draws, NoticeSizes.small(nowUs()));
   }
 
-  /** What the greedy party says between the signature of another's notice and its place. */
+  /** The greedy party's statements between the signature of another's notice and its place. */
   void whileOthersPlan(Runnable said) {
     haste = said;
   }
@@ -122,7 +122,7 @@ final class GreedyLine {
     return new StatementId(outcome.id());
   }
 
-  /** What a party said has to count, for the party is always able to do this. */
+  /** Checks that a statement counted, because its party must always be able to do this. */
   void check(String party, Outcome outcome, String able) {
     if (outcome.verdict() != Verdict.ACCEPTED) {
       violated("%s cannot %s: %s: %s".formatted(party, able, outcome.code(), outcome.sentence()));
@@ -133,7 +133,7 @@ final class GreedyLine {
     violations.add(what);
   }
 
-  /** What must never be and was, in order. */
+  /** The violations, in order. */
   List<String> violations() {
     return List.copyOf(violations);
   }

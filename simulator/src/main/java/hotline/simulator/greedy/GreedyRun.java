@@ -22,7 +22,7 @@ public final class GreedyRun {
   private GreedyRun() {}
 
   /**
-   * What became of it.
+   * The result of the run.
    *
    * @param statements how many were ordered
    * @param violations what must never be and was, in order

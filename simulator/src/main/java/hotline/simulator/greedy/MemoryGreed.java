@@ -11,9 +11,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** What every node has to keep in memory, as much of it as the rules allow. */
+/** Fills every node's memory as far as the rules allow. */
 final class MemoryGreed {
-  /** What one party's notices, or its texts, may fill, so that ten parties fit into 1 GiB. */
+  /**
+   * The memory that one party's notices, or its texts, may fill, so that ten parties fit into 1
+   * GiB.
+   */
   private static final long BYTES_MAX = 52L << 20;
 
   private static final int NOTICES = 8_500;

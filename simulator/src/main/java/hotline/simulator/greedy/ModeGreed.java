@@ -24,7 +24,7 @@ final class ModeGreed {
     line.must(node, accepted, "accept a STOP after an exercise");
   }
 
-  /** What is said in an exercise disputes a live notice. */
+  /** A statement of an exercise disputes a live notice. */
   static void drilledDispute(GreedyLine line) {
     NoticeBody.Declare notice = line.smallNotice();
     line.must(line.otherNode(), notice, "declare a notice");
@@ -33,7 +33,7 @@ final class ModeGreed {
     counts(line, drill(line, line.greedy(), dispute), "disputes a live notice");
   }
 
-  /** What is said in an exercise answers a live line check. */
+  /** A statement of an exercise answers a live line check. */
   static void drilledCheck(GreedyLine line) {
     StatementId check =
         line.must(line.otherNode(), MessageBody.Message.bare(Kind.LINE_CHECK), "check the line");

@@ -15,7 +15,7 @@ import hotline.record.statement.Mode;
 import hotline.record.statement.Statement;
 import java.util.Optional;
 
-/** What every party can always do, whatever another one said before. */
+/** Checks the actions that every party can always take, after any statements of another. */
 final class OthersChecks {
   /** Times that an honest party declares a notice at most until it counts. */
   static final int TRIES_MAX = 2;

@@ -19,7 +19,7 @@ import hotline.record.statement.Statements;
 import hotline.record.witness.AddCheckpointRequest;
 import java.util.List;
 
-/** What a party can sign with its own keys, and no honest node ever does. */
+/** Statements that a party can sign with its own keys, and that no honest node signs. */
 public final class Forgeries {
   private Forgeries() {}
 

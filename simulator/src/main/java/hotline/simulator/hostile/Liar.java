@@ -21,8 +21,8 @@ import java.util.Set;
 
 /**
  * A party that does wrong, or too much. Its node is a real one, so that it can do everything that
- * an honest party does; what goes in and out is bent on the way, and its keys sign what its node
- * never would.
+ * an honest party does; its calls are altered on the way, and its keys sign statements that its
+ * node never would.
  */
 public abstract sealed class Liar permits GreedyParty, LyingHost, LyingParty {
   final World world;
@@ -65,7 +65,7 @@ public abstract sealed class Liar permits GreedyParty, LyingHost, LyingParty {
         : Optional.empty();
   }
 
-  /** Who lies. */
+  /** The lying party. */
   public String party() {
     return machine.party();
   }
@@ -73,7 +73,7 @@ public abstract sealed class Liar permits GreedyParty, LyingHost, LyingParty {
   /** Begins to. */
   public abstract void begin();
 
-  /** Who has been shown so much of a lie that it must have evidence of it. */
+  /** The parties that have seen enough of a lie to have evidence. */
   public Set<String> mustHaveSeen() {
     return Set.of();
   }

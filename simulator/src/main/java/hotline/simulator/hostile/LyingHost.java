@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * nothing gives.
  */
 final class LyingHost extends Liar {
-  /** Once may fall into the moment between what a follower has cosigned and what it shows. */
+  /** A single lie may fall into the moment between a follower's cosigning and its showing. */
   private static final int TOLD_TWICE = 2;
 
   private static final int CONFLICT = 409;
@@ -48,9 +48,7 @@ final class LyingHost extends Liar {
   private static final int HISTORIES = 0;
   private static final int OUTCOMES = 1;
 
-  /**
-   * What it lies about: where it told everything, the first lie that is seen would hide the rest.
-   */
+  /** Its one kind of lie: with all kinds, the first that is seen would hide the rest. */
   private final int sort;
 
   private final NoteSigner log;
@@ -61,7 +59,9 @@ final class LyingHost extends Liar {
 
   private long number;
 
-  /** Who was shown another history or other outcomes than its own, and how often. */
+  /**
+   * The parties that were shown another history or other outcomes than their own, and how often.
+   */
   private final Map<String, Integer> shownAnother = new HashMap<>();
 
   /** The files that are shown in the place of the record, while a lie is told. */
@@ -97,7 +97,7 @@ final class LyingHost extends Liar {
     return sort != HISTORIES && sort != OUTCOMES;
   }
 
-  /** What comes in. */
+  /** Alters incoming calls. */
   private final class Bent implements PeerEndpoints {
     private final PeerEndpoints node;
 
@@ -157,7 +157,7 @@ final class LyingHost extends Liar {
         PeerReply.cose(200, Document.sign(keys.log(), header, promise.content()).bytes()));
   }
 
-  /** What goes out. */
+  /** Alters outgoing calls. */
   private final class Out implements PeerTransport {
     private final PeerTransport way;
 
@@ -233,7 +233,7 @@ final class LyingHost extends Liar {
       }
     }
 
-    /** What follows the last entry that the party has was never said by anybody. */
+    /** Appends an entry that no party has signed to the party's copy. */
     private PeerReply invalidEntry(String to, AddCheckpointRequest request) throws IOException {
       long size = machine.api().line().record().size();
       if (request.oldSize() > size) {

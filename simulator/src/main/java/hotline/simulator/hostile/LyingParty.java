@@ -122,7 +122,7 @@ final class LyingParty extends Liar {
     send(world.host(), Call.STATEMENTS, other.bytes());
   }
 
-  /** What anybody said before, once more. */
+  /** Repeats an earlier statement of any party. */
   private void repeat() {
     long size = machine.api().line().record().size();
     Optional<byte[]> old =
@@ -143,7 +143,7 @@ final class LyingParty extends Liar {
         signer);
   }
 
-  /** What comes in. */
+  /** Alters incoming calls. */
   private final class Bent implements PeerEndpoints {
     private final PeerEndpoints node;
 

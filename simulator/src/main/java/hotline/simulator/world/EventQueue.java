@@ -9,8 +9,8 @@ import java.util.HexFormat;
 import java.util.PriorityQueue;
 
 /**
- * What is to happen, and when. One event after the other; time stands still within one, except
- * where it is passed. Events of one instant come in an order of the seed's.
+ * The future events, by time. One event after the other; time stands still within one, except where
+ * it is passed. Events of one instant come in an order of the seed's.
  */
 public final class EventQueue {
   private final Seed seed;

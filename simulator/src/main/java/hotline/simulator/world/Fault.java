@@ -1,6 +1,6 @@
 package hotline.simulator.world;
 
-/** What goes wrong in a simulated world; a run in which one of them never happens shows little. */
+/** The faults of a simulated world; a run in which one of them never happens shows little. */
 public enum Fault {
   CALL_LOST("call lost"),
   ANSWER_LOST("answer lost"),

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * What goes wrong with machines and ways between them, at times of the seed's choosing. Each seed
- * leaves some kinds of fault out, so that the others are seen alone as well.
+ * Plans faults of machines and their links, at times that the seed chooses. Each seed leaves some
+ * kinds of fault out, so that the others are seen alone as well.
  */
 public final class FaultSchedule {
   private static final Duration BOOT_MAX = Duration.ofSeconds(20);
@@ -165,7 +165,7 @@ public final class FaultSchedule {
     world.agenda().in(soon(Duration.ofSeconds(40)), "wind", this::wind);
   }
 
-  /** Nothing goes wrong any more, and what is broken is repaired. */
+  /** Ends all faults, and repairs the broken parts. */
   public void end() {
     over = true;
     world.network().weather(0, 0, 0, 0);

@@ -54,7 +54,7 @@ public final class Machine implements AutoCloseable {
   private Optional<Errand> errand = Optional.empty();
   private NodeConfigFile settings = NodeConfigFile.EMPTY;
 
-  /** What a person does at a machine whose node does not run. */
+  /** A person's action at a machine whose node does not run. */
   @FunctionalInterface
   public interface Errand {
     /** Does it; if the disk does not take it, it is done again before the next start. */
@@ -105,7 +105,7 @@ public final class Machine implements AutoCloseable {
     }
   }
 
-  /** Whose it is. */
+  /** The machine's party. */
   public String party() {
     return party;
   }
@@ -178,7 +178,7 @@ public final class Machine implements AutoCloseable {
     return node().api();
   }
 
-  /** What its node answers others with; only while it is up. */
+  /** Its node's endpoints for other nodes; only while it is up. */
   public PeerEndpoints peers() {
     return node().peers();
   }

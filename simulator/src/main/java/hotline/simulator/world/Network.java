@@ -38,10 +38,10 @@ public final class Network {
 
   private final List<Observer> observers = new ArrayList<>();
 
-  /** What stands before a machine's endpoints: itself, or a liar. */
+  /** The filter before each machine's endpoints: none, or a liar. */
   private final Map<String, Function<PeerEndpoints, PeerEndpoints>> masks = new HashMap<>();
 
-  /** What stands before what a machine sends. */
+  /** The filter of each machine's outgoing calls. */
   private final Map<String, UnaryOperator<PeerTransport>> turns = new HashMap<>();
 
   /** When a link last began to be clean. */

@@ -3,7 +3,7 @@ package hotline.simulator.world;
 import java.time.Instant;
 import java.time.InstantSource;
 
-/** What a machine takes for the time: it goes too fast or too slow, and can be set. */
+/** A machine's clock: it goes too fast or too slow, and can be set. */
 public final class SimClock implements InstantSource {
   /** When every simulation begins. */
   public static final Instant BEGINNING = Instant.parse("2026-03-01T00:00:00Z");
@@ -19,7 +19,7 @@ public final class SimClock implements InstantSource {
     this.aheadNs = aheadNs;
   }
 
-  /** Somebody sets it: that much ahead of what it says, or behind. */
+  /** Moves the clock forward by that much, or back. */
   public void jump(long byNs) {
     aheadNs += byNs;
   }

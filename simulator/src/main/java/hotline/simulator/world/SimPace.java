@@ -32,7 +32,7 @@ final class SimPace implements Threads {
     return agenda.nowNs();
   }
 
-  /** Who waits in the one thread waits for nobody. */
+  /** With only one thread, a wait can bring nothing. */
   @Override
   public Duration patience(Duration most) {
     return Duration.ZERO;

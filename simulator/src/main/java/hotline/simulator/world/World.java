@@ -47,7 +47,7 @@ public final class World implements AutoCloseable {
     return agenda;
   }
 
-  /** What went wrong so far. */
+  /** The faults so far. */
   public FaultTally tally() {
     return tally;
   }
@@ -57,12 +57,12 @@ public final class World implements AutoCloseable {
     return network;
   }
 
-  /** Who takes part. */
+  /** The names of the parties. */
   public List<String> parties() {
     return parties;
   }
 
-  /** Who hosts. */
+  /** The hosting party. */
   public String host() {
     return NAMES.getFirst();
   }
@@ -103,7 +103,7 @@ public final class World implements AutoCloseable {
     violated(at.length == 0 ? what : what + " at " + at[0]);
   }
 
-  /** What must never happen and did, in order. */
+  /** The violations, in order. */
   public List<String> violations() {
     return List.copyOf(violations);
   }

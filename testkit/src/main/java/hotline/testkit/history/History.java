@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What clients saw of a line, in any order; kept as JSON lines, one {@link Op} each. */
+/** The clients' operations on a line, in any order; kept as JSON lines, one {@link Op} each. */
 public record History(List<Op> ops) {
   private static final JsonMapper JSON = JsonMapper.shared();
 

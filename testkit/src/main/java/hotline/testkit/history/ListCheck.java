@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 /**
  * The record as a sequential object: a list that is appended to. It shows its own order, so that no
  * order has to be searched: an append to place i comes i-th, and a read of size n between places n
- * - 1 and n. Whatever returned before something else was called must not come after it.
+ * - 1 and n. An operation that returned before another was called must not come after it.
  */
 final class ListCheck {
   private final List<Op> says;
@@ -32,7 +32,7 @@ final class ListCheck {
 
   private final List<Op> entries;
 
-  /** What stands at each place, by its first reader. */
+  /** The entry at each place, by its first reader. */
   private final Map<Long, Op> placed = new HashMap<>();
 
   private final Map<String, Long> places = new HashMap<>();
@@ -130,7 +130,7 @@ final class ListCheck {
                 pair.later()));
   }
 
-  /** What one start of a node said stands as it was said, also what had to wait there. */
+  /** The statements of one start of a node keep their order, also those that had to wait. */
   private Optional<Wrong> inTheOrderOfItsLane() {
     return byRun(placedSays())
         .flatMap(run ->
@@ -153,7 +153,7 @@ final class ListCheck {
         .stream();
   }
 
-  /** What a read shows was called before the read returned. */
+  /** Each statement that a read shows was sent before the read returned. */
   private Optional<Wrong> nobodyIsAhead() {
     List<Op> calls =
         placedSays().stream().sorted(Comparator.comparingLong(Op::callUs).reversed()).toList();

@@ -25,7 +25,7 @@ final class NoticeCheck {
   private final List<Op> declares;
   private final List<Op> reads;
 
-  /** What stands at each place, by its first reader. */
+  /** The notice at each place, by its first reader. */
   private final Map<Long, Op> placed = new TreeMap<>();
 
   private final Map<String, Op> byId = new HashMap<>();
@@ -119,7 +119,10 @@ final class NoticeCheck {
     return Optional.empty();
   }
 
-  /** What counts was declared, by a client that knows of it or by one that was told nothing. */
+  /**
+   * Each notice that counts was declared, by a client that knows of it or by one that was told
+   * nothing.
+   */
   private Optional<Wrong> nobodyElseSpoke() {
     Set<String> known = new HashSet<>();
     Map<String, Integer> untold = new HashMap<>();

@@ -52,13 +52,13 @@ public record Op(
     this(client, node, run, host, act, key, value, index, null, outcome, callUs, returnUs);
   }
 
-  /** What is asked of a node. */
+  /** The kinds of operation. */
   public enum Act {
     /** Appends a text, found nowhere else in the history, to the record. */
     SAY,
     /** How many entries the record has. */
     SIZE,
-    /** What stands at one place of the record. */
+    /** Reads the entry at one place of the record. */
     ENTRY,
     /** Writes the register: who has the watch at a post. */
     TAKE,
@@ -66,11 +66,11 @@ public record Op(
     HOLDER,
     /** Declares or amends a notice; all of a history meet each other. */
     DECLARE,
-    /** What notice stands at one place: it counts (OK), or is refused as stale (REFUSED). */
+    /** Reads the notice at one place: it counts (OK), or is refused as stale (REFUSED). */
     NOTICE
   }
 
-  /** What the client was told. */
+  /** The answer that the client got. */
   public enum Outcome {
     /** Done, or read. */
     OK,

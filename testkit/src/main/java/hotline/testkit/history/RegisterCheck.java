@@ -33,7 +33,7 @@ final class RegisterCheck {
 
   private record State(BitSet taken, @Nullable String value) {}
 
-  /** What was taken, what the register was before it, and the operation tried after it. */
+  /** The operation taken, the register's value before it, and the operation tried after it. */
   private record Step(int op, @Nullable String before) {}
 
   private RegisterCheck(List<Op> register) {

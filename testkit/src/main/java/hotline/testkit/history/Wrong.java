@@ -8,15 +8,15 @@ package hotline.testkit.history;
  */
 public record Wrong(Rule rule, String sentence) {
 
-  /** What a history must hold. */
+  /** The rules that a history must keep. */
   public enum Rule {
-    /** What was acknowledged, or kept by a node, stands in the record in the end. */
+    /** A statement that was acknowledged, or kept by a node, stands in the record in the end. */
     LOST,
     /** Nothing stands there twice. */
     TWICE,
     /** Nothing stands there that was refused, or that nobody said. */
     INVENTED,
-    /** What was answered before something else was called stands before it. */
+    /** A statement that was answered before another was sent stands before it. */
     ORDER,
     /** The host's record has all that was acknowledged before it was asked. */
     STALE,

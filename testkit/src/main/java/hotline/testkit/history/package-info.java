@@ -1,13 +1,13 @@
 /**
- * Histories of operations on a running line, and what they must not show. What enters is what
- * clients saw: calls, answers and their times; what leaves is the first thing that no correct line
- * can have done. Nothing here asks a node anything.
+ * Histories of operations on a running line, and their checks. The clients' calls, answers and
+ * times enter; the first operation that no correct line can have answered leaves. Nothing here asks
+ * a node anything.
  *
  * <p>The record is a list, the watch at a post is a register, and notices are compared and set. The
- * list shows its own order: an append to place i comes at 2i+1, a read of size n at 2n, and what
- * returned before something else was called must not come after it. Notices are judged in the order
- * of their places. Registers are judged by Wing and Gong's search with Lowe's memory, of 2,000,000
- * steps at most: what it cannot decide fails.
+ * list shows its own order: an append to place i comes at 2i+1, a read of size n at 2n, and an
+ * operation that returned before another was called must not come after it. Notices are judged in
+ * the order of their places. Registers are judged by Wing and Gong's search with Lowe's memory, of
+ * 2,000,000 steps at most: what it cannot decide fails.
  *
  * <p>A history is a file of JSON, one operation a line:
  *

@@ -13,7 +13,7 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What a category's records look like, and what is read of them. */
+/** The layout of a category's records, and the items that are read. */
 sealed interface Category permits Category021, Category062 {
   /** A bit of 1/128 s, in µs: 7,812.5. */
   double TIME_STEP_US = 1e6 / 128;

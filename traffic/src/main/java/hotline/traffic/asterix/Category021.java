@@ -49,7 +49,7 @@ record Category021() implements Category {
   private static final double KNOTS_STEP = 3600.0 / (1 << 14);
   private static final double DEGREES_STEP = 360.0 / (1 << 16);
 
-  /** What a height says that stands for “greater than can be told”. */
+  /** The height code for “greater than can be told”. */
   private static final int GREATER = 0x7fff;
 
   static final Compound WEATHER = Compound.of(fixed(2), fixed(2), fixed(2), fixed(1));

@@ -271,7 +271,7 @@ record Category062() implements Category {
     return parts;
   }
 
-  /** Who it is; what the aircraft itself says of its call sign comes before what the plan says. */
+  /** Reads the identity; the aircraft's own call sign counts before that of the plan. */
   private static void readIdentity(
       byte[] bytes, int[] places, int[] plan, int[] derived, TargetReport.Builder report) {
     if (places[SQUAWK] > 0) {
@@ -295,7 +295,7 @@ record Category062() implements Category {
     }
   }
 
-  /** What the transponder says of its flight comes before what others made of it. */
+  /** The transponder's own flight status counts before a derived one. */
   private static void readGround(
       byte[] bytes, int[] places, int[] derived, TargetReport.Builder report) {
     int status = derived[STATUS] > 0 ? bytes[derived[STATUS]] >> 2 & 7 : STATUS_EITHER;

@@ -4,7 +4,7 @@
  *
  * <p>Strict and total: any byte sequence gives reports and counted rejects. Every item of both
  * categories is measured, so that the next one is found; a record that does not fit its lengths is
- * not used, and neither is what follows it in its block.
+ * not used, and neither is the rest of its block.
  */
 @NullMarked
 package hotline.traffic.asterix;

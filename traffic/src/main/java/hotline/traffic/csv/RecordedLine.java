@@ -16,7 +16,7 @@ public sealed interface RecordedLine {
   /** Longer lines are not looked at. */
   int LENGTH_LIMIT = 512;
 
-  /** What the line says. */
+  /** The report of the line. */
   record Row(TargetReport report) implements RecordedLine {}
 
   /** A line that is not used. */

@@ -8,8 +8,8 @@ import java.util.List;
  * 2, 7 or 14 bytes; 0x1a inside is doubled
  * (https://wiki.jetvision.de/wiki/Mode-S_Beast:Data_Output_Formats).
  *
- * <p>Bytes may come in any pieces. What does not belong to a frame is skipped and counted, so that
- * a broken frame costs at most itself and the next. Not thread-safe; keeps at most one frame.
+ * <p>Bytes may come in any pieces. Bytes outside of a frame are skipped and counted, so that a
+ * broken frame costs at most itself and the next. Not thread-safe; keeps at most one frame.
  */
 public final class BeastStream {
   private static final int ESCAPE = 0x1a;

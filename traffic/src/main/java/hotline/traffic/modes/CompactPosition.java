@@ -20,7 +20,7 @@ public final class CompactPosition {
   private static final long PAIR_US = 10_000_000;
   private static final long KEEP_US = 180_000_000;
 
-  /** Faster than this no aircraft flies: 1,000 m/s, and a kilometre for what is unknown. */
+  /** Faster than this no aircraft flies: 1,000 m/s, and a kilometre for the uncertainty. */
   private static final double DEGREES_PER_US = 1_000 / 111_195.0 / 1e6;
 
   private static final double SLACK_DEGREES = 1_000 / 111_195.0;
@@ -85,7 +85,7 @@ public final class CompactPosition {
     return Math.hypot(found[0] - lastLat, east) <= reach;
   }
 
-  /** What was known is doubtful: only the half that has just come stays. */
+  /** The earlier state is doubtful: only the half that has just come stays. */
   private void forget(boolean keepOdd) {
     lastLat = Double.NaN;
     if (keepOdd) {

@@ -6,7 +6,7 @@ import hotline.traffic.report.TargetReport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one Mode S frame says.
+ * One decoded Mode S frame.
  *
  * @param format downlink format, 0 to 24
  * @param aircraft transponder address: said in the frame (formats 11, 17, 18) or laid over its
@@ -42,7 +42,7 @@ public record ModeS(
     };
   }
 
-  /** What a frame says. */
+  /** The content of a frame. */
   public sealed interface Content
       permits Other, Height, Squawk, Identification, Airborne, Surface, Velocity, TurnReport {}
 
@@ -70,7 +70,7 @@ public record ModeS(
     }
   }
 
-  /** What came of reading a frame: a message, or why not. */
+  /** The result of reading a frame: a message, or the reason for none. */
   public sealed interface Result {}
 
   /** A frame that holds. */
@@ -103,7 +103,7 @@ public record ModeS(
    * A compact position on the ground.
    *
    * @param position to be turned into a place by {@link CompactPosition}
-   * @param knots over ground, the lower end of what the code stands for; NaN if not said
+   * @param knots over ground, the lower end of the code's range; NaN if not said
    * @param trackMillidegrees over ground; null if not said
    */
   public record Surface(

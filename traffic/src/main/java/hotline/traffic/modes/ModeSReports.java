@@ -33,7 +33,7 @@ public final class ModeSReports {
   }
 
   /**
-   * What a message adds; empty where it says nothing that a report has room for.
+   * The report of a message; empty if it has no field of a report.
    *
    * @param timeUs when it was received
    */

@@ -24,7 +24,7 @@ final class Parity {
   }
 
   /**
-   * What is left of a frame's last 24 bits when the parity of the rest is taken off: 0 where
+   * The remainder of a frame's last 24 bits when the parity of the rest is taken off: 0 where
    * nothing is laid over it, else the address or interrogator that is.
    */
   static int overlay(byte[] frame) {

@@ -20,7 +20,7 @@ public record TurnReport(int knots, double trackDegrees) implements ModeS.Conten
   private static final double ROLL_LIMIT = 50;
   private static final double ANGLE_STEP = 90.0 / 512;
 
-  /** What the 56 bits of an answer are; null if they may be something else. */
+  /** Reads the 56 bits of a reply; null if they may be another register. */
   static @Nullable TurnReport find(long bits) {
     boolean complete = on(bits, 0) && on(bits, 11) && on(bits, 23) && on(bits, 34) && on(bits, 45);
     if (!complete || isHeadingReport(bits)) {

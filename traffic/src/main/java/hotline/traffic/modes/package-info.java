@@ -1,5 +1,5 @@
 /**
- * Mode S and the Beast stream: the bytes of a receiver enter; frames with what they say leave.
+ * Mode S and the Beast stream: the bytes of a receiver enter; decoded frames leave.
  *
  * <p>{@link hotline.traffic.modes.BeastStream} cuts a stream into frames, {@link
  * hotline.traffic.modes.ModeS} reads one frame, {@link hotline.traffic.modes.CompactPosition} turns

@@ -28,7 +28,7 @@ public record Capture(List<Datagram> datagrams, Map<Reject, Long> rejects) {
   }
 
   /**
-   * What one datagram carried.
+   * The payload of one datagram.
    *
    * @param timeUs when it was captured, µs since 1970 UTC
    * @param port where it was sent to

@@ -59,7 +59,7 @@ final class Packet {
     return Optional.of(new Datagram(timeUs, packet.two(udp + 2), payload));
   }
 
-  /** Where IP begins, behind any VLAN tags, if the type of what follows is said to be that. */
+  /** Where IP begins, behind any VLAN tags, if the next type is IP. */
   private int afterType(int typeAt, int next) {
     int type = typeAt;
     int at = next;

@@ -2,7 +2,10 @@ package hotline.traffic.report;
 
 import java.util.Optional;
 
-/** What an aircraft can do. A value beyond these limits is garbled, and is treated as not known. */
+/**
+ * The physical limits of an aircraft. A value beyond these limits is garbled, and is treated as not
+ * known.
+ */
 public final class AircraftLimits {
   /** Speed over ground. */
   public static final double FASTEST_MPS = 600;

@@ -5,7 +5,7 @@ import java.util.EnumMap;
 import java.util.Map;
 
 /**
- * A count of what was not used, by reason.
+ * A count of unused records, by reason.
  *
  * <p>Not thread-safe.
  *

@@ -5,10 +5,10 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one message says of one aircraft; null is “not said”.
+ * One message's data about one aircraft; null means not reported.
  *
- * @param timeUs µs since 1970 UTC of what is reported; of the message where that is not said; of
- *     the day or of the receiver's counter where the format has no date; 0 where nothing is said
+ * @param timeUs µs since 1970 UTC of the measurement; of the message where that is not said; of the
+ *     day or of the receiver's counter where the format has no date; 0 where nothing is said
  * @param trackNumber of the tracker that sent it
  * @param aircraft address, six lower-case hex digits; after {@code ~} if it is not an ICAO address
  * @param callsign capital letters and digits, without trailing blanks, not empty

@@ -1,5 +1,5 @@
 /**
- * What a feed says of an aircraft: one shape for every wire format.
+ * A feed's report of an aircraft: one shape for every wire format.
  *
  * <p>Decoded messages of any format enter as {@link hotline.traffic.report.TargetReport}; what a
  * message does not say is absent and never guessed at. Pressure height and geometric height are two

@@ -21,7 +21,7 @@ public final class ConflictSearch {
   /** A millimetre: more than all rounding. */
   private static final double ROUNDING_M = 0.001;
 
-  /** What is found costs room, too. */
+  /** Each found pair costs memory too. */
   private static final int LOOKS_PER_FOUND = 20;
 
   private final Minima minima;
@@ -64,7 +64,7 @@ public final class ConflictSearch {
    */
   public record Found(int first, int second, double fromS, double untilS) {}
 
-  /** What was found, and whether all was looked at. */
+  /** The found pairs, and whether all pairs were checked. */
   public record Result(List<Found> found, boolean isWhole) {
     /** Keeps an unmodifiable copy. */
     public Result {

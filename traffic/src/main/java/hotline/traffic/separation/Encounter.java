@@ -15,7 +15,7 @@ public record Encounter(RelativeState state, Cylinder cylinder, double lookAhead
     CylinderDetection.lookAhead(lookAheadS);
   }
 
-  /** What the closed forms say of it. */
+  /** Its verdict by the closed formulas. */
   public Verdict verdict() {
     return new Verdict(
         CylinderDetection.inside(state, cylinder),

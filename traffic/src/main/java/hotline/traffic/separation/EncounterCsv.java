@@ -31,7 +31,7 @@ public final class EncounterCsv {
 
   private EncounterCsv() {}
 
-  /** What came of reading a table. */
+  /** The result of reading a table. */
   public sealed interface Result {}
 
   /** All of it holds. */

@@ -24,7 +24,7 @@ public record Interval(double fromS, double untilS) {
     return fromS < untilS ? Optional.of(new Interval(fromS, untilS)) : Optional.empty();
   }
 
-  /** What both have in common, if that has a length. */
+  /** The common interval, if it has a length. */
   public Optional<Interval> meet(Interval other) {
     return of(Math.max(fromS, other.fromS), Math.min(untilS, other.untilS));
   }

@@ -16,7 +16,7 @@ public record RelativeState(
   /** No aircraft is farther from another, or faster, than this many metres (a second). */
   private static final double LIMIT = 1e8;
 
-  /** Refuses what is not finite, and what no two aircraft near the earth can be. */
+  /** Refuses values that are not finite, or impossible for two aircraft near the earth. */
   public RelativeState {
     for (double each : new double[] {xM, yM, zM, vxMps, vyMps, vzMps}) {
       if (!(Math.abs(each) <= LIMIT)) {

@@ -3,9 +3,8 @@
  * volume enter; the times at which one is inside the volume of the other leave.
  *
  * <p>This is geometry: metres and seconds as doubles, in a flat frame, straight motion at a
- * constant speed. What a curved earth, a turn or a level-off does to such a prediction is the
- * business of the caller that sets up the frame. Numbers that are not finite are refused at the
- * door.
+ * constant speed. The caller that sets up the frame accounts for a curved earth, turns and
+ * level-offs. Numbers that are not finite are refused at the door.
  */
 @NullMarked
 package hotline.traffic.separation;

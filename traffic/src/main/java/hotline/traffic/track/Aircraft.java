@@ -7,7 +7,7 @@ import hotline.traffic.report.TargetReport;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** What is believed of one aircraft while reports come. */
+/** The estimated state of one aircraft while reports come. */
 final class Aircraft {
   /** Another feed takes the place over when it is that much newer: feeds are never mixed closer. */
   static final long TAKEOVER_US = 4_000_000;

@@ -4,8 +4,8 @@ import hotline.traffic.report.Place;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One aircraft as the feeds together show it. What moves (heights, speed, track, rate) is absent
- * when it was not said for {@link Tracks#HELD_US}.
+ * One aircraft as the feeds together show it. Heights, speed, track and rate are absent when they
+ * were not reported for {@link Tracks#HELD_US}.
  *
  * @param id transponder address; {@code feed/number} where the feed's tracker tells none
  * @param source the feed that the place is of

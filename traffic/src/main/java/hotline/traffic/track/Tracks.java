@@ -34,7 +34,7 @@ public final class Tracks {
   /** More than fly over a continent. */
   public static final int LIMIT = 120_000;
 
-  /** What moves is known for so long after it was said. */
+  /** Heights, speed, track and rate count this long after their report. */
   public static final long HELD_US = 15_000_000;
 
   /** An aircraft not heard of for so long is lost. */

@@ -12,7 +12,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What was lost, from the rows themselves: every pair at every instant, nothing passed over.
+ * The real losses of separation, from the rows themselves: every pair at every instant.
  *
  * <p>The horizontal distance is the straight chord between the points of the W84 ellipsoid below
  * the aircraft; at 5 NM it is shorter than the geodesic by less than 1 mm. Both comparisons are

@@ -4,8 +4,8 @@ import hotline.traffic.report.Place;
 import java.util.List;
 
 /**
- * What one manoeuvre of one aircraft of a situation would lead to, if the others go on as they may.
- * It is for an officer, who then asks the other side or the own unit; never an order to a pilot.
+ * The effect of one aircraft's manoeuvre on a situation, if the others go on as they may. It is for
+ * an officer, who then asks the other side or the own unit; never an order to a pilot.
  *
  * @param aircraft which of the two
  * @param trackDegrees the track that it would then have, 1 to 360
@@ -29,7 +29,7 @@ public record Advice(
     way = List.copyOf(way);
   }
 
-  /** What it does for the situation itself. */
+  /** Its effect on the situation itself. */
   public enum Effect {
     /** However the other goes on, separation is not lost. */
     SOLVES,

@@ -5,7 +5,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was declared of the aircraft that a watch sees.
+ * The declared ways of the aircraft that a watch sees.
  *
  * @param own the ways of this party's own notices, by the track that flies each
  * @param others the ways that other parties have opened, which name no aircraft: a track that keeps

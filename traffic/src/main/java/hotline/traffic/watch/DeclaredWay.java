@@ -12,8 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>It counts for a track as long as the track keeps to it: an aircraft that is late, early or
  * beside its way is taken to stay so; one that is farther off than {@link #OFF_M} or {@link
- * #OFF_FT}, or goes another way, has given up what was declared, and nothing is known of what it
- * means to do.
+ * #OFF_FT}, or goes another way, has given up the declared way, and its intent is unknown.
  */
 public final class DeclaredWay {
   /** So early or late an aircraft may be on its way. */
@@ -27,7 +26,7 @@ public final class DeclaredWay {
   /** The steps of {@link WayPredictor}, seconds. */
   static final int STEP_S = 5;
 
-  /** Steps to the end of what it looks at, the first included. */
+  /** Steps to the end of the look-ahead, the first included. */
   static final int STEPS = 16;
 
   /** The most points that a way has. */
@@ -197,7 +196,7 @@ public final class DeclaredWay {
     return new double[] {
       latDegrees[low] + part * (latDegrees[low + 1] - latDegrees[low]),
       lngDegrees[low] + part * (lngDegrees[low + 1] - lngDegrees[low]),
-      // What it does in height after its end is not declared.
+      // Its height after the end of the way is not declared.
       heightsFt[low] + Math.min(1, part) * (heightsFt[low + 1] - heightsFt[low])
     };
   }

@@ -5,8 +5,8 @@ import hotline.traffic.report.AircraftLimits;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How an aircraft moves by its places and heights alone, for what nobody says of it: some never say
- * a vertical rate, and one that hovers has no track.
+ * How an aircraft moves by its places and heights alone, for values that no feed reports: some
+ * aircraft never report a vertical rate, and one that hovers has no track.
  *
  * <p>Places and heights have steps, so they are compared with those of ten seconds or more ago, and
  * a height that has changed by less than {@link Snapshot#ON_LEVEL_FT} since has not changed. Not
@@ -16,13 +16,13 @@ final class DerivedMotion {
   private static final long LEAST_US = 10_000_000;
   private static final long MOST_US = 40_000_000;
 
-  /** What is compared with. */
+  /** The sight that a new one is compared with. */
   private Tracker.@Nullable Sight before;
 
-  /** What will be compared with when it is {@link #LEAST_US} old. */
+  /** The next sight to compare with, once it is {@link #LEAST_US} old. */
   private Tracker.@Nullable Sight next;
 
-  /** The same with what was not said, where it can be known. */
+  /** The same with the unreported values that can be derived. */
   Tracker.Sight added(Tracker.Sight sight) {
     if (next == null || sight.timeUs() - next.timeUs() >= LEAST_US) {
       before = next;

@@ -23,7 +23,7 @@ public final class Flight {
     this.earlierUs = earlierUs;
   }
 
-  /** What the recording tells it apart by, with {@code -HH} where hours were folded. */
+  /** Its id in the recording, with {@code -HH} where hours were folded. */
   public String name() {
     return name;
   }

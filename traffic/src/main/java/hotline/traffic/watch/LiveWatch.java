@@ -24,7 +24,7 @@ import java.util.function.Predicate;
  * situation a pair over its life.
  *
  * <p>Watched are tracks that fly, with a pressure height; a geometric height never stands for one.
- * How they move is what is said of it, else what their places and heights tell ({@link
+ * Their motion is the reported one, else derived from their places and heights ({@link
  * DerivedMotion}). A track's place is moved on straight to the time of the update, for at most
  * {@link Tracker#CARRY_US}. At most {@link #SITUATIONS_MAX} situations stand at a time, those that
  * begin soonest, and as many that are over are kept for {@link #KEPT_US}. Not thread-safe.
@@ -115,7 +115,7 @@ public final class LiveWatch {
     predictors.clear();
   }
 
-  /** From the next update on this is what was declared. */
+  /** Sets the declarations for the next updates. */
   public void declarations(Declarations now) {
     declarations = now;
   }
@@ -303,7 +303,10 @@ public final class LiveWatch {
     }
   }
 
-  /** What has not stood for a moment is past; what no prediction can bring back is over. */
+  /**
+   * An alert that has not stood for a moment is past; one that no prediction can bring back is
+   * over.
+   */
   private void settle(long nowUs) {
     Iterator<Map.Entry<Pair, Open>> all = open.entrySet().iterator();
     while (all.hasNext()) {
@@ -336,7 +339,7 @@ public final class LiveWatch {
     }
   }
 
-  /** What was raised, latest first. */
+  /** The raised alerts, latest first. */
   public List<Situation> situations() {
     List<Situation> all = new ArrayList<>(over);
     open.forEach((pair, each) -> {
@@ -348,7 +351,7 @@ public final class LiveWatch {
     return all;
   }
 
-  /** What the last update knew of all aircraft, to ask what a situation will come to. */
+  /** All aircraft at the last update, to predict a situation's outcome. */
   public Scene scene() {
     return scene;
   }

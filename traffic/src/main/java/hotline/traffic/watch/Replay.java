@@ -35,7 +35,7 @@ public record Replay(
   }
 
   /**
-   * What is watched for.
+   * The settings of the watch.
    *
    * @param minima how near aircraft may come
    * @param lookAheadS how far ahead is predicted, 10 s to 600 s

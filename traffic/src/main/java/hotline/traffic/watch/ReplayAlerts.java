@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
 /**
- * The alerts of a recording: every instant's pairs judged with what was known then.
+ * The alerts of a recording: every instant's pairs judged with the data known then.
  *
  * <p>One alert for a pair as long as its prediction holds, gaps of up to a minute included. A
  * prediction is confirmed before it is raised: {@link Standing}.

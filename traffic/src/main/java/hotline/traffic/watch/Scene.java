@@ -15,8 +15,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All aircraft as one update of the watch knew them: what a situation will come to, and what could
- * be asked for, each manoeuvre tried against every other aircraft.
+ * All aircraft as one update of the watch knew them: predicts a situation's outcome, and tries each
+ * possible manoeuvre against every other aircraft.
  *
  * <p>A manoeuvre begins {@link Ways#REACTION_S} after the update. The others are taken to go
  * straight on or to turn on for 30 s if they turn, at their rate or levelling off at the next
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * inside the minima where the intervals of {@link Interval} meet, leg by leg: exact for these ways
  * in a plane round the aircraft that manoeuvres, which is off by less than 0.1 % up to 100 km. Each
  * leg has the largest minima of the places and heights at which the two begin and end it. Weather,
- * terrain and what an aircraft can fly are not known here.
+ * terrain and aircraft performance are not known here.
  *
  * <p>Nothing changes after it is made; any thread may ask.
  */
@@ -104,8 +104,9 @@ public final class Scene {
   }
 
   /**
-   * What can be asked of either of two, best first: what solves and meets nobody else before what
-   * only does the one or the other. Empty if one is not predicted from any more.
+   * The manoeuvres of either aircraft, best first: those that solve the loss and meet no other
+   * aircraft come before those that do only one of the two. Empty if one is not predicted from any
+   * more.
    */
   public List<Advice> advice(String first, String second) {
     Snapshot one = find(first);

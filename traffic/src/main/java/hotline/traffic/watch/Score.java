@@ -36,7 +36,7 @@ public record Score(
     int alerts,
     int current,
     int nuisance) {
-  /** What a person needs to act, seconds. */
+  /** The time that a person needs to act, seconds. */
   public static final int LEAD_S = 60;
 
   /** Of both aircraft, seconds. */

@@ -5,7 +5,7 @@ import hotline.traffic.separation.RelativeMotion;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is known of one aircraft at one instant, ready for predicting.
+ * The state of one aircraft at one instant, ready for predicting.
  *
  * @param latDegrees W84
  * @param lngDegrees W84
@@ -32,7 +32,7 @@ record Snapshot(
     Trend trend,
     @Nullable Declared declared) {
   /**
-   * What the earlier reports add.
+   * The trend from earlier reports.
    *
    * @param levelFt the height at which it last flew level; NaN if it has not
    * @param oddness how far aircraft of its direction prefer odd levels here: see {@link LevelUsage}
@@ -72,7 +72,7 @@ record Snapshot(
         null);
   }
 
-  /** The same with what was declared. */
+  /** The same with its declaration. */
   Snapshot declared(@Nullable Declared by) {
     return new Snapshot(
         latDegrees,
@@ -88,7 +88,7 @@ record Snapshot(
         by);
   }
 
-  /** The same with what was declared taken as this party's own word, or as another's. */
+  /** The same with its declaration taken as this party's own word, or as another's. */
   Snapshot declaredBy(boolean own) {
     return declared == null || declared.own() == own ? this : declared(declared.by(own));
   }

@@ -5,8 +5,7 @@ import hotline.traffic.report.AircraftLimits;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is known of one aircraft while its rows come: gaps bridged for a moment, what cannot be true
- * left out.
+ * Follows one aircraft while its rows come: bridges short gaps, and leaves out impossible values.
  *
  * <ul>
  *   <li>A position that the aircraft cannot have flown to ({@link AircraftLimits#FASTEST_MPS}) is
@@ -25,7 +24,7 @@ final class Tracker {
   static final long CARRY_US = 15_000_000;
 
   /**
-   * What is selected lower may be a height above the sea by the local pressure, where transition
+   * A lower selected level may be a height above the sea by the local pressure, where transition
    * altitudes are highest; that is no pressure height.
    */
   static final double CLEARED_LOWEST_FT = 18_000;
@@ -79,7 +78,7 @@ final class Tracker {
   }
 
   /**
-   * What is heard of an aircraft at one instant; NaN is not known.
+   * The reported values of an aircraft at one instant; NaN is not known.
    *
    * @param samePlace whether the place is that before it to the last digit
    * @param heightFt pressure height
@@ -96,7 +95,7 @@ final class Tracker {
       double climbFpm,
       double clearedFt) {}
 
-  /** Takes what is heard; what is known then, or null if that is not enough to predict anything. */
+  /** Takes a report; returns the new state, or null if it is not enough for a prediction. */
   @Nullable Snapshot update(Sight reported) {
     Sight sight = derived.added(reported);
     long timeUs = sight.timeUs();

@@ -63,13 +63,13 @@ final class Tuning {
   /** Log-odds of levelling off at a level, at 1,000 ft/min. */
   static final double LEVEL_ODDS = -0.3;
 
-  /** What climbing adds, and descending takes off. */
+  /** The log-odds that climbing adds, and descending takes off. */
   static final double CLIMB_ODDS = 0.75;
 
-  /** What is added between aircraft of one party. */
+  /** The log-odds that are added between aircraft of one party. */
   static final double PARTY_ODDS = 2;
 
-  /** What another 1,000 ft/min takes off. */
+  /** The log-odds that another 1,000 ft/min takes off. */
   static final double RATE_ODDS = 1.1;
 
   /**
@@ -93,7 +93,7 @@ final class Tuning {
   /** Standard deviation of the horizontal distance now. */
   static final double SPREAD_M = 60;
 
-  /** What a second ahead adds. */
+  /** The spread that each second ahead adds. */
   static final double SPREAD_MPS = 5;
 
   /** Standard deviation of the difference in height. */

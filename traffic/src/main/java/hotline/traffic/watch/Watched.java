@@ -19,7 +19,7 @@ final class Watched {
     tracker = new Tracker(usage);
   }
 
-  /** What is known of it now, its place moved on straight; null if nothing can be predicted. */
+  /** Its state now, its place moved on straight; null if nothing can be predicted. */
   @Nullable Snapshot at(long nowUs, Track track, Place place) {
     seenUs = nowUs;
     if (track.placeUs() > placeUs) {

@@ -14,11 +14,10 @@ import org.jspecify.annotations.Nullable;
  * thousands of feet, the likelier the slower it climbs or descends, and likelier still where one
  * party's controllers keep both apart: they level aircraft off below each other. Where the level is
  * known that an aircraft is cleared for or has selected, that way has most of the weight: it goes
- * there, or leaves its level for it. An aircraft that keeps to what was declared of it has that as
- * a way of its own, in plan and height at once. Each way of one aircraft meets each way of the
- * other; along both, at steps of {@link #STEP_S}, the chance that they are inside the minima is
- * that of two normal deviates, taken by their logistic approximation; the greatest along the way
- * counts.
+ * there, or leaves its level for it. An aircraft that keeps to its declaration has that as a way of
+ * its own, in plan and height at once. Each way of one aircraft meets each way of the other; along
+ * both, at steps of {@link #STEP_S}, the chance that they are inside the minima is that of two
+ * normal deviates, taken by their logistic approximation; the greatest along the way counts.
  *
  * <p>The ways are not followed to the end of a long look-ahead: farther ahead than little more than
  * a minute they spread so far that most alerts would be wrong. Numbers: {@link Tuning}. Not
@@ -135,7 +134,7 @@ final class WayPredictor implements Predictor {
     double needed = standing ? Tuning.HOLD : Tuning.RAISE;
     declare(one, other, true);
     Meeting meeting = new Meeting(apart);
-    // What another party declares may add an alert, and never keeps one back.
+    // Another party's declaration may add an alert, and never keeps one back.
     if (meeting.share < needed && declare(one, other, false)) {
       meeting = new Meeting(apart);
     }
@@ -149,7 +148,7 @@ final class WayPredictor implements Predictor {
     return theirs.declare(other.declared(), own) || added;
   }
 
-  /** What the ways of two aircraft lead to. */
+  /** The meeting of two aircraft's ways. */
   private final class Meeting {
     private final double[] apart;
     private final double[] chance = new double[steps];

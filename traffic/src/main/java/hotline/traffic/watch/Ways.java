@@ -146,7 +146,7 @@ final class Ways {
     return way(from, eastM, northM, turning, climbing);
   }
 
-  /** The level that is asked for; of what asks for none, the height at the end. */
+  /** The level that is asked for; for a manoeuvre without one, the height at the end. */
   double level(Snapshot from, Manoeuvre manoeuvre) {
     double rate = from.steadyClimbFps();
     double then = from.heightFt() + rate * REACTION_S;

@@ -180,7 +180,7 @@ final class HostViolations {
     NotProved.unless(
         first.sequence() + 1 == second.sequence(),
         "the two do not stand next to each other in their chain");
-    // What follows a WITHDRAW links to what that took the place of.
+    // The statement after a WITHDRAW links to the withdrawn one.
     StatementId withdrawn = before.claim().withdraws();
     if (!(withdrawn == null ? before.id() : withdrawn).equals(second.previous())) {
       return "does not link to entry " + earlier.index() + ", the one before in its chain";

@@ -5,7 +5,7 @@ import hotline.node.api.CaseViews;
 import hotline.node.api.LineMode;
 import hotline.node.base.Micros;
 
-/** Whose word something is, as people are shown it. */
+/** The author of a statement, as people see it. */
 public final class Bylines {
   private final ServiceContext context;
 

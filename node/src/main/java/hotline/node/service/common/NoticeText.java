@@ -25,7 +25,7 @@ public final class NoticeText {
 
   /**
    * The short name of a notice for talk, the same at every node: five letters and digits from its
-   * id. Who declares a notice chooses an id whose short name is free.
+   * id. The declaring node chooses an id whose short name is free.
    */
   public static String reference(EntityId entity) {
     return Reference.notice(entity);

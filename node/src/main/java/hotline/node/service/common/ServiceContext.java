@@ -85,7 +85,7 @@ public record ServiceContext(
         view.at(at, history));
   }
 
-  /** Whose node it is. */
+  /** This node's party. */
   public String party() {
     return config.party();
   }

@@ -46,7 +46,7 @@ public final class StatementService {
   /** A way that is closed is given this long to open. */
   private static final Duration TRY_FOR = Duration.ofMillis(400);
 
-  /** So often an officer is asked for what speaks of the time at which it is signed. */
+  /** How often an officer is asked to sign content that contains its own signing time. */
   private static final int TRIES_MAX = 3;
 
   /** Refusals after which a chain cannot go on. A withdrawal is not one. */
@@ -374,7 +374,8 @@ public final class StatementService {
       node.refused(statement);
       root.refused(statement);
     }
-    // What was taken back is refused as well, for its number is used: that tells nobody anything.
+    // A withdrawn statement is refused too, because its number is used; nobody needs to hear of
+    // that.
     results.decide(
         statement,
         new Reply(

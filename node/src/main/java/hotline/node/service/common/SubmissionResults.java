@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * until one of its kind is accepted. Thread-safe.
  */
 final class SubmissionResults {
-  /** The code of what the node took back before it was ordered, and has told its officer of. */
+  /** The code of a statement that the node withdrew before it was ordered; the officer was told. */
   static final String TAKEN_BACK = "taken-back";
 
   private static final int KEPT_MAX = 10_000;

@@ -41,7 +41,7 @@ final class ItemReview {
   private static final Pattern WITHOUT_ZONE = Pattern.compile(".{8,}[T ]\\d\\d?:[\\d:.]+");
 
   /**
-   * What the items of a file are reviewed against.
+   * The data against which a file's items are reviewed.
    *
    * @param own this party's notices that have not ended, by label
    */

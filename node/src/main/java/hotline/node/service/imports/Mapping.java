@@ -46,7 +46,7 @@ final class Mapping {
   private final Map<String, List<String>> byPlainName = new HashMap<>();
   private final Map<String, List<String>> usual = new HashMap<>();
 
-  /** What follows the usual name, as in {@code LOWERFT}. */
+  /** The suffix after the usual name, as in {@code LOWERFT}. */
   private final Map<String, String> endings = new HashMap<>();
 
   Mapping(Map<String, String> settings, Set<String> names) {

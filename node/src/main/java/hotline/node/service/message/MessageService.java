@@ -110,7 +110,10 @@ public final class MessageService {
         again(kind, request, named));
   }
 
-  /** What it says again: a translation names a message and a language, a read-back one notice. */
+  /**
+   * The subject that it repeats: a translation names a message and a language, a read-back one
+   * notice.
+   */
   private Optional<MessageBody.Again> again(
       Kind kind, MessageRequest.Send request, List<NoticeRef> named) {
     if (request.readsBack()) {
@@ -147,7 +150,9 @@ public final class MessageService {
             typed.substring(0, slash).strip(), Optional.of(typed.substring(slash + 1).strip()));
   }
 
-  /** As asked; else by the terms, for what wants an answer and was not answered by voice. */
+  /**
+   * As asked; else by the terms, for a message that needs an answer and was not answered by voice.
+   */
   private Optional<Long> replyBy(Kind kind, MessageRequest.Send request) {
     Instant now = context.clock().instant();
     Long seconds = request.replyWithinSeconds();

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * A message as this node knows it, by the record, directly, or both.
  *
  * @param addressed the parties that it is for, in order
- * @param steps what each of them has said of it, by whatever way it came first
+ * @param steps each addressee's receipts and answers, by the way that brought them first
  * @param index its place in the record; null while it has none
  */
 public record MessageStatus(
@@ -35,7 +35,7 @@ public record MessageStatus(
     List<Steps> steps,
     @Nullable Long index) {
 
-  /** What one party has said of a message; a time that has not come is null. */
+  /** One party's receipts and answers; the time of a missing step is null. */
   public record Steps(
       String party,
       @Nullable Long deliveredUs,
@@ -141,7 +141,7 @@ public record MessageStatus(
   public record Answered(
       StatementId statement, long timeUs, AnswerWord word, @Nullable String text) {}
 
-  /** A message of the record, with what the urgent lane knows beyond it. */
+  /** A message of the record, with the urgent lane's further replies. */
   static MessageStatus of(LineMessage message, List<UrgentLane.Replied> direct) {
     return new MessageStatus(
             message.id(),
@@ -202,7 +202,7 @@ public record MessageStatus(
         id, party, body, lane, mode, saidUs, addressed, List.copyOf(all.values()), index);
   }
 
-  /** What a party has said of it; empty if it is not for that party. */
+  /** A party's receipts and answers; empty if it is not for that party. */
   public Optional<Steps> stepsOf(String of) {
     return steps.stream().filter(each -> each.party().equals(of)).findFirst();
   }

@@ -127,7 +127,7 @@ public final class MessageViews implements NodeQueries.Alarms {
 
   /**
    * Own alarms that another party has not accepted within the time of the terms: its screens sound,
-   * and nobody is there. What is left is the voice.
+   * and nobody is there. Only a call by voice is left.
    */
   public List<Views.Trouble> unheard() {
     long withinUs = context.terms().map(Terms::times).orElse(TermsDefaults.TIMES).acceptByUs();
@@ -144,7 +144,7 @@ public final class MessageViews implements NodeQueries.Alarms {
           message.steps().stream()
               .filter(steps -> !steps.isTaken())
               .map(MessageStatus.Steps::party)
-              // Who has left the line since is not waited for.
+              // A party that has left the line is not waited for.
               .filter(context.keyring()::isParty)
               .toList();
       if (silent.isEmpty()

@@ -12,8 +12,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When this node last had a signed word of each party, by any way, and what that party's clock
- * showed when it last called; since its start. Safe for use by many threads.
+ * When this node last had a signed word of each party, by any way, and that party's clock at its
+ * last call; since its start. Safe for use by many threads.
  */
 public final class PeerClocks {
   /** Calls and the headers that carry a time take seconds; what differs by less is no trouble. */

@@ -38,7 +38,7 @@ public final class PostMonitor implements Closeable {
   /** Pages tell every 5 s. */
   private static final Duration SILENT_MAX = Duration.ofSeconds(15);
 
-  /** What is longer between two looks was a pause of this node, which then heard nobody. */
+  /** A longer gap between two checks was a pause of this node, in which it heard no page. */
   private static final Duration COUNTED_MAX = LOOK_EVERY.multipliedBy(2);
 
   private final Supplier<List<Views.Watch>> posts;
@@ -126,7 +126,7 @@ public final class PostMonitor implements Closeable {
     return LOOK_EVERY;
   }
 
-  /** Who has the watch at two posts hears at one what alarms at both. */
+  /** An officer on watch at two posts hears the alarms of both at either. */
   private void tell(List<Views.Watch> now) {
     Set<String> hearing = new HashSet<>();
     for (Views.Watch each : now) {

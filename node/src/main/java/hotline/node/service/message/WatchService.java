@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Who has the watch at which post. */
+/** The officer on watch at each post. */
 public final class WatchService implements LineQueries.Watches {
   private final ServiceContext context;
 

@@ -25,9 +25,9 @@ import java.util.Set;
 
 /**
  * The CONFLICT messages: the party whose notice was ordered earlier asks the other to move, once
- * for each pair of versions. What was asked before is found again in the record and in the outbox,
- * so that a restart asks nothing twice. While the channel is suspended nothing is asked, and all of
- * it afterwards.
+ * for each pair of versions. Earlier calls are found again in the record and in the outbox, so that
+ * a restart asks nothing twice. While the channel is suspended nothing is asked, and all of it
+ * afterwards.
  */
 final class ConflictCalls {
   /** How often a message about one pair is signed again after the record refused it. */
@@ -53,7 +53,7 @@ final class ConflictCalls {
     }
   }
 
-  /** What is signed and not in the record yet was asked all the same. */
+  /** A call that is signed and not recorded yet counts as made. */
   void recallOutbox() {
     for (Statement each : context.outbox().waiting()) {
       conflict(each)

@@ -31,7 +31,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Conflicts as people see them, and the log of what was disclosed. */
+/** Conflicts as people see them, and the log of disclosures. */
 public final class ConflictViews implements NodeQueries.Disclosures, LineQueries.Conflicts {
   /** By the beginning of the overlap, then by reference. */
   static final Comparator<Views.Conflict> SOONEST_FIRST =
@@ -166,7 +166,7 @@ public final class ConflictViews implements NodeQueries.Disclosures, LineQueries
     return context.view().pastInstant().isEmpty() || context.view().isRecorded(call);
   }
 
-  /** What the party that is to move answered, other than "stand by". */
+  /** The answer of the party that has to move, other than "stand by". */
   private Optional<AnswerWord> answer(StatementId call, String toMove) {
     return messages
         .find(call)

@@ -21,8 +21,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What would come of a notice that is not declared: from what this node knows, by the same code as
- * when it is. Nothing is said, nobody is asked, nothing is kept.
+ * Previews a notice from this node's knowledge, by the same code that declares it. Nothing is said,
+ * nobody is asked, nothing is kept.
  */
 final class DraftService {
   /** Notices of others that are looked at; the soonest. */
@@ -88,7 +88,7 @@ final class DraftService {
         false);
   }
 
-  /** What was opened before may show an overlap; it cannot show that there is none. */
+  /** Volumes that were opened earlier may show an overlap; they cannot show that there is none. */
   private Knowledge knowledge(Notice own, List<ExactVolume> volumes, Notice other, Terms terms) {
     try {
       List<ExactVolume> theirs = List.copyOf(details.store().opened(other.ref()).values());

@@ -34,14 +34,14 @@ final class LinesCrossed {
     return now.lines();
   }
 
-  /** What an own notice crosses: by its volumes if they are here. */
+  /** The lines that an own notice crosses, by its volumes if they are here. */
   List<Crossing> own(Notice notice, List<ExactVolume> volumes, Terms terms) {
     return volumes.isEmpty()
         ? coarse(notice, terms)
         : views(lines(terms).exact(volumes, notice.saidUs()));
   }
 
-  /** What another party's notice crosses, or may. */
+  /** The lines that another party's notice crosses, or may cross. */
   List<Crossing> others(Notice notice, Collection<ExactVolume> opened, Terms terms) {
     return views(lines(terms).known(notice.extents(), List.copyOf(opened), notice.saidUs()));
   }
@@ -51,7 +51,7 @@ final class LinesCrossed {
     return views(lines(terms).coarse(extents, notice.saidUs()));
   }
 
-  /** What volumes would cross that are declared now. */
+  /** The lines that these volumes would cross if they were declared now. */
   List<Crossing> drafted(List<ExactVolume> volumes, long nowUs, Terms terms) {
     return views(lines(terms).exact(volumes, nowUs));
   }

@@ -40,8 +40,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What follows an outcome at this node: details are asked for, messages confirmed, conflicts named.
- * It feeds back only as new statements. One thread, beside the one that applies; everything can be
+ * This node's work after an outcome: details are asked for, messages confirmed, conflicts named. It
+ * feeds back only as new statements. One thread, beside the one that applies; everything can be
  * found again in the state, so a full queue means looking there, not loss.
  */
 public final class NoticeFollowUp implements Closeable {
@@ -66,7 +66,7 @@ public final class NoticeFollowUp implements Closeable {
   private final EntryCounts counts;
   private final Runnable termsChanged;
 
-  /** What is to be done, oldest first; guarded by this, as is the flag. */
+  /** The waiting work, oldest first; guarded by this, as is the flag. */
   private final Deque<Effect> queue = new ArrayDeque<>();
 
   private boolean overflowed = true;
@@ -102,7 +102,7 @@ public final class NoticeFollowUp implements Closeable {
     return book;
   }
 
-  /** What was known of conflicts, and when. */
+  /** The history of this node's conflicts. */
   public ConflictJournal journal() {
     return journal;
   }
@@ -267,7 +267,7 @@ public final class NoticeFollowUp implements Closeable {
         && message.isFor(context.party())
         && message.delivery(context.party()).delivered() == null
         && !delivered.contains(message.id())) {
-      // A flood of messages must not take the room that people need for what they say.
+      // A flood of messages must not take the room that people need for their own statements.
       if (context.outbox().size() < RECEIPTS_WAITING_MAX
           && context.statements().post(new MessageBody.Delivered(message.id())).isPresent()) {
         delivered.add(message.id());

@@ -49,7 +49,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 
-/** Notices as people see them, and what is said of them besides declaring. */
+/** Notices as people see them, and the requests about them other than declaring. */
 public final class NoticeService implements LineQueries.Notices {
   /** Of each party; the rest is in the record. */
   private static final int ENDED_MAX = 1_000;
@@ -262,12 +262,12 @@ public final class NoticeService implements LineQueries.Notices {
         : lines.others(notice, volumes.values(), terms);
   }
 
-  /** What volumes would cross if they were declared now. */
+  /** The lines that these volumes would cross if they were declared now. */
   List<Crossing> crossings(List<ExactVolume> volumes, Terms terms) {
     return lines.drafted(volumes, Micros.of(context.clock().instant()), terms);
   }
 
-  /** What is still known of a notice that is over: little; the rest is in the record. */
+  /** The few fields that are kept of an ended notice; the record has the rest. */
   private Optional<Views.Notice> ended(EndedNotice notice, Optional<Terms> terms, Instant now) {
     return context
         .view()

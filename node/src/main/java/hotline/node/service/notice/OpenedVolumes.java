@@ -24,7 +24,7 @@ public final class OpenedVolumes {
     this.context = context;
   }
 
-  /** What became of looking. */
+  /** The result of the check. */
   public sealed interface Verdict {
     /** It is. */
     record Holds(NoticeRef notice, long committedUs, ExactVolume volume) implements Verdict {}

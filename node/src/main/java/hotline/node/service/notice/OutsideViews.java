@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 
-/** What runs, or is to begin soon, and is no longer in what the parties agree on. */
+/** The running and imminent notices that a suspension or condition excludes. */
 public final class OutsideViews implements LineQueries.OutsideNotices {
   /** Notices that one sentence names. */
   private static final int NAMED_MAX = 5;
@@ -105,7 +105,7 @@ public final class OutsideViews implements LineQueries.OutsideNotices {
             Micros.instant(sinceUs), "notices-outside", Sentence.of("notice.outside", all, named)));
   }
 
-  /** What is wrong here, and that. */
+  /** These warnings, and the one about excluded notices. */
   public List<Views.Trouble> with(List<Views.Trouble> warnings) {
     return Stream.concat(warnings.stream(), trouble().stream()).toList();
   }

@@ -16,9 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes back notices that the host did not order within the terms' time to reply. What was checked
- * against the others' notices that long ago must not come into force behind everybody's back: the
- * officer is told that nobody has it, and declares it again. Nothing else is ever taken back.
+ * Takes back notices that the host did not order within the terms' time to reply. A notice that was
+ * checked against the others that long ago must not come into force unnoticed: the officer is told
+ * that nobody has it, and declares it again. Nothing else is ever taken back.
  */
 public final class OverdueNotices implements Closeable {
   private static final Logger LOG = LoggerFactory.getLogger(OverdueNotices.class);

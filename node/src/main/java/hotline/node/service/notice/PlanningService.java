@@ -256,7 +256,7 @@ public final class PlanningService implements NodeQueries.Planning {
     }
     NoticeBody.Declare body = body(ref, category, volumes, answered, release, terms);
     try {
-      // What is committed to must be on disk before anyone can ask for it.
+      // Committed volumes must be on disk before any party can ask for them.
       details.store().keepOwn(ref, label, typed, volumes);
     } catch (IOException failed) {
       return Reply.refused("disk", Sentence.of("notice.disk", failed.getMessage()));

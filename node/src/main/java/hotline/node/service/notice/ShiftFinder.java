@@ -131,7 +131,7 @@ final class ShiftFinder {
               wanted.subList(from, Math.min(wanted.size(), from + DetailRequest.WANTED_MAX));
           ask(party.getKey(), extents, batch, party.getValue());
         }
-        // What was opened of a notice before is known as well.
+        // Volumes that were opened earlier are known too.
         for (NoticeRef each : wanted) {
           known.put(
               each, new NoticeVolumes(each, List.copyOf(details.store().opened(each).values())));

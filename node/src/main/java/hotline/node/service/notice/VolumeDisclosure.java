@@ -20,8 +20,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens one exact volume of an own notice for everyone, and nothing else of it. What would not hold
- * against the record does not leave.
+ * Opens one exact volume of an own notice for everyone, and nothing else of it. An opening that
+ * does not match the record is not sent.
  */
 public final class VolumeDisclosure {
   private final ServiceContext context;

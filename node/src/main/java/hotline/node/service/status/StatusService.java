@@ -42,8 +42,8 @@ public final class StatusService implements LineQueries.Offers {
   }
 
   /**
-   * Every party of the line, side by side, never merged. Who joined later comes last: so nobody
-   * takes another's colour on the pages.
+   * Every party of the line, side by side, never merged. A party that joined later comes last, so
+   * the others keep their colours on the pages.
    */
   public List<Views.PartyStatus> parties(Function<String, Optional<Instant>> lastContact) {
     Instant now = context.view().instant();

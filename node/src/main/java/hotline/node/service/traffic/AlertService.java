@@ -43,8 +43,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Alerts of live traffic: what is known of one, what could be asked for, who has seen it, and the
- * WARNING to the other parties.
+ * Alerts of live traffic: their details, possible manoeuvres, acceptance, and the WARNING to the
+ * other parties.
  */
 public final class AlertService implements AlertApi {
   /** Warned of by itself: never the same two again within this time, whatever flickers. */
@@ -340,7 +340,7 @@ public final class AlertService implements AlertApi {
     if (held.isPresent()) {
       return held.get();
     }
-    // Dear, and asked for every second while an alert stands: only for what may be sent.
+    // Expensive, and called every second while an alert stands: only for alerts that may be sent.
     Optional<AlertViews.Detail> known = alert(number);
     if (known.isEmpty()) {
       return unknown();

@@ -49,7 +49,7 @@ final class AlertText {
   }
 
   /**
-   * What another party would be warned with; empty if neither place is known. The place is that
+   * The draft of a WARNING to the other parties; empty if neither place is known. The place is that
    * between both.
    */
   static Optional<AlertViews.Draft> warning(
@@ -103,7 +103,7 @@ final class AlertText {
             TypedHeight.flightLevel(ceiling / 100)));
   }
 
-  /** What the parties agreed to be called by. */
+  /** The frequencies of the terms. */
   static List<String> frequencies(Optional<Terms> terms) {
     return terms.map(Terms::frequencies).orElse(List.of()).stream().map(Frequency::words).toList();
   }

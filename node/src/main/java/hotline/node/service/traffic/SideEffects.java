@@ -43,7 +43,7 @@ final class SideEffects {
   }
 
   /**
-   * What would be entered, by its short name.
+   * The notices that would be entered, by their short names.
    *
    * @param possible those of which only the cells are known
    */
