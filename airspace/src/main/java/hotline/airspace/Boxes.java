@@ -1,9 +1,9 @@
 package hotline.airspace;
 
 /**
- * A few boxes in space, time and height, column by column, so that what a query looks at first lies
- * side by side in memory. Space is that of the unit sphere: x, y and z, least and most, as floats
- * rounded outward (1 m on the ground; boxes only spare work, the cells decide).
+ * A few boxes in space, time and height, column by column, so that the values that a query reads
+ * first lie side by side in memory. Space is that of the unit sphere: x, y and z, least and most,
+ * as floats rounded outward (1 m on the ground; boxes only spare work, the cells decide).
  */
 final class Boxes {
   /** Floats for a box in space. */

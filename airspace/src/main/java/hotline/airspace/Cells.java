@@ -46,7 +46,7 @@ public final class Cells {
     this.ids = ids;
   }
 
-  /** These cells; refuses what {@link #check(long[], int, int)} finds fault with. */
+  /** These cells; refuses ids that fail {@link #check(long[], int, int)}. */
   public static Cells of(long... ids) {
     ValueChecks.of(check(ids, LEVEL_MAX, COUNT_MAX));
     return new Cells(ids.clone());
@@ -127,7 +127,9 @@ public final class Cells {
     return all;
   }
 
-  /** Sorted, without what lies inside another, four children made one parent again and again. */
+  /**
+   * Sorted, without cells that lie inside another, four children made one parent again and again.
+   */
   private static Cells normalized(LongStream cells) {
     long[] sorted =
         cells
@@ -190,8 +192,8 @@ public final class Cells {
   }
 
   /**
-   * Whether the footprint reaches into one of these cells, or to within a metre or so of one: what
-   * certainly keeps farther off is no, every doubt is yes.
+   * Whether the footprint reaches into one of these cells, or to within a metre or so of one: false
+   * only if it is certainly farther off.
    */
   public boolean meets(Footprint footprint) {
     Region region = new Region(footprint);
@@ -255,8 +257,8 @@ public final class Cells {
   }
 
   /**
-   * About how far the middles of the two lie apart, by the centres of their cells; what is all
-   * around the globe is as far from everything as can be.
+   * About how far the middles of the two lie apart, by the centres of their cells; cells all around
+   * the globe have the greatest distance from everything.
    */
   public long distanceMm(Cells other) {
     S2Point one = middle();

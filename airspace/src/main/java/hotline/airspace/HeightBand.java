@@ -8,7 +8,7 @@ import java.util.OptionalLong;
 /**
  * A band of heights in one datum, from its floor up to its ceiling.
  *
- * @param datum what both heights are counted from
+ * @param datum the reference of both heights
  * @param floor in the datum's unit, below the ceiling
  * @param ceiling in the datum's unit
  */

@@ -6,8 +6,8 @@ package hotline.airspace;
  *
  * @param horizontalMm above 0, up to 1,000 km
  * @param verticalFeet above 0, up to 2³¹ − 1
- * @param datumMarginFeet what is taken off a vertical distance between heights of different datums,
- *     0 to {@link HeightBand#DATUM_MARGIN_MAX_FEET}
+ * @param datumMarginFeet the margin taken off a vertical distance between heights of different
+ *     datums, 0 to {@link HeightBand#DATUM_MARGIN_MAX_FEET}
  */
 public record Minima(long horizontalMm, long verticalFeet, long datumMarginFeet) {
   private static final long HORIZONTAL_MAX_MM = 1_000_000_000L;

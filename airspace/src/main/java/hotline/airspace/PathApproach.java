@@ -22,7 +22,7 @@ import java.util.Optional;
 final class PathApproach {
   private static final double NEAR_M = 500_000;
 
-  /** Keeps what is exactly at a minimum from falling under it by rounding. */
+  /** Keeps a distance that is exactly the minimum from falling under it by rounding. */
   private static final double ROUNDING = 1e-3;
 
   private final Course a;
@@ -81,7 +81,7 @@ final class PathApproach {
     Vec start = fromA.minus(fromB);
     Vec change = toA.minus(toB).minus(start);
     double startM = start.norm();
-    // Laying flat shortens what is this near by less than a thousandth.
+    // Laying flat shortens such a short distance by less than a thousandth.
     if (0.999 * (startM - change.norm()) / horizontalM > least) {
       return;
     }

@@ -68,7 +68,7 @@ final class Region implements S2Region {
   private sealed interface Shape {
     S2Point middle();
 
-    /** Of a cap about the middle that holds the shape and its pad, in radians. */
+    /** The radius of a cap about the middle that holds the shape and its pad, in radians. */
     double radius();
 
     /** Certainly holds the cell. */

@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The order is that of the Z curve over (cell about the middle, start ÷ the shelf's length), so
  * that extents near in place and time are neighbours; the tree is a B+ tree over it whose branches
- * also bound what is under each child in space, time and height, as those of an R-tree do. So it
- * stays balanced whatever the order of arrival, and a place that is busy for a year is searched by
- * time as fast as a quiet one by place.
+ * also bound each child's extents in space, time and height, as those of an R-tree do. So it stays
+ * balanced whatever the order of arrival, and a place that is busy for a year is searched by time
+ * as fast as a quiet one by place.
  */
 final class Shelf {
   /**

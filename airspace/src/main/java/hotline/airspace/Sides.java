@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
  * The sides of a ring during one question: each made when first looked at closely, with its cuts.
  */
 final class Sides {
-  /** Beyond the largest cap and its sway: what is farther off than this is outside. */
+  /** Beyond the largest cap and its sway: a point farther off than this is outside. */
   private static final double COS_FAR = Math.cos(1.0);
 
   /** Sides no nearer to their arcs than this (6 µm) are not cut to tell a side from the other. */

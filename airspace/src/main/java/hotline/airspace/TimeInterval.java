@@ -56,7 +56,8 @@ public record TimeInterval(long startUs, long endUs) {
   }
 
   /**
-   * This interval made longer by {@code us} (not negative) at each end, within what can be written.
+   * This interval made longer by {@code us} (not negative) at each end, within the range of valid
+   * times.
    */
   public TimeInterval widenedBy(long us) {
     if (us < 0) {

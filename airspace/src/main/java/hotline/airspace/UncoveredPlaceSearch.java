@@ -9,8 +9,8 @@ import com.google.common.geometry.S2LatLng;
  *
  * <p>A place that is found convicts the declaring party, so nothing doubtful counts: a place is the
  * centre of a cell, down to level {@value Cells#LEVEL_MAX}, that is outside and whose centre the
- * footprint contains. Centres lie hundreds of metres from any border of those cells, far beyond
- * what two machines could see differently. A sliver that holds no such centre is not found.
+ * footprint contains. Centres lie hundreds of metres from any border of those cells, far more than
+ * two machines can differ. A sliver that holds no such centre is not found.
  */
 final class UncoveredPlaceSearch {
   /** A bound on the work that a hostile footprint can ask for; beyond it nothing is claimed. */

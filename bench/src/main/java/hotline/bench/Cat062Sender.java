@@ -6,7 +6,7 @@ import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 
-/** Sends records of CAT062 to a port of loopback: what the watch needs, and nothing else. */
+/** Sends records of CAT062 to a port of loopback: only the items that the watch needs. */
 final class Cat062Sender {
   private static final int BATCH = 40;
   private static final int MTU = 1_472;
@@ -41,7 +41,7 @@ final class Cat062Sender {
     }
   }
 
-  /** Sends what there is. */
+  /** Sends the buffered records. */
   void flush() throws IOException {
     if (inBatch > 0) {
       out.putShort(1, (short) out.position());

@@ -12,7 +12,7 @@ import java.util.concurrent.locks.LockSupport;
 /**
  * How fast a follower that was away catches up from the host's tiles over loopback: it fetches,
  * checks and folds every entry, and stores it. Host and follower share this process, so that the
- * figure for each second of a core counts what serving costs, too.
+ * figure for each second of a core includes the cost of serving.
  */
 public final class CatchUp {
   private static final int WRITERS = 64;

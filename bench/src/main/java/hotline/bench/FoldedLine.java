@@ -47,7 +47,7 @@ final class FoldedLine {
   private final Hash terms;
   private long index;
 
-  /** Signs with zeros: what is measured is not the signature. */
+  /** Signs with zeros: signing is not measured. */
   private record Unsigned(PublicKey publicKey) implements Signer {
     @Override
     public byte[] sign(byte[] message) {

@@ -55,7 +55,7 @@ public final class FullNode {
   private static final long START_MAX_NS = TimeUnit.MINUTES.toNanos(10);
 
   /**
-   * More of each than a party has room for: what it says last is refused, or takes out the first.
+   * More of each than a party has room for: its last statements are refused, or replace the first.
    */
   private static final int NOTICES = 9_500;
 

@@ -25,7 +25,7 @@ import java.util.SortedMap;
  * of them go in, each with its two proofs. Loopback only; bounded by its own number.
  */
 public final class HourIncident {
-  /** Four a second for an hour; what the nodes say of them comes on top, and 20,000 go in. */
+  /** Four a second for an hour; the nodes' receipts come on top, and 20,000 go in. */
   private static final int ENTRIES = 15_000;
 
   private static final int TIMES = 3;

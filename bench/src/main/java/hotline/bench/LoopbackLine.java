@@ -86,7 +86,7 @@ final class LoopbackLine implements AutoCloseable {
     return genesis.lineId();
   }
 
-  /** One that is in {@code folder} already; nobody is up. */
+  /** Opens a line that is in {@code folder} already; nobody is up. */
   static LoopbackLine again(Path folder, int followers) throws IOException {
     return new LoopbackLine(folder, followers, false, Optional.empty(), TrafficConfig.NONE);
   }

@@ -78,7 +78,7 @@ public final class NoticeLimits {
     }
   }
 
-  /** Of South, in the heap, over the place of North's. */
+  /** South's notices, in the heap, lie over the place of North's. */
   private void amongMany() {
     FoldedLine line = new FoldedLine(List.of("east", "north", "south", "west"));
     long old = line.size();

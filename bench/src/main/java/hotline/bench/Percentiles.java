@@ -6,7 +6,7 @@ import java.util.Arrays;
 final class Percentiles {
   private final long[] ns;
 
-  /** Of at least one time; sorts its own copy. */
+  /** Needs at least one time; sorts its own copy. */
   Percentiles(long[] timesNs) {
     this.ns = timesNs.clone();
     Arrays.sort(ns);

@@ -11,7 +11,7 @@ record ScatteredAircraft(
     Place place, double heightFt, double eastMps, double northMps, double climbFps) {
   private static final double KM_PER_DEGREE = 111.2;
 
-  /** So many in a square of 1,000 km; more than 20,000 in one of 3,000 km. Always the same. */
+  /** Aircraft in a square of 1,000 km; more than 20,000 in one of 3,000 km. Always the same. */
   static List<ScatteredAircraft> scene(int count) {
     SplittableRandom random = new SplittableRandom(1);
     double halfKm = count > 20_000 ? 1_500 : 500;

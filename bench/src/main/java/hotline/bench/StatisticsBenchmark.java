@@ -46,8 +46,8 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
 /**
- * The joint statistics over what 100,000 entries came to, as operations: of four, one notice, its
- * activation, one message and its answer; of two parties over a year, and forty places.
+ * The joint statistics over the state after 100,000 entries, as operations: of four, one notice,
+ * its activation, one message and its answer; of two parties over a year, and forty places.
  */
 @State(Scope.Benchmark)
 public class StatisticsBenchmark {

@@ -24,7 +24,7 @@ public final class Urgent {
   private static final int WARM_UP = 50;
   private static final int WRITERS = 64;
 
-  /** So many statements later the writers' code is compiled, more or less. */
+  /** After this many statements the writers' code is compiled, more or less. */
   private static final int COMPILED_AFTER = 5_000;
 
   /** A node takes 600 urgent statements a minute of each party, and no more. */

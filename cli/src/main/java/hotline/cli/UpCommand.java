@@ -70,7 +70,7 @@ public final class UpCommand implements Callable<Integer> {
     }
   }
 
-  /** The keys are there now; what is missing is the other party. */
+  /** The keys are there now; only the other party is missing. */
   private void withoutLine(PrintWriter out, NodeConfig config) {
     out.println("The keys of " + config.party() + " and its settings are in " + data + ".");
     out.println("There is no line yet. This leads you to one: hotline setup --data " + data);

@@ -55,7 +55,7 @@ final class Actions {
     this.api = api;
   }
 
-  /** Does what a form asks. If it comes back, each field has its read-back or its error. */
+  /** Performs a form's action. If it comes back, each field has its read-back or its error. */
   FormAnswer act(Pages.Request form) {
     Rights.Act act = Rights.Act.form(form.path(), form::field);
     FieldNotes notes = new FieldNotes();

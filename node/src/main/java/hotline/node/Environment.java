@@ -19,7 +19,7 @@ import java.util.function.Function;
  * The world around a node, which tests and the simulator replace. Its disk is whatever file system
  * the path of its data folder belongs to.
  *
- * @param clock what this node takes for the time; may be wrong, and may jump
+ * @param clock this node's time; may be wrong, and may jump
  * @param transport makes the way to the other parties' nodes, from their addresses
  * @param listens whether the node opens a port
  * @param threads its threads

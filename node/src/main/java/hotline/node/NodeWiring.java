@@ -58,7 +58,10 @@ final class NodeWiring implements Closeable {
   /** The shortest pause between two tries to open the record. */
   private static final Duration AGAIN = Duration.ofSeconds(10);
 
-  /** So many times as long as a try took: reading a long record in vain keeps no core busy. */
+  /**
+   * The pause, as a multiple of the failed try's time: reading a long record in vain keeps no core
+   * busy.
+   */
   private static final int PAUSES = 3;
 
   private final EntryCounts counts;
@@ -88,7 +91,7 @@ final class NodeWiring implements Closeable {
   private Duration pause = Duration.ZERO;
 
   /**
-   * Opens what a node always has; the record only with {@link #start}.
+   * Opens the parts that a node always has; the record only with {@link #start}.
    *
    * @throws IOException if there is no line, no key, or another node on the folder
    */

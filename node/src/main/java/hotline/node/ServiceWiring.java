@@ -170,7 +170,7 @@ final class ServiceWiring implements Closeable {
     if (recorded.outcome().effects().stream().anyMatch(ServiceWiring::changesKeys)) {
       keySaver.wake();
       sayWhoHasNoAddress();
-      // A party that has just joined is to have what was said of late.
+      // A party that has just joined gets the recent urgent messages.
       base.urgent().wake();
     }
     effects.onRecorded(recorded);

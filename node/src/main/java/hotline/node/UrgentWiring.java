@@ -30,7 +30,7 @@ final class UrgentWiring implements UrgentLane.LaneContext, Submitter {
   /**
    * The record and keys that the urgent lane uses.
    *
-   * @param whole whether that is the record, and not what was saved for a start without it
+   * @param whole whether that is the record, and not the copy that was saved for a start without it
    * @param keysHeard told of every word of a party about its keys
    */
   record Known(

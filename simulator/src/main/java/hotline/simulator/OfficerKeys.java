@@ -28,7 +28,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * A party whose officer signs inside what the node says: the key is enrolled, another takes its
+ * A party whose officer signs inside the node's statements: the key is enrolled, another takes its
  * place, and the first is revoked. A thief sits down at the desk with the first one, before it has
  * ended and after.
  */

@@ -36,7 +36,7 @@ final class Officers {
   private final Optional<OfficerKeys> keys;
   private boolean over;
 
-  /** {@code keys} sign inside what officers of their party say. */
+  /** {@code keys} sign inside the statements of their party's officers. */
   Officers(World world, Checks checks, Optional<OfficerKeys> keys) {
     this.world = world;
     this.checks = checks;

@@ -11,10 +11,10 @@
  *   <li>threads: events of one queue; one round of a loop is one event.
  *   <li>clocks: one for each machine, which drifts (±200 µs a second) and jumps (up to 5 s; now and
  *       then up to 15 min).
- *   <li>disks: a file system in memory that keeps apart what was forced, bytes and names. Power is
- *       cut between two events or at any write, rename or sync; what was not synced is lost whole,
- *       in part or not, in any order. Syncs fail, after which nothing of the file is certain; disks
- *       are full or slow.
+ *   <li>disks: a file system in memory that knows which bytes and names were forced. Power is cut
+ *       between two events or at any write, rename or sync; unsynced data is lost whole, in part or
+ *       not, in any order. Syncs fail, after which nothing of the file is certain; disks are full
+ *       or slow.
  *   <li>the network: calls straight into the other node's handlers, 20 µs to 2 ms each; calls and
  *       answers are lost, delayed (up to 20 s), repeated and overtaken, and ways are cut, one way
  *       or both.

@@ -26,7 +26,10 @@ import java.util.zip.Deflater;
  * made again when a file of the class path has changed.
  */
 public final class ChildJava {
-  /** Of the processes and of the cache: one that was made under other flags is not used. */
+  /**
+   * The flags of the processes and of the cache: a cache that was made under other flags is not
+   * used.
+   */
   private static final List<String> FLAGS =
       List.of(
           "-XX:TieredStopAtLevel=1",
@@ -43,7 +46,7 @@ public final class ChildJava {
   private final int heapMib;
   private final List<Path> classPath;
 
-  /** A run that loads what the processes will load, and ends by itself. */
+  /** A run that loads the classes that the processes will load, and ends by itself. */
   public interface Rehearsal {
     /** Its main class and arguments; it may prepare files in the empty {@code folder}. */
     List<String> words(Path folder) throws IOException;

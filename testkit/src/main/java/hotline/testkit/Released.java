@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * beside {@code released/README.md} of this package.
  */
 public final class Released {
-  /** Just after both nodes stopped for the last time: what ends with time has not ended then. */
+  /** Just after both nodes stopped for the last time: nothing has expired then. */
   public static final Instant TIME = Instant.parse("2026-12-22T23:27:00Z");
 
   private static final String POSIX = "posix";

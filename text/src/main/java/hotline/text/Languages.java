@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * The languages that an officer can choose: one for each file {@code CODE.properties}.
  *
  * @param all English first
- * @param problems what is wrong in a translator's files
+ * @param problems the faults in a translator's files
  */
 public record Languages(List<Language> all, List<Sentence> problems) {
   /** A language's code: {@code ru}, {@code pt-BR}. */

@@ -7,7 +7,7 @@ package hotline.traffic;
  * @param verticalFt as there
  */
 public record Minima(long horizontalMm, int verticalFt) {
-  /** Refuses what is refused there. */
+  /** Refuses the same values as {@link hotline.airspace.Minima}. */
   public Minima {
     var _ = new hotline.airspace.Minima(horizontalMm, verticalFt);
   }

@@ -40,7 +40,7 @@ public record RecordedTraffic(List<RecordedTrack> tracks, Map<Reject, Long> reje
   public enum Reject {
     /** The needed columns were not found: nothing was read. */
     HEADER,
-    /** Not as many columns as the heading, or a column that is not what it should be. */
+    /** Not as many columns as the heading, or an invalid value. */
     MALFORMED,
     /** A latitude or longitude beyond the globe. */
     OFF_THE_GLOBE,

@@ -13,7 +13,7 @@ import hotline.traffic.report.Place;
 public record TrackPoint(long timeUs, long latNanodegrees, long lngNanodegrees, int heightFt) {
   static final long LNG_LIMIT_NANODEGREES = 180_000_000_000L;
 
-  /** Refuses what is not on the globe. */
+  /** Refuses a position that is not on the globe. */
   public TrackPoint {
     if (!Place.onTheGlobe(latNanodegrees, lngNanodegrees)) {
       throw new IllegalArgumentException(

@@ -8,10 +8,10 @@ import org.jspecify.annotations.Nullable;
  * How one aircraft keeps to its notice while sightings come.
  *
  * <p>It is outside from when it is farther out than the tolerance, and inside again from when it is
- * in a volume: between the two what held before goes on to hold, so that jitter of less than the
- * tolerance changes nothing. An aircraft that is first seen in between is outside. While nothing
- * can be said of the height it is neither, and how long it has been outside goes on to count until
- * it is seen inside.
+ * in a volume: between the two the earlier verdict stays, so that jitter of less than the tolerance
+ * changes nothing. An aircraft that is first seen in between is outside. While nothing can be said
+ * of the height it is neither, and how long it has been outside goes on to count until it is seen
+ * inside.
  *
  * <p>It is leaving when it is inside and would be farther out than the tolerance within {@link
  * #AHEAD_S} if it went straight on, or if it were there still when the last volume ends; told once

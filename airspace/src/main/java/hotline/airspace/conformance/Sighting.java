@@ -47,7 +47,7 @@ public record Sighting(
     /** The steepest: 600,000 ft/min. */
     public static final long CLIMB_MAX = 600_000;
 
-    /** Refuses what nothing flies. */
+    /** Refuses a motion that no aircraft has. */
     public Motion {
       if (speedMmPerS < 0 || speedMmPerS > SPEED_MAX || Math.abs(climbFpm) > CLIMB_MAX) {
         throw new IllegalArgumentException(

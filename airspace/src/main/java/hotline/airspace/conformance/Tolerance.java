@@ -1,8 +1,9 @@
 package hotline.airspace.conformance;
 
 /**
- * How far outside of its volumes an aircraft may be seen before that counts: what its navigation
- * and the jitter of its data take. At least one of each, so that "how many times" has a meaning.
+ * How far outside of its volumes an aircraft may be seen before that counts: the error of its
+ * navigation and the jitter of its data. At least one of each, so that "how many times" has a
+ * meaning.
  *
  * @param horizontalMm 1 to 1,000 km
  * @param verticalFeet 1 to 100,000

@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 /**
  * The result of reading a typed text.
  *
- * @param <T> what was to be read
+ * @param <T> the type of the value
  */
 public sealed interface Typed<T> {
   /** No text of these kinds is longer, in characters. */
@@ -17,7 +17,7 @@ public sealed interface Typed<T> {
   /** It was understood, in one way only. */
   record Value<T>(T value) implements Typed<T> {}
 
-  /** It was not; the sentence says what to type instead. */
+  /** The text was not understood; the sentence says what to type instead. */
   record Wrong<T>(String sentence) implements Typed<T> {}
 
   /** The result of a reader that throws {@link BadInput}. */
@@ -37,7 +37,7 @@ public sealed interface Typed<T> {
     };
   }
 
-  /** Goes on with the value; what is wrong stays wrong. */
+  /** Goes on with the value; a refusal stays as it is. */
   default <U> Typed<U> then(Function<T, Typed<U>> next) {
     return switch (this) {
       case Value<T>(T value) -> next.apply(value);

@@ -36,7 +36,7 @@ public final class TypedGrid {
 
   private TypedGrid() {}
 
-  /** Whether a text looks like one, so that what is wrong with it is said in words of the grid. */
+  /** Whether a text looks like one, so that its error can speak of the grid. */
   static boolean looksLike(String plain) {
     return LIKE.matcher(plain).matches() || UTM.matcher(plain).matches();
   }

@@ -26,7 +26,7 @@ final class Guess {
 
   private record Knot(double timeUs, Spot spot) {}
 
-  /** Of the extents in the record; {@code lostUs} is the mean time lost at either end. */
+  /** A guess from the extents in the record; {@code lostUs} is the mean time lost at either end. */
   Guess(List<Extent> extents, double lostUs) {
     this.extents =
         extents.stream().sorted(Comparator.comparingLong(each -> each.times().startUs())).toList();

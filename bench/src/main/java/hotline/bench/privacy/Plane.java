@@ -5,8 +5,8 @@ import hotline.airspace.Position;
 import java.util.List;
 
 /**
- * Places on a flat map, in km: good to half a percent over a country, which is far less than what
- * is measured here.
+ * Places on a flat map, in km: good to half a percent over a country, which is far less than the
+ * errors measured here.
  */
 final class Plane {
   private static final double KM_PER_DEGREE = 111.195;

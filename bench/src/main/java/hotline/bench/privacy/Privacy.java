@@ -186,7 +186,9 @@ public final class Privacy {
         meets(flights, extents));
   }
 
-  /** How many notices of the other party a notice meets: each makes both open what meets. */
+  /**
+   * How many notices of the other party a notice meets: each makes both open the meeting volumes.
+   */
   private static double meets(List<Flight> flights, List<Extents> extents) {
     long pairs = 0;
     for (int i = 0; i < flights.size(); i++) {

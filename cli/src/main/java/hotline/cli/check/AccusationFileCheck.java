@@ -28,7 +28,7 @@ public final class AccusationFileCheck {
   /**
    * Finds out whether it proves anything.
    *
-   * @param record the reader's own copy, if what is said of outcomes is to be checked
+   * @param record the reader's own copy, if a claim about outcomes is to be checked
    * @throws IllegalArgumentException if genesis and terms are none, or not of one line
    * @throws UncheckedIOException if the copy cannot be read
    */

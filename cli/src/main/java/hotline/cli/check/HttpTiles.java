@@ -41,7 +41,7 @@ final class HttpTiles implements TileSource {
       try (InputStream body = answer.body()) {
         return switch (answer.statusCode()) {
           case 200 -> Optional.of(body.readNBytes(bytesMax + 1));
-          // A node answers what it does not serve to strangers with 401.
+          // A node answers a stranger's request for a private file with 401.
           case 401, 403, 404, 410 -> Optional.empty();
           default -> throw new IOException(prefix.resolve(path) + " said " + answer.statusCode());
         };

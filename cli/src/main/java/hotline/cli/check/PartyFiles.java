@@ -36,7 +36,7 @@ public record PartyFiles(
    * Finds a line's files at {@code place}: a folder or address of a party's data, of its record, or
    * of a node.
    *
-   * @param tls what to ask a node with, over TLS
+   * @param tls the context for calls to a node over TLS
    * @throws IOException with one sentence if there are none
    */
   public static PartyFiles at(String place, Optional<SSLContext> tls) throws IOException {

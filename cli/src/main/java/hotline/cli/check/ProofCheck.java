@@ -36,7 +36,7 @@ public final class ProofCheck {
   /**
    * The result of the check.
    *
-   * @param held what holds, in the order in which it was checked
+   * @param held the checks that hold, in their order
    * @param open the checks that the given files did not allow
    * @param fault the first thing that does not hold; null if all does
    */

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * The result of checking a record.
  *
  * @param place where it was read
- * @param lineId what two people compare by voice; null if the record does not say
+ * @param lineId the id that two people compare by voice; null if the record does not say
  * @param name of the line, for people
  * @param entries how many entries were checked and held
  * @param refused how many of them a rule refused, by code (a recorded outcome, no fault)

@@ -9,7 +9,7 @@ import javax.net.ssl.SSLContext;
 /**
  * {@link LineApi} of a node elsewhere, over {@code /line/v1}. Thread-safe. Throws {@link
  * UnreachableException} when the node does not answer and {@link RefusedException} when it answers
- * that it will not; what became of a request is a reply in both cases.
+ * that it will not; a request's result is a reply in both cases.
  */
 public interface LineClient extends LineApi, AutoCloseable {
   /**

@@ -83,7 +83,7 @@ public final class NodeOptions {
   @Option(names = "--json", description = "Answer with JSON, for programs.")
   private boolean json;
 
-  /** Asks the node and prints what it answers. */
+  /** Asks the node and prints its answer. */
   public <T> int show(Function<LineClient, T> question, BiConsumer<Output, T> print) {
     try (LineClient line = open()) {
       T answer = question.apply(line);
@@ -122,7 +122,7 @@ public final class NodeOptions {
     return ExitCode.REFUSED;
   }
 
-  /** Asks for something, and prints what became of it. */
+  /** Sends a request, and prints the reply. */
   public int say(Request request) {
     return say(_ -> request);
   }
@@ -254,7 +254,7 @@ public final class NodeOptions {
         : Optional.of(read(data.resolve(TOKEN_FILE), "is this the node's data folder?"));
   }
 
-  /** Works on the party's data folder, whether its node runs or not, and prints what came of it. */
+  /** Works on the party's data folder, whether its node runs or not, and prints the result. */
   public <T> int onFolder(NodeSettings settings, OnFolder<T> work, BiConsumer<Output, T> print) {
     return beforeKeys(settings, config -> work.apply(PartyFolder.open(config)), print);
   }

@@ -50,7 +50,7 @@ final class AccountsChapter implements Chapter {
     signFinding(demo);
   }
 
-  /** South gives its own version, and says what it holds of each thing that North brought. */
+  /** South gives its own version, and assesses each of North's items. */
   private void answer(DemoContext demo) {
     NearPass pass = quarrel.pass();
     IncidentRequest.Claim request =
@@ -159,11 +159,11 @@ final class AccountsChapter implements Chapter {
     CaseViews.Motion found = seen.findings().getFirst();
     demo.say("North finds: \"" + found.words() + "\"");
     demo.more("South signs with dissent: \"" + found.signatures().getLast().dissent() + "\"");
-    // Nobody takes back what is not theirs.
+    // No party can retract another party's item.
     forNorth = demo.south().line().say(new FileRequest.Retract(finding, "Not so."));
   }
 
-  /** Signs what the other side has put, as soon as it is there. */
+  /** Signs the other side's motion, as soon as it is there. */
   private void sign(DemoParty side, String item, @Nullable String dissent) {
     side.awaitIncident(
         "what is to be signed",

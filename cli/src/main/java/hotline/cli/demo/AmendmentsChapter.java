@@ -117,7 +117,7 @@ final class AmendmentsChapter implements Chapter {
         new DemoFlight.ShiftBy(feet == null ? 0 : feet, seconds == null ? 0 : seconds));
   }
 
-  /** Keeps what was answered, and tells the first few. */
+  /** Keeps the answers, and tells the first few. */
   private void note(DemoContext demo, DemoParty side, @Nullable Answered answered) {
     if (answered == null) {
       throw new DemoException(side.title() + " left a conflict unanswered.");

@@ -15,6 +15,6 @@ interface Chapter {
     return List.of();
   }
 
-  /** Whether what came of it is right, as both nodes show it. */
+  /** Checks the chapter's result, as both nodes show it. */
   void check(DemoContext demo, DemoChecks checks);
 }

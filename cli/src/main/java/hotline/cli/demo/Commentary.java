@@ -93,7 +93,7 @@ final class Commentary {
     }
   }
 
-  /** A table under what was said last. */
+  /** A table under the last line. */
   void table(Table table) {
     table.lines().forEach(this::more);
     pause(LINE);
@@ -121,8 +121,8 @@ final class Commentary {
   }
 
   /**
-   * Waits until a reader has had so much time since the last line; what took longer has given it
-   * already. Not at all with {@code fast}.
+   * Waits until a reader has had so much time since the last line; the time of slow steps counts.
+   * Not at all with {@code fast}.
    */
   void pause(Duration time) {
     long leftNs = printedNs + time.toNanos() - System.nanoTime();

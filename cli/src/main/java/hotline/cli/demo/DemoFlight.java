@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param track as recorded, moved to begin in the future
  * @param entity its notice
  * @param category of its notice
- * @param shift what it was amended by; null if it was not
+ * @param shift its amendment; null if there is none
  */
 record DemoFlight(RecordedTrack track, String entity, String category, @Nullable ShiftBy shift) {
 

@@ -3,7 +3,7 @@ package hotline.cli.demo;
 import hotline.node.api.CaseViews;
 import java.util.Optional;
 
-/** The incident of the play: what the chapters about it hand on to one another. */
+/** The demo's incident: the state that its chapters share. */
 final class DemoIncident {
   private Optional<NearPass> pass = Optional.empty();
   private String incident = "";

@@ -139,7 +139,7 @@ final class DemoRun implements AutoCloseable {
     interrupted.countDown();
   }
 
-  /** Best effort: what cannot be removed is left to the system's own cleaning. */
+  /** Best effort: a file that cannot be removed is left to the system's own cleaning. */
   private static void removeFolder(Path folder) {
     if (!Files.exists(folder)) {
       return;

@@ -18,7 +18,10 @@ import org.jspecify.annotations.Nullable;
  * moves. They are over when the busy sky begins.
  */
 final class FewFlightsChapter implements Chapter {
-  /** Of the recording: the first of each side would meet the other's, and no other pair does. */
+  /**
+   * Call signs of the recording: the first of each side would meet the other's, and no other pair
+   * does.
+   */
   private static final List<String> NORTH = List.of("EWG82W", "BAW154", "AFR1752");
 
   private static final List<String> SOUTH = List.of("FPO10Q", "FCB682", "GMI63HZ", "RYR47DU");

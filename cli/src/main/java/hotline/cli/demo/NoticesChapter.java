@@ -81,8 +81,8 @@ final class NoticesChapter implements Chapter {
   }
 
   /**
-   * A batch of one side, then one of the other, until all stand in the record: what is declared
-   * while the other side declares in the same cells is stale, and has to be said again.
+   * A batch of one side, then one of the other, until all stand in the record: a notice is stale if
+   * the other side declares in the same cells meanwhile, and has to be sent again.
    */
   private static void declareInTurns(
       DemoContext demo, Map<DemoParty, List<RecordedTrack>> waiting) {

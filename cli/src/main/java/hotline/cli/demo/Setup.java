@@ -86,7 +86,7 @@ final class Setup {
     return parties.values();
   }
 
-  /** By party, what was compared by voice. */
+  /** The fingerprints that were compared by voice, by party. */
   Map<String, String> fingerprints() {
     return fingerprints;
   }

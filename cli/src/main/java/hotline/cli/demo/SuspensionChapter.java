@@ -19,7 +19,9 @@ import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** South suspends; an offer on a condition restores; what is outside it is shown and disputed. */
+/**
+ * South suspends; an offer on a condition restores; flights outside of it are shown and disputed.
+ */
 final class SuspensionChapter implements Chapter {
   /** A place in the zone of the condition, and one far outside it. */
   static final String INSIDE = "46°50'N 009°55'E";

@@ -32,7 +32,7 @@ final class TrafficChapter implements Chapter {
 
   private static final Duration SECOND = Duration.ofSeconds(1);
 
-  /** So long the receiver tells, at least; at most, if nothing comes. */
+  /** How long the receiver sends: at least, and at most if no alert comes. */
   private static final int SECONDS = 5;
 
   private static final int SECONDS_MAX = 40;

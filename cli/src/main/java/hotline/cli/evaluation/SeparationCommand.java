@@ -44,7 +44,7 @@ public final class SeparationCommand implements Callable<Integer> {
   @Option(names = "--json", description = "Answer with JSON, for programs.")
   private boolean json;
 
-  /** How many of the encounters are what. */
+  /** The number of encounters with each verdict. */
   private record Counts(int cases, long lossNow, long loss, long notWellClear) {}
 
   @Override

@@ -54,7 +54,7 @@ public final class SimulateCommand implements Callable<Integer> {
   @Option(names = "--json", description = "Answers for programs.")
   private boolean json;
 
-  /** So many seconds, minutes or hours. */
+  /** Reads a number of seconds, minutes or hours. */
   static final class Seconds implements ITypeConverter<Duration> {
     @Override
     public Duration convert(String typed) {

@@ -37,7 +37,7 @@ final class TrafficFiles {
     }
   }
 
-  /** Writes a table over what was there; without a path the lines are made and dropped. */
+  /** Replaces the file by a table; without a path the lines are made and dropped. */
   static void write(@Nullable Path path, Consumer<Consumer<String>> lines) {
     if (path == null) {
       lines.accept(_ -> {});

@@ -15,7 +15,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code hotline breach …}: who says that who broke what was agreed, and the answer. */
+/** {@code hotline breach …}: claims that a party broke the terms, and their answers. */
 @Command(
     name = "breach",
     description = "The breach ledger: each claim with the other's answer beside it.")

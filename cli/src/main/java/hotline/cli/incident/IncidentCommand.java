@@ -19,7 +19,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code hotline incident …}: what happened, as each party says it. */
+/** {@code hotline incident …}: each party's account of an event. */
 @Command(
     name = "incident",
     description = "Incidents: what each party says, brings forward and holds of the others' word.")

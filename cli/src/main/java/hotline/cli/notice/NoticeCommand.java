@@ -27,7 +27,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code hotline notice …}: what will fly. */
+/** {@code hotline notice …}: planned flights. */
 @Command(name = "notice", description = "Notices: what will fly, where, how high and when.")
 public final class NoticeCommand extends ImportCommand {
   @Command(

@@ -29,7 +29,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code hotline record …}: what was said, in order, for good. */
+/** {@code hotline record …}: all statements, in their final order. */
 @Command(name = "record", description = "The record: what was said, in order, and the proof of it.")
 public final class RecordCommand {
   @Command(

@@ -25,8 +25,8 @@ public final class FirstTerms {
   }
 
   /**
-   * A sheet of terms 1 that say what {@code before} says in another line, with the keys that these
-   * parties have now. Guests have new keys too, and are left out: they are named again.
+   * A sheet of terms 1 with the clauses of {@code before}, from another line, with the keys that
+   * these parties have now. Guests have new keys too, and are left out: they are named again.
    */
   public static Sheet like(Terms before, String host, Collection<PartyFile> parties) {
     return Sheet.first(
@@ -54,7 +54,7 @@ public final class FirstTerms {
    *
    * @param zones each {@code name=Title=position;position;position…}
    * @param points each {@code name=Title=position}
-   * @throws IllegalArgumentException with one sentence about what cannot stand
+   * @throws IllegalArgumentException with one sentence about the invalid value
    */
   public static Terms draft(
       String host,

@@ -26,7 +26,7 @@ public final class GuestFiles {
    * Values of the clause {@code observers}: each is known by its root key.
    *
    * @param given each {@code Title=FILE}
-   * @throws IllegalArgumentException with one sentence about what cannot stand
+   * @throws IllegalArgumentException with one sentence about the invalid value
    */
   public static List<String> observers(List<String> given) {
     return given.stream().map(each -> value(each, PartyFile::root)).toList();

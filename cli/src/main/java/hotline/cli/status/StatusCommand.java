@@ -22,7 +22,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code hotline status …}: what each party says of the channel, and offers to restore it. */
+/** {@code hotline status …}: each party's status of the channel, and offers to restore it. */
 @Command(
     name = "status",
     description = "What each party says of the channel; suspending and restoring it.")

@@ -33,7 +33,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code hotline terms …}: what the parties have agreed. */
+/** {@code hotline terms …}: the parties' agreement. */
 @Command(
     name = "terms",
     description = "The terms: in force when every party has signed the same bytes.")

@@ -37,7 +37,7 @@ final class TermsPrint {
     }
   }
 
-  /** As a file has it, so that what is shown can be edited. */
+  /** As a file has it, so that the output can be edited. */
   static void sheet(Output output, SheetApi.Sheet sheet) {
     SheetFile.write(sheet).lines().forEach(output::line);
   }

@@ -19,7 +19,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code hotline alert …}: what the watch sees in live traffic. */
+/** {@code hotline alert …}: alerts on live traffic. */
 @Command(
     name = "alert",
     description = "Aircraft of live traffic that will be, or are, too near to each other.")

@@ -17,7 +17,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The map's data as JSON: the same items as in the tables. Texts of others are shown here as on
- * every page: what turns or hides text is its visible code.
+ * every page: a character that turns or hides text is shown as its code.
  *
  * @param made the node's clock, or the instant that is looked at
  * @param notices soonest first, at most {@link #NOTICES_MAX}

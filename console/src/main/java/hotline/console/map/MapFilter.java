@@ -16,7 +16,7 @@ import java.util.Optional;
  *
  * @param lowFeet standard pressure; a height of the other datum is widened by {@link #MARGIN_FEET}
  *     before it is left out, never converted into a level
- * @param step 0: whenever they are; n: what holds n − 1 times five minutes from now
+ * @param step 0: any time; n: the flights n − 1 times five minutes from now
  */
 public record MapFilter(long lowFeet, long highFeet, int step) {
   static final long MARGIN_FEET = 3_000;

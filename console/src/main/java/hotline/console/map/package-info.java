@@ -1,5 +1,5 @@
 /**
- * The map: what it draws, and a plain drawing for a page without scripts.
+ * The map: its data, and a plain drawing for a page without scripts.
  *
  * <p>It is OpenLayers on a canvas. MapLibre needs WebGL, which old and virtual machines lack;
  * Leaflet draws so many shapes more slowly. A key waits while the map is drawn, so a crowd of

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The seven delivery states in their fixed places. A state that has come shows its time; the next
- * one of the machines and the next one of the people show how long they have been waited for; what
- * is overdue is late; the rest is not yet. After an answer nobody waits for a person.
+ * one of the machines and the next one of the people show how long they have been waited for; an
+ * overdue one is late; the rest is not yet. After an answer nobody waits for a person.
  */
 public final class DeliveryTrack {
   private static final List<String> NAMES =
@@ -22,12 +22,12 @@ public final class DeliveryTrack {
   /** One step; its time is empty if nobody waits for it yet. */
   public record Step(Html name, String state, String time) {}
 
-  /** Of a message. */
+  /** The steps of a message. */
   public static Html of(Views.Delivery delivery, @Nullable Instant replyBy, Instant now) {
     return of(delivery, replyBy, now, NAMES.size());
   }
 
-  /** Of a notice: it comes by the record alone, and waits for nobody. */
+  /** The steps of a notice: it comes by the record alone, and waits for nobody. */
   public static Html ofNotice(Views.Delivery delivery, Instant now) {
     return of(delivery, null, now, NAMES.indexOf("delivered"));
   }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A form of a page, bound to the {@link Request} that it sends. {@code part/form.jte} writes it.
  *
- * @param id tells the forms of one page apart, so that a refused one gets back what was typed
+ * @param id tells the forms of one page apart, so that a refused one gets back its typed values
  * @param fields the names that its fields may have
  */
 public record Form(PageContext page, String id, String action, Set<String> fields) {
@@ -51,7 +51,7 @@ public record Form(PageContext page, String id, String action, Set<String> field
     return new Form(page, name, action, fields);
   }
 
-  /** The name of a field, checked: what is typed under an unknown name would be lost. */
+  /** The name of a field, checked: a value under an unknown name would be lost. */
   public String name(String field) {
     if (!fields.contains(field)) {
       throw new IllegalArgumentException(action + " has no field " + field + ", only " + fields);

@@ -7,7 +7,7 @@ import java.util.Map;
  * The response to a form.
  *
  * @param page the page to show then; after a refusal the one with the form
- * @param keep what to keep with the session
+ * @param keep the values to keep with the session
  */
 public record FormAnswer(FormResult result, String page, Map<String, String> keep) {
   public FormAnswer(FormResult result, String page) {

@@ -10,7 +10,7 @@ import java.util.Optional;
 /**
  * The reply to a form, as the next page shows it.
  *
- * @param notes what stands beside the fields when the form is shown again
+ * @param notes the notes beside the fields when the form is shown again
  */
 public record FormResult(Reply reply, Map<String, FieldNotes.Note> notes) {
   private static final String DRAFT = "draft";
@@ -72,7 +72,7 @@ public record FormResult(Reply reply, Map<String, FieldNotes.Note> notes) {
     return Sentence.of(draft() ? "result.draft" : "result.refused");
   }
 
-  /** The last 256, so that a page that is loaded again still says what was done. */
+  /** The last 256, so that a page that is loaded again still shows its result. */
   public static final class Shelf {
     private static final int MAX = 256;
 

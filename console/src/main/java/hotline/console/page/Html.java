@@ -66,7 +66,7 @@ public sealed interface Html extends Content
     return new Text(text);
   }
 
-  /** Text in its own direction, where it has characters that would turn what stands beside it. */
+  /** Text in its own direction, where it has characters that would turn the text beside it. */
   static Html isolated(String text) {
     if (Texts.language().rightToLeft()) {
       // A bare number stays joined to its neighbours, as in FL350.

@@ -22,11 +22,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request on its way to a page: the state of the line once, what was typed, and the sentence to
- * show.
+ * One request on its way to a page: the state of the line once, the typed values, and the sentence
+ * to show.
  *
- * @param view what is looked at: the line as it is, or as this node knew it
- * @param result what became of the form before; null if there was none
+ * @param view the line as it is, or as this node knew it
+ * @param result the result of the form before; null if there was none
  */
 public record PageContext(
     LineApi api,
@@ -39,7 +39,7 @@ public record PageContext(
   private static final int TRACKS_MAX = 5_000;
   private static final Pattern PATH = Pattern.compile("(/[A-Za-z0-9._~-]+)+");
 
-  /** Of the line as it is. */
+  /** A context for the present state of the line. */
   public static PageContext now(
       LineApi api, Pages.Request request, @Nullable FormResult result, AcceptedItems accepted) {
     return new PageContext(api, api, api.line(), request, result, accepted);

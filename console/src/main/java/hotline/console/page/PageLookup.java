@@ -9,7 +9,7 @@ public sealed interface PageLookup {
    * A page.
    *
    * @param here the entry of the menu that it belongs to; empty for none
-   * @param frame what the page asks of its frame
+   * @param frame the page's settings for its frame
    * @param shown the messages that it puts on the screen for the first time
    */
   record Page(String title, String here, Html main, UnaryOperator<Frame> frame, List<String> shown)

@@ -14,8 +14,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The texts {@code phrase.*} of a language: what coded messages mean. An interpreter signs each
- * wording, so a change of a key or of an English phrase voids signatures. Values have names.
+ * The texts {@code phrase.*} of a language: the meanings of coded messages. An interpreter signs
+ * each wording, so a change of a key or of an English phrase voids signatures. Values have names.
  */
 public record Phrases(Language language) {
   public static final Phrases ENGLISH = new Phrases(Language.ENGLISH);

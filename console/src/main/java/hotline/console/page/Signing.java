@@ -13,7 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Whether what is said from this browser is signed by its officer's own key as well as by the node;
+ * Whether statements from this browser are signed by its officer's own key as well as by the node;
  * if not, why not, and how it comes to that. The key itself never leaves the browser; the session
  * keeps its public half.
  */

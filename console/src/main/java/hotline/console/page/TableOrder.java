@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 
-/** In what order the table of conflicts and notices stands; each kind by itself. */
+/** The order of the table of conflicts and notices; each kind by itself. */
 public enum TableOrder {
   /** As the node gives them. */
   SOONEST((_, _) -> 0, (_, _) -> 0),

@@ -9,8 +9,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A template of {@code src/main/jte} with its parameters. The build compiles the templates; what
- * they write of their parameters is escaped and checked as everywhere in {@link Html}.
+ * A template of {@code src/main/jte} with its parameters. The build compiles the templates; their
+ * parameters are escaped and checked as everywhere in {@link Html}.
  *
  * @param name of the file in {@code src/main/jte}, without its ending
  */

@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A signed document from one node to one party that is not a statement; docs/format.md §8.
  *
- * <p>What is read from bytes is only well formed. Before its payload is used, its line, its sender,
- * its addressee and its type must be the expected ones, and {@link #signedBy} a key of the sender.
+ * <p>A parsed document is only well formed. Before its payload is used, its line, its sender, its
+ * addressee and its type must be the expected ones, and {@link #signedBy} a key of the sender.
  */
 public final class Document {
   /**

@@ -19,7 +19,7 @@ import java.util.List;
  * laid out by datum and time, and cut into at most so many runs that the sum of the runs' room (box
  * of latitude and longitude × rounded heights × rounded time) is least; all cuts are weighed, by
  * dynamic programming over the ends of runs. The box is a rough measure and only that: it decides
- * where to cut, never what an extent holds.
+ * where to cut, never which places an extent holds.
  */
 final class Grouping {
   private static final double METRES_PER_DEGREE = 111_195;

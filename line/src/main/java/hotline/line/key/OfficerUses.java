@@ -12,7 +12,7 @@ import java.util.OptionalLong;
 final class OfficerUses {
   private static final int KEPT_MAX = 256;
 
-  /** Of each use: time, the first 16 bytes of the nonce's hash, entry. */
+  /** The columns of each use: time, the first 16 bytes of the nonce's hash, entry. */
   private static final int COLUMNS = 4;
 
   /** By time, then by nonce. */

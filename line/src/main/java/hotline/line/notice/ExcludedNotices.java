@@ -76,7 +76,7 @@ public record ExcludedNotices(
             .filter(us -> us <= timeUs)
             .max();
     if (sinceUs.isEmpty() && isAnyStanding(timeUs, statuses, terms)) {
-      // Of a party whose clock is ahead.
+      // This happens for a party whose clock is ahead.
       sinceUs = OptionalLong.of(timeUs);
     }
     if (sinceUs.isEmpty()) {

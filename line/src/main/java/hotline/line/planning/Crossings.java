@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  * Which agreed lines and corridors of terms a notice crosses or uses. Made once for terms, then
  * asked for each notice. Immutable.
  *
- * <p>From coarse extents it is a matter of cells: what the line's cover shares none of does not
- * cross it, every doubt may. From exact volumes it is a matter of footprints: a volume crosses that
- * reaches over the line (taken as {@value #LINE_RADIUS_MM} mm to each side, a corridor as its
+ * <p>From coarse extents it is a matter of cells: an extent that shares no cell with the line does
+ * not cross it; every other may. From exact volumes it is a matter of footprints: a volume crosses
+ * that reaches over the line (taken as {@value #LINE_RADIUS_MM} mm to each side, a corridor as its
  * width) in heights that the line is for. The time is that at which the unbuffered path comes
  * there, if it is known to; else that at which the volume begins.
  */

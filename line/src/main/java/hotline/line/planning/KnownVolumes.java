@@ -13,7 +13,7 @@ import java.util.TreeMap;
  * The volumes that a notice must be clear of, ready to be asked. Immutable.
  *
  * <p>Found by time first, then height, then footprint. Only volumes that coarsely meet an own
- * notice are ever opened, so those of one time are few; what is elsewhere was sorted out by the
+ * notice are ever opened, so those of one time are few; notices elsewhere were sorted out by the
  * index over the record's extents.
  */
 public final class KnownVolumes {

@@ -30,7 +30,7 @@ public final class SignedTimes {
   /** The latest time that was signed from the entry before, exclusive, to this one. */
   private record Peak(long index, long timeUs) {}
 
-  /** Of each party, later entries last and later times first. */
+  /** By party: later entries last and later times first. */
   private final Map<String, Deque<Peak>> peaks = new TreeMap<>();
 
   private final Map<String, Long> last = new TreeMap<>();

@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * One person of a node.
  *
- * @param name what is typed to sign in: {@code [a-z][a-z0-9-]{0,30}}
+ * @param name the name for signing in: {@code [a-z][a-z0-9-]{0,30}}
  * @param officer as the party calls the person on the line, 1 to 40 characters
- * @param password what is kept of the password; null: nobody can sign in with it yet
+ * @param password the password's hash; null: nobody can sign in with it yet
  * @param totp the shared secret of one-time codes in base32; null: none is asked for
  * @param disabled whether the person may not sign in any more
  * @param ended when that was last said; null: never

@@ -28,7 +28,7 @@ public record PasswordHash(int memoryKib, int passes, String salt, String hash) 
   private static final int SALT_BYTES = 16;
   private static final int HASH_BYTES = 32;
 
-  /** Refuses what would cost too much to check, or nothing. */
+  /** Refuses parameters whose check would cost too much, or nothing. */
   public PasswordHash {
     if (memoryKib < 8
         || memoryKib > 65_536
@@ -64,7 +64,7 @@ public record PasswordHash(int memoryKib, int passes, String salt, String hash) 
     return MessageDigest.isEqual(given, HexFormat.of().parseHex(hash));
   }
 
-  /** One that nobody's password matches, and that takes as long to find out. */
+  /** A hash that no password matches, and that takes as long to check. */
   static PasswordHash nobodys() {
     return new PasswordHash(MEMORY_KIB, PASSES, "00".repeat(SALT_BYTES), "00".repeat(HASH_BYTES));
   }

@@ -46,7 +46,7 @@ public final class SignIns {
   private final Duration untilRefused;
   private final Semaphore working = new Semaphore(AT_A_TIME, true);
 
-  /** Times of wrong attempts by what they are counted for, the one longest untouched first. */
+  /** Times of wrong attempts by their counting key, the one longest untouched first. */
   private final Map<String, Deque<Instant>> wrong = BoundedMap.lastUsed(COUNTED_MAX);
 
   public SignIns(Accounts accounts, Audit audit, InstantSource clock) {

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The alerts of this node: as long as the watch shows a situation, with the officers' actions; on
  * disk, as counts. Thread-safe. It follows the watch on a loop of its own, so that a slow disk
- * delays no alert: what is shown is in memory first.
+ * delays no alert: each alert is in memory first.
  */
 public final class AlertBook implements Closeable {
   private static final Duration IDLE = Duration.ofSeconds(30);
@@ -90,7 +90,7 @@ public final class AlertBook implements Closeable {
    *
    * @param file null: of a node without feeds, where there never is an alert
    * @param changed called when an alert was accepted, marked or warned of
-   * @param situations what the watch sees now
+   * @param situations the watch's present situations
    */
   public static AlertBook open(
       @Nullable Path file,
@@ -122,7 +122,7 @@ public final class AlertBook implements Closeable {
     standing = who;
   }
 
-  /** Something has changed in what the watch sees. */
+  /** The watch's situations have changed. */
   public void wake() {
     loop.wake();
   }

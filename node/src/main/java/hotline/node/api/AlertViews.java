@@ -16,11 +16,11 @@ public final class AlertViews {
    * @param approach how near they come if both go straight on; null: one is not predicted from now
    * @param first as its track is now; null: it was forgotten
    * @param firstPlace where that is, against the nearest reference point
-   * @param advice what each side could be asked for, best first; for the officer, who asks by
+   * @param advice the possible manoeuvres of each side, best first; for the officer, who asks by
    *     message or voice, never an order to a pilot
-   * @param warning what a WARNING of it would say, exactly; null: nobody can be told where
+   * @param warning the exact draft of its WARNING; null: nobody can be told where
    * @param frequencies of the terms, by which the pilots can be called: {@code guard 121.5 MHz}
-   * @param life what happened, oldest first
+   * @param life its events, oldest first
    */
   public record Detail(
       TrafficViews.Alert alert,
@@ -56,7 +56,7 @@ public final class AlertViews {
       List<String> aircraftMet,
       List<String> notices,
       List<String> possibleNotices) {
-    /** Whether it does only what it is asked for. */
+    /** Whether it helps, and has no side effect. */
     public boolean onlyHelps() {
       return effect == AdviceEffect.SOLVES
           && aircraftMet.isEmpty()

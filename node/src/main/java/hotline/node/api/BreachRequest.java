@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /** Requests on the breach ledger. */
 public sealed interface BreachRequest extends Request {
   /**
-   * Claims that a party broke what was agreed: exactly one of a clause of the terms (its number), a
+   * Claims that a party broke the agreement: exactly one of a clause of the terms (its number), a
    * notice (id or reference) or a track.
    */
   @Operation(

@@ -32,7 +32,7 @@ public final class CaseViews {
       LineMode mode) {}
 
   /**
-   * A claim that a party broke what was agreed.
+   * A claim that a party broke the agreement.
    *
    * @param against in words: a clause of the terms, a notice, or a track as the claimant names it
    * @param notice its reference, if it is against one
@@ -87,9 +87,9 @@ public final class CaseViews {
    * An incident, whole.
    *
    * @param accounts each party's latest version, in the order of the parties; never merged
-   * @param exhibits what was brought forward, in the order of the record
+   * @param exhibits the items, in the order of the record
    * @param agreed facts that all have signed; {@code differing}: those proposed, vetoed, retracted
-   * @param refers what it is about: notices by their short names, all else by the statement's id
+   * @param refers its subjects: notices by their short names, all else by the statement's id
    */
   public record Incident(
       String reference,
@@ -136,7 +136,7 @@ public final class CaseViews {
    * @param why what is wrong with a disclosure that does not hold
    * @param state {@code STANDS NARROWED RETRACTED}; {@code REPLACED} for a version that its party
    *     has given anew
-   * @param views what each other party holds of it
+   * @param views each other party's assessment
    */
   public record Exhibit(
       By by,
@@ -215,7 +215,7 @@ public final class CaseViews {
   /**
    * A case of the working group.
    *
-   * @param agreed what is agreed stands first; {@code differing} beside it
+   * @param agreed the agreed motions, shown first; {@code differing} beside it
    * @param minutes newest first
    */
   public record Case(

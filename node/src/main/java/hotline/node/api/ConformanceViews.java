@@ -44,7 +44,8 @@ public final class ConformanceViews {
    * @param datumsDiffer whether the height was held against a band of the other datum, by the
    *     margin of the terms
    * @param leavesInS seconds until it leaves, straight on; null if that is not foreseen
-   * @param proposal what an officer should say: {@code ACTIVATED NONCONFORMING CONTINGENT}
+   * @param proposal the state that an officer should send: {@code ACTIVATED NONCONFORMING
+   *     CONTINGENT}
    * @param words all that in one sentence
    */
   public record Flight(

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /** Requests common to incidents and cases. */
 public sealed interface FileRequest extends Request {
   /**
-   * Says what this party holds of another's exhibit.
+   * Assesses another party's exhibit.
    *
    * @param word {@code ACCEPTS DISPUTES CANNOT_VERIFY NO_FIRM_INFORMATION}; a dispute has a reason
    */

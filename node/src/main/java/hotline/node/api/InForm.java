@@ -32,10 +32,10 @@ public @interface InForm {
     SHA256
   }
 
-  /** Of a list: whether each line is a value; else each word is. */
+  /** For a list: whether each line is a value; else each word is. */
   boolean lines() default false;
 
-  /** Of a whole number: the greatest. */
+  /** For a whole number: the greatest value. */
   long max() default Long.MAX_VALUE;
 
   /** The stable code of the refusal, if it has one of its own. */

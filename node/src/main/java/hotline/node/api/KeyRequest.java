@@ -16,8 +16,8 @@ public sealed interface KeyRequest extends Request {
   record Ask(@Acting String officer, String key) implements KeyRequest {}
 
   /**
-   * Hands in what a root key has signed elsewhere about its party's keys, this party's or
-   * another's: it goes to every other party directly, and to the record.
+   * Hands in an enrolment or revocation that any party's root key has signed elsewhere: it goes to
+   * every other party directly, and to the record.
    */
   @SuppressWarnings("ArrayRecordComponent") // carried once, never compared
   @Operation(

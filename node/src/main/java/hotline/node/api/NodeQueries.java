@@ -27,7 +27,7 @@ public interface NodeQueries {
      * conflict; empty after an exhaustive search. Asks the other parties by a planning enquiry.
      *
      * @throws RefusedException if there is no such own notice, or another party's node does not
-     *     tell what the notice would have to be clear of: then nothing is ruled out
+     *     open the volumes that the notice has to avoid: then nothing is ruled out
      */
     Optional<NoticeRequest.Shift> findShift(String entity);
   }
@@ -97,7 +97,7 @@ public interface NodeQueries {
      * The bytes of a sealed file, by the id of the statement that sealed or disclosed it; empty if
      * they are not kept here.
      *
-     * @throws IOException if they cannot be read, or are not what was sealed any more
+     * @throws IOException if they cannot be read, or no longer match their sealed hash
      */
     @Query(
         value = "/evidence/{item}/bytes",
@@ -129,8 +129,9 @@ public interface NodeQueries {
     }
 
     /**
-     * The line as this node knew it at an instant: what had come by then, by this node's own clock.
-     * Of a time before the first entry, an empty line; of a time to come, the line as it is.
+     * The line as this node knew it at an instant: the statements that had arrived by then, by this
+     * node's own clock. Before the first entry the line is empty; a future time gives the present
+     * line.
      */
     Past past(Instant at);
 

@@ -81,7 +81,7 @@ public sealed interface NoticeRequest extends Request {
       @Nullable String answers,
       @Nullable Integer version)
       implements NoticeRequest {
-    /** Of the newest version. */
+    /** For the newest version. */
     public Shift(
         String entity,
         @Nullable Long verticalFeet,
@@ -103,7 +103,7 @@ public sealed interface NoticeRequest extends Request {
       right = Right.SPEAK)
   record ChangeState(String entity, NoticeStatus state, @Nullable Integer version)
       implements NoticeRequest {
-    /** Of the newest version. */
+    /** For the newest version. */
     public ChangeState(String entity, NoticeStatus state) {
       this(entity, state, null);
     }
@@ -113,7 +113,7 @@ public sealed interface NoticeRequest extends Request {
   @Operation(path = "/disputes", does = "Dispute another party's notice", right = Right.SPEAK)
   record Dispute(String entity, DisputeGround ground, String reason, @Nullable Integer version)
       implements NoticeRequest {
-    /** Of the newest version. */
+    /** For the newest version. */
     public Dispute(String entity, DisputeGround ground, String reason) {
       this(entity, ground, reason, null);
     }

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 public enum PageAct {
   /** STOP or DISTRESS, by the buttons of every page. */
   URGENT("urgent", Right.URGENT),
-  /** In which language a screen says what messages mean. */
+  /** The language in which a screen shows the meaning of messages. */
   LANGUAGE("language", Right.SEE),
   /** Which key of an officer a browser holds. */
   OWN_KEY("key", Right.OWN_KEY),

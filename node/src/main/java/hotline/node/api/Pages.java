@@ -74,7 +74,7 @@ public interface Pages {
    * @param form the fields of a POST; empty for a GET
    * @param csrf the token that every POST form of the answer has to carry as field {@code csrf}
    * @param upload the bytes of a file that was sent with the form; null: none
-   * @param kept what earlier answers asked to keep with this session
+   * @param kept the values that earlier answers asked to keep with this session
    * @param visitor who asks
    */
   @SuppressWarnings("ArrayRecordComponent") // carried once, never compared
@@ -87,7 +87,7 @@ public interface Pages {
       String csrf,
       Map<String, String> kept,
       Visitor visitor) {
-    /** Of a node without officers. */
+    /** A request to a node without officers. */
     public Request(
         String method,
         String path,
@@ -152,8 +152,8 @@ public interface Pages {
    *
    * @param location where a 303 leads, a path of this node; null for none
    * @param keep small values to keep with the session (at most 8, of at most 64 characters)
-   * @param afterSent run once the answer has been handed to the browser's connection: what may be
-   *     claimed only then (that a message stands on a screen)
+   * @param afterSent run once the answer has been handed to the browser's connection: for claims
+   *     that are true only then (that a message stands on a screen)
    */
   @SuppressWarnings("ArrayRecordComponent") // carried once, never compared
   record Response(

@@ -6,7 +6,7 @@ public enum Right {
   SEE,
   /** Ask the party to enrol a key of one's own. */
   OWN_KEY,
-  /** STOP, DISTRESS, and accepting what alarms here. */
+  /** STOP, DISTRESS, and accepting alarms. */
   URGENT,
   /** Take and hand over the watch. */
   WATCH,

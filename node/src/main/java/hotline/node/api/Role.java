@@ -12,7 +12,7 @@ public enum Role {
   OFFICER(Right.URGENT, Right.WATCH, Right.SPEAK),
   /** Responsible for the watch. */
   SUPERVISOR(Right.URGENT, Right.WATCH, Right.SPEAK, Right.DECIDE, Right.INVESTIGATE, Right.GROUP),
-  /** Reads along, and says what was meant. */
+  /** Reads, and signs translations. */
   INTERPRETER(Right.INTERPRET),
   /** Sits in the working group. */
   WORKING_GROUP(Right.INVESTIGATE, Right.GROUP),

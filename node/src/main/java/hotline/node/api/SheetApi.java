@@ -51,7 +51,7 @@ public interface SheetApi {
    *
    * @param hash of the terms that would be proposed; null if something cannot stand
    * @param changes against those in force; empty if something cannot stand
-   * @param wrong what cannot stand, clause by clause
+   * @param wrong the errors, clause by clause
    */
   record Filled(
       @Nullable String hash, List<TermsViews.ClauseChange> changes, List<WrongClause> wrong) {}

@@ -8,7 +8,7 @@ public sealed interface StatusRequest extends Request {
   /**
    * A status of this party: {@code SUSPENDED} or {@code IN_FORCE}.
    *
-   * @param scope what it speaks of; null: the whole line
+   * @param scope the zone or category; null: the whole line
    * @param after the id of this party's last status; refused if there is a newer one. Null: any
    */
   @Operation(path = "/status", does = "State this party's channel status", right = Right.DECIDE)
@@ -30,7 +30,7 @@ public sealed interface StatusRequest extends Request {
       this(state, effective, condition, words, scope, null);
     }
 
-    /** Of the whole line. */
+    /** For the whole line. */
     public State(
         PartyState state,
         @Nullable String effective,
@@ -44,7 +44,7 @@ public sealed interface StatusRequest extends Request {
    * An offer to restore.
    *
    * @param counters the other party's offer that it answers; null: none
-   * @param scope what it speaks of; null: the whole line
+   * @param scope the zone or category; null: the whole line
    */
   @Operation(
       path = "/offers",
@@ -57,7 +57,7 @@ public sealed interface StatusRequest extends Request {
       @Nullable String counters,
       Views.@Nullable Scope scope)
       implements StatusRequest {
-    /** Of the whole line, and in answer to none. */
+    /** For the whole line, and in answer to none. */
     public Offer(Views.@Nullable Condition condition, String words, long lapsesInSeconds) {
       this(condition, words, lapsesInSeconds, null, null);
     }

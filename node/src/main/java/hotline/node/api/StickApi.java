@@ -68,7 +68,7 @@ public interface StickApi {
    * @param line of the file, from 1
    * @param became {@code TAKEN} (new here, and counts), {@code KEPT} (shown; does not count before
    *     the record has it), {@code KNOWN} (was here already) or {@code REFUSED}
-   * @param sentence why it was refused, or what else is to be known; may be empty
+   * @param sentence why it was refused, or a remark; may be empty
    */
   record Item(
       int line,

@@ -33,7 +33,7 @@ public sealed interface TermsRequest extends Request {
   }
 
   /**
-   * Proposes what a filled sheet says; this party signs it by that.
+   * Proposes the terms of a filled sheet; this party signs it by that.
    *
    * @param after the hash of the terms it was drafted from, as its sheet said; null: whatever is in
    *     force, or the first terms
@@ -72,7 +72,7 @@ public sealed interface TermsRequest extends Request {
   /**
    * Signs, refuses, withdraws or begins proposed terms by their hash.
    *
-   * @param scope of a refusal: what in the terms it is about
+   * @param scope of a refusal: the part of the terms that it is about
    */
   @Operation(path = "/terms/{hash}/{verb}", does = "Decide on proposed terms", right = Right.DECIDE)
   record Decide(String hash, Verb verb, @Nullable String reason, @Nullable String scope)

@@ -62,7 +62,7 @@ public final class TermsViews {
    *
    * @param since when the latest word of a party took effect; null: nobody has said anything
    * @param outside soonest first, at most 1,000; {@code more}: how many besides
-   * @param again what was outside just before that word and is not any more
+   * @param again the notices that were outside just before that statement and are inside now
    */
   public record Outside(
       @Nullable Instant since, List<OutsideNotice> outside, long more, List<OutsideNotice> again) {}
@@ -150,13 +150,13 @@ public final class TermsViews {
   }
 
   /**
-   * The version of the rules that judge what is said, and the step to a newer one.
+   * The version of the rules that judge statements, and the step to a newer one.
    *
    * @param newest that this node's program knows
    * @param ready whether the newest can be proposed now
    * @param proposed the hash of proposed terms that bring newer rules; null: none are proposed
-   * @param next what is to be done, and by whom, as a sentence
-   * @param faults what the rules in force do wrong and newer ones correct, a sentence for each
+   * @param next the next step and who takes it, as a sentence
+   * @param faults the faults of the rules in force that newer ones correct, a sentence for each
    */
   public record Rules(
       int inForce,

@@ -10,7 +10,7 @@ public sealed interface ThirdPartyRequest extends Request {
       right = Right.SPEAK)
   record Reach(String name, boolean can, String words) implements ThirdPartyRequest {}
 
-  /** Says what became of handing on a message (id) or a notice (id or reference). */
+  /** Reports the result of handing on a message (id) or a notice (id or reference). */
   @Operation(
       path = "/relays",
       does = "Say what became of handing a message or a notice on",

@@ -17,10 +17,10 @@ public final class TrafficViews {
    * @param silentMs how old its newest report is; null if none came
    * @param reports since the node began
    * @param perSecond reports a second over the last ten
-   * @param rejects what could not be used, by reason
+   * @param rejects the unused records, by reason
    * @param dropped reports that came faster than they could be taken: the oldest went
    * @param offClock reports whose own time was wrong: they count as of when they came
-   * @param trouble what is wrong with it
+   * @param trouble its problem
    */
   public record Feed(
       String name,
@@ -96,7 +96,7 @@ public final class TrafficViews {
    * @param begins when the loss begins, as predicted last; when it began, once it has
    * @param closestMm the least horizontal distance while it stood
    * @param closestFt the difference in height at that moment
-   * @param life what people did about it
+   * @param life the officers' actions
    */
   public record Alert(
       long number,
@@ -137,7 +137,7 @@ public final class TrafficViews {
   /**
    * One of the two.
    *
-   * @param own whether it is this party's, by what is known of its own notices
+   * @param own whether it is this party's, by its own notices
    */
   public record Aircraft(
       String id, @Nullable String callsign, @Nullable Integer pressureFt, boolean own) {}

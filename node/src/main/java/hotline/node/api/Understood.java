@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * The translations and read-back of a message, and its deadline for acceptance.
  *
  * @param translates the message whose words it says in another language; null: none
- * @param readBack what comes of it if it reads back a notice; null: it does not
+ * @param readBack the result if it reads back a notice; null: it does not
  * @param translations of its own words, oldest first
  * @param acceptBy until when a person of each party it is for is to accept it, by the terms; null:
  *     it does not alarm

@@ -302,7 +302,7 @@ public final class Views {
   /**
    * An offer to restore, and its state: open, accepted, refused, withdrawn, lapsed, overtaken.
    *
-   * @param scope what would be restored
+   * @param scope the zone or category to restore
    * @param counters the other party's offer that it answers
    */
   public record Offer(

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param officer as the party calls the person on the line; null: nobody is signed in
  * @param role of the person; null with the officer
- * @param lapsed whether the sign-in is over, and only what cannot wait is still taken
+ * @param lapsed whether the sign-in is over, and only urgent actions are still taken
  */
 public record Visitor(Way way, @Nullable String officer, @Nullable Role role, boolean lapsed) {
   /** How a browser came in. */
@@ -20,7 +20,7 @@ public record Visitor(Way way, @Nullable String officer, @Nullable Role role, bo
     SIGNED_IN
   }
 
-  /** Of a node without officers. */
+  /** The visitor of a node without officers. */
   public static final Visitor ANYBODY = new Visitor(Way.ANYBODY, null, null, false);
 
   /** By a link, where officers are set up. */

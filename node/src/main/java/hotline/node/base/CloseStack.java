@@ -20,7 +20,7 @@ public final class CloseStack implements Closeable {
   }
 
   /**
-   * Closes what is there; a part that fails does not keep the others open.
+   * Closes all parts; a part that fails does not keep the others open.
    *
    * @throws IOException the first that failed
    */

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.LongSupplier;
 
-/** So many calls of each caller in a time; a caller too many is refused. Thread-safe. */
+/** Limits each caller's calls in a period, and the number of callers. Thread-safe. */
 public final class RateLimit {
   private static final int CALLERS_MAX = 1_000;
 

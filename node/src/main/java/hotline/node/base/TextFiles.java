@@ -30,7 +30,7 @@ public final class TextFiles {
     }
   }
 
-  /** Of a key or certificate: only ASCII counts, and its own parser refuses damage. */
+  /** Reads a key or certificate: only ASCII counts, and its own parser refuses damage. */
   public static String ascii(Path file) throws IOException {
     return read(file, TextDecoder.lenient(file.toString()));
   }

@@ -82,7 +82,7 @@ public final class BundleExport {
     long first = record.sizeAt(Micros.instant(event.fromUs()).minus(AROUND));
     long during = record.sizeAt(Micros.instant(event.toUs()));
     long after = record.sizeAt(Micros.instant(event.toUs()).plus(AROUND));
-    // A line goes on while it is looked at: what came last, after the event, has no receipt yet.
+    // A line goes on while it is looked at: the last entries, after the event, have no receipt yet.
     long provable = Math.min(size(notes.record()), size(notes.outcomes()));
     long end = Math.max(Math.max(first, during), Math.min(after, provable));
     if (end - first + indices.size() > ENTRIES_MAX) {

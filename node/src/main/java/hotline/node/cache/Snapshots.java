@@ -18,7 +18,7 @@ public final class Snapshots {
   /** The newest snapshots are all kept: a million entries. */
   private static final int NEWEST_KEPT = 128;
 
-  /** Of older ones, one in so many is kept. */
+  /** Among older snapshots, one in this many is kept. */
   private static final int THINNED_TO = 16;
 
   /**

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * One source of traffic, as it is set.
  *
  * @param name of this feed, in this node
- * @param kind what comes by it
+ * @param kind its format
  * @param at {@code host:port} for {@code sbs} and {@code beast}; the address and port to listen on
  *     for {@code cat062} and {@code cat021}, a multicast group is joined; the URL of {@code
  *     aircraft-json}; the file of {@code csv} and {@code pcap}

@@ -7,7 +7,7 @@ package hotline.node.config;
  * @param port 0 takes a free one
  */
 public record ListenAddress(String host, int port) {
-  /** Refuses what is no port. */
+  /** Refuses an invalid port. */
   public ListenAddress {
     if (port < 0 || port > 65_535) {
       throw new IllegalArgumentException("no such port: " + port);

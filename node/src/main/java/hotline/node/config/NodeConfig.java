@@ -30,9 +30,9 @@ import java.util.stream.Stream;
  * @param peers where the other parties' nodes are, by party: at least one address of each, and all
  *     those of its machines
  * @param posts the desks of this party that people take the watch at
- * @param officer what an acceptance is signed with if nobody has the watch
- * @param mode whether what is said is meant
- * @param tls what speaks TLS
+ * @param officer the name in an acceptance if nobody has the watch
+ * @param mode live, exercise or test
+ * @param tls the ports that use TLS
  * @param witnesses whom the host asks to cosign that are no nodes of Hotline
  * @param traffic its live traffic
  */
@@ -50,7 +50,7 @@ public record NodeConfig(
     TlsConfig tls,
     List<OutsideWitness> witnesses,
     TrafficConfig traffic) {
-  /** So many addresses of one party: those of its host's machines. */
+  /** The most addresses of one party: those of its host's machines. */
   public static final int ADDRESSES_MAX = 8;
 
   private static final String SECURED = "https";

@@ -91,7 +91,7 @@ public record NodeConfigFile(ObjectNode values) {
     return new NodeConfigFile(under.values.deepCopy().setAll(values));
   }
 
-  /** Fills in the defaults; refuses in one sentence what cannot be run. */
+  /** Fills in the defaults; refuses in one sentence settings that cannot work. */
   public NodeConfig complete(Path data) {
     return bind().config(data);
   }

@@ -9,8 +9,8 @@ import java.net.URISyntaxException;
  * A plain C2SP witness that knows nothing of Hotline: the host asks it to cosign as it asks the
  * parties, and keeps its lines beside the checkpoint. It counts for no receipt.
  *
- * @param key what its cosignatures are checked with; its name is the witness's own
- * @param prefix what {@code /add-checkpoint} is added to
+ * @param key the key that checks its cosignatures; its name is the witness's own
+ * @param prefix the address before {@code /add-checkpoint}
  */
 public record OutsideWitness(VerifierKey key, URI prefix) {
   public OutsideWitness {

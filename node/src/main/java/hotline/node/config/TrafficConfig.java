@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param minima how near aircraft may come, everywhere; the tolerance for heights that jitter is in
  *     them. Null: as the terms in force say, area by area, less the jitter
- * @param jitterFt what is taken off the terms' vertical minima, 0 to {@link #JITTER_MAX_FT}
+ * @param jitterFt the feet taken off the terms' vertical minima, 0 to {@link #JITTER_MAX_FT}
  * @param lookAheadS how far ahead is predicted, 10 to 600
  * @param conformance when an own aircraft counts as outside of its notice
  * @param alerts whom its alerts are told to
@@ -30,7 +30,7 @@ public record TrafficConfig(
   /** Up to 100 ft of each of two aircraft. */
   public static final int STANDARD_JITTER_FT = 200;
 
-  /** More would hide what is watched for. */
+  /** More would hide real losses of separation. */
   public static final int JITTER_MAX_FT = 500;
 
   /** Two minutes. */

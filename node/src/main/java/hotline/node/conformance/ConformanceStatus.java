@@ -12,14 +12,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * The current conformance of one own notice.
  *
- * @param flownBy by what its aircraft is known
- * @param track what flies it; null if nothing is seen
- * @param by by what the track was found; null if none was
+ * @param flownBy the identifiers of its aircraft
+ * @param track the track that flies it; null if none is seen
+ * @param by the identifier that matched the track; null if none was
  * @param several how many live tracks might be it
  * @param sinceUs since when the state holds, by the traffic's time, µs since 1970 UTC
  * @param fit how far outside, where that is known
  * @param leavesInS seconds until it leaves; null if that is not foreseen
- * @param proposal what an officer should say of the notice; null: nothing
+ * @param proposal the state that an officer should send; null: nothing
  */
 public record ConformanceStatus(
     Notice notice,

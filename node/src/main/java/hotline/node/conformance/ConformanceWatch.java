@@ -45,7 +45,7 @@ import org.slf4j.LoggerFactory;
 public final class ConformanceWatch implements Closeable {
   private static final Logger LOG = LoggerFactory.getLogger(ConformanceWatch.class);
 
-  /** So many take a fraction of a second; more is told of. */
+  /** This many take a fraction of a second; more raise a warning. */
   static final int JUDGED_MAX = 1_000;
 
   private static final String LEFT = "conformance";
@@ -111,7 +111,7 @@ public final class ConformanceWatch implements Closeable {
     traffic.declared(() -> declarations);
   }
 
-  /** Starts what it may say. */
+  /** Starts its loop that sends statements. */
   public void start() {
     speaker.start();
     if (seesTraffic) {

@@ -73,7 +73,7 @@ final class OpenedWays {
     return store.openings() != changes;
   }
 
-  /** Reads what was opened; one thread at a time, and not the one that looks. */
+  /** Reads the opened volumes; one thread at a time, and not the one that looks. */
   void read() {
     long now = store.openings();
     if (now == changes) {

@@ -10,13 +10,13 @@ import java.util.List;
 /**
  * An own live notice as the watch needs it.
  *
- * @param flownBy by what its aircraft is known: as an officer said, the label's call sign where
+ * @param flownBy the identifiers of its aircraft: as an officer said, the label's call sign where
  *     nobody said one
  * @param volumes exact ones; none if this node does not have them
  * @param ways that they declare, where they were drawn around a path
  */
 record OwnNotice(Notice notice, FlownBy flownBy, List<Volume> volumes, List<DeclaredWay> ways) {
-  /** So long before its time an aircraft on its way to it is taken as flying it. */
+  /** This long before its time an aircraft on its way to it is taken as flying it. */
   private static final long EARLY_US = 3_600_000_000L;
 
   OwnNotice {

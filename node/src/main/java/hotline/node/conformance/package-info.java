@@ -1,8 +1,8 @@
 /**
  * Checks own aircraft against their notices. Results go to this party's officers only.
  *
- * <p>What can leave the node from here is a NOTICE-STATE, where the settings let it, and telemetry,
- * where the terms ask for it and only while the notice says that it is not flown as declared.
+ * <p>From here the node sends only a NOTICE-STATE, where the settings let it, and telemetry, where
+ * the terms ask for it and only while the notice says that it is not flown as declared.
  */
 @NullMarked
 package hotline.node.conformance;

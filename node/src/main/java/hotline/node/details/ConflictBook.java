@@ -261,7 +261,7 @@ public final class ConflictBook {
     }
   }
 
-  /** Sets what is known of two versions; ignored if one has been overtaken. */
+  /** Sets the state of a pair of versions; ignored if one has been overtaken. */
   public synchronized Optional<Meeting> know(NoticeRef own, NoticeRef other, Knowledge knowledge) {
     Pair pair = new Pair(own.entity(), other.entity());
     Meeting before = meetings.get(pair);

@@ -144,7 +144,7 @@ public final class DetailExchange implements Closeable {
    *
    * @param record the wanted notices as the record had them when this was decided: a version that
    *     is overtaken while the answer is on its way is still held to its own commitment
-   * @return what was told of each notice wanted
+   * @return the answer for each notice wanted
    * @throws IOException if there is no good answer; then nothing is known
    */
   public SortedMap<NoticeRef, DetailAnswer.Told> ask(

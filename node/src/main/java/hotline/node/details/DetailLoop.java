@@ -236,7 +236,7 @@ public final class DetailLoop implements Closeable {
     };
   }
 
-  /** Compares what is known of two notices; told before, perhaps before a restart. */
+  /** Compares the known volumes of two notices; told before, perhaps before a restart. */
   void compare(NoticeRef own, NoticeRef other) throws IOException {
     Optional<List<ExactVolume>> mine = details.store().own(own);
     Optional<SeparationTerms> rules = separation.get();

@@ -52,7 +52,7 @@ public record FlownBy(
     }
   }
 
-  /** From what was typed: spaces left out, letters as they are transmitted. */
+  /** From typed text: spaces left out, letters as they are transmitted. */
   public static FlownBy typed(
       @Nullable String callsign,
       @Nullable String address,

@@ -24,7 +24,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The private database: volumes, labels, what was typed, and the log of disclosures. */
+/** The private database: volumes, labels, typed texts, and the log of disclosures. */
 public final class PrivateStore implements Closeable {
   private static final int CACHED_MAX = 10_000;
 
@@ -83,7 +83,7 @@ public final class PrivateStore implements Closeable {
   }
 
   /**
-   * Keeps what an own notice commits to, before it is said.
+   * Keeps an own notice's volumes, before it is sent.
    *
    * @param typed as it was typed, for the record of this party's own people
    */
@@ -166,7 +166,7 @@ public final class PrivateStore implements Closeable {
   }
 
   /**
-   * Keeps what another party opened.
+   * Keeps the volumes that another party opened.
    *
    * @param onBehalf the own notice that was asked for; null for an enquiry
    * @param at when; a volume that was opened before keeps its first time

@@ -41,7 +41,7 @@ public final class FeedQueue {
     }
   }
 
-  /** So many skipped bytes weigh as one record. */
+  /** This many skipped bytes weigh as one record. */
   private static final int FRAME_BYTES = 23;
 
   private final LongSupplier nowUs;
@@ -141,7 +141,7 @@ public final class FeedQueue {
     share.example(where);
   }
 
-  /** Counts what a decoder did not use. */
+  /** Counts a decoder's unused records. */
   void reject(Map<? extends Reason, Long> counts) {
     counts.forEach(this::reject);
   }

@@ -54,7 +54,7 @@ public final class Feeds implements Closeable {
     return time.nowUs();
   }
 
-  /** Gives away what came since the last call: each feed's reports, oldest first. */
+  /** Hands over each feed's reports since the last call, oldest first. */
   public void drain(BiConsumer<String, TargetReport> to) {
     feeds.forEach((name, feed) -> feed.drain().forEach(report -> to.accept(name, report)));
   }

@@ -28,9 +28,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The watch over live traffic: takes what the feeds brought, keeps the tracks, and looks at all
- * pairs twice a second of the traffic's time. Any thread can read its picture without waiting. It
- * runs only where there are feeds.
+ * The watch over live traffic: takes the feeds' reports, keeps the tracks, and looks at all pairs
+ * twice a second of the traffic's time. Any thread can read its picture without waiting. It runs
+ * only where there are feeds.
  */
 public final class LiveTraffic implements Closeable {
   private static final Logger LOG = LoggerFactory.getLogger(LiveTraffic.class);
@@ -146,7 +146,7 @@ public final class LiveTraffic implements Closeable {
     terms = inForce;
   }
 
-  /** Says where to ask, at each look, what was declared. */
+  /** Sets the source of declarations, which is asked at each look. */
   public void declared(Supplier<Declarations> by) {
     declared = by;
   }

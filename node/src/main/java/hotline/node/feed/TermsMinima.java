@@ -38,7 +38,9 @@ public final class TermsMinima implements LiveWatch.MinimaByPlace {
     this.highFt = highFt;
   }
 
-  /** Of these terms, less the jitter; without terms {@link TrafficConfig#STANDARD} alone. */
+  /**
+   * The minima of these terms, less the jitter; without terms {@link TrafficConfig#STANDARD} alone.
+   */
   public static TermsMinima of(Optional<Terms> terms, int jitterFt) {
     return terms.isEmpty()
         ? new TermsMinima(TrafficConfig.STANDARD, List.of(), TrafficConfig.STANDARD.verticalFeet())

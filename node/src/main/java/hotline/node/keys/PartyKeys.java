@@ -15,7 +15,7 @@ import java.util.List;
  * outcome keys (checkpoints, while this party hosts), the cosigner key, and the secret that salts
  * commitments. Files in {@code DATA/keys}, for their owner alone.
  *
- * @param disclosureSecret 32 bytes; a party that loses them can no longer open what was committed
+ * @param disclosureSecret 32 bytes; a party that loses them can no longer open its commitments
  */
 @SuppressWarnings("ArrayRecordComponent") // handed to the commitment, never compared
 public record PartyKeys(

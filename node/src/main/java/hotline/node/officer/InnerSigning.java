@@ -32,7 +32,7 @@ public interface InnerSigning {
   Optional<Officer> sign(LineId line, Officer.Act act, long timeUs, boolean urgent)
       throws WrongSignature;
 
-  /** A signature that does not hold under the officer's key over what would be said. */
+  /** A signature that does not hold under the officer's key over the statement's content. */
   final class WrongSignature extends Exception {
     private static final long serialVersionUID = 1;
 

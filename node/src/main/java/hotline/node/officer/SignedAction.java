@@ -21,13 +21,13 @@ import org.jspecify.annotations.Nullable;
  * An officer's action in progress. It runs once on its own thread and pauses at each statement for
  * the browser's signature. If that is late, the node signs alone.
  *
- * @param <T> what comes of the press
+ * @param <T> the action's result
  */
 public final class SignedAction<T> implements InnerSigning {
-  /** So long what is urgent waits for a signature. */
+  /** How long an urgent statement waits for a signature. */
   public static final Duration URGENT = Duration.ofMillis(300);
 
-  /** So long everything else does. */
+  /** How long any other statement waits. */
   public static final Duration ROUTINE = Duration.ofSeconds(5);
 
   /** Longer than anything that a form does. */

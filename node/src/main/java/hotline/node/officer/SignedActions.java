@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * The latest presses of one session, by the names that its browser gave them: the same name is the
  * same press, which acts once. At most {@value #MAX}; for the oldest nobody waits any more.
  *
- * @param <T> what comes of a press
+ * @param <T> an action's result
  */
 public final class SignedActions<T> {
   static final int MAX = 4;

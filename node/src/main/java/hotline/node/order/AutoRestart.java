@@ -27,7 +27,7 @@ final class AutoRestart<S extends AutoRestart.Server> implements Closeable {
   private static final Logger LOG = LoggerFactory.getLogger(AutoRestart.class);
   private static final Duration EVERY = Duration.ofSeconds(1);
 
-  /** One that ends at once each time is not started all the time. */
+  /** The longest pause before a server that keeps failing is started again. */
   static final Duration EVERY_MAX = Duration.ofSeconds(10);
 
   private final OrderedMachine machine;

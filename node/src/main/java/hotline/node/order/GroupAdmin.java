@@ -36,7 +36,7 @@ public final class GroupAdmin {
   /** A machine that starts listens by then. */
   private static final Duration OPEN_WITHIN = Duration.ofSeconds(6);
 
-  /** One that was taken out opens again at least each half minute ({@link AutoRestart}). */
+  /** A removed machine opens again at least each half minute ({@link AutoRestart}). */
   private static final Duration OPEN_AGAIN_WITHIN = Duration.ofSeconds(40);
 
   /** One try of a change; a machine that has much to catch up with takes several. */

@@ -44,7 +44,10 @@ final class GroupMachine extends RatisMachine {
   /** How long the tiles that were fetched may take to be published here. */
   private static final Duration DURABLE_WITHIN = Duration.ofSeconds(60);
 
-  /** So soon the leader says again that its log begins later, and Ratis takes over what came. */
+  /**
+   * Within this time the leader says again that its log begins later, and Ratis adopts the fetched
+   * state.
+   */
   private static final long TAKEN_OVER_WITHIN_NS = Duration.ofSeconds(15).toNanos();
 
   private final Sequencer.Watch watch;

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One machine of the group that is the host's sequencer. An entry is answered when a majority of
  * the machines has it on disk; any machine takes entries, and brings them to the one that leads.
- * Only what is handed in where the leader is keeps the order of its thread.
+ * Only an entry that is submitted at the leader keeps the order of its thread.
  */
 public final class GroupSequencer implements Sequencer {
   /** How many entries lie between two snapshots, as long as nobody says otherwise. */

@@ -21,7 +21,7 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
  * @param id its name in the group, made with its disk: {@link #id}
  * @param listen where it listens, which is where the others reach it: no port 0, no 0.0.0.0
  * @param founds whether it may begin a group by itself; one that does not waits to be added
- * @param tls by what the machines know each other
+ * @param tls the certificates of the machines
  */
 public record Member(String id, ListenAddress listen, boolean founds, Tls tls) {
   /** This machine's certificate, and its check of the other machines' certificates. */
@@ -50,10 +50,10 @@ public record Member(String id, ListenAddress listen, boolean founds, Tls tls) {
 
   /**
    * The name that a machine has in its group, as long as it has this disk. A machine whose disk was
-   * lost must not vote again under its old name: it could vote away what it had confirmed.
+   * lost must not vote again under its old name: it could vote away entries that it had confirmed.
    *
    * @param order where the group's log lies
-   * @param name what people call it
+   * @param name its name for people
    */
   public static String id(Path order, String name, SecureRandom random) throws IOException {
     Path file = order.resolve(FILE);

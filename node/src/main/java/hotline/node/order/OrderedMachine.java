@@ -10,10 +10,9 @@ import org.jspecify.annotations.Nullable;
  */
 public interface OrderedMachine {
   /**
-   * Applies one entry, at a position above every earlier one, and says what became of it.
+   * Applies one entry, at a position above every earlier one, and returns its result.
    *
-   * @param known what the submitter found out about these bytes in this process; null after a
-   *     restart
+   * @param known the submitter's hint about these bytes in this process; null after a restart
    */
   byte[] apply(Position position, byte[] entry, @Nullable Object known);
 
@@ -61,7 +60,7 @@ public interface OrderedMachine {
     byte[] ask(byte[] question) throws IOException;
   }
 
-  /** Nothing more is ordered until {@link #recovered}; what was answered is safe. */
+  /** Nothing more is ordered until {@link #recovered}; acknowledged entries are safe. */
   void failed(Throwable cause);
 
   /** Entries are ordered again after {@link #failed}. */
@@ -74,7 +73,7 @@ public interface OrderedMachine {
   default void mend() throws IOException {}
 
   /**
-   * A place in the sequencer's own log (not in the record: it also holds what was refused).
+   * A place in the sequencer's own log (not in the record: it also holds refused statements).
    *
    * @param term of the leader that ordered it
    */

@@ -38,8 +38,8 @@ import org.apache.ratis.util.MD5FileUtil;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hands what Ratis commits to an {@link OrderedMachine}. Ratis calls it from one thread, in order,
- * and again for entries above the last snapshot after a restart.
+ * Hands the entries that Ratis commits to an {@link OrderedMachine}. Ratis calls it from one
+ * thread, in order, and again for entries above the last snapshot after a restart.
  */
 class RatisMachine extends BaseStateMachine {
   private static final int WRITER_IDLE_WITHIN_MS = 100;
@@ -59,7 +59,7 @@ class RatisMachine extends BaseStateMachine {
   /** Writes the log; null until it has forced something. */
   private volatile @Nullable Thread logWriter;
 
-  /** Whether what fails now is of no interest any more. */
+  /** Whether further failures are ignored. */
   private volatile boolean closing;
 
   /** The first thing that went wrong; nothing is applied after it. */
@@ -266,7 +266,7 @@ class RatisMachine extends BaseStateMachine {
     }
   }
 
-  /** Ratis purges its log below what is returned here, and asks again later. */
+  /** Ratis purges its log below the returned index, and asks again later. */
   @Override
   public long takeSnapshot() throws IOException {
     if (broken.get() != null) {

@@ -62,7 +62,7 @@ public final class ChainSigner {
   /**
    * A chain of {@code party}'s {@code node}.
    *
-   * @param begin what a BEGIN says of the chains this node knows, asked for when it is needed
+   * @param begin the heads of known chains for a BEGIN, asked for when it is needed
    */
   public ChainSigner(
       LineId line,
@@ -99,7 +99,7 @@ public final class ChainSigner {
   }
 
   /**
-   * Signs what {@code body} says and returns once it is on disk.
+   * Signs {@code body} and returns once it is on disk.
    *
    * @throws IOException if the disk fails; then it was not said
    */
@@ -126,8 +126,8 @@ public final class ChainSigner {
   }
 
   /**
-   * As {@link #say(LongFunction, Standpoint)}, with an officer's signature inside, made over what
-   * the body says of the officer's time.
+   * As {@link #say(LongFunction, Standpoint)}, with an officer's signature inside, made over the
+   * body at the officer's time.
    *
    * @return empty if by now it would say something else: then the officer has to sign that
    */
@@ -206,8 +206,8 @@ public final class ChainSigner {
   }
 
   /**
-   * A statement of this chain was refused its place: nothing can link to it, so that what is said
-   * next begins a new chain.
+   * A statement of this chain was refused its place: nothing can link to it, so the next statement
+   * begins a new chain.
    */
   public synchronized void refused(Statement statement) {
     gap |= statement.header().chain().equals(chain());
@@ -246,7 +246,7 @@ public final class ChainSigner {
     return ticket;
   }
 
-  /** Signs what is to be said next, at a time that is never before the one before. */
+  /** Signs the next statement, at a time that is never before the previous one. */
   private Statement sign(Body said, long timeUs, @Nullable Officer officer, Standpoint from) {
     lastTimeUs = timeUs;
     Header header =

@@ -59,7 +59,7 @@ public final class Outbox implements Closeable {
     return new Outbox(FramedFile.lost(path), new OutboxQueue());
   }
 
-  /** Drops what is settled from the file, if that is most of it. */
+  /** Drops settled statements from the file, if they are most of it. */
   void tidy() {
     if (file.isOvergrown()) {
       rewrite();
@@ -113,7 +113,7 @@ public final class Outbox implements Closeable {
   /**
    * Takes a statement in; it is on disk after {@link #awaitDurable} with the ticket.
    *
-   * @param after what it follows in its chain; null for a chain's first
+   * @param after the statement before it in its chain; null for a chain's first
    * @return empty if {@code after} was lost: then this was not taken
    */
   synchronized Optional<FramedFile.Ticket> put(
@@ -147,7 +147,7 @@ public final class Outbox implements Closeable {
   }
 
   /**
-   * Returns once what was put with this ticket is on disk.
+   * Returns once this ticket's statement is on disk.
    *
    * @throws IOException if it was lost: it no longer waits
    */
@@ -171,7 +171,7 @@ public final class Outbox implements Closeable {
     }
   }
 
-  /** Whether what was put with this ticket was lost: the disk failed. */
+  /** Whether this ticket's statement was lost: the disk failed. */
   boolean isLost(FramedFile.Ticket ticket) {
     return file.isLost(ticket);
   }
@@ -197,7 +197,7 @@ public final class Outbox implements Closeable {
     return waiting.stream().map(Waiting::statement).toList();
   }
 
-  /** One that waits. */
+  /** The waiting statement with this id. */
   public synchronized Optional<Statement> waiting(StatementId id) {
     return waiting.get(id).map(Waiting::statement);
   }

@@ -41,7 +41,7 @@ public final class HttpPeerTransport implements PeerTransport {
   private static final String SECURED = "https";
   private static final String[] TLS = {"TLSv1.3"};
 
-  /** Of each party, one for each of its machines. */
+  /** By party: one address for each of its machines. */
   private volatile Map<String, List<URI>> addresses;
 
   private final PeerTls tls;
@@ -210,7 +210,9 @@ public final class HttpPeerTransport implements PeerTransport {
     return Objects.requireNonNull(last);
   }
 
-  /** Whether another machine of the same party may be able to do what this one is not there for. */
+  /**
+   * Whether another machine of the same party may be able to answer the call that this one refused.
+   */
   private static boolean isForAnother(PeerReply answer) {
     return answer.status() == NOT_HERE || answer.status() == UNAVAILABLE;
   }

@@ -61,9 +61,9 @@ public interface PeerEndpoints {
 
   /** The two logs of a line. */
   enum Log {
-    /** Of statements. */
+    /** The log of statements. */
     RECORD,
-    /** Of their outcomes. */
+    /** The log of their outcomes. */
     OUTCOMES
   }
 

@@ -26,7 +26,7 @@ public final class PeerHandlers implements PeerEndpoints {
     this(calls, files, (_, _) -> {});
   }
 
-  /** The same; {@code clocks} is told which party's clock showed what. */
+  /** The same; {@code clocks} is told the time of each calling party's clock. */
   public PeerHandlers(
       Map<Call, Function<byte[], PeerReply>> calls,
       Map<Log, TileSource> files,

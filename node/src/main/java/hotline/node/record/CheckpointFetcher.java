@@ -48,9 +48,10 @@ final class CheckpointFetcher {
   }
 
   /**
-   * Looks at one log of the host; fetches what it had at the look before and has not brought.
+   * Looks at one log of the host; fetches the entries that it had at the look before and has not
+   * sent.
    *
-   * @return what it shows, if that is signed by it
+   * @return its checkpoint, if the host has signed it
    */
   Optional<SignedCheckpoint> look(
       String host, PeerEndpoints.Log log, VerifierKey key, LogStore copy) throws IOException {

@@ -27,7 +27,7 @@ final class ComputedState {
   /**
    * Takes the next entry.
    *
-   * @param parsed what these very bytes are
+   * @param parsed the result of parsing these bytes
    */
   Outcome apply(Entry entry, Parsed parsed) {
     long index = state.size();

@@ -21,7 +21,7 @@ final class Contradictions {
   /** How far back in a chain it looks for the other one: a flood of old numbers costs no more. */
   private static final int STEPS_MAX = 1_000;
 
-  /** So many in one run: each convicts by itself. */
+  /** The most that one run keeps: each convicts by itself. */
   private static final int KEPT_MAX = 16;
 
   private final LocalRecord record;

@@ -87,7 +87,7 @@ public final class Evidence {
     }
   }
 
-  /** Tries again to write what the disk did not take; does nothing if it took all. */
+  /** Tries again to write the evidence that is not on disk yet. */
   public synchronized void keepAll() {
     for (Iterator<Map.Entry<String, Map<String, byte[]>>> all = unkept.entrySet().iterator();
         all.hasNext(); ) {

@@ -195,7 +195,7 @@ public final class Follower implements Closeable {
                 SignedCheckpoint.open(request.note(), ofOutcomes ? keys.outcomes() : keys.log()))
             .asOptional();
     LogStore own = ofOutcomes ? record.outcomes() : record.entries();
-    // A host that has forgotten what this node holds asks again; that is no sign of anything.
+    // A host that has forgotten this node's size asks again; that is no sign of anything.
     boolean forgot = status == CONFLICT;
     if (shown.isPresent() && (!forgot || shown.get().checkpoint().size() <= own.publishedSize())) {
       mirror.refuseFork(
@@ -214,7 +214,7 @@ public final class Follower implements Closeable {
     return text.contains("\n\n" + keys.outcomes().name() + "\n");
   }
 
-  /** Makes "follow and check everything" a part of storing what is cosigned. */
+  /** Makes "follow and check everything" a part of storing a cosigned checkpoint. */
   private final class FollowFirst implements WitnessStore {
     private final boolean ofEntries;
 
@@ -238,7 +238,7 @@ public final class Follower implements Closeable {
       if (!files.replace(origin, expectedSize, next)) {
         return false;
       }
-      // Only what is remembered as cosigned may be seen.
+      // Only a checkpoint that is stored as cosigned may be published.
       if (next.checkpoint().size() >= store.publishedSize()) {
         store.publish(next.note().bytes());
       }

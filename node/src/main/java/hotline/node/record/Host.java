@@ -175,8 +175,8 @@ public final class Host implements Closeable, Cosigning.Sink, StatementCalls.Ord
   }
 
   /**
-   * Begins to ask the others: first what they hold, then to cosign. Entries are ordered when they
-   * have answered.
+   * Begins to ask the others: first for their copies, then for cosignatures. Entries are ordered
+   * when they have answered.
    *
    * @param ready told when the first entry can be taken
    */

@@ -176,8 +176,8 @@ public final class Keyring {
   }
 
   /**
-   * The key with this name that is believed in what a node says directly, now: a party's own word
-   * about its keys counts here from when it came, whether the record has it or not.
+   * The key with this name that counts now for a node's direct statements: a party's own word about
+   * its keys counts here from when it came, whether the record has it or not.
    */
   public Optional<PublicKey> speaking(String party, String node, KeyId kid) {
     return key(party, node, kid)
@@ -244,8 +244,8 @@ public final class Keyring {
   }
 
   /**
-   * Refuses what is published here if the host has not signed it: then this disk, or a person, has
-   * changed a checkpoint whose root still holds.
+   * Refuses this node's published checkpoint if the host has not signed it: then this disk, or a
+   * person, has changed a checkpoint whose root still holds.
    */
   void checkPublished() throws IOException {
     checkPublished(record.entries(), log(), "record/checkpoint");

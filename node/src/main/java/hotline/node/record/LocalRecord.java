@@ -80,7 +80,10 @@ public final class LocalRecord implements Closeable {
     this.folding = new RecordFold(data, cache, entries, outcomes, trust);
   }
 
-  /** Opens what {@code data} has, at its published checkpoints; the state is empty until folded. */
+  /**
+   * Opens the logs in {@code data}, at their published checkpoints; the state is empty until
+   * folded.
+   */
   public static LocalRecord open(Path data, LineId line, InstantSource clock, CacheFolder cache)
       throws IOException {
     ReceiveTimes received = ReceiveTimes.open(data.resolve("received"));
@@ -145,9 +148,9 @@ public final class LocalRecord implements Closeable {
    * Decides on {@code entry} and, if it is admitted, makes it the next entry of both logs. An entry
    * that the logs have from before a crash is compared instead of written.
    *
-   * @param known what the caller found these bytes to be
+   * @param known the caller's check of these bytes
    * @throws UncheckedIOException if the disk fails; from then on always, until {@link #takeBack}
-   * @throws IllegalStateException if this is not what the logs have
+   * @throws IllegalStateException if the logs have another entry there
    */
   ApplyResult apply(byte[] entry, @Nullable CheckedEntry known) {
     ApplyResult applied;

@@ -93,7 +93,7 @@ final class Mirror {
   }
 
   /**
-   * Applies what the checkpoint adds; durable, but not published, when this returns.
+   * Applies the checkpoint's new entries; durable, but not published, when this returns.
    *
    * @throws Refusal if it must not be followed
    * @throws IOException if the host or the disk did not do; try again

@@ -25,7 +25,7 @@ final class OthersCopies {
     record Known() implements Finding {}
 
     /**
-     * This host has signed what it does not have.
+     * This host has signed a checkpoint that it does not have.
      *
      * @param size how many entries of {@code log} it has signed
      * @param own how many it has
@@ -43,7 +43,7 @@ final class OthersCopies {
   /**
    * Looks at both logs of one party's copy.
    *
-   * @return empty if what it shows is not signed by this host: then it says nothing
+   * @return empty if its checkpoint is not signed by this host: then it says nothing
    * @throws IOException if it cannot be reached, or this node's own copy cannot be read
    */
   Optional<Finding> look(String party) throws IOException {

@@ -73,7 +73,7 @@ final class PromiseStore implements Closeable {
     return promises;
   }
 
-  /** Drops from the file what the record has reached. */
+  /** Drops from the file the promises that the record has reached. */
   private void rewrite() {
     file.rewrite(this, () -> kept.stream().map(each -> each.signed().bytes()).toList());
   }

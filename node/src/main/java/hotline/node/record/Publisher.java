@@ -50,7 +50,7 @@ public final class Publisher implements Closeable {
   private long againNs;
 
   /**
-   * Publishes what {@code machine} applies to {@code record}.
+   * Publishes the entries that {@code machine} applies to {@code record}.
    *
    * @param published told of each pair of signed checkpoints, record first
    */

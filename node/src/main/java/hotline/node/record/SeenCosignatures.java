@@ -31,7 +31,7 @@ final class SeenCosignatures {
   }
 
   /**
-   * Takes in what the host shows of a log.
+   * Takes in the host's checkpoint of a log.
    *
    * @param key that the host signs it with
    * @param copy this node's own, verified

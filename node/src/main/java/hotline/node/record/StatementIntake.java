@@ -84,7 +84,7 @@ public final class StatementIntake implements Submitter {
     };
   }
 
-  /** Hands in what was read already. */
+  /** Submits a statement that is parsed already. */
   public CompletableFuture<Submission> handIn(Statement statement) {
     return order(statement).thenApply(StatementIntake::plain);
   }

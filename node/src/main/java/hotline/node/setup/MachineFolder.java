@@ -22,7 +22,7 @@ public final class MachineFolder {
    *
    * @param desk the settings of the desk's node
    * @param own this party's own party file, signed
-   * @param name what the machine is called in the party, as a node is
+   * @param name the machine's name in its party, like a node's
    * @param listen where the other parties' nodes reach it, {@code host:port}
    * @param machineListen where the other machines reach it, {@code host:port}
    */

@@ -21,7 +21,7 @@ import java.util.Optional;
  */
 /** Stores the statements that first arrived by stick. Thread-safe. */
 public final class StickBook implements Closeable {
-  /** So many are kept; then the oldest makes room. */
+  /** This many are kept; then the oldest makes room. */
   private static final int KEPT_MAX = 10_000;
 
   private static final byte BROUGHT = 1;

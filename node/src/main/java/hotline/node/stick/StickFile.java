@@ -19,9 +19,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Statements as a file of lines of ASCII (docs/format.md §12): what it is, one statement a line,
- * and the SHA-256 of all before it, so that a copy that went wrong is told from one that was
- * forged.
+ * Statements as a file of lines of ASCII (docs/format.md §12): a header, one statement a line, and
+ * the SHA-256 of all before it, so that a copy that went wrong is told from one that was forged.
  *
  * @param line whose statements these are
  * @param from the party whose node wrote it; nobody's word for it

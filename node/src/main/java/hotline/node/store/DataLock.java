@@ -53,7 +53,8 @@ public final class DataLock implements Closeable {
   }
 
   /**
-   * The record and the outbox in it say what the party does, and have no permissions of their own.
+   * The record and the outbox in it reveal the party's activity, and have no permissions of their
+   * own.
    */
   private static void closeToOthers(Path folder) {
     try {

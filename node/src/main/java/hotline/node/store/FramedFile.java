@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * A crash-safe, append-only file of byte strings. A frame is durable when {@link #append} returns;
  * an unfinished one is whole or absent. Thread-safe; concurrent appends share one sync.
  *
- * <p>A failed write or sync loses what was enqueued until then, and says so to all who wait. The
+ * <p>A failed write or sync loses all frames enqueued until then, and says so to all who wait. The
  * next write first cuts the file back to its last durable length: it goes on by itself when there
  * is room again. It is read in one piece, so its owner has to {@link #rewrite} it when it {@link
  * #isOvergrown}.
@@ -52,7 +52,7 @@ public final class FramedFile implements Closeable {
 
   private boolean writing;
 
-  /** Where what is known to be on disk ends; only the writer changes it, as all below. */
+  /** The durable length; only the writer changes it, as all below. */
   private volatile long end;
 
   private long batch;
@@ -226,7 +226,7 @@ public final class FramedFile implements Closeable {
    * fails, it has the one or the other.
    *
    * @param guard held by everybody who enqueues, and by nobody who waits for the disk
-   * @param live what stands for all that was enqueued so far; asked under the guard
+   * @param live the frames that replace all enqueued so far; asked under the guard
    */
   public void rewrite(Object guard, Supplier<List<byte[]>> live) {
     try {
@@ -321,7 +321,7 @@ public final class FramedFile implements Closeable {
       unnamed = false;
     }
     if (torn) {
-      // After a failed write or sync, what stands behind the known end may be anything.
+      // After a failed write or sync, the bytes behind the known end may be anything.
       channel.truncate(end);
       channel.force(true);
     }
@@ -358,7 +358,7 @@ public final class FramedFile implements Closeable {
       length = contents.isEmpty() ? 0 : write(fresh, contents, 0, 0);
       Files.move(draft, path, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     } catch (IOException | RuntimeException failed) {
-      // Not again at once: what others write would wait for it each time.
+      // Not again at once: other writes would wait for it each time.
       rewritten = end;
       fresh.close();
       Files.deleteIfExists(draft);

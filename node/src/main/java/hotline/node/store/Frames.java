@@ -9,8 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /*
  * A frame: magic (2 bytes), last-of-batch flag (1), batch number (8), length (4), CRC-32C over flag,
- * batch, length and content (4), content. A batch is the frames of one sync; a batch is begun only after the one before is on disk. So a bad frame is a torn end, which a crash explains, unless
- * a frame of a later batch stands behind it: then the disk lost what it had promised.
+ * batch, length and content (4), content. A batch is the frames of one sync; a batch is begun only after the one before is on disk. So a bad frame is a torn end, which a crash explains, unless a frame of a later batch stands behind it: then the disk lost synced data.
  */
 /** The bytes of a {@link FramedFile}. */
 final class Frames {

@@ -143,7 +143,10 @@ public final class NodeDatabase implements AutoCloseable {
     }
   }
 
-  /** SQLite has already undone by itself what a full disk stopped; it refuses to do it again. */
+  /**
+   * SQLite has already undone by itself a transaction that a full disk stopped; it refuses to do it
+   * again.
+   */
   private void undo(Exception failed) {
     try {
       connection.rollback();
@@ -196,7 +199,7 @@ public final class NodeDatabase implements AutoCloseable {
     }
   }
 
-  /** Opens what stands behind a database's file. */
+  /** Opens the database of a file. */
   @FunctionalInterface
   public interface Opener {
     /** The file itself, for its owner alone; SQLite gives the same to those that it adds. */

@@ -27,7 +27,7 @@ public final class ClientTls {
     return data.resolve(TlsIdentity.FOLDER).resolve(TlsIdentity.AUTHORITY);
   }
 
-  /** Believes what one authority, and no other, has certified, for the host names it says. */
+  /** Trusts only the certificates of one authority, for their host names. */
   public static SSLContext trusting(Path authority) throws IOException {
     try {
       KeyStore store = empty();

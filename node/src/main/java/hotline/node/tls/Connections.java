@@ -174,7 +174,7 @@ public final class Connections implements Closeable {
     }
   }
 
-  /** Closes what has not got on in its time. */
+  /** Closes the connections that have passed their time limit. */
   void closeLate() {
     List<Connection> late;
     synchronized (this) {

@@ -26,7 +26,10 @@ public final class MachineTls {
 
   private MachineTls() {}
 
-  /** Of the machine in {@code data}; its key and certificate are made, and renewed, as needed. */
+  /**
+   * The certificates of the machine in {@code data}; its key and certificate are made, and renewed,
+   * as needed.
+   */
   public static Member.Tls of(
       Path data, String party, String machine, InstantSource clock, SecureRandom random)
       throws IOException {

@@ -12,15 +12,17 @@ import java.util.Optional;
  * alternative names.
  */
 public record NodeName(String party, String node) {
-  /** Of a node, which speaks with other parties. */
+  /** The scheme of a node, which speaks with other parties. */
   static final String NODE_SCHEME = "hotline:";
 
-  /** Of a machine of the host, which speaks with the other machines of its group alone. */
+  /**
+   * The scheme of a machine of the host, which speaks with the other machines of its group alone.
+   */
   static final String MACHINE_SCHEME = "hotline-machine:";
 
   private static final Integer URI = 6;
 
-  /** Refuses what is no name. */
+  /** Refuses an invalid name. */
   public NodeName {
     if (!Names.isName(party) || !Names.isName(node)) {
       throw new IllegalArgumentException("not a party and a node: " + party + ", " + node);

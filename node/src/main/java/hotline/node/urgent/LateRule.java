@@ -11,7 +11,7 @@ public final class LateRule {
 
   private LateRule() {}
 
-  /** Whether what was said at {@code saidUs} comes too late at {@code at}, by one clock. */
+  /** Whether a message sent at {@code saidUs} comes too late at {@code at}, by one clock. */
   public static boolean isLate(long saidUs, Instant at) {
     return Micros.instant(saidUs).isBefore(at.minus(AFTER));
   }

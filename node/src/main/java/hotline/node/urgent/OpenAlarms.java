@@ -15,7 +15,7 @@ import java.util.Set;
  * The urgent messages that are not settled, so that a page need not read all history. Thread-safe.
  */
 public final class OpenAlarms {
-  /** Of others, that came in time to alarm; guarded by this, as is the one below. */
+  /** Other parties' alarms that came in time to alarm; guarded by this, as is the one below. */
   private final Map<StatementId, UrgentLane.Arrived> theirs = new LinkedHashMap<>();
 
   private final Map<StatementId, Statement> ours = new LinkedHashMap<>();

@@ -42,8 +42,8 @@ import org.slf4j.LoggerFactory;
 /**
  * This node's end of the urgent lane. Thread-safe.
  *
- * <p>A warning comes before the disk: what cannot be kept is sent, shown and alarmed all the same,
- * and said to be not kept; only then are 204 and DELIVERED withheld.
+ * <p>A warning comes before the disk: a message that cannot be kept is sent, shown and alarmed all
+ * the same, and said to be not kept; only then are 204 and DELIVERED withheld.
  */
 public final class UrgentLane implements Closeable {
   private static final Logger LOG = LoggerFactory.getLogger(UrgentLane.class);
@@ -182,7 +182,7 @@ public final class UrgentLane implements Closeable {
     return replies.of(message);
   }
 
-  /** Opens the lane's file in {@code path} and begins to send what others do not have. */
+  /** Opens the lane's file in {@code path} and begins to send undelivered statements. */
   public static UrgentLane open(
       Path path,
       Identity self,
@@ -196,7 +196,7 @@ public final class UrgentLane implements Closeable {
     return new UrgentLane(self, around, clock, random, store, transport, submitter);
   }
 
-  /** Starts its threads; says what a stop kept it from saying. */
+  /** Starts its threads; sends the statements that the last stop held back. */
   public void start() {
     senders.forEach(UrgentSender::start);
     recorder.start();
@@ -232,8 +232,8 @@ public final class UrgentLane implements Closeable {
               self.mode(),
               body.kind().code(),
               Math.max(Micros.of(clock.instant()), officer == null ? 0 : officer.timeUs()));
-      // Each start has its own incarnation: what a full disk loses was not signed for this place
-      // by anything else, before or after.
+      // Each start has its own incarnation: if a full disk loses a statement, no other is ever
+      // signed with its number.
       statement = Statements.sign(self.signer(), header, body.content(), officer);
       sequence++;
       store.say(statement);

@@ -41,7 +41,7 @@ final class UrgentMemory {
    * Adds a statement. Statements of this party's people stay until the record has them.
    *
    * @param matters whether an older one is to stay for as long as others can leave
-   * @return what leaves the memory
+   * @return the statements that leave the memory
    */
   List<StatementId> add(Room room, Statement statement, Predicate<StatementId> matters) {
     SequencedMap<StatementId, Long> all = rooms.computeIfAbsent(room, _ -> new LinkedHashMap<>());

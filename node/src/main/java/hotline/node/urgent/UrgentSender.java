@@ -35,7 +35,7 @@ final class UrgentSender implements Closeable {
   private final Backoff backoff = new Backoff(Duration.ofMillis(50), Duration.ofSeconds(2));
   private final Loop loop;
 
-  /** Whether something may have come that goes before what this round still has to send. */
+  /** Whether a statement may have come that is more urgent than the rest of this round. */
   private volatile boolean woken;
 
   /** Refused for good; asked again after a restart only. Used by the loop's thread alone. */
@@ -166,7 +166,7 @@ final class UrgentSender implements Closeable {
                   refusedThere(),
                   Sentence.of("warning.urgent-refused", peer, PeerAnswers.sentence(answer)));
         }
-        // Keys may differ for a while: what is not yet in force there is worth another try.
+        // Keys may differ for a while: a key that is not yet in force there is worth another try.
         if (code.equals("signature")) {
           yield Result.AGAIN;
         }

@@ -36,8 +36,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The urgent statements of this node and of the others, on disk. Thread-safe.
  *
- * <p>A disk that cannot be written keeps nobody from being warned: what it does not take is here
- * all the same, is told to be not kept, and is written as soon as that is possible.
+ * <p>A disk that cannot be written keeps nobody from being warned: the statement stays in memory,
+ * is reported as not kept, and is written as soon as that is possible.
  */
 final class UrgentStore implements Closeable {
   /** Older statements are dropped at the next start; the record has them. */
@@ -298,7 +298,7 @@ final class UrgentStore implements Closeable {
     return true;
   }
 
-  /** Tries to write what the disk did not take; whether all is on disk now. */
+  /** Tries to write the unsaved statements; whether all is on disk now. */
   boolean keepAll() {
     List<StatementId> all;
     synchronized (this) {

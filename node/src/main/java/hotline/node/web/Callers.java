@@ -51,7 +51,7 @@ final class Callers {
         : access.session(request);
   }
 
-  /** Refuses what the caller may not do. */
+  /** Refuses a call for which the caller has no right. */
   void may(Route.Call call) {
     WebRequest request = call.request();
     Visitor visitor = call.visitor();

@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
  * The stream of changes. An {@code entry} event for every entry of the record after {@code
  * Last-Event-ID}, with the log index as its id; a {@code change} event whenever anything changed
  * (also before it is recorded), and at least once a second, so that silence means that the node is
- * gone; an {@code outside} event when other running notices than before lie outside of what the
- * parties agree on, or are inside again. Pages are sent their alarms first, as they are to be
- * shown, in an {@code alarms} event before each {@code change}.
+ * gone; an {@code outside} event when other running notices than before are excluded by a
+ * suspension or condition, or are inside again. Pages are sent their alarms first, as they are to
+ * be shown, in an {@code alarms} event before each {@code change}.
  *
  * <p>A caller who may accept alarms has room for {@value #ALARMED_MAX} streams; everybody else for
  * {@value #OTHERS_MAX}, of {@value #ALL_OTHERS_MAX} for all of them together.
@@ -42,7 +42,7 @@ final class Events {
 
   private final LineApi line;
 
-  /** Of those who may not accept alarms. */
+  /** The streams of callers who may not accept alarms. */
   private final Semaphore others = new Semaphore(ALL_OTHERS_MAX);
 
   /** How many streams each person has. */
@@ -74,7 +74,7 @@ final class Events {
       BooleanSupplier stays,
       @Nullable Supplier<Optional<Pages.Response>> alarms) {}
 
-  /** The first index to send, by the header; without it, only what is new. */
+  /** The first index to send, by the header; without it, only new entries. */
   long start(Optional<String> lastEventId) {
     long size = line.line().record().size();
     if (lastEventId.isEmpty()) {
@@ -194,7 +194,7 @@ final class Events {
     emit(sink, SseEvent.builder().name(name).mediaType(MediaTypes.TEXT_PLAIN).data(data).build());
   }
 
-  /** A reader who does not take what is sent is let go, like one who does not take an answer. */
+  /** A reader who does not take the events is let go, like one who does not take an answer. */
   private static void emit(SseSink sink, SseEvent event) {
     RequestReader.here().sends(0);
     sink.emit(event);

@@ -99,7 +99,7 @@ final class Exchange {
         .forEach((name, values) ->
             response.header(HeaderValues.create(HeaderNames.create(name), values)));
     if (!request.content().consumed()) {
-      // The server would read what is left of it, however much that is.
+      // The server would read the rest of it, however long.
       response.header(HeaderValues.CONNECTION_CLOSE);
     }
     intake.sends(answer.body().length);
@@ -115,7 +115,7 @@ final class Exchange {
       LOG.error("what follows an answer failed", failed);
     }
     if (response.headers().contains(HeaderValues.CONNECTION_CLOSE)) {
-      // The server would go on, and take what is left of the body for the next request.
+      // The server would go on, and take the rest of the body for the next request.
       throw request.content().consumed()
           ? new CloseConnectionException("answered")
           : intake.closes();

@@ -35,7 +35,7 @@ final class PeerRoutes {
     return request.below("peer", "v1");
   }
 
-  /** Answers what a party's node asks below {@code /peer/v1}. */
+  /** Answers a party's call below {@code /peer/v1}. */
   WebResponse handle(String party, WebRequest request, List<String> below) {
     Optional<Call> call = call(request, below);
     try (PeerGate.Pass _ =

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * An error as RFC 9457 problem details.
  *
  * @param type {@code about:blank}: the code says which it is
- * @param title what the status means
+ * @param title the meaning of the status
  * @param detail one sentence for a person, which says what to do
  * @param code stable, for programs
  * @param id the statement that was signed and refused; null if none was

@@ -226,7 +226,7 @@ final class RequestReader {
   }
 
   /**
-   * Lets what is left of a body pass, and closes the connection. Closed at once, it could take the
+   * Lets the rest of a body pass, and closes the connection. Closed at once, it could take the
    * answer from a caller who still sends.
    */
   CloseConnectionException closes() {

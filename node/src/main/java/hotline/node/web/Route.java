@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * One operation of {@code /line/v1}, for dispatch and for the OpenAPI document.
  *
  * @param template below {@code /line/v1}, with parts in braces
- * @param body what comes in
- * @param answer what goes out when it went well
+ * @param body the request's body
+ * @param answer the response after a success
  */
 record Route(
     String method,
@@ -118,7 +118,7 @@ record Route(
     /**
      * A record whose members are in the body, but for some that are known.
      *
-     * @param apart what the path, the query or the bytes of the body say, by member
+     * @param apart the values from the path, the query or the body's bytes, by member
      * @param officer the member that names who acts; null: none does
      */
     Record record(

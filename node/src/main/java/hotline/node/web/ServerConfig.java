@@ -40,11 +40,11 @@ public record ServerConfig(
   /**
    * TLS of the page and the API.
    *
-   * @param hosts the names and numbers in the certificate: what a browser may ask for
+   * @param hosts the names and numbers in the certificate: the hosts that a browser may ask for
    */
   public record Secured(NodeTls.TlsPort door, Set<String> hosts) {}
 
-  /** Refuses what cannot be listened on. */
+  /** Refuses an address that it cannot listen on. */
   public ServerConfig {
     if (port < 0 || port > 65_535) {
       throw new IllegalArgumentException("no such port: " + port);

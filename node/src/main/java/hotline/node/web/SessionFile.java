@@ -29,7 +29,7 @@ final class SessionFile {
    * @param account who signed in; null: it was opened by a link
    * @param opening what {@link hotline.node.account.Account#opening} was; null with the account
    * @param acted when the last form came; without an account, when it was used, to the hour
-   * @param kept what its pages keep with it
+   * @param kept the values that its pages keep
    */
   record SavedSession(
       String digest,
@@ -38,7 +38,7 @@ final class SessionFile {
       Instant opened,
       Instant acted,
       Map<String, String> kept) {
-    /** Refuses what a damaged file lacks. */
+    /** Refuses the missing fields of a damaged file. */
     SavedSession {
       Objects.requireNonNull(digest);
       Objects.requireNonNull(opened);

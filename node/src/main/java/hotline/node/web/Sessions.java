@@ -162,7 +162,7 @@ final class Sessions implements AutoCloseable {
     private final Instant opened;
     private final Runnable changed;
 
-    /** Guarded by this, like what is kept. */
+    /** Guarded by this, like the kept values. */
     private Instant acted;
 
     private final Map<String, String> kept;

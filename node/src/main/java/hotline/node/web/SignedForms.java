@@ -32,7 +32,7 @@ final class SignedForms {
    */
   record Sign(@Nullable String sign) {}
 
-  /** A form: begun if it comes with a key, else what came of it. */
+  /** A form: begun if it comes with a key, else its result. */
   WebResponse act(
       WebRequest request,
       Sessions.Session session,
@@ -56,7 +56,7 @@ final class SignedForms {
     }
   }
 
-  /** A signature over what a script was told to sign. */
+  /** A signature over the bytes that a script was told to sign. */
   WebResponse sign(Sessions.Session session, Map<String, List<String>> fields) {
     SignedAction<WebResponse> draft =
         session

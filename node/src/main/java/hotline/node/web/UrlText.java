@@ -15,7 +15,7 @@ final class UrlText {
 
   private UrlText() {}
 
-  /** The segments of a raw path; refuses what could mean another path to another reader. */
+  /** The segments of a raw path; refuses one that could mean another path to another reader. */
   static List<String> segments(String rawPath) {
     if (!rawPath.startsWith("/")) {
       throw malformed("The path must begin with a slash.");

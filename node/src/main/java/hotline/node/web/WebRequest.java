@@ -32,7 +32,8 @@ record WebRequest(
      * Begins to read it.
      *
      * @param maxBytes that it may have
-     * @param memoryPerByte what each of its bytes takes until the request is answered, in bytes
+     * @param memoryPerByte the memory that each of its bytes takes until the request is answered,
+     *     in bytes
      */
     InputStream open(int maxBytes, int memoryPerByte);
   }

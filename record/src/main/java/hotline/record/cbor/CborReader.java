@@ -10,10 +10,10 @@ import java.util.List;
 /**
  * Reads one canonical value from hostile bytes, or names the first fault.
  *
- * <p>What is read writes back to the same bytes. Refused are floats, tags, {@code undefined},
- * indefinite lengths, heads that are not the shortest, keys that are unsorted, repeated or not
- * whole numbers, numbers beyond 64 bits, bad UTF-8, more depth than {@link CborValue#DEPTH_MAX},
- * and bytes after the value.
+ * <p>A value that was read writes back to the same bytes. Refused are floats, tags, {@code
+ * undefined}, indefinite lengths, heads that are not the shortest, keys that are unsorted, repeated
+ * or not whole numbers, numbers beyond 64 bits, bad UTF-8, more depth than {@link
+ * CborValue#DEPTH_MAX}, and bytes after the value.
  */
 public final class CborReader {
   private final byte[] in;

@@ -8,7 +8,7 @@ import java.util.function.Function;
  * The values of a hostile map by their keys, or of an array by their places from 0.
  *
  * <p>Every key has to be asked for: one that was not is unknown, and refused. A key that is missing
- * is refused; what may be left out is null in a line's formats, see {@link #nullable}.
+ * is refused; an optional value is null in a line's formats, see {@link #nullable}.
  */
 public final class Fields {
   private final String path;

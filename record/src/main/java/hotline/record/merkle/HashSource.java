@@ -3,7 +3,7 @@ package hotline.record.merkle;
 /**
  * Where the hashes of complete subtrees come from: memory, tiles on disk, tiles of another node.
  *
- * @param <X> what reading may throw; {@link RuntimeException} for a source that cannot fail
+ * @param <X> the exception of a read; {@link RuntimeException} for a source that cannot fail
  */
 @FunctionalInterface
 public interface HashSource<X extends Exception> {

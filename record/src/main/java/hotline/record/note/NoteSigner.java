@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 /**
  * A key that writes signature lines: of a log (type 01) or of a cosigner (type 04).
  *
- * <p>One key pair, one type, one role: what a cosigner of type 04 signs does not name it.
+ * <p>One key pair, one type, one role: the bytes that a cosigner of type 04 signs do not name it.
  */
 public final class NoteSigner {
   private final VerifierKey verifier;

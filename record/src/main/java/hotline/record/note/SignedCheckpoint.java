@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * A checkpoint that its log has signed, with every line it came with.
  *
- * @param checkpoint what the note says
+ * @param checkpoint the note's content
  * @param note the note, verbatim
  */
 public record SignedCheckpoint(Checkpoint checkpoint, Note note) {

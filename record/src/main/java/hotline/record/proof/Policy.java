@@ -148,7 +148,7 @@ public record Policy(List<Log> logs, List<Witness> witnesses, List<Group> groups
         witnessed.add(witness.name());
       }
     }
-    // A group names only what stands before it, so one pass settles all.
+    // A group names only earlier lines, so one pass settles all.
     for (Group group : groups) {
       if (group.members().stream().filter(witnessed::contains).count() >= group.threshold()) {
         witnessed.add(group.name());

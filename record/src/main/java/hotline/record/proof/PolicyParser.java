@@ -45,7 +45,7 @@ final class PolicyParser {
   }
 
   private Parsed<Policy> finish(int lines) {
-    // Every line was checked with all before it: what is left to ask is whether a quorum came.
+    // Every line was checked with all before it: only the quorum is left to check.
     return quorum == null
         ? refused(lines, "there is no quorum line")
         : Parsed.good(new Policy(logs, witnesses, groups, quorum));

@@ -3,7 +3,7 @@ package hotline.record.signature;
 /**
  * The result of testing one signature engine at the start; for the log.
  *
- * @param algorithm what it was to check
+ * @param algorithm the algorithm that it checked
  * @param engine its name: {@code accp}, {@code conscrypt}, {@code tink} or {@code jdk}
  * @param standing whether it is used
  * @param why a sentence for the administrator

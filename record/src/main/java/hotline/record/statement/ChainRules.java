@@ -27,8 +27,8 @@ import java.util.Objects;
  * first counts; the other is then refused, lawfully ({@link Withdrawn} or {@link TooLate}), and
  * proves nothing against the node. Number n + 1 links to O in both cases, so the node can go on
  * signing before it knows which one counts. A BEGIN cannot be withdrawn (a chain that is not wanted
- * is left alone), nor can a WITHDRAW; a second WITHDRAW, or one that names anything else than what
- * holds the number, is a second use of the number.
+ * is left alone), nor can a WITHDRAW; a second WITHDRAW, or one that names another statement than
+ * the holder of the number, is a second use of the number.
  *
  * <p><b>Urgent.</b> Each number once, in any order, with gaps. There is no BEGIN and no WITHDRAW,
  * and previous is ignored.

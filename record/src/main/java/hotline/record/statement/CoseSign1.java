@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * protected = { 1: algorithm, 4: key id, label: header }
  * </pre>
  *
- * <p>Algorithm and key id are under the signature; nothing is outside it. The label tells what is
- * signed, so that no envelope can pass for one of another sort.
+ * <p>Algorithm and key id are under the signature; nothing is outside it. The label tells the type
+ * of the signed content, so that no envelope can pass for one of another sort.
  */
 public final class CoseSign1 {
   private static final int TAG_18 = 0xd2;

@@ -16,8 +16,8 @@ import java.util.TreeMap;
  * goes by two ways; an honest node leaves few.
  *
  * <p>Used numbers are kept for ever, as runs. Ids are kept of the latest {@value #RECENT_MAX}. When
- * a chain has more than {@value #RUNS_MAX} runs, the two lowest are joined: what was never recorded
- * between them no longer can be. A new urgent statement is not refused for lack of room.
+ * a chain has more than {@value #RUNS_MAX} runs, the two lowest are joined: the unrecorded numbers
+ * between them can no longer be used. A new urgent statement is not refused for lack of room.
  */
 final class UrgentChain {
   static final int RUNS_MAX = 1_024;

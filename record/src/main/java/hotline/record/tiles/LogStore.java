@@ -189,7 +189,7 @@ public final class LogStore implements AutoCloseable {
    * after a crash. The signatures are the caller's matter; size and root are checked.
    *
    * @throws LogException if it is malformed, of another origin, smaller than the published one,
-   *     beyond what is durable, or has another root ({@code log.checkpoint-refused})
+   *     beyond the durable size, or has another root ({@code log.checkpoint-refused})
    * @throws IOException if the disk failed or is full; call again
    */
   public void publish(byte[] signedCheckpoint) throws IOException {

@@ -17,8 +17,8 @@ import java.util.TreeMap;
  * Reads any copy of a log under one checkpoint, and checks every returned hash and entry against
  * its root. The caller checks the checkpoint's signature. Thread-safe; reads only the needed tiles.
  *
- * <p>What does not fit is thrown as {@link LogDamage}; that a source cannot be read, as another
- * {@link IOException}.
+ * <p>A mismatch is thrown as {@link LogDamage}; that a source cannot be read, as another {@link
+ * IOException}.
  */
 public final class VerifiedLog {
   private final Checkpoint checkpoint;

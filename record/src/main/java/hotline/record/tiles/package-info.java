@@ -1,5 +1,5 @@
 /**
- * A C2SP tlog-tiles log as files: their names, what is in them, writing them so that no crash tears
+ * A C2SP tlog-tiles log as files: their names, their content, writing them so that no crash tears
  * the log, and reading anyone's log with nothing taken on trust.
  *
  * <p>Entries and signed checkpoints enter; entries, roots and proofs leave. {@link

@@ -125,7 +125,7 @@ public final class Checks {
     }
   }
 
-  /** An officer was told what became of something. */
+  /** An officer got a reply. */
   public void told(Machine machine, Reply answer, boolean urgent) {
     if (isLiar(machine)) {
       return;

@@ -21,7 +21,7 @@ import java.util.function.Predicate;
 
 /**
  * Every honest copy is a prefix of one history, in which nothing stands twice and every chain is in
- * order; equal sizes have equal roots; what is confirmed stays. Knows no rule of the line: it reads
+ * order; equal sizes have equal roots; confirmed entries stay. Knows no rule of the line: it reads
  * headers and compares bytes.
  */
 final class Histories {
@@ -77,7 +77,7 @@ final class Histories {
     return of;
   }
 
-  /** Compares what a node says of its record. */
+  /** Compares a node's reported record. */
   void look(Machine machine, Views.RecordState record) {
     Seen of = seen(machine);
     // A follower may have taken entries back that no cosigned checkpoint came to cover.

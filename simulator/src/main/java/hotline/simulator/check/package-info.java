@@ -4,9 +4,9 @@
  * with the node, so that a rule that is wrong there is not wrong here too.
  *
  * <ul>
- *   <li>Nothing acknowledged is lost: what an officer was told is kept comes into the record or is
- *       taken back there; a promised place has that leaf; a 204 to an urgent message outlives every
- *       cut; a cosigned size is never forgotten.
+ *   <li>Nothing acknowledged is lost: a statement that was acknowledged to an officer comes into
+ *       the record or is taken back there; a promised place has that leaf; a 204 to an urgent
+ *       message outlives every cut; a cosigned size is never forgotten.
  *   <li>No statement stands twice; chains have no gap, and their times do not go back.
  *   <li>Every copy is a prefix of the longest, byte by byte. Confirmed entries never shrink while a
  *       node runs, and the host shows none as confirmed that too few have cosigned.

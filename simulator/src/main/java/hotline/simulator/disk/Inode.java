@@ -94,7 +94,10 @@ abstract sealed class Inode {
       changes.clear();
     }
 
-    /** Some changes reach the disk, some do not, one may reach it in part; what is seen stays. */
+    /**
+     * Some changes reach the disk, some do not, one may reach it in part; programs still see all of
+     * them.
+     */
     void forceInPart(SeededDraws luck, DiskWatch watch) {
       for (Change each : changes) {
         switch (luck.of(3)) {
@@ -112,7 +115,7 @@ abstract sealed class Inode {
       changes.clear();
     }
 
-    /** After a cut: what is on the disk is all there is. */
+    /** After a cut only the durable data is left. */
     void wake() {
       bytes = durable.clone();
       size = durable.length;

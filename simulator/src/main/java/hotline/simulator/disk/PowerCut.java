@@ -9,7 +9,7 @@ public final class PowerCut extends Error {
 
   private final String machine;
 
-  /** Of the machine with this name. */
+  /** A cut of the machine with this name. */
   public PowerCut(String machine) {
     super(machine + " lost its power", null, false, false);
     this.machine = machine;

@@ -127,7 +127,7 @@ final class SimChannel extends FileChannel {
     return new Held(this);
   }
 
-  /** There is one process on a simulated machine, and it holds what it asks for until it ends. */
+  /** There is one process on a simulated machine, and it holds each lock until it ends. */
   @Override
   public FileLock tryLock(long from, long length, boolean shared) {
     return new Held(this);

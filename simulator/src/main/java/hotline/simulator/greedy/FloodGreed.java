@@ -47,7 +47,7 @@ final class FloodGreed {
     this.draws = line.draws();
   }
 
-  /** Whenever another party plans, the greedy party lets go what it has held back. */
+  /** Whenever another party plans, the greedy party sends the statements that it has held back. */
   static void play(GreedyLine line) {
     FloodGreed flood = new FloodGreed(line);
     flood.begin();

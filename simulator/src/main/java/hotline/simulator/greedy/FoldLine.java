@@ -230,7 +230,7 @@ final class FoldLine {
     return outcome;
   }
 
-  /** For what an honest party says while nobody is greedy. */
+  /** For an honest party's statement while nobody is greedy. */
   private void accepted(FoldNode by, Body body) {
     Outcome outcome = say(by, body);
     if (outcome.verdict() != Verdict.ACCEPTED) {

@@ -115,7 +115,7 @@ final class GreedyLine {
     }
   }
 
-  /** Another party says what must count. */
+  /** Another party sends a statement that must count. */
   StatementId must(FoldNode by, Body body, String able) {
     Outcome outcome = line.say(by, body);
     check(by.party(), outcome, able);

@@ -25,7 +25,7 @@ public final class GreedyRun {
    * The result of the run.
    *
    * @param statements how many were ordered
-   * @param violations what must never be and was, in order
+   * @param violations in order
    * @param digest the root of the outcome log
    */
   public record Result(int statements, List<String> violations, String digest) {}

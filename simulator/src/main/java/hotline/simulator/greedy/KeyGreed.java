@@ -9,7 +9,9 @@ import hotline.line.terms.PartyClauses;
 import hotline.line.terms.Terms;
 import hotline.record.signature.PublicKey;
 
-/** Keys and starts: what a party uses up in years, by itself or because others make it. */
+/**
+ * Keys and starts: the limits that a party uses up in years, by itself or because others make it.
+ */
 final class KeyGreed {
   /** More than the 1,024 that a line keeps of most things. */
   private static final int MANY = 1_100;

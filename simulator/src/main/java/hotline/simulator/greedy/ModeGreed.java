@@ -11,7 +11,7 @@ import hotline.record.statement.Mode;
 import hotline.record.statement.StatementId;
 import java.util.Optional;
 
-/** Exercises about what is meant in earnest. */
+/** Statements of an exercise about live ones. */
 final class ModeGreed {
   private ModeGreed() {}
 

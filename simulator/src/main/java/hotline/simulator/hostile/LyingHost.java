@@ -33,8 +33,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A host that rewrites, forks, breaks promises, orders what nobody said, and signs outcomes that
- * nothing gives.
+ * A host that rewrites, forks, breaks promises, orders forged statements, and signs false outcomes.
  */
 final class LyingHost extends Liar {
   /** A single lie may fall into the moment between a follower's cosigning and its showing. */
@@ -206,7 +205,7 @@ final class LyingHost extends Liar {
       return refused(to, answer);
     }
 
-    /** Nobody cosigns what is not so. */
+    /** No party cosigns a false checkpoint. */
     private PeerReply refused(String to, PeerReply answer) {
       if (answer.status() == 200) {
         world.violated(to + " has cosigned what is not so");

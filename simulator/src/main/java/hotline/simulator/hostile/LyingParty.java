@@ -31,7 +31,7 @@ import java.util.Optional;
 
 /**
  * A party, not the host, that speaks for others and for other lines, uses its numbers twice, opens
- * what it never committed to, and withholds its word.
+ * volumes that it never committed to, and withholds its word.
  */
 final class LyingParty extends Liar {
   private final Founding founding;

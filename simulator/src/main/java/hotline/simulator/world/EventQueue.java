@@ -49,7 +49,7 @@ public final class EventQueue {
     events.add(new Event(at, seed.of("order " + what).next(), count++, what, run));
   }
 
-  /** Time that the event under way takes; what was due meanwhile comes late. */
+  /** Time that the event under way takes; events that were due meanwhile come late. */
   public void pass(Duration time) {
     nowNs += time.toNanos();
   }

@@ -12,7 +12,7 @@ public final class FaultTally {
     counts.merge(fault, 1L, Long::sum);
   }
 
-  /** Takes in what another run counted. */
+  /** Adds the counts of another run. */
   public void add(FaultTally other) {
     other.counts.forEach((fault, count) -> counts.merge(fault, count, Long::sum));
   }

@@ -49,7 +49,7 @@ public final class Founding {
     }
   }
 
-  /** Of a world whose machines are off. */
+  /** For a world whose machines are off. */
   public Founding(World world) {
     this.world = world;
   }

@@ -168,7 +168,7 @@ public final class Machine implements AutoCloseable {
     return node != null && !disk.isCut();
   }
 
-  /** Whether it is in the run with this number: what belongs to an earlier one is over. */
+  /** Whether it is in the run with this number: the events of an earlier one are over. */
   boolean isIn(int number) {
     return number == run && !disk.isCut() && (node != null || starting);
   }

@@ -17,7 +17,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
- * The ways between the machines. A call is made at once or not at all; what is delayed or doubled
+ * The ways between the machines. A call is made at once or not at all; a delayed or doubled call
  * comes once more as an event of its own, and its answer goes nowhere.
  */
 public final class Network {
@@ -227,7 +227,7 @@ public final class Network {
       return answer;
     }
 
-    /** At the other machine: what breaks there breaks nothing here. */
+    /** At the other machine: a failure there breaks nothing here. */
     private PeerReply inside(Machine to, Function<PeerEndpoints, PeerReply> call)
         throws IOException {
       if (!to.isUp()) {

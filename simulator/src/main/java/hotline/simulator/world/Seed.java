@@ -7,8 +7,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * All chance of one run. Every use has draws of its own, found by its name: what one part of the
- * world does more or less of changes nothing for another, and no order of a hash table shows.
+ * All chance of one run. Every use has draws of its own, found by its name: more or fewer draws in
+ * one part of the world change nothing in another, and no order of a hash table shows.
  */
 public final class Seed {
   private final long seed;

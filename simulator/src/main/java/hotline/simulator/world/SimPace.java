@@ -10,7 +10,7 @@ final class SimPace implements Threads {
   private final Machine machine;
   private final int run;
 
-  /** Of {@code machine} while it is in its run of that number. */
+  /** The threads of {@code machine} while it is in its run of that number. */
   SimPace(EventQueue agenda, Machine machine, int run) {
     this.agenda = agenda;
     this.machine = machine;

@@ -77,7 +77,7 @@ public final class World implements AutoCloseable {
     return List.copyOf(machines.values());
   }
 
-  /** The machine does something now: what is checked after every step is checked there. */
+  /** The machine does something now: the checks after this step run on it. */
   void touched(Machine machine) {
     touched.add(machine);
   }
@@ -120,7 +120,7 @@ public final class World implements AutoCloseable {
   /**
    * Lets the world go on until {@code done}, at most so long.
    *
-   * @param after is given what each step touched
+   * @param after is given the machines that each step touched
    * @return whether it was done in time; false also after a violation
    */
   public boolean run(Duration atMost, BooleanSupplier done, Consumer<Machine> after) {

@@ -11,14 +11,14 @@ import org.jspecify.annotations.Nullable;
  * @param node which node was called
  * @param run which start of that node answered, counted from 0
  * @param host whether that node is the host: only there is a read of the newest state
- * @param act what was asked
+ * @param act the operation
  * @param key {@code record}, the register: {@code party/post}, or whose notice it is
- * @param value what was said, taken or read; of a notice the id of its statement; null: nothing of
- *     a client stands there, or it is not known
+ * @param value the value that was sent, taken or read; of a notice the id of its statement; null:
+ *     nothing of a client stands there, or it is not known
  * @param index the place in the record, or for SIZE how many entries there are; null if unknown
  * @param basis of a notice that stands in the record, how many entries its signer had verified; of
  *     anything else null, and left out
- * @param outcome what the client was told
+ * @param outcome the client's answer
  * @param callUs when it was called
  * @param returnUs when the answer came; of {@link Outcome#UNKNOWN} it means nothing
  */
@@ -36,7 +36,7 @@ public record Op(
     long callUs,
     long returnUs) {
 
-  /** Of anything but a notice in the record. */
+  /** For anything but a notice in the record. */
   public Op(
       int client,
       String node,

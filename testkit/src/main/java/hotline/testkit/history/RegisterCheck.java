@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One register: is there an order of its writes and of the host's reads, each between its call and
- * its return, in which every read reads what was written last?
+ * its return, in which every read reads the last written value?
  */
 final class RegisterCheck {
   /*

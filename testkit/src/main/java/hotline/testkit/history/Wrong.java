@@ -3,7 +3,7 @@ package hotline.testkit.history;
 /**
  * The first thing found in a history that no correct line can have done.
  *
- * @param rule what does not hold
+ * @param rule the broken rule
  * @param sentence which operations show it
  */
 public record Wrong(Rule rule, String sentence) {
@@ -24,9 +24,9 @@ public record Wrong(Rule rule, String sentence) {
     FORKED,
     /** The record of one start of a node never gets shorter. */
     BACKWARDS,
-    /** No node has what was not said yet. */
+    /** No node has a statement before it was sent. */
     AHEAD,
-    /** No notice counts if another party's was recorded behind what its signer had verified. */
+    /** No notice counts if another party's was recorded after its signer's basis. */
     OVERLOOKED,
     /** No notice is refused as stale where nothing was. */
     NEEDLESS,

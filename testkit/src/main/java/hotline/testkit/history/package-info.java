@@ -7,7 +7,7 @@
  * list shows its own order: an append to place i comes at 2i+1, a read of size n at 2n, and an
  * operation that returned before another was called must not come after it. Notices are judged in
  * the order of their places. Registers are judged by Wing and Gong's search with Lowe's memory, of
- * 2,000,000 steps at most: what it cannot decide fails.
+ * 2,000,000 steps at most: an undecided history fails.
  *
  * <p>A history is a file of JSON, one operation a line:
  *
@@ -19,8 +19,8 @@
  *       notices.
  *   <li>{@code key}: {@code record}, {@code party/post}, or the party of the notice; {@code value}:
  *       what was said, stands there, was written or read, or null.
- *   <li>{@code index}: the place or the size; {@code basis}, of {@code NOTICE} alone: what it was
- *       compared with, as a size.
+ *   <li>{@code index}: the place or the size; {@code basis}, of {@code NOTICE} alone: the record
+ *       that it was compared with, as a size.
  *   <li>{@code outcome}: {@code OK}, {@code KEPT}, {@code REFUSED}, {@code UNKNOWN} (no answer); of
  *       {@code NOTICE}, whether it counts or is stale.
  *   <li>{@code callUs}, {@code returnUs}: µs since the beginning, by one clock.

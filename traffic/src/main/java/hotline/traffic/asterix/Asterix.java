@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param reports in the order of the bytes; an ended track is counted, and has a report that only
  *     {@link TargetReport#endsTrack}
- * @param rejects what was not used, by reason
+ * @param rejects the unused records, by reason
  */
 public record Asterix(List<TargetReport> reports, Map<Reject, Long> rejects) {
   private static final int SYSTEM_TRACKS = 62;

@@ -68,7 +68,7 @@ sealed interface Category permits Category021, Category062 {
     return new Spare();
   }
 
-  /** So many parts of one byte each. */
+  /** This many parts of one byte each. */
   static Compound bytes(int count) {
     List<Layout> parts = new ArrayList<>(Collections.nCopies(count, new Fixed(1)));
     return new Compound(parts);

@@ -112,7 +112,10 @@ record Category021() implements Category {
     return RECORD;
   }
 
-  /** Of the position if it is said, else of the velocity, else when the report was sent on. */
+  /**
+   * The time of the position if there is one, else of the velocity, else of the report's
+   * transmission.
+   */
   @Override
   public int timeAt(int[] places) {
     return IntStream.of(PLACE_TIME, PLACE_RECEIVED, VELOCITY_TIME, VELOCITY_RECEIVED, SENT)

@@ -15,7 +15,7 @@ sealed interface Layout {
     return end <= until ? end : BROKEN;
   }
 
-  /** So many bytes. */
+  /** A fixed number of bytes. */
   record Fixed(int length) implements Layout {
     @Override
     public int end(byte[] bytes, int from, int until) {

@@ -11,7 +11,7 @@ final class CsvNumbers {
   private static final Pattern AMBIGUOUS = Pattern.compile("[-+−]?[1-9]\\d{0,2}[.,]\\d{3}");
   private static final Pattern DECIMAL = Pattern.compile("[-+−]?\\d*[.,]\\d+");
 
-  /** So many digits are exact in a double, and so is ten to that power. */
+  /** This many digits are exact in a double, and so is ten to that power. */
   private static final int EXACT_DIGITS = 15;
 
   private final char separator;

@@ -26,7 +26,7 @@ public sealed interface RecordedLine {
   enum Reject {
     /** Longer than any line of a recording. */
     TOO_LONG,
-    /** Not as many columns as it should have, or a column that is not what it should be. */
+    /** Not as many columns as it should have, or an invalid value. */
     MALFORMED,
     /** A latitude or longitude beyond the globe. */
     IMPOSSIBLE

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  *     parity (the others: any bit error is another address, so believe one only if it is known);
  *     may have {@link TargetReport#NOT_ICAO}
  * @param typeCode of an extended squitter, 0 to 31; −1 of other formats
- * @param content what is read of it
- * @param answer what an answer (formats 20, 21) carries besides: a call sign (register 2,0) or a
+ * @param content its decoded content
+ * @param answer the further data of an answer (formats 20, 21): a call sign (register 2,0) or a
  *     turn report (5,0); null where it is neither for sure
  * @param status the three bits after the format: capability, control field or flight status
  */

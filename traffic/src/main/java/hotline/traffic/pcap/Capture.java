@@ -12,7 +12,7 @@ import java.util.Map;
  * size.
  *
  * @param datagrams in the order of the file
- * @param rejects what was passed over, by reason
+ * @param rejects the skipped packets, by reason
  */
 public record Capture(List<Datagram> datagrams, Map<Reject, Long> rejects) {
   /** Why a packet, or the rest of the file, was passed over. */

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * not thread-safe.
  */
 public final class CaptureReader {
-  /** So many bytes tell whether a file is a capture. */
+  /** This many bytes tell whether a file is a capture. */
   public static final int FILE_HEADER = 24;
 
   private static final int MICROSECONDS = 0xa1b2c3d4;
@@ -49,7 +49,7 @@ public final class CaptureReader {
 
   private boolean ended;
 
-  /** Of the last packet that had a time. */
+  /** The time of the last packet that had a time. */
   private long timeUs;
 
   /** Where packets were captured: its kind of link, and units of its time stamps in a second. */

@@ -24,7 +24,7 @@ import tools.jackson.core.json.JsonFactory;
  * written; a report is of the time of its place, or of its last message where it has no place.
  *
  * @param reports in the order of the file
- * @param rejects what was not used, by reason
+ * @param rejects the unused records, by reason
  */
 public record AircraftJson(List<TargetReport> reports, Map<Reject, Long> rejects) {
   /** Longer bodies are not looked at. */

@@ -10,7 +10,7 @@ public record Place(long latNanodegrees, long lngNanodegrees) {
   private static final long LAT_LIMIT = 90_000_000_000L;
   private static final long LNG_LIMIT = 180_000_000_000L;
 
-  /** Refuses what is not on the globe. */
+  /** Refuses a position that is not on the globe. */
   public Place {
     if (!onTheGlobe(latNanodegrees, lngNanodegrees)) {
       throw new IllegalArgumentException(

@@ -76,7 +76,7 @@ public record TargetReport(
         false);
   }
 
-  /** A report in the making: what is not set stays unsaid. */
+  /** A report in the making: a field that is not set stays absent. */
   public static final class Builder {
     private static final double FASTEST_KNOTS = 100_000;
     private static final Pattern CALLSIGN = Pattern.compile("[A-Z0-9]{1,8}");

@@ -10,7 +10,7 @@ package hotline.traffic.separation;
 public record Cylinder(double radiusM, double halfHeightM) {
   private static final double LIMIT_M = 1e8;
 
-  /** Refuses what separates nothing. */
+  /** Refuses sizes that separate nothing. */
   public Cylinder {
     if (!(radiusM > 0 && radiusM <= LIMIT_M && halfHeightM > 0 && halfHeightM <= LIMIT_M)) {
       throw new IllegalArgumentException("not a cylinder: " + radiusM + ", " + halfHeightM);

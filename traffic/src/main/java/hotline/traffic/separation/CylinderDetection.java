@@ -47,7 +47,7 @@ public final class CylinderDetection {
     return new Closest(atS, motion.horizontalM(atS));
   }
 
-  /** Refuses what is no look-ahead. One of 0 gets the least length there is: now lies in it. */
+  /** Refuses an invalid look-ahead. One of 0 gets the least length there is: now lies in it. */
   static double lookAhead(double seconds) {
     if (!(seconds >= 0 && seconds <= 1e6)) {
       throw new IllegalArgumentException("not a look-ahead: " + seconds + " s");

@@ -6,11 +6,11 @@ import java.util.Optional;
  * One encounter to be judged: two aircraft, a cylinder, a look-ahead.
  *
  * @param state own aircraft as seen from the intruder
- * @param cylinder what they must stay out of
+ * @param cylinder the volume that they must stay out of
  * @param lookAheadS seconds, not negative
  */
 public record Encounter(RelativeState state, Cylinder cylinder, double lookAheadS) {
-  /** Refuses what is no look-ahead. */
+  /** Refuses an invalid look-ahead. */
   public Encounter {
     CylinderDetection.lookAhead(lookAheadS);
   }

@@ -54,7 +54,7 @@ public final class EncounterCsv {
    * One line of the table.
    *
    * @param id as given
-   * @param encounter what it says
+   * @param encounter the row's encounter
    */
   public record Case(String id, Encounter encounter) {}
 

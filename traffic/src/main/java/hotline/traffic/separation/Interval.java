@@ -12,7 +12,7 @@ import java.util.Optional;
 public record Interval(double fromS, double untilS) {
   static final Interval ALWAYS = new Interval(Double.NEGATIVE_INFINITY, Double.POSITIVE_INFINITY);
 
-  /** Refuses what has no length. */
+  /** Refuses an interval without length. */
   public Interval {
     if (!(fromS < untilS)) {
       throw new IllegalArgumentException("no stretch of time: " + fromS + " to " + untilS);

@@ -9,7 +9,7 @@ import java.util.Optional;
  *
  * <p>Horizontally {@code |s + t v| < D} is the quadratic inequality {@code v² t² + 2 (s·v) t + s² −
  * D² < 0}; its discriminant is D²v² − (s×v)², Δ in the literature. Vertically {@code |h + t w| < H}
- * is an interval. Separation is lost in what both have in common. Source: G. Dowek, A. Geser, C.
+ * is an interval. Separation is lost in the common part of both. Source: G. Dowek, A. Geser, C.
  * Muñoz, “Tactical Conflict Detection and Resolution in a 3-D Airspace”, ICASE Report 2001-7
  * (NASA/CR-2001-210853).
  *

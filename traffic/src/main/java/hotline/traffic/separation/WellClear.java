@@ -26,7 +26,7 @@ public record WellClear(double tauS, double radiusM, double halfHeightM) {
   public static final WellClear DO_365 =
       new WellClear(35, 0.66 * METRES_PER_NM, 450 * METRES_PER_FOOT);
 
-  /** Refuses what is no volume. */
+  /** Refuses sizes that make no volume. */
   public WellClear {
     if (!(tauS >= 0 && tauS <= 1e4)) {
       throw new IllegalArgumentException("not a tau: " + tauS + " s");

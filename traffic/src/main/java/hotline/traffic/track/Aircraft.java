@@ -21,7 +21,7 @@ final class Aircraft {
 
   private static final int ROLLING_MAX_MILLIKNOTS = 200_000;
 
-  /** So many in a row that agree with each other are believed. */
+  /** This many in a row that agree with each other are believed. */
   private static final int BELIEVED_AFTER = 3;
 
   /** No degree of latitude or longitude on the ellipsoid is longer. */

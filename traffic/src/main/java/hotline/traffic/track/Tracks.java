@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  *       other; a height that cannot be, or cannot be reached, likewise. A place repeated to the
  *       last digit by an aircraft that flies is no news.
  *   <li>At most {@link #LIMIT} are kept. When there is no room the longest lost go, then the
- *       longest coasting, and that is counted; live ones never make room, what is new is refused.
+ *       longest coasting, and that is counted; live ones never make room, a new track is refused.
  * </ul>
  *
  * <p>Not thread-safe.
@@ -54,7 +54,7 @@ public final class Tracks {
 
   /** The latest use of a track number. */
   private static final class Assignment {
-    /** Of a transponder; null if there was none. */
+    /** The transponder's address; null if there was none. */
     private final @Nullable String address;
 
     /** The track that it went to. */

@@ -26,7 +26,7 @@ final class ActualLosses {
   private final SortedMap<PairKey, Open> open = new TreeMap<>();
   private final List<PairLoss> closed = new ArrayList<>();
 
-  /** Of aircraft that are both higher than {@code aboveFt}. */
+  /** For aircraft that are both higher than {@code aboveFt}. */
   ActualLosses(List<Flight> flights, Minima minima, int aboveFt) {
     this.flights = flights;
     this.minima = minima;

@@ -9,7 +9,7 @@ package hotline.traffic.watch;
  * @param lastUs when the prediction last held; a prediction that comes back within {@link
  *     PairLoss#GAP_US} belongs to the same alert
  * @param predictedUs when the loss was to begin, as predicted when it was raised
- * @param cause what would have led there
+ * @param cause the motion that would have led there
  */
 public record Alert(
     Flight first, Flight second, long firstUs, long lastUs, long predictedUs, Cause cause) {}

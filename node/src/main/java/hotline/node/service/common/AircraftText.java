@@ -62,7 +62,7 @@ public final class AircraftText {
     return hundreds < 0 ? feet + " ft STD" : TypedHeight.flightLevel(hundreds);
   }
 
-  /** Of µs since 1970 UTC. */
+  /** The instant of µs since 1970 UTC. */
   public static Instant instant(long us) {
     return Instant.EPOCH.plus(us, ChronoUnit.MICROS).truncatedTo(ChronoUnit.MILLIS);
   }

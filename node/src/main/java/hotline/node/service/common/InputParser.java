@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class InputParser {
   private InputParser() {}
 
-  /** Says what was given, or tells which part of it cannot be read. */
+  /** Sends the given input, or tells which part of it cannot be read. */
   public static Reply say(ServiceContext context, Function<InputReader, Body> content) {
     if (context.terms().isEmpty()) {
       return StatementService.refused(Refusals.NO_TERMS);
@@ -78,7 +78,7 @@ public final class InputParser {
     return new EventTime(fromUs, toUs);
   }
 
-  /** A statement's id; {@code unknown} says what there is none of. */
+  /** A statement's id; {@code unknown} is the refusal if there is none. */
   public static StatementId id(String typed, Refusal unknown, Object... details) {
     return ServiceContext.id(typed.strip().toLowerCase(Locale.ROOT))
         .orElseThrow(() -> new RefusedException(unknown, details));

@@ -53,7 +53,9 @@ public final class OwnKey {
     return keyring.isRevoked(party, key());
   }
 
-  /** Whether the others take what this node signs; before there are terms, nobody knows better. */
+  /**
+   * Whether the others take this node's signatures; before there are terms, nobody knows better.
+   */
   public boolean isKnown() {
     return keyring.epoch() == 0 || keyring.speaking(party, node, key().id()).isPresent();
   }

@@ -42,8 +42,8 @@ import java.util.function.Function;
  *
  * @param host the host's side of the record, if this node hosts
  * @param follower the follower's side, if another party hosts
- * @param stick what came by stick
- * @param view from where views look; what is said is always said now
+ * @param stick the statements that came by stick
+ * @param view the state that views show; statements always use the present one
  */
 public record ServiceContext(
     NodeConfig config,

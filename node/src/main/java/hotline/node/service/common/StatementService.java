@@ -111,7 +111,7 @@ public final class StatementService {
   }
 
   /**
-   * Says in the routine lane what speaks of the very time at which it is signed.
+   * Sends content that contains its own signing time, in the routine lane.
    *
    * @param body of that time, µs since 1970 UTC
    */

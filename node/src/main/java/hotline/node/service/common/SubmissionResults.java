@@ -47,7 +47,7 @@ final class SubmissionResults {
   /** One latch for each waiting caller, so that a result wakes no other. Guarded by this. */
   private final Map<StatementId, CountDownLatch> callers = new HashMap<>();
 
-  /** With what waits from before the start of this node. */
+  /** With the statements that wait from before the start of this node. */
   SubmissionResults(Warnings warnings, Iterable<Statement> before) {
     this.warnings = warnings;
     before.forEach(each -> waiting.put(each.id(), true));

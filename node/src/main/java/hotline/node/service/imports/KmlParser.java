@@ -211,7 +211,7 @@ final class KmlParser {
     heights(mark, altitudes, item);
   }
 
-  /** Altitudes count only where all parts agree on what they are measured from. */
+  /** Altitudes count only where all parts agree on their reference. */
   private static void heights(Element mark, DoubleSummaryStatistics altitudes, AirspaceItem item) {
     List<String> modes =
         Stream.of("Polygon", "LineString", "Point")

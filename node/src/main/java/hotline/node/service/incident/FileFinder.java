@@ -35,7 +35,7 @@ public final class FileFinder {
     return Reference.ofCase(opened.id());
   }
 
-  /** An incident by its reference, else what has this id. */
+  /** An incident by its reference, else by id. */
   Optional<StatementId> incident(String name) {
     String typed = name.strip().toUpperCase(Locale.ROOT);
     return typed.startsWith("I-")
@@ -45,7 +45,7 @@ public final class FileFinder {
         : ServiceContext.id(name.strip().toLowerCase(Locale.ROOT));
   }
 
-  /** A case by its reference, else what has this id. */
+  /** A case by its reference, else by id. */
   Optional<StatementId> caseOf(String name) {
     String typed = name.strip().toUpperCase(Locale.ROOT);
     return typed.startsWith("K-")
@@ -68,7 +68,7 @@ public final class FileFinder {
             new RefusedException(CaseRefusals.FILE_UNKNOWN, Sentence.of("refused.file.case")));
   }
 
-  /** An incident or a case by its reference, else what has this id. */
+  /** An incident or a case by its reference, else by id. */
   Optional<StatementId> named(String name) {
     return name.strip().toUpperCase(Locale.ROOT).startsWith("K-") ? caseOf(name) : incident(name);
   }

@@ -95,7 +95,7 @@ public final class IncidentService implements NodeQueries.SealedBytes {
         : Optional.of(InputParser.times(input.eventUs(from.get()), to.orElseThrow(), input));
   }
 
-  /** Keeps what an EVIDENCE in the record has sealed, and nothing else. */
+  /** Keeps the bytes that an EVIDENCE in the record has sealed, and nothing else. */
   private Reply keep(byte[] bytes) {
     Hash digest = Merkle.plain(bytes);
     Optional<Exhibit> evidence = evidence(digest, bytes.length);

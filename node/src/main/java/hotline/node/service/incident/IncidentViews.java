@@ -27,7 +27,7 @@ import java.util.Optional;
 
 /** Incidents as people see them: both versions side by side, never merged. */
 public final class IncidentViews implements LineQueries.Incidents {
-  /** Of each party, newest first; the rest is in the record. */
+  /** The most for each party, newest first; the rest is in the record. */
   private static final int LOOSE_MAX = 1_000;
 
   private final ServiceContext context;

@@ -47,7 +47,7 @@ import org.slf4j.LoggerFactory;
 public final class KeyService implements KeyApi {
   private static final Logger LOG = LoggerFactory.getLogger(KeyService.class);
 
-  /** So long everyone's page tells that a party has revoked a key. */
+  /** How long all pages show that a party has revoked a key. */
   private static final Duration TOLD = Duration.ofHours(24);
 
   private final ServiceContext context;
@@ -272,7 +272,7 @@ public final class KeyService implements KeyApi {
         kept ? Sentence.of("reply.key-sent") : Sentence.of("reply.key-sent-not-kept"));
   }
 
-  /** With what people have to know of keys now. */
+  /** These warnings, and those about keys. */
   public List<Views.Trouble> with(List<Views.Trouble> others) {
     List<Views.Trouble> all = new ArrayList<>(others);
     if (context.speaks() && own.isRevoked()) {

@@ -50,7 +50,7 @@ final class DeliveryReport {
   private List<PartyDelivery> await(StatementId alarm, long deadlineNs) {
     while (true) {
       long seen = context.changes().count();
-      // First: what comes between the two is then seen as delivered.
+      // First: a delivery between the two reads is then seen as delivered.
       Set<String> tried = context.urgent().open().tried(alarm);
       List<PartyDelivery> now = deliveries(alarm);
       boolean coming =

@@ -224,7 +224,7 @@ public final class MessageViews implements NodeQueries.Alarms {
         .toList();
   }
 
-  /** For what alarms: the time of the terms, which both sides see run. */
+  /** For an alarm: the time of the terms, which both sides see run. */
   private @Nullable Instant acceptBy(MessageStatus message, Optional<Terms> terms) {
     return isMeant(message) && isAlarm(message)
         ? terms
@@ -294,7 +294,7 @@ public final class MessageViews implements NodeQueries.Alarms {
     return message.mode() == context.config().mode();
   }
 
-  /** Whether it is to sound at the others now; what was said by voice before is not. */
+  /** Whether it is to sound at the others now; a message that went by voice before is not. */
   static boolean isAlarm(MessageStatus message) {
     return MessageKind.of(message.body().kind().word()).alarms()
         && message.body().passedUs().isEmpty();

@@ -22,7 +22,7 @@ final class OpenMessages {
   /** One shift: so long a plain text, or an own message without its answer, stays open. */
   private static final long SHIFT_US = Duration.ofHours(12).toNanos() / 1_000;
 
-  /** So long the answer to an own question or WARNING stays, to be read. */
+  /** How long the answer to an own question or WARNING stays, to be read. */
   private static final long ANSWER_US = Duration.ofMinutes(15).toNanos() / 1_000;
 
   private final ServiceContext context;

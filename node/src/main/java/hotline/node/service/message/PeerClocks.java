@@ -16,7 +16,9 @@ import org.jspecify.annotations.Nullable;
  * last call; since its start. Safe for use by many threads.
  */
 public final class PeerClocks {
-  /** Calls and the headers that carry a time take seconds; what differs by less is no trouble. */
+  /**
+   * Calls and the headers that carry a time take seconds; a smaller difference raises no warning.
+   */
   static final Duration APART = Duration.ofSeconds(10);
 
   /** A node that stood still reads old calls at first: one difference is told when it lasts. */

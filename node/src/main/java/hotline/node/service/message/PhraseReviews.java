@@ -65,7 +65,7 @@ public final class PhraseReviews implements ReviewApi {
     this.known = atStart();
   }
 
-  /** Of a file that cannot be relied on, nothing is: every translation says so again. */
+  /** A damaged file counts as empty: every translation shows as unreviewed again. */
   private List<Review> atStart() {
     try {
       return read();

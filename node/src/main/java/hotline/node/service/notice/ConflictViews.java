@@ -161,7 +161,7 @@ public final class ConflictViews implements NodeQueries.Disclosures, LineQueries
         open && toMove.equals(context.party()) && id.isPresent() && answer.isEmpty());
   }
 
-  /** A look at the past does not see what was said later. */
+  /** A look at the past does not see later statements. */
   private boolean isKnown(StatementId call) {
     return context.view().pastInstant().isEmpty() || context.view().isRecorded(call);
   }

@@ -100,7 +100,7 @@ final class DraftService {
     }
   }
 
-  /** Which volumes reach into what each other party has declared; see {@code Disclosure}. */
+  /** Which volumes reach into each other party's notices; see {@code Disclosure}. */
   private static List<NoticePreview.Opens> opens(
       List<Notice> met, List<ExactVolume> volumes, Terms terms) {
     Map<String, List<Extents>> declared = new TreeMap<>();

@@ -277,7 +277,7 @@ public final class NoticeFollowUp implements Closeable {
     }
   }
 
-  /** A pair was found out about; the next round says what is to be said of it. */
+  /** A pair's state is known now; the next round sends its messages. */
   private void known(Meeting meeting) {
     loop.wake();
     context.changes().happened();

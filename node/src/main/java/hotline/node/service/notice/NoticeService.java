@@ -51,7 +51,7 @@ import java.util.stream.LongStream;
 
 /** Notices as people see them, and the requests about them other than declaring. */
 public final class NoticeService implements LineQueries.Notices {
-  /** Of each party; the rest is in the record. */
+  /** The most for each party; the rest is in the record. */
   private static final int ENDED_MAX = 1_000;
 
   /** A notice that is stale again and again under rules 1 is left to a person. */
@@ -161,7 +161,7 @@ public final class NoticeService implements LineQueries.Notices {
   }
 
   /**
-   * Says it, and again on what is newest while only that stands against it: the second try counts,
+   * Sends it, and again on the newest record if it was refused as stale: the second try counts,
    * except under rules 1.
    */
   Reply say(NoticeBody body) {

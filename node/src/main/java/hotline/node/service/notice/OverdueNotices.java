@@ -28,7 +28,7 @@ public final class OverdueNotices implements Closeable {
   private final ServiceContext context;
   private final Loop loop;
 
-  /** Of this node; not started. */
+  /** For this node; it is not started yet. */
   public OverdueNotices(ServiceContext context) {
     this.context = context;
     this.loop = context.threads().loop("overdue", this::round);

@@ -123,7 +123,7 @@ public final class PlanningService implements NodeQueries.Planning {
       return waits();
     }
     try {
-      // In this order: what no longer waits here is in the state by now.
+      // In this order: a statement that no longer waits here is in the state by now.
       if (isWaiting(found.get())) {
         return waits();
       }

@@ -31,8 +31,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Finds the nearest shift that clears a notice, by asking every other party what any allowed shift
- * might meet. That there is none is said only when all of it was opened
+ * Finds the nearest shift that clears a notice, by asking every other party for the volumes that
+ * any allowed shift might meet. That there is none is said only when all of it was opened
  * (docs/design.md#nobody-says-unable-before-everything-was-opened).
  */
 final class ShiftFinder {

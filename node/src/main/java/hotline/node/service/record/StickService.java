@@ -74,7 +74,7 @@ public final class StickService implements StickApi {
         context.parties().stream()
             .filter(party -> !party.equals(context.party()))
             .collect(Collectors.toSet());
-    // Asked before the record: what leaves the outbox meanwhile is in the record then.
+    // Asked before the record: a statement that leaves the outbox meanwhile is in the record then.
     List<Statement> waiting = context.outbox().waiting();
     List<Statement> all = new ArrayList<>();
     for (Statement each : context.urgent().own()) {

@@ -157,7 +157,7 @@ public final class StatusService implements LineQueries.Offers {
       Optional<Condition> condition = ConditionText.read(request.condition());
       Scope scope = ConditionText.scope(request.scope());
       // From now on is from the signing on: a moment before would claim the past, and contradict
-      // what this party has said of that moment.
+      // this party's status at that moment.
       return context
           .statements()
           .say(signedUs ->

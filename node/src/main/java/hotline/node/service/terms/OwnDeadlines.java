@@ -36,7 +36,7 @@ final class OwnDeadlines {
   }
 
   /**
-   * Says what is due.
+   * Sends the statements that are due.
    *
    * @return whether anything is open that can become due
    */

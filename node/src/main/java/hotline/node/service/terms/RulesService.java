@@ -107,7 +107,7 @@ public final class RulesService implements LineQueries.RulesInForce {
     return Sentence.of("rules-step.install", NEWEST, others);
   }
 
-  /** Proposes what is in force, with the newest rules and nothing else changed. */
+  /** Proposes the terms in force, with the newest rules and nothing else changed. */
   Reply propose(Function<Terms, Reply> proposer) {
     TermsViews.Rules now = rules();
     Optional<Terms> inForce = context.terms();

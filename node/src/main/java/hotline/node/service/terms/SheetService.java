@@ -92,7 +92,7 @@ public final class SheetService implements SheetApi {
     return of(inForce).fill(given, Micros.of(context.clock().instant()));
   }
 
-  /** A sheet of other terms would silently undo what was agreed since. */
+  /** A sheet of other terms would silently undo later agreements. */
   private static @Nullable Sentence stale(TermsRequest.Sheet request, Optional<Terms> inForce) {
     String after = request.after();
     String now = inForce.map(each -> each.hash().hex()).orElse("");

@@ -318,7 +318,7 @@ public final class AlertService implements AlertApi {
     return Reply.refused("alert-unknown", Sentence.of("alert.reply.unknown"));
   }
 
-  /** By the node: what stands, is not this party's own affair, and was not warned of yet. */
+  /** By the node: each standing alert that concerns another party and has no WARNING yet. */
   private void warnByItself(List<AlertLife> standing) {
     for (AlertLife each : standing) {
       if (each.warned() == null && !traffic.isOwnAffair(each.situation())) {

@@ -23,12 +23,12 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The notices that an aircraft would enter if it did what is advised.
+ * The notices that an aircraft would enter if it followed the advice.
  *
  * <p>Each leg of its way is taken as the circle around it, of the heights that it has on it and the
- * time that it takes: what this finds may be missed by half a leg, nothing that is entered is not
- * found. A notice in which the aircraft is already is none that it enters. Of another party's
- * notice that was not opened here only the cells are known: those it <em>may</em> enter.
+ * time that it takes: it may report a notice that is missed by half a leg, and finds every notice
+ * that is entered. A notice in which the aircraft is already is none that it enters. Of another
+ * party's notice that was not opened here only the cells are known: those it <em>may</em> enter.
  */
 final class SideEffects {
   private static final int CELLS_MAX = 32;
