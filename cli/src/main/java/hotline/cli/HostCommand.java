@@ -17,7 +17,7 @@ final class HostCommand {
   static final class SequencerCommand {
     @Command(
         footer = "hotline host sequencer start --data north",
-        description = "Starts it: what waited enters the record.")
+        description = "Starts it: waiting statements enter the record.")
     int start(@Mixin NodeOptions node) {
       return node.say(new RecordRequest.Sequencer(true));
     }

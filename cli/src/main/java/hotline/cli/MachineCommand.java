@@ -93,8 +93,7 @@ final class MachineCommand {
       })
   int prepare(
       @Mixin NodeOptions node,
-      @Parameters(paramLabel = "NAME", description = "What the machine is called: b, c.")
-          String name,
+      @Parameters(paramLabel = "NAME", description = "The machine's name: b, c.") String name,
       @Option(
               names = "--peer-listen",
               required = true,

@@ -40,7 +40,7 @@ public final class RootOptions {
       description = "The line's genesis: sign only, ask no node.")
   private @Nullable Path genesis;
 
-  @Option(names = "--out", paramLabel = "FILE", description = "Where to write what was signed.")
+  @Option(names = "--out", paramLabel = "FILE", description = "The file for the signed statement.")
   private @Nullable Path out;
 
   @Option(

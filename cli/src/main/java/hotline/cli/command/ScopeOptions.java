@@ -6,10 +6,7 @@ import picocli.CommandLine.Option;
 
 /** The scope of a status or an offer: the whole line, a zone or a category. */
 public final class ScopeOptions {
-  @Option(
-      names = "--zone",
-      paramLabel = "NAME",
-      description = "Only what lies in this zone of the terms.")
+  @Option(names = "--zone", paramLabel = "NAME", description = "Only this zone of the terms.")
   private @Nullable String zone;
 
   @Option(

@@ -31,7 +31,7 @@ import tools.jackson.databind.json.JsonMapper;
     footer = "hotline casebook 4",
     name = "casebook",
     description = {
-      "Plays recorded failures of real lines on two nodes, and says what the line did.",
+      "Plays recorded failures of real lines on two nodes, and shows the results.",
       "Exits 1 if a case is not held."
     })
 public final class CasebookCommand implements Callable<Integer> {

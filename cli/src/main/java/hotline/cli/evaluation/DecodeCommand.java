@@ -24,7 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
     name = "decode",
     description = {
       "Decodes recorded bytes of a feed: ASTERIX (raw or pcap), Beast, BaseStation lines.",
-      "What cannot be decoded is counted by reason; no bytes make it fail."
+      "Undecodable records are counted by reason; no bytes make it fail."
     },
     footer = "hotline decode feed.pcap --format cat062 --out tracks.csv")
 public final class DecodeCommand implements Callable<Integer> {

@@ -40,7 +40,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Command(
     name = "replay",
     description = {
-      "Runs the watch over recorded traffic: what was lost, what was alerted, how good that was.",
+      "Runs the watch over recorded traffic: losses of separation, alerts, and their accuracy.",
       "FILE has the columns time_s, icao24, callsign, … of docs/traffic.md."
     },
     footer = "hotline replay day.csv.gz --minima 5nm,800ft --lookahead 120s")

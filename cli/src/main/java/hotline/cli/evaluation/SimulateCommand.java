@@ -24,7 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
     footer = "hotline simulate --for 60s",
     name = "simulate",
     description = {
-      "Runs simulated lines whose machines, disks, clocks and ways fail, and checks what must hold.",
+      "Runs simulated lines whose machines, disks, clocks and ways fail, and checks the promises.",
       "Exits 1 if something did not hold, or if some kind of fault never happened."
     })
 public final class SimulateCommand implements Callable<Integer> {
@@ -48,7 +48,7 @@ public final class SimulateCommand implements Callable<Integer> {
       description = "The first seed; the others follow (default: ${DEFAULT-VALUE}).")
   private long seed;
 
-  @Option(names = "--only", paramLabel = "SEED", description = "One seed, to repeat what it did.")
+  @Option(names = "--only", paramLabel = "SEED", description = "One seed, to repeat its run.")
   private @Nullable Long only;
 
   @Option(names = "--json", description = "Answers for programs.")

@@ -43,7 +43,7 @@ abstract class FileCommands {
 
   @Command(
       description = {
-        "Signs what is put to all parties: a fact, a finding, a proposal, minutes.",
+        "Signs a fact, a finding, a proposal or minutes.",
         "Its author has signed it already."
       },
       footer = "${PARENT-COMMAND-FULL-NAME} sign --data south 52")
@@ -54,7 +54,7 @@ abstract class FileCommands {
       @Option(
               names = "--dissent",
               paramLabel = "TEXT",
-              description = "What this party does not agree with; for findings.")
+              description = "This party's dissent; for findings.")
           @Nullable String dissent) {
     return node.say(line -> new FileRequest.Agree(ItemIds.id(line, item), dissent, seat.name));
   }
@@ -73,14 +73,14 @@ abstract class FileCommands {
               names = "--scope",
               required = true,
               paramLabel = "TEXT",
-              description = "What in it this is about.")
+              description = "The part of it that this is about.")
           String scope,
       @Option(names = "--reason", required = true, paramLabel = "TEXT") String reason) {
     return node.say(line -> new FileRequest.Veto(ItemIds.id(line, item), scope, reason, seat.name));
   }
 
   @Command(
-      description = "Takes back what this party brought or worded and not all have signed.",
+      description = "Retracts an own item that not all parties have signed.",
       footer = "${PARENT-COMMAND-FULL-NAME} retract --data north 52 --reason \"Worded anew.\"")
   int retract(
       @Mixin NodeOptions node,

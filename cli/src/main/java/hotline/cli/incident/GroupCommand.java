@@ -27,7 +27,7 @@ public final class GroupCommand extends FileCommands {
   }
 
   @Command(
-      description = "Shows a case: what is agreed first, then what differs, then the agenda.",
+      description = "Shows a case: agreements, then differences, then the agenda.",
       footer = "hotline group show --data north K-3XW8D")
   int show(
       @Mixin NodeOptions node,

@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
 /** {@code hotline incident …}: each party's account of an event. */
 @Command(
     name = "incident",
-    description = "Incidents: what each party says, brings forward and holds of the others' word.")
+    description = "Incidents: each party's account, its evidence, and its assessments.")
 public final class IncidentCommand extends FileCommands {
   @Command(
       description = "Lists incidents, newest first.",
@@ -33,7 +33,7 @@ public final class IncidentCommand extends FileCommands {
 
   @Command(
       description =
-          "Shows an incident: each party's own words, and what each holds of the others'.",
+          "Shows an incident: each party's account, and its assessment of the others' items.",
       footer = "hotline incident show --data north I-7K2MQ")
   int show(
       @Mixin NodeOptions node,
@@ -129,7 +129,7 @@ public final class IncidentCommand extends FileCommands {
   }
 
   @Command(
-      description = "Says what this party holds of what another has brought forward.",
+      description = "Assesses another party's item.",
       footer = "hotline incident assess --data south 47 disputes --reason \"Not where it was.\"")
   int assess(
       @Mixin NodeOptions node,
@@ -159,7 +159,7 @@ public final class IncidentCommand extends FileCommands {
   @Command(
       description = {
         "Seals a file by its SHA-256 and length.",
-        "The file stays here, and can be shown later to be what it was."
+        "The file stays here. Its hash proves later that it is unchanged."
       },
       footer = "hotline incident seal --data north --sort track --incident I-7K2MQ own.csv")
   int seal(
@@ -171,7 +171,7 @@ public final class IncidentCommand extends FileCommands {
       @Option(
               names = "--title",
               paramLabel = "TEXT",
-              description = "What the others read; the file's name, if not given.")
+              description = "The title for the others; the file's name, if not given.")
           @Nullable String title,
       @Option(names = "--start", paramLabel = "TIME", description = "From when it has data.")
           @Nullable String start,
@@ -217,8 +217,8 @@ public final class IncidentCommand extends FileCommands {
 
   @Command(
       description = {
-        "Discloses one exact volume of an own notice, or hands over what was sealed.",
-        "A volume proves by itself that it is what was committed to then."
+        "Discloses one exact volume of an own notice, or hands over a sealed file.",
+        "The notice's commitment proves that the volume is unchanged."
       },
       footer = "hotline incident disclose --data north --notice N-GR7SJ I-7K2MQ")
   int disclose(

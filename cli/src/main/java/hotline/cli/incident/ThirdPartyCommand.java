@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
 /** {@code hotline third-party …}: organisations outside of the line, and the relays to them. */
 @Command(
     name = "third-party",
-    description = "Those outside of the line: who can reach them, and what was handed on.")
+    description = "Organisations outside of the line: who can reach them, and the relays.")
 public final class ThirdPartyCommand {
   private static final int WORDS_MAX = 40;
 
@@ -53,7 +53,8 @@ public final class ThirdPartyCommand {
   }
 
   @Command(
-      description = "Lists the observers and witnesses of the terms, and what witnesses cosigned.",
+      description =
+          "Lists the observers and witnesses of the terms, and the witnesses' cosignatures.",
       footer = "hotline third-party guests --data north")
   int guests(@Mixin NodeOptions node, @Mixin AtOption at) {
     return node.show(line -> at.of(line).guests(), ThirdPartyCommand::printGuests);
@@ -84,7 +85,7 @@ public final class ThirdPartyCommand {
 
   @Command(
       description = {
-        "Ticks off what became of handing a message or a released notice on.",
+        "Reports the result of handing on a message or a released notice.",
         "To a third party of the terms, or to a unit of this party's own."
       },
       footer = "hotline third-party relay --data south --notice N-GR7SJ relief handed-on")
@@ -114,7 +115,7 @@ public final class ThirdPartyCommand {
   }
 
   @Command(
-      description = "Lists what was handed on, newest first.",
+      description = "Lists the relays, newest first.",
       footer = "hotline third-party relays --data north")
   int relays(
       @Mixin NodeOptions node,

@@ -190,7 +190,7 @@ public final class KeyCommand {
   @Command(
       description = {
         "Gives a node of this party one more key, signed with the root key; the old ones count on.",
-        "With --officer: the key of a person, who signs inside what the node says.",
+        "With --officer: the key of a person, who signs inside the node's statements.",
         "Sent by the node, or with --genesis and --out only signed, on a machine without one."
       },
       footer = "hotline key enrol --data south --root /media/stick/south.root 0188d2…")
@@ -248,7 +248,7 @@ public final class KeyCommand {
 
   @Command(
       description = {
-        "Ends a key of this party for good, signed with the root key: what it signs counts no more.",
+        "Ends a key of this party for good, signed with the root key: the key no longer counts.",
         "Every peer counts it from when it comes, the record from its entry on."
       },
       footer =
@@ -289,7 +289,7 @@ public final class KeyCommand {
 
   @Command(
       description = {
-        "Hands in what key enrol or key revoke has signed elsewhere.",
+        "Hands in a statement that key enrol or key revoke has signed elsewhere.",
         "At this party's node, or at any other party's if this one's is in the wrong hands."
       },
       footer = "hotline key send --data north south.revocation")

@@ -66,7 +66,7 @@ public final class OfficerCommand {
       footer = "hotline officer add --data north anna --officer \"Anna K.\" --role officer")
   int add(
       @Mixin NodeOptions node,
-      @Parameters(paramLabel = "NAME", description = "What is typed to sign in.") String name,
+      @Parameters(paramLabel = "NAME", description = "The name for signing in.") String name,
       @Option(
               names = "--officer",
               paramLabel = "TEXT",
@@ -184,7 +184,7 @@ public final class OfficerCommand {
 
   @Command(
       description = {
-        "Lets a person sign in no more, and ends what is open; --again lets in again.",
+        "Disables an account and ends its sessions; --again enables it.",
         "An officer's key is revoked beside this: hotline key revoke."
       },
       footer = "hotline officer disable --data north anna")

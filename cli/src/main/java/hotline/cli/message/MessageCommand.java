@@ -98,7 +98,7 @@ public final class MessageCommand {
   }
 
   @Command(
-      description = "Lists what waits for a person here, oldest first: to be accepted or answered.",
+      description = "Lists the messages to accept or answer here, oldest first.",
       footer = "hotline message alarms --data north")
   int alarms(@Mixin NodeOptions node) {
     return node.show(line -> line.alarms(), MessageCommand::print);

@@ -80,7 +80,10 @@ public final class WatchCommand {
       @Mixin NodeOptions node,
       @Parameters(paramLabel = "POST") String post,
       @Parameters(paramLabel = "TO-OFFICER") String officer,
-      @Option(names = "--open", paramLabel = "MESSAGE", description = "What is still open.")
+      @Option(
+              names = "--open",
+              paramLabel = "MESSAGE",
+              description = "A message that is still open.")
           List<String> open) {
     return node.say(new WatchRequest.HandOver(post, officer, open == null ? List.of() : open));
   }

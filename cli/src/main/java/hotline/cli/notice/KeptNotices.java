@@ -66,7 +66,7 @@ abstract class KeptNotices {
       footer = "hotline notice load --data north-2 notices.json",
       description = {
         "Declares the notices of a file that notice save wrote, each with the state that it had.",
-        "What stands there already is left as it is, so it can be done again."
+        "Notices that are declared already stay as they are, so you can repeat it."
       })
   int load(@Mixin NodeOptions node, @Parameters(paramLabel = "FILE") Path file) {
     SavedNotice[] kept;

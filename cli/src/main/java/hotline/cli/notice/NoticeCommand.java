@@ -133,8 +133,7 @@ public final class NoticeCommand extends ImportCommand {
   }
 
   @Command(
-      description =
-          "Shows what would come of a notice: conflicts, what others see; declares nothing.",
+      description = "Previews a notice: its conflicts, and what others see; declares nothing.",
       footer = {
         "hotline notice draft --data north --category transit --at \"46.3 N 6.5 E\"",
         "--radius \"5 NM\" --floor FL310 --ceiling FL330",

@@ -30,7 +30,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code hotline record …}: all statements, in their final order. */
-@Command(name = "record", description = "The record: what was said, in order, and the proof of it.")
+@Command(
+    name = "record",
+    description = "The record: all statements in their order, and their proofs.")
 public final class RecordCommand {
   @Command(
       footer = "hotline record show --data north --from 40 --limit 10",

@@ -27,13 +27,13 @@ import picocli.CommandLine.Parameters;
     name = "stick",
     description = {
       "Carries signed statements by hand, when no way is left between two nodes.",
-      "What comes by stick counts once, also if it comes over the line as well."
+      "A statement counts once, even if it comes by stick and over the line."
     })
 public final class StickCommand {
   @Command(
       description = {
-        "Writes what this node has signed and not all others have confirmed to FILE.",
-        "What does not fit in one file goes on in FILE-2, FILE-3 and so on; carry all of them."
+        "Writes this node's unconfirmed statements to FILE.",
+        "A long export continues in FILE-2, FILE-3 and so on; carry all of them."
       },
       footer = "hotline stick export --data south /media/stick/south.stick")
   int export(@Mixin NodeOptions node, @Parameters(paramLabel = "FILE") Path file) {
@@ -52,10 +52,10 @@ public final class StickCommand {
           line.stickFile(part)
               .orElseThrow(() ->
                   new RefusedException(
-                      "changed", "What is waiting has changed: export it once more."));
+                      "changed", "The waiting statements have changed. Export them again."));
       if (!(StickFile.read(bytes) instanceof StickFile.ParsedStick.Whole(StickFile whole))) {
         throw new RefusedException(
-            "not-a-node", "What the node sent is not whole: export it once more.");
+            "not-a-node", "The node sent an incomplete file. Export it again.");
       }
       Path to = part == 1 ? file : file.resolveSibling(file.getFileName() + "-" + part);
       if (Files.exists(to)) {
@@ -125,7 +125,7 @@ public final class StickCommand {
   }
 
   @Command(
-      description = "Lists what came by stick before it came in any other way, newest first.",
+      description = "Lists the statements that first came by stick, newest first.",
       footer = "hotline stick list --data north")
   int list(
       @Mixin NodeOptions node,

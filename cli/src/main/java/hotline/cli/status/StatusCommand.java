@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
 /** {@code hotline status …}: each party's status of the channel, and offers to restore it. */
 @Command(
     name = "status",
-    description = "What each party says of the channel; suspending and restoring it.")
+    description = "Each party's status of the channel; suspending and restoring it.")
 public final class StatusCommand {
   private static final String AFTER =
       "The id of your last status; refused if there is a newer one.";
@@ -81,7 +81,7 @@ public final class StatusCommand {
   }
 
   @Command(
-      description = "Shows what was said while the channel was suspended the last time.",
+      description = "Shows the entries of the last suspension.",
       footer = "hotline status reconciliation --data north")
   int reconciliation(@Mixin NodeOptions node, @Mixin AtOption at) {
     return node.show(

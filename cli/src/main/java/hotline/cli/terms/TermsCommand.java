@@ -55,7 +55,7 @@ public final class TermsCommand {
   }
 
   @Command(
-      description = "Shows what terms change in those in force, clause by clause.",
+      description = "Compares terms with those in force, clause by clause.",
       footer = "hotline terms diff --data south 556ee0e02e9a")
   int diff(
       @Mixin NodeOptions node,
@@ -94,7 +94,7 @@ public final class TermsCommand {
   }
 
   @Command(
-      description = "Shows what a sheet changes, or what cannot stand in it; nothing is said.",
+      description = "Shows a sheet's changes or errors; sends nothing.",
       footer = "hotline terms check --data north next.toml")
   int check(@Mixin NodeOptions node, @Parameters(paramLabel = "FILE") Path file) {
     TermsRequest.Sheet sheet = sheet(file, node.bytes(file));
@@ -157,7 +157,7 @@ public final class TermsCommand {
               names = "--scope",
               defaultValue = "",
               paramLabel = "TEXT",
-              description = "What in them this is about; all of them, if not given.")
+              description = "The part of the terms that this is about; all, if not given.")
           String scope) {
     return verb(node, hash, TermsRequest.Verb.REFUSE, reason, scope);
   }
@@ -189,7 +189,7 @@ public final class TermsCommand {
   @Command(
       description = {
         "Drafts the first terms, with the default figures, of all parties known in --data.",
-        "With --like: what they had agreed in another line, with the keys that they have now.",
+        "With --like: the terms of another line, with the parties' present keys.",
         "The node need not run."
       },
       footer = "hotline terms draft --data north --out terms.cbor --category transit")
@@ -225,8 +225,8 @@ public final class TermsCommand {
 
   @Command(
       description = {
-        "Drafts the next terms from those in force: all stays but what is given.",
-        "What has a name that is there already takes its place."
+        "Drafts the next terms from those in force: only the given clauses change.",
+        "A value replaces the one with the same name."
       },
       footer = {
         "hotline terms change --data north --out next.cbor",
@@ -248,7 +248,7 @@ public final class TermsCommand {
       @Option(
               names = "--without",
               paramLabel = "NAME",
-              description = "Leaves out what has this name, a party too; repeat.")
+              description = "Removes the value or party with this name; repeat.")
           @Nullable List<String> without,
       @Option(
               names = "--party",

@@ -37,7 +37,7 @@ final class TypedClauses {
   @Option(
       names = "--add",
       paramLabel = "CLAUSE=VALUE",
-      description = "One more value of a list; what has its name already is replaced; repeat.")
+      description = "One more value of a list; replaces one of the same name; repeat.")
   private List<String> add = List.of();
 
   SheetEdit fill(SheetEdit edit) {

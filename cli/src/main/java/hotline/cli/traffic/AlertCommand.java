@@ -35,7 +35,7 @@ public final class AlertCommand {
   }
 
   @Command(
-      description = "Shows one: both aircraft, what could be asked for, what it would lead to.",
+      description = "Shows one: both aircraft, possible manoeuvres, and their effects.",
       footer = "hotline alert show --data north 7")
   int show(@Mixin NodeOptions node, @Parameters(paramLabel = "ALERT") long number) {
     return node.ask(line ->

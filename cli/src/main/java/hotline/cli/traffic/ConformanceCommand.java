@@ -30,8 +30,8 @@ public final class ConformanceCommand {
   @Command(
       name = "flown-by",
       description = {
-        "Says by what the aircraft of an own notice is known; kept in this node alone.",
-        "Takes the place of what was said before; without options its label alone counts."
+        "Identifies the aircraft of an own notice; kept in this node alone.",
+        "Replaces earlier identifiers; without options the notice's label alone counts."
       },
       footer = "hotline conformance flown-by --data north --track 4b1805 N-GR7SJ")
   int flownBy(

@@ -8,7 +8,7 @@ public interface AlertApi {
   /** One alert with its details and possible manoeuvres; none if it is long past. */
   @Query(
       value = "/alerts/{number}",
-      shows = "One alert with all that is known, and what each side could be asked for")
+      shows = "One alert in detail, with possible manoeuvres for each side")
   Optional<AlertViews.Detail> alert(long number);
 
   @Query(

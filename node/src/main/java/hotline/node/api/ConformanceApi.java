@@ -14,6 +14,6 @@ public interface ConformanceApi {
   /** The saved identifiers of an own notice's aircraft; empty if there are none. */
   @Query(
       value = "/notices/{notice}/flown-by",
-      shows = "By what the aircraft of an own notice is known")
+      shows = "The identifiers of an own notice's aircraft")
   Optional<ConformanceViews.FlownBy> aircraft(String notice);
 }

@@ -13,7 +13,7 @@ public sealed interface FileRequest extends Request {
    */
   @Operation(
       path = "/items/{item}/assess",
-      does = "Say what this party holds of another's exhibit",
+      does = "Assess another party's exhibit",
       right = Right.INVESTIGATE,
       inCase = Right.GROUP)
   record Assess(String item, AssessmentWord word, @Nullable String reason) implements FileRequest {}

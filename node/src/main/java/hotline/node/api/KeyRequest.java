@@ -22,7 +22,7 @@ public sealed interface KeyRequest extends Request {
   @SuppressWarnings("ArrayRecordComponent") // carried once, never compared
   @Operation(
       path = "/keys",
-      does = "Hand in what a root key has signed elsewhere about its party's keys",
+      does = "Hand in an enrolment or revocation that a root key has signed elsewhere",
       right = Right.MACHINE,
       media = "application/cose",
       bytesMax = 65_536)

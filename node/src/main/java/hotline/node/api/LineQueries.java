@@ -53,7 +53,7 @@ public interface LineQueries {
     /** The differences between proposed terms and those in force. */
     @Query(
         value = "/terms/{hash}/diff",
-        shows = "What terms change in those in force, clause by clause")
+        shows = "The differences from the terms in force, clause by clause")
     Optional<TermsViews.TermsDiff> termsDiff(String hash);
 
     /** The signed bytes of any terms, by hash. */
@@ -155,7 +155,7 @@ public interface LineQueries {
     List<CaseViews.Guest> guests();
 
     /** The latest {@code limit} relays, newest first. */
-    @Query(value = "/relays", shows = "What was handed on, newest first")
+    @Query(value = "/relays", shows = "Relays, newest first")
     List<CaseViews.Relay> relays(
         @QueryParameter("at most so many, 1 to 1,000; 100 if left out") int limit);
   }

@@ -87,7 +87,7 @@ public interface NodeQueries {
 
   interface Disclosures {
     /** The disclosures of exact volumes, newest first. */
-    @Query(value = "/disclosures", shows = "What was disclosed, newest first")
+    @Query(value = "/disclosures", shows = "Disclosures, newest first")
     List<Views.Disclosure> disclosures(
         @QueryParameter("at most so many, 1 to 1,000; 100 if left out") int limit);
   }

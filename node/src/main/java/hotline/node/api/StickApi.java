@@ -18,7 +18,7 @@ public interface StickApi {
    */
   @Query(
       value = "/stick",
-      shows = "What this node has signed and not all others have confirmed, as a file for a stick",
+      shows = "This node's unconfirmed statements, as a file for a stick",
       media = "application/octet-stream")
   Optional<byte[]> stickFile(
       @QueryParameter(
@@ -41,9 +41,7 @@ public interface StickApi {
   StickImport bringStick(byte[] file);
 
   /** The statements that first arrived by stick, newest first. */
-  @Query(
-      value = "/stick/brought",
-      shows = "What came by stick before it came in any other way, newest first")
+  @Query(value = "/stick/brought", shows = "The statements that first came by stick, newest first")
   List<Arrived> broughtByStick(
       @QueryParameter("at most so many, 1 to 1,000; 100 if left out") int limit);
 

@@ -43,7 +43,7 @@ public sealed interface TermsRequest extends Request {
    */
   @Operation(
       path = "/terms/sheet",
-      does = "Propose what a filled sheet says; proposing signs it",
+      does = "Propose the terms of a filled sheet; proposing signs them",
       right = Right.DECIDE)
   record Sheet(
       @Nullable String after,

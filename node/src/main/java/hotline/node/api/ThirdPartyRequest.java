@@ -13,7 +13,7 @@ public sealed interface ThirdPartyRequest extends Request {
   /** Reports the result of handing on a message (id) or a notice (id or reference). */
   @Operation(
       path = "/relays",
-      does = "Say what became of handing a message or a notice on",
+      does = "Report the result of handing on a message or a notice",
       right = Right.SPEAK)
   record Relay(
       @Nullable String message, @Nullable String notice, String to, RelayState state, String words)

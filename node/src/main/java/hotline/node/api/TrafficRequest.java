@@ -16,7 +16,7 @@ public sealed interface TrafficRequest extends Request {
    */
   @Operation(
       path = "/notices/{notice}/flown-by",
-      does = "Keep, in this node alone, by what the aircraft of an own notice is known",
+      does = "Keep the identifiers of an own notice's aircraft, in this node alone",
       right = Right.SPEAK)
   record FlownBy(
       String notice,

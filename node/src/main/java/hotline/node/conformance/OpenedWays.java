@@ -90,7 +90,7 @@ final class OpenedWays {
       known = Collections.unmodifiableMap(read);
       changes = now;
     } catch (IOException unreadable) {
-      LOG.atWarn().setCause(unreadable).log("what others have opened cannot be read");
+      LOG.atWarn().setCause(unreadable).log("the volumes that others have opened cannot be read");
     }
   }
 }

@@ -111,7 +111,7 @@ public final class ConflictJournal implements Closeable {
         }
       });
     } catch (IOException failed) {
-      LOG.atWarn().setCause(failed).log("what was known of conflicts could not be kept");
+      LOG.atWarn().setCause(failed).log("the history of conflicts cannot be saved");
     }
   }
 

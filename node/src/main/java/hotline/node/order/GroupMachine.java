@@ -235,14 +235,14 @@ final class GroupMachine extends RatisMachine {
       long deadlineNs = System.nanoTime() + DURABLE_WITHIN.toNanos();
       while (machine.durable().position().index() < index) {
         if (System.nanoTime() - deadlineNs > 0) {
-          throw new IOException("what was fetched cannot be written");
+          throw new IOException("the fetched entries cannot be written");
         }
         LockSupport.parkNanos(1_000_000);
       }
       long taken = takeSnapshot();
       Mark own = latest();
       if (own == null || taken < index) {
-        throw new IOException("no snapshot could be made of what was fetched");
+        throw new IOException("no snapshot could be made of the fetched entries");
       }
       LOG.atInfo().addKeyValue("index", own.position().index()).log("caught up by tiles");
       return TermIndex.valueOf(own.position().term(), own.position().index());

@@ -44,7 +44,7 @@ public final class Outbox implements Closeable {
       if (!apply(waiting, frame)) {
         opened.file().close();
         throw new IOException(
-            path + " holds what this version does not know; use the version before");
+            path + " holds data that this version does not know; use the version before");
       }
     }
     Outbox outbox = new Outbox(opened.file(), waiting);

@@ -48,7 +48,8 @@ public final class StickBook implements Closeable {
           brought(ByteBuffer.wrap(frame))
               .orElseThrow(() ->
                   new IOException(
-                      path + " holds what this version does not know; use the version before"));
+                      path
+                          + " holds data that this version does not know; use the version before"));
       all.put(brought.statement().id(), brought);
     }
     StickBook book = new StickBook(opened.file(), all);

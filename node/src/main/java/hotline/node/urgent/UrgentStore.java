@@ -107,7 +107,7 @@ final class UrgentStore implements Closeable {
       if (!store.apply(ByteBuffer.wrap(frame))) {
         opened.file().close();
         throw new IOException(
-            path + " holds what this version does not know; use the version before");
+            path + " holds data that this version does not know; use the version before");
       }
     }
     Instant oldest = now.minus(KEPT);

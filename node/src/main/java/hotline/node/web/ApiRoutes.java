@@ -43,7 +43,7 @@ final class ApiRoutes {
     return List.of(
         get(
             "/status",
-            "What each party last said of the channel",
+            "Each party's last status of the channel",
             new Produces.Many(Views.PartyStatus.class),
             call ->
                 WebResponse.json(

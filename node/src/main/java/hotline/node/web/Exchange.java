@@ -112,7 +112,7 @@ final class Exchange {
     try {
       answer.after().run();
     } catch (RuntimeException failed) {
-      LOG.error("what follows an answer failed", failed);
+      LOG.error("an action after a response failed", failed);
     }
     if (response.headers().contains(HeaderValues.CONNECTION_CLOSE)) {
       // The server would go on, and take the rest of the body for the next request.

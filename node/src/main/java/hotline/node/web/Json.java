@@ -114,7 +114,7 @@ final class Json {
               .map(each -> each.getPropertyName() == null ? "[]" : "." + each.getPropertyName())
               .collect(Collectors.joining());
       throw malformed(
-          "The body is not what is expected here"
+          "The body does not have the expected form"
               + (where.isEmpty() ? "" : ", at " + where.substring(1))
               + "; see openapi.json.");
     } catch (JacksonException wrong) {

@@ -215,7 +215,7 @@ public final class StickService implements StickApi {
       context.stick().keep(new StickBook.Brought(statement, context.clock().instant()));
       return item(line, statement, became, "ok", sentence);
     } catch (IOException failed) {
-      LOG.atError().setCause(failed).log("what came by stick cannot be kept");
+      LOG.atError().setCause(failed).log("the statements from the stick cannot be saved");
       return became == StickOutcome.TAKEN
           ? item(
               line,
