@@ -200,9 +200,7 @@ public final class UrgentLane implements Closeable {
   public void start() {
     senders.forEach(UrgentSender::start);
     recorder.start();
-    for (UrgentStore.Received received : store.received()) {
-      confirm(received.statement());
-    }
+    store.received().forEach(each -> confirm(each.statement()));
   }
 
   /** Begins to send to a peer that had no address at the start. Once for each peer. */
@@ -371,6 +369,10 @@ public final class UrgentLane implements Closeable {
   /** Own statements, oldest first. */
   public List<Statement> own() {
     return store.own();
+  }
+
+  public Optional<Statement> own(StatementId id) {
+    return store.own(id);
   }
 
   /** Own statements that the record does not have; oldest first. */

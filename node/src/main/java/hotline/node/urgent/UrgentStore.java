@@ -327,6 +327,10 @@ final class UrgentStore implements Closeable {
     return own.values().stream().map(each -> each.statement).toList();
   }
 
+  synchronized Optional<Statement> own(StatementId id) {
+    return Optional.ofNullable(own.get(id)).map(each -> each.statement);
+  }
+
   /** Written with the next that must be; losing it costs one more sending. */
   private void note(byte[] frame) {
     try {

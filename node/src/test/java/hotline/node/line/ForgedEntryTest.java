@@ -7,10 +7,15 @@ import hotline.line.body.Kind;
 import hotline.line.body.MessageBody;
 import hotline.line.party.Genesis;
 import hotline.node.api.KeyRequest;
+import hotline.node.api.LineApi;
+import hotline.node.api.MessageKind;
+import hotline.node.api.MessageRequest;
+import hotline.node.api.RecordRequest;
 import hotline.node.api.Views;
 import hotline.node.keys.LineFolder;
 import hotline.node.keys.PartyKeys;
 import hotline.node.keys.RootStatement;
+import hotline.node.peer.PeerEndpoints;
 import hotline.record.signature.SigningKey;
 import hotline.record.statement.Chain;
 import hotline.record.statement.Header;
@@ -23,7 +28,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -81,6 +89,55 @@ class ForgedEntryTest {
       Accused.proves(
           line, TwoNodes.SOUTH, "forged-entry", "signed by a key that south had revoked");
     }
+  }
+
+  @Test
+  void anOwnStopStillStandsWhenItsEntryIsTakenBack() throws Exception {
+    try (TwoNodes line = new TwoNodes(folder).start().agree()) {
+      line.until(() -> settled(line), "all is confirmed");
+      TwoNodes.expectDone(line.north().say(new RecordRequest.Sequencer(false)));
+      line.cut.put("north URGENT", true);
+      LineApi south = line.south();
+      var send = MessageRequest.Send.toAll(MessageKind.STOP, null, null);
+      String stop = Objects.requireNonNull(south.say(send).id());
+      Statement forged = forged(line, SigningKey.generate(line.random));
+
+      var answer = OneMoreEntry.shownToSouth(line, folder.resolve("lies"), sent(line), forged);
+
+      assertThat(answer.status()).isEqualTo(403);
+      assertThat(south.openMessages()).extracting(Views.Message::id).containsExactly(stop);
+      assertThat(south.message(stop).orElseThrow().index()).isNull();
+      line.skipMinutes(10);
+      assertThat(south.line().troubles())
+          .extracting(Views.Trouble::code)
+          .contains("unheard-" + stop);
+      TwoNodes.expectDone(south.say(new MessageRequest.Lift(stop)));
+      assertThat(south.message(stop).orElseThrow().understood().lifted()).isNotNull();
+    }
+  }
+
+  /** The urgent statement that South tries to send. North's node never gets it. */
+  private static Statement sent(TwoNodes line) {
+    AtomicReference<@Nullable Statement> seen = new AtomicReference<>();
+    line.northLies(north ->
+        new PeerEndpoints() {
+          @Override
+          public PeerReply post(Call call, byte[] body) {
+            if (call != Call.URGENT) {
+              return north.post(call, body);
+            }
+            seen.set((Statement) Statements.parse(body));
+            return PeerReply.empty(503);
+          }
+
+          @Override
+          public PeerReply file(Log log, String path) {
+            return north.file(log, path);
+          }
+        });
+    line.cut.remove("north URGENT");
+    line.until(() -> seen.get() != null, "South tries again");
+    return Objects.requireNonNull(seen.get());
   }
 
   private static boolean settled(TwoNodes line) {

@@ -49,6 +49,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -120,11 +121,20 @@ final class KillableHost {
   static void check(Path data, Collection<String> acknowledged) throws IOException {
     try (Node node = start(data)) {
       assertThat(node.api().urgentOnly()).as("the record opens").isEmpty();
+      // Read first: a statement that stops waiting is in the record by then.
+      Set<String> waiting =
+          node.api().line().outbox().statements().stream()
+              .map(Views.Outbox.Waiting::id)
+              .collect(Collectors.toSet());
       List<String> recorded = recorded(node);
       Set<String> missing = new LinkedHashSet<>(acknowledged);
       recorded.forEach(missing::remove);
-      missing.removeIf(id -> node.api().message(id).isPresent());
-      assertThat(missing).as("acknowledged, and not there").isEmpty();
+      assertThat(missing.stream().filter(id -> !waiting.contains(id)))
+          .as("acknowledged, and not there")
+          .isEmpty();
+      assertThat(missing)
+          .as("waiting, and shown to people")
+          .allMatch(id -> node.api().message(id).isPresent());
       assertThat(recorded).doesNotHaveDuplicates();
     }
   }

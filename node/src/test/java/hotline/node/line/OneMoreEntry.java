@@ -17,28 +17,32 @@ import java.nio.file.Path;
 
 /** A host whose record has one entry that this program's host would not have put there. */
 record OneMoreEntry(PeerEndpoints honest, Path record) implements PeerEndpoints {
-  /** What South answers to North's checkpoint over North's own history and this entry. */
-  static PeerReply shownToSouth(TwoNodes line, Path folder, Statement entry) throws IOException {
+  /** What South answers to North's checkpoint over North's own history and these entries. */
+  static PeerReply shownToSouth(TwoNodes line, Path folder, Statement... entries)
+      throws IOException {
     try (LogStore log = LogStore.open(folder)) {
-      byte[] request = request(line, log, entry);
+      byte[] request = request(line, log, entries);
       line.northLies(north -> new OneMoreEntry(north, folder));
       return line.peers(TwoNodes.SOUTH).post(Call.ADD_CHECKPOINT, request);
     }
   }
 
-  private static byte[] request(TwoNodes line, LogStore log, Statement entry) throws IOException {
+  private static byte[] request(TwoNodes line, LogStore log, Statement... entries)
+      throws IOException {
     Genesis genesis = new LineFolder(line.data(TwoNodes.NORTH)).genesis().orElseThrow();
     long size = line.south().line().record().size();
     for (long index = 0; index < size; index++) {
       long _ = log.append(line.north().entryBytes(index).orElseThrow());
     }
-    long _ = log.append(entry.bytes());
-    long _ = log.sync();
+    for (Statement entry : entries) {
+      long _ = log.append(entry.bytes());
+    }
+    long shown = log.sync();
     PartyKeys north = PartyKeys.open(line.data(TwoNodes.NORTH).resolve("keys"), line.random);
     NoteSigner signer = NoteSigner.log(genesis.origin(), north.log());
-    Note note = signer.sign(new Checkpoint(genesis.origin(), size + 1, log.rootAt(size + 1)));
+    Note note = signer.sign(new Checkpoint(genesis.origin(), shown, log.rootAt(shown)));
     log.publish(note.bytes());
-    return new AddCheckpointRequest(size, log.consistency(size, size + 1), note).bytes();
+    return new AddCheckpointRequest(size, log.consistency(size, shown), note).bytes();
   }
 
   @Override

@@ -128,6 +128,36 @@ class UrgentAloneTest {
     }
   }
 
+  @Test
+  void recordedStopsStillStandWithoutTheRecord() throws Exception {
+    try (TwoNodes line = new TwoNodes(folder).start().agree()) {
+      String own = stop(line.south());
+      line.until(() -> stops(line.south()).contains(own), "South has its own STOP in the record");
+      line.cut.put("south URGENT", true);
+      String byRecord = stop(line.north());
+      line.until(() -> line.south().line().unacceptedAlarms() == 1, "the record brings the other");
+      answer(line.south(), byRecord);
+      line.untilSouthKeepsAll();
+      line.stop(TwoNodes.SOUTH);
+      damageTiles(line.data(TwoNodes.SOUTH));
+
+      LineApi south = line.start(TwoNodes.SOUTH).api();
+
+      assertThat(south.urgentOnly()).isPresent();
+      assertThat(south.openMessages())
+          .extracting(Views.Message::id)
+          .containsExactlyInAnyOrder(own, byRecord);
+      TwoNodes.expectDone(south.say(new MessageRequest.Lift(own)));
+      line.until(
+          () -> line.north().message(own).orElseThrow().understood().lifted() != null,
+          "North knows that it is lifted");
+      assertThat(south.openMessages())
+          .extracting(Views.Message::id)
+          .contains(byRecord)
+          .doesNotContain(own);
+    }
+  }
+
   private static List<String> stops(LineApi at) {
     return at.entries(0, 1000).stream()
         .filter(each -> each.kind().equals("STOP"))

@@ -146,25 +146,41 @@ public final class RecordView {
   }
 
   /**
-   * Urgent messages of other parties that came directly and are not in the record.
+   * The messages that the urgent lane has and the record has not. The record itself is asked: an
+   * entry that it once had can be taken back, or lie in files that are damaged now.
    *
    * @param wanted asked first, because the record may have to read its disk for each
    */
   public Stream<Statement> messagesNotRecorded(Predicate<Statement> wanted) {
-    List<Statement> direct =
-        urgent.arrived(each -> isMessage(each) && wanted.test(each)).stream()
-            .filter(each -> !each.byRecord() && known(each.at()))
-            .map(UrgentLane.Arrived::statement)
+    Predicate<Statement> test = each -> isMessage(each) && wanted.test(each);
+    List<Statement> inLane =
+        Stream.concat(
+                urgent.own().stream().filter(test).filter(this::wasSigned),
+                urgent.arrived(test).stream()
+                    .filter(each -> known(each.at()))
+                    .map(UrgentLane.Arrived::statement))
             .toList();
     // One look for all: each look may wait for an entry.
     List<Statement> unknown =
         read(state ->
-            direct.stream().filter(each -> state.messages().message(each.id()).isEmpty()).toList());
+            inLane.stream().filter(each -> state.messages().message(each.id()).isEmpty()).toList());
     return unknown.stream().filter(each -> !isRecorded(each.id()));
   }
 
   private static boolean isMessage(Statement said) {
     return Kind.ofCode(said.header().kind()).filter(Kind::isMessage).isPresent();
+  }
+
+  private boolean wasSigned(Statement own) {
+    return known(Micros.instant(own.header().timeUs()));
+  }
+
+  /** A statement of any party that the urgent lane has, recorded or not. */
+  public Optional<Statement> inLane(StatementId id) {
+    return urgent
+        .own(id)
+        .filter(this::wasSigned)
+        .or(() -> arrived(id).map(UrgentLane.Arrived::statement));
   }
 
   /** How an urgent statement of another party came. */
@@ -190,16 +206,6 @@ public final class RecordView {
       }
     }
     return then;
-  }
-
-  /** Own urgent statements that the record has not, oldest first. */
-  public List<Statement> ownNotRecorded() {
-    return past == null
-        ? urgent.notRecorded()
-        : urgent.own().stream()
-            .filter(each -> known(Micros.instant(each.header().timeUs())))
-            .filter(each -> !isRecorded(each.id()))
-            .toList();
   }
 
   /** Whether a statement had come by stick. */

@@ -50,8 +50,9 @@ final class MessageFinder {
       Function<LineState, List<LineMessage>> recorded, Predicate<Statement> wanted) {
     // The lane is read first: a message that is recorded between the two reads is not missed.
     Map<StatementId, MessageStatus> all = new HashMap<>();
-    Stream.concat(
-            context.view().ownNotRecorded().stream(), context.view().messagesNotRecorded(wanted))
+    context
+        .view()
+        .messagesNotRecorded(wanted)
         .forEach(each -> direct(each).ifPresent(message -> all.put(message.id(), message)));
     for (LineMessage each : context.read(recorded)) {
       all.put(each.id(), MessageStatus.of(each, context.view().replies(each.id())));
@@ -107,31 +108,24 @@ final class MessageFinder {
 
   /** One message, by whatever way it is known. */
   Optional<MessageStatus> find(StatementId id) {
+    // The lane is read first: a message that is recorded between the two reads is not missed.
+    Optional<Statement> inLane = context.view().inLane(id);
     Optional<LineMessage> recorded =
         context.read(
             state -> state.messages().message(id).or(() -> state.messages().oldStops().find(id)));
     if (recorded.isPresent()) {
       return Optional.of(MessageStatus.of(recorded.get(), context.view().replies(id)));
     }
-    return unrecorded(id).flatMap(this::direct);
-  }
-
-  Optional<Statement> unrecorded(StatementId id) {
-    return context
-        .view()
-        .arrived(id)
-        .map(UrgentLane.Arrived::statement)
-        .or(() ->
-            context.view().ownNotRecorded().stream()
-                .filter(each -> each.id().equals(id))
-                .findFirst());
+    return inLane.flatMap(this::direct);
   }
 
   /** A message that rang without its key being known is not verified until it is. */
   boolean isVerified(MessageStatus message) {
     return message.index() != null
         || message.party().equals(context.party())
-        || unrecorded(message.id())
+        || context
+            .view()
+            .inLane(message.id())
             .filter(statement -> {
               Chain chain = statement.header().chain();
               return context

@@ -258,7 +258,7 @@ public final class MessageViews implements NodeQueries.Alarms {
     }
     Long index = message.index();
     Optional<Statement> statement =
-        index != null ? context.record().statement(index) : finder.unrecorded(message.id());
+        index != null ? context.record().statement(index) : context.view().inLane(message.id());
     return statement
         .map(each -> context.signedBy(each, index == null ? Long.MAX_VALUE : index))
         .orElse(SignedBy.NODE);

@@ -1,0 +1,75 @@
+package hotline.node.line;
+
+import static hotline.node.line.TwoNodes.expectDone;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hotline.node.api.LineApi;
+import hotline.node.api.MessageKind;
+import hotline.node.api.MessageRequest;
+import hotline.node.api.RecordRequest;
+import hotline.node.api.Views;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An own STOP is found at every moment of its way from the urgent lane into the record. */
+class BeingRecordedTest {
+  private static final int STOPS = 250;
+
+  /** More than there are cores, so that a reader is often interrupted. */
+  private static final int READERS = 2 * Runtime.getRuntime().availableProcessors();
+
+  @TempDir Path folder;
+
+  @Test
+  void anOwnStopIsNeverUnknown() throws Exception {
+    try (TwoNodes line = new TwoNodes(folder).start().agree()) {
+      LineApi north = line.north();
+      line.stop(TwoNodes.SOUTH);
+      expectDone(north.say(new RecordRequest.Sequencer(false)));
+      List<String> stops = new ArrayList<>();
+      for (int i = 0; i < STOPS; i++) {
+        var stop = MessageRequest.Send.toAll(MessageKind.STOP, null, null);
+        stops.add(Objects.requireNonNull(expectDone(north.say(stop)).id()));
+      }
+      ExecutorService threads = Executors.newFixedThreadPool(READERS);
+      try {
+        List<Future<List<String>>> readers = new ArrayList<>();
+        for (int i = 0; i < READERS; i++) {
+          readers.add(threads.submit(() -> unknownOnTheWay(north, stops)));
+        }
+        expectDone(north.say(new RecordRequest.Sequencer(true)));
+        for (Future<List<String>> each : readers) {
+          assertThat(each.get(2, TimeUnit.MINUTES)).as("unknown for a moment").isEmpty();
+        }
+      } finally {
+        var _ = threads.shutdownNow();
+      }
+    }
+  }
+
+  /** Asks for each STOP without a pause until it is recorded. */
+  private static List<String> unknownOnTheWay(LineApi node, List<String> stops) {
+    List<String> unknown = new ArrayList<>();
+    for (String stop : stops) {
+      Optional<Views.Message> seen;
+      do {
+        seen = node.message(stop);
+      } while (seen.isPresent()
+          && seen.get().index() == null
+          && !Thread.currentThread().isInterrupted());
+      if (seen.isEmpty()) {
+        unknown.add(stop);
+      }
+    }
+    return unknown;
+  }
+}
