@@ -57,6 +57,8 @@ class DrawBrowserTest extends BrowserTest {
   void anOutlineFillsItsCornersAndTakesTheRadiusAway() {
     Page page = form(ColorScheme.LIGHT);
     page.locator("[name=where]").fill("5 NM around");
+    // The node's answer changes the height of the map, and with it the place of each press.
+    page.locator("#check:not([data-old])").waitFor();
     page.locator("#chart").scrollIntoViewIfNeeded();
     page.locator("[data-tool=outline]").click();
     presses(page, 0.4, 0.4);
