@@ -21,10 +21,12 @@ import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Three cases; with {@code hotline.full} all of them. Every time here is played time. */
+@Isolated("sets the level of the root logger")
 class CasebookTest {
   private static final Path PAGE = Path.of("../docs/casebook.md");
   private static final boolean FULL = Boolean.getBoolean("hotline.full");

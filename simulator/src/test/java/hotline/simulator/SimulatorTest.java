@@ -9,9 +9,11 @@ import java.time.Duration;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.LoggerFactory;
 
 /** The simulator itself: it repeats to the bit, and finds nothing wrong with the node. */
+@Isolated("sets the level of the root logger")
 class SimulatorTest {
   private static final boolean FULL = Boolean.getBoolean("hotline.full");
 
