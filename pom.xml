@@ -20,6 +20,7 @@
     <module>airspace</module>
     <module>record</module>
     <module>traffic</module>
+    <module>planner</module>
     <module>line</module>
     <module>node</module>
     <module>simulator</module>
@@ -72,6 +73,7 @@
       <dependency><groupId>hotline</groupId><artifactId>hotline-airspace</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>hotline</groupId><artifactId>hotline-record</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>hotline</groupId><artifactId>hotline-traffic</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>hotline</groupId><artifactId>hotline-planner</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>hotline</groupId><artifactId>hotline-line</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>hotline</groupId><artifactId>hotline-node</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>hotline</groupId><artifactId>hotline-console</artifactId><version>${project.version}</version></dependency>

@@ -1,0 +1,32 @@
+package hotline.planner;
+
+/**
+ * The moves that the planner may propose. A move is a whole number of steps on each axis. The limits
+ * apply to the total displacement from the flight as its officer last entered it.
+ */
+public record MoveLimits(long stepFeet, long limitFeet, long stepUs, long limitUs) {
+  /** The greatest number of steps within a limit, which bounds the size of the search. */
+  public static final int STEPS_MAX = 200;
+
+  private static final long FEET_MAX = 1_000_000;
+  private static final long US_MAX = 366 * 86_400_000_000L;
+
+  /** Rejects steps that are not positive and limits that are negative or too large. */
+  public MoveLimits {
+    require(stepFeet, limitFeet, FEET_MAX, "ft");
+    require(stepUs, limitUs, US_MAX, "us");
+  }
+
+  /** Returns the same steps with both limits doubled. */
+  public MoveLimits doubled() {
+    return new MoveLimits(stepFeet, 2 * limitFeet, stepUs, 2 * limitUs);
+  }
+
+  private static void require(long step, long limit, long max, String unit) {
+    if (step < 1 || step > max || limit < 0 || limit > max || limit / step > STEPS_MAX) {
+      throw new IllegalArgumentException(
+          "give a positive step and a limit of 0 to %d steps, each at most %d %s, not %d and %d"
+              .formatted(STEPS_MAX, max, unit, step, limit));
+    }
+  }
+}

@@ -1,0 +1,31 @@
+package hotline.planner;
+
+/**
+ * Restrictions that only the caller knows, such as zones and the airspace covered by its enquiries.
+ *
+ * <p>The planner asks only about moves that it is about to choose or has to explain, and at most
+ * once for each move in one call, so an implementation may be moderately expensive. It is never
+ * asked about {@link Displacement#NONE}.
+ *
+ * @param <K> the type that identifies a flight
+ */
+@FunctionalInterface
+public interface MoveRestrictions<K> {
+  /** The caller's decision about one move. */
+  enum Permission {
+    /** The move may be proposed. */
+    ALLOWED,
+    /** The move violates a rule, for example by entering a zone. */
+    FORBIDDEN,
+    /** The move leads into airspace where the other parties' volumes are not all known. */
+    NOT_KNOWN
+  }
+
+  /** Decides about moving a flight by {@code move} from its current level and time. */
+  Permission permission(K flight, Displacement move);
+
+  /** Returns restrictions that allow every move. */
+  static <K> MoveRestrictions<K> none() {
+    return (_, _) -> Permission.ALLOWED;
+  }
+}

@@ -1,0 +1,80 @@
+package hotline.planner;
+
+import hotline.airspace.HeightBand;
+import hotline.airspace.TimeInterval;
+import java.util.Optional;
+
+/** The rules and the cost of one own flight's moves, without regard to other flights. */
+record MoveRules(OwnFlight<?> flight, FlightGeometry geometry, MoveLimits limits, long nowUs) {
+  private static final int COST_OF_MOVING = 10;
+  private static final int COST_OF_HALF_LEVEL = 5;
+  private static final int COST_MAX = 100_000;
+  private static final long FEET_PER_POINT = 250;
+  private static final long US_PER_POINT = 60_000_000;
+  private static final long WHOLE_LEVEL_FEET = 1_000;
+
+  /** Returns the first rule that a move breaks, in the order of {@link Obstacle}. */
+  Optional<Obstacle> obstacle(Displacement move) {
+    boolean changesLevel = move.feet() != 0;
+    boolean changesTime = move.us() != 0;
+    if ((changesLevel && !isValidLevel(move)) || (changesTime && !isValidTime(move))) {
+      return Optional.of(Obstacle.LIMITS);
+    }
+    if ((changesLevel && flight.levelLocked()) || (changesTime && flight.timeLocked())) {
+      return Optional.of(Obstacle.LOCKED);
+    }
+    if (changesTime && (isUnderWay() || geometry.times().startUs() + move.us() < nowUs)) {
+      return Optional.of(Obstacle.UNDER_WAY);
+    }
+    return Optional.empty();
+  }
+
+  /** Returns whether the locks and the clock leave the flight an axis on which it may move. */
+  boolean canMove() {
+    return !flight.levelLocked() || !(flight.timeLocked() || isUnderWay());
+  }
+
+  /** Returns the cost as documented at {@link Resolution.FlightMove}. */
+  int cost(Displacement move) {
+    if (move.equals(Displacement.NONE)) {
+      return 0;
+    }
+    boolean halfLevel =
+        move.feet() != 0 && (flight.offset().feet() + move.feet()) % WHOLE_LEVEL_FEET != 0;
+    long points =
+        COST_OF_MOVING
+            + Math.ceilDiv(Math.abs(move.feet()), FEET_PER_POINT)
+            + Math.ceilDiv(Math.abs(move.us()), US_PER_POINT)
+            + (halfLevel ? COST_OF_HALF_LEVEL : 0);
+    return (int) Math.min(points, COST_MAX);
+  }
+
+  private boolean isUnderWay() {
+    return geometry.times().startUs() <= nowUs;
+  }
+
+  private boolean isValidLevel(Displacement move) {
+    if (!isWithin(flight.offset().feet(), move.feet(), limits.limitFeet())) {
+      return false;
+    }
+    for (HeightBand band : geometry.heights()) {
+      long by = move.height(band.datum());
+      // Terrain is not known, so zero in the band's datum stands for the ground.
+      if (by < 0 ? band.floor() + by < 0 : band.ceiling() + by > band.datum().most()) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private boolean isValidTime(Displacement move) {
+    TimeInterval times = geometry.times();
+    return isWithin(flight.offset().us(), move.us(), limits.limitUs())
+        && times.startUs() + move.us() >= 0
+        && times.endUs() + move.us() <= TimeInterval.MAX_US;
+  }
+
+  private static boolean isWithin(long offset, long move, long limit) {
+    return move >= -limit - offset && move <= limit - offset;
+  }
+}

@@ -1,0 +1,31 @@
+package hotline.planner;
+
+import java.util.List;
+
+/**
+ * A flight of the planning party. A flight with both locks is only an obstacle for the others.
+ *
+ * @param volumes the flight as it is declared now; at least one
+ * @param offset how far earlier moves have displaced it since its officer last entered it. An offset
+ *     beyond the limits is accepted, but a move on that axis must end within them
+ * @param <K> the type that identifies a flight
+ */
+public record OwnFlight<K>(
+    K id,
+    List<FlightVolume> volumes,
+    Displacement offset,
+    boolean levelLocked,
+    boolean timeLocked) {
+  /** Copies the volumes, and rejects a flight without any. */
+  public OwnFlight {
+    volumes = List.copyOf(volumes);
+    if (volumes.isEmpty()) {
+      throw new IllegalArgumentException("own flight " + id + " needs at least one volume");
+    }
+  }
+
+  /** Creates a flight that has not been moved and has no lock. */
+  public OwnFlight(K id, List<FlightVolume> volumes) {
+    this(id, volumes, Displacement.NONE, false, false);
+  }
+}

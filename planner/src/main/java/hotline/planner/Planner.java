@@ -1,0 +1,60 @@
+package hotline.planner;
+
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Plans the moves of one party's flights against the known volumes of the other parties.
+ *
+ * <p>The planner first minimises the number of remaining conflicts, and then the total cost of the
+ * moves. No move creates a conflict between two flights that have none now. Two own flights that are
+ * already in conflict are left to their party.
+ *
+ * <p>This class is thread-safe.
+ */
+public final class Planner {
+  private Planner() {}
+
+  /** Plans all own flights together. A flight without a conflict may move to make room. */
+  public static <K> Resolution<K> resolve(PlanningProblem<K> problem) {
+    SearchSpace<K> space = new SearchSpace<>(problem);
+    ChainSearch search = new ChainSearch(space);
+    search.optimiseAll();
+    ResolutionBuilder<K> builder = new ResolutionBuilder<>(problem, space, search);
+    for (int flight = 0; flight < space.size(); flight++) {
+      builder.add(flight);
+    }
+    return builder.build();
+  }
+
+  /**
+   * Finds the best move of one own flight by trying every move, while all other flights stay. The
+   * result describes only this flight, which is free of conflicts if none remains.
+   *
+   * @throws IllegalArgumentException if {@code flight} is not an own flight
+   */
+  public static <K> Resolution<K> resolveOne(PlanningProblem<K> problem, K flight) {
+    int index = problem.indexOf(flight);
+    SearchSpace<K> space = new SearchSpace<>(problem);
+    ChainSearch search = new ChainSearch(space);
+    search.optimise(index);
+    ResolutionBuilder<K> builder = new ResolutionBuilder<>(problem, space, search);
+    builder.add(index);
+    return builder.build();
+  }
+
+  /**
+   * Checks moves that are to be applied together, such as the part of a resolution that the officer
+   * has chosen. The problem may be newer than the one from which the moves were planned. The check
+   * compares the moved volumes directly, and does not use the tables of the search.
+   *
+   * @param moves for each moved flight, the change from its current level and time
+   * @return every broken rule and every new conflict; empty if the moves may be applied. After
+   *     dropping rejected moves, check the rest again, because they may depend on the dropped ones
+   * @throws IllegalArgumentException if a key of {@code moves} is not an own flight
+   */
+  public static <K> List<Rejection<K>> check(
+      PlanningProblem<K> problem, Map<K, Displacement> moves) {
+    return MoveCheck.rejections(problem, moves);
+  }
+}

@@ -1,0 +1,117 @@
+package hotline.planner;
+
+import hotline.planner.Candidates.Encounter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A problem translated into grids and conflict tables. Flights are identified by their index in the
+ * problem. Tables are computed on first use, so flights that stay out of the search cost little.
+ */
+final class SearchSpace<K> {
+  private final PlanningProblem<K> problem;
+  private final List<MoveRules> rules = new ArrayList<>();
+  private final List<MoveGrid> grids = new ArrayList<>();
+  private final List<KnownFlight> others = new ArrayList<>();
+  private final @Nullable Candidates[] candidates;
+  private final List<List<Encounter>> neighbours = new ArrayList<>();
+  private final boolean[] neighboursComplete;
+
+  private record KnownFlight(int index, FlightGeometry geometry) {}
+
+  SearchSpace(PlanningProblem<K> problem) {
+    this.problem = problem;
+    for (OwnFlight<K> flight : problem.own()) {
+      FlightGeometry geometry = FlightGeometry.of(flight.volumes(), problem.minima());
+      rules.add(new MoveRules(flight, geometry, problem.limits(), problem.nowUs()));
+      grids.add(MoveGrid.of(problem.limits(), flight.offset()));
+      neighbours.add(new ArrayList<>());
+    }
+    for (int i = 0; i < problem.others().size(); i++) {
+      List<FlightVolume> volumes = problem.others().get(i).volumes();
+      if (!volumes.isEmpty()) {
+        others.add(new KnownFlight(i, FlightGeometry.of(volumes, problem.minima())));
+      }
+    }
+    candidates = new Candidates[size()];
+    neighboursComplete = new boolean[size()];
+  }
+
+  /** Returns the number of own flights. */
+  int size() {
+    return rules.size();
+  }
+
+  MoveGrid grid(int flight) {
+    return grids.get(flight);
+  }
+
+  boolean canMove(int flight) {
+    return rules.get(flight).canMove();
+  }
+
+  Candidates candidates(int flight) {
+    Candidates known = candidates[flight];
+    if (known == null) {
+      FlightGeometry geometry = rules.get(flight).geometry();
+      List<Encounter> encounters = new ArrayList<>();
+      for (KnownFlight other : others) {
+        if (geometry.mayMeet(other.geometry(), grid(flight))) {
+          ConflictTable table = ConflictTable.of(geometry, other.geometry(), grid(flight));
+          encounters.add(new Encounter(other.index(), table));
+        }
+      }
+      K id = problem.own().get(flight).id();
+      known =
+          new Candidates(
+              rules.get(flight), grid(flight), encounters, move -> restriction(problem, id, move));
+      candidates[flight] = known;
+    }
+    return known;
+  }
+
+  /**
+   * Returns the own flights that a flight must avoid. Those that are in conflict with it already are
+   * left to the party, and are not included.
+   */
+  List<Encounter> neighbours(int flight) {
+    if (!neighboursComplete[flight]) {
+      neighboursComplete[flight] = true;
+      for (int other = 0; other < size(); other++) {
+        // A complete flight has already entered the pair into both lists.
+        if (!neighboursComplete[other]) {
+          link(flight, other);
+        }
+      }
+    }
+    return neighbours.get(flight);
+  }
+
+  private void link(int first, int second) {
+    FlightGeometry a = rules.get(first).geometry();
+    FlightGeometry b = rules.get(second).geometry();
+    if (!a.bound().meets(b.bound())) {
+      return;
+    }
+    MoveGrid relative = grid(first).minus(grid(second));
+    if (a.mayMeet(b, relative)) {
+      ConflictTable table = ConflictTable.of(a, b, relative);
+      if (!table.isEmpty() && !table.contains(0, 0)) {
+        neighbours.get(first).add(new Encounter(second, table));
+        neighbours.get(second).add(new Encounter(first, table.reversed()));
+      }
+    }
+  }
+
+  /** Returns the caller's objection to a move. */
+  static <K> Optional<Obstacle> restriction(
+      PlanningProblem<K> problem, K flight, Displacement move) {
+    return switch (problem.restrictions().permission(flight, move)) {
+      case ALLOWED -> Optional.empty();
+      case FORBIDDEN -> Optional.of(Obstacle.FORBIDDEN);
+      case NOT_KNOWN -> Optional.of(Obstacle.NOT_KNOWN);
+    };
+  }
+}
