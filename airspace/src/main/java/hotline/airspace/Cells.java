@@ -4,6 +4,7 @@ import com.google.common.geometry.S2Cell;
 import com.google.common.geometry.S2CellId;
 import com.google.common.geometry.S2LatLng;
 import com.google.common.geometry.S2Point;
+import com.google.common.geometry.S2Region;
 import com.google.common.geometry.S2RegionCoverer;
 import java.util.Arrays;
 import java.util.Collection;
@@ -94,10 +95,22 @@ public final class Cells {
    * @param countMax the most cells used, {@value #COVERING_LEAST} to {@value #COUNT_MAX}
    */
   public static Cells covering(Footprint footprint, int levelMax, int countMax) {
+    return covering(new Region(footprint), levelMax, countMax);
+  }
+
+  /** Returns cells that hold the ground track; see {@link #covering(Footprint, int, int)}. */
+  public static Cells along(FlightPath path, int levelMax, int countMax) {
+    return covering(List.of(Figure.of(path)), levelMax, countMax);
+  }
+
+  static Cells covering(List<Figure> figures, int levelMax, int countMax) {
+    return covering(new Region(figures), levelMax, countMax);
+  }
+
+  static Cells covering(S2Region region, int levelMax, int countMax) {
     requireLimits(levelMax, countMax, COVERING_LEAST);
     S2RegionCoverer coverer =
         S2RegionCoverer.builder().setMaxLevel(levelMax).setMaxCells(countMax).build();
-    Region region = new Region(footprint);
     return normalized(coverer.getCovering(region).cellIds().stream().mapToLong(S2CellId::id));
   }
 
@@ -130,7 +143,7 @@ public final class Cells {
   /**
    * Sorted, without cells that lie inside another, four children made one parent again and again.
    */
-  private static Cells normalized(LongStream cells) {
+  static Cells normalized(LongStream cells) {
     long[] sorted =
         cells
             .map(id -> id ^ Long.MIN_VALUE) // flips unsigned order into signed
@@ -196,7 +209,15 @@ public final class Cells {
    * only if it is certainly farther off.
    */
   public boolean meets(Footprint footprint) {
-    Region region = new Region(footprint);
+    return meets(new Region(footprint));
+  }
+
+  /** Returns whether the ground track enters one of these cells; see {@link #meets(Footprint)}. */
+  public boolean areCrossedBy(FlightPath path) {
+    return meets(new Region(List.of(Figure.of(path))));
+  }
+
+  private boolean meets(Region region) {
     return Arrays.stream(ids).anyMatch(id -> region.mayIntersect(new S2Cell(new S2CellId(id))));
   }
 

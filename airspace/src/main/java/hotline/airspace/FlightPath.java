@@ -94,6 +94,14 @@ public final class FlightPath {
     return Optional.of(course.at(timeUs));
   }
 
+  /** Returns whether the ground track lies inside the footprint; false if it touches a side. */
+  public boolean staysWithin(Footprint footprint) {
+    return switch (footprint) {
+      case Circle circle -> points.stream().allMatch(point -> circle.contains(point.position()));
+      case Outline outline -> Figure.of(outline).surrounds(Figure.of(this));
+    };
+  }
+
   /** The same path flown {@code laterUs} later (or earlier, if negative) and so much higher. */
   public FlightPath shifted(long laterUs, long higher) {
     return new FlightPath(

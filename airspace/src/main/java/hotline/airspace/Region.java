@@ -8,9 +8,10 @@ import com.google.common.geometry.S2Point;
 import com.google.common.geometry.S2Region;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A footprint as S2's covering algorithm asks about it: on the sphere of normals, with every doubt
+ * A union of figures as S2's covering algorithm asks about it: on the sphere of normals, with every doubt
  * resolved outward. Sides are cut until their sway is below {@link #SWAY_ENOUGH}; each is then an
  * arc with that sway, {@link #PAD} wide at least, which swallows the rounding of S2's chord angles
  * (0.2 m at worst: they square).
@@ -22,19 +23,30 @@ final class Region implements S2Region {
   /** Ten metres, in radians: far below the finest cell. */
   private static final double SWAY_ENOUGH = 10 / Ellipsoid.RADIUS_LEAST_M;
 
-  private final Shape shape;
+  private final List<Shape> shapes;
 
   Region(Footprint footprint) {
-    shape =
-        switch (footprint) {
-          case Circle circle -> new Disc(circle);
-          case Outline outline -> new Patch(outline.ring());
-        };
+    this(List.of(Figure.of(footprint)));
+  }
+
+  /** Creates the union of one or more figures. */
+  Region(List<Figure> figures) {
+    shapes = figures.stream().map(Region::shape).toList();
+  }
+
+  private static Shape shape(Figure figure) {
+    List<Edge> edges = figure.edges();
+    return edges.isEmpty() ? new Disc(figure) : new Patch(figure, edges);
   }
 
   @Override
   public S2Cap getCapBound() {
-    return S2Cap.fromAxisAngle(shape.middle(), S1Angle.radians(shape.radius()));
+    S2Point axis = shapes.get(shapes.size() / 2).middle();
+    double radius = 0;
+    for (Shape shape : shapes) {
+      radius = Math.max(radius, vec(axis).angle(vec(shape.middle())) + shape.radius());
+    }
+    return S2Cap.fromAxisAngle(axis, S1Angle.radians(Math.min(Math.PI, radius)));
   }
 
   @Override
@@ -44,7 +56,7 @@ final class Region implements S2Region {
 
   @Override
   public boolean contains(S2Cell cell) {
-    return shape.contains(cell);
+    return shapes.stream().anyMatch(shape -> shape.contains(cell));
   }
 
   @Override
@@ -54,7 +66,7 @@ final class Region implements S2Region {
 
   @Override
   public boolean mayIntersect(S2Cell cell) {
-    return shape.mayIntersect(cell);
+    return shapes.stream().anyMatch(shape -> shape.mayIntersect(cell));
   }
 
   private static S2Point point(Vec vec) {
@@ -83,10 +95,10 @@ final class Region implements S2Region {
     private final double inner;
     private final double outer;
 
-    Disc(Circle circle) {
-      middle = point(Vec.of(circle.centre()));
-      inner = circle.radiusM() / Ellipsoid.RADIUS_MOST_M - PAD;
-      outer = circle.radiusM() / Ellipsoid.RADIUS_LEAST_M + PAD;
+    Disc(Figure figure) {
+      middle = point(figure.middle());
+      inner = figure.marginM() / Ellipsoid.RADIUS_MOST_M - PAD;
+      outer = figure.marginM() / Ellipsoid.RADIUS_LEAST_M + PAD;
     }
 
     @Override
@@ -111,16 +123,17 @@ final class Region implements S2Region {
   }
 
   private static final class Patch implements Shape {
-    private final Ring ring;
-    private final Sides sides;
+    private final Figure figure;
+    private final @Nullable Sides sides;
+    private final double pad;
     private final List<Edge> pieces = new ArrayList<>();
 
-    Patch(Ring ring) {
-      this.ring = ring;
-      this.sides = new Sides(ring);
-      for (int side = 0; side < ring.size(); side++) {
-        cut(sides.edge(side));
-      }
+    Patch(Figure figure, List<Edge> edges) {
+      this.figure = figure;
+      Ring ring = figure.ring();
+      sides = ring == null ? null : new Sides(ring);
+      pad = PAD + figure.marginM() / Ellipsoid.RADIUS_LEAST_M;
+      edges.forEach(this::cut);
     }
 
     private void cut(Edge edge) {
@@ -134,22 +147,26 @@ final class Region implements S2Region {
 
     @Override
     public S2Point middle() {
-      return point(ring.middle());
+      return point(figure.middle());
     }
 
     @Override
     public double radius() {
-      return ring.capRadians() + PAD;
+      return figure.capRadians() + pad;
     }
 
     @Override
     public boolean contains(S2Cell cell) {
-      return !borderMayIntersect(cell) && sides.enclose(vec(cell.getCenter()));
+      return enclosesCentre(cell) && !borderMayIntersect(cell);
     }
 
     @Override
     public boolean mayIntersect(S2Cell cell) {
-      return borderMayIntersect(cell) || sides.enclose(vec(cell.getCenter()));
+      return borderMayIntersect(cell) || enclosesCentre(cell);
+    }
+
+    private boolean enclosesCentre(S2Cell cell) {
+      return sides != null && sides.enclose(vec(cell.getCenter()));
     }
 
     private boolean borderMayIntersect(S2Cell cell) {
@@ -160,9 +177,9 @@ final class Region implements S2Region {
       }
       for (Edge piece : pieces) {
         // Balls first; a chord is never longer than its angle.
-        if (piece.middle().chord(centre) - piece.reach() - far <= PAD
+        if (piece.middle().chord(centre) - piece.reach() - far <= pad
             && cell.getDistanceToEdge(point(piece.from()), point(piece.to())).toAngle().radians()
-                <= piece.sway() + PAD) {
+                <= piece.sway() + pad) {
           return true;
         }
       }

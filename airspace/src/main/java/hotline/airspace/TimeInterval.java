@@ -47,6 +47,12 @@ public record TimeInterval(long startUs, long endUs) {
     return startUs <= other.endUs && other.startUs <= endUs;
   }
 
+  /** Returns this interval, extended if necessary so that it ends after {@code timeUs}. */
+  public TimeInterval including(long timeUs) {
+    return new TimeInterval(
+        Math.min(startUs, timeUs), Math.min(MAX_US, Math.max(endUs, timeUs + 1)));
+  }
+
   /** The common interval, if they overlap. */
   public Optional<TimeInterval> common(TimeInterval other) {
     return overlaps(other)

@@ -2,6 +2,8 @@ package hotline.line.commitment;
 
 import hotline.airspace.FlightPath;
 import hotline.airspace.HeightBand;
+import hotline.airspace.Minima;
+import hotline.airspace.ProtectedVolume;
 import hotline.airspace.TimeInterval;
 import hotline.airspace.Volume;
 import hotline.text.BadInput;
@@ -10,8 +12,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A volume as its issuer knows it: buffered, and with the unbuffered piece of path that it was
- * drawn around, where there is one. Private, until opened to one party.
+ * A volume as its issuer declared it. Without a path, the aircraft may be anywhere in the volume;
+ * with one, it is on that path. It is private until it is disclosed to another party.
  *
  * @param path within the volume's times and heights, in its datum; 2 to {@link #POINTS_MAX} points.
  *     Nothing checks that it lies within the footprint
@@ -28,6 +30,21 @@ public record ExactVolume(Volume volume, @Nullable FlightPath path) {
         throw new BadInput(fault);
       }
     }
+  }
+
+  /** Returns the airspace that this volume occupies under the given minima. */
+  public ProtectedVolume protectedBy(Minima minima) {
+    return ProtectedVolume.of(volume, path, minima);
+  }
+
+  /** Returns the volume's times, extended if necessary to include the last instant of the path. */
+  public TimeInterval occupiedTimes() {
+    return path == null ? volume.times() : volume.times().including(path.times().endUs());
+  }
+
+  /** Returns the path if it leaves the footprint, so that the footprint does not stand for it. */
+  public Optional<FlightPath> strayingPath() {
+    return Optional.ofNullable(path).filter(flown -> !flown.staysWithin(volume.footprint()));
   }
 
   /** This volume shifted in time and height; empty if the result is out of range. */

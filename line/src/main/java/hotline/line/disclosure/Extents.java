@@ -1,14 +1,19 @@
 package hotline.line.disclosure;
 
+import hotline.airspace.CellSets;
 import hotline.airspace.Cells;
+import hotline.airspace.Datum;
 import hotline.airspace.Extent;
 import hotline.airspace.HeightBand;
+import hotline.airspace.Minima;
+import hotline.airspace.ProtectedVolume;
 import hotline.airspace.TimeInterval;
 import hotline.line.base.ExtentCodec;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.terms.Granularity;
 import hotline.record.cbor.CborArray;
 import hotline.record.cbor.Field;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -37,6 +42,59 @@ public record Extents(List<Extent> list) {
   }
 
   /**
+   * Returns the extents that every declaration in conflict with these volumes enters: the volumes
+   * widened by the minima, and no finer than the terms allow.
+   */
+  public static Extents withinMinima(
+      List<ExactVolume> volumes, Minima minima, Granularity granularity) {
+    return new Extents(
+        Grouping.of(volumes, granularity, ExtentCodec.COUNT_MAX).stream()
+            .map(group ->
+                ProtectedVolume.reach(
+                    group.stream().map(exact -> exact.protectedBy(minima)).toList(),
+                    granularity.cellLevelMax(),
+                    granularity.cellsMax()))
+            .map(reach -> Rounding.outward(reach, granularity))
+            .toList());
+  }
+
+  /**
+   * Returns these extents widened by the minima. The result is wider than that of {@link
+   * #withinMinima}, and serves where the exact volumes are not available.
+   */
+  public Extents widenedBy(Minima minima, Granularity granularity) {
+    List<Extent> wider = new ArrayList<>();
+    for (Extent each : list) {
+      Cells cells =
+          CellSets.widened(
+              each.cells(),
+              minima.horizontalMm(),
+              granularity.cellLevelMax(),
+              granularity.cellsMax());
+      wider.add(new Extent(cells, each.heights(), each.times()));
+    }
+    return new Extents(wider).underShifts(minima.verticalFeet(), 0, granularity);
+  }
+
+  /** Returns extents that hold these when moved by up to {@code feet} and {@code us} either way. */
+  public Extents underShifts(long feet, long us, Granularity granularity) {
+    List<Extent> wider = new ArrayList<>();
+    for (Extent each : list) {
+      Datum datum = each.heights().datum();
+      long units = datum.isInFeet() ? feet : Math.ceilDiv(feet * Datum.TENTHS_OF_MM_PER_FOOT, 10);
+      HeightBand heights =
+          new HeightBand(
+              datum,
+              Math.max(datum.least(), each.heights().floor() - units),
+              Math.min(datum.most(), each.heights().ceiling() + units));
+      wider.add(
+          Rounding.outward(
+              new Extent(each.cells(), heights, each.times().widenedBy(us)), granularity));
+    }
+    return new Extents(wider);
+  }
+
+  /**
    * Whether volumes inside the two may overlap.
    *
    * @param datumMarginFeet the terms' margin, used where the height datums differ
@@ -47,7 +105,7 @@ public record Extents(List<Extent> list) {
   }
 
   /**
-   * Whether the volume reaches into one of the extents: strictly in height and time; in the plane,
+   * Whether the volume or its path reaches into one of the extents: strictly in height and time; in the plane,
    * within a metre of a cell counts as in it.
    *
    * @param datumMarginFeet the terms' margin, used where the height datums differ
@@ -55,9 +113,10 @@ public record Extents(List<Extent> list) {
   public boolean meets(ExactVolume exact, long datumMarginFeet) {
     return list.stream()
         .anyMatch(extent ->
-            extent.times().overlaps(exact.volume().times())
+            extent.times().overlaps(exact.occupiedTimes())
                 && extent.heights().overlaps(exact.volume().heights(), datumMarginFeet)
-                && extent.cells().meets(exact.volume().footprint()));
+                && (extent.cells().meets(exact.volume().footprint())
+                    || exact.strayingPath().filter(extent.cells()::areCrossedBy).isPresent()));
   }
 
   /**
@@ -73,7 +132,7 @@ public record Extents(List<Extent> list) {
                 && extent.cells().hold(exact.volume().footprint()));
   }
 
-  private static boolean holds(HeightBand outer, HeightBand inner) {
+  static boolean holds(HeightBand outer, HeightBand inner) {
     return outer.datum() == inner.datum()
         && outer.floor() <= inner.floor()
         && outer.ceiling() >= inner.ceiling();

@@ -1,5 +1,6 @@
 package hotline.line.disclosure;
 
+import hotline.airspace.CellSets;
 import hotline.airspace.Cells;
 import hotline.airspace.Datum;
 import hotline.airspace.Extent;
@@ -9,6 +10,7 @@ import hotline.line.commitment.ExactVolume;
 import hotline.line.terms.Granularity;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Rounds extents outward to the steps of the terms, within the ranges of heights and times. */
 final class Rounding {
@@ -17,7 +19,6 @@ final class Rounding {
   /** The one extent that holds these volumes, which are at least one and of one datum. */
   static Extent outward(List<ExactVolume> volumes, Granularity granularity) {
     Datum datum = volumes.getFirst().volume().heights().datum();
-    long stepUnits = granularity.heightStep(datum);
     long floor = Long.MAX_VALUE;
     long ceiling = Long.MIN_VALUE;
     long startUs = Long.MAX_VALUE;
@@ -26,24 +27,42 @@ final class Rounding {
       floor = Math.min(floor, exact.volume().heights().floor());
       ceiling = Math.max(ceiling, exact.volume().heights().ceiling());
       startUs = Math.min(startUs, exact.volume().times().startUs());
-      endUs = Math.max(endUs, exact.volume().times().endUs());
+      endUs = Math.max(endUs, exact.occupiedTimes().endUs());
     }
+    int levelMax = granularity.cellLevelMax();
+    int cellsMax = granularity.cellsMax();
     List<Cells> coverings =
-        volumes.stream()
-            .map(exact -> exact.volume().footprint())
-            .distinct()
-            .map(footprint ->
-                Cells.covering(footprint, granularity.cellLevelMax(), granularity.cellsMax()))
+        Stream.concat(
+                volumes.stream()
+                    .map(exact -> exact.volume().footprint())
+                    .distinct()
+                    .map(footprint -> Cells.covering(footprint, levelMax, cellsMax)),
+                volumes.stream()
+                    .flatMap(exact -> exact.strayingPath().stream())
+                    .map(path -> Cells.along(path, levelMax, cellsMax)))
             .toList();
+    return outward(
+        new Extent(
+            Cells.union(coverings, cellsMax),
+            new HeightBand(datum, floor, ceiling),
+            new TimeInterval(startUs, endUs)),
+        granularity);
+  }
+
+  /** Returns an extent that holds the given one and is no finer than the terms allow. */
+  static Extent outward(Extent extent, Granularity granularity) {
+    Datum datum = extent.heights().datum();
+    long stepUnits = granularity.heightStep(datum);
+    Cells cells = CellSets.coarsened(extent.cells(), granularity.cellLevelMax());
     return new Extent(
-        Cells.union(coverings, granularity.cellsMax()),
+        Cells.union(List.of(cells), granularity.cellsMax()),
         new HeightBand(
             datum,
-            Math.max(datum.least(), down(floor, stepUnits)),
-            Math.min(datum.most(), up(ceiling, stepUnits))),
+            Math.max(datum.least(), down(extent.heights().floor(), stepUnits)),
+            Math.min(datum.most(), up(extent.heights().ceiling(), stepUnits))),
         new TimeInterval(
-            down(startUs, granularity.timeUs()),
-            Math.min(TimeInterval.MAX_US, up(endUs, granularity.timeUs()))));
+            down(extent.times().startUs(), granularity.timeUs()),
+            Math.min(TimeInterval.MAX_US, up(extent.times().endUs(), granularity.timeUs()))));
   }
 
   /** A fault if an extent is finer than the terms allow, or not rounded to their steps. */

@@ -1,5 +1,6 @@
 package hotline.line.planning;
 
+import hotline.airspace.ProtectedVolume;
 import hotline.airspace.TimeInterval;
 import hotline.line.base.NoticeRef;
 import hotline.line.commitment.ExactVolume;
@@ -10,7 +11,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The volumes that a notice must be clear of, ready to be asked. Immutable.
+ * The volumes that a notice must be separated from, by the rule of {@link ProtectedVolume}.
+ * Immutable.
  *
  * <p>Found by time first, then height, then footprint. Only volumes that coarsely meet an own
  * notice are ever opened, so those of one time are few; notices elsewhere were sorted out by the
@@ -27,15 +29,15 @@ public final class KnownVolumes {
     this.separation = separation;
     for (int notice = 0; notice < notices.size(); notice++) {
       for (ExactVolume volume : notices.get(notice).volumes()) {
-        entries.add(new Entry(notice, volume));
+        entries.add(new Entry(notice, protect(volume)));
       }
     }
     byTime = new TimeTree(entries.stream().map(Entry::times).toList());
   }
 
-  private record Entry(int notice, ExactVolume exact) {
+  private record Entry(int notice, ProtectedVolume volume) {
     TimeInterval times() {
-      return exact.volume().times();
+      return volume.times();
     }
   }
 
@@ -47,27 +49,29 @@ public final class KnownVolumes {
     return new KnownVolumes(notices, separation);
   }
 
-  /** Whether one of the given volumes overlaps one of these. */
+  /** Returns whether one of the given volumes conflicts with one of these. */
   public boolean conflictsWith(List<ExactVolume> volumes) {
     return volumes.stream()
+        .map(this::protect)
         .anyMatch(own ->
             byTime.overlapping(
-                own.volume().times(), place -> overlap(own, entries.get(place).exact())));
+                own.times(), place -> own.conflictsWith(entries.get(place).volume())));
   }
 
   /** The conflicts of one notice with these, soonest first. */
   public List<Conflict> conflictsOf(NoticeVolumes own) {
     SortedMap<NoticeRef, Overlap> overlaps = new TreeMap<>();
-    for (ExactVolume mine : own.volumes()) {
+    for (ExactVolume exact : own.volumes()) {
+      ProtectedVolume mine = protect(exact);
       byTime.overlapping(
-          mine.volume().times(),
+          mine.times(),
           place -> {
             Entry entry = entries.get(place);
-            if (overlap(mine, entry.exact())) {
+            if (mine.conflictsWith(entry.volume())) {
               NoticeVolumes other = notices.get(entry.notice());
               overlaps
                   .computeIfAbsent(other.notice(), any -> new Overlap(own, other, separation))
-                  .add(mine.volume(), entry.exact().volume());
+                  .add(mine, entry.volume());
             }
             return false;
           });
@@ -78,7 +82,7 @@ public final class KnownVolumes {
         .toList();
   }
 
-  private boolean overlap(ExactVolume own, ExactVolume other) {
-    return own.volume().overlaps(other.volume(), separation.datumMarginFt());
+  private ProtectedVolume protect(ExactVolume exact) {
+    return exact.protectedBy(separation.minima());
   }
 }

@@ -5,6 +5,7 @@ import hotline.airspace.FlightPath;
 import hotline.airspace.HeightBand;
 import hotline.airspace.Minima;
 import hotline.airspace.Position;
+import hotline.airspace.ProtectedVolume;
 import hotline.airspace.TimeInterval;
 import hotline.airspace.Volume;
 import hotline.line.commitment.ExactVolume;
@@ -16,7 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The overlapping volumes of two notices, gathered into one conflict. */
+/** The conflicting volumes of two notices, gathered into one conflict. */
 final class Overlap {
   private final NoticeVolumes own;
   private final NoticeVolumes other;
@@ -29,20 +30,21 @@ final class Overlap {
     minima = separation.minima();
   }
 
-  private record Pair(Volume own, Volume other) {
+  /** Two volumes in conflict, and the interval in which both are protected. */
+  private record Pair(Volume own, Volume other, TimeInterval times) {
     long startUs() {
-      return Math.max(own.times().startUs(), other.times().startUs());
+      return times.startUs();
     }
 
     long endUs() {
-      return Math.min(own.times().endUs(), other.times().endUs());
+      return times.endUs();
     }
 
-    /** The common heights; of volumes in two datums, the own ones. */
+    /** Returns the common heights, or the own ones if there are none or the datums differ. */
     HeightBand heights() {
       HeightBand mine = own.heights();
       HeightBand theirs = other.heights();
-      return mine.datum() != theirs.datum()
+      return datumsDiffer() || !mine.overlaps(theirs, 0)
           ? mine
           : new HeightBand(
               mine.datum(),
@@ -59,8 +61,10 @@ final class Overlap {
     }
   }
 
-  void add(Volume mine, Volume theirs) {
-    pairs.add(new Pair(mine, theirs));
+  void add(ProtectedVolume mine, ProtectedVolume theirs) {
+    pairs.add(
+        new Pair(
+            mine.volume(), theirs.volume(), mine.times().common(theirs.times()).orElseThrow()));
   }
 
   Conflict conflict() {

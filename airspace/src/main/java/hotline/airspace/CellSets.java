@@ -1,0 +1,80 @@
+package hotline.airspace;
+
+import com.google.common.geometry.S1Angle;
+import com.google.common.geometry.S2Cap;
+import com.google.common.geometry.S2Cell;
+import com.google.common.geometry.S2CellId;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
+
+/** Set operations on {@link Cells}. All but {@link #widened} work on integers and are exact. */
+public final class CellSets {
+  private CellSets() {}
+
+  /**
+   * Returns cells that hold the area common to both, or empty if there is none. The result is exact
+   * unless it needs more than {@value Cells#COUNT_MAX} cells, in which case it is coarser.
+   */
+  public static Optional<Cells> intersection(Cells a, Cells b) {
+    if (!a.meets(b)) {
+      return Optional.empty();
+    }
+    Cells common =
+        Cells.normalized(
+            LongStream.concat(
+                Arrays.stream(a.ids()).filter(b::containsId),
+                Arrays.stream(b.ids()).filter(a::containsId)));
+    return Optional.of(Cells.union(List.of(common), Cells.COUNT_MAX));
+  }
+
+  /** Returns whether the union of {@code outer} holds all of {@code inner}. */
+  public static boolean cover(Collection<Cells> outer, Cells inner) {
+    return Cells.normalized(outer.stream().flatMapToLong(each -> Arrays.stream(each.ids())))
+        .contains(inner);
+  }
+
+  /** Returns the cells with each one that is finer than {@code levelMax} replaced by its parent. */
+  public static Cells coarsened(Cells cells, int levelMax) {
+    return Cells.normalized(
+        Arrays.stream(cells.ids())
+            .map(id -> CellIds.ancestor(id, Math.min(levelMax, CellIds.level(id)))));
+  }
+
+  /**
+   * Splits the cells into two parts. A single cell is split into its children.
+   *
+   * @throws IllegalArgumentException for a single cell of level {@value Cells#LEVEL_MAX}
+   */
+  public static List<Cells> halves(Cells cells) {
+    long[] ids = cells.ids();
+    if (ids.length == 1) {
+      S2CellId parent = new S2CellId(ids[0]);
+      ids = new long[4];
+      Arrays.setAll(ids, position -> parent.child(position).id());
+    }
+    return List.of(
+        Cells.of(Arrays.copyOfRange(ids, 0, ids.length / 2)),
+        Cells.of(Arrays.copyOfRange(ids, ids.length / 2, ids.length)));
+  }
+
+  /**
+   * Returns cells that hold everything within {@code marginMm} of the given ones.
+   *
+   * @param levelMax see {@link Cells#covering}
+   * @param countMax see {@link Cells#covering}
+   */
+  public static Cells widened(Cells cells, long marginMm, int levelMax, int countMax) {
+    double margin = marginMm / 1000.0 / Ellipsoid.RADIUS_LEAST_M;
+    List<Cells> parts = new ArrayList<>();
+    for (long id : cells.ids()) {
+      S2Cap cap = new S2Cell(new S2CellId(id)).getCapBound();
+      S1Angle radius = S1Angle.radians(cap.angle().radians() + margin);
+      parts.add(Cells.covering(S2Cap.fromAxisAngle(cap.axis(), radius), levelMax, countMax));
+    }
+    return Cells.union(parts, countMax);
+  }
+}

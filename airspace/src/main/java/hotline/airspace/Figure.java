@@ -1,0 +1,173 @@
+package hotline.airspace;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A footprint or the ground track of a path, together with everything within a margin of it.
+ * Immutable.
+ *
+ * <p>All three shapes are held as a chain of geodesic segments: a circle is one point with its
+ * radius added to the margin, and an outline is a closed chain whose inside belongs to it.
+ */
+final class Figure {
+  /** A geodesic, or a point if both ends are equal, inside a ball of chord radius {@code reach}. */
+  private record Segment(
+      Position from, Vec fromVec, Position to, Vec toVec, Vec middle, double reach) {
+    static Segment between(Position from, Vec fromVec, Position to, Vec toVec) {
+      if (from.equals(to)) {
+        return new Segment(from, fromVec, to, toVec, fromVec, 0);
+      }
+      Edge edge = Edge.between(from, fromVec, to, toVec);
+      return new Segment(from, fromVec, to, toVec, edge.middle(), edge.reach());
+    }
+
+    boolean isPoint() {
+      return from.equals(to);
+    }
+
+    /** Returns a new edge, because an edge caches its cuts and is not thread-safe. */
+    Edge edge() {
+      return Edge.between(from, fromVec, to, toVec);
+    }
+
+    /** Segments that do not cross are nearest at an end of one of them; see {@link Nearest}. */
+    boolean isWithin(double limitM, Segment other) {
+      if ((middle.chord(other.middle) - reach - other.reach) * Ellipsoid.RADIUS_LEAST_M > limitM) {
+        return false;
+      }
+      if (isPoint()) {
+        return other.isPoint()
+            ? Separation.distanceM(from, other.from) <= limitM
+            : hasEndWithin(limitM, other.edge());
+      }
+      Edge edge = edge();
+      if (other.isPoint()) {
+        return other.hasEndWithin(limitM, edge);
+      }
+      Edge otherEdge = other.edge();
+      return hasEndWithin(limitM, otherEdge)
+          || other.hasEndWithin(limitM, edge)
+          || edge.touches(otherEdge);
+    }
+
+    private boolean hasEndWithin(double limitM, Edge edge) {
+      return edge.within(limitM, fromVec, from.latDegrees(), from.lngDegrees())
+          || (!isPoint() && edge.within(limitM, toVec, to.latDegrees(), to.lngDegrees()));
+    }
+  }
+
+  private final List<Segment> segments;
+  private final @Nullable Ring ring;
+  private final Vec middle;
+  private final double capRadians;
+  private final double marginM;
+
+  private Figure(
+      List<Segment> segments, @Nullable Ring ring, Vec middle, double capRadians, double marginM) {
+    this.segments = segments;
+    this.ring = ring;
+    this.middle = middle;
+    this.capRadians = capRadians;
+    this.marginM = marginM;
+  }
+
+  static Figure of(Footprint footprint) {
+    return switch (footprint) {
+      case Circle circle -> along(List.of(circle.centre())).widened(circle.radiusM());
+      case Outline outline -> inside(outline.ring());
+    };
+  }
+
+  static Figure of(FlightPath path) {
+    return along(path.points().stream().map(PathPoint::position).toList());
+  }
+
+  private static Figure inside(Ring ring) {
+    List<Segment> sides = new ArrayList<>();
+    for (int side = 0; side < ring.size(); side++) {
+      int next = ring.after(side);
+      sides.add(
+          Segment.between(
+              ring.position(side), ring.vertex(side), ring.position(next), ring.vertex(next)));
+    }
+    return new Figure(sides, ring, ring.middle(), ring.capRadians(), 0);
+  }
+
+  private static Figure along(List<Position> positions) {
+    List<Vec> vecs = positions.stream().map(Vec::of).toList();
+    List<Segment> legs = new ArrayList<>();
+    for (int to = Math.min(1, positions.size() - 1); to < positions.size(); to++) {
+      int from = Math.max(0, to - 1);
+      legs.add(
+          Segment.between(positions.get(from), vecs.get(from), positions.get(to), vecs.get(to)));
+    }
+    Vec middle = legs.get(legs.size() / 2).middle();
+    double capRadians = 0;
+    for (Segment leg : legs) {
+      capRadians = Math.max(capRadians, middle.angle(leg.middle()) + Vec.arc(leg.reach()));
+    }
+    return new Figure(legs, null, middle, capRadians, 0);
+  }
+
+  /** Returns this figure with a margin that is larger by {@code metres}. */
+  Figure widened(double metres) {
+    return new Figure(segments, ring, middle, capRadians, marginM + metres);
+  }
+
+  /** Returns whether the two share a point, within {@link Footprint#ERROR_BOUND_MM}. */
+  boolean meets(Figure other) {
+    double limitM = Math.max(Edge.TOUCH_M, marginM + other.marginM);
+    double apart = middle.angle(other.middle) - capRadians - other.capRadians;
+    if (apart * Ellipsoid.RADIUS_LEAST_M > limitM) {
+      return false;
+    }
+    // If the chains are apart, an outline holds either all of the other chain or nothing of it.
+    return encloses(other) || other.encloses(this) || chainIsWithin(limitM, other);
+  }
+
+  /** Returns whether this figure is an outline that the other's chain never leaves or touches. */
+  boolean surrounds(Figure other) {
+    return encloses(other) && !chainIsWithin(Edge.TOUCH_M, other);
+  }
+
+  private boolean encloses(Figure other) {
+    return ring != null && new Sides(ring).enclose(other.segments.getFirst().fromVec());
+  }
+
+  private boolean chainIsWithin(double limitM, Figure other) {
+    for (Segment one : segments) {
+      for (Segment two : other.segments) {
+        if (one.isWithin(limitM, two)) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  /** Returns the centre of a cap that holds the chain and, for an outline, its inside. */
+  Vec middle() {
+    return middle;
+  }
+
+  /** Returns the radius of that cap, without the margin. */
+  double capRadians() {
+    return capRadians;
+  }
+
+  double marginM() {
+    return marginM;
+  }
+
+  /** Returns the outline whose inside belongs to this figure, or null. */
+  @Nullable Ring ring() {
+    return ring;
+  }
+
+  /** Returns new edges for the segments; none if the chain is a single point. */
+  List<Edge> edges() {
+    return segments.stream().filter(each -> !each.isPoint()).map(Segment::edge).toList();
+  }
+}

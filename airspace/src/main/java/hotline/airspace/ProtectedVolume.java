@@ -1,0 +1,227 @@
+package hotline.airspace;
+
+import static hotline.airspace.Datum.TENTHS_OF_MM_PER_FOOT;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The airspace that one declared volume occupies once the separation minima are applied. Two
+ * declarations conflict if and only if their protected volumes overlap.
+ *
+ * <ul>
+ *   <li>A volume without a path is a <em>block</em>: the aircraft may be anywhere in it. Half the
+ *       minima are added on every side. Nothing is added in time, and the end instant is excluded.
+ *   <li>With a path, the aircraft is on that path. The volume is protected as declared, and so are
+ *       half the minima around the path. A buffer that the sender drew is therefore neither trusted
+ *       nor added to.
+ * </ul>
+ *
+ * <p>If two protected volumes do not overlap, aircraft that fly as declared keep the minima.
+ * Heights and times are compared exactly, so blocks in one datum that are exactly the vertical
+ * minimum apart do not conflict. Horizontal distances are accurate to {@link
+ * Footprint#ERROR_BOUND_MM}.
+ *
+ * <p>This class is immutable and thread-safe.
+ */
+public final class ProtectedVolume {
+  private final Volume volume;
+  private final Minima minima;
+  private final List<Part> parts;
+
+  private ProtectedVolume(Volume volume, Minima minima, List<Part> parts) {
+    this.volume = volume;
+    this.minima = minima;
+    this.parts = parts;
+  }
+
+  /**
+   * Applies the minima to a declared volume.
+   *
+   * @param path the path that the aircraft follows, within the volume's times and heights and in
+   *     its datum; null for a block
+   */
+  public static ProtectedVolume of(Volume volume, @Nullable FlightPath path, Minima minima) {
+    HeightBand heights = volume.heights();
+    Datum datum = heights.datum();
+    Part declared =
+        new Part(
+            Figure.of(volume.footprint()),
+            datum,
+            datum.tenthsOfMm(heights.floor()),
+            datum.tenthsOfMm(heights.ceiling()),
+            volume.times(),
+            minima);
+    if (path == null) {
+      return new ProtectedVolume(volume, minima, List.of(declared.widenedByHalfTheMinima()));
+    }
+    var flown = path.points().stream().mapToLong(PathPoint::height).summaryStatistics();
+    Part track =
+        new Part(
+            Figure.of(path),
+            path.datum(),
+            path.datum().tenthsOfMm(flown.getMin()),
+            path.datum().tenthsOfMm(flown.getMax()),
+            volume.times().including(path.times().endUs()),
+            minima);
+    return new ProtectedVolume(volume, minima, List.of(declared, track.widenedByHalfTheMinima()));
+  }
+
+  /** Returns the volume as it was declared. */
+  public Volume volume() {
+    return volume;
+  }
+
+  /** Returns the one part of a block, or the two parts of a volume with a path. */
+  public List<Part> parts() {
+    return parts;
+  }
+
+  /** Returns the interval that contains all parts. */
+  public TimeInterval times() {
+    return parts.getLast().times;
+  }
+
+  /**
+   * Returns whether the two declarations conflict.
+   *
+   * @throws IllegalArgumentException if the two were made with different minima
+   */
+  public boolean conflictsWith(ProtectedVolume other) {
+    if (!minima.equals(other.minima)) {
+      throw new IllegalArgumentException("both volumes must be protected by the same minima");
+    }
+    for (Part mine : parts) {
+      for (Part theirs : other.parts) {
+        if (mine.meetsInTime(theirs, 0)
+            && mine.meetsVertically(theirs, 0)
+            && mine.meetsHorizontally(theirs)) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  /**
+   * Returns an extent that every declaration in conflict with one of these volumes enters, with its
+   * volume or with its path. This is what a party must ask about in order to find all conflicts.
+   *
+   * @param volumes at least one, all in the same datum
+   * @param levelMax see {@link Cells#covering}
+   * @param countMax see {@link Cells#covering}
+   */
+  public static Extent reach(List<ProtectedVolume> volumes, int levelMax, int countMax) {
+    List<Part> all =
+        volumes.stream()
+            .flatMap(each -> each.parts.stream())
+            .map(Part::widenedByHalfTheMinima)
+            .toList();
+    if (all.stream().map(Part::datum).distinct().count() != 1) {
+      throw new IllegalArgumentException("at least one volume is required, all in the same datum");
+    }
+    Datum datum = all.getFirst().datum;
+    long unit = datum.tenthsOfMm(1);
+    long floor = all.stream().mapToLong(Part::floorTenthsOfMm).min().orElseThrow();
+    long ceiling = all.stream().mapToLong(Part::ceilingTenthsOfMm).max().orElseThrow();
+    return new Extent(
+        Cells.covering(all.stream().map(part -> part.figure).toList(), levelMax, countMax),
+        new HeightBand(
+            datum,
+            Math.max(datum.least(), Math.floorDiv(floor, unit)),
+            Math.min(datum.most(), Math.ceilDiv(ceiling, unit))),
+        new TimeInterval(
+            all.stream().mapToLong(part -> part.times.startUs()).min().orElseThrow(),
+            all.stream().mapToLong(part -> part.times.endUs()).max().orElseThrow()));
+  }
+
+  /**
+   * A prism of protected airspace. Two parts overlap if they meet in time, vertically and
+   * horizontally. Only the horizontal test is expensive, and a change of level or time does not
+   * alter it, so a planner needs to evaluate it only once for each pair.
+   *
+   * <p>Heights are in tenths of a millimetre, which represent both feet and millimetres exactly
+   * ({@link Datum#TENTHS_OF_MM_PER_FOOT}).
+   */
+  public static final class Part {
+    private final Figure figure;
+    private final Datum datum;
+    private final long floor;
+    private final long ceiling;
+    private final TimeInterval times;
+    private final Minima minima;
+
+    private Part(
+        Figure figure, Datum datum, long floor, long ceiling, TimeInterval times, Minima minima) {
+      this.figure = figure;
+      this.datum = datum;
+      this.floor = floor;
+      this.ceiling = ceiling;
+      this.times = times;
+      this.minima = minima;
+    }
+
+    private Part widenedByHalfTheMinima() {
+      long half = minima.verticalFeet() * (TENTHS_OF_MM_PER_FOOT / 2);
+      return new Part(
+          figure.widened(minima.horizontalMm() / 2000.0),
+          datum,
+          floor - half,
+          ceiling + half,
+          times,
+          minima);
+    }
+
+    /** Returns the datum of the heights. */
+    public Datum datum() {
+      return datum;
+    }
+
+    /** Returns the protected floor, without the margin between datums. */
+    public long floorTenthsOfMm() {
+      return floor;
+    }
+
+    /** Returns the protected ceiling, without the margin between datums. */
+    public long ceilingTenthsOfMm() {
+      return ceiling;
+    }
+
+    /** Returns the protected interval, which excludes its end. */
+    public TimeInterval times() {
+      return times;
+    }
+
+    /** Returns the centre of a circle that contains this part; see {@link #radiusMm}. */
+    public Position centre() {
+      return Position.ofDegrees(figure.middle().latDegrees(), figure.middle().lngDegrees());
+    }
+
+    /** Returns a distance from {@link #centre} that no point of this part exceeds. */
+    public long radiusMm() {
+      double metres = figure.capRadians() * Ellipsoid.RADIUS_MOST_M + figure.marginM();
+      return (long) Math.ceil(1000 * metres) + Footprint.ERROR_BOUND_MM;
+    }
+
+    /** Returns whether the intervals overlap after this part is delayed by {@code laterUs}. */
+    public boolean meetsInTime(Part other, long laterUs) {
+      return times.startUs() + laterUs < other.times.endUs()
+          && other.times.startUs() < times.endUs() + laterUs;
+    }
+
+    /**
+     * Returns whether the heights overlap after this part is raised by {@code higherTenthsOfMm}.
+     * Touching does not count. Between different datums, the margin of the minima is added.
+     */
+    public boolean meetsVertically(Part other, long higherTenthsOfMm) {
+      long margin = datum == other.datum ? 0 : minima.datumMarginFeet() * TENTHS_OF_MM_PER_FOOT;
+      return floor + higherTenthsOfMm < other.ceiling + margin
+          && other.floor < ceiling + higherTenthsOfMm + margin;
+    }
+
+    /** Returns whether the two parts overlap when seen from above. */
+    public boolean meetsHorizontally(Part other) {
+      return figure.meets(other.figure);
+    }
+  }
+}

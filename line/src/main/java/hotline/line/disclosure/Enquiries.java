@@ -1,0 +1,84 @@
+package hotline.line.disclosure;
+
+import hotline.airspace.CellSets;
+import hotline.airspace.Extent;
+import hotline.airspace.TimeInterval;
+import hotline.line.base.ExtentCodec;
+import hotline.line.terms.Granularity;
+import hotline.line.terms.Limits;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+
+/** Divides airspace into enquiries that stay within the limits of the terms. */
+public final class Enquiries {
+  /** The most parts into which one extent is split. */
+  static final int PARTS_MAX = 512;
+
+  private Enquiries() {}
+
+  /**
+   * Returns enquiries that together cover the extents. Extents that are too large are split, and
+   * consecutive small ones share an enquiry.
+   *
+   * @return empty if the terms allow no such enquiries, or if one extent would need more than
+   *     {@value #PARTS_MAX}
+   */
+  public static Optional<List<Extents>> covering(
+      Collection<Extent> extents, Granularity granularity, Limits limits) {
+    List<Extents> enquiries = new ArrayList<>();
+    for (Extent extent : extents) {
+      Optional<List<Extent>> parts =
+          split(Rounding.outward(extent, granularity), granularity, limits);
+      if (parts.isEmpty()) {
+        return Optional.empty();
+      }
+      parts.get().forEach(part -> append(enquiries, part, granularity, limits));
+    }
+    return Optional.of(enquiries);
+  }
+
+  private static void append(
+      List<Extents> enquiries, Extent part, Granularity granularity, Limits limits) {
+    if (!enquiries.isEmpty() && enquiries.getLast().list().size() < ExtentCodec.COUNT_MAX) {
+      List<Extent> longer = new ArrayList<>(enquiries.getLast().list());
+      longer.add(part);
+      if (Disclosure.fault(new Extents(longer), granularity, limits).isEmpty()) {
+        enquiries.set(enquiries.size() - 1, new Extents(longer));
+        return;
+      }
+    }
+    enquiries.add(new Extents(List.of(part)));
+  }
+
+  private static Optional<List<Extent>> split(
+      Extent whole, Granularity granularity, Limits limits) {
+    long longestUs = Rounding.down(limits.enquiryDurationUs(), granularity.timeUs());
+    List<Extent> parts = new ArrayList<>();
+    Deque<Extent> pending = new ArrayDeque<>(List.of(whole));
+    while (!pending.isEmpty()) {
+      if (longestUs == 0 || parts.size() + pending.size() > PARTS_MAX) {
+        return Optional.empty();
+      }
+      Extent next = pending.pop();
+      TimeInterval times = next.times();
+      if (times.endUs() - times.startUs() > longestUs) {
+        long cutUs = times.startUs() + longestUs;
+        pending.push(
+            new Extent(next.cells(), next.heights(), new TimeInterval(cutUs, times.endUs())));
+        pending.push(
+            new Extent(next.cells(), next.heights(), new TimeInterval(times.startUs(), cutUs)));
+      } else if (new Extents(List.of(next)).cellsOfLevel(granularity.cellLevelMax())
+          > limits.enquiryCells()) {
+        CellSets.halves(next.cells())
+            .forEach(half -> pending.push(new Extent(half, next.heights(), times)));
+      } else {
+        parts.add(next);
+      }
+    }
+    return Optional.of(parts);
+  }
+}

@@ -1,0 +1,92 @@
+package hotline.line.disclosure;
+
+import hotline.airspace.CellSets;
+import hotline.airspace.Cells;
+import hotline.airspace.Extent;
+import hotline.airspace.HeightBand;
+import hotline.airspace.TimeInterval;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * Works out what a party has yet to ask about another party's notice. An answer discloses every
+ * volume of the notice that enters the extents of the request, so nothing more can be learned
+ * inside extents that have been answered.
+ */
+public final class Unanswered {
+  private Unanswered() {}
+
+  /**
+   * Returns the parts of {@code wanted} in which the notice may have volumes that are not disclosed
+   * yet. If there are none, all of its volumes that enter {@code wanted} are known.
+   *
+   * @param notice the extents of the notice in the record
+   * @param answered the extents of all requests for which this version of the notice was opened
+   */
+  public static List<Extent> of(
+      Extents wanted, Extents notice, List<Extent> answered, long datumMarginFeet) {
+    List<Extent> open = new ArrayList<>();
+    for (Extent mine : wanted.list()) {
+      List<Extent> missing =
+          notice.list().stream()
+              .filter(theirs -> mine.overlaps(theirs, datumMarginFeet))
+              .map(theirs -> common(mine, theirs))
+              .filter(common -> !isAnswered(common, answered))
+              .toList();
+      if (!missing.isEmpty()) {
+        open.add(hull(missing));
+      }
+    }
+    return open;
+  }
+
+  /** Returns the smallest extent that holds the given ones, which are of one datum. */
+  private static Extent hull(List<Extent> extents) {
+    return new Extent(
+        Cells.union(extents.stream().map(Extent::cells).toList(), Cells.COUNT_MAX),
+        new HeightBand(
+            extents.getFirst().heights().datum(),
+            extents.stream().mapToLong(each -> each.heights().floor()).min().orElseThrow(),
+            extents.stream().mapToLong(each -> each.heights().ceiling()).max().orElseThrow()),
+        new Extents(extents).times());
+  }
+
+  /** Heights in another datum cannot narrow the own ones. */
+  private static Extent common(Extent mine, Extent theirs) {
+    HeightBand own = mine.heights();
+    HeightBand other = theirs.heights();
+    Optional<Cells> cells = CellSets.intersection(mine.cells(), theirs.cells());
+    return new Extent(
+        cells.orElseThrow(),
+        own.datum() != other.datum()
+            ? own
+            : new HeightBand(
+                own.datum(),
+                Math.max(own.floor(), other.floor()),
+                Math.min(own.ceiling(), other.ceiling())),
+        mine.times().common(theirs.times()).orElseThrow());
+  }
+
+  /** Checks each stretch of time in which the set of answered extents does not change. */
+  private static boolean isAnswered(Extent extent, List<Extent> answered) {
+    List<Extent> relevant =
+        answered.stream()
+            .filter(each -> Extents.holds(each.heights(), extent.heights()))
+            .filter(each -> each.times().overlaps(extent.times()))
+            .toList();
+    TimeInterval times = extent.times();
+    SortedSet<Long> cutsUs = new TreeSet<>(List.of(times.startUs()));
+    relevant.forEach(each -> cutsUs.add(each.times().endUs()));
+    return cutsUs.subSet(times.startUs(), times.endUs()).stream()
+        .allMatch(atUs ->
+            CellSets.cover(
+                relevant.stream()
+                    .filter(each -> each.times().startUs() <= atUs && atUs < each.times().endUs())
+                    .map(Extent::cells)
+                    .toList(),
+                extent.cells()));
+  }
+}
