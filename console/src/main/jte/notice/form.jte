@@ -40,7 +40,7 @@
       ${page.text("notice.form.label")}
       <input name="label" value="${typed.field("label")}" maxlength="40" dir="auto">
     </label>
-    @for(String name : List.of("where", "levels", "when"))
+    @for(String name : List.of("where", "levels", "when", "speed"))
       !{var note = notes.all().get(name);}
       !{var invalid = note != null && note.wrong() ? "true" : null;}
       <label>

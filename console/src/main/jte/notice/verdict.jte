@@ -10,7 +10,8 @@
 @param NoticePreview checked = null
 @param hotline.node.api.Reply refused = null
 @param String outline = null
-<section class="pane verdict" id="check" data-outline="${outline}">
+@param Boolean isRoute = false
+<section class="pane verdict" id="check" data-outline="${outline}" data-route="${isRoute ? "true" : null}">
   <p class="old">${page.text("notice.check.old")}</p>
   @if(checked != null)
     !{var seen = checked.seen();}
@@ -31,6 +32,7 @@
       </p>
     @endfor
     @if(possible > 0)<p class="soft">${page.text("notice.check.possible-means")}</p>@endif
+    @if(checked.route() != null)<p id="corridor">${page.say(checked.route())}</p>@endif
     @if(seen.late())
       <p>${AlarmShapes.named("p3", page.text("notice.check.late", Duration.ofSeconds(checked.leadSeconds())))}</p>
     @endif

@@ -91,7 +91,15 @@ final class FormCheck {
     return switch (meaning) {
       case TEXT, WORDS, FLOOR -> Sentence.EMPTY;
       case PLACE -> reader.place(text);
-      case TIME, EVENT_TIME, START_TIME, NEXT_TIME, FUTURE_TIME, PAST_TIME -> {
+      case TIME -> {
+        // An end that cannot be read gets its own note, and leaves the start as it is.
+        start =
+            new FieldNotes()
+                .read("to", () -> reader.spanStart(text, form.field("to")))
+                .orElseGet(() -> reader.time(meaning, text));
+        yield FieldNotes.time(start, now);
+      }
+      case EVENT_TIME, START_TIME, NEXT_TIME, FUTURE_TIME, PAST_TIME -> {
         start = reader.time(meaning, text);
         yield FieldNotes.time(start, now);
       }

@@ -147,9 +147,35 @@ public record InputReader(
         : TypedTime.us(plain, plain.startsWith("+") ? startUs : nowUs, startUs - HOUR_US);
   }
 
-  /** The start and the end of a flight. */
+  /**
+   * Reads the start and the end of a flight. A clock time alone is the next one, unless the flight
+   * would then miss a span that contains the present; see {@link #spanStartUs}.
+   */
   public TimeInterval interval(String start, String end) {
-    long startUs = startUs(start);
+    return interval(spanStartUs(start, end, startUs(start)), end);
+  }
+
+  /** Reads the start and the end of a flight that has begun: a clock time alone is the last one. */
+  public TimeInterval pastInterval(String start, String end) {
+    return interval(lastUs(start), end);
+  }
+
+  /**
+   * Returns the start of a span that may be in progress. If the span contains the present when its
+   * start is read as the last such clock time, that is the start: at 16:33, {@code 16:25-17:30} is
+   * today, and at 00:10, {@code 23:50-01:00} began yesterday. A span of a day or more contains the
+   * present under either reading, and is never moved back to yesterday.
+   *
+   * @param otherwiseUs the start by the field's usual rule, returned for every other span
+   */
+  public long spanStartUs(String start, String end, long otherwiseUs) {
+    long lastUs = lastUs(start);
+    long endUs = endUs(end, lastUs);
+    boolean startsToday = lastUs / DAY_US == nowUs / DAY_US;
+    return endUs > nowUs && (startsToday || endUs - lastUs < DAY_US) ? lastUs : otherwiseUs;
+  }
+
+  private TimeInterval interval(long startUs, String end) {
     long endUs = endUs(end, startUs);
     if (endUs <= startUs) {
       throw new BadInput(

@@ -125,7 +125,7 @@ public final class NoticeCommand extends ImportCommand {
       },
       description = {
         "Declares a notice.",
-        "Give one volume by options, or several as JSON in a file (see docs/cli.md)."
+        "Give one volume or a route by options, or several volumes as JSON in a file (see docs/cli.md)."
       })
   int declare(@Mixin NodeOptions node, @Mixin VolumeOptions volume) {
     NoticeRequest.Declare notice = volume.notice(node, null, null, null);
@@ -148,6 +148,9 @@ public final class NoticeCommand extends ImportCommand {
   }
 
   private static void printChecked(Output output, NoticePreview drafted) {
+    if (drafted.route() != null) {
+      output.line(drafted.route().toString());
+    }
     if (drafted.crossings().isEmpty()) {
       output.line("It crosses no agreed line and uses no corridor.");
     }

@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The volumes of a notice as typed. */
+/** The options that describe a flight: one volume, a file of volumes, or a route. */
 final class VolumeOptions {
   private static final JsonMapper JSON = JsonMapper.shared();
 
@@ -31,6 +31,21 @@ final class VolumeOptions {
 
   @Option(names = "--radius", paramLabel = "DISTANCE", description = "Of a circle: \"5 NM\".")
   private @Nullable String radius;
+
+  @Option(
+      names = "--route",
+      paramLabel = "POINTS",
+      description = "A route: \"Zurich to Geneva\". May be repeated, one point each time.")
+  private List<String> route = List.of();
+
+  @Option(names = "--level", paramLabel = "HEIGHT", description = "The single level of a route.")
+  private @Nullable String level;
+
+  @Option(
+      names = "--speed",
+      paramLabel = "SPEED",
+      description = "The ground speed on a route, instead of --end: \"250 kt\".")
+  private @Nullable String speed;
 
   @Option(names = "--floor", paramLabel = "HEIGHT", description = "\"FL300\", \"1500 m W84\".")
   private @Nullable String floor;
@@ -67,8 +82,29 @@ final class VolumeOptions {
     if (category == null) {
       throw node.usage("Which category of the terms? Give --category NAME.");
     }
+    if (!route.isEmpty()) {
+      return new NoticeRequest.Declare(
+          entity, category, label, null, answers, release, version, enteredLater, route(node));
+    }
+    if (level != null || speed != null) {
+      throw node.usage("--level and --speed apply to a route only. Give --route, or remove them.");
+    }
     return new NoticeRequest.Declare(
         entity, category, label, volumes(node), answers, release, version, enteredLater);
+  }
+
+  private NoticeRequest.Route route(NodeOptions node) {
+    if (!at.isEmpty() || radius != null || volumes != null) {
+      throw node.usage("--route cannot be combined with --at, --radius or --volumes.");
+    }
+    if (start == null
+        || (end == null && speed == null)
+        || (level == null && (floor == null || ceiling == null))) {
+      throw node.usage(
+          "A route needs --start, either --speed or --end, and either --level or --floor and"
+              + " --ceiling.");
+    }
+    return new NoticeRequest.Route(route, level, floor, ceiling, start, end, speed);
   }
 
   private List<NoticeRequest.Volume> volumes(NodeOptions node) {

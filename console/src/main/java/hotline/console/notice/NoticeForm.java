@@ -14,6 +14,7 @@ import hotline.node.api.NoticeRequest;
 import hotline.node.api.Pages;
 import hotline.node.api.RefusedException;
 import hotline.node.api.Right;
+import hotline.node.api.RouteReader;
 import hotline.node.api.Views;
 import hotline.text.BadInput;
 import hotline.text.Sentence;
@@ -31,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 public final class NoticeForm {
   /** An amendment carries the old value of each, as {@code was-NAME}. */
   public static final List<String> FIELDS =
-      List.of("label", "where", "levels", "when", "category", "release");
+      List.of("label", "where", "levels", "when", "speed", "category", "release");
 
   private final LineApi api;
   private final Pages.Request form;
@@ -117,29 +118,50 @@ public final class NoticeForm {
     return TypedText.lines(String.join("\n", fields.getOrDefault(name, List.of())));
   }
 
-  /** The request as typed. */
+  /** Returns the request as typed. */
   public NoticeRequest.Declare read() {
     Range levels = Range.levels(form.field("levels"));
     Range times = Range.times(form.field("when"));
     NoticeRequest.Volume typed =
         new NoticeRequest.Volume(
             where(), null, levels.from(), levels.to(), times.from(), times.to(), null);
+    boolean isRoute = isRoute();
     return new NoticeRequest.Declare(
         TypedText.orNull(form.field("entity")),
         form.field("category"),
         TypedText.orNull(form.field("label")),
-        unchangedVolumes().orElse(List.of(typed)),
+        isRoute ? null : unchangedVolumes().orElse(List.of(typed)),
         TypedText.orNull(form.field("answers")),
         lines(form.form(), "release"),
         Move.version(form),
-        isEnteredLater());
+        isEnteredLater(),
+        isRoute ? route() : null);
+  }
+
+  /** A speed makes the flight a route, so that it is never ignored beside an area. */
+  private boolean isRoute() {
+    return !form.field("speed").isBlank() || api.fields().routes().isRoute(where());
+  }
+
+  private NoticeRequest.Route route() {
+    Range levels = Range.levels(form.field("levels"));
+    Range times = Range.times(form.field("when"));
+    boolean single = levels.to().isEmpty();
+    return new NoticeRequest.Route(
+        List.of(String.join("\n", where())),
+        single ? levels.from() : null,
+        single ? null : levels.from(),
+        single ? null : levels.to(),
+        times.from(),
+        TypedText.orNull(times.to()),
+        TypedText.orNull(form.field("speed")));
   }
 
   /** An amendment whose airspace is left empty keeps the volumes. */
   private Optional<List<NoticeRequest.Volume>> unchangedVolumes() {
     return Optional.ofNullable(TypedText.orNull(form.field("entity")))
         .filter(
-            _ -> Stream.of("where", "levels", "when").map(form::field).allMatch(String::isBlank))
+            _ -> Stream.of("where", "levels", "when", "speed").map(form::field).allMatch(String::isBlank))
         .flatMap(api::notice)
         .map(notice -> notice.volumes().stream().map(FieldReader::typed).toList());
   }
@@ -157,6 +179,10 @@ public final class NoticeForm {
     if (unchangedVolumes().isPresent()) {
       return;
     }
+    if (isRoute()) {
+      checkRoute(notes, now);
+      return;
+    }
     FieldReader reader = api.fields();
     notes.readBack("where", () -> reader.area(where()).words());
     notes.readBack(
@@ -169,32 +195,69 @@ public final class NoticeForm {
     notes.readBack(
         "when",
         () -> {
-          String when = form.field("when");
-          Range typed =
-              Range.times(when)
-                  .complete(
-                      Sentence.of(
-                          Range.isLopsided(when)
-                              ? "notice.form.lopsided"
-                              : "notice.form.two-times"));
-          List<Instant> times = reader.interval(typed.from(), typed.to());
-          String end = Format.weekdayTime(times.getLast(), now);
-          if (!times.getLast().isAfter(now) && !isEnteredLater()) {
-            throw new BadInput("notice.form.over", end);
-          }
-          Duration length = Duration.between(times.getFirst(), times.getLast());
-          return Sentence.of(
-              "notice.form.times", FieldNotes.time(times.getFirst(), now), end, length);
+          Range typed = times().complete(Sentence.of("notice.form.two-times"));
+          List<Instant> times = reader.interval(typed.from(), typed.to(), isEnteredLater());
+          return describe(times.getFirst(), times.getLast(), now);
         });
+  }
+
+  private void checkRoute(FieldNotes notes, Instant now) {
+    RouteReader reader = api.fields().routes();
+    NoticeRequest.Route route = route();
+    String speed = route.speed();
+    if (speed != null && !reader.isRoute(where())) {
+      notes.wrong("speed", Sentence.of("notice.form.speed-without-route"));
+      return;
+    }
+    notes.readBack("where", () -> reader.line(route).words());
+    if (speed != null) {
+      notes.readBack("speed", () -> reader.speed(speed));
+    }
+    // The times depend on the points and the speed, whose errors are not repeated here.
+    if (!notes.anyWrong()) {
+      notes.readBack(
+          "when",
+          () -> {
+            var _ = times();
+            RouteReader.Schedule schedule = reader.schedule(route, isEnteredLater());
+            Sentence times = describe(schedule.departure(), schedule.arrival(), now);
+            return speed == null ? times.then(Sentence.of("field.speed", schedule.knots())) : times;
+          });
+    }
+    notes.readBack("levels", () -> reader.levels(route));
+  }
+
+  private Range times() {
+    if (Range.isLopsided(form.field("when"))) {
+      throw new BadInput("notice.form.lopsided");
+    }
+    return Range.times(form.field("when"));
+  }
+
+  private Sentence describe(Instant start, Instant end, Instant now) {
+    String ends = Format.weekdayTime(end, now);
+    if (!end.isAfter(now) && !isEnteredLater()) {
+      throw new BadInput("notice.form.over", ends);
+    }
+    return Sentence.of(
+        "notice.form.times", FieldNotes.time(start, now), ends, Duration.between(start, end));
+  }
+
+  /** Returns the shape to draw on the map: the outline of an area, or the line of a route. */
+  private List<Long> shape() {
+    if (isRoute()) {
+      return api.fields().routes().line(route()).latLng();
+    }
+    FieldReader.Area area = api.fields().area(where());
+    return Outlines.of(area.latLng(), area.radiusMm());
   }
 
   /** The preview of the flight, once {@code notes} has no error. */
   public Html verdict(PageContext page, FieldNotes notes) {
-    Map<String, Object> parameters = new HashMap<>(Map.of("page", page));
+    Map<String, Object> parameters = new HashMap<>(Map.of("page", page, "isRoute", isRoute()));
     new FieldNotes()
-        .read("where", () -> api.fields().area(where()))
-        .ifPresent(area ->
-            parameters.put("outline", Outlines.of(area.latLng(), area.radiusMm()).toString()));
+        .read("where", this::shape)
+        .ifPresent(shape -> parameters.put("outline", shape.toString()));
     if (!notes.anyWrong() && page.visitor().may(Right.SPEAK) && api.urgentOnly().isEmpty()) {
       try {
         parameters.put("checked", api.draft(read()));

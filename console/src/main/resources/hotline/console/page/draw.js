@@ -13,12 +13,13 @@
   map.addLayer(new ol.layer.Vector({ source: drafted, style: () => new ol.style.Style({ stroke: stroke(ink().text, 3) }) }));
 
   function show() {
-    const outline = document.getElementById("check").dataset.outline ?? "";
+    const { outline = "", route } = document.getElementById("check").dataset;
     if (outline === chart.dataset.drafted) return;
     chart.dataset.drafted = outline;
     drafted.clear();
     if (!outline) return;
-    drafted.addFeature(new ol.Feature(new ol.geom.Polygon(ring(JSON.parse(outline)))));
+    const closed = ring(JSON.parse(outline));
+    drafted.addFeature(new ol.Feature(route ? new ol.geom.LineString(closed[0].slice(0, -1)) : new ol.geom.Polygon(closed)));
     map.getView().fit(drafted.getExtent(), { padding: [60, 60, 60, 60], maxZoom: 9, size: map.getSize() });
   }
   hotline.on("hotline:checked", show);

@@ -47,6 +47,11 @@ public final class FieldReader {
   /** Corners, or a centre with a radius, as in {@link Views.Volume}. */
   public record Area(Sentence words, List<Long> latLng, @Nullable Long radiusMm) {}
 
+  /** Returns the reader for the fields of a route. */
+  public RouteReader routes() {
+    return new RouteReader(input);
+  }
+
   public Area area(List<String> lines) {
     return switch (input.footprint(lines, null)) {
       case Circle(Position centre, long mm) ->
@@ -64,7 +69,7 @@ public final class FieldReader {
     };
   }
 
-  private static List<Long> flat(List<Position> positions) {
+  static List<Long> flat(List<Position> positions) {
     return positions.stream()
         .flatMap(each -> Stream.of(each.latNanodegrees(), each.lngNanodegrees()))
         .toList();
@@ -109,18 +114,21 @@ public final class FieldReader {
   }
 
   public Sentence band(String floor, String ceiling) {
-    HeightBand band = input.band(floor, ceiling);
+    return describe(
+        input.band(floor, ceiling), Math.max(input.widenedFeet(floor), input.widenedFeet(ceiling)));
+  }
+
+  static Sentence describe(HeightBand band, long widened) {
     String low = level(band.datum(), band.floor());
     String high = level(band.datum(), band.ceiling());
     Sentence words =
         band.datum() == Datum.STANDARD_PRESSURE
             ? Sentence.of("field.levels", low, high, band.floor(), band.ceiling())
             : Sentence.of("field.heights", low, high);
-    long widened = Math.max(input.widenedFeet(floor), input.widenedFeet(ceiling));
     return widened == 0 ? words : words.then(Sentence.of("field.widened", widened));
   }
 
-  private static String level(Datum datum, long height) {
+  static String level(Datum datum, long height) {
     return datum == Datum.STANDARD_PRESSURE && height >= 0 && height < 100_000 && height % 100 == 0
         ? TypedHeight.flightLevel(height / 100)
         : TypedHeight.write(datum, height);
@@ -142,9 +150,14 @@ public final class FieldReader {
     return instant(input.endUs(text, micros(start)));
   }
 
-  /** The start and the end of a flight. */
-  public List<Instant> interval(String start, String end) {
-    TimeInterval times = input.interval(start, end);
+  /** Returns the start of a span that may be past, in progress or still to come. */
+  public Instant spanStart(String start, String end) {
+    return instant(input.spanStartUs(start, end, input.nearestUs(start)));
+  }
+
+  /** Returns the start and the end of a flight. */
+  public List<Instant> interval(String start, String end, boolean enteredLater) {
+    TimeInterval times = enteredLater ? input.pastInterval(start, end) : input.interval(start, end);
     return List.of(instant(times.startUs()), instant(times.endUs()));
   }
 
@@ -205,7 +218,7 @@ public final class FieldReader {
         volume.path());
   }
 
-  private static Instant instant(long us) {
+  static Instant instant(long us) {
     return Instant.EPOCH.plus(us, ChronoUnit.MICROS);
   }
 

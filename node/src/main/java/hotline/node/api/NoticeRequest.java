@@ -10,22 +10,43 @@ public sealed interface NoticeRequest extends Request {
    *
    * @param entity null declares a new one; otherwise the notice to amend
    * @param label private to this party (call sign); never leaves the node
+   * @param volumes the airspace of the flight; null or empty if {@code route} is given
    * @param answers the CONFLICT message that an amendment answers; null if none
    * @param release third parties of the terms to whom others may hand it on; null or none: nobody
    * @param version the version that is amended; refused if there is a newer one. Null: the newest
    * @param enteredLater true for a flight that is over and is entered for the record
+   * @param route the flight as a route; null if {@code volumes} are given
    */
   @Operation(path = "/notices", does = "Declare or amend a notice", right = Right.SPEAK)
   record Declare(
       @Nullable String entity,
       String category,
       @Nullable String label,
-      List<Volume> volumes,
+      @Nullable List<Volume> volumes,
       @Nullable String answers,
       @Nullable List<String> release,
       @Nullable Integer version,
-      @Nullable Boolean enteredLater)
+      @Nullable Boolean enteredLater,
+      @Nullable Route route)
       implements NoticeRequest {
+    /** Returns the request for a new flight along a route. */
+    public static Declare of(String category, @Nullable String label, Route route) {
+      return new Declare(null, category, label, null, null, null, null, null, route);
+    }
+
+    /** Creates the request for a flight that is given as volumes. */
+    public Declare(
+        @Nullable String entity,
+        String category,
+        @Nullable String label,
+        List<Volume> volumes,
+        @Nullable String answers,
+        @Nullable List<String> release,
+        @Nullable Integer version,
+        @Nullable Boolean enteredLater) {
+      this(entity, category, label, volumes, answers, release, version, enteredLater, null);
+    }
+
     /** A flight that is not over, whatever its version. */
     public Declare(
         @Nullable String entity,
@@ -63,6 +84,25 @@ public sealed interface NoticeRequest extends Request {
       String start,
       String end,
       @Nullable List<String> path) {}
+
+  /**
+   * A route as typed. The aircraft flies straight from point to point at a constant ground speed.
+   *
+   * @param points in the order of flight; each is a position, or several joined by {@code to}
+   * @param level the single level; null if {@code floor} and {@code ceiling} give a band
+   * @param start the departure time
+   * @param end the arrival time; may be null if {@code speed} is given
+   * @param speed the ground speed with its unit ({@code 250 kt}); may be null if {@code end} is
+   *     given
+   */
+  record Route(
+      List<String> points,
+      @Nullable String level,
+      @Nullable String floor,
+      @Nullable String ceiling,
+      String start,
+      @Nullable String end,
+      @Nullable String speed) {}
 
   /**
    * A shift of an existing notice: exactly one of the two, within the terms' limits.

@@ -141,7 +141,10 @@ public final class BreachService implements LineQueries.Breaches {
           new BreachBody.Claim(
               claim.party().strip(),
               against(claim),
-              InputParser.times(input.nearestUs(claim.from()), claim.to(), input),
+              InputParser.times(
+                  input.spanStartUs(claim.from(), claim.to(), input.nearestUs(claim.from())),
+                  claim.to(),
+                  input),
               InputParser.text(claim.position()).map(input::position),
               InputParser.band(claim.floor(), claim.ceiling(), input::band),
               InputParser.text(claim.zone()),

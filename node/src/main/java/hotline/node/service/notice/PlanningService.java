@@ -154,20 +154,22 @@ public final class PlanningService implements NodeQueries.Planning {
 
   private Reply declare(NoticeRef ref, NoticeRequest.Declare request, Terms terms) {
     try {
-      List<ExactVolume> volumes = VolumeParser.read(request.volumes(), context.input());
-      Optional<Reply> over = over(volumes, request);
+      VolumeParser.Flight flight = VolumeParser.read(request, context.input(), terms);
+      Optional<Reply> over = over(flight.volumes(), request);
       if (over.isPresent()) {
         return over.get();
       }
-      return declare(
-          ref,
-          request.category(),
-          request.label(),
-          JSON.writeValueAsString(request),
-          volumes,
-          request.answers(),
-          release(request.release()),
-          terms);
+      Reply reply =
+          declare(
+              ref,
+              request.category(),
+              request.label(),
+              JSON.writeValueAsString(request),
+              flight.volumes(),
+              request.answers(),
+              release(request.release()),
+              terms);
+      return request.route() == null ? reply : noting(reply, flight.readBack());
     } catch (BadInput typed) {
       return Reply.refused(VolumeParser.code(typed), typed.sentence());
     } catch (IllegalArgumentException wrong) {
@@ -189,7 +191,8 @@ public final class PlanningService implements NodeQueries.Planning {
     NoticeRef ref =
         amended.map(PlanningService::next).orElseGet(() -> new NoticeRef(freshEntity(), 1));
     try {
-      List<ExactVolume> volumes = VolumeParser.read(request.volumes(), context.input());
+      VolumeParser.Flight flight = VolumeParser.read(request, context.input(), terms.get());
+      List<ExactVolume> volumes = flight.volumes();
       Optional<Reply> count = count(volumes, terms.get()).or(() -> over(volumes, request));
       if (count.isPresent()) {
         throw new RefusedException(count.get());
@@ -210,7 +213,7 @@ public final class PlanningService implements NodeQueries.Planning {
               drafts.nowUs(),
               Long.MAX_VALUE,
               amended.orElse(null));
-      return drafts.check(notice, volumes, terms.get());
+      return drafts.check(notice, volumes, terms.get()).withRoute(flight.readBack());
     } catch (BadInput typed) {
       throw new RefusedException(VolumeParser.code(typed), typed.sentence());
     } catch (IllegalArgumentException wrong) {

@@ -8,22 +8,49 @@ import hotline.airspace.Volume;
 import hotline.airspace.typed.InputReader;
 import hotline.airspace.typed.TypedPathPoint;
 import hotline.line.commitment.ExactVolume;
+import hotline.line.terms.Terms;
 import hotline.node.api.NoticeRequest;
 import hotline.text.BadInput;
+import hotline.text.Sentence;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Volumes as typed, read into exact ones. */
+/** Reads the typed volumes or the route of a request into exact volumes. */
 final class VolumeParser {
   private VolumeParser() {}
 
-  /** Reads them, or throws {@link IllegalArgumentException} with the reason. */
-  static List<ExactVolume> read(List<NoticeRequest.Volume> typed, InputReader input) {
+  /**
+   * The airspace of a flight.
+   *
+   * @param readBack describes the corridor that a route became; empty for typed volumes
+   */
+  record Flight(List<ExactVolume> volumes, Sentence readBack) {}
+
+  /** Reads the flight, or throws {@link IllegalArgumentException} with the reason. */
+  static Flight read(NoticeRequest.Declare request, InputReader input, Terms terms) {
+    List<NoticeRequest.Volume> typed = Objects.requireNonNullElse(request.volumes(), List.of());
+    boolean enteredLater = Boolean.TRUE.equals(request.enteredLater());
+    NoticeRequest.Route route = request.route();
+    if (route == null) {
+      return new Flight(read(typed, enteredLater, input), Sentence.EMPTY);
+    }
+    if (!typed.isEmpty()) {
+      throw new BadInput("input.impossible.route-and-volumes");
+    }
+    return RouteVolumes.read(route, enteredLater, input, terms);
+  }
+
+  private static List<ExactVolume> read(
+      List<NoticeRequest.Volume> typed, boolean enteredLater, InputReader input) {
     List<ExactVolume> volumes = new ArrayList<>();
     try {
-      typed.forEach(each -> volumes.add(read(each, input)));
+      for (NoticeRequest.Volume each : typed) {
+        volumes.add(read(each, enteredLater ? input::pastInterval : input::interval, input));
+      }
     } catch (BadInput wrong) {
       if (typed.size() == 1) {
         throw wrong;
@@ -32,20 +59,41 @@ final class VolumeParser {
       placed.initCause(wrong);
       throw placed;
     }
+    // In a flight that is under way, the clock times of a volume that is already flown would mean
+    // tomorrow. Such a volume belongs directly before its successor.
+    for (int i = typed.size() - 2; i >= 0; i--) {
+      TimeInterval next = volumes.get(i + 1).volume().times();
+      if (next.startUs() <= input.nowUs()
+          && endsWithin(typed.get(i), next, input)
+          && volumes.get(i).volume().times().startUs() > input.nowUs()) {
+        volumes.set(i, read(typed.get(i), input::pastInterval, input));
+      }
+    }
     return volumes;
   }
 
-  /** The code of a refusal: a text was not understood, or its volume cannot be. */
-  static String code(BadInput wrong) {
-    BadInput cause = wrong.getCause() instanceof BadInput inner ? inner : wrong;
-    return cause.sentence().key().matches("input[.](?!impossible).*")
-        ? "not-understood"
-        : "impossible-volume";
+  private static boolean endsWithin(
+      NoticeRequest.Volume typed, TimeInterval next, InputReader input) {
+    long endUs = input.endUs(typed.end(), input.lastUs(typed.start()));
+    return next.startUs() <= endUs && endUs <= next.endUs();
   }
 
-  private static ExactVolume read(NoticeRequest.Volume typed, InputReader input) {
+  /** Returns the code of a refusal: a text was not understood, or its volume is impossible. */
+  static String code(BadInput wrong) {
+    BadInput cause = wrong.getCause() instanceof BadInput inner ? inner : wrong;
+    String key = cause.sentence().key();
+    if (key.equals("notice.route.too-long")) {
+      return "too-many-volumes";
+    }
+    return key.matches("input[.](?!impossible).*") ? "not-understood" : "impossible-volume";
+  }
+
+  private static ExactVolume read(
+      NoticeRequest.Volume typed,
+      BiFunction<String, String, TimeInterval> span,
+      InputReader input) {
     HeightBand heights = input.band(typed.floor(), typed.ceiling());
-    TimeInterval times = input.interval(typed.start(), typed.end());
+    TimeInterval times = span.apply(typed.start(), typed.end());
     return new ExactVolume(
         new Volume(input.footprint(typed.outline(), typed.radius()), heights, times),
         path(typed.path(), heights, times.startUs(), input));

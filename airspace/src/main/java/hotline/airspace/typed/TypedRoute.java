@@ -1,0 +1,225 @@
+package hotline.airspace.typed;
+
+import static hotline.airspace.typed.TypedDuration.HOUR_US;
+import static hotline.airspace.typed.TypedDuration.MINUTE_US;
+import static hotline.airspace.typed.TypedDuration.SECOND_US;
+
+import hotline.airspace.Datum;
+import hotline.airspace.FlightPath;
+import hotline.airspace.HeightBand;
+import hotline.airspace.PathPoint;
+import hotline.airspace.Position;
+import hotline.airspace.TimeInterval;
+import hotline.text.BadInput;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A typed route, such as {@code Zurich to Geneva}: two or more points that an aircraft joins by
+ * geodesics at a constant ground speed. The methods that read text throw {@link BadInput} with a
+ * message for the officer. Instances are immutable.
+ */
+public final class TypedRoute {
+  private static final int POINTS_MAX = 100;
+
+  /** Consecutive points that are closer than this are taken for the same place, typed twice. */
+  private static final long LEG_MIN_MM = 100_000;
+
+  private static final long LENGTH_MAX_MM = 40_000_000_000L;
+  private static final int QUOTED_MAX = 40;
+
+  /** A hyphen does not separate points, because it also occurs inside coordinates and names. */
+  private static final Pattern SEPARATOR =
+      Pattern.compile("(?iu)(?<=^| )(?:to|dct|до|إلى)(?= |$)|→|->");
+
+  private static final Pattern VIA = Pattern.compile("(?iu) (?:via|через|عبر) ");
+
+  private final List<Position> points;
+
+  private TypedRoute(List<Position> points) {
+    this.points = List.copyOf(points);
+  }
+
+  /** Returns whether the lines of a field for places are meant as a route and not as an area. */
+  public static boolean looksLike(List<String> lines, InputReader input) {
+    // The title of a named point may itself contain the word "to".
+    return lines.stream()
+        .filter(line -> SEPARATOR.matcher(singleSpaced(line)).find())
+        .anyMatch(line -> !isPosition(line, input) && !isCircle(line, input));
+  }
+
+  private static boolean isCircle(String text, InputReader input) {
+    return Typed.of(() -> input.circle(text)).asOptional().filter(Optional::isPresent).isPresent();
+  }
+
+  private static boolean isPosition(String text, InputReader input) {
+    return Typed.of(() -> input.position(text)).asOptional().isPresent();
+  }
+
+  /**
+   * Reads the points of a route.
+   *
+   * @param texts in the order of flight; each is one position, or several joined by {@code to}
+   */
+  public static TypedRoute read(List<String> texts, InputReader input) {
+    List<String> names = new ArrayList<>();
+    for (String text : texts) {
+      names.addAll(isPosition(text, input) ? List.of(text) : split(text));
+      if (names.size() > POINTS_MAX) {
+        break;
+      }
+    }
+    if (names.size() < 2 || names.size() > POINTS_MAX || names.contains("")) {
+      throw new BadInput("input.impossible.route-points", POINTS_MAX);
+    }
+    List<Position> points = new ArrayList<>();
+    for (String name : names) {
+      Position point = point(name, points.size() + 1, input);
+      if (!points.isEmpty()) {
+        checkLeg(points.getLast().distanceMm(point), points.size());
+      }
+      points.add(point);
+    }
+    TypedRoute route = new TypedRoute(points);
+    if (route.lengthMm() > LENGTH_MAX_MM) {
+      throw new BadInput("input.impossible.route-length");
+    }
+    return route;
+  }
+
+  /** Splits {@code from A to B to C}, and {@code A to C via B}, into A, B and C. */
+  private static List<String> split(String text) {
+    String[] parts = VIA.split(singleSpaced(text).replaceFirst("(?iu)^(?:from|от|من) ", ""), 2);
+    List<String> names = new ArrayList<>(List.of(SEPARATOR.split(parts[0], POINTS_MAX + 1)));
+    if (parts.length == 2) {
+      // In "A via B to C" the words are in the order of flight already.
+      List<String> via = List.of(SEPARATOR.split(parts[1], POINTS_MAX + 1));
+      if (names.size() > 2 || (names.size() == 2) != (via.size() == 1)) {
+        throw new BadInput("input.impossible.route-points", POINTS_MAX);
+      }
+      names.addAll(1, via);
+    }
+    return names.stream().map(String::strip).toList();
+  }
+
+  private static String singleSpaced(String text) {
+    return text.replaceAll("[\\s\\h]+", " ").strip();
+  }
+
+  private static Position point(String name, int number, InputReader input) {
+    try {
+      return input.position(name);
+    } catch (BadInput unreadable) {
+      String quoted = name.length() > QUOTED_MAX ? "…" : name;
+      throw new BadInput("input.route-point", number, quoted, unreadable.sentence());
+    }
+  }
+
+  private static void checkLeg(long lengthMm, int number) {
+    if (lengthMm < LEG_MIN_MM) {
+      throw new BadInput("input.impossible.route-same-point", number, number + 1);
+    }
+    if (lengthMm > FlightPath.LEG_MAX_MM) {
+      throw new BadInput("input.impossible.route-length");
+    }
+  }
+
+  /**
+   * Reads the single level of a route. A height above sea level is not an exact level, so it is
+   * returned as a band that includes the margin between datums.
+   *
+   * @return the band; empty for an exact level, which {@link InputReader#height} returns
+   */
+  public static Optional<HeightBand> uncertainLevel(String level, InputReader input) {
+    VerticalLimit limit = VerticalLimit.read(level);
+    if (limit.datum().isPresent()) {
+      return Optional.empty();
+    }
+    if (limit.reference() != VerticalLimit.Reference.SEA) {
+      throw new BadInput("input.impossible.route-level");
+    }
+    Datum datum = Datum.STANDARD_PRESSURE;
+    long feet = input.height(level).value();
+    long margin = input.widenedFeet(level);
+    return Optional.of(
+        new HeightBand(
+            datum, Math.max(datum.least(), feet - margin), Math.min(datum.most(), feet + margin)));
+  }
+
+  /** Returns the points in the order of flight. */
+  public List<Position> points() {
+    return points;
+  }
+
+  /** Returns the sum of the legs. */
+  public long lengthMm() {
+    long sum = 0;
+    for (int i = 1; i < points.size(); i++) {
+      sum += points.get(i - 1).distanceMm(points.get(i));
+    }
+    return sum;
+  }
+
+  /**
+   * Reads the departure and the arrival. If both an arrival and a speed are given, they must agree
+   * to within a minute or 2 % of the flight time, whichever is more, and the arrival is used.
+   *
+   * @param span reads a start and an end, as {@link InputReader#interval} does
+   */
+  public TimeInterval times(
+      String departure,
+      @Nullable String arrival,
+      @Nullable String speed,
+      BiFunction<String, String, TimeInterval> span) {
+    if (arrival == null) {
+      if (speed == null) {
+        throw new BadInput("input.impossible.route-timing");
+      }
+      return span.apply(departure, "for " + flightTimeUs(speed) / SECOND_US + " s");
+    }
+    TimeInterval times = span.apply(departure, arrival);
+    long knots = Math.round(knots(times));
+    if (speed != null) {
+      long expectedUs = flightTimeUs(speed);
+      long differenceUs = Math.abs(times.endUs() - times.startUs() - expectedUs);
+      if (differenceUs > Math.max(MINUTE_US, expectedUs / 50)) {
+        throw new BadInput("input.impossible.route-contradiction", knots, speed.strip());
+      }
+    }
+    if (!TypedSpeed.isPlausible(knots)) {
+      throw new BadInput("input.impossible.route-pace", TypedDistance.apart(lengthMm()), knots);
+    }
+    return times;
+  }
+
+  /** Returns the time that the route takes at this speed, in whole seconds and at least one. */
+  private long flightTimeUs(String speed) {
+    return Math.max(1, Math.round(3_600 * lengthNm() / TypedSpeed.knots(speed))) * SECOND_US;
+  }
+
+  /** Returns the ground speed of an aircraft that flies the route in this interval. */
+  public double knots(TimeInterval times) {
+    return lengthNm() * HOUR_US / (times.endUs() - times.startUs());
+  }
+
+  private double lengthNm() {
+    return (double) lengthMm() / TypedDistance.NAUTICAL_MILE_MM;
+  }
+
+  /** Returns the path of a level flight along the route, for a result of {@link #times}. */
+  public FlightPath path(TimeInterval times, TypedHeight.Height level) {
+    double usPerMm = (double) (times.endUs() - times.startUs()) / lengthMm();
+    List<PathPoint> path = new ArrayList<>();
+    long flownMm = 0;
+    for (Position point : points) {
+      flownMm += path.isEmpty() ? 0 : path.getLast().position().distanceMm(point);
+      path.add(
+          new PathPoint(times.startUs() + Math.round(flownMm * usPerMm), point, level.value()));
+    }
+    return new FlightPath(path, level.datum());
+  }
+}

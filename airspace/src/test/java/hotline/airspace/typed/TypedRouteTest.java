@@ -1,0 +1,157 @@
+package hotline.airspace.typed;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
+
+import hotline.airspace.Datum;
+import hotline.airspace.HeightBand;
+import hotline.airspace.PathPoint;
+import hotline.airspace.Position;
+import hotline.airspace.TimeInterval;
+import hotline.text.BadInput;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class TypedRouteTest {
+  private static final Position ZURICH = Position.ofDegrees(47.46, 8.55);
+  private static final Position BERN = Position.ofDegrees(46.91, 7.5);
+  private static final Position GENEVA = Position.ofDegrees(46.24, 6.11);
+  private static final InputReader INPUT =
+      new InputReader(
+          us("16:33:00"),
+          List.of(
+              Map.entry("Zürich", ZURICH),
+              Map.entry("Bern", BERN),
+              Map.entry("Gate to West", BERN),
+              Map.entry("Geneva", GENEVA),
+              Map.entry("Lake", ZURICH),
+              Map.entry("Lake", GENEVA)),
+          2_000);
+
+  /** A degree of the equator is 111,319.49 m, so this route has 180.32 NM. */
+  private static final TypedRoute EQUATOR = route("0N 0E to 0N 1E to 0N 3E");
+
+  private static long us(String clock) {
+    return Instant.parse("2026-12-22T" + clock + "Z").toEpochMilli() * 1_000;
+  }
+
+  private static TypedRoute route(String text) {
+    return TypedRoute.read(List.of(text), INPUT);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Zurich to Bern to Geneva",
+        "from zurich TO\n46.91 N 7.5 E to  Geneva",
+        "Zurich→Bern -> Geneva",
+        "Zurich DCT Bern DCT 46.24N - 6.11E",
+        "Zurich to Geneva via Bern",
+        "Zurich via Bern to Geneva",
+        "от Zurich до Bern до Geneva"
+      })
+  void readsThePointsInTheOrderOfFlight(String text) {
+    assertThat(TypedRoute.looksLike(text.lines().toList(), INPUT)).isTrue();
+    assertThat(route(text).points()).containsExactly(ZURICH, BERN, GENEVA);
+  }
+
+  @Test
+  void areasAndNamesThatContainASeparatorAreNotRoutes() {
+    for (String text :
+        List.of("10 NM around Zurich", "Zurich\nGate to West\nGeneva", "5 NM around Gate to West")) {
+      assertThat(TypedRoute.looksLike(text.lines().toList(), INPUT)).as(text).isFalse();
+    }
+    assertThat(TypedRoute.read(List.of("Zurich", "Gate to West", "Zurich"), INPUT).points())
+        .containsExactly(ZURICH, BERN, ZURICH);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          Zurich | 2 to 100 points
+          Zurich to | 2 to 100 points
+          Zurich to to Geneva | 2 to 100 points
+          Zurich to Bern to Geneva via Bern | 2 to 100 points
+          Bern to Zurich to 47.46 N 8.55 E | Points 2 and 3 of the route are the same place
+          Zurich to Genva | Point 2 of the route (“Genva”): The terms have no point
+          Lake to Bern | can mean
+          Zurich to 47 S 170 W | too long
+          """)
+  void refusesImpossiblePoints(String text, String message) {
+    assertThatThrownBy(() -> route(text)).isInstanceOf(BadInput.class).hasMessageContaining(message);
+  }
+
+  @Test
+  void refusesTooManyPoints() {
+    String shuttle = String.join(" to ", Collections.nCopies(500, "Zurich to Bern"));
+    assertThatThrownBy(() -> route(shuttle)).hasMessageContaining("2 to 100 points");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "17:00, , 360 kt, 17:00:00, 17:30:03",
+    "17:00, 17:30, , 17:00:00, 17:30:00",
+    "17:00, 17:31, 360 kt, 17:00:00, 17:31:00",
+    "16:25, , 360 kt, 16:25:00, 16:55:03"
+  })
+  void derivesTheTimesFromSpeedOrArrival(
+      String departure, @Nullable String arrival, @Nullable String speed, String from, String to) {
+    assertThat(EQUATOR.times(departure, arrival, speed, INPUT::interval))
+        .isEqualTo(new TimeInterval(us(from), us(to)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    ", , a speed or an arrival time",
+    "16:50, , not after the start",
+    "17:01, , 10819 kt",
+    "for 3 days, , 3 kt",
+    "18:00, 360 kt, requires 180 kt",
+    ", 25000 kt, not plausible",
+    ", 0 kt, not plausible",
+    ", -250 kt, not plausible",
+    ", 250, with its unit",
+    ", M0.78, with its unit"
+  })
+  void refusesImpossibleTimes(@Nullable String arrival, @Nullable String speed, String message) {
+    assertThatThrownBy(() -> EQUATOR.times("17:00", arrival, speed, INPUT::interval))
+        .isInstanceOf(BadInput.class)
+        .hasMessageContaining(message);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"250kts, 250", "N0250, 250", "463 km/h, 250", "K0463, 250", "463 км/ч, 250", "18.52 m/s, 36"})
+  void convertsSpeedsToKnots(String text, double knots) {
+    assertThat(TypedSpeed.knots(text)).isCloseTo(knots, within(1e-9));
+  }
+
+  @Test
+  void passesEachPointInProportionToTheDistanceFlown() {
+    List<PathPoint> points =
+        EQUATOR.path(INPUT.interval("17:00", "17:30"), INPUT.height("FL200")).points();
+    assertThat(points).extracting(PathPoint::height).containsOnly(20_000L);
+    assertThat(points.get(1).timeUs()).isCloseTo(us("17:10:00"), within(10L));
+    assertThat(points.get(2).timeUs()).isEqualTo(us("17:30:00"));
+  }
+
+  @Test
+  void levelAboveSeaBecomesABandWithTheMargin() {
+    assertThat(TypedRoute.uncertainLevel("FL200", INPUT)).isEmpty();
+    assertThat(TypedRoute.uncertainLevel("5000 ft AMSL", INPUT))
+        .contains(new HeightBand(Datum.STANDARD_PRESSURE, 2_600, 7_400));
+    for (String level : List.of("GND", "UNL", "500 ft AGL")) {
+      assertThatThrownBy(() -> TypedRoute.uncertainLevel(level, INPUT))
+          .hasMessageContaining("one level");
+    }
+  }
+}

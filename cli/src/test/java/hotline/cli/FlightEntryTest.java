@@ -1,0 +1,191 @@
+package hotline.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hotline.airspace.Outline;
+import hotline.airspace.Position;
+import hotline.console.Console;
+import hotline.node.api.LineApi;
+import hotline.node.api.NoticeRequest;
+import hotline.node.api.Pages;
+import hotline.node.api.Reply;
+import hotline.node.api.Views;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Enters routes and time spans on the page, on the command line and through the API of two real
+ * nodes. Each test flies in a place or at levels of its own.
+ */
+class FlightEntryTest {
+  private static final String ROUTE = "Zurich to 46.24 N 6.11 E";
+
+  @TempDir static Path folder;
+  private static TwoParties line;
+  private static LineApi north;
+  private static LineApi south;
+
+  @BeforeAll
+  static void start() throws IOException {
+    line = new TwoParties(folder);
+    north = line.start(line.north).api();
+    south = line.start(line.south).api();
+    line.agree();
+  }
+
+  @AfterAll
+  static void stop() throws IOException {
+    line.close();
+  }
+
+  /** Posts a form, and returns the page on which it comes back; empty if it was accepted. */
+  private static String post(LineApi node, String path, String fields) {
+    Map<String, List<String>> form =
+        Stream.of(fields.split("&"))
+            .map(each -> each.split("=", 2))
+            .collect(Collectors.toMap(pair -> pair[0], pair -> List.of(pair[1])));
+    var request = new Pages.Request("POST", path, Map.of(), form, "t", Map.of());
+    String page = new String(new Console(node).page(request).body(), UTF_8);
+    return page.replaceAll("</?(bdi|time)[^>]*>", "");
+  }
+
+  private static String submit(LineApi node, String fields) {
+    return post(node, "/act/notices", "page=/notices/new&category=patrol&" + fields);
+  }
+
+  private static Views.Notice labelled(LineApi node, String label) {
+    return node.notices(true).stream()
+        .filter(each -> label.equals(each.label()))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static Outline outline(Views.Volume volume) {
+    List<Long> flat = volume.outlineLatLngNanodegrees();
+    return new Outline(
+        IntStream.range(0, flat.size() / 2)
+            .mapToObj(i -> new Position(flat.get(2 * i), flat.get(2 * i + 1)))
+            .toList());
+  }
+
+  @Test
+  void bandOfLevelsBecomesBlocksThatFollowTheAircraft() {
+    // Two degrees of the equator in 20 minutes: 0.1 degrees each minute.
+    Instant departure = Instant.now().plusSeconds(3_600).truncatedTo(ChronoUnit.MINUTES);
+    String fields = "label=BAND&where=0N 0E to 0N 2E&levels=FL100-200&when=" + departure;
+    assertThat(submit(north, fields + " for 20 min")).isEmpty();
+
+    List<Views.Volume> volumes = labelled(north, "BAND").volumes();
+    assertThat(volumes)
+        .allSatisfy(volume -> {
+          assertThat(volume.path()).isNull();
+          assertThat(volume.band().text()).isEqualTo("FL100–FL200");
+        });
+    for (int second = 0; second <= 1_200; second += 20) {
+      Instant at = departure.plusSeconds(second);
+      List<Outline> active =
+          volumes.stream()
+              .filter(volume -> !at.isBefore(volume.start()) && at.isBefore(volume.end()))
+              .map(FlightEntryTest::outline)
+              .toList();
+      double lng = second / 600.0;
+      // 0.04 degrees of latitude are 2.4 NM, and 0.05 degrees are 3.0 NM.
+      assertThat(active).anyMatch(each -> each.contains(Position.ofDegrees(0.04, lng)));
+      assertThat(active).noneMatch(each -> each.contains(Position.ofDegrees(0.05, lng)));
+      assertThat(active).noneMatch(each -> each.contains(Position.ofDegrees(0, lng + 0.4)));
+    }
+  }
+
+  @Test
+  void commandDeclaresARouteAtOneLevelAsAPathAndReadsItBack() {
+    var run =
+        Cli.done(
+            "notice declare --category transit --label LEVEL --level FL400 --start +90 --data",
+            line.north,
+            new Cli.Words("--route", Cli.text(ROUTE), "--speed", Cli.text("250 kt")));
+    assertThat(run.toString()).contains("Route Zurich to ", "(124.1 NM)", "250 kt", "at FL400");
+    assertThat(labelled(north, "LEVEL").volumes())
+        .hasSize(15)
+        .allSatisfy(volume -> assertThat(volume.path()).allMatch(point -> point.endsWith("FL400")));
+  }
+
+  @Test
+  void formReadsARouteBackAndPlacesEachErrorAtItsField() {
+    String typing = "checked=/act/notices&category=patrol&levels=FL300-320&";
+    assertThat(post(north, "/act/check", typing + "where=" + ROUTE + "&when=+30 for 30 min"))
+        .contains("Route Zurich to ", "Ground speed 248 kt.", "up to 2.5 NM from the centre line");
+    Map.of(
+            "where=Zurich to Zurich&when=+30&speed=250 kt",
+            "where",
+            "where=" + ROUTE + "&when=+30&speed=9000 kt",
+            "speed",
+            "where=5 NM around Zurich&when=+30 for 1 h&speed=250 kt",
+            "speed",
+            "where=" + ROUTE + "&when=+30",
+            "when",
+            "where=" + ROUTE + "&when=+30 for 1 h&speed=250 kt",
+            "when")
+        .forEach((fields, wrong) ->
+            assertThat(submit(north, "levels=FL300&" + fields))
+                .as(fields)
+                .containsOnlyOnce("\" class=\"bad\"")
+                .contains("data-note=\"" + wrong + "\" class=\"bad\""));
+  }
+
+  @Test
+  void routeThatNeedsTooManyVolumesIsRefusedWithTheLimit() {
+    var slow = new NoticeRequest.Route(List.of(ROUTE), "FL050", null, null, "+30", null, "10 kt");
+    Reply reply = north.say(NoticeRequest.Declare.of("patrol", null, slow));
+    assertThat(reply.code()).isEqualTo("too-many-volumes");
+    assertThat(reply.sentence()).contains("8 h 32 min", "declare the route in parts");
+  }
+
+  private static String clock(Instant at) {
+    return LocalTime.ofInstant(at, ZoneOffset.UTC).toString();
+  }
+
+  @Test
+  void spanThatContainsThePresentIsInProgress() {
+    Instant now = Instant.now().truncatedTo(ChronoUnit.MINUTES);
+    List<NoticeRequest.Volume> legs =
+        Stream.of(-70, -40, -10, 20)
+            .map(minutes -> now.plus(Duration.ofMinutes(minutes)))
+            .map(from ->
+                new NoticeRequest.Volume(
+                    List.of("5 NM around 10N 10E"),
+                    null,
+                    "FL100",
+                    "FL110",
+                    clock(from),
+                    clock(from.plusSeconds(1_800)),
+                    null))
+            .toList();
+    assertThat(north.say(new NoticeRequest.Declare(null, "patrol", "LEGS", legs, null)).done())
+        .isTrue();
+    assertThat(labelled(north, "LEGS").volumes())
+        .extracting(volume -> Duration.between(now, volume.start()).toMinutes())
+        .containsExactly(-70L, -40L, -10L, 20L);
+
+    Instant morning = now.minus(Duration.ofHours(14));
+    Cli.done(
+        "breach claim north Outside. --clause 7 --data",
+        line.south,
+        new Cli.Words("--start", clock(morning), "--end", clock(now.plusSeconds(600))));
+    assertThat(south.breaches().getFirst().from()).isEqualTo(morning);
+  }
+}

@@ -1,0 +1,103 @@
+package hotline.node.service.notice;
+
+import hotline.airspace.Datum;
+import hotline.airspace.HeightBand;
+import hotline.airspace.TimeInterval;
+import hotline.airspace.Volume;
+import hotline.airspace.typed.InputReader;
+import hotline.airspace.typed.TypedHeight;
+import hotline.airspace.typed.TypedRoute;
+import hotline.line.commitment.ExactVolume;
+import hotline.line.planning.TrackNotices;
+import hotline.line.terms.Planning;
+import hotline.line.terms.Terms;
+import hotline.node.api.Distances;
+import hotline.node.api.NoticeRequest;
+import hotline.node.api.RouteReader;
+import hotline.node.base.Micros;
+import hotline.node.service.common.PlaceText;
+import hotline.text.BadInput;
+import hotline.text.Sentence;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+
+/**
+ * Converts a typed route into a corridor of volumes, each of which covers a few minutes of flight.
+ *
+ * <p>A route at one exact level is a path, and gets the same volumes as a recorded track. A route
+ * with a band of levels becomes blocks without a path, because a path would place the aircraft at
+ * one height, and the minima would then protect that height only.
+ */
+final class RouteVolumes {
+  /** One outline can be drawn around a piece of this length. */
+  private static final double PIECE_MAX_NM = 60;
+
+  private RouteVolumes() {}
+
+  /** Returns the volumes and their read-back, or throws {@link BadInput}. */
+  static VolumeParser.Flight read(
+      NoticeRequest.Route typed, boolean enteredLater, InputReader input, Terms terms) {
+    RouteReader reader = new RouteReader(input);
+    TypedRoute route = TypedRoute.read(typed.points(), input);
+    HeightBand band = reader.band(typed).orElse(null);
+    TimeInterval times = reader.times(route, typed, enteredLater);
+    Sentence flight =
+        Sentence.of(
+            "notice.route.flight",
+            reader.describe(route),
+            Micros.instant(times.startUs()).truncatedTo(ChronoUnit.SECONDS),
+            Micros.instant(times.endUs()).truncatedTo(ChronoUnit.SECONDS),
+            Math.round(route.knots(times)));
+    if (band == null) {
+      return new VolumeParser.Flight(
+          volumes(route, times, reader.level(typed), terms),
+          flight.then(Sentence.of("notice.route.path", reader.levels(typed))));
+    }
+    List<ExactVolume> blocks =
+        volumes(route, times, new TypedHeight.Height(Datum.STANDARD_PRESSURE, 0), terms).stream()
+            .map(ExactVolume::volume)
+            .map(piece -> new ExactVolume(new Volume(piece.footprint(), band, piece.times()), null))
+            .toList();
+    Sentence corridor =
+        Sentence.of(
+            "notice.route.corridor",
+            PlaceText.band(band).text(),
+            Distances.apart(terms.separation().bufferHorizontalMm()),
+            Duration.of(terms.separation().bufferTimeUs(), ChronoUnit.MICROS));
+    return new VolumeParser.Flight(blocks, flight.then(corridor));
+  }
+
+  private static List<ExactVolume> volumes(
+      TypedRoute route, TimeInterval times, TypedHeight.Height level, Terms terms) {
+    Planning agreed = terms.planning();
+    long hourUs = Duration.ofHours(1).toNanos() / 1_000;
+    Planning planning =
+        new Planning(
+            Math.min(agreed.segmentUs(), Math.round(hourUs * PIECE_MAX_NM / route.knots(times))),
+            agreed.verticalStepFt(),
+            agreed.verticalLimitFt(),
+            agreed.timeStepUs(),
+            agreed.timeLimitUs());
+    return switch (TrackNotices.volumes(
+        route.path(times, level), terms.separation(), planning, terms.limits())) {
+      case TrackNotices.Result.Volumes(List<ExactVolume> volumes) -> volumes;
+      case TrackNotices.Result.Refused(String code, String sentence) ->
+          throw switch (code) {
+            case "too-many-volumes", "notice-too-long" -> tooLong(times, planning, terms);
+            default -> new BadInput(Sentence.verbatim(sentence));
+          };
+    };
+  }
+
+  private static BadInput tooLong(TimeInterval times, Planning planning, Terms terms) {
+    long mostUs =
+        Math.min(
+            planning.segmentUs() * terms.limits().volumesPerNotice(),
+            terms.limits().noticeDurationUs() - 2 * terms.separation().bufferTimeUs());
+    return new BadInput(
+        "notice.route.too-long",
+        Duration.of(times.endUs() - times.startUs(), ChronoUnit.MICROS),
+        Duration.of(Math.max(0, mostUs), ChronoUnit.MICROS));
+  }
+}
