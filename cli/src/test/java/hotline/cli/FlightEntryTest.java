@@ -121,7 +121,7 @@ class FlightEntryTest {
     assertThat(run.toString()).contains("Route Zurich to ", "(124.1 NM)", "250 kt", "at FL400");
     assertThat(labelled(north, "LEVEL").volumes())
         .hasSize(15)
-        .allSatisfy(volume -> assertThat(volume.path()).allMatch(point -> point.endsWith("FL400")));
+        .allSatisfy(volume -> assertThat(volume.path()).allMatch(point -> point.endsWith("40000 ft STD")));
   }
 
   @Test
