@@ -9,15 +9,17 @@ import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Two notices whose buffered volumes overlap: strictly in height and time, and in space.
+ * Two notices whose aircraft may come closer than the minima; see {@link
+ * hotline.airspace.ProtectedVolume}.
  *
- * @param times from the first common instant of overlapping volumes to the last
- * @param heights from the lowest to the highest common level of overlapping volumes; where the
- *     datums differ, the heights of the own ones
+ * @param times from the first common instant of conflicting volumes to the last
+ * @param heights from the lowest to the highest level at which volumes conflict; where the datums
+ *     differ, the heights of the own ones
  * @param datumsDiffer whether heights of two datums were compared, with the terms' margin: to be
  *     said wherever the conflict is shown
  * @param place where both are or may be: between the two at their closest if that lies in both,
- *     else a place common to the volumes that overlap first, to some metres
+ *     else a place common to the volumes that conflict first, or a point of one that is near the
+ *     other
  * @param closest of the unbuffered paths at common times; null if one has none or they fly there at
  *     different times
  */

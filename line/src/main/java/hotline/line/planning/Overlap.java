@@ -1,6 +1,7 @@
 package hotline.line.planning;
 
 import hotline.airspace.ClosestApproach;
+import hotline.airspace.Datum;
 import hotline.airspace.FlightPath;
 import hotline.airspace.HeightBand;
 import hotline.airspace.Minima;
@@ -40,16 +41,27 @@ final class Overlap {
       return times.endUs();
     }
 
-    /** Returns the common heights, or the own ones if there are none or the datums differ. */
-    HeightBand heights() {
+    /**
+     * Returns the common heights. If there are none, returns those within half the vertical minimum
+     * of both volumes; if the datums differ, the own heights.
+     */
+    HeightBand heights(long verticalFeet) {
       HeightBand mine = own.heights();
-      HeightBand theirs = other.heights();
-      return datumsDiffer() || !mine.overlaps(theirs, 0)
-          ? mine
-          : new HeightBand(
-              mine.datum(),
-              Math.max(mine.floor(), theirs.floor()),
-              Math.min(mine.ceiling(), theirs.ceiling()));
+      if (datumsDiffer()) {
+        return mine;
+      }
+      Datum datum = mine.datum();
+      long floor = Math.max(mine.floor(), other.heights().floor());
+      long ceiling = Math.min(mine.ceiling(), other.heights().ceiling());
+      if (floor < ceiling) {
+        return new HeightBand(datum, floor, ceiling);
+      }
+      long half =
+          datum.isInFeet()
+              ? Math.ceilDiv(verticalFeet, 2)
+              : Math.ceilDiv(verticalFeet * Datum.TENTHS_OF_MM_PER_FOOT, 20);
+      return new HeightBand(
+          datum, Math.max(datum.least(), floor - half), Math.min(datum.most(), ceiling + half));
     }
 
     boolean datumsDiffer() {
@@ -70,9 +82,9 @@ final class Overlap {
   Conflict conflict() {
     pairs.sort(Comparator.comparingLong(Pair::startUs).thenComparingLong(Pair::endUs));
     Pair first = pairs.getFirst();
-    HeightBand heights = first.heights();
+    HeightBand heights = first.heights(minima.verticalFeet());
     for (Pair pair : pairs) {
-      heights = hull(heights, pair.heights());
+      heights = hull(heights, pair.heights(minima.verticalFeet()));
     }
     ClosestApproach closest = closest().orElse(null);
     return new Conflict(

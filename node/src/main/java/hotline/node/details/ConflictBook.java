@@ -22,9 +22,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pairs of an own notice and another party's that meet coarsely, and the state of each:
- * possible until the other's details are here, then exact or clear. Where very many meet, the
- * nearest are here; see {@link NearestPairs}. Thread-safe.
+ * The pairs of an own notice and another party's that enters its {@link Surroundings}, and the
+ * state of each: possible until the other's details are here, then exact or clear. Where very many
+ * meet, the nearest are here; see {@link NearestPairs}. Thread-safe.
  */
 public final class ConflictBook {
   /** Cleared conflicts that are kept for people to look at. */
@@ -44,13 +44,16 @@ public final class ConflictBook {
 
   /** The state of a pair. */
   public sealed interface Knowledge {
+    /** The state of a pair for which no request has been answered yet. */
+    Possible NOT_ASKED = new Possible("not asked yet");
+
     /** The other's volumes are not known here: it may be a conflict, and counts as one. */
     record Possible(String why) implements Knowledge {}
 
-    /** The volumes overlap. */
+    /** The two come closer than the minima. */
     record Exact(Conflict conflict) implements Knowledge {}
 
-    /** They do not: told by the other party and proved against its commitment. */
+    /** All volumes within the minima were disclosed and verified, and none conflicts. */
     record Clear() implements Knowledge {}
   }
 
@@ -193,7 +196,7 @@ public final class ConflictBook {
             other.ref(),
             other.index(),
             other.party(),
-            new Knowledge.Possible("not asked yet"),
+            Knowledge.NOT_ASKED,
             before == null ? null : before.was(),
             false));
     return List.of(pair);
@@ -224,6 +227,13 @@ public final class ConflictBook {
   public synchronized void ended(EntityId entity) {
     endOthers(entity, Set.of());
     nearest.forget(entity);
+  }
+
+  /** Ends a pair, unless it has changed since it was read; returns the pair as it was. */
+  synchronized Optional<Meeting> drop(Meeting meeting) {
+    Optional<Meeting> unchanged = meeting(meeting.pair()).filter(meeting::equals);
+    unchanged.map(Meeting::pair).ifPresent(this::end);
+    return unchanged;
   }
 
   private void end(Pair pair) {

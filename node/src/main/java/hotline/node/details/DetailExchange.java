@@ -1,5 +1,6 @@
 package hotline.node.details;
 
+import hotline.airspace.Extent;
 import hotline.line.LineState;
 import hotline.line.base.NoticeRef;
 import hotline.line.commitment.DisclosureSecret;
@@ -13,6 +14,7 @@ import hotline.line.disclosure.Extents;
 import hotline.line.disclosure.Nonce;
 import hotline.line.disclosure.RecordedNotice;
 import hotline.line.disclosure.Telemetry;
+import hotline.line.disclosure.Unanswered;
 import hotline.line.notice.Notice;
 import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
@@ -150,6 +152,9 @@ public final class DetailExchange implements Closeable {
   public SortedMap<NoticeRef, DetailAnswer.Told> ask(
       String party, DetailRequest request, Map<NoticeRef, RecordedNotice> record)
       throws IOException {
+    List<Extent> asked = extents(request.onBehalfOf());
+    long marginFt =
+        parts.record().read(LineState::terms).orElseThrow().separation().datumMarginFt();
     Document question = sign(party, DocumentType.DETAIL_REQUEST, request.content());
     PeerReply answer = parts.transport().post(party, PeerEndpoints.Call.DETAILS, question.bytes());
     if (answer.status() != 200) {
@@ -170,16 +175,25 @@ public final class DetailExchange implements Closeable {
       case Decoded.Fault<SortedMap<NoticeRef, DetailAnswer.Told>>(String sentence) ->
           throw new BadAnswer(party + " gave no good details: " + sentence);
       case Decoded.Value<SortedMap<NoticeRef, DetailAnswer.Told>>(var told) -> {
-        keep(request, told);
-        told.forEach((notice, each) -> {
-          if (each instanceof DetailAnswer.Told.False) {
-            lies.found(party, notice, answer.body());
+        for (var each : told.entrySet()) {
+          if (each.getValue() instanceof DetailAnswer.Told.Volumes(var volumes)) {
+            store.keepOpened(each.getKey(), volumes, asked, marginFt, parts.clock().instant());
+          } else if (each.getValue() instanceof DetailAnswer.Told.False) {
+            lies.found(party, each.getKey(), answer.body());
           }
-        });
+        }
         log(Exchange.RECEIVED, party, request, read, question, answer.body());
         yield told;
       }
     };
+  }
+
+  /** Returns the parts of {@code wanted} that no stored answer about the notice covers. */
+  public List<Extent> unanswered(Extents wanted, RecordedNotice other, Terms terms)
+      throws IOException {
+    long marginFt = terms.separation().datumMarginFt();
+    return Unanswered.of(
+        wanted, other.extents(), store.answered(other.notice(), marginFt), marginFt);
   }
 
   private DetailAnswer open(String party, byte[] body) throws IOException {
@@ -205,15 +219,12 @@ public final class DetailExchange implements Closeable {
             .isPresent();
   }
 
-  private void keep(DetailRequest request, SortedMap<NoticeRef, DetailAnswer.Told> told)
-      throws IOException {
-    NoticeRef onBehalf =
-        request.onBehalfOf() instanceof DetailRequest.OnBehalfOf.Own(NoticeRef own) ? own : null;
-    for (var each : told.entrySet()) {
-      if (each.getValue() instanceof DetailAnswer.Told.Volumes(var volumes)) {
-        store.keepOpened(onBehalf, each.getKey(), volumes, parts.clock().instant());
-      }
-    }
+  private List<Extent> extents(DetailRequest.OnBehalfOf onBehalfOf) {
+    return switch (onBehalfOf) {
+      case DetailRequest.OnBehalfOf.Own(NoticeRef own) ->
+          recorded(own).map(notice -> notice.extents().list()).orElse(List.of());
+      case DetailRequest.OnBehalfOf.Enquiry(Extents extents) -> extents.list();
+    };
   }
 
   private Document sign(String to, DocumentType type, CborMap payload) {

@@ -1,14 +1,13 @@
 package hotline.node.details;
 
+import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.line.commitment.ExactVolume;
-import hotline.line.disclosure.DetailAnswer;
-import hotline.line.disclosure.DetailRequest;
-import hotline.line.disclosure.RecordedNotice;
 import hotline.line.planning.Conflict;
 import hotline.line.planning.KnownVolumes;
 import hotline.line.planning.NoticeVolumes;
 import hotline.line.terms.SeparationTerms;
+import hotline.line.terms.Terms;
 import hotline.node.base.Backoff;
 import hotline.node.base.Loop;
 import hotline.node.base.Threads;
@@ -16,7 +15,6 @@ import hotline.node.base.Warnings;
 import hotline.node.details.ConflictBook.Knowledge;
 import hotline.node.details.ConflictBook.Meeting;
 import hotline.node.details.ConflictBook.Pair;
-import hotline.text.Sentence;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
@@ -28,19 +26,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Resolves coarse overlaps: asks the other party's node until it answers, and compares volumes.
- * Until it knows, a meeting is a possible conflict. One thread.
+ * Decides the pairs of notices that may conflict, asking the other party's node until it answers.
+ * Until then, a pair is a possible conflict. All requests are made by one thread.
  */
 public final class DetailLoop implements Closeable {
-  private static final Logger LOG = LoggerFactory.getLogger(DetailLoop.class);
   private static final Duration IDLE = Duration.ofMinutes(1);
 
   /** The proof of a false answer is signed soon after it. */
@@ -51,9 +44,9 @@ public final class DetailLoop implements Closeable {
 
   private final DetailExchange details;
   private final ConflictBook book;
-  private final Supplier<Optional<SeparationTerms>> separation;
+  private final Supplier<Optional<Terms>> terms;
   private final Warnings warnings;
-  private final Consumer<Meeting> known;
+  private final PairComparison comparison;
   private final Loop loop;
   private final Map<String, Waits> waits = new LinkedHashMap<>();
 
@@ -68,15 +61,16 @@ public final class DetailLoop implements Closeable {
   public DetailLoop(
       DetailExchange details,
       ConflictBook book,
-      Supplier<Optional<SeparationTerms>> separation,
+      Surroundings surroundings,
+      Supplier<Optional<Terms>> terms,
       Warnings warnings,
       Threads threads,
       Consumer<Meeting> known) {
     this.details = details;
     this.book = book;
-    this.separation = separation;
+    this.terms = terms;
     this.warnings = warnings;
-    this.known = known;
+    this.comparison = new PairComparison(details, book, surroundings, terms, known);
     this.loop = threads.loop("details", GATHER, this::round);
   }
 
@@ -108,46 +102,42 @@ public final class DetailLoop implements Closeable {
 
   private Duration round() {
     Duration pause = IDLE;
-    for (Map.Entry<String, Map<NoticeRef, List<NoticeRef>>> peer : byPeer(take()).entrySet()) {
-      Duration wait = askAll(peer.getKey(), peer.getValue());
+    for (Map.Entry<String, Map<EntityId, List<Pair>>> peer : byPeer(take()).entrySet()) {
+      Duration wait = askAll(peer.getKey(), peer.getValue().values());
       pause = wait.compareTo(pause) < 0 ? wait : pause;
     }
     return details.accuse() && pause.compareTo(ACCUSE_AGAIN) > 0 ? ACCUSE_AGAIN : pause;
   }
 
-  /** The other party's notices to ask for: by party, then by own notice. */
-  private Map<String, Map<NoticeRef, List<NoticeRef>>> byPeer(List<Pair> pairs) {
-    Map<String, Map<NoticeRef, List<NoticeRef>>> all = new LinkedHashMap<>();
+  /** Groups the pairs by the other party, and then by own notice. */
+  private Map<String, Map<EntityId, List<Pair>>> byPeer(List<Pair> pairs) {
+    Map<String, Map<EntityId, List<Pair>>> all = new LinkedHashMap<>();
     for (Pair pair : pairs) {
       book.meeting(pair)
           .filter(meeting -> !meeting.gone())
           .ifPresent(meeting ->
               all.computeIfAbsent(meeting.otherParty(), _ -> new LinkedHashMap<>())
-                  .computeIfAbsent(meeting.own(), _ -> new ArrayList<>())
-                  .add(meeting.other()));
+                  .computeIfAbsent(pair.own(), _ -> new ArrayList<>())
+                  .add(pair));
     }
     return all;
   }
 
-  /** How long to wait before the rest is asked for. */
-  private Duration askAll(String party, Map<NoticeRef, List<NoticeRef>> byOwn) {
-    Waits waits = this.waits.computeIfAbsent(party, _ -> new Waits());
-    List<Pair> again = new ArrayList<>();
-    boolean unreached = false;
-    for (Map.Entry<NoticeRef, List<NoticeRef>> own : byOwn.entrySet()) {
-      List<NoticeRef> others = own.getValue().stream().sorted().distinct().toList();
-      for (int from = 0; from < others.size(); from += DetailRequest.WANTED_MAX) {
-        List<NoticeRef> batch =
-            others.subList(from, Math.min(others.size(), from + DetailRequest.WANTED_MAX));
-        // After one failure the rest waits with it: one time-out a round is enough.
-        unreached |= unreached || loop.isClosed() || !ask(party, own.getKey(), batch, again);
-        if (unreached) {
-          batch.forEach(other -> again.add(new Pair(own.getKey().entity(), other.entity())));
-        }
-      }
+  /** Returns how long to wait before asking about the pairs that remain undecided. */
+  private Duration askAll(String party, Collection<List<Pair>> byOwn) {
+    // Pairs exist only while terms are in force.
+    DetailRound round =
+        new DetailRound(
+            details, comparison, warnings, loop::isClosed, party, terms.get().orElseThrow());
+    boolean answered;
+    try {
+      answered = round.run(byOwn);
+    } finally {
+      putBack(round.pending());
     }
-    putBack(again);
-    return waits.after(unreached, !again.isEmpty());
+    return waits
+        .computeIfAbsent(party, _ -> new Waits())
+        .after(!answered, !round.pending().isEmpty());
   }
 
   /** How long each party is left alone after it did not answer, or refused. */
@@ -170,92 +160,7 @@ public final class DetailLoop implements Closeable {
     }
   }
 
-  /** False if the party gave no answer. */
-  private boolean ask(String party, NoticeRef own, List<NoticeRef> others, List<Pair> again) {
-    SortedMap<NoticeRef, RecordedNotice> record = new TreeMap<>();
-    if (details.recorded(own).filter(RecordedNotice::live).isPresent()) {
-      for (NoticeRef other : others) {
-        details
-            .recorded(other)
-            .filter(RecordedNotice::live)
-            .ifPresent(recorded -> record.put(other, recorded));
-      }
-    }
-    if (record.isEmpty()) {
-      // Overtaken, ended or past: there is nothing left to find out.
-      return true;
-    }
-    try {
-      var told =
-          details.ask(
-              party,
-              new DetailRequest(
-                  new DetailRequest.OnBehalfOf.Own(own), List.copyOf(record.keySet())),
-              record);
-      for (var each : told.entrySet()) {
-        if (!settle(party, own, each.getKey(), each.getValue())) {
-          again.add(new Pair(own.entity(), each.getKey().entity()));
-        }
-      }
-      return true;
-    } catch (DetailExchange.BadAnswer bad) {
-      LOG.atWarn().addKeyValue("peer", party).log("an answer was refused: {}", bad.getMessage());
-      return unknown(own, others, String.valueOf(bad.getMessage()));
-    } catch (IOException failed) {
-      LOG.atDebug().addKeyValue("peer", party).setCause(failed).log("no details");
-      return unknown(own, others, String.valueOf(failed.getMessage()));
-    }
-  }
-
-  private boolean unknown(NoticeRef own, List<NoticeRef> others, String why) {
-    others.forEach(other -> book.know(own, other, new Knowledge.Possible(why)));
-    return false;
-  }
-
-  /**
-   * Whether nothing more need be asked about the two. Only volumes make a pair known: the record
-   * says that the two meet, so that a party that says otherwise, or nothing, clears nothing.
-   */
-  private boolean settle(String party, NoticeRef own, NoticeRef other, DetailAnswer.Told told)
-      throws IOException {
-    return switch (told) {
-      case DetailAnswer.Told.Volumes _ -> {
-        compare(own, other);
-        yield true;
-      }
-      case DetailAnswer.Told.Nothing(String code) -> {
-        book.know(own, other, new Knowledge.Possible(code)).ifPresent(known);
-        yield false;
-      }
-      case DetailAnswer.Told.False(String code, String sentence) -> {
-        warnings.raise(
-            "false-details", Sentence.of("warning.false-details", party, code, sentence));
-        book.know(own, other, new Knowledge.Possible(sentence)).ifPresent(known);
-        yield true;
-      }
-    };
-  }
-
-  /** Compares the known volumes of two notices; told before, perhaps before a restart. */
-  void compare(NoticeRef own, NoticeRef other) throws IOException {
-    Optional<List<ExactVolume>> mine = details.store().own(own);
-    Optional<SeparationTerms> rules = separation.get();
-    if (mine.isEmpty() || rules.isEmpty()) {
-      book.know(own, other, new Knowledge.Possible("the own volumes are not here"))
-          .ifPresent(known);
-      return;
-    }
-    List<ExactVolume> theirs = List.copyOf(details.store().opened(other).values());
-    Knowledge knowledge =
-        conflict(own, mine.get(), other, theirs, rules.get())
-            .<Knowledge>map(Knowledge.Exact::new)
-            .orElseGet(Knowledge.Clear::new);
-    book.know(own, other, knowledge).ifPresent(known);
-  }
-
-  /**
-   * The conflict of an own notice with the volumes that are known of another's, if they overlap.
-   */
+  /** Returns the conflict between an own notice and the known volumes of another, if any. */
   public static Optional<Conflict> conflict(
       NoticeRef own,
       List<ExactVolume> mine,
@@ -270,22 +175,27 @@ public final class DetailLoop implements Closeable {
             .findFirst();
   }
 
-  /** Reuses answers from before a restart. */
-  public List<Pair> recall(List<Pair> pairs) {
+  /**
+   * Decides the pairs from the stored answers, under the terms now in force, and asks about the
+   * rest. This is needed after a start and after a change of the terms.
+   */
+  public void review(Collection<Pair> pairs) {
     List<Pair> rest = new ArrayList<>();
     for (Pair pair : pairs) {
-      Meeting meeting = book.meeting(pair).orElse(null);
       try {
-        if (meeting != null && details.store().isTold(meeting.own(), meeting.other())) {
-          compare(meeting.own(), meeting.other());
-        } else {
-          rest.add(pair);
-        }
-      } catch (IOException failed) {
+        comparison
+            .decide(pair)
+            .ifPresent(question -> {
+              comparison.undecided(question, Knowledge.NOT_ASKED.why());
+              rest.add(pair);
+            });
+      } catch (IOException unreadable) {
+        book.meeting(pair)
+            .ifPresent(meeting -> book.know(meeting.own(), meeting.other(), Knowledge.NOT_ASKED));
         rest.add(pair);
       }
     }
-    return rest;
+    want(rest);
   }
 
   @Override

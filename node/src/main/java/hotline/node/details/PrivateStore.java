@@ -1,5 +1,6 @@
 package hotline.node.details;
 
+import hotline.airspace.Extent;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.line.commitment.ExactVolume;
@@ -45,6 +46,7 @@ public final class PrivateStore implements Closeable {
               + " direction TEXT NOT NULL, peer TEXT NOT NULL, on_behalf TEXT NOT NULL,"
               + " opened INTEGER NOT NULL, withheld INTEGER NOT NULL, digest TEXT NOT NULL,"
               + " request BLOB NOT NULL, answer BLOB NOT NULL) STRICT",
+          AnsweredExtents.TABLE,
           FlownByBook.TABLE,
           ConflictJournal.TABLE,
           ConflictJournal.INDEX);
@@ -64,10 +66,12 @@ public final class PrivateStore implements Closeable {
   private final Map<EntityId, String> labels = new HashMap<>();
 
   private final FlownByBook flownBy;
+  private final AnsweredExtents answered;
 
   private PrivateStore(NodeDatabase database) throws IOException {
     this.database = database;
     flownBy = new FlownByBook(database);
+    answered = new AnsweredExtents(database);
     record Label(EntityId entity, String text) {}
     for (Label each :
         database.read(
@@ -168,13 +172,14 @@ public final class PrivateStore implements Closeable {
   /**
    * Keeps the volumes that another party opened.
    *
-   * @param onBehalf the own notice that was asked for; null for an enquiry
+   * @param asked the extents of the request, inside which these are all of the notice's volumes
    * @param at when; a volume that was opened before keeps its first time
    */
-  public synchronized void keepOpened(
-      @Nullable NoticeRef onBehalf,
+  synchronized void keepOpened(
       NoticeRef other,
       SortedMap<Integer, ExactVolume> volumes,
+      List<Extent> asked,
+      long datumMarginFt,
       Instant at)
       throws IOException {
     database.together(() -> {
@@ -188,18 +193,15 @@ public final class PrivateStore implements Closeable {
                 VolumeCodec.encode(each.getValue()),
                 Micros.of(at));
       }
-      if (onBehalf != null) {
-        int _ =
-            database.write(
-                "INSERT OR REPLACE INTO told VALUES (?, ?, ?, ?)",
-                onBehalf.entity().bytes(),
-                onBehalf.version(),
-                other.entity().bytes(),
-                other.version());
-      }
+      answered.add(other, asked, datumMarginFt);
     });
     opened.remove(other);
     openings++;
+  }
+
+  /** Returns the extents inside which {@link #opened} has all volumes of another's notice. */
+  synchronized List<Extent> answered(NoticeRef other, long datumMarginFt) throws IOException {
+    return answered.of(other, datumMarginFt);
   }
 
   /** Another number whenever something was opened. */
@@ -242,8 +244,11 @@ public final class PrivateStore implements Closeable {
     return new ConflictJournal(database, clock, threads);
   }
 
-  /** Whether another's notice was opened on behalf of an own one, as far as the two meet. */
-  public boolean isTold(NoticeRef onBehalf, NoticeRef other) throws IOException {
+  /**
+   * Returns whether release 0.2.0 or earlier obtained an answer for this pair. Such an answer
+   * covers only the own notice's extents, so it never proves that the minima are kept.
+   */
+  boolean wasAnsweredBeforeUpgrade(NoticeRef onBehalf, NoticeRef other) throws IOException {
     return !database
         .read(
             "SELECT 1 FROM told WHERE own = ? AND own_version = ? AND other = ?"

@@ -7,6 +7,7 @@ import hotline.line.body.Body;
 import hotline.line.body.ChannelState;
 import hotline.line.body.Kind;
 import hotline.line.body.MessageBody;
+import hotline.line.commitment.ExactVolume;
 import hotline.line.message.LineMessage;
 import hotline.line.planning.Conflict;
 import hotline.line.terms.Terms;
@@ -15,9 +16,14 @@ import hotline.node.base.Micros;
 import hotline.node.details.ConflictBook;
 import hotline.node.details.ConflictBook.Knowledge;
 import hotline.node.details.ConflictBook.Meeting;
+import hotline.node.details.PrivateStore;
 import hotline.node.service.common.ServiceContext;
 import hotline.record.cbor.Decoded;
 import hotline.record.statement.Statement;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +34,10 @@ import java.util.Set;
  * for each pair of versions. Earlier calls are found again in the record and in the outbox, so that
  * a restart asks nothing twice. While the channel is suspended nothing is asked, and all of it
  * afterwards.
+ *
+ * <p>Nodes of release 0.2.0 and earlier see a conflict only where volumes overlap. If the volumes
+ * are merely closer than the minima and the earlier party stays silent, the later party therefore
+ * sends the CONFLICT itself.
  */
 final class ConflictCalls {
   /** How often a message about one pair is signed again after the record refused it. */
@@ -35,15 +45,29 @@ final class ConflictCalls {
 
   private static final int KEPT_MAX = 10_000;
 
+  /** How long the earlier party has to show, by its own CONFLICT, that it sees the conflict. */
+  private static final Duration GRACE = Duration.ofSeconds(5);
+
   private final ServiceContext context;
   private final ConflictBook book;
+  private final PrivateStore store;
+
+  /**
+   * For each conflict that the earlier party has not reported, when it was first seen, in
+   * nanoseconds. Used only by the thread that calls {@link #callAll}, as is the next field.
+   */
+  private Map<Conflict, Long> unreportedSince = Map.of();
+
+  /** Whether the volumes of a conflict overlap, so that every release sees it. */
+  private final Map<Conflict, Boolean> overlapping = BoundedMap.lastUsed(KEPT_MAX);
 
   /** How often the record refused a message about two versions; guarded by itself. */
   private final Map<Set<NoticeRef>, Integer> refused = BoundedMap.lastAdded(KEPT_MAX);
 
-  ConflictCalls(ServiceContext context, ConflictBook book) {
+  ConflictCalls(ServiceContext context, ConflictBook book, PrivateStore store) {
     this.context = context;
     this.book = book;
+    this.store = store;
   }
 
   /** A message is in the record. */
@@ -89,20 +113,51 @@ final class ConflictCalls {
         : Optional.empty();
   }
 
-  /** Asks wherever this party has to and has not yet. */
-  void callAll() {
+  /** Sends every CONFLICT that is due, and returns whether another one will be due shortly. */
+  boolean callAll() {
     Optional<Terms> terms = context.terms();
     if (terms.isEmpty() || !context.read(state -> passes(state, terms.get()))) {
-      return;
+      return false;
     }
+    long now = context.threads().nanoTime();
+    Map<Conflict, Long> unreported = new HashMap<>();
     for (Meeting meeting : book.all()) {
-      if (!meeting.gone()
-          && !meeting.ownToMove()
-          && meeting.knowledge() instanceof Knowledge.Exact(Conflict conflict)
-          && book.calls(meeting.own(), meeting.other(), context.party()).isEmpty()
-          && !isRefusedTooOften(meeting)) {
-        call(meeting, conflict, terms.get());
+      if (meeting.gone()
+          || !(meeting.knowledge() instanceof Knowledge.Exact(Conflict conflict))
+          || hasCalled(meeting, context.party())
+          || isRefusedTooOften(meeting)) {
+        continue;
       }
+      if (!meeting.ownToMove()) {
+        call(meeting, conflict, terms.get());
+      } else if (!hasCalled(meeting, meeting.otherParty())
+          && !overlapping.computeIfAbsent(conflict, _ -> volumesOverlap(meeting, terms.get()))) {
+        long since = unreportedSince.getOrDefault(conflict, now);
+        if (now - since >= GRACE.toNanos()) {
+          call(meeting, conflict, terms.get());
+        } else {
+          unreported.put(conflict, since);
+        }
+      }
+    }
+    unreportedSince = unreported;
+    return !unreported.isEmpty();
+  }
+
+  private boolean hasCalled(Meeting meeting, String party) {
+    return !book.calls(meeting.own(), meeting.other(), party).isEmpty();
+  }
+
+  /** Compares as the older releases do. When in doubt, it returns false, so a message is sent. */
+  private boolean volumesOverlap(Meeting meeting, Terms terms) {
+    long marginFt = terms.separation().datumMarginFt();
+    try {
+      Collection<ExactVolume> theirs = store.opened(meeting.other()).values();
+      return store.own(meeting.own()).orElse(List.of()).stream()
+          .map(ExactVolume::volume)
+          .anyMatch(own -> theirs.stream().anyMatch(each -> own.overlaps(each.volume(), marginFt)));
+    } catch (IOException unreadable) {
+      return false;
     }
   }
 

@@ -1,6 +1,6 @@
 package hotline.node.service.notice;
 
-import hotline.line.LineState;
+import hotline.airspace.Extent;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.disclosure.Extents;
 import hotline.line.notice.Notice;
@@ -54,10 +54,7 @@ final class DraftService {
    */
   NoticePreview check(Notice drafted, List<ExactVolume> volumes, Terms terms) {
     List<Notice> met =
-        context
-            .read((LineState state) ->
-                state.notices().meeting(drafted, terms.separation().datumMarginFt()))
-            .stream()
+        meeting(drafted, around(volumes, terms).list(), terms).stream()
             .sorted(Comparator.comparingLong(Notice::startUs).thenComparing(Notice::entity))
             .toList();
     List<Notice> looked = met.stream().limit(MEETING_MAX).toList();
@@ -73,6 +70,16 @@ final class DraftService {
         notices.seenByOthers(drafted, found.size(), terms),
         opens(met, volumes, terms),
         terms.times().noticeLeadUs() / MICROS);
+  }
+
+  private static Extents around(List<ExactVolume> volumes, Terms terms) {
+    return Extents.withinMinima(volumes, terms.separation().minima(), terms.granularity());
+  }
+
+  private List<Notice> meeting(Notice drafted, List<Extent> extents, Terms terms) {
+    long marginFt = terms.separation().datumMarginFt();
+    return context.read(
+        state -> state.notices().meeting(drafted.party(), drafted.mode(), extents, marginFt));
   }
 
   /** The two as they would stand once it is declared: the later notice is the one to move. */
@@ -94,13 +101,13 @@ final class DraftService {
       List<ExactVolume> theirs = List.copyOf(details.store().opened(other.ref()).values());
       return DetailLoop.conflict(own.ref(), volumes, other.ref(), theirs, terms.separation())
           .<Knowledge>map(Knowledge.Exact::new)
-          .orElseGet(() -> new Knowledge.Possible("not asked yet"));
+          .orElse(Knowledge.NOT_ASKED);
     } catch (IOException unreadable) {
       return new Knowledge.Possible("what was opened cannot be read");
     }
   }
 
-  /** Which volumes reach into each other party's notices; see {@code Disclosure}. */
+  /** Counts the volumes within the minima of each party's notices, which it will ask for. */
   private static List<NoticePreview.Opens> opens(
       List<Notice> met, List<ExactVolume> volumes, Terms terms) {
     Map<String, List<Extents>> declared = new TreeMap<>();
@@ -109,13 +116,16 @@ final class DraftService {
           .computeIfAbsent(each.party(), _ -> new ArrayList<>())
           .add(new Extents(each.extents()));
     }
+    if (declared.isEmpty()) {
+      return List.of();
+    }
+    long marginFt = terms.separation().datumMarginFt();
+    List<Extents> arounds = volumes.stream().map(each -> around(List.of(each), terms)).toList();
     List<NoticePreview.Opens> opens = new ArrayList<>();
     declared.forEach((party, theirs) -> {
       long count =
-          volumes.stream()
-              .filter(volume ->
-                  theirs.stream()
-                      .anyMatch(each -> each.meets(volume, terms.separation().datumMarginFt())))
+          arounds.stream()
+              .filter(around -> theirs.stream().anyMatch(each -> each.overlaps(around, marginFt)))
               .count();
       if (count > 0) {
         opens.add(new NoticePreview.Opens(party, Math.toIntExact(count)));

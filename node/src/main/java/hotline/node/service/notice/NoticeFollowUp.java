@@ -1,6 +1,6 @@
 package hotline.node.service.notice;
 
-import hotline.line.LineState;
+import hotline.airspace.Extent;
 import hotline.line.Outcome;
 import hotline.line.agreement.TermsEffect;
 import hotline.line.base.EntityId;
@@ -21,6 +21,7 @@ import hotline.node.details.ConflictBook.Pair;
 import hotline.node.details.ConflictJournal;
 import hotline.node.details.DetailExchange;
 import hotline.node.details.DetailLoop;
+import hotline.node.details.Surroundings;
 import hotline.node.record.ApplyResult;
 import hotline.node.service.common.ServiceContext;
 import hotline.record.statement.Lane;
@@ -29,7 +30,6 @@ import hotline.text.Sentence;
 import java.io.Closeable;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashSet;
@@ -57,9 +57,16 @@ public final class NoticeFollowUp implements Closeable {
   /** The trouble that says that not all notices are compared. */
   private static final String SHORTENED = "notices-not-compared";
 
+  /** The warning that the list of conflicts lags behind the record. */
+  private static final String BEHIND = "conflicts-incomplete";
+
+  /** The warning is raised when more notices than this wait to be compared. */
+  private static final int BACKLOG_MAX = 500;
+
   private final ServiceContext context;
   private final ConflictJournal journal;
   private final ConflictBook book;
+  private final Surroundings surroundings;
   private final DetailLoop details;
   private final ConflictCalls calls;
   private final Loop loop;
@@ -85,15 +92,17 @@ public final class NoticeFollowUp implements Closeable {
     this.termsChanged = termsChanged;
     journal = details.journal();
     book = new ConflictBook(journal::note);
+    surroundings = new Surroundings(details.store());
     this.details =
         new DetailLoop(
             details,
             book,
-            () -> context.terms().map(Terms::separation),
+            surroundings,
+            context::terms,
             context.warnings(),
             context.threads(),
             this::known);
-    calls = new ConflictCalls(context, book);
+    calls = new ConflictCalls(context, book, details.store());
     this.counts = counts;
   }
 
@@ -161,14 +170,26 @@ public final class NoticeFollowUp implements Closeable {
     }
     for (Effect next = take(); next != null && !loop.isClosed(); next = take()) {
       try {
+        warnIfBehind(backlog());
         perform(next);
       } catch (RuntimeException failed) {
         LOG.atError().setCause(failed).log("an effect failed: {}", next);
       }
     }
+    context.warnings().over(BEHIND);
     lookAgain();
-    calls.callAll();
-    return deferred ? SOON : IDLE;
+    boolean callsWait = calls.callAll();
+    return deferred || callsWait ? SOON : IDLE;
+  }
+
+  private synchronized int backlog() {
+    return queue.size();
+  }
+
+  private void warnIfBehind(int waiting) {
+    if (waiting > BACKLOG_MAX) {
+      context.warnings().raise(BEHIND, Sentence.of("notice.conflicts-incomplete"));
+    }
   }
 
   /** Where notices were left out of the comparison: finds the rest again, and tells people. */
@@ -203,18 +224,34 @@ public final class NoticeFollowUp implements Closeable {
   private void lookAtAll() {
     lookAtMessages();
     calls.recallOutbox();
-    for (EntityId entity : book.entities()) {
+    Set<EntityId> entities = book.entities();
+    entities.addAll(surroundings.entities());
+    for (EntityId entity : entities) {
       if (context.read(state -> state.notices().live(entity)).isEmpty()) {
-        book.ended(entity);
+        ended(entity);
       }
     }
-    List<Pair> pairs = new ArrayList<>();
-    for (Notice notice : context.read(state -> List.copyOf(state.notices().live()))) {
-      if (notice.party().equals(context.party())) {
-        pairs.addAll(book.ownMeets(notice, meeting(notice)));
+    List<Notice> own =
+        context.read(state -> state.notices().live().stream().filter(this::isOwn).toList());
+    warnIfBehind(own.size());
+    for (Notice notice : own) {
+      if (loop.isClosed()) {
+        return;
       }
+      List<Pair> _ = book.ownMeets(notice, meeting(notice));
+      // Known pairs are reviewed as well, because the minima may have changed.
+      details.review(book.of(notice.entity()).stream().map(Meeting::pair).toList());
     }
-    details.want(details.recall(pairs));
+    context.changes().happened();
+  }
+
+  private boolean isOwn(Notice notice) {
+    return notice.party().equals(context.party());
+  }
+
+  private void ended(EntityId entity) {
+    book.ended(entity);
+    surroundings.remove(entity);
   }
 
   private void lookAtMessages() {
@@ -224,22 +261,33 @@ public final class NoticeFollowUp implements Closeable {
     }
   }
 
-  private Collection<Notice> meeting(Notice notice) {
-    return context.read(state -> state.notices().meeting(notice, margin(state)));
+  /** Indexes an own notice, and returns the other parties' notices within its minima. */
+  private Collection<Notice> meeting(Notice own) {
+    Terms terms = context.terms().orElseThrow();
+    List<Extent> around = surroundings.put(own, terms).list();
+    long marginFt = terms.separation().datumMarginFt();
+    return context.read(
+        state -> state.notices().meeting(own.party(), own.mode(), around, marginFt));
   }
 
-  private static long margin(LineState state) {
-    return state.terms().map(terms -> terms.separation().datumMarginFt()).orElse(0L);
+  /** Returns the own notices within whose minima another party's notice may lie. */
+  private List<Notice> ownNear(Notice other) {
+    Set<EntityId> near = surroundings.enteredBy(other, context.terms().orElseThrow());
+    return context.read(state ->
+        near.stream()
+            .flatMap(entity -> state.notices().live(entity).stream())
+            .filter(own -> own.mode() == other.mode())
+            .toList());
   }
 
   private void perform(Effect effect) {
     switch (effect) {
       case NoticeEffect.Declared(Notice notice) -> declared(notice);
-      case NoticeEffect.Ended ended -> book.ended(ended.entity());
+      case NoticeEffect.Ended ended -> ended(ended.entity());
       case MessageEffect.MessageArrived(LineMessage message) -> message(message);
       case TermsEffect.InForce _ -> {
         termsChanged.run();
-        // Other margins may let other notices meet.
+        // Other minima or margins may let other notices meet.
         lookAtAll();
       }
       default -> {}
@@ -247,14 +295,10 @@ public final class NoticeFollowUp implements Closeable {
   }
 
   private void declared(Notice notice) {
-    Collection<Notice> meets = meeting(notice);
-    if (notice.party().equals(context.party())) {
-      details.want(book.ownMeets(notice, meets));
-    } else {
-      List<Notice> own =
-          meets.stream().filter(each -> each.party().equals(context.party())).toList();
-      details.want(book.otherMeets(notice, own));
-    }
+    details.want(
+        isOwn(notice)
+            ? book.ownMeets(notice, meeting(notice))
+            : book.otherMeets(notice, ownNear(notice)));
     context.changes().happened();
   }
 

@@ -1,0 +1,69 @@
+package hotline.node.details;
+
+import hotline.airspace.Extent;
+import hotline.line.base.ExtentCodec;
+import hotline.line.base.NoticeRef;
+import hotline.node.store.NodeDatabase;
+import hotline.record.cbor.CborReader;
+import hotline.record.cbor.CborValue;
+import hotline.record.cbor.Decoded;
+import hotline.record.cbor.Field;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Stores, for each version of another party's notice, the extents in which all of its volumes have
+ * been disclosed to this node. A pair of notices is clear only if these cover everything within the
+ * minima of the own one.
+ *
+ * <p>What an answer covers depends on the margin between datums, so each extent is stored with the
+ * margin that was in force. This class is thread-safe.
+ */
+final class AnsweredExtents {
+  static final String TABLE =
+      "CREATE TABLE IF NOT EXISTS answered (entity BLOB NOT NULL, version INTEGER NOT NULL,"
+          + " datum_margin_ft INTEGER NOT NULL, extent BLOB NOT NULL,"
+          + " PRIMARY KEY (entity, version, datum_margin_ft, extent)) STRICT, WITHOUT ROWID";
+
+  private static final int EXTENT_BYTES_MAX = 4096;
+
+  private final NodeDatabase database;
+
+  AnsweredExtents(NodeDatabase database) {
+    this.database = database;
+  }
+
+  /** Adds extents. The disclosed volumes must be stored in the same transaction. */
+  void add(NoticeRef notice, List<Extent> extents, long datumMarginFt) throws IOException {
+    for (Extent extent : extents) {
+      int _ =
+          database.write(
+              "INSERT OR IGNORE INTO answered VALUES (?, ?, ?, ?)",
+              notice.entity().bytes(),
+              notice.version(),
+              datumMarginFt,
+              ExtentCodec.encode(extent).encode());
+    }
+  }
+
+  /** Returns the extents that were answered under at least the given margin. */
+  List<Extent> of(NoticeRef notice, long datumMarginFt) throws IOException {
+    List<Extent> extents = new ArrayList<>();
+    for (byte[] bytes :
+        database.read(
+            "SELECT extent FROM answered WHERE entity = ? AND version = ? AND datum_margin_ft >= ?",
+            row -> row.getBytes(1),
+            notice.entity().bytes(),
+            notice.version(),
+            datumMarginFt)) {
+      Decoded<Extent> read =
+          CborReader.read(bytes, EXTENT_BYTES_MAX)
+              .then((CborValue value) -> Field.decode(value, ExtentCodec::read));
+      if (read instanceof Decoded.Value<Extent>(Extent extent)) {
+        extents.add(extent);
+      }
+    }
+    return extents;
+  }
+}

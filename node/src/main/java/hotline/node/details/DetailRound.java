@@ -1,0 +1,238 @@
+package hotline.node.details;
+
+import hotline.airspace.Extent;
+import hotline.line.base.NoticeRef;
+import hotline.line.disclosure.DetailAnswer.Told;
+import hotline.line.disclosure.DetailRequest;
+import hotline.line.disclosure.DetailRequest.OnBehalfOf;
+import hotline.line.disclosure.Enquiries;
+import hotline.line.disclosure.Extents;
+import hotline.line.disclosure.RecordedNotice;
+import hotline.line.terms.Terms;
+import hotline.node.base.Warnings;
+import hotline.node.details.ConflictBook.Pair;
+import hotline.node.details.PairComparison.Question;
+import hotline.text.Sentence;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One attempt to obtain from one party the volumes that undecided pairs depend on.
+ *
+ * <p>It first asks on behalf of each own notice, which discloses the volumes inside that notice's
+ * extents. The airspace outside the extents but within the minima is then covered by planning
+ * enquiries, which nodes of every release answer. The terms limit the rate of enquiries, so several
+ * pairs share one, and nothing that has been answered is asked again.
+ *
+ * <p>An instance is used once, by one thread.
+ */
+final class DetailRound {
+  private static final Logger LOG = LoggerFactory.getLogger(DetailRound.class);
+
+  /** Pairs are decided whenever this many extents have been gathered and asked about. */
+  private static final int EXTENTS_PER_BATCH = 32;
+
+  private final DetailExchange details;
+  private final PairComparison comparison;
+  private final Warnings warnings;
+  private final BooleanSupplier isClosed;
+  private final String party;
+  private final Terms terms;
+
+  /** The pairs that a later round must take up again. */
+  private final Set<Pair> pending = new LinkedHashSet<>();
+
+  /** The notices that the party did not disclose in this round, with its answer. */
+  private final Map<NoticeRef, Told> withheld = new HashMap<>();
+
+  /** The questions that the current request is about. */
+  private List<Question> current = List.of();
+
+  DetailRound(
+      DetailExchange details,
+      PairComparison comparison,
+      Warnings warnings,
+      BooleanSupplier isClosed,
+      String party,
+      Terms terms) {
+    this.details = details;
+    this.comparison = comparison;
+    this.warnings = warnings;
+    this.isClosed = isClosed;
+    this.party = party;
+    this.terms = terms;
+  }
+
+  /**
+   * Asks about the pairs. The first failure ends the round, so a silent party costs one timeout.
+   *
+   * @param byOwn the pairs, grouped by own notice
+   * @return false if a request failed
+   */
+  boolean run(Collection<List<Pair>> byOwn) {
+    byOwn.forEach(pending::addAll);
+    try {
+      List<List<Question>> remaining = new ArrayList<>();
+      for (List<Pair> pairs : byOwn) {
+        remaining.add(askOnBehalf(decide(pairs)));
+      }
+      enquire(remaining);
+      return true;
+    } catch (DetailExchange.BadAnswer bad) {
+      LOG.atWarn().addKeyValue("peer", party).log("an answer was refused: {}", bad.getMessage());
+      return failed(bad);
+    } catch (IOException failure) {
+      LOG.atDebug().addKeyValue("peer", party).setCause(failure).log("no details");
+      return failed(failure);
+    }
+  }
+
+  Set<Pair> pending() {
+    return pending;
+  }
+
+  private boolean failed(IOException failure) {
+    current.forEach(each -> comparison.undecided(each, String.valueOf(failure.getMessage())));
+    return false;
+  }
+
+  /** Decides the pairs that can be decided, and returns those worth asking about in this round. */
+  private List<Question> decide(List<Pair> pairs) throws IOException {
+    current = List.of();
+    List<Question> questions = new ArrayList<>();
+    for (Pair pair : pairs) {
+      Question question = comparison.decide(pair).orElse(null);
+      if (question == null) {
+        pending.remove(pair);
+        continue;
+      }
+      // The record says that the two may meet, so only volumes can clear the pair.
+      switch (withheld.get(question.other().notice())) {
+        case Told.Nothing(String code) -> comparison.undecided(question, code);
+        case Told.False(String _, String sentence) -> giveUp(question, sentence);
+        case null, default -> questions.add(question);
+      }
+    }
+    return questions;
+  }
+
+  private List<Question> decideAgain(List<Question> questions) throws IOException {
+    return decide(questions.stream().map(Question::pair).toList());
+  }
+
+  private void giveUp(Question question, String why) {
+    comparison.undecided(question, why);
+    pending.remove(question.pair());
+  }
+
+  /** Asks on behalf of the own notice of these questions, and returns those that remain. */
+  private List<Question> askOnBehalf(List<Question> questions) throws IOException {
+    if (questions.isEmpty()) {
+      return questions;
+    }
+    RecordedNotice own = questions.getFirst().own();
+    current = questions;
+    return ask(new OnBehalfOf.Own(own.notice()), own.extents(), questions)
+        ? decideAgain(questions)
+        : questions;
+  }
+
+  private void enquire(List<List<Question>> byOwn) throws IOException {
+    List<Question> batch = new ArrayList<>();
+    List<Extent> extents = new ArrayList<>();
+    for (List<Question> questions : byOwn) {
+      Map<Question, List<Extent>> parts = new LinkedHashMap<>();
+      for (Question question : questions) {
+        split(question.unanswered())
+            .ifPresentOrElse(
+                found -> parts.put(question, found),
+                () -> giveUp(question, "the area is too large for the enquiries of the terms"));
+      }
+      batch.addAll(parts.keySet());
+      extents.addAll(fewest(parts));
+      if (extents.size() >= EXTENTS_PER_BATCH) {
+        enquire(List.copyOf(batch), extents);
+        batch.clear();
+        extents.clear();
+      }
+    }
+    enquire(batch, extents);
+  }
+
+  /** Returns the unanswered parts, or the whole surroundings if those take fewer extents. */
+  private List<Extent> fewest(Map<Question, List<Extent>> parts) {
+    List<Extent> separate = parts.values().stream().flatMap(List::stream).distinct().toList();
+    Optional<List<Extent>> whole =
+        parts.keySet().stream().findFirst().flatMap(first -> split(first.around().list()));
+    return Stream.concat(Stream.of(separate), whole.stream())
+        .min(Comparator.comparingInt(List::size))
+        .orElseThrow();
+  }
+
+  private Optional<List<Extent>> split(List<Extent> extents) {
+    return Enquiries.covering(extents, terms.granularity(), terms.limits())
+        .map(enquiries -> enquiries.stream().flatMap(each -> each.list().stream()).toList());
+  }
+
+  private void enquire(List<Question> questions, List<Extent> extents) throws IOException {
+    current = questions;
+    for (Extents enquiry :
+        Enquiries.covering(extents, terms.granularity(), terms.limits()).orElseThrow()) {
+      List<Question> concerned =
+          questions.stream()
+              .filter(each -> enquiry.overlaps(new Extents(each.unanswered()), 0))
+              .toList();
+      boolean _ = ask(new OnBehalfOf.Enquiry(enquiry), enquiry, concerned);
+    }
+    List<Question> _ = decideAgain(questions);
+  }
+
+  /**
+   * Asks for those of the other notices that are not yet known throughout the extents.
+   *
+   * @return whether anything had to be asked
+   */
+  private boolean ask(OnBehalfOf onBehalfOf, Extents extents, List<Question> questions)
+      throws IOException {
+    SortedMap<NoticeRef, RecordedNotice> record = new TreeMap<>();
+    for (Question each : questions) {
+      if (!details.unanswered(extents, each.other(), terms).isEmpty()) {
+        record.put(each.other().notice(), each.other());
+      }
+    }
+    List<NoticeRef> wanted = List.copyOf(record.keySet());
+    for (int from = 0; from < wanted.size(); from += DetailRequest.WANTED_MAX) {
+      if (isClosed.getAsBoolean()) {
+        throw new IOException("the node is stopping");
+      }
+      List<NoticeRef> some =
+          wanted.subList(from, Math.min(wanted.size(), from + DetailRequest.WANTED_MAX));
+      details.ask(party, new DetailRequest(onBehalfOf, some), record).forEach(this::note);
+    }
+    return !wanted.isEmpty();
+  }
+
+  private void note(NoticeRef notice, Told told) {
+    if (told instanceof Told.False(String code, String sentence)) {
+      warnings.raise("false-details", Sentence.of("warning.false-details", party, code, sentence));
+    }
+    if (!(told instanceof Told.Volumes)) {
+      withheld.put(notice, told);
+    }
+  }
+}

@@ -1,0 +1,142 @@
+package hotline.node.details;
+
+import hotline.airspace.Extent;
+import hotline.line.base.NoticeRef;
+import hotline.line.commitment.ExactVolume;
+import hotline.line.disclosure.Extents;
+import hotline.line.disclosure.RecordedNotice;
+import hotline.line.planning.Conflict;
+import hotline.line.terms.Terms;
+import hotline.node.details.ConflictBook.Knowledge;
+import hotline.node.details.ConflictBook.Meeting;
+import hotline.node.details.ConflictBook.Pair;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Decides the state of a pair of notices from the volumes that have been disclosed so far. This is
+ * the only place that declares a pair clear, and it does so only when the other party has answered
+ * for all airspace within the minima of the own notice.
+ *
+ * <p>This class is thread-safe. Decisions are serialized, so that one made under old terms cannot
+ * overwrite one made under new terms.
+ */
+final class PairComparison {
+  /**
+   * A pair of versions for which more volumes must be requested.
+   *
+   * @param around the {@linkplain Surroundings surroundings} of the own notice
+   * @param unanswered the parts of these in which the other notice is not known; at least one
+   */
+  record Question(
+      RecordedNotice own, RecordedNotice other, Extents around, List<Extent> unanswered) {
+    Pair pair() {
+      return new Pair(own.notice().entity(), other.notice().entity());
+    }
+  }
+
+  private final DetailExchange details;
+  private final ConflictBook book;
+  private final Surroundings surroundings;
+  private final Supplier<Optional<Terms>> terms;
+  private final Consumer<Meeting> changed;
+
+  PairComparison(
+      DetailExchange details,
+      ConflictBook book,
+      Surroundings surroundings,
+      Supplier<Optional<Terms>> terms,
+      Consumer<Meeting> changed) {
+    this.details = details;
+    this.book = book;
+    this.surroundings = surroundings;
+    this.terms = terms;
+    this.changed = changed;
+  }
+
+  /** Decides a pair if no answer is missing, and otherwise returns what must be asked. */
+  synchronized Optional<Question> decide(Pair pair) throws IOException {
+    Meeting meeting = book.meeting(pair).filter(each -> !each.gone()).orElse(null);
+    Terms now = terms.get().orElse(null);
+    if (meeting == null || now == null) {
+      return Optional.empty();
+    }
+    RecordedNotice own = details.recorded(meeting.own()).orElse(null);
+    RecordedNotice other = details.recorded(meeting.other()).orElse(null);
+    if (own == null || other == null) {
+      // One has ended or has a newer version, which the book is about to learn.
+      return Optional.empty();
+    }
+    Extents around = surroundings.of(own.notice(), own.extents(), now);
+    List<Extent> unanswered = details.unanswered(around, other, now);
+    if (unanswered.isEmpty()) {
+      update(meeting, compare(meeting, now, new Knowledge.Clear()));
+      return Optional.empty();
+    }
+    if (!own.live() || !other.live()) {
+      decidePast(meeting, own, other, now);
+      return Optional.empty();
+    }
+    if (meeting.knowledge() instanceof Knowledge.Clear) {
+      update(meeting, Knowledge.NOT_ASKED);
+    }
+    return Optional.of(new Question(own, other, around, unanswered));
+  }
+
+  /**
+   * Handles a pair whose time has passed, for which nothing is disclosed any more. If only the
+   * margin around the own extents is unanswered, the pair is dropped; otherwise an upgrade would
+   * list every past near miss of the extents as a possible conflict that nobody can resolve.
+   */
+  private void decidePast(Meeting meeting, RecordedNotice own, RecordedNotice other, Terms now)
+      throws IOException {
+    Knowledge knowledge = compare(meeting, now, Knowledge.NOT_ASKED);
+    if (knowledge instanceof Knowledge.Possible
+        && (details.unanswered(own.extents(), other, now).isEmpty()
+            || details.store().wasAnsweredBeforeUpgrade(own.notice(), other.notice()))) {
+      book.drop(meeting).ifPresent(changed);
+    } else {
+      update(meeting, knowledge);
+    }
+  }
+
+  /** Records that answers are missing: the pair is a possible conflict, unless one is proved. */
+  synchronized void undecided(Question question, String why) {
+    Terms now = terms.get().orElse(null);
+    Meeting meeting = book.meeting(question.pair()).orElse(null);
+    if (meeting == null
+        || now == null
+        || !meeting.own().equals(question.own().notice())
+        || !meeting.other().equals(question.other().notice())) {
+      return;
+    }
+    Knowledge possible = new Knowledge.Possible(why);
+    try {
+      update(meeting, compare(meeting, now, possible));
+    } catch (IOException unreadable) {
+      update(meeting, possible);
+    }
+  }
+
+  /** Returns the conflict with the disclosed volumes, or {@code otherwise} if there is none. */
+  private Knowledge compare(Meeting meeting, Terms now, Knowledge otherwise) throws IOException {
+    NoticeRef own = meeting.own();
+    Optional<List<ExactVolume>> mine = details.store().own(own);
+    if (mine.isEmpty()) {
+      return new Knowledge.Possible("the own volumes are not here");
+    }
+    List<ExactVolume> theirs = List.copyOf(details.store().opened(meeting.other()).values());
+    Optional<Conflict> conflict =
+        DetailLoop.conflict(own, mine.get(), meeting.other(), theirs, now.separation());
+    return conflict.isPresent() ? new Knowledge.Exact(conflict.get()) : otherwise;
+  }
+
+  private void update(Meeting meeting, Knowledge knowledge) {
+    if (!knowledge.equals(meeting.knowledge())) {
+      book.know(meeting.own(), meeting.other(), knowledge).ifPresent(changed);
+    }
+  }
+}

@@ -1,0 +1,97 @@
+package hotline.node.details;
+
+import hotline.airspace.Minima;
+import hotline.airspace.VolumeIndex;
+import hotline.line.base.EntityId;
+import hotline.line.base.NoticeRef;
+import hotline.line.disclosure.Extents;
+import hotline.line.notice.Notice;
+import hotline.line.terms.Granularity;
+import hotline.line.terms.Terms;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The airspace within the minima of each own notice. Another party's notice can conflict with an
+ * own one only if its extents enter these surroundings. The extents in the record are not enough
+ * for this test, because they hold only what was declared.
+ *
+ * <p>This class is thread-safe.
+ */
+public final class Surroundings {
+  private static final Logger LOG = LoggerFactory.getLogger(Surroundings.class);
+
+  /** Everything that the surroundings of a notice depend on. */
+  private record Basis(NoticeRef notice, Minima minima, Granularity granularity) {
+    Basis(NoticeRef notice, Terms terms) {
+      this(notice, terms.separation().minima(), terms.granularity());
+    }
+  }
+
+  private final PrivateStore store;
+
+  /** Guarded by this, as is the index. */
+  private final Map<EntityId, Basis> indexed = new HashMap<>();
+
+  private final VolumeIndex<EntityId> index = new VolumeIndex<>();
+
+  public Surroundings(PrivateStore store) {
+    this.store = store;
+  }
+
+  /** Indexes an own notice in place of its earlier version, and returns its surroundings. */
+  public Extents put(Notice own, Terms terms) {
+    Extents around = of(own.ref(), new Extents(own.extents()), terms);
+    synchronized (this) {
+      indexed.put(own.entity(), new Basis(own.ref(), terms));
+      index.put(own.entity(), around.list());
+    }
+    return around;
+  }
+
+  /** Removes a notice from the index, if it is there. */
+  public synchronized void remove(EntityId entity) {
+    indexed.remove(entity);
+    index.remove(entity);
+  }
+
+  /** Returns the indexed notices. */
+  public synchronized SortedSet<EntityId> entities() {
+    return new TreeSet<>(indexed.keySet());
+  }
+
+  /** Returns the indexed notices whose surroundings another party's notice enters. */
+  public synchronized SortedSet<EntityId> enteredBy(Notice other, Terms terms) {
+    SortedSet<EntityId> found = new TreeSet<>();
+    long marginFt = terms.separation().datumMarginFt();
+    other.extents().forEach(extent -> found.addAll(index.overlapping(extent, marginFt)));
+    return found;
+  }
+
+  /**
+   * Returns the surroundings of an own notice. If its volumes are lost, they are derived from its
+   * extents in the record.
+   */
+  Extents of(NoticeRef own, Extents recorded, Terms terms) {
+    Basis basis = new Basis(own, terms);
+    synchronized (this) {
+      if (basis.equals(indexed.get(own.entity()))) {
+        return new Extents(index.extents(own.entity()));
+      }
+    }
+    try {
+      var volumes = store.own(own);
+      if (volumes.isPresent()) {
+        return Extents.withinMinima(volumes.get(), basis.minima(), basis.granularity());
+      }
+    } catch (IOException unreadable) {
+      LOG.atWarn().setCause(unreadable).log("the volumes of an own notice cannot be read");
+    }
+    return recorded.widenedBy(basis.minima(), basis.granularity());
+  }
+}
