@@ -33,7 +33,7 @@ class ConflictsTest {
   /** North declares first, so that South is to move; both are in the record at both. */
   private static void declareTwo(TwoNodes line, int inMinutes) {
     int before = line.north().notices(false).size();
-    expectDone(line.north().say(line.circle(HERE, "5 NM", FEET, inMinutes)));
+    expectDone(line.north().say(line.circle(HERE, "5 NM", FEET - 1_000, inMinutes)));
     line.until(() -> line.south().notices(false).size() == before + 1, "south sees the first");
     expectDone(line.south().say(line.circle(NEARBY, "5 NM", FEET, inMinutes)));
     line.until(() -> line.north().notices(false).size() == before + 2, "north sees the second");
