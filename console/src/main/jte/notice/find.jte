@@ -18,6 +18,7 @@
   @template.part.form(shift, css = "row", body = @`
     @template.part.hidden(shift, "version", notice.version())
     @template.part.hidden(shift, "answers", answers)
+    @template.part.hidden(shift, "onlyIfClear", "yes")
     @template.part.hidden(shift, "feet", found.feet())
     @template.part.hidden(shift, "seconds", found.seconds())
     <button class="btn go big">${page.text("notice.move.do", found.words())}</button>

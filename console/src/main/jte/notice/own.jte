@@ -21,6 +21,7 @@
     @template.part.field(shift, "seconds", page.text("notice.move.time"), max = 16)
     <button class="btn big">${page.text("notice.move.send")}</button>
   `)
+  @template.plan.locks(page, notice)
   <a class="btn big" href="/notices/${notice.entity()}/amend?answers=${answers}">${page.text("notice.amend")}</a>
 `)
 @template.part.pane("nw", page.text("notice.report"), body = @`

@@ -16,6 +16,9 @@
       <h2 id="ht">${page.text("flights.title")}</h2>
       <span class="soft" id="ht-count" data-live>${page.text("flights.count", open, notices.size())}</span>
       @if(page.may(Right.SPEAK))<a class="btn" href="/notices/new">${page.text("flights.new")}</a>@endif
+      <div id="ht-resolve" data-live>
+        @if(open > 0 && page.may(Right.SPEAK))@template.plan.resolve(page)@endif
+      </div>
     </header>
     <form class="foot row" method="get" action="/flights">
       <label class="field">${page.text("flights.filter")} <input name="q" value="${page.typed("q")}"></label>

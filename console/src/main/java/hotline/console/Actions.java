@@ -27,6 +27,7 @@ import hotline.node.api.NoticeRequest;
 import hotline.node.api.Operations;
 import hotline.node.api.PageAct;
 import hotline.node.api.Pages;
+import hotline.node.api.PlanRequest;
 import hotline.node.api.RefusedException;
 import hotline.node.api.Reply;
 import hotline.node.api.Request;
@@ -160,6 +161,7 @@ final class Actions {
       case MessageRequest.Send _ -> said.id() == null ? "/" : "/messages/" + said.id();
       case NoticeRequest.Declare notice ->
           notice.entity() == null ? "/" : "/notices/" + notice.entity();
+      case PlanRequest.Resolve _ -> "/plan";
       case TermsRequest.Sheet _ -> "/terms";
       default -> page;
     };

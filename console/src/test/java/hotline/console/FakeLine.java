@@ -15,6 +15,7 @@ import hotline.node.api.OfferState;
 import hotline.node.api.PartyState;
 import hotline.node.api.Past;
 import hotline.node.api.RefusedException;
+import hotline.node.api.PlanViews;
 import hotline.node.api.Reply;
 import hotline.node.api.Request;
 import hotline.node.api.ReviewRequest;
@@ -56,6 +57,7 @@ public class FakeLine extends FakeMatters {
 
   public final List<Views.Trouble> troubles = new ArrayList<>();
   public volatile boolean offersFail;
+  public volatile PlanViews.Plan plan = SamplePlans.ready();
 
   /** This node's party is none of the line's from here on. */
   synchronized void observe() {
@@ -189,6 +191,16 @@ public class FakeLine extends FakeMatters {
       throw cannot;
     }
     return SampleDraft.checked(crossings);
+  }
+
+  @Override
+  public Optional<PlanViews.Plan> plan() {
+    return Optional.of(plan);
+  }
+
+  @Override
+  public List<PlanViews.FlightLock> locks() {
+    return List.of();
   }
 
   @Override

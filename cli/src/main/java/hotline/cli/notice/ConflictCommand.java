@@ -10,6 +10,7 @@ import hotline.node.api.AnswerWord;
 import hotline.node.api.Certainty;
 import hotline.node.api.LineApi;
 import hotline.node.api.MessageRequest;
+import hotline.node.api.PlanRequest;
 import hotline.node.api.RefusedException;
 import hotline.node.api.RequestWords;
 import hotline.node.api.Views;
@@ -23,7 +24,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code hotline conflict …}: where this party's notices meet another's. */
-@Command(name = "conflict", description = "Conflicts between this party's notices and the others'.")
+@Command(
+    name = "conflict",
+    description = "Conflicts between this party's notices and the others'.",
+    subcommands = ResolveCommand.class)
 public final class ConflictCommand {
   @Command(
       footer = "hotline conflict list --data south",
@@ -53,6 +57,39 @@ public final class ConflictCommand {
             RequestWords.read(AnswerWord.class, word),
             text,
             version.number));
+  }
+
+  @Command(
+      footer = "hotline conflict lock --data south --level N-E37R3",
+      description = "Locks the level or the time of an own flight, so that no move changes it.")
+  int lock(
+      @Mixin NodeOptions node,
+      @Parameters(paramLabel = "NOTICE", description = "Its reference or id.") String reference,
+      @Option(names = "--level", description = "Lock the level.") boolean level,
+      @Option(names = "--time", description = "Lock the time.") boolean time) {
+    if (!level && !time) {
+      throw node.usage("Give --level, --time or both.");
+    }
+    return node.say(line ->
+        new PlanRequest.Lock(
+            NoticeCommand.find(line, reference).entity(), level ? true : null, time ? true : null));
+  }
+
+  @Command(
+      footer = "hotline conflict unlock --data south N-E37R3",
+      description = "Removes the locks of an own flight.")
+  int unlock(
+      @Mixin NodeOptions node,
+      @Parameters(paramLabel = "NOTICE", description = "Its reference or id.") String reference) {
+    return node.say(
+        line -> new PlanRequest.Lock(NoticeCommand.find(line, reference).entity(), false, false));
+  }
+
+  @Command(
+      footer = "hotline conflict locks --data south",
+      description = "Lists the own flights whose level or time is locked.")
+  int locks(@Mixin NodeOptions node) {
+    return node.show(LineApi::locks, PlanTables::printLocks);
   }
 
   /** The CONFLICT message about a conflict. */

@@ -202,7 +202,7 @@ public final class NoticeCommand extends ImportCommand {
 
   @Command(
       footer = "hotline notice shift --data south --find N-E37R3",
-      description = "Shifts a notice in height or in time; its footprints stay.")
+      description = "Shifts a notice in height, in time, or in both; its footprints stay.")
   int shift(
       @Mixin NodeOptions node,
       @Mixin VersionOption version,
@@ -218,8 +218,8 @@ public final class NoticeCommand extends ImportCommand {
           boolean find,
       @Option(names = "--answers", paramLabel = "MESSAGE", description = "The CONFLICT it answers.")
           @Nullable String answers) {
-    if ((feet != null ? 1 : 0) + (seconds != null ? 1 : 0) + (find ? 1 : 0) != 1) {
-      throw node.usage("Give exactly one of --feet, --seconds and --find.");
+    if (find == (feet != null || seconds != null)) {
+      throw node.usage("Give --feet, --seconds or both, or else --find.");
     }
     return node.say(line -> {
       String entity = find(line, reference).entity();
@@ -230,7 +230,8 @@ public final class NoticeCommand extends ImportCommand {
           shift.verticalFeet(),
           shift.seconds(),
           answers,
-          version.number == null ? shift.version() : version.number);
+          version.number == null ? shift.version() : version.number,
+          shift.onlyIfClear());
     });
   }
 

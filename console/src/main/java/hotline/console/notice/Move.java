@@ -9,6 +9,7 @@ import hotline.node.api.FieldReader;
 import hotline.node.api.LineApi;
 import hotline.node.api.NoticeRequest;
 import hotline.node.api.Pages;
+import hotline.node.api.PlanViews;
 import hotline.node.api.RefusedException;
 import hotline.node.api.Reply;
 import hotline.node.api.TypedInput;
@@ -21,7 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A shift of a flight, in height or in time; the other of the two is 0. */
+/** A shift of a flight, in height, in time, or in both. */
 public record Move(long feet, long seconds) {
   /**
    * The session keeps the last result of a search: reference, version, feet, seconds, until when.
@@ -32,15 +33,7 @@ public record Move(long feet, long seconds) {
   private static final Duration OFFERED = Duration.ofMinutes(2);
 
   public Sentence words() {
-    if (feet != 0) {
-      return feet > 0
-          ? Sentence.of("notice.move.up", feet)
-          : Sentence.of("notice.move.down", -feet);
-    }
-    Duration by = Duration.ofSeconds(Math.abs(seconds));
-    return seconds > 0
-        ? Sentence.of("notice.move.later", by)
-        : Sentence.of("notice.move.earlier", by);
+    return PlanViews.describe(feet, seconds);
   }
 
   /** Searches for the nearest shift that clears a flight; the next page offers it. */
@@ -85,7 +78,7 @@ public record Move(long feet, long seconds) {
   public static NoticeRequest.Shift read(Pages.Request form, String entity) {
     FieldNotes notes = new FieldNotes();
     Move move = check(form, notes);
-    if (notes.anyWrong() || (move.feet == 0) == (move.seconds == 0)) {
+    if (notes.anyWrong() || (move.feet == 0 && move.seconds == 0)) {
       throw new RefusedException("shift-malformed", Sentence.of("notice.move.one"));
     }
     return new NoticeRequest.Shift(
@@ -93,7 +86,8 @@ public record Move(long feet, long seconds) {
         move.feet == 0 ? null : move.feet,
         move.seconds == 0 ? null : move.seconds,
         TypedText.orNull(form.field("answers")),
-        version(form));
+        version(form),
+        form.field("onlyIfClear").equals("yes") ? true : null);
   }
 
   /** Reads both fields back; one that is empty or wrong counts as 0. */

@@ -35,11 +35,10 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** All of planning on real traffic: declare, ask, find, resolve; each against brute force. */
+/** All of planning on real traffic: declare, ask, find; each against brute force. */
 class SwissTwoHoursTest {
   private static final SeparationTerms TERMS = TermsDefaults.SEPARATION;
   private static final LineId LINE = LineId.of(new byte[LineId.BYTES]);
-  private static final long LEAD_US = 300_000_000;
 
   /** Every so many of North's notices are asked about; all of them in the full run. */
   private static final int EVERY = Boolean.getBoolean("hotline.full") ? 1 : 4;
@@ -79,44 +78,6 @@ class SwissTwoHoursTest {
                 .filter(c -> c.closest() != null && c.closest().inside(minima))
                 .toList());
     assertThat(inside).isEqualTo(losses);
-  }
-
-  /**
-   * Later notices move clear of those before them; what is left has a searched-out notice in it.
-   */
-  @Test
-  void shiftsClearAllConflictsButThoseOfNoticesShownUnable() {
-    SortedMap<NoticeRef, NoticeVolumes> now = new TreeMap<>();
-    List<NoticeVolumes> order = new ArrayList<>(north);
-    order.addAll(south);
-    order.sort(Comparator.comparingLong(SwissTwoHoursTest::startUs));
-    Set<NoticeRef> unable = new HashSet<>();
-    for (NoticeVolumes notice : order) {
-      KnownVolumes others =
-          KnownVolumes.of(
-              now.values().stream().filter(other -> !samePart(other, notice)).toList(), TERMS);
-      now.put(notice.notice(), notice);
-      if (others.conflictsWith(notice.volumes())) {
-        switch (ShiftSearch.search(
-            notice.volumes(),
-            others,
-            TermsDefaults.PLANNING,
-            startUs(order.getFirst()) - LEAD_US)) {
-          case ShiftSearch.Found found -> {
-            assertThat(Shift.between(notice.volumes(), found.volumes(), TermsDefaults.PLANNING))
-                .contains(found.shift());
-            now.put(notice.notice(), new NoticeVolumes(notice.notice(), found.volumes()));
-          }
-          case ShiftSearch.Exhausted exhausted -> {
-            assertThat(exhausted.tried() + exhausted.ruledOut()).isEqualTo(28);
-            unable.add(notice.notice());
-          }
-        }
-      }
-    }
-    Set<String> left = everyPair(still(north, now), still(south, now));
-    assertThat(unable).hasSizeLessThan(30);
-    assertThat(left).allMatch(pair -> unable.stream().anyMatch(u -> pair.contains(u.toString())));
   }
 
   /** What North learns by asking, notice by notice, gives it every conflict and no other. */
@@ -202,21 +163,6 @@ class SwissTwoHoursTest {
     assertThat(extents.check(TermsDefaults.GRANULARITY)).isEmpty();
     return new RecordedNotice(
         notice.notice(), party, extents, commitment.root(), commitment.leaves(), true);
-  }
-
-  private static long startUs(NoticeVolumes notice) {
-    return notice.volumes().getFirst().volume().times().startUs();
-  }
-
-  private static boolean samePart(NoticeVolumes one, NoticeVolumes other) {
-    return one.notice().entity().bytes()[7] == other.notice().entity().bytes()[7];
-  }
-
-  private static List<NoticeVolumes> still(
-      List<NoticeVolumes> declared, SortedMap<NoticeRef, NoticeVolumes> now) {
-    return declared.stream()
-        .map(notice -> Optional.ofNullable(now.get(notice.notice())).orElseThrow())
-        .toList();
   }
 
   private static Set<String> pairs(Collection<Conflict> conflicts) {

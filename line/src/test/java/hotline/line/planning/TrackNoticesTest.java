@@ -2,6 +2,7 @@ package hotline.line.planning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.line.disclosure.Extents;
 import hotline.airspace.Datum;
 import hotline.airspace.FlightPath;
 import hotline.airspace.Minima;
@@ -159,33 +160,17 @@ class TrackNoticesTest {
   void anEnquiryHoldsEveryShift(long seed) {
     Chance chance = Chance.of(seed);
     List<ExactVolume> volumes = List.of(Draws.volume(chance), Draws.volume(chance));
-    if (Enquiry.of(volumes, PLANNING, TermsDefaults.GRANULARITY, LIMITS)
-        instanceof Enquiry.Allowed allowed) {
-      for (Shift shift : Shift.allowed(PLANNING)) {
-        assertThat(shift.apply(volumes).orElseThrow()).allMatch(allowed.extents()::hold);
+    Extents reach =
+        Extents.around(volumes, TermsDefaults.GRANULARITY)
+            .underShifts(2_000, 600 * SECOND_US, TermsDefaults.GRANULARITY);
+    for (ExactVolume volume : volumes) {
+      long units = volume.volume().heights().datum().isInFeet() ? 2_000 : 609_600;
+      for (long higher : new long[] {-units, 0, units}) {
+        for (long laterUs : new long[] {-600 * SECOND_US, 0, 600 * SECOND_US}) {
+          assertThat(volume.moved(laterUs, higher).orElseThrow()).matches(reach::hold);
+        }
       }
-    } else {
-      throw new AssertionError("two small volumes are within the default bounds");
     }
-  }
-
-  @Test
-  void anEnquiryBeyondTheBoundsIsRefused() {
-    List<ExactVolume> volumes = volumes(path(34_000, 34_000, 1_200, 47));
-    assertThat(
-            Enquiry.of(
-                volumes,
-                PLANNING,
-                TermsDefaults.GRANULARITY,
-                new Limits(10, 3_600 * SECOND_US, 1, 7_200 * SECOND_US, 1)))
-        .isEqualTo(new Enquiry.Refused(WithholdReason.ENQUIRY_TOO_WIDE));
-    assertThat(
-            Enquiry.of(
-                volumes,
-                PLANNING,
-                TermsDefaults.GRANULARITY,
-                new Limits(10, 3_600 * SECOND_US, 256, 2_400 * SECOND_US, 1)))
-        .isEqualTo(new Enquiry.Refused(WithholdReason.ENQUIRY_TOO_LONG));
   }
 
   private static List<ExactVolume> volumes(FlightPath path) {

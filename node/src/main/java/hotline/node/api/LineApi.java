@@ -14,6 +14,7 @@ public interface LineApi
         NodeQueries.SealedBytes,
         NodeQueries.Bundles,
         NodeQueries.Calls,
+        PlanApi,
         SheetApi,
         ImportApi,
         KeyApi,

@@ -21,15 +21,6 @@ public interface NodeQueries {
     /** Previews a notice: known conflicts, crossings, and the others' view of it. Sends nothing. */
     @Query(value = "/notices/draft", shows = "A preview of a notice; nothing is declared")
     NoticePreview draft(NoticeRequest.Declare notice);
-
-    /**
-     * The first shift within the terms, nearest first, that clears a notice of every known
-     * conflict; empty after an exhaustive search. Asks the other parties by a planning enquiry.
-     *
-     * @throws RefusedException if there is no such own notice, or another party's node does not
-     *     open the volumes that the notice has to avoid: then nothing is ruled out
-     */
-    Optional<NoticeRequest.Shift> findShift(String entity);
   }
 
   interface Alarms extends LineQueries.Messages {

@@ -105,22 +105,36 @@ public sealed interface NoticeRequest extends Request {
       @Nullable String speed) {}
 
   /**
-   * A shift of an existing notice: exactly one of the two, within the terms' limits.
+   * A move of an existing notice in level, in time, or in both. Moves add up: the terms' limits
+   * count from the flight as its officer last entered it.
    *
    * @param answers the CONFLICT message that it answers (with WILCO); null if none
    * @param version the version that is shifted; refused if there is a newer one. Null: the newest
+   * @param onlyIfClear true to refuse the move if it would create a conflict, which the node checks
+   *     by planning enquiries
    */
   @Operation(
       path = "/notices/{entity}/shift",
-      does = "Amend a notice by one shift in height or in time",
+      does = "Amend a notice by a shift in height, in time, or in both",
       right = Right.SPEAK)
   record Shift(
       String entity,
       @Nullable Long verticalFeet,
       @Nullable Long seconds,
       @Nullable String answers,
-      @Nullable Integer version)
+      @Nullable Integer version,
+      @Nullable Boolean onlyIfClear)
       implements NoticeRequest {
+    /** Creates a move that is applied without a check for new conflicts. */
+    public Shift(
+        String entity,
+        @Nullable Long verticalFeet,
+        @Nullable Long seconds,
+        @Nullable String answers,
+        @Nullable Integer version) {
+      this(entity, verticalFeet, seconds, answers, version, null);
+    }
+
     /** For the newest version. */
     public Shift(
         String entity,

@@ -14,6 +14,7 @@ public sealed interface Request
         KeyRequest,
         MessageRequest,
         NoticeRequest,
+        PlanRequest,
         RecordRequest,
         ReviewRequest,
         StatusRequest,

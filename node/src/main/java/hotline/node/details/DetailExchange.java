@@ -157,6 +157,9 @@ public final class DetailExchange implements Closeable {
         parts.record().read(LineState::terms).orElseThrow().separation().datumMarginFt();
     Document question = sign(party, DocumentType.DETAIL_REQUEST, request.content());
     PeerReply answer = parts.transport().post(party, PeerEndpoints.Call.DETAILS, question.bytes());
+    if (answer.status() == 429) {
+      throw new RateLimited(party);
+    }
     if (answer.status() != 200) {
       throw new IOException(
           party

@@ -48,6 +48,7 @@ public final class PrivateStore implements Closeable {
               + " request BLOB NOT NULL, answer BLOB NOT NULL) STRICT",
           AnsweredExtents.TABLE,
           FlownByBook.TABLE,
+          MoveBook.TABLE,
           ConflictJournal.TABLE,
           ConflictJournal.INDEX);
 
@@ -67,11 +68,13 @@ public final class PrivateStore implements Closeable {
 
   private final FlownByBook flownBy;
   private final AnsweredExtents answered;
+  private final MoveBook moves;
 
   private PrivateStore(NodeDatabase database) throws IOException {
     this.database = database;
     flownBy = new FlownByBook(database);
     answered = new AnsweredExtents(database);
+    moves = new MoveBook(database);
     record Label(EntityId entity, String text) {}
     for (Label each :
         database.read(
@@ -123,6 +126,11 @@ public final class PrivateStore implements Closeable {
     if (label != null) {
       labels.put(notice.entity(), label);
     }
+  }
+
+  /** Returns the locks and earlier moves of own flights. */
+  public MoveBook moves() {
+    return moves;
   }
 
   /** The identifiers of own aircraft. */

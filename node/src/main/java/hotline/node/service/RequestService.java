@@ -1,5 +1,7 @@
 package hotline.node.service;
 
+import hotline.node.api.PlanRequest;
+import hotline.node.service.plan.PlanService;
 import hotline.node.alert.AlertBook;
 import hotline.node.api.AlertRequest;
 import hotline.node.api.BreachRequest;
@@ -54,6 +56,7 @@ public final class RequestService implements NodeQueries.Calls, Closeable {
   private final RecordServices services;
   private final LineApi api;
   private final PlanningService planning;
+  private final PlanService planner;
   private final MessageService messages;
   private final KeyService keys;
   private final PhraseReviews reviews;
@@ -102,6 +105,14 @@ public final class RequestService implements NodeQueries.Calls, Closeable {
     planning =
         new PlanningService(
             context, details, services.notices, services.conflicts, messages, random);
+    planner =
+        new PlanService(
+            context,
+            details,
+            effects.book(),
+            new PlanService.Collaborators(
+                services.notices, planning, services.messageViews, messages),
+            random);
     keys = new KeyService(context, context.statements().own());
     reviews = new PhraseReviews(context.config().data(), context.clock());
     posts =
@@ -127,6 +138,7 @@ public final class RequestService implements NodeQueries.Calls, Closeable {
             this,
             line,
             planning,
+            planner,
             new SheetService(context),
             keys,
             new ImportService(context, () -> services.notices.notices(false)),
@@ -163,7 +175,11 @@ public final class RequestService implements NodeQueries.Calls, Closeable {
       case ThirdPartyRequest third -> services.thirdParties.say(third);
       case KeyRequest key -> keys.say(key);
       case MessageRequest message -> messages.say(message);
-      case NoticeRequest notice -> planning.say(notice);
+      case NoticeRequest.Declare declare -> planning.declare(declare);
+      case NoticeRequest.Shift shift -> planner.shift(shift);
+      case NoticeRequest.ChangeState change -> services.notices.state(change);
+      case NoticeRequest.Dispute dispute -> services.notices.dispute(dispute);
+      case PlanRequest plan -> planner.submit(plan);
       case ReviewRequest.Sign review -> reviews.say(review);
       case StatusRequest status -> services.statuses.say(status);
       case TermsRequest proposal -> services.terms.say(proposal);
@@ -194,6 +210,7 @@ public final class RequestService implements NodeQueries.Calls, Closeable {
 
   @Override
   public void close() {
+    planner.close();
     posts.close();
   }
 }

@@ -69,7 +69,7 @@ final class ApiRoutes {
         new Route(
             "POST",
             "/notices/{id}/find-shift",
-            "The first allowed shift that clears the notice, or null after trying all",
+            "The smallest allowed shift that clears the notice, or null after trying all",
             List.of(),
             new Body.Nothing(),
             new Produces.One(FoundShift.class),
@@ -109,7 +109,12 @@ final class ApiRoutes {
     try {
       return WebResponse.json(200, new FoundShift(line.findShift(notice).orElse(null)));
     } catch (RefusedException unknown) {
-      int status = unknown.code().equals("notice-unknown") ? 404 : 503;
+      int status =
+          switch (unknown.code()) {
+            case "notice-unknown" -> 404;
+            case "locked" -> 409;
+            default -> 503;
+          };
       throw Problem.refusal(status, unknown.code(), unknown.reply().sentence());
     }
   }

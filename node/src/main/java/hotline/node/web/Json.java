@@ -5,6 +5,7 @@ import java.lang.reflect.AnnotatedParameterizedType;
 import java.lang.reflect.AnnotatedType;
 import java.lang.reflect.RecordComponent;
 import java.util.List;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -78,12 +79,26 @@ final class Json {
     }
   }
 
-  /** Adds a member from the address; refuses a body that has it too. */
-  static void add(ObjectNode members, String name, @Nullable Object value) {
-    if (members.has(name)) {
-      throw malformed("Member " + name + " stands in the address already; leave it out.");
+  /**
+   * Adds a member from the URL. The body may repeat it, but must not contradict it.
+   *
+   * @param sameSubject whether two different texts identify the same thing
+   */
+  static void add(
+      ObjectNode members,
+      String name,
+      @Nullable Object value,
+      BiPredicate<String, String> sameSubject) {
+    JsonNode inUrl = MAPPER.valueToTree(value);
+    JsonNode inBody = members.get(name);
+    if (inBody != null
+        && !inBody.toString().equals(String.valueOf(inUrl))
+        && !(inBody.isString()
+            && value instanceof String text
+            && sameSubject.test(inBody.asString(), text))) {
+      throw malformed("Member " + name + " differs from its value in the URL; leave it out.");
     }
-    members.set(name, MAPPER.valueToTree(value));
+    members.set(name, inUrl);
   }
 
   /**

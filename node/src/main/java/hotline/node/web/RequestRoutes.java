@@ -7,6 +7,7 @@ import hotline.node.api.MessageRequest;
 import hotline.node.api.Operation;
 import hotline.node.api.Operations;
 import hotline.node.api.Request;
+import hotline.node.api.Views;
 import hotline.node.web.Route.Body;
 import hotline.node.web.Route.Parameter;
 import hotline.node.web.Route.Produces;
@@ -16,6 +17,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A route for each {@link Request}: made from its record, whose components it binds. */
@@ -45,7 +47,7 @@ final class RequestRoutes {
         query,
         body(way),
         new Produces.Replies(),
-        call -> Route.said(line.say(bind(way, call))));
+        call -> Route.said(line.say(bind(way, call, line))));
   }
 
   private static Body body(Operations.Endpoint way) {
@@ -75,7 +77,7 @@ final class RequestRoutes {
     return way.type().asSubclass(Record.class);
   }
 
-  private static Request bind(Operations.Endpoint way, Route.Call call) {
+  private static Request bind(Operations.Endpoint way, Route.Call call, LineApi line) {
     Map<String, @Nullable Object> apart = new HashMap<>(way.fixed());
     String officer = null;
     for (RecordComponent each : way.type().getRecordComponents()) {
@@ -93,6 +95,18 @@ final class RequestRoutes {
         officer = name;
       }
     }
-    return (Request) call.record(recordOf(way), apart, officer);
+    boolean aboutNotice = way.path().startsWith("/notices/");
+    return (Request)
+        call.record(
+            recordOf(way),
+            apart,
+            officer,
+            (one, other) -> aboutNotice && isSameNotice(line, one, other));
+  }
+
+  /** A notice can be named by its entity or by its reference. */
+  private static boolean isSameNotice(LineApi line, String one, String other) {
+    Optional<String> entity = line.notice(one).map(Views.Notice::entity);
+    return entity.isPresent() && entity.equals(line.notice(other).map(Views.Notice::entity));
   }
 }

@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -120,11 +121,13 @@ record Route(
      *
      * @param apart the values from the path, the query or the body's bytes, by member
      * @param officer the member that names who acts; null: none does
+     * @param sameSubject whether a text in the body and one in the URL identify the same thing
      */
     Record record(
         Class<? extends Record> type,
         Map<String, @Nullable Object> apart,
-        @Nullable String officer) {
+        @Nullable String officer,
+        BiPredicate<String, String> sameSubject) {
       boolean isBytes = apart.values().stream().anyMatch(byte[].class::isInstance);
       byte[] body = isBytes ? new byte[0] : text();
       if (body.length > 0) {
@@ -134,7 +137,7 @@ record Route(
           body,
           type,
           members -> {
-            apart.forEach((name, value) -> Json.add(members, name, value));
+            apart.forEach((name, value) -> Json.add(members, name, value, sameSubject));
             if (officer != null && members.path(officer).isString()) {
               members.put(officer, visitor.actsAs(members.path(officer).asString()));
             }

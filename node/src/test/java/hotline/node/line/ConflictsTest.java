@@ -194,7 +194,7 @@ class ConflictsTest {
           List.of(
               new NoticeRequest.Shift(entity, 300L, null, null),
               new NoticeRequest.Shift(entity, 2_500L, null, null),
-              new NoticeRequest.Shift(entity, 500L, 60L, null),
+              new NoticeRequest.Shift(entity, 500L, 90L, null),
               new NoticeRequest.Shift(entity, null, null, null),
               new NoticeRequest.Shift(entity, 0L, null, null),
               new NoticeRequest.Shift(entity, null, 660L, null),

@@ -52,6 +52,10 @@ class ApiContractTest {
               """),
           Map.entry("post-notices-shift", "{\"verticalFeet\": 500}"),
           Map.entry("post-notices-find-shift", ""),
+          Map.entry("post-notices-lock", "{\"level\": true}"),
+          Map.entry("post-plan", "{\"twiceAsFar\": true}"),
+          Map.entry("post-plan-apply", "{\"notices\": [\"N-23456\"]}"),
+          Map.entry("post-plan-unable", ""),
           Map.entry("post-notices-state", "{\"state\": \"ENDED\"}"),
           Map.entry(
               "post-disputes", "{\"entity\": \"00\", \"ground\": \"OTHER\", \"reason\": \"x\"}"),

@@ -177,9 +177,14 @@ public final class ConflictViews implements NodeQueries.Disclosures, LineQueries
 
   /** The same on both sides: the notice that stays, then the one that is to move. */
   private static String reference(Meeting meeting) {
-    return meeting.ownToMove()
-        ? "C-" + letters(meeting.other()) + "-" + letters(meeting.own())
-        : "C-" + letters(meeting.own()) + "-" + letters(meeting.other());
+    return reference(meeting.own(), meeting.other(), meeting.ownToMove());
+  }
+
+  /** Returns the reference of the conflict between an own notice and another party's. */
+  public static String reference(NoticeRef own, NoticeRef other, boolean ownToMove) {
+    return ownToMove
+        ? "C-" + letters(other) + "-" + letters(own)
+        : "C-" + letters(own) + "-" + letters(other);
   }
 
   private static String letters(NoticeRef notice) {

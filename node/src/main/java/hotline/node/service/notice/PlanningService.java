@@ -10,7 +10,6 @@ import hotline.line.commitment.ExactVolume;
 import hotline.line.commitment.Subject;
 import hotline.line.disclosure.Extents;
 import hotline.line.notice.Notice;
-import hotline.line.planning.Shift;
 import hotline.line.rule.Refusals;
 import hotline.line.terms.Terms;
 import hotline.node.api.AnswerWord;
@@ -46,17 +45,11 @@ import tools.jackson.databind.json.JsonMapper;
 public final class PlanningService implements NodeQueries.Planning {
   private static final JsonMapper JSON = JsonMapper.shared();
 
-  private static final long MICROS = 1_000_000;
-
-  /** A day: more than terms can allow. */
-  private static final long SECONDS_MAX = 86_400;
-
   private final ServiceContext context;
   private final DetailExchange details;
   private final NoticeService notices;
   private final MessageService messages;
   private final SecureRandom random;
-  private final ShiftFinder finder;
   private final DraftService drafts;
 
   /** Notices that are being amended by a call that has not returned. */
@@ -74,20 +67,11 @@ public final class PlanningService implements NodeQueries.Planning {
     this.notices = notices;
     this.messages = messages;
     this.random = random;
-    finder = new ShiftFinder(context, details);
     drafts = new DraftService(context, details, notices, conflicts);
   }
 
-  public Reply say(NoticeRequest request) {
-    return switch (request) {
-      case NoticeRequest.Declare declare -> declare(declare);
-      case NoticeRequest.Shift shift -> shift(shift);
-      case NoticeRequest.ChangeState change -> notices.state(change);
-      case NoticeRequest.Dispute dispute -> notices.dispute(dispute);
-    };
-  }
-
-  private Reply declare(NoticeRequest.Declare request) {
+  /** Declares a notice, or amends one. */
+  public Reply declare(NoticeRequest.Declare request) {
     Optional<Terms> terms = context.terms();
     if (terms.isEmpty()) {
       return StatementService.refused(Refusals.NO_TERMS);
@@ -114,7 +98,7 @@ public final class PlanningService implements NodeQueries.Planning {
    * Amends an own notice, one amendment at a time: the volumes of a version that is signed must not
    * be replaced by those of another try at the same version.
    */
-  private Reply amend(String entity, @Nullable Integer version, Function<Notice, Reply> amendment) {
+  public Reply amend(String entity, @Nullable Integer version, Function<Notice, Reply> amendment) {
     Optional<EntityId> found = notices.live(entity).map(Notice::entity);
     if (found.isEmpty()) {
       return StatementService.refused(Refusals.NOTICE_UNKNOWN, entity);
@@ -168,7 +152,8 @@ public final class PlanningService implements NodeQueries.Planning {
               flight.volumes(),
               request.answers(),
               release(request.release()),
-              terms);
+              terms,
+              notices::say);
       return request.route() == null ? reply : noting(reply, flight.readBack());
     } catch (BadInput typed) {
       return Reply.refused(VolumeParser.code(typed), typed.sentence());
@@ -247,7 +232,8 @@ public final class PlanningService implements NodeQueries.Planning {
       List<ExactVolume> volumes,
       @Nullable String answers,
       List<String> release,
-      Terms terms) {
+      Terms terms,
+      Function<NoticeBody, Reply> submit) {
     Optional<Reply> count = count(volumes, terms);
     if (count.isPresent()) {
       return count.get();
@@ -264,7 +250,7 @@ public final class PlanningService implements NodeQueries.Planning {
     } catch (IOException failed) {
       return Reply.refused("disk", Sentence.of("notice.disk", failed.getMessage()));
     }
-    Reply reply = notices.say(body);
+    Reply reply = submit.apply(body);
     for (Crossing each : notices.crossings(volumes, terms)) {
       reply = noting(reply, Sentence.of("notice.crossing", each.words()));
     }
@@ -327,72 +313,21 @@ public final class PlanningService implements NodeQueries.Planning {
         : noting(reply, Sentence.of("notice.wilco-refused", answer.sentence()));
   }
 
-  private Reply shift(NoticeRequest.Shift request) {
-    Optional<Terms> terms = context.terms();
-    if (terms.isEmpty()) {
-      return StatementService.refused(Refusals.NO_TERMS);
-    }
-    var limits = terms.get().planning();
-    Optional<Shift> shift = shift(request.verticalFeet(), request.seconds());
-    if (shift.isEmpty() || !Shift.allowed(limits).contains(shift.get())) {
-      return Reply.refused(
-          "shift-not-allowed",
-          Sentence.of(
-              "notice.shift-limits",
-              limits.verticalLimitFt(),
-              limits.verticalStepFt(),
-              Duration.ofSeconds(limits.timeLimitUs() / MICROS),
-              Duration.ofSeconds(limits.timeStepUs() / MICROS)));
-    }
-    return amend(
-        request.entity(), request.version(), now -> shift(now, shift.get(), request, terms.get()));
-  }
-
-  private Reply shift(Notice now, Shift shift, NoticeRequest.Shift request, Terms terms) {
-    try {
-      Optional<List<ExactVolume>> volumes = details.store().own(now.ref());
-      Optional<List<ExactVolume>> moved = volumes.flatMap(shift::apply);
-      if (moved.isEmpty()) {
-        return volumes.isEmpty()
-            ? Reply.refused("volumes-missing", Sentence.of("notice.volumes-missing"))
-            : Reply.refused("impossible-volume", Sentence.of("notice.shift-impossible"));
-      }
-      return declare(
-          next(now),
-          now.category(),
-          null,
-          JSON.writeValueAsString(request),
-          moved.get(),
-          request.answers(),
-          now.release(),
-          terms);
-    } catch (IOException failed) {
-      return Reply.refused("disk", Sentence.of("notice.disk", failed.getMessage()));
-    }
-  }
-
-  private static Optional<Shift> shift(@Nullable Long feet, @Nullable Long seconds) {
-    if (feet != null && seconds == null && feet != 0) {
-      return Optional.of(new Shift.InHeight(feet));
-    }
-    return feet == null
-            && seconds != null
-            && seconds != 0
-            && -SECONDS_MAX <= seconds
-            && seconds <= SECONDS_MAX
-        ? Optional.of(new Shift.InTime(seconds * MICROS))
-        : Optional.empty();
-  }
-
-  @Override
-  public Optional<NoticeRequest.Shift> findShift(String entity) {
-    Optional<Terms> terms = context.terms();
-    Optional<Notice> own =
-        notices.live(entity).filter(each -> each.party().equals(context.party()));
-    if (terms.isEmpty() || own.isEmpty()) {
-      throw new RefusedException(
-          Refusals.NOTICE_UNKNOWN.code(), Refusals.NOTICE_UNKNOWN.sentence(entity));
-    }
-    return finder.find(own.get(), terms.get());
+  /**
+   * Declares the next version of a notice with moved volumes. Call it from within {@link #amend}. A
+   * stale refusal is returned, so that the caller can check the move again.
+   */
+  public Reply declareMoved(
+      Notice now, NoticeRequest.Shift request, List<ExactVolume> moved, Terms terms) {
+    return declare(
+        next(now),
+        now.category(),
+        null,
+        JSON.writeValueAsString(request),
+        moved,
+        request.answers(),
+        now.release(),
+        terms,
+        context.statements()::say);
   }
 }

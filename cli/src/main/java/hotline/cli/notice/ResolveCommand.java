@@ -1,0 +1,130 @@
+package hotline.cli.notice;
+
+import hotline.cli.command.ExitCode;
+import hotline.cli.command.NodeOptions;
+import hotline.cli.print.Output.Tone;
+import hotline.node.api.LineApi;
+import hotline.node.api.PlanRequest;
+import hotline.node.api.PlanViews.Plan;
+import hotline.node.api.PlanViews.PlanState;
+import hotline.node.api.RefusedException;
+import hotline.node.api.Reply;
+import hotline.node.api.Request;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code hotline conflict resolve}: plans moves for all open conflicts, and applies them. */
+@Command(
+    name = "resolve",
+    footer = "hotline conflict resolve --data south --apply",
+    description = {
+      "Plans moves of this party's flights that resolve its open conflicts.",
+      "Sends planning enquiries. No flight changes without --apply."
+    })
+final class ResolveCommand implements Callable<Integer> {
+  private static final Duration POLL = Duration.ofMillis(200);
+
+  /** A progress line is printed every two seconds. */
+  private static final int POLLS_PER_PROGRESS_LINE = 10;
+
+  @Mixin private NodeOptions node;
+
+  @Option(names = "--twice-as-far", description = "Double the terms' limits in level and time.")
+  private boolean twiceAsFar;
+
+  @Option(
+      names = "--plan",
+      paramLabel = "ID",
+      description = "Use the plan that was printed with this id, instead of making a new one.")
+  private @Nullable String planId;
+
+  @Option(names = "--apply", description = "Apply the moves.")
+  private boolean apply;
+
+  @Option(
+      names = "--only",
+      paramLabel = "NOTICE",
+      split = ",",
+      description = "With --apply: move only these flights.")
+  private @Nullable List<String> only;
+
+  @Option(names = "--unable", description = "Answer UNABLE for the conflicts that remain.")
+  private boolean unable;
+
+  @Override
+  public Integer call() {
+    if (only != null && !apply) {
+      throw node.usage("--only chooses the moves to apply. Add --apply.");
+    }
+    if (planId != null && twiceAsFar) {
+      throw node.usage("--twice-as-far makes a new plan. Leave out --plan.");
+    }
+    return node.attempt(this::resolve);
+  }
+
+  private int resolve(LineApi line) {
+    if (planId == null) {
+      Reply _ = submit(line, new PlanRequest.Resolve(twiceAsFar));
+    }
+    Plan plan = await(line, planId);
+    if (plan.state() == PlanState.FAILED) {
+      throw new RefusedException("not-known", plan.summary());
+    }
+    if (apply && (only != null || !plan.moves().isEmpty())) {
+      Reply reply = line.say(new PlanRequest.Apply(plan.id(), only));
+      plan = await(line, plan.id());
+      boolean incomplete =
+          reply.state() == Reply.State.QUEUED
+              && plan.moves().stream().filter(each -> each.applied()).count() < plan.total();
+      if (!reply.done() || incomplete) {
+        node.print(plan, PlanTables::printRows);
+        throw reply.done()
+            ? new RefusedException("plan-incomplete", plan.summary())
+            : new RefusedException(reply);
+      }
+    }
+    node.print(plan, PlanTables::print);
+    if (unable) {
+      Reply reply = submit(line, new PlanRequest.Unable(plan.id()));
+      node.beside(output -> output.line(reply.sentence().toString()));
+    }
+    return ExitCode.DONE;
+  }
+
+  private static Reply submit(LineApi line, Request request) {
+    Reply reply = line.say(request);
+    if (!reply.done()) {
+      throw new RefusedException(reply);
+    }
+    return reply;
+  }
+
+  /** Polls until the plan is no longer in progress. The node bounds how long that takes. */
+  private Plan await(LineApi line, @Nullable String id) {
+    for (int polls = 1; ; polls++) {
+      Plan plan =
+          line.plan()
+              .filter(each -> id == null || each.id().equalsIgnoreCase(id))
+              .orElseThrow(() ->
+                  new RefusedException(
+                      "plan-unknown", "This is not the node's latest plan. Make a new plan."));
+      if (!plan.state().inProgress()) {
+        return plan;
+      }
+      if (polls % POLLS_PER_PROGRESS_LINE == 0) {
+        node.beside(output -> output.line(plan.summary().toString(), Tone.ASIDE));
+      }
+      try {
+        Thread.sleep(POLL);
+      } catch (InterruptedException stopped) {
+        Thread.currentThread().interrupt();
+        throw new RefusedException("interrupted", "The node continues with plan " + plan.id());
+      }
+    }
+  }
+}

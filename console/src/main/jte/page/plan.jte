@@ -1,0 +1,23 @@
+<%-- The latest plan: its progress, its moves, and the conflicts that remain. --%>
+@import hotline.node.api.PlanViews.PlanState
+@param hotline.console.page.PageContext page
+!{var plan = page.api().plan().orElse(null);}
+<main class="page" id="main">
+  <div class="stack gap1" id="plan" data-live>
+    @template.part.pane("pt", page.text("plan.title"), aside = plan == null ? null : page.time(plan.started()),
+        body = @`
+      @if(plan == null)
+        <p>${page.text("plan.introduction")}</p>
+      @else
+        <p role="status" class="${plan.state() == PlanState.FAILED ? "warn" : null}">${page.say(plan.summary())}</p>
+      @endif
+      @if(plan != null && plan.state().inProgress())
+        <progress value="${plan.done()}" max="${Math.max(1, plan.total())}" aria-labelledby="pt"></progress>
+      @elseif(!page.silent())
+        @template.plan.resolve(page, css = plan == null ? "btn go big" : "btn")
+      @endif
+    `)
+    @if(plan != null && !plan.moves().isEmpty())@template.plan.moves(page, plan)@endif
+    @if(plan != null && !plan.remaining().isEmpty())@template.plan.remaining(page, plan)@endif
+  </div>
+</main>

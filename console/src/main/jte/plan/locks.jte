@@ -1,0 +1,21 @@
+<%-- The locks of an own flight's level and time. --%>
+@import hotline.node.api.PlanRequest
+@import hotline.node.api.PlanViews.FlightLock
+@import hotline.node.api.Views
+@param hotline.console.page.PageContext page
+@param Views.Notice notice
+!{var lock = page.api().locks().stream().filter(each -> each.entity().equals(notice.entity())).findFirst();}
+!{var form = page.form(PlanRequest.Lock.class, notice.entity());}
+@template.part.form(form, css = "row", body = @`
+  <label class="field">
+    <input type="checkbox" name="${form.name("level")}" value="yes"
+           checked="${lock.filter(FlightLock::level).isPresent()}">
+    ${page.text("plan.lock.level")}
+  </label>
+  <label class="field">
+    <input type="checkbox" name="${form.name("time")}" value="yes"
+           checked="${lock.filter(FlightLock::time).isPresent()}">
+    ${page.text("plan.lock.time")}
+  </label>
+  <button class="btn big">${page.text("plan.lock.save")}</button>
+`)

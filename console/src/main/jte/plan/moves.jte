@@ -1,0 +1,39 @@
+<%-- The moves of a plan. The officer selects those to apply. --%>
+@import hotline.console.page.Format
+@import hotline.node.api.PlanRequest
+@import hotline.node.api.PlanViews
+@import java.util.List
+@param hotline.console.page.PageContext page
+@param PlanViews.Plan plan
+!{var form = page.form(PlanRequest.Apply.class, plan.id());}
+!{boolean open = !plan.state().inProgress() && !plan.moves().stream().allMatch(PlanViews.PlannedMove::applied);}
+!{var sent = page.request().form().getOrDefault("notices", List.of());}
+@template.part.form(form, id = "moves-" + plan.id(), body = @`
+  @template.part.table("pm", page.text("plan.moves"), page.words("plan.moves.columns"), rows = @`
+    @for(var move : plan.moves())
+      <tr>
+        <th scope="row">
+          <label>
+            @if(open && !move.applied())
+              <input type="checkbox" name="${form.name("notices")}" value="${move.entity()}"
+                     checked="${!form.returned() || sent.contains(move.entity())}">
+            @endif
+            ${Format.ltr(move.reference())} @if(move.label() != null)${Format.said(move.label())}@endif
+          </label>
+        </th>
+        <td class="full">
+          <b>${page.say(PlanViews.describe(move.verticalFeet(), move.seconds()))}</b>
+          @if(move.totalFeet() != move.verticalFeet() || move.totalSeconds() != move.seconds())
+            · ${page.text("plan.move.total", PlanViews.describe(move.totalFeet(), move.totalSeconds()))}
+          @endif
+          @if(!move.requires().isEmpty())· ${page.text("plan.move.requires", move.requires())}@endif
+        </td>
+        <td class="nw">${Format.ltr(move.band().text())}</td>
+        <td>${Format.span(move.start(), move.end(), page.now())}</td>
+        <td class="wrap-ok">@for(String conflict : move.resolves())${Format.ltr(conflict)} @endfor</td>
+        <td>${move.applied() ? page.text("plan.move.applied") : page.text("plan.move.proposed")}</td>
+      </tr>
+    @endfor
+  `)
+  @if(open)<div class="row"><button class="btn go big">${page.text("plan.apply")}</button></div>@endif
+`)

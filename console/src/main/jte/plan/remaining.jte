@@ -1,0 +1,32 @@
+<%-- The conflicts that a plan leaves, and the officer's options for them. --%>
+@import hotline.console.page.Format
+@import hotline.node.api.PlanRequest
+@import hotline.node.api.PlanViews
+@param hotline.console.page.PageContext page
+@param PlanViews.Plan plan
+@template.part.table("pr", page.text("plan.remaining"), page.words("plan.remaining.columns"), rows = @`
+  @for(var conflict : plan.remaining())
+    <tr class="p2">
+      <th scope="row"><a href="${page.notice(conflict.ownEntity())}">${Format.ltr(conflict.conflict())}</a></th>
+      <td>
+        ${Format.ltr(conflict.ownReference())} × ${Format.ltr(conflict.otherReference())}
+        ${page.tag(conflict.otherParty(), true)}
+      </td>
+      <td class="full wrap-ok">${page.say(conflict.why())}</td>
+    </tr>
+  @endfor
+`)
+!{boolean searched = plan.remaining().stream().anyMatch(each -> each.reason() != PlanViews.RemainingReason.NOT_KNOWN);}
+@if(searched && !plan.state().inProgress())
+  <div class="row">
+    @if(!plan.twiceAsFar())
+      !{var wider = page.form(PlanRequest.Resolve.class).named("wider");}
+      @template.part.form(wider, css = "row", body = @`
+        @template.part.button(wider, "twiceAsFar", "yes", page.text("plan.twice-as-far"))
+      `)
+    @endif
+    @template.part.form(page.form(PlanRequest.Unable.class, plan.id()), css = "row", body = @`
+      <button class="btn big">${page.text("plan.unable")}</button>
+    `)
+  </div>
+@endif

@@ -1,0 +1,60 @@
+package hotline.console;
+
+import hotline.node.api.PlanViews.Plan;
+import hotline.node.api.PlanViews.PlanState;
+import hotline.node.api.PlanViews.PlannedMove;
+import hotline.node.api.PlanViews.RemainingConflict;
+import hotline.node.api.PlanViews.RemainingReason;
+import hotline.text.Sentence;
+import java.util.List;
+
+/** Plans for the tests of the pages. */
+final class SamplePlans {
+  private SamplePlans() {}
+
+  /** Returns a plan with two moves and one remaining conflict. */
+  static Plan ready() {
+    return new Plan(
+        "P-0000002A",
+        PlanState.READY,
+        Sentence.of("plan.ready", 2, 2, 3),
+        Samples.NOW,
+        false,
+        3,
+        3,
+        3,
+        List.of(move(412, 1_000, 120, List.of("N-0413")), move(413, -2_000, 0, List.of())),
+        List.of(
+            new RemainingConflict(
+                "C-33",
+                Samples.entity(414),
+                "N-0414",
+                "S-0290",
+                "south",
+                RemainingReason.LOCKED,
+                Sentence.word("plan.why", RemainingReason.LOCKED))));
+  }
+
+  /** Returns a plan without a result. */
+  static Plan unfinished(PlanState state, Sentence summary) {
+    return new Plan("P-0000002B", state, summary, Samples.NOW, false, 3, 8, 0, List.of(), List.of());
+  }
+
+  private static PlannedMove move(int flight, long feet, long seconds, List<String> requires) {
+    return new PlannedMove(
+        Samples.entity(flight),
+        "N-0" + flight,
+        "HAWK " + flight,
+        1,
+        feet,
+        seconds,
+        feet,
+        seconds,
+        Samples.conflict().overlapBand(),
+        Samples.at("14:20:00").plusSeconds(seconds),
+        Samples.at("14:50:00").plusSeconds(seconds),
+        List.of("C-" + flight),
+        requires,
+        false);
+  }
+}

@@ -1,0 +1,97 @@
+package hotline.node.details;
+
+import hotline.line.base.EntityId;
+import hotline.line.base.NoticeRef;
+import hotline.node.store.NodeDatabase;
+import hotline.planner.Displacement;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The durable facts that restrict the moves of own flights: their locks, and how far they have
+ * already been moved. This class is thread-safe.
+ */
+public final class MoveBook {
+  static final String TABLE =
+      "CREATE TABLE IF NOT EXISTS flight_lock (entity BLOB NOT NULL PRIMARY KEY,"
+          + " level INTEGER NOT NULL, time INTEGER NOT NULL) STRICT";
+
+  /** Whether a flight's level and time are locked. */
+  public record Locks(boolean level, boolean time) {
+    public static final Locks NONE = new Locks(false, false);
+  }
+
+  private final NodeDatabase database;
+
+  /** Guarded by this. */
+  private final Map<EntityId, Locks> locks = new HashMap<>();
+
+  MoveBook(NodeDatabase database) throws IOException {
+    this.database = database;
+    database
+        .read(
+            "SELECT entity, level, time FROM flight_lock WHERE level OR time",
+            row ->
+                Map.entry(
+                    new EntityId(row.getBytes(1)), new Locks(row.getBoolean(2), row.getBoolean(3))))
+        .forEach(each -> locks.put(each.getKey(), each.getValue()));
+  }
+
+  /** Returns the locks of a flight. */
+  public synchronized Locks locks(EntityId entity) {
+    return locks.getOrDefault(entity, Locks.NONE);
+  }
+
+  /** Replaces the locks of a flight. They are durable when this method returns. */
+  public synchronized void setLocks(EntityId entity, Locks next) throws IOException {
+    int _ =
+        database.write(
+            "INSERT OR REPLACE INTO flight_lock VALUES (?, ?, ?)",
+            entity.bytes(),
+            next.level() ? 1L : 0L,
+            next.time() ? 1L : 0L);
+    locks.put(entity, next);
+  }
+
+  /**
+   * Returns the sum of the moves since the officer last entered the flight. Every release stores
+   * the request that made each version, so this also counts moves made before an upgrade.
+   */
+  public Displacement offset(NoticeRef notice) throws IOException {
+    Displacement sum = Displacement.NONE;
+    for (long version = notice.version(); version > 1; version--) {
+      Optional<Displacement> move = move(notice.entity(), version);
+      if (move.isEmpty()) {
+        break;
+      }
+      sum = sum.plus(move.get());
+    }
+    return sum;
+  }
+
+  /** Returns the move that made a version, or empty if the version was entered. */
+  private Optional<Displacement> move(EntityId entity, long version) throws IOException {
+    try {
+      return database
+          .first(
+              "SELECT typed FROM own_notice WHERE entity = ? AND version = ?",
+              row -> row.getString(1),
+              entity.bytes(),
+              version)
+          .<JsonNode>map(JsonMapper.shared()::readTree)
+          .filter(request -> request.has("verticalFeet"))
+          .map(shift ->
+              new Displacement(
+                  shift.path("verticalFeet").asLong(0),
+                  TimeUnit.SECONDS.toMicros(shift.path("seconds").asLong(0))));
+    } catch (JacksonException damaged) {
+      throw new IOException("the stored request of a notice is not JSON", damaged);
+    }
+  }
+}

@@ -1,0 +1,20 @@
+package hotline.node.details;
+
+import java.io.IOException;
+
+/** Another party has refused a request because the terms allow no more for the moment. */
+public final class RateLimited extends IOException {
+  private static final long serialVersionUID = 1;
+
+  private final String party;
+
+  RateLimited(String party) {
+    super(party + " gave no details: too-many-enquiries");
+    this.party = party;
+  }
+
+  /** Returns the party that refused. */
+  public String party() {
+    return party;
+  }
+}

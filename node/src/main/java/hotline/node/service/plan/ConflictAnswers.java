@@ -1,0 +1,39 @@
+package hotline.node.service.plan;
+
+import hotline.line.base.NoticeRef;
+import hotline.node.api.AnswerWord;
+import hotline.node.api.MessageRequest;
+import hotline.node.api.Reply;
+import hotline.node.details.ConflictBook;
+import hotline.node.service.message.MessageService;
+import hotline.node.service.message.MessageViews;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds and answers the CONFLICT messages that other parties have sent to this party. */
+record ConflictAnswers(String party, ConflictBook book, MessageViews views, MessageService sender) {
+  /** Returns the ids of the unanswered messages about exactly these versions. */
+  List<String> unanswered(List<Proposal.Pair> conflicts) {
+    return conflicts.stream()
+        .flatMap(each -> book.calls(each.own(), each.other(), each.otherParty()).stream())
+        .filter(id ->
+            views
+                .find(id)
+                .flatMap(message -> message.stepsOf(party))
+                .filter(steps -> steps.answer().isEmpty())
+                .isPresent())
+        .map(Object::toString)
+        .toList();
+  }
+
+  /** Answers WILCO, naming the version of the notice that complies. */
+  Reply wilco(String message, NoticeRef amended) {
+    return sender.answer(
+        new MessageRequest.Answer(message, AnswerWord.WILCO, null), Optional.of(amended));
+  }
+
+  Reply unable(String message) {
+    return sender.answer(
+        new MessageRequest.Answer(message, AnswerWord.UNABLE, null), Optional.empty());
+  }
+}

@@ -1,0 +1,198 @@
+package hotline.node.service.plan;
+
+import hotline.line.base.NoticeRef;
+import hotline.line.commitment.ExactVolume;
+import hotline.line.disclosure.DetailAnswer;
+import hotline.line.disclosure.DetailRequest;
+import hotline.line.disclosure.Extents;
+import hotline.line.disclosure.RecordedNotice;
+import hotline.line.disclosure.WithholdReason;
+import hotline.line.notice.Notice;
+import hotline.line.disclosure.Enquiries;
+import hotline.line.terms.Terms;
+import hotline.node.api.RefusedException;
+import hotline.node.base.BoundedMap;
+import hotline.node.base.Micros;
+import hotline.node.details.DetailExchange;
+import hotline.node.details.RateLimited;
+import hotline.node.service.common.ServiceContext;
+import hotline.planner.Displacement;
+import hotline.planner.MoveLimits;
+import hotline.text.Sentence;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Asks the other parties for the volumes that a flight could meet under any allowed move.
+ *
+ * <p>The volumes of a notice's version never change, so each answer is reused until the notice is
+ * amended. An enquiry is centred on the flight as its officer entered it. Moving the flight
+ * therefore needs no new enquiry, and discloses no further airspace.
+ *
+ * <p>This class is thread-safe.
+ */
+final class EnquiryClient {
+  private static final int ANSWERS_MAX = 200_000;
+
+  /** How often to ask again when the other node is ahead of this node's copy of the record. */
+  private static final int TRIES_MAX = 5;
+
+  private static final Duration CATCH_UP = Duration.ofMillis(200);
+
+  private static final String FULL = WithholdReason.ANSWER_FULL.code();
+  private static final Set<String> SUPERSEDED =
+      Set.of(WithholdReason.NOT_LIVE.code(), WithholdReason.UNKNOWN_NOTICE.code());
+
+  /** The margin is part of the question, because it decides which volumes the answer contains. */
+  private record Question(Extents extents, long datumMarginFeet, NoticeRef notice) {}
+
+  private final ServiceContext context;
+  private final DetailExchange details;
+  private final Set<Question> answered =
+      Collections.synchronizedSet(Collections.newSetFromMap(BoundedMap.lastAdded(ANSWERS_MAX)));
+
+  EnquiryClient(ServiceContext context, DetailExchange details) {
+    this.context = context;
+    this.details = details;
+  }
+
+  /**
+   * Returns the extents to ask about: one set, or several if the terms' bounds require it.
+   *
+   * @throws RefusedException if the flight is too large for the enquiries that the terms allow
+   */
+  static List<Extents> reach(Flight flight, MoveLimits limits, Terms terms) {
+    Displacement offset = flight.offset();
+    boolean level = !flight.locks().level();
+    boolean time = !flight.locks().time() && !flight.isActivated();
+    List<ExactVolume> centre =
+        flight
+            .moved(new Displacement(level ? -offset.feet() : 0, time ? -offset.us() : 0))
+            .orElseThrow(Flight::volumesMissing);
+    Extents reach =
+        Extents.withinMinima(centre, terms.separation().minima(), terms.granularity())
+            .underShifts(
+                level ? Math.max(limits.limitFeet(), Math.abs(offset.feet())) : 0,
+                time ? Math.max(limits.limitUs(), Math.abs(offset.us())) : 0,
+                terms.granularity());
+    return Enquiries.covering(reach.list(), terms.granularity(), terms.limits())
+        .orElseThrow(() ->
+            new RefusedException(
+                WithholdReason.ENQUIRY_TOO_WIDE.code(), Sentence.of("notice.shift-too-large")));
+  }
+
+  /**
+   * Returns the other parties' notices within the extents. All of their volumes within the extents
+   * are in the private database when this method returns.
+   *
+   * @param silent the parties that have failed to answer, with the reason. They are not asked
+   *     again, and a party that fails now is added
+   * @throws RateLimited if a party will answer only later
+   * @throws RefusedException if the volumes cannot be obtained
+   */
+  List<Notice> open(Extents extents, Terms terms, Map<String, Sentence> silent) throws RateLimited {
+    long margin = terms.separation().datumMarginFt();
+    for (int tries = 1; ; tries++) {
+      long nowUs = Micros.of(context.clock().instant());
+      List<Notice> met =
+          context
+              .read(state ->
+                  state
+                      .notices()
+                      .meeting(context.party(), context.config().mode(), extents.list(), margin))
+              .stream()
+              .filter(each -> each.endUs() >= nowUs)
+              .toList();
+      Map<String, SortedMap<NoticeRef, RecordedNotice>> wanted = new TreeMap<>();
+      for (Notice each : met) {
+        if (!answered.contains(new Question(extents, margin, each.ref()))) {
+          wanted
+              .computeIfAbsent(each.party(), _ -> new TreeMap<>())
+              .put(each.ref(), DetailExchange.recorded(each, nowUs));
+        }
+      }
+      boolean current = true;
+      for (var party : wanted.entrySet()) {
+        if (!silent.containsKey(party.getKey())) {
+          try {
+            current &= ask(party.getKey(), extents, margin, party.getValue(), tries < TRIES_MAX);
+          } catch (RateLimited limited) {
+            throw limited;
+          } catch (IOException failed) {
+            silent.put(party.getKey(), noAnswer(party.getKey(), failed.getMessage()));
+          }
+        }
+        Sentence failure = silent.get(party.getKey());
+        if (failure != null) {
+          throw new RefusedException("not-known", failure);
+        }
+      }
+      if (current) {
+        return met;
+      }
+      pause(CATCH_UP);
+    }
+  }
+
+  /** Returns false if a notice was amended or ended meanwhile, and the caller should retry. */
+  private boolean ask(
+      String party,
+      Extents extents,
+      long margin,
+      SortedMap<NoticeRef, RecordedNotice> wanted,
+      boolean mayRetry)
+      throws IOException {
+    SortedMap<NoticeRef, RecordedNotice> left = new TreeMap<>(wanted);
+    boolean current = true;
+    while (!left.isEmpty()) {
+      int before = left.size();
+      List<NoticeRef> batch = left.keySet().stream().limit(DetailRequest.WANTED_MAX).toList();
+      var request = new DetailRequest(new DetailRequest.OnBehalfOf.Enquiry(extents), batch);
+      for (var each : details.ask(party, request, wanted).entrySet()) {
+        switch (each.getValue()) {
+          case DetailAnswer.Told.Volumes _ -> {
+            answered.add(new Question(extents, margin, each.getKey()));
+            left.remove(each.getKey());
+          }
+          case DetailAnswer.Told.Nothing(String code) when code.equals(FULL) -> {}
+          case DetailAnswer.Told.Nothing(String code) when SUPERSEDED.contains(code) -> {
+            if (!mayRetry) {
+              throw new IOException(code);
+            }
+            current = false;
+            left.remove(each.getKey());
+          }
+          case DetailAnswer.Told.Nothing(String code) ->
+              throw new RefusedException("not-known", noAnswer(party, code));
+          case DetailAnswer.Told.False(String code, String _) -> throw new IOException(code);
+        }
+      }
+      if (left.size() == before) {
+        throw new IOException(FULL);
+      }
+    }
+    return current;
+  }
+
+  private static Sentence noAnswer(String party, @Nullable String cause) {
+    return Sentence.of("plan.no-answer", party, cause);
+  }
+
+  /** Blocks the calling thread, except in a simulation, where no thread may wait. */
+  void pause(Duration duration) {
+    try {
+      Thread.sleep(context.threads().patience(duration));
+    } catch (InterruptedException stopped) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

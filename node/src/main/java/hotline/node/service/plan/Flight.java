@@ -1,0 +1,71 @@
+package hotline.node.service.plan;
+
+import hotline.line.base.NoticeRef;
+import hotline.line.body.NoticeState;
+import hotline.line.commitment.ExactVolume;
+import hotline.line.notice.Notice;
+import hotline.node.api.RefusedException;
+import hotline.node.details.MoveBook.Locks;
+import hotline.node.details.PrivateStore;
+import hotline.planner.Displacement;
+import hotline.text.Sentence;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An own flight that the planner may move.
+ *
+ * @param notice its entry in the record; null if the flight is not declared yet
+ * @param offset the sum of the moves since the officer last entered it
+ */
+record Flight(
+    NoticeRef ref,
+    @Nullable Notice notice,
+    List<ExactVolume> volumes,
+    Displacement offset,
+    Locks locks) {
+
+  /**
+   * Reads a declared flight from the private database.
+   *
+   * @throws RefusedException if its volumes are missing or cannot be read
+   */
+  static Flight load(Notice notice, PrivateStore store) {
+    try {
+      List<ExactVolume> volumes = store.own(notice.ref()).orElseThrow(Flight::volumesMissing);
+      return new Flight(
+          notice.ref(),
+          notice,
+          volumes,
+          store.moves().offset(notice.ref()),
+          store.moves().locks(notice.entity()));
+    } catch (IOException failed) {
+      throw diskFailure(failed);
+    }
+  }
+
+  static RefusedException volumesMissing() {
+    return new RefusedException("volumes-missing", Sentence.of("notice.volumes-missing"));
+  }
+
+  static RefusedException diskFailure(IOException failed) {
+    return new RefusedException("disk", Sentence.of("notice.disk", failed.getMessage()));
+  }
+
+  /** Returns whether the flight was reported as begun, whatever its declared start. */
+  boolean isActivated() {
+    return notice != null && notice.state() != NoticeState.ACCEPTED;
+  }
+
+  /** Returns the volumes after a move, or empty if a height or time would be out of range. */
+  Optional<List<ExactVolume>> moved(Displacement by) {
+    List<ExactVolume> moved = new ArrayList<>(volumes.size());
+    for (ExactVolume each : volumes) {
+      each.moved(by.us(), by.height(each.volume().heights().datum())).ifPresent(moved::add);
+    }
+    return moved.size() == volumes.size() ? Optional.of(List.copyOf(moved)) : Optional.empty();
+  }
+}

@@ -1,0 +1,143 @@
+package hotline.node.service.plan;
+
+import hotline.planner.MoveLimits;
+import hotline.planner.PlanningProblem;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import hotline.line.base.EntityId;
+import hotline.line.base.NoticeRef;
+import hotline.line.commitment.ExactVolume;
+import hotline.line.disclosure.Extents;
+import hotline.line.notice.Notice;
+import hotline.line.planning.Conflict;
+import hotline.line.planning.KnownVolumes;
+import hotline.line.planning.NoticeVolumes;
+import hotline.node.api.NoticeRequest;
+import hotline.node.api.RefusedException;
+import hotline.node.details.MoveBook.Locks;
+import hotline.node.service.common.NoticeText;
+import hotline.planner.Displacement;
+import hotline.planner.Planner;
+import hotline.planner.Resolution;
+import hotline.text.Sentence;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds a free level or time for a single flight, declared or not, while all other flights stay.
+ * Each call sends planning enquiries and changes no flight. This class is thread-safe.
+ */
+public final class FlightAdvisor {
+  /** Stands for a flight that has no notice yet. */
+  private static final NoticeRef DRAFT = new NoticeRef(new EntityId(new byte[EntityId.LENGTH]), 1);
+
+  /**
+   * The result of checking a flight before it is declared.
+   *
+   * @param alternative the cheapest move that is free of conflicts; empty if there is no conflict,
+   *     or if no move within the terms' limits is free
+   */
+  public record Advice(List<Met> conflicts, Optional<Alternative> alternative) {}
+
+  /** A conflict with another party's notice. */
+  public record Met(Notice other, Conflict conflict) {}
+
+  /** A move, and the volumes that result from it. */
+  public record Alternative(long feet, long seconds, List<ExactVolume> volumes) {}
+
+  private final Survey.Source surveys;
+
+  FlightAdvisor(Survey.Source surveys) {
+    this.surveys = surveys;
+  }
+
+  /**
+   * Checks volumes that are not declared yet.
+   *
+   * @param amended the own notice that the volumes would replace; null for a new flight
+   * @throws RefusedException if the other parties' volumes cannot be obtained
+   */
+  public Advice check(@Nullable EntityId amended, List<ExactVolume> volumes) {
+    Notice replaced =
+        amended == null
+            ? null
+            : surveys.context().read(state -> state.notices().live(amended)).orElse(null);
+    Locks locks = amended == null ? Locks.NONE : surveys.store().moves().locks(amended);
+    Flight flight = new Flight(DRAFT, replaced, volumes, Displacement.NONE, locks);
+    Survey survey = surveys.start(false);
+    survey.addNow(flight);
+    List<Met> conflicts =
+        KnownVolumes.of(survey.otherVolumes(), survey.terms().separation())
+            .conflictsOf(new NoticeVolumes(DRAFT, volumes))
+            .stream()
+            .map(each -> new Met(survey.other(each.other()), each))
+            .toList();
+    if (conflicts.isEmpty()) {
+      return new Advice(conflicts, Optional.empty());
+    }
+    Map<NoticeRef, Extents> own = OwnTraffic.all(surveys.context());
+    own.keySet().removeIf(each -> each.entity().equals(amended));
+    return new Advice(
+        conflicts,
+        clearingMove(Planner.resolveOne(survey.toSearch(own), DRAFT))
+            .flatMap(by ->
+                flight.moved(by).map(moved -> new Alternative(by.feet(), seconds(by), moved))));
+  }
+
+  /** Implements {@link hotline.node.api.PlanApi#findShift}. */
+  Optional<NoticeRequest.Shift> findShift(Notice notice) {
+    Flight flight = Flight.load(notice, surveys.store());
+    Survey survey = surveys.start(false);
+    survey.addNow(flight);
+    PlanningProblem<NoticeRef> problem = survey.toSearch(OwnTraffic.all(surveys.context()));
+    Resolution<NoticeRef> resolution = Planner.resolveOne(problem, flight.ref());
+    Optional<Displacement> move =
+ resolution.conflictsBefore() == 0 ? nearestFreeMove(problem, flight.ref()) : clearingMove(resolution);
+    if (move.isEmpty() && !flight.locks().equals(Locks.NONE)) {
+      throw new RefusedException("locked", Sentence.of("plan.locked-no-move", PlanText.reference(flight.ref())));
+    }
+    return move.map(by -> request(flight.ref(), by, null));
+  }
+
+  /** A flight without a conflict is offered the nearest move that keeps it free of conflicts. */
+  private static Optional<Displacement> nearestFreeMove(
+      PlanningProblem<NoticeRef> problem, NoticeRef flight) {
+    MoveLimits limits = problem.limits();
+    long steps =
+        Math.max(limits.limitFeet() / limits.stepFeet(), limits.limitUs() / limits.stepUs());
+    return LongStream.rangeClosed(1, steps)
+        .boxed()
+        .flatMap(step ->
+            Stream.of(
+                new Displacement(step * limits.stepFeet(), 0),
+                new Displacement(-step * limits.stepFeet(), 0),
+                new Displacement(0, step * limits.stepUs()),
+                new Displacement(0, -step * limits.stepUs())))
+        .filter(move -> Planner.check(problem, Map.of(flight, move)).isEmpty())
+        .findFirst();
+  }
+
+  private static Optional<Displacement> clearingMove(Resolution<NoticeRef> resolution) {
+    return resolution.remaining().isEmpty()
+        ? resolution.moves().stream().findFirst().map(Resolution.FlightMove::by)
+        : Optional.empty();
+  }
+
+  /** Returns the request that applies a move which the planner has proposed. */
+  static NoticeRequest.Shift request(NoticeRef flight, Displacement by, @Nullable String answers) {
+    return new NoticeRequest.Shift(
+        flight.entity().hex(),
+        by.feet() == 0 ? null : by.feet(),
+        by.us() == 0 ? null : seconds(by),
+        answers,
+        Math.toIntExact(flight.version()),
+        true);
+  }
+
+  static long seconds(Displacement by) {
+    return TimeUnit.MICROSECONDS.toSeconds(by.us());
+  }
+}

@@ -1,0 +1,45 @@
+package hotline.node.service.plan;
+
+import hotline.line.base.NoticeRef;
+import hotline.line.body.Body;
+import hotline.line.body.Kind;
+import hotline.line.body.NoticeBody;
+import hotline.line.disclosure.Extents;
+import hotline.line.notice.Notice;
+import hotline.node.base.Micros;
+import hotline.node.service.common.ServiceContext;
+import hotline.record.cbor.Decoded;
+import hotline.record.statement.Statement;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Lists the party's own flights, which every move has to keep clear of. */
+final class OwnTraffic {
+  private OwnTraffic() {}
+
+  /** Returns the own notices in the record that are not over. */
+  static List<Notice> recorded(ServiceContext context) {
+    long nowUs = Micros.of(context.clock().instant());
+    return context.read(state ->
+        state.notices().live().stream()
+            .filter(each -> each.party().equals(context.party()))
+            .filter(each -> each.mode() == context.config().mode() && each.endUs() >= nowUs)
+            .toList());
+  }
+
+  /** Returns the extents of the recorded notices and of those that still wait in the outbox. */
+  static SortedMap<NoticeRef, Extents> all(ServiceContext context) {
+    SortedMap<NoticeRef, Extents> all = new TreeMap<>();
+    // The outbox is read first, because a statement is recorded before it leaves the outbox.
+    for (Statement each : context.outbox().waiting()) {
+      if (each.header().kind() == Kind.NOTICE.code()
+          && Body.decode(Kind.NOTICE, each.content())
+              instanceof Decoded.Value<Body>(NoticeBody.Declare waiting)) {
+        all.put(new NoticeRef(waiting.entity(), waiting.version()), new Extents(waiting.extents()));
+      }
+    }
+    recorded(context).forEach(each -> all.put(each.ref(), new Extents(each.extents())));
+    return all;
+  }
+}

@@ -1,0 +1,73 @@
+package hotline.node.service.plan;
+
+import hotline.line.base.NoticeRef;
+import hotline.node.api.PlanViews;
+import hotline.node.api.PlanViews.PlanState;
+import hotline.node.service.plan.PlanTask.Progress;
+import hotline.text.Sentence;
+import java.time.Instant;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** One plan from its search to its application. Any thread may read it. */
+final class PlanRun {
+  final String id;
+  final boolean twiceAsFar;
+
+  /** The versions from which flights were moved. */
+  final Set<NoticeRef> applied = ConcurrentHashMap.newKeySet();
+
+  private final Instant started;
+  private final PlanSearch search;
+  private volatile Progress progress;
+
+  PlanRun(String id, Instant started, boolean twiceAsFar, PlanSearch search) {
+    this.id = id;
+    this.started = started;
+    this.twiceAsFar = twiceAsFar;
+    this.search = search;
+    progress = search.progress();
+  }
+
+  Proposal proposal() {
+    return search.proposal();
+  }
+
+  Progress progress() {
+    return progress;
+  }
+
+  void setProgress(Progress next) {
+    progress = next;
+  }
+
+  /** Performs a step. An unexpected exception ends the plan, so that nobody waits for it. */
+  Progress step(PlanTask task) {
+    Progress next = new Progress(PlanState.FAILED, Sentence.of("plan.failed"), 0, 0);
+    try {
+      next = task.step();
+      return next;
+    } finally {
+      progress = next;
+    }
+  }
+
+  PlanViews.Plan view() {
+    // The progress is read first, because a proposal is complete before the state is READY.
+    Progress now = progress;
+    Proposal proposal = proposal();
+    return new PlanViews.Plan(
+        id,
+        now.state(),
+        now.summary(),
+        started,
+        twiceAsFar,
+        now.done(),
+        now.total(),
+        proposal.conflicts(),
+        proposal.moves().stream()
+            .map(each -> applied.contains(each.flight()) ? each.view().asApplied() : each.view())
+            .toList(),
+        proposal.remaining().stream().map(Proposal.Unresolved::view).toList());
+  }
+}

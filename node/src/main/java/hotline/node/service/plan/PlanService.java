@@ -1,0 +1,332 @@
+package hotline.node.service.plan;
+
+import hotline.line.notice.Notice;
+import hotline.line.rule.Refusals;
+import hotline.node.api.NoticeRequest;
+import hotline.node.api.PlanApi;
+import hotline.node.api.PlanRequest;
+import hotline.node.api.PlanViews;
+import hotline.node.api.PlanViews.PlanState;
+import hotline.node.api.PlanViews.RemainingReason;
+import hotline.node.api.RefusedException;
+import hotline.node.api.Reply;
+import hotline.node.base.Loop;
+import hotline.node.details.ConflictBook;
+import hotline.node.details.DetailExchange;
+import hotline.node.details.MoveBook;
+import hotline.node.details.MoveBook.Locks;
+import hotline.node.service.common.NoticeText;
+import hotline.node.service.common.ServiceContext;
+import hotline.node.service.message.MessageService;
+import hotline.node.service.message.MessageViews;
+import hotline.node.service.notice.NoticeService;
+import hotline.node.service.notice.PlanningService;
+import hotline.node.service.plan.PlanTask.Progress;
+import hotline.node.service.plan.Proposal.Move;
+import hotline.text.Sentence;
+import java.io.Closeable;
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Executes the planner's requests. A node has one plan at a time, which it holds in memory.
+ *
+ * <p>Planning runs in the background. Applying runs on the caller's thread, so that the officer's
+ * own key can sign the amendments, and continues in the background only if it has to wait or takes
+ * longer than a client waits for a reply.
+ *
+ * <p>This class is thread-safe.
+ */
+public final class PlanService implements PlanApi, Closeable {
+  private static final Duration REPLY_WITHIN = Duration.ofSeconds(30);
+  private static final Duration IDLE = Duration.ofHours(1);
+
+  private final ServiceContext context;
+  private final NoticeService notices;
+  private final ConflictBook book;
+  private final MoveBook moves;
+  private final SecureRandom random;
+  private final Survey.Source surveys;
+  private final FlightAdvisor advisor;
+  private final ShiftService shifts;
+  private final ConflictAnswers answers;
+
+  /** Guarded by this, as are the fields below. */
+  private @Nullable PlanRun current;
+
+  private @Nullable Work background;
+  private boolean applying;
+  private boolean closed;
+
+  /** Created at first use. */
+  private @Nullable Loop loop;
+
+  private record Work(PlanRun run, PlanTask task) {}
+
+  /** The other services that the planner uses. */
+  public record Collaborators(
+      NoticeService notices,
+      PlanningService planning,
+      MessageViews messageViews,
+      MessageService messages) {}
+
+  public PlanService(
+      ServiceContext context,
+      DetailExchange details,
+      ConflictBook book,
+      Collaborators services,
+      SecureRandom random) {
+    this.context = context;
+    this.book = book;
+    this.random = random;
+    notices = services.notices();
+    moves = details.store().moves();
+    surveys = new Survey.Source(context, details.store(), new EnquiryClient(context, details));
+    advisor = new FlightAdvisor(surveys);
+    shifts = new ShiftService(surveys, services.planning());
+    answers =
+        new ConflictAnswers(context.party(), book, services.messageViews(), services.messages());
+  }
+
+  /** Returns the search for single flights, which shares this service's answers to enquiries. */
+  public FlightAdvisor advisor() {
+    return advisor;
+  }
+
+  /** Executes a request to the planner. */
+  public Reply submit(PlanRequest request) {
+    try {
+      return switch (request) {
+        case PlanRequest.Resolve(var twiceAsFar) -> resolve(Boolean.TRUE.equals(twiceAsFar));
+        case PlanRequest.Apply apply -> apply(apply);
+        case PlanRequest.Unable(String plan) -> unable(ready(plan).proposal());
+        case PlanRequest.Lock lock -> lock(lock);
+      };
+    } catch (RefusedException refused) {
+      return refused.reply();
+    }
+  }
+
+  /** Moves one flight. */
+  public Reply shift(NoticeRequest.Shift request) {
+    try {
+      return shifts.shift(request);
+    } catch (RefusedException refused) {
+      return refused.reply();
+    }
+  }
+
+  @Override
+  public synchronized Optional<PlanViews.Plan> plan() {
+    return Optional.ofNullable(current).map(PlanRun::view);
+  }
+
+  @Override
+  public Optional<NoticeRequest.Shift> findShift(String entity) {
+    return advisor.findShift(ownNotice(entity));
+  }
+
+  @Override
+  public List<PlanViews.FlightLock> locks() {
+    return OwnTraffic.recorded(context).stream()
+        .filter(each -> !moves.locks(each.entity()).equals(Locks.NONE))
+        .map(each -> {
+          Locks locks = moves.locks(each.entity());
+          return new PlanViews.FlightLock(
+              each.entity().hex(), NoticeText.reference(each.entity()), locks.level(), locks.time());
+        })
+        .toList();
+  }
+
+  private Notice ownNotice(String name) {
+    return notices
+        .live(name)
+        .filter(each -> each.party().equals(context.party()))
+        .orElseThrow(() -> new RefusedException(Refusals.NOTICE_UNKNOWN, name));
+  }
+
+  private synchronized Reply lock(PlanRequest.Lock request) {
+    Notice notice = ownNotice(request.entity());
+    Locks before = moves.locks(notice.entity());
+    Locks locks =
+        new Locks(
+            Objects.requireNonNullElse(request.level(), before.level()),
+            Objects.requireNonNullElse(request.time(), before.time()));
+    try {
+      moves.setLocks(notice.entity(), locks);
+    } catch (IOException failed) {
+      throw Flight.diskFailure(failed);
+    }
+    context.changes().happened();
+    return Reply.ok(
+        Sentence.of(
+            "plan.lock.saved",
+            NoticeText.reference(notice.entity()),
+            Sentence.of(locks.level() ? "plan.lock.locked" : "plan.lock.free"),
+            Sentence.of(locks.time() ? "plan.lock.locked" : "plan.lock.free")));
+  }
+
+  private synchronized Reply resolve(boolean twiceAsFar) {
+    if (applying) {
+      throw busy();
+    }
+    PlanSearch search = new PlanSearch(surveys, book, twiceAsFar);
+    String id = "P-%08X".formatted(random.nextInt());
+    current = new PlanRun(id, context.clock().instant(), twiceAsFar, search);
+    runInBackground(new Work(current, search));
+    return Reply.ok(Sentence.of("plan.started", id));
+  }
+
+  private static RefusedException busy() {
+    return new RefusedException("plan-busy", Sentence.of("plan.busy"));
+  }
+
+  private synchronized PlanRun ready(String id) {
+    if (current == null
+        || !current.id.equalsIgnoreCase(id)
+        || current.progress().state() == PlanState.FAILED) {
+      throw new RefusedException("plan-unknown", Sentence.of("plan.unknown"));
+    }
+    if (applying || current.progress().state().inProgress()) {
+      throw busy();
+    }
+    return current;
+  }
+
+  private Reply apply(PlanRequest.Apply request) {
+    PlanRun run;
+    PlanApplication task;
+    synchronized (this) {
+      run = ready(request.plan());
+      task =
+          new PlanApplication(
+              new PlanApplication.Services(surveys, shifts, answers),
+              choose(run, request.notices()),
+              run.twiceAsFar,
+              run.applied);
+      run.setProgress(task.progress(Duration.ZERO));
+      applying = true;
+    }
+    Work work = new Work(run, task);
+    long deadlineNs = context.threads().nanoTime() + REPLY_WITHIN.toNanos();
+    Progress progress = step(work);
+    while (progress.state().inProgress()
+        && progress.pause().isZero()
+        && context.threads().nanoTime() - deadlineNs < 0) {
+      progress = step(work);
+    }
+    if (progress.state().inProgress()) {
+      runInBackground(work);
+      return Reply.ok(progress.summary()).as(Reply.State.QUEUED, progress.summary());
+    }
+    return task.result().orElseThrow();
+  }
+
+  private static List<Move> choose(PlanRun run, @Nullable List<String> names) {
+    List<Move> all = run.proposal().moves();
+    for (String name : Objects.requireNonNullElse(names, List.<String>of())) {
+      if (all.stream().noneMatch(each -> isNamed(each, name))) {
+        throw new RefusedException("move-unknown", Sentence.of("plan.no-such-move", name));
+      }
+    }
+    List<Move> chosen =
+        all.stream()
+            .filter(each -> !run.applied.contains(each.flight()))
+            .filter(each -> names == null || names.stream().anyMatch(name -> isNamed(each, name)))
+            .toList();
+    if (chosen.isEmpty()) {
+      throw new RefusedException("no-moves", Sentence.of("plan.nothing-chosen"));
+    }
+    return chosen;
+  }
+
+  private static boolean isNamed(Move move, String name) {
+    return move.view().entity().equals(name) || move.view().reference().equalsIgnoreCase(name);
+  }
+
+  private Reply unable(Proposal proposal) {
+    List<Proposal.Pair> searched =
+        proposal.remaining().stream()
+            .filter(each -> each.view().reason() != RemainingReason.NOT_KNOWN)
+            .map(Proposal.Unresolved::pair)
+            .filter(this::isCurrent)
+            .toList();
+    List<String> messages = answers.unanswered(searched);
+    for (String message : messages) {
+      Reply reply = answers.unable(message);
+      if (!reply.done()) {
+        return reply;
+      }
+    }
+    return Reply.ok(
+        messages.isEmpty()
+            ? Sentence.of("plan.unable.none")
+            : Sentence.of("plan.unable.sent", messages.size()));
+  }
+
+  /** Returns whether neither notice has changed since the plan was made. */
+  private boolean isCurrent(Proposal.Pair pair) {
+    return book.meeting(new ConflictBook.Pair(pair.own().entity(), pair.other().entity()))
+        .filter(each -> each.own().equals(pair.own()) && each.other().equals(pair.other()))
+        .filter(ConflictBook::isOpen)
+        .isPresent();
+  }
+
+  private synchronized void runInBackground(Work work) {
+    if (closed) {
+      return;
+    }
+    background = work;
+    if (loop == null) {
+      loop = context.threads().loop("planner", this::round);
+      loop.start();
+    }
+    loop.wake();
+    context.changes().happened();
+  }
+
+  private Duration round() {
+    Work work;
+    synchronized (this) {
+      work = background;
+    }
+    return work == null ? IDLE : step(work).pause();
+  }
+
+  private Progress step(Work work) {
+    try {
+      return work.run().step(work.task());
+    } finally {
+      onStep(work);
+    }
+  }
+
+  private synchronized void onStep(Work work) {
+    if (!work.run().progress().state().inProgress()) {
+      if (work.equals(background)) {
+        background = null;
+      }
+      if (work.task() instanceof PlanApplication) {
+        applying = false;
+      }
+    }
+    context.changes().happened();
+  }
+
+  @Override
+  public void close() {
+    Loop running;
+    synchronized (this) {
+      closed = true;
+      running = loop;
+    }
+    if (running != null) {
+      running.close();
+    }
+  }
+}

@@ -1,0 +1,22 @@
+package hotline.node.service.plan;
+
+import hotline.node.api.PlanViews.PlanState;
+import hotline.text.Sentence;
+import java.time.Duration;
+
+/** Long work on a plan, divided into steps so that it can report progress and be stopped. */
+interface PlanTask {
+  /**
+   * The progress after a step.
+   *
+   * @param pause how long to wait before the next step
+   */
+  record Progress(PlanState state, Sentence summary, int done, int total, Duration pause) {
+    Progress(PlanState state, Sentence summary, int done, int total) {
+      this(state, summary, done, total, Duration.ZERO);
+    }
+  }
+
+  /** Performs the next step. The task is finished once the state is no longer in progress. */
+  Progress step();
+}

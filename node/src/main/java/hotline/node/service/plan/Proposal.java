@@ -1,0 +1,168 @@
+package hotline.node.service.plan;
+
+import hotline.airspace.HeightBand;
+import hotline.airspace.Volume;
+import hotline.line.base.NoticeRef;
+import hotline.line.commitment.ExactVolume;
+import hotline.line.notice.Notice;
+import hotline.node.api.PlanViews.PlannedMove;
+import hotline.node.api.PlanViews.RemainingConflict;
+import hotline.node.api.PlanViews.RemainingReason;
+import hotline.node.base.Micros;
+import hotline.node.details.ConflictBook.Meeting;
+import hotline.node.details.PrivateStore;
+import hotline.node.service.common.PlaceText;
+import hotline.node.service.notice.ConflictViews;
+import hotline.planner.Displacement;
+import hotline.planner.Resolution;
+import hotline.planner.Resolution.FlightMove;
+import hotline.text.Sentence;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * The result of planning, with the exact versions of the notices that it is based on.
+ *
+ * @param moves soonest flight first
+ */
+record Proposal(List<Move> moves, List<Unresolved> remaining, int conflicts) {
+  static final Proposal EMPTY = new Proposal(List.of(), List.of(), 0);
+
+  /** A conflict between two versions of notices. */
+  record Pair(NoticeRef own, NoticeRef other, String otherParty) {}
+
+  /** A proposed move. {@code requires} lists the own flights whose place it takes. */
+  record Move(
+      NoticeRef flight,
+      Displacement by,
+      List<Pair> resolves,
+      List<NoticeRef> requires,
+      PlannedMove view) {}
+
+  /** A conflict that remains. */
+  record Unresolved(Pair pair, RemainingConflict view) {}
+
+  /**
+   * Builds the proposal.
+   *
+   * @param open the conflicts that were open when planning began
+   * @param failures for each flight that could not be surveyed, the reason
+   */
+  static Proposal of(
+      Resolution<NoticeRef> resolution,
+      Survey survey,
+      List<Meeting> open,
+      Map<NoticeRef, Sentence> failures,
+      PrivateStore store) {
+    List<Unresolved> remaining = new ArrayList<>();
+    for (Meeting each : open) {
+      Sentence failure = failures.get(each.own());
+      if (failure != null) {
+        Pair pair = new Pair(each.own(), each.other(), each.otherParty());
+        String reference = ConflictViews.reference(each.own(), each.other(), each.ownToMove());
+        remaining.add(unresolved(pair, reference, RemainingReason.NOT_KNOWN, failure));
+      }
+    }
+    for (Resolution.Remaining<NoticeRef> each : resolution.remaining()) {
+      survey
+          .movable(each.flight())
+          .ifPresent(flight -> {
+            Notice other = survey.other(each.other());
+            RemainingReason reason = PlanText.reason(each.reason(), flight);
+            remaining.add(
+                unresolved(
+                    pair(flight, other),
+                    reference(flight, other),
+                    reason,
+                    Sentence.word("plan.why", reason)));
+          });
+    }
+    List<Move> moves =
+        resolution.moves().stream()
+            .map(each -> move(each, survey, store))
+            .sorted(Comparator.comparing(each -> each.view().start()))
+            .toList();
+    int resolved = moves.stream().mapToInt(each -> each.resolves().size()).sum();
+    return new Proposal(moves, List.copyOf(remaining), resolved + remaining.size());
+  }
+
+  private static Unresolved unresolved(
+      Pair pair, String reference, RemainingReason reason, Sentence why) {
+    return new Unresolved(
+        pair,
+        new RemainingConflict(
+            reference,
+            pair.own().entity().hex(),
+            PlanText.reference(pair.own()),
+            PlanText.reference(pair.other()),
+            pair.otherParty(),
+            reason,
+            why));
+  }
+
+  private static Move move(FlightMove<NoticeRef> move, Survey survey, PrivateStore store) {
+    Flight flight = survey.movable(move.flight()).orElseThrow();
+    List<Notice> resolves = move.resolves().stream().map(survey::other).toList();
+    List<Volume> moved =
+        flight.moved(move.by()).orElseThrow().stream().map(ExactVolume::volume).toList();
+    long startUs = moved.stream().mapToLong(each -> each.times().startUs()).min().orElseThrow();
+    long endUs = moved.stream().mapToLong(each -> each.times().endUs()).max().orElseThrow();
+    return new Move(
+        flight.ref(),
+        move.by(),
+        resolves.stream().map(other -> pair(flight, other)).toList(),
+        move.requires(),
+        new PlannedMove(
+            flight.ref().entity().hex(),
+            PlanText.reference(flight.ref()),
+            store.label(flight.ref().entity()).orElse(null),
+            Math.toIntExact(flight.ref().version()),
+            move.by().feet(),
+            FlightAdvisor.seconds(move.by()),
+            move.total().feet(),
+            FlightAdvisor.seconds(move.total()),
+            PlaceText.band(band(moved)),
+            Micros.instant(startUs),
+            Micros.instant(endUs),
+            resolves.stream().map(other -> reference(flight, other)).toList(),
+            move.requires().stream().map(PlanText::reference).toList(),
+            false));
+  }
+
+  /** Returns the band around all volumes in the datum of the first. */
+  private static HeightBand band(List<Volume> volumes) {
+    return volumes.stream()
+        .map(Volume::heights)
+        .reduce((all, next) ->
+            next.datum() != all.datum()
+                ? all
+                : new HeightBand(
+                    all.datum(),
+                    Math.min(all.floor(), next.floor()),
+                    Math.max(all.ceiling(), next.ceiling())))
+        .orElseThrow();
+  }
+
+  private static Pair pair(Flight flight, Notice other) {
+    return new Pair(flight.ref(), other.ref(), other.party());
+  }
+
+  private static String reference(Flight flight, Notice other) {
+    boolean ownToMove = Objects.requireNonNull(flight.notice()).index() > other.index();
+    return ConflictViews.reference(flight.ref(), other.ref(), ownToMove);
+  }
+
+  /** Summarises the result and its cost. */
+  Sentence summary() {
+    if (conflicts == 0) {
+      return Sentence.of("plan.ready.no-conflicts");
+    }
+    if (moves.isEmpty()) {
+      return Sentence.of("plan.ready.no-moves", conflicts);
+    }
+    return Sentence.of("plan.ready", moves.size(), conflicts - remaining.size(), conflicts);
+  }
+}

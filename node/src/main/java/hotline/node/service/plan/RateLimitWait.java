@@ -1,0 +1,53 @@
+package hotline.node.service.plan;
+
+import hotline.node.api.PlanViews.PlanState;
+import hotline.node.api.RefusedException;
+import hotline.node.base.Threads;
+import hotline.node.details.RateLimited;
+import hotline.node.service.plan.PlanTask.Progress;
+import hotline.text.Sentence;
+import java.time.Duration;
+
+/** Bounds how long a task waits at other parties' rate limits. This class is not thread-safe. */
+final class RateLimitWait {
+  /** The terms allow at least one enquiry a minute, so an honest party answers well within this. */
+  private static final Duration FOR_ONE_FLIGHT = Duration.ofMinutes(5);
+
+  private static final Duration IN_ALL = Duration.ofHours(1);
+
+  /** A refused enquiry does not count against the limit, so asking again costs nothing. */
+  static final Duration RETRY_AFTER = Duration.ofSeconds(1);
+
+  private final Threads threads;
+  private final long startedNs;
+  private long progressNs;
+
+  RateLimitWait(Threads threads) {
+    this.threads = threads;
+    startedNs = threads.nanoTime();
+    progressNs = startedNs;
+  }
+
+  /** Notes that the enquiries for one more flight were answered. */
+  void progressed() {
+    progressNs = threads.nanoTime();
+  }
+
+  /**
+   * Returns the progress to show while waiting.
+   *
+   * @throws RefusedException if the task has waited too long
+   */
+  Progress waiting(RateLimited limit, int done, int total) {
+    long nowNs = threads.nanoTime();
+    if (nowNs - progressNs > FOR_ONE_FLIGHT.toNanos() || nowNs - startedNs > IN_ALL.toNanos()) {
+      throw new RefusedException("not-known", Sentence.of("plan.rate-limit", limit.party()));
+    }
+    return new Progress(
+        PlanState.WAITING,
+        Sentence.of("plan.waiting", limit.party(), done, total),
+        done,
+        total,
+        RETRY_AFTER);
+  }
+}

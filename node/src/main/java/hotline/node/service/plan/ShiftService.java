@@ -1,0 +1,132 @@
+package hotline.node.service.plan;
+
+import hotline.line.base.NoticeRef;
+import hotline.line.commitment.ExactVolume;
+import hotline.line.notice.Notice;
+import hotline.line.rule.Refusals;
+import hotline.line.terms.Planning;
+import hotline.line.terms.Terms;
+import hotline.node.api.NoticeRequest;
+import hotline.node.api.PlanViews;
+import hotline.node.api.RefusedException;
+import hotline.node.api.Reply;
+import hotline.node.service.common.NoticeText;
+import hotline.node.service.notice.PlanningService;
+import hotline.planner.Displacement;
+import hotline.planner.Planner;
+import hotline.planner.Rejection;
+import hotline.text.Sentence;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+
+/** Moves one flight within the terms' limits and its locks. This class is thread-safe. */
+final class ShiftService {
+  /** How often a move is submitted. From rules 2 on, the second attempt is never stale. */
+  static final int ATTEMPTS_MAX = 5;
+
+  private final Survey.Source surveys;
+  private final PlanningService planning;
+
+  ShiftService(Survey.Source surveys, PlanningService planning) {
+    this.surveys = surveys;
+    this.planning = planning;
+  }
+
+  /** Executes a shift request. A requested check is repeated after each stale refusal. */
+  Reply shift(NoticeRequest.Shift request) {
+    Terms terms =
+        surveys.context().terms().orElseThrow(() -> new RefusedException(Refusals.NO_TERMS));
+    Displacement by =
+        new Displacement(
+            Objects.requireNonNullElse(request.verticalFeet(), 0L),
+            TimeUnit.SECONDS.toMicros(Objects.requireNonNullElse(request.seconds(), 0L)));
+    Planning limits = terms.planning();
+    if (by.equals(Displacement.NONE)
+        || by.feet() % limits.verticalStepFt() != 0
+        || by.us() % limits.timeStepUs() != 0) {
+      return Reply.refused("shift-not-allowed", describe(limits));
+    }
+    for (int attempt = 1; ; attempt++) {
+      Reply reply =
+          planning.amend(
+              request.entity(),
+              request.version(),
+              notice -> {
+                Flight flight = Flight.load(notice, surveys.store());
+                requireAllowed(flight, by, limits);
+                if (Boolean.TRUE.equals(request.onlyIfClear())) {
+                  requireClear(flight, by);
+                }
+                return submit(notice, flight, by, request, terms);
+              });
+      if (!isStale(reply) || attempt == ATTEMPTS_MAX) {
+        return reply;
+      }
+    }
+  }
+
+  /** Submits a move that the caller has checked. A stale refusal is returned, not retried. */
+  Reply submitChecked(Flight flight, Displacement by, NoticeRequest.Shift request, Terms terms) {
+    return planning.amend(
+        request.entity(), request.version(), notice -> submit(notice, flight, by, request, terms));
+  }
+
+  private Reply submit(
+      Notice notice, Flight flight, Displacement by, NoticeRequest.Shift request, Terms terms) {
+    List<ExactVolume> moved =
+        flight
+            .moved(by)
+            .orElseThrow(() ->
+                new RefusedException("impossible-volume", Sentence.of("notice.shift-impossible")));
+    return planning.declareMoved(notice, request, moved, terms);
+  }
+
+  static boolean isStale(Reply reply) {
+    return reply.code().equals(Refusals.STALE.code());
+  }
+
+  private static void requireAllowed(Flight flight, Displacement by, Planning limits) {
+    Displacement offset = flight.offset();
+    if (!isWithin(offset.feet(), by.feet(), limits.verticalLimitFt())
+        || !isWithin(offset.us(), by.us(), limits.timeLimitUs())) {
+      Sentence moved =
+          Sentence.of(
+              "plan.already-moved", PlanViews.describe(offset.feet(), FlightAdvisor.seconds(offset)));
+      throw new RefusedException(
+          "shift-not-allowed",
+          offset.equals(Displacement.NONE) ? describe(limits) : describe(limits).then(moved));
+    }
+    if ((by.feet() != 0 && flight.locks().level()) || (by.us() != 0 && flight.locks().time())) {
+      throw new RefusedException(
+          "locked", Sentence.of("plan.locked", NoticeText.reference(flight.ref().entity())));
+    }
+  }
+
+  /** A flight that a wider search took beyond the limit may stay there, or move back. */
+  private static boolean isWithin(long offset, long move, long limit) {
+    return move >= Math.min(-limit, offset) - offset && move <= Math.max(limit, offset) - offset;
+  }
+
+  private void requireClear(Flight flight, Displacement by) {
+    Survey survey = surveys.start(false);
+    survey.addNow(flight);
+    List<Rejection<NoticeRef>> rejections =
+        Planner.check(survey.toCheck(OwnTraffic.all(surveys.context())), Map.of(flight.ref(), by));
+    if (!rejections.isEmpty()) {
+      throw PlanText.refusal(rejections.getFirst(), survey);
+    }
+  }
+
+  private static Sentence describe(Planning limits) {
+    return Sentence.of(
+        "notice.shift-limits",
+        limits.verticalLimitFt(),
+        limits.verticalStepFt(),
+        Duration.of(limits.timeLimitUs(), ChronoUnit.MICROS),
+        Duration.of(limits.timeStepUs(), ChronoUnit.MICROS));
+  }
+}
