@@ -1,0 +1,90 @@
+package hotline.node.line;
+
+import static hotline.node.line.TwoNodes.expectDone;
+
+import hotline.node.api.Certainty;
+import hotline.node.api.LineApi;
+import hotline.node.api.NoticeRequest;
+import hotline.node.api.PlanRequest;
+import hotline.node.api.PlanViews.Plan;
+import hotline.node.api.Views;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+
+/** Declares blocks and makes plans on a line of two nodes. Flights are named by their labels. */
+final class PlannerLine {
+  static final String WEST = "47.0 N 6.0 E";
+  static final String EAST = "47.0 N 9.0 E";
+
+  private final TwoNodes line;
+  private final Instant now;
+
+  PlannerLine(TwoNodes line) {
+    this.line = line;
+    now = line.clock.instant().truncatedTo(ChronoUnit.SECONDS);
+  }
+
+  /** Returns a block between two flight levels, and between two times in minutes from now. */
+  NoticeRequest.Declare block(String label, String place, int floor, int ceiling, int from, int to) {
+    var volume =
+        new NoticeRequest.Volume(
+            List.of(place),
+            "10 NM",
+            "FL" + floor,
+            "FL" + ceiling,
+            now.plus(from, ChronoUnit.MINUTES).toString(),
+            now.plus(to, ChronoUnit.MINUTES).toString(),
+            null);
+    return new NoticeRequest.Declare(null, "transit", label, List.of(volume), null);
+  }
+
+  /** Declares a flight, waits until both nodes have it, and returns its entity. */
+  String declare(LineApi party, NoticeRequest.Declare flight) {
+    int before = party.notices(false).size();
+    expectDone(party.say(flight));
+    line.until(
+        () ->
+            line.north().notices(false).size() > before
+                && line.south().notices(false).size() > before,
+        "both nodes have the flight");
+    return party.notices(false).stream()
+        .filter(each -> each.own() && String.valueOf(flight.label()).equals(each.label()))
+        .findFirst()
+        .orElseThrow()
+        .entity();
+  }
+
+  /** Waits until both nodes show exactly so many conflicts, each with its CONFLICT message. */
+  void awaitConflicts(int count) {
+    for (LineApi party : List.of(line.north(), line.south())) {
+      line.until(
+          () -> {
+            List<Views.Conflict> open = party.conflicts(false);
+            return open.size() == count
+                && open.stream()
+                    .allMatch(each ->
+                        each.certainty() == Certainty.EXACT
+                            && each.messageId() != null
+                            && party.message(each.messageId()).isPresent());
+          },
+          count + " conflicts");
+    }
+  }
+
+  Plan plan(LineApi party, boolean twiceAsFar) {
+    expectDone(party.say(new PlanRequest.Resolve(twiceAsFar)));
+    return finished(party);
+  }
+
+  Plan finished(LineApi party) {
+    line.until(() -> !party.plan().orElseThrow().state().inProgress(), "the planner has finished");
+    return party.plan().orElseThrow();
+  }
+
+  /** Applies moves of a plan, and returns the plan afterwards. */
+  Plan apply(LineApi party, Plan plan, String... only) {
+    expectDone(party.say(new PlanRequest.Apply(plan.id(), only.length == 0 ? null : List.of(only))));
+    return finished(party);
+  }
+}

@@ -1,0 +1,253 @@
+package hotline.node.line;
+
+import static hotline.node.line.PlannerLine.EAST;
+import static hotline.node.line.PlannerLine.WEST;
+import static hotline.node.line.TwoNodes.NORTH;
+import static hotline.node.line.TwoNodes.SOUTH;
+import static hotline.node.line.TwoNodes.expectDone;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.tuple;
+
+import hotline.line.terms.Limits;
+import hotline.line.terms.TermsDefaults;
+import hotline.node.api.LineApi;
+import hotline.node.api.NoticeRequest;
+import hotline.node.api.NoticeStatus;
+import hotline.node.api.PlanRequest;
+import hotline.node.api.PlanViews.FlightLock;
+import hotline.node.api.PlanViews.Plan;
+import hotline.node.api.PlanViews.PlanState;
+import hotline.node.api.PlanViews.PlannedMove;
+import hotline.node.api.PlanViews.RemainingConflict;
+import hotline.node.api.PlanViews.RemainingReason;
+import hotline.node.api.RefusedException;
+import hotline.node.api.Reply;
+import hotline.node.base.Loop;
+import hotline.node.base.Threads;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The planner between two real nodes, under the default terms: 1,000 ft, 2,000 ft, 10 min. */
+class PlannerTest {
+  @TempDir Path folder;
+
+  @Test
+  void keepsTheMinimaAndCountsLimitsFromTheEnteredFlightAcrossRestarts() throws Exception {
+    try (TwoNodes line = new TwoNodes(folder).start().agree()) {
+      PlannerLine on = new PlannerLine(line);
+      on.declare(line.north(), on.block("N", WEST, 100, 200, 60, 120));
+      NoticeRequest.Declare entered = on.block("S", WEST, 180, 220, 60, 120);
+      String flight = on.declare(line.south(), entered);
+      on.awaitConflicts(1);
+      String call = Objects.requireNonNull(line.south().conflicts(false).getFirst().messageId());
+
+      // FL200-240 would touch the other block, and FL210-250 is beyond the limit.
+      assertThat(line.south().findShift(flight)).isEmpty();
+      assertThat(reasons(on.plan(line.south(), false))).containsExactly(RemainingReason.LIMITS);
+      Plan wider = on.plan(line.south(), true);
+      assertThat(wider.moves())
+          .extracting(PlannedMove::verticalFeet, PlannedMove::seconds, PlannedMove::resolves)
+          .containsExactly(
+              tuple(3_000L, 0L, List.of(line.south().conflicts(false).getFirst().reference())));
+      assertThat(line.notice(line.south(), flight).version()).isEqualTo(1);
+      assertThat(on.apply(line.south(), wider).moves()).allMatch(PlannedMove::applied);
+      on.awaitConflicts(0);
+      line.until(
+          () -> "WILCO".equals(line.north().message(call).orElseThrow().delivery().answer()),
+          "WILCO");
+      assertThat(line.south().say(new PlanRequest.Apply(wider.id(), null)).code())
+          .isEqualTo("no-moves");
+
+      expectDone(line.south().say(new PlanRequest.Lock(flight, null, true)));
+      line.untilSouthKeepsAll();
+      line.stop(SOUTH);
+      LineApi south = line.start(SOUTH).api();
+      line.until(() -> south.notice(flight).filter(n -> n.version() == 2).isPresent(), "restarted");
+      assertThat(south.locks())
+          .extracting(FlightLock::entity, FlightLock::level, FlightLock::time)
+          .containsExactly(tuple(flight, false, true));
+      assertThat(south.say(new NoticeRequest.Shift(flight, null, 60L, null)).code())
+          .isEqualTo("locked");
+      Reply further = south.say(new NoticeRequest.Shift(flight, 500L, null, null));
+      assertThat(further.code()).isEqualTo("shift-not-allowed");
+      assertThat(further.sentence()).contains("already been moved 3000 ft up");
+
+      var again = on.block("S", WEST, 210, 250, 60, 120).volumes();
+      expectDone(south.say(new NoticeRequest.Declare(flight, "transit", "S", again, null)));
+      line.until(() -> line.notice(south, flight).version() == 3, "entered again");
+      expectDone(south.say(new NoticeRequest.Shift(flight, 500L, null, null)));
+    }
+  }
+
+  @Test
+  void keepsClearOfOwnFlightsAndChecksAPartOfAPlanTogether() throws Exception {
+    try (TwoNodes line = new TwoNodes(folder).start().agree()) {
+      PlannerLine on = new PlannerLine(line);
+      LineApi north = line.north();
+      on.declare(line.south(), on.block("S1", WEST, 200, 210, 60, 120));
+      String first = on.declare(north, on.block("N1", WEST, 200, 210, 60, 120));
+      String above = on.declare(north, on.block("N2", WEST, 230, 240, 60, 120));
+      on.awaitConflicts(1);
+      NoticeRequest.Shift down = north.findShift(first).orElseThrow();
+      assertThat(down.verticalFeet()).isEqualTo(-2_000L);
+
+      // The level that was found is taken before the officer moves the flight.
+      on.declare(line.south(), on.block("S2", WEST, 150, 180, 60, 120));
+      assertThat(north.say(down).code()).isEqualTo("move-conflicts");
+      assertThat(north.findShift(first)).isEmpty();
+
+      Plan plan = on.plan(north, false);
+      assertThat(plan.moves())
+          .extracting(PlannedMove::entity, PlannedMove::verticalFeet)
+          .containsExactlyInAnyOrder(tuple(first, 2_000L), tuple(above, 1_000L));
+      Reply alone = north.say(new PlanRequest.Apply(plan.id(), List.of(first)));
+      assertThat(alone.code()).isEqualTo("move-conflicts");
+      assertThat(alone.sentence()).contains("your flight " + line.notice(north, above).reference());
+      assertThat(north.say(new PlanRequest.Apply(plan.id(), List.of("N-NOSUCH"))).code())
+          .isEqualTo("move-unknown");
+      assertThat(north.say(new PlanRequest.Apply("P-0", null)).code()).isEqualTo("plan-unknown");
+      assertThat(north.notices(false)).allMatch(each -> each.version() == 1);
+
+      assertThat(on.apply(north, plan, above).moves()).filteredOn(PlannedMove::applied).hasSize(1);
+      assertThat(line.notice(north, first).version()).isEqualTo(1);
+      assertThat(on.apply(north, plan).moves()).allMatch(PlannedMove::applied);
+      on.awaitConflicts(0);
+    }
+  }
+
+  @Test
+  void checksAgainAfterAStaleRefusal() throws Exception {
+    try (TwoNodes line = new TwoNodes(folder).start().agree()) {
+      PlannerLine on = new PlannerLine(line);
+      on.declare(line.north(), on.block("N1", WEST, 100, 200, 60, 120));
+      String flight = on.declare(line.south(), on.block("S", WEST, 190, 200, 60, 120));
+      on.awaitConflicts(1);
+      Plan plan = on.plan(line.south(), false);
+      assertThat(plan.moves()).extracting(PlannedMove::verticalFeet).containsExactly(2_000L);
+
+      // South signs its move without having seen North's new flight at the target level.
+      line.cut.put(NORTH + " FILES", true);
+      expectDone(line.north().say(on.block("N2", WEST, 215, 230, 60, 120)));
+      Reply reply = line.south().say(new PlanRequest.Apply(plan.id(), null));
+      assertThat(reply.state()).isEqualTo(Reply.State.QUEUED);
+      assertThat(line.south().say(new PlanRequest.Resolve(false)).code()).isEqualTo("plan-busy");
+      line.cut.clear();
+
+      Plan stopped = on.finished(line.south());
+      assertThat(stopped.moves()).noneMatch(PlannedMove::applied);
+      assertThat(stopped.summary()).contains("not applied", "would now create a conflict");
+      assertThat(line.notice(line.north(), flight).version()).isEqualTo(1);
+    }
+  }
+
+  @Test
+  void namesTheLockTheFlightUnderWayAndTheSilentPeer() throws Exception {
+    try (TwoNodes line = new TwoNodes(folder).start().agree()) {
+      PlannerLine on = new PlannerLine(line);
+      LineApi south = line.south();
+      on.declare(line.north(), on.block("N", WEST, 100, 300, 30, 65));
+      String flight = on.declare(south, on.block("S", WEST, 190, 200, 60, 120));
+      on.awaitConflicts(1);
+
+      line.cut.put(NORTH + " DETAILS", true);
+      Plan failed = on.plan(south, false);
+      assertThat(failed.state()).isEqualTo(PlanState.FAILED);
+      assertThat(failed.summary()).contains("did not finish", NORTH);
+      assertThat(south.say(new PlanRequest.Unable(failed.id())).done()).isFalse();
+      line.cut.clear();
+      assertThat(on.plan(south, false).moves())
+          .extracting(PlannedMove::seconds)
+          .containsExactly(300L);
+
+      expectDone(south.say(new PlanRequest.Lock(flight, false, true)));
+      assertThat(reasons(on.plan(south, false))).containsExactly(RemainingReason.LOCKED);
+      assertThatExceptionOfType(RefusedException.class)
+          .isThrownBy(() -> south.findShift(flight))
+          .withMessageContaining("leave no free move");
+
+      expectDone(south.say(new PlanRequest.Lock(flight, false, false)));
+      Plan beforeTakeOff = on.plan(south, false);
+      expectDone(south.say(new NoticeRequest.ChangeState(flight, NoticeStatus.ACTIVATED)));
+      line.until(() -> line.notice(south, flight).state() == NoticeStatus.ACTIVATED, "activated");
+      assertThat(south.say(new PlanRequest.Apply(beforeTakeOff.id(), null)).code())
+          .isEqualTo("move-not-allowed");
+      assertThat(reasons(on.plan(south, false))).containsExactly(RemainingReason.UNDER_WAY);
+    }
+  }
+
+  @Test
+  void waitsAtTheRateLimitAndReusesAnswers() throws Exception {
+    AtomicLong skippedNs = new AtomicLong();
+    try (TwoNodes line = new TwoNodes(folder)) {
+      line.threads = new SkippingThreads(Threads.real(), skippedNs);
+      Limits usual = TermsDefaults.LIMITS;
+      Limits onePerMinute =
+          new Limits(
+              usual.volumesPerNotice(),
+              usual.noticeDurationUs(),
+              usual.enquiryCells(),
+              usual.enquiryDurationUs(),
+              1);
+      line.start().agree(line.terms().draft().set(Limits.CLAUSE, onePerMinute).build());
+      PlannerLine on = new PlannerLine(line);
+      LineApi south = line.south();
+      for (String place : List.of(WEST, EAST)) {
+        on.declare(line.north(), on.block(place, place, 100, 200, 60, 120));
+        on.declare(south, on.block(place, place, 190, 200, 60, 120));
+      }
+      on.awaitConflicts(2);
+
+      expectDone(south.say(new PlanRequest.Resolve(false)));
+      line.until(() -> south.plan().orElseThrow().state() == PlanState.WAITING, "waiting");
+      assertThat(south.plan().orElseThrow().summary()).contains("Waiting for north", "of 2");
+      line.until(
+          () -> {
+            Plan plan = south.plan().orElseThrow();
+            if (plan.state() == PlanState.WAITING) {
+              skippedNs.set(Duration.ofMinutes(1 + plan.done()).toNanos());
+            }
+            return plan.state() == PlanState.READY;
+          },
+          "planned");
+
+      // Planning again and applying need no further answer.
+      line.cut.put(NORTH + " DETAILS", true);
+      Plan again = on.plan(south, false);
+      assertThat(on.apply(south, again).moves()).hasSize(2).allMatch(PlannedMove::applied);
+    }
+  }
+
+  private static List<RemainingReason> reasons(Plan plan) {
+    assertThat(plan.moves()).isEmpty();
+    return plan.remaining().stream().map(RemainingConflict::reason).toList();
+  }
+
+  /** Real threads whose elapsed time can be advanced. */
+  private record SkippingThreads(Threads real, AtomicLong skippedNs) implements Threads {
+    @Override
+    public Loop loop(String name, Duration gather, Loop.Round round) {
+      return real.loop(name, gather, round);
+    }
+
+    @Override
+    public Loop writer(String name, Duration gather, Loop.Round round) {
+      return real.writer(name, gather, round);
+    }
+
+    @Override
+    public long nanoTime() {
+      return real.nanoTime() + skippedNs.get();
+    }
+
+    @Override
+    public Duration patience(Duration most) {
+      return real.patience(most);
+    }
+  }
+}
