@@ -29,7 +29,11 @@
         ${Format.starts(conflict.overlapStart(), conflict.overlapEnd(), page.now())}
       </td>
       <td>
-        @if(conflict.state() != ConflictState.OPEN)
+        @if(conflict.unresolvable())
+          ${page.text("notice.conflict.unresolvable")}
+        @elseif(conflict.offeredHere())
+          ${page.text("notice.conflict.offered", Format.party(conflict.otherParty()))}
+        @elseif(conflict.state() != ConflictState.OPEN)
           ${page.word("notice.conflict", conflict.state())}
         @elseif(conflict.toMove().equals(page.line().party()))
           ${page.text("notice.yours-to-move")}

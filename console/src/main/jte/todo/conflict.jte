@@ -22,5 +22,6 @@
   @endif
 </p>
 @if(page.may(Right.SPEAK))@template.notice.move(page, conflict)@endif
-@if(!conflict.toMove().equals(page.line().party()))@template.message.call(page, conflict.otherParty())@endif
+@if(conflict.unresolvable() || !conflict.toMove().equals(page.line().party()))@template.message.call(page, conflict.otherParty())@endif
+@if(page.may(Right.SPEAK))<a href="/plan">${page.text("plan.title")}</a>@endif
 <a href="${page.notice(conflict.ownEntity())}">${page.text("todo.details")}</a>

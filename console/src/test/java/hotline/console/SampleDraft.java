@@ -52,7 +52,7 @@ final class SampleDraft {
         null,
         null,
         null,
-        false);
+        false, null, false);
   }
 
   /** It is ours, and shown as it is to those whose it is not. */

@@ -289,7 +289,9 @@ public final class Samples {
         3_704_000L,
         700L,
         id(91),
-        true);
+        true,
+        null,
+        false);
   }
 
   static TermsViews.Terms terms(long number, String state, List<String> signedBy, String margin) {

@@ -97,11 +97,12 @@ public final class ConflictCommand {
     Views.Conflict conflict =
         IdLookup.one(
             line.conflicts(true), each -> Map.entry(each.reference(), ""), reference, "conflict");
-    if (conflict.messageId() == null) {
+    String message = conflict.messageHere();
+    if (message == null) {
       throw new RefusedException(
           "no-call", "Nobody has called " + reference + " yet, so there is nothing to answer.");
     }
-    return conflict.messageId();
+    return message;
   }
 
   private static void print(Output output, List<Views.Conflict> conflicts) {
@@ -129,6 +130,8 @@ public final class ConflictCommand {
           conflict.ownReference(),
           conflict.otherReference() + " (" + conflict.otherParty() + ")",
           QuantityText.words(conflict.state())
+              + (conflict.unresolvable() ? ", unresolvable" : "")
+              + (conflict.offeredHere() ? ", ours to try" : "")
               + (conflict.certainty() == Certainty.EXACT ? "" : ", possible"),
           QuantityText.time(conflict.overlapStart(), now),
           QuantityText.time(conflict.overlapEnd(), now),

@@ -65,10 +65,14 @@ final class FlightItems {
 
   private static TodoItem conflict(PageContext page, Views.Conflict conflict) {
     boolean soon = !conflict.overlapStart().isAfter(page.now().plus(SOON));
-    boolean due = soon || conflict.toBeAnsweredHere();
+    boolean due = soon || conflict.toBeAnsweredHere() || conflict.offeredHere();
     String mover = Format.party(conflict.toMove());
     Html title;
-    if (conflict.state() == ConflictState.UNABLE) {
+    if (conflict.unresolvable()) {
+      title = page.text("todo.conflict.unresolvable", Format.party(conflict.otherParty()));
+    } else if (conflict.offeredHere()) {
+      title = page.text("todo.conflict.offered", mover);
+    } else if (conflict.state() == ConflictState.UNABLE) {
       title = page.text("todo.conflict.unable", mover);
     } else if (conflict.toMove().equals(page.line().party())) {
       title = page.text("todo.conflict.ours", Format.party(conflict.otherParty()));
@@ -77,14 +81,14 @@ final class FlightItems {
     }
     return new TodoItem(
             "conflict:%s-%s-%s-%s"
-                .formatted(conflict.reference(), conflict.state(), conflict.overlapStart(), soon),
+                .formatted(conflict.reference(), conflict.unresolvable() ? "UNRESOLVABLE" : conflict.state(), conflict.overlapStart(), soon),
             Rank.DUE,
             due ? "p2" : "p3",
             due ? State.UNACCEPTED : State.QUIET,
             title,
             Template.of("todo/conflict", page, "conflict", conflict))
         .at(conflict.overlapStart())
-        .about(conflict.messageId());
+        .about(conflict.messageHere());
   }
 
   private static Duration trafficBehind(PageContext page) {

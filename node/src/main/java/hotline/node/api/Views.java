@@ -238,6 +238,9 @@ public final class Views {
    * @param horizontalMm least distance of the unbuffered paths when they are closest; null if
    *     unknown
    * @param toMove the party whose notice was ordered later and is to move
+   * @param counterMessageId the CONFLICT by which that party, having answered UNABLE, asks the
+   *     other to move instead; null if there is none
+   * @param unresolvable whether both parties have answered UNABLE
    */
   public record Conflict(
       String reference,
@@ -257,7 +260,19 @@ public final class Views {
       @Nullable Long horizontalMm,
       @Nullable Long verticalFeet,
       @Nullable String messageId,
-      boolean toBeAnsweredHere) {}
+      boolean toBeAnsweredHere,
+      @Nullable String counterMessageId,
+      boolean unresolvable) {
+    /** Returns whether the other party is unable to move, and this party has yet to try. */
+    public boolean offeredHere() {
+      return state == ConflictState.UNABLE && !unresolvable && toMove.equals(otherParty);
+    }
+
+    /** Returns the CONFLICT addressed to this party if there is one, or else the first call. */
+    public @Nullable String messageHere() {
+      return counterMessageId != null && toMove.equals(otherParty) ? counterMessageId : messageId;
+    }
+  }
 
   /**
    * A message between posts.

@@ -9,6 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.tuple;
 
+import hotline.node.api.ConflictState;
+import hotline.node.api.Views.Conflict;
 import hotline.line.terms.Limits;
 import hotline.line.terms.TermsDefaults;
 import hotline.node.api.LineApi;
@@ -178,6 +180,59 @@ class PlannerTest {
       assertThat(south.say(new PlanRequest.Apply(beforeTakeOff.id(), null)).code())
           .isEqualTo("move-not-allowed");
       assertThat(reasons(on.plan(south, false))).containsExactly(RemainingReason.UNDER_WAY);
+    }
+  }
+
+  @Test
+  void offersTheMoveAfterOneUnableAndIsUnresolvableAfterTwo() throws Exception {
+    try (TwoNodes line = new TwoNodes(folder).start().agree()) {
+      PlannerLine on = new PlannerLine(line);
+      LineApi north = line.north();
+      LineApi south = line.south();
+      String earlier = on.declare(north, on.block("N1", WEST, 190, 200, 60, 120));
+      String locked = on.declare(south, on.block("S1", WEST, 190, 200, 60, 120));
+      on.declare(north, on.block("N2", EAST, 100, 300, 70, 120));
+      on.declare(south, on.block("S2", EAST, 100, 300, 70, 120));
+      expectDone(south.say(new PlanRequest.Lock(locked, true, true)));
+      on.awaitConflicts(2);
+
+      expectDone(south.say(new PlanRequest.Unable(on.plan(south, false).id())));
+      line.until(
+          () -> north.conflicts(false).stream().allMatch(each -> each.counterMessageId() != null),
+          "north is asked to move instead");
+      assertThat(north.conflicts(false))
+          .extracting(Conflict::state, Conflict::toMove, Conflict::offeredHere, Conflict::unresolvable)
+          .containsOnly(tuple(ConflictState.UNABLE, SOUTH, true, false));
+
+      Plan plan = on.apply(north, on.plan(north, false));
+      assertThat(plan.moves()).extracting(PlannedMove::entity).containsExactly(earlier);
+      on.awaitConflicts(1);
+      assertThat(south.conflicts(false)).noneMatch(Conflict::unresolvable);
+      expectDone(north.say(new PlanRequest.Unable(plan.id())));
+      for (LineApi party : List.of(north, south)) {
+        line.until(() -> party.conflicts(false).getFirst().unresolvable(), "unresolvable");
+      }
+    }
+  }
+
+  @Test
+  void showsTheConflictWhenBothPartiesMoveToOnePlace() throws Exception {
+    try (TwoNodes line = new TwoNodes(folder).start().agree()) {
+      PlannerLine on = new PlannerLine(line);
+      String north = on.declare(line.north(), on.block("N", WEST, 0, 10, 60, 120));
+      String south = on.declare(line.south(), on.block("S", WEST, 0, 10, 60, 120));
+      on.awaitConflicts(1);
+      Plan ofNorth = on.plan(line.north(), false);
+      Plan ofSouth = on.plan(line.south(), false);
+      on.apply(line.north(), ofNorth);
+      on.awaitConflicts(0);
+
+      // Both can only climb. South's plan is refused, and the same move by hand shows a conflict.
+      assertThat(line.south().say(new PlanRequest.Apply(ofSouth.id(), null)).code())
+          .isEqualTo("move-conflicts");
+      expectDone(line.south().say(new NoticeRequest.Shift(south, 2_000L, null, null)));
+      on.awaitConflicts(1);
+      assertThat(line.north().conflicts(false).getFirst().ownEntity()).isEqualTo(north);
     }
   }
 

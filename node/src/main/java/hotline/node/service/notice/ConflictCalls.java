@@ -1,5 +1,7 @@
 package hotline.node.service.notice;
 
+import hotline.line.message.Delivery;
+import hotline.line.body.Word;
 import hotline.line.LineState;
 import hotline.line.base.NoticeRef;
 import hotline.line.body.Address;
@@ -38,6 +40,9 @@ import java.util.Set;
  * <p>Nodes of release 0.2.0 and earlier see a conflict only where volumes overlap. If the volumes
  * are merely closer than the minima and the earlier party stays silent, the later party therefore
  * sends the CONFLICT itself.
+ *
+ * <p>After answering UNABLE, the later party also sends a CONFLICT. It asks the earlier party to
+ * move instead, and the answer shows both parties whether the conflict is unresolvable.
  */
 final class ConflictCalls {
   /** How often a message about one pair is signed again after the record refused it. */
@@ -128,7 +133,7 @@ final class ConflictCalls {
           || isRefusedTooOften(meeting)) {
         continue;
       }
-      if (!meeting.ownToMove()) {
+      if (!meeting.ownToMove() || hasAnsweredUnable(meeting)) {
         call(meeting, conflict, terms.get());
       } else if (!hasCalled(meeting, meeting.otherParty())
           && !overlapping.computeIfAbsent(conflict, _ -> volumesOverlap(meeting, terms.get()))) {
@@ -146,6 +151,17 @@ final class ConflictCalls {
 
   private boolean hasCalled(Meeting meeting, String party) {
     return !book.calls(meeting.own(), meeting.other(), party).isEmpty();
+  }
+
+  private boolean hasAnsweredUnable(Meeting meeting) {
+    return book.calls(meeting.own(), meeting.other(), meeting.otherParty()).stream()
+        .flatMap(call -> context.read(state -> state.messages().message(call)).stream())
+        .anyMatch(call -> call.isFor(context.party()) && isUnable(call.delivery(context.party())));
+  }
+
+  /** Returns whether a party's final answer to a message is UNABLE. */
+  static boolean isUnable(Delivery delivery) {
+    return delivery.finalAnswer().filter(answer -> answer.word() == Word.UNABLE).isPresent();
   }
 
   /** Compares as the older releases do. When in doubt, it returns false, so a message is sent. */

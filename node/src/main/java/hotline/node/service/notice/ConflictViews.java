@@ -140,6 +140,12 @@ public final class ConflictViews implements NodeQueries.Disclosures, LineQueries
             : answer.filter(AnswerWord.UNABLE::equals).isPresent()
                 ? ConflictState.UNABLE
                 : ConflictState.OPEN;
+    List<StatementId> counterCalls =
+        state != ConflictState.UNABLE
+            ? List.of()
+            : book.calls(meeting.own(), meeting.other(), toMove).stream()
+                .filter(this::isKnown)
+                .toList();
     return new Views.Conflict(
         reference(meeting),
         meeting.own().entity().hex(),
@@ -158,7 +164,10 @@ public final class ConflictViews implements NodeQueries.Disclosures, LineQueries
         closest == null ? null : closest.horizontalMm(),
         closest == null ? null : closest.verticalFeet(),
         id.map(StatementId::toString).orElse(null),
-        open && toMove.equals(context.party()) && id.isPresent() && answer.isEmpty());
+        open && toMove.equals(context.party()) && id.isPresent() && answer.isEmpty(),
+        counterCalls.stream().findFirst().map(StatementId::toString).orElse(null),
+        counterCalls.stream()
+            .anyMatch(each -> answer(each, asks).equals(Optional.of(AnswerWord.UNABLE))));
   }
 
   /** A look at the past does not see later statements. */
@@ -166,11 +175,11 @@ public final class ConflictViews implements NodeQueries.Disclosures, LineQueries
     return context.view().pastInstant().isEmpty() || context.view().isRecorded(call);
   }
 
-  /** The answer of the party that has to move, other than "stand by". */
-  private Optional<AnswerWord> answer(StatementId call, String toMove) {
+  /** Returns a party's answer other than STANDBY. */
+  private Optional<AnswerWord> answer(StatementId call, String party) {
     return messages
         .find(call)
-        .flatMap(each -> each.stepsOf(toMove))
+        .flatMap(each -> each.stepsOf(party))
         .flatMap(MessageStatus.Steps::answer)
         .map(MessageStatus.Answered::word);
   }

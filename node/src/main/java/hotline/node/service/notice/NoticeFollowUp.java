@@ -158,6 +158,7 @@ public final class NoticeFollowUp implements Closeable {
           KeyEffect _,
           StatusEffect.StatusChanged _ ->
           true;
+      case MessageEffect.DeliveryChanged changed -> ConflictCalls.isUnable(changed.delivery());
       default -> false;
     };
   }

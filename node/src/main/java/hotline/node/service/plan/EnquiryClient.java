@@ -34,15 +34,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Asks the other parties for the volumes that a flight could meet under any allowed move.
  *
- * <p>The volumes of a notice's version never change, so each answer is reused until the notice is
+ * <p>The volumes of a notice's version never change, so each stored answer is reused until the notice is
  * amended. An enquiry is centred on the flight as its officer entered it. Moving the flight
  * therefore needs no new enquiry, and discloses no further airspace.
  *
  * <p>This class is thread-safe.
  */
 final class EnquiryClient {
-  private static final int ANSWERS_MAX = 200_000;
-
   /** How often to ask again when the other node is ahead of this node's copy of the record. */
   private static final int TRIES_MAX = 5;
 
@@ -52,13 +50,8 @@ final class EnquiryClient {
   private static final Set<String> SUPERSEDED =
       Set.of(WithholdReason.NOT_LIVE.code(), WithholdReason.UNKNOWN_NOTICE.code());
 
-  /** The margin is part of the question, because it decides which volumes the answer contains. */
-  private record Question(Extents extents, long datumMarginFeet, NoticeRef notice) {}
-
   private final ServiceContext context;
   private final DetailExchange details;
-  private final Set<Question> answered =
-      Collections.synchronizedSet(Collections.newSetFromMap(BoundedMap.lastAdded(ANSWERS_MAX)));
 
   EnquiryClient(ServiceContext context, DetailExchange details) {
     this.context = context;
@@ -114,17 +107,16 @@ final class EnquiryClient {
               .toList();
       Map<String, SortedMap<NoticeRef, RecordedNotice>> wanted = new TreeMap<>();
       for (Notice each : met) {
-        if (!answered.contains(new Question(extents, margin, each.ref()))) {
-          wanted
-              .computeIfAbsent(each.party(), _ -> new TreeMap<>())
-              .put(each.ref(), DetailExchange.recorded(each, nowUs));
+        RecordedNotice recorded = DetailExchange.recorded(each, nowUs);
+        if (!isAnswered(extents, recorded, terms)) {
+          wanted.computeIfAbsent(each.party(), _ -> new TreeMap<>()).put(each.ref(), recorded);
         }
       }
       boolean current = true;
       for (var party : wanted.entrySet()) {
         if (!silent.containsKey(party.getKey())) {
           try {
-            current &= ask(party.getKey(), extents, margin, party.getValue(), tries < TRIES_MAX);
+            current &= ask(party.getKey(), extents, party.getValue(), tries < TRIES_MAX);
           } catch (RateLimited limited) {
             throw limited;
           } catch (IOException failed) {
@@ -143,11 +135,18 @@ final class EnquiryClient {
     }
   }
 
+  private boolean isAnswered(Extents extents, RecordedNotice notice, Terms terms) {
+    try {
+      return details.unanswered(extents, notice, terms).isEmpty();
+    } catch (IOException failed) {
+      throw Flight.diskFailure(failed);
+    }
+  }
+
   /** Returns false if a notice was amended or ended meanwhile, and the caller should retry. */
   private boolean ask(
       String party,
       Extents extents,
-      long margin,
       SortedMap<NoticeRef, RecordedNotice> wanted,
       boolean mayRetry)
       throws IOException {
@@ -159,10 +158,7 @@ final class EnquiryClient {
       var request = new DetailRequest(new DetailRequest.OnBehalfOf.Enquiry(extents), batch);
       for (var each : details.ask(party, request, wanted).entrySet()) {
         switch (each.getValue()) {
-          case DetailAnswer.Told.Volumes _ -> {
-            answered.add(new Question(extents, margin, each.getKey()));
-            left.remove(each.getKey());
-          }
+          case DetailAnswer.Told.Volumes _ -> left.remove(each.getKey());
           case DetailAnswer.Told.Nothing(String code) when code.equals(FULL) -> {}
           case DetailAnswer.Told.Nothing(String code) when SUPERSEDED.contains(code) -> {
             if (!mayRetry) {

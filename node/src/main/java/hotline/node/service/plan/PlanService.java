@@ -93,7 +93,7 @@ public final class PlanService implements PlanApi, Closeable {
         new ConflictAnswers(context.party(), book, services.messageViews(), services.messages());
   }
 
-  /** Returns the search for single flights, which shares this service's answers to enquiries. */
+  /** Returns the search for single flights. */
   public FlightAdvisor advisor() {
     return advisor;
   }

@@ -61,7 +61,7 @@ final class Survey {
   private final SortedMap<NoticeRef, Notice> others = new TreeMap<>();
   private final Map<String, Sentence> silent = new HashMap<>();
 
-  /** Creates the surveys of one node, which share its answers to earlier enquiries. */
+  /** Creates the surveys of one node. */
   record Source(ServiceContext context, PrivateStore store, EnquiryClient enquiries) {
     /**
      * Returns an empty survey under the terms in force.
