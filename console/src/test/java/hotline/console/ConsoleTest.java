@@ -292,8 +292,9 @@ class ConsoleTest {
     assertThat(html(console.page(next))).contains("Move it 1000 ft up", "name=\"answers\"");
     post("/act/notices/x/shift", "feet", "−500", "seconds", "", "answers", "");
     assertThat(lastCall())
-        .isEqualTo("Shift[entity=x, verticalFeet=-500, seconds=null, answers=null, version=null,"
- + " onlyIfClear=null]");
+        .isEqualTo(
+            "Shift[entity=x, verticalFeet=-500, seconds=null, answers=null, version=null,"
+                + " onlyIfClear=null]");
     post("/act/notices/x/shift", "feet", "500", "seconds", "60", "onlyIfClear", "yes");
     assertThat(lastCall()).contains("verticalFeet=500, seconds=60", "onlyIfClear=true");
     assertThat(post("/act/notices/x/shift", "feet", "", "seconds", "").status()).isEqualTo(422);

@@ -52,7 +52,9 @@ final class SampleDraft {
         null,
         null,
         null,
-        false, null, false);
+        false,
+        null,
+        false);
   }
 
   /** It is ours, and shown as it is to those whose it is not. */

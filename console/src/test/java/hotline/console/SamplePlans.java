@@ -37,7 +37,8 @@ final class SamplePlans {
 
   /** Returns a plan without a result. */
   static Plan unfinished(PlanState state, Sentence summary) {
-    return new Plan("P-0000002B", state, summary, Samples.NOW, false, 3, 8, 0, List.of(), List.of());
+    return new Plan(
+        "P-0000002B", state, summary, Samples.NOW, false, 3, 8, 0, List.of(), List.of());
   }
 
   private static PlannedMove move(int flight, long feet, long seconds, List<String> requires) {

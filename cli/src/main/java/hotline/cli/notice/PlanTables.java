@@ -61,7 +61,8 @@ final class PlanTables {
   static void printLocks(Output output, List<FlightLock> locks) {
     Table table = new Table("FLIGHT", "LEVEL", "TIME");
     for (FlightLock lock : locks) {
-      table.row(lock.reference(), lock.level() ? "locked" : "free", lock.time() ? "locked" : "free");
+      table.row(
+          lock.reference(), lock.level() ? "locked" : "free", lock.time() ? "locked" : "free");
     }
     output.table(table, "No flight is locked.");
   }

@@ -30,7 +30,8 @@ public final class NoticePage {
   /** The id of the CONFLICT message that a move answers; empty if none waits. */
   public static String answers(List<Views.Conflict> conflicts) {
     return conflicts.stream()
-        .filter(each -> each.toBeAnsweredHere() || (each.offeredHere() && each.counterMessageId() != null))
+        .filter(each ->
+            each.toBeAnsweredHere() || (each.offeredHere() && each.counterMessageId() != null))
         .map(Views.Conflict::messageHere)
         .filter(Objects::nonNull)
         .findFirst()

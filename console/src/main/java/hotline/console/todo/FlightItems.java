@@ -81,7 +81,11 @@ final class FlightItems {
     }
     return new TodoItem(
             "conflict:%s-%s-%s-%s"
-                .formatted(conflict.reference(), conflict.unresolvable() ? "UNRESOLVABLE" : conflict.state(), conflict.overlapStart(), soon),
+                .formatted(
+                    conflict.reference(),
+                    conflict.unresolvable() ? "UNRESOLVABLE" : conflict.state(),
+                    conflict.overlapStart(),
+                    soon),
             Rank.DUE,
             due ? "p2" : "p3",
             due ? State.UNACCEPTED : State.QUIET,

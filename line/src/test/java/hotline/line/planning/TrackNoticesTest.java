@@ -2,7 +2,6 @@ package hotline.line.planning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.line.disclosure.Extents;
 import hotline.airspace.Datum;
 import hotline.airspace.FlightPath;
 import hotline.airspace.Minima;
@@ -12,7 +11,7 @@ import hotline.airspace.TimeInterval;
 import hotline.airspace.Volume;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.disclosure.Draws;
-import hotline.line.disclosure.WithholdReason;
+import hotline.line.disclosure.Extents;
 import hotline.line.terms.Limits;
 import hotline.line.terms.Planning;
 import hotline.line.terms.SeparationTerms;

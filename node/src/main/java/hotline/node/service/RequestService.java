@@ -1,7 +1,5 @@
 package hotline.node.service;
 
-import hotline.node.api.PlanRequest;
-import hotline.node.service.plan.PlanService;
 import hotline.node.alert.AlertBook;
 import hotline.node.api.AlertRequest;
 import hotline.node.api.BreachRequest;
@@ -15,6 +13,7 @@ import hotline.node.api.NodeQueries;
 import hotline.node.api.NoticeRequest;
 import hotline.node.api.Operation;
 import hotline.node.api.Past;
+import hotline.node.api.PlanRequest;
 import hotline.node.api.RecordRequest;
 import hotline.node.api.Reply;
 import hotline.node.api.Request;
@@ -38,6 +37,7 @@ import hotline.node.service.message.PhraseReviews;
 import hotline.node.service.message.PostMonitor;
 import hotline.node.service.notice.NoticeFollowUp;
 import hotline.node.service.notice.PlanningService;
+import hotline.node.service.plan.PlanService;
 import hotline.node.service.record.StickService;
 import hotline.node.service.terms.SheetService;
 import hotline.node.service.traffic.AlertService;

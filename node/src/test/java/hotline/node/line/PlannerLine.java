@@ -26,7 +26,8 @@ final class PlannerLine {
   }
 
   /** Returns a block between two flight levels, and between two times in minutes from now. */
-  NoticeRequest.Declare block(String label, String place, int floor, int ceiling, int from, int to) {
+  NoticeRequest.Declare block(
+      String label, String place, int floor, int ceiling, int from, int to) {
     var volume =
         new NoticeRequest.Volume(
             List.of(place),
@@ -84,7 +85,8 @@ final class PlannerLine {
 
   /** Applies moves of a plan, and returns the plan afterwards. */
   Plan apply(LineApi party, Plan plan, String... only) {
-    expectDone(party.say(new PlanRequest.Apply(plan.id(), only.length == 0 ? null : List.of(only))));
+    expectDone(
+        party.say(new PlanRequest.Apply(plan.id(), only.length == 0 ? null : List.of(only))));
     return finished(party);
   }
 }

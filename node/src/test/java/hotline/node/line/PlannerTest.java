@@ -9,10 +9,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.tuple;
 
-import hotline.node.api.ConflictState;
-import hotline.node.api.Views.Conflict;
 import hotline.line.terms.Limits;
 import hotline.line.terms.TermsDefaults;
+import hotline.node.api.ConflictState;
 import hotline.node.api.LineApi;
 import hotline.node.api.NoticeRequest;
 import hotline.node.api.NoticeStatus;
@@ -25,6 +24,7 @@ import hotline.node.api.PlanViews.RemainingConflict;
 import hotline.node.api.PlanViews.RemainingReason;
 import hotline.node.api.RefusedException;
 import hotline.node.api.Reply;
+import hotline.node.api.Views.Conflict;
 import hotline.node.base.Loop;
 import hotline.node.base.Threads;
 import java.nio.file.Path;
@@ -201,7 +201,8 @@ class PlannerTest {
           () -> north.conflicts(false).stream().allMatch(each -> each.counterMessageId() != null),
           "north is asked to move instead");
       assertThat(north.conflicts(false))
-          .extracting(Conflict::state, Conflict::toMove, Conflict::offeredHere, Conflict::unresolvable)
+          .extracting(
+              Conflict::state, Conflict::toMove, Conflict::offeredHere, Conflict::unresolvable)
           .containsOnly(tuple(ConflictState.UNABLE, SOUTH, true, false));
 
       Plan plan = on.apply(north, on.plan(north, false));

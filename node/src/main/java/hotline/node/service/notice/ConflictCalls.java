@@ -1,7 +1,5 @@
 package hotline.node.service.notice;
 
-import hotline.line.message.Delivery;
-import hotline.line.body.Word;
 import hotline.line.LineState;
 import hotline.line.base.NoticeRef;
 import hotline.line.body.Address;
@@ -9,7 +7,9 @@ import hotline.line.body.Body;
 import hotline.line.body.ChannelState;
 import hotline.line.body.Kind;
 import hotline.line.body.MessageBody;
+import hotline.line.body.Word;
 import hotline.line.commitment.ExactVolume;
+import hotline.line.message.Delivery;
 import hotline.line.message.LineMessage;
 import hotline.line.planning.Conflict;
 import hotline.line.terms.Terms;

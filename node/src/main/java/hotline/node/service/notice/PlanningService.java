@@ -32,7 +32,6 @@ import hotline.text.BadInput;
 import hotline.text.Sentence;
 import java.io.IOException;
 import java.security.SecureRandom;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

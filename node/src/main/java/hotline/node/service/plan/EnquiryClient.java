@@ -4,14 +4,13 @@ import hotline.line.base.NoticeRef;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.disclosure.DetailAnswer;
 import hotline.line.disclosure.DetailRequest;
+import hotline.line.disclosure.Enquiries;
 import hotline.line.disclosure.Extents;
 import hotline.line.disclosure.RecordedNotice;
 import hotline.line.disclosure.WithholdReason;
 import hotline.line.notice.Notice;
-import hotline.line.disclosure.Enquiries;
 import hotline.line.terms.Terms;
 import hotline.node.api.RefusedException;
-import hotline.node.base.BoundedMap;
 import hotline.node.base.Micros;
 import hotline.node.details.DetailExchange;
 import hotline.node.details.RateLimited;
@@ -21,9 +20,6 @@ import hotline.planner.MoveLimits;
 import hotline.text.Sentence;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -34,9 +30,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Asks the other parties for the volumes that a flight could meet under any allowed move.
  *
- * <p>The volumes of a notice's version never change, so each stored answer is reused until the notice is
- * amended. An enquiry is centred on the flight as its officer entered it. Moving the flight
- * therefore needs no new enquiry, and discloses no further airspace.
+ * <p>The volumes of a notice's version never change, so each stored answer is reused until the
+ * notice is amended. An enquiry is centred on the flight as its officer entered it. Moving the
+ * flight therefore needs no new enquiry, and discloses no further airspace.
  *
  * <p>This class is thread-safe.
  */
@@ -145,10 +141,7 @@ final class EnquiryClient {
 
   /** Returns false if a notice was amended or ended meanwhile, and the caller should retry. */
   private boolean ask(
-      String party,
-      Extents extents,
-      SortedMap<NoticeRef, RecordedNotice> wanted,
-      boolean mayRetry)
+      String party, Extents extents, SortedMap<NoticeRef, RecordedNotice> wanted, boolean mayRetry)
       throws IOException {
     SortedMap<NoticeRef, RecordedNotice> left = new TreeMap<>(wanted);
     boolean current = true;

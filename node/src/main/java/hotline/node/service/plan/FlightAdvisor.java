@@ -1,9 +1,5 @@
 package hotline.node.service.plan;
 
-import hotline.planner.MoveLimits;
-import hotline.planner.PlanningProblem;
-import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.line.commitment.ExactVolume;
@@ -15,15 +11,18 @@ import hotline.line.planning.NoticeVolumes;
 import hotline.node.api.NoticeRequest;
 import hotline.node.api.RefusedException;
 import hotline.node.details.MoveBook.Locks;
-import hotline.node.service.common.NoticeText;
 import hotline.planner.Displacement;
+import hotline.planner.MoveLimits;
 import hotline.planner.Planner;
+import hotline.planner.PlanningProblem;
 import hotline.planner.Resolution;
 import hotline.text.Sentence;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -95,9 +94,12 @@ public final class FlightAdvisor {
     PlanningProblem<NoticeRef> problem = survey.toSearch(OwnTraffic.all(surveys.context()));
     Resolution<NoticeRef> resolution = Planner.resolveOne(problem, flight.ref());
     Optional<Displacement> move =
- resolution.conflictsBefore() == 0 ? nearestFreeMove(problem, flight.ref()) : clearingMove(resolution);
+        resolution.conflictsBefore() == 0
+            ? nearestFreeMove(problem, flight.ref())
+            : clearingMove(resolution);
     if (move.isEmpty() && !flight.locks().equals(Locks.NONE)) {
-      throw new RefusedException("locked", Sentence.of("plan.locked-no-move", PlanText.reference(flight.ref())));
+      throw new RefusedException(
+          "locked", Sentence.of("plan.locked-no-move", PlanText.reference(flight.ref())));
     }
     return move.map(by -> request(flight.ref(), by, null));
   }

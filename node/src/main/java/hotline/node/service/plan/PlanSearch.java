@@ -122,7 +122,8 @@ final class PlanSearch implements PlanTask {
     return own.stream()
         .filter(each -> !surveyed.contains(each.ref()))
         .filter(each ->
-            blocked.stream().anyMatch(flight -> survey.canReach(flight, new Extents(each.extents()))))
+            blocked.stream()
+                .anyMatch(flight -> survey.canReach(flight, new Extents(each.extents()))))
         .toList();
   }
 }

@@ -138,7 +138,10 @@ public final class PlanService implements PlanApi, Closeable {
         .map(each -> {
           Locks locks = moves.locks(each.entity());
           return new PlanViews.FlightLock(
-              each.entity().hex(), NoticeText.reference(each.entity()), locks.level(), locks.time());
+              each.entity().hex(),
+              NoticeText.reference(each.entity()),
+              locks.level(),
+              locks.time());
         })
         .toList();
   }

@@ -95,7 +95,8 @@ final class ShiftService {
         || !isWithin(offset.us(), by.us(), limits.timeLimitUs())) {
       Sentence moved =
           Sentence.of(
-              "plan.already-moved", PlanViews.describe(offset.feet(), FlightAdvisor.seconds(offset)));
+              "plan.already-moved",
+              PlanViews.describe(offset.feet(), FlightAdvisor.seconds(offset)));
       throw new RefusedException(
           "shift-not-allowed",
           offset.equals(Displacement.NONE) ? describe(limits) : describe(limits).then(moved));

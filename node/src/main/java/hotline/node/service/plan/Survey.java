@@ -13,8 +13,8 @@ import hotline.line.terms.Planning;
 import hotline.line.terms.Terms;
 import hotline.node.api.RefusedException;
 import hotline.node.base.Micros;
-import hotline.node.details.RateLimited;
 import hotline.node.details.PrivateStore;
+import hotline.node.details.RateLimited;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.ServiceContext;
 import hotline.planner.Displacement;
@@ -192,7 +192,8 @@ final class Survey {
   private Optional<OwnFlight<NoticeRef>> obstacle(NoticeRef ref, Extents extents) {
     try {
       Optional<List<ExactVolume>> volumes = store.own(ref);
-      if (volumes.isEmpty() && movable.keySet().stream().anyMatch(each -> canReach(each, extents))) {
+      if (volumes.isEmpty()
+          && movable.keySet().stream().anyMatch(each -> canReach(each, extents))) {
         throw new RefusedException(
             "volumes-missing",
             Sentence.of("plan.own-volumes-missing", NoticeText.reference(ref.entity())));
