@@ -100,10 +100,10 @@ public final class Cells {
 
   /** Returns cells that hold the ground track; see {@link #covering(Footprint, int, int)}. */
   public static Cells along(FlightPath path, int levelMax, int countMax) {
-    return covering(List.of(Figure.of(path)), levelMax, countMax);
+    return covering(List.of(GroundFigure.of(path)), levelMax, countMax);
   }
 
-  static Cells covering(List<Figure> figures, int levelMax, int countMax) {
+  static Cells covering(List<GroundFigure> figures, int levelMax, int countMax) {
     return covering(new Region(figures), levelMax, countMax);
   }
 
@@ -214,7 +214,7 @@ public final class Cells {
 
   /** Returns whether the ground track enters one of these cells; see {@link #meets(Footprint)}. */
   public boolean areCrossedBy(FlightPath path) {
-    return meets(new Region(List.of(Figure.of(path))));
+    return meets(new Region(List.of(GroundFigure.of(path))));
   }
 
   private boolean meets(Region region) {

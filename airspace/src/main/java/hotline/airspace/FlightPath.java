@@ -98,7 +98,7 @@ public final class FlightPath {
   public boolean staysWithin(Footprint footprint) {
     return switch (footprint) {
       case Circle circle -> points.stream().allMatch(point -> circle.contains(point.position()));
-      case Outline outline -> Figure.of(outline).surrounds(Figure.of(this));
+      case Outline outline -> GroundFigure.of(outline).surrounds(GroundFigure.of(this));
     };
   }
 

@@ -46,7 +46,7 @@ public final class ProtectedVolume {
     Datum datum = heights.datum();
     Part declared =
         new Part(
-            Figure.of(volume.footprint()),
+            GroundFigure.of(volume.footprint()),
             datum,
             datum.tenthsOfMm(heights.floor()),
             datum.tenthsOfMm(heights.ceiling()),
@@ -58,7 +58,7 @@ public final class ProtectedVolume {
     var flown = path.points().stream().mapToLong(PathPoint::height).summaryStatistics();
     Part track =
         new Part(
-            Figure.of(path),
+            GroundFigure.of(path),
             path.datum(),
             path.datum().tenthsOfMm(flown.getMin()),
             path.datum().tenthsOfMm(flown.getMax()),
@@ -144,7 +144,7 @@ public final class ProtectedVolume {
    * ({@link Datum#TENTHS_OF_MM_PER_FOOT}).
    */
   public static final class Part {
-    private final Figure figure;
+    private final GroundFigure figure;
     private final Datum datum;
     private final long floor;
     private final long ceiling;
@@ -152,7 +152,7 @@ public final class ProtectedVolume {
     private final Minima minima;
 
     private Part(
-        Figure figure, Datum datum, long floor, long ceiling, TimeInterval times, Minima minima) {
+        GroundFigure figure, Datum datum, long floor, long ceiling, TimeInterval times, Minima minima) {
       this.figure = figure;
       this.datum = datum;
       this.floor = floor;

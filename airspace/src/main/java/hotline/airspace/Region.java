@@ -26,15 +26,15 @@ final class Region implements S2Region {
   private final List<Shape> shapes;
 
   Region(Footprint footprint) {
-    this(List.of(Figure.of(footprint)));
+    this(List.of(GroundFigure.of(footprint)));
   }
 
   /** Creates the union of one or more figures. */
-  Region(List<Figure> figures) {
+  Region(List<GroundFigure> figures) {
     shapes = figures.stream().map(Region::shape).toList();
   }
 
-  private static Shape shape(Figure figure) {
+  private static Shape shape(GroundFigure figure) {
     List<Edge> edges = figure.edges();
     return edges.isEmpty() ? new Disc(figure) : new Patch(figure, edges);
   }
@@ -95,7 +95,7 @@ final class Region implements S2Region {
     private final double inner;
     private final double outer;
 
-    Disc(Figure figure) {
+    Disc(GroundFigure figure) {
       middle = point(figure.middle());
       inner = figure.marginM() / Ellipsoid.RADIUS_MOST_M - PAD;
       outer = figure.marginM() / Ellipsoid.RADIUS_LEAST_M + PAD;
@@ -123,12 +123,12 @@ final class Region implements S2Region {
   }
 
   private static final class Patch implements Shape {
-    private final Figure figure;
+    private final GroundFigure figure;
     private final @Nullable Sides sides;
     private final double pad;
     private final List<Edge> pieces = new ArrayList<>();
 
-    Patch(Figure figure, List<Edge> edges) {
+    Patch(GroundFigure figure, List<Edge> edges) {
       this.figure = figure;
       Ring ring = figure.ring();
       sides = ring == null ? null : new Sides(ring);

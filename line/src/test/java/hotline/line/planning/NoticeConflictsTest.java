@@ -48,7 +48,7 @@ class NoticeConflictsTest {
       for (NoticeVolumes other : others) {
         for (ExactVolume a : one.volumes()) {
           for (ExactVolume b : other.volumes()) {
-            if (a.volume().overlaps(b.volume(), TERMS.datumMarginFt())) {
+            if (a.protectedBy(TERMS.minima()).conflictsWith(b.protectedBy(TERMS.minima()))) {
               expected.add(one.notice() + " " + other.notice());
               check(conflict(conflicts, one, other), a.volume(), b.volume());
             }

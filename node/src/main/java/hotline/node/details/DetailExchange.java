@@ -373,24 +373,8 @@ public final class DetailExchange implements Closeable {
       Document question,
       byte[] signedAnswer)
       throws IOException {
-    int opened = answer.opened().stream().mapToInt(each -> each.openings().size()).sum();
-    String onBehalf =
-        switch (request.onBehalfOf()) {
-          case DetailRequest.OnBehalfOf.Own(NoticeRef own) ->
-              own.entity().hex() + " version " + own.version();
-          case DetailRequest.OnBehalfOf.Enquiry _ -> "a planning enquiry";
-        };
-    store.log(
-        new Exchange(
-            parts.clock().instant(),
-            direction,
-            peer,
-            onBehalf,
-            opened,
-            answer.withheld().size(),
-            question.digest().hex(),
-            question.bytes(),
-            signedAnswer));
+    Instant now = parts.clock().instant();
+    store.log(Exchange.of(now, direction, peer, request, answer, question, signedAnswer));
     parts.changed().run();
   }
 

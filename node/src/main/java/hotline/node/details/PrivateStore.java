@@ -5,6 +5,9 @@ import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.commitment.VolumeCodec;
+import hotline.line.disclosure.DetailAnswer;
+import hotline.line.disclosure.DetailRequest;
+import hotline.line.disclosure.Document;
 import hotline.node.base.BoundedMap;
 import hotline.node.base.Micros;
 import hotline.node.base.Threads;
@@ -290,6 +293,32 @@ public final class PrivateStore implements Closeable {
 
     /** Another party asked, and this one answered. */
     public static final String GIVEN = "GIVEN";
+
+    static Exchange of(
+        Instant at,
+        String direction,
+        String peer,
+        DetailRequest request,
+        DetailAnswer answer,
+        Document question,
+        byte[] signedAnswer) {
+      String onBehalf =
+          switch (request.onBehalfOf()) {
+            case DetailRequest.OnBehalfOf.Own(NoticeRef own) ->
+                own.entity().hex() + " version " + own.version();
+            case DetailRequest.OnBehalfOf.Enquiry _ -> "a planning enquiry";
+          };
+      return new Exchange(
+          at,
+          direction,
+          peer,
+          onBehalf,
+          answer.opened().stream().mapToInt(each -> each.openings().size()).sum(),
+          answer.withheld().size(),
+          question.digest().hex(),
+          question.bytes(),
+          signedAnswer);
+    }
   }
 
   /** Logs an exchange; on disk when this returns. */

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * <p>All three shapes are held as a chain of geodesic segments: a circle is one point with its
  * radius added to the margin, and an outline is a closed chain whose inside belongs to it.
  */
-final class Figure {
+final class GroundFigure {
   /** A geodesic, or a point if both ends are equal, inside a ball of chord radius {@code reach}. */
   private record Segment(
       Position from, Vec fromVec, Position to, Vec toVec, Vec middle, double reach) {
@@ -64,7 +64,7 @@ final class Figure {
   private final double capRadians;
   private final double marginM;
 
-  private Figure(
+  private GroundFigure(
       List<Segment> segments, @Nullable Ring ring, Vec middle, double capRadians, double marginM) {
     this.segments = segments;
     this.ring = ring;
@@ -73,18 +73,18 @@ final class Figure {
     this.marginM = marginM;
   }
 
-  static Figure of(Footprint footprint) {
+  static GroundFigure of(Footprint footprint) {
     return switch (footprint) {
       case Circle circle -> along(List.of(circle.centre())).widened(circle.radiusM());
       case Outline outline -> inside(outline.ring());
     };
   }
 
-  static Figure of(FlightPath path) {
+  static GroundFigure of(FlightPath path) {
     return along(path.points().stream().map(PathPoint::position).toList());
   }
 
-  private static Figure inside(Ring ring) {
+  private static GroundFigure inside(Ring ring) {
     List<Segment> sides = new ArrayList<>();
     for (int side = 0; side < ring.size(); side++) {
       int next = ring.after(side);
@@ -92,10 +92,10 @@ final class Figure {
           Segment.between(
               ring.position(side), ring.vertex(side), ring.position(next), ring.vertex(next)));
     }
-    return new Figure(sides, ring, ring.middle(), ring.capRadians(), 0);
+    return new GroundFigure(sides, ring, ring.middle(), ring.capRadians(), 0);
   }
 
-  private static Figure along(List<Position> positions) {
+  private static GroundFigure along(List<Position> positions) {
     List<Vec> vecs = positions.stream().map(Vec::of).toList();
     List<Segment> legs = new ArrayList<>();
     for (int to = Math.min(1, positions.size() - 1); to < positions.size(); to++) {
@@ -108,16 +108,16 @@ final class Figure {
     for (Segment leg : legs) {
       capRadians = Math.max(capRadians, middle.angle(leg.middle()) + Vec.arc(leg.reach()));
     }
-    return new Figure(legs, null, middle, capRadians, 0);
+    return new GroundFigure(legs, null, middle, capRadians, 0);
   }
 
   /** Returns this figure with a margin that is larger by {@code metres}. */
-  Figure widened(double metres) {
-    return new Figure(segments, ring, middle, capRadians, marginM + metres);
+  GroundFigure widened(double metres) {
+    return new GroundFigure(segments, ring, middle, capRadians, marginM + metres);
   }
 
   /** Returns whether the two share a point, within {@link Footprint#ERROR_BOUND_MM}. */
-  boolean meets(Figure other) {
+  boolean meets(GroundFigure other) {
     double limitM = Math.max(Edge.TOUCH_M, marginM + other.marginM);
     double apart = middle.angle(other.middle) - capRadians - other.capRadians;
     if (apart * Ellipsoid.RADIUS_LEAST_M > limitM) {
@@ -128,15 +128,15 @@ final class Figure {
   }
 
   /** Returns whether this figure is an outline that the other's chain never leaves or touches. */
-  boolean surrounds(Figure other) {
+  boolean surrounds(GroundFigure other) {
     return encloses(other) && !chainIsWithin(Edge.TOUCH_M, other);
   }
 
-  private boolean encloses(Figure other) {
+  private boolean encloses(GroundFigure other) {
     return ring != null && new Sides(ring).enclose(other.segments.getFirst().fromVec());
   }
 
-  private boolean chainIsWithin(double limitM, Figure other) {
+  private boolean chainIsWithin(double limitM, GroundFigure other) {
     for (Segment one : segments) {
       for (Segment two : other.segments) {
         if (one.isWithin(limitM, two)) {

@@ -1,0 +1,187 @@
+package hotline.node.line;
+
+import static hotline.node.line.ConflictsTest.only;
+import static hotline.node.line.TwoNodes.NORTH;
+import static hotline.node.line.TwoNodes.SOUTH;
+import static hotline.node.line.TwoNodes.expectDone;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hotline.line.terms.SeparationTerms;
+import hotline.line.terms.Terms;
+import hotline.node.api.Certainty;
+import hotline.node.api.LineApi;
+import hotline.node.api.MessageKind;
+import hotline.node.api.NoticeRequest;
+import hotline.node.api.TermsRequest;
+import hotline.node.api.Views;
+import hotline.node.store.NodeDatabase;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The minima apply between notices whose extents in the record do not meet. */
+class MinimaTest {
+  private static final String HERE = "47.0 N 8.0 E";
+
+  @TempDir Path folder;
+
+  private final Instant start = Instant.now().plusSeconds(3_600).truncatedTo(ChronoUnit.HOURS);
+
+  private NoticeRequest.Declare block(
+      String centre, String radius, String floor, String ceiling, Duration length) {
+    Instant from = start.plus(Duration.ofHours(1));
+    NoticeRequest.Volume volume =
+        new NoticeRequest.Volume(
+            List.of(centre),
+            radius,
+            floor,
+            ceiling,
+            from.toString(),
+            from.plus(length).toString(),
+            null);
+    return new NoticeRequest.Declare(null, "transit", null, List.of(volume), null);
+  }
+
+  private NoticeRequest.Declare block(String centre, String floor, String ceiling) {
+    return block(centre, "10 NM", floor, ceiling, Duration.ofHours(1));
+  }
+
+  private static void declare(TwoNodes line, LineApi api, NoticeRequest.Declare request) {
+    int count = api.notices(false).size() + 1;
+    expectDone(api.say(request));
+    line.until(
+        () ->
+            line.north().notices(false).size() == count
+                && line.south().notices(false).size() == count,
+        "both have the notice");
+  }
+
+  private static void untilBoth(TwoNodes line, String certainty) {
+    line.until(() -> only(line.north(), certainty).isPresent(), certainty + " in north");
+    line.until(() -> only(line.south(), certainty).isPresent(), certainty + " in south");
+  }
+
+  private static void cutDetails(TwoNodes line) {
+    line.cut.put(NORTH + " DETAILS", true);
+    line.cut.put(SOUTH + " DETAILS", true);
+  }
+
+  @Test
+  void blocksThatShareALevelArePossibleUntilAnsweredAndThenExact() throws Exception {
+    try (TwoNodes line = new TwoNodes(folder).start().agree()) {
+      cutDetails(line);
+      // This one is exactly the minimum above the last, and is never in conflict.
+      declare(line, line.north(), block(HERE, "FL250", "FL300"));
+      declare(line, line.north(), block(HERE, "FL100", "FL200"));
+      NoticeRequest.Declare above = block(HERE, "FL200", "FL240");
+      assertThat(line.south().draft(above).conflicts())
+          .extracting(Views.Conflict::certainty)
+          .containsExactly(Certainty.POSSIBLE);
+      declare(line, line.south(), above);
+      untilBoth(line, "POSSIBLE");
+
+      line.cut.clear();
+      untilBoth(line, "EXACT");
+      for (LineApi api : List.of(line.north(), line.south())) {
+        Views.Conflict conflict = api.conflicts(false).getFirst();
+        assertThat(conflict.toMove()).isEqualTo(SOUTH);
+        assertThat(conflict.overlapBand().floor()).isEqualTo(19_500);
+        assertThat(conflict.overlapBand().ceiling()).isEqualTo(20_500);
+      }
+    }
+  }
+
+  /** A degree of latitude is 60 NM, so the edges are 5.5 NM and then 2 NM apart. */
+  @Test
+  void circlesConflictOnlyWithinTheHorizontalMinimumOfTheTermsInForce() throws Exception {
+    try (TwoNodes line = new TwoNodes(folder).start().agree()) {
+      cutDetails(line);
+      declare(line, line.north(), block(HERE, "FL100", "FL200"));
+      declare(line, line.south(), block("47.425 N 8.0 E", "FL100", "FL200"));
+      untilBoth(line, "POSSIBLE");
+      line.cut.clear();
+      line.until(() -> line.north().conflicts(false).isEmpty(), "clear in north");
+      line.until(() -> line.south().conflicts(false).isEmpty(), "clear in south");
+
+      declare(line, line.south(), block("46.6335 N 8.0 E", "FL100", "FL200"));
+      untilBoth(line, "EXACT");
+
+      SeparationTerms sixMiles = new SeparationTerms(6 * 1_852_000, 1_000, 0, 0, 0, 3_000);
+      Terms next = line.terms().next().set(SeparationTerms.CLAUSE, sixMiles).build();
+      expectDone(line.north().say(new TermsRequest.Propose(next.encode())));
+      line.until(() -> line.south().terms().size() == 2, "south sees the proposal");
+      expectDone(
+          line.south().say(new TermsRequest.Decide(next.hash().hex(), TermsRequest.Verb.SIGN, "")));
+      for (LineApi api : List.of(line.north(), line.south())) {
+        line.until(
+            () ->
+                api.conflicts(false).stream()
+                    .map(Views.Conflict::certainty)
+                    .toList()
+                    .equals(List.of(Certainty.EXACT, Certainty.EXACT)),
+            "the pair that was clear is in conflict");
+      }
+    }
+  }
+
+  @Test
+  void blocksLargerThanOneEnquiryAreCompared() throws Exception {
+    try (TwoNodes line = new TwoNodes(folder).start().agree()) {
+      Duration length = Duration.ofHours(20);
+      declare(line, line.north(), block(HERE, "60 NM", "FL100", "FL200", length));
+      declare(line, line.south(), block(HERE, "60 NM", "FL205", "FL300", length));
+      untilBoth(line, "EXACT");
+    }
+  }
+
+  /** The older releases stored only that a pair had been answered, in the table "told". */
+  @Test
+  void anAnswerStoredByAnOlderReleaseClearsNothing() throws Exception {
+    try (TwoNodes line = new TwoNodes(folder).start().agree()) {
+      cutDetails(line);
+      declare(line, line.north(), block(HERE, "FL100", "FL200"));
+      declare(line, line.south(), block(HERE, "FL205", "FL240"));
+      untilBoth(line, "POSSIBLE");
+      Views.Conflict pair = line.north().conflicts(false).getFirst();
+      line.stop(NORTH);
+      try (NodeDatabase database =
+          NodeDatabase.open(
+              line.data(NORTH).resolve("private.db"), NodeDatabase.Opener.FILES, List.of())) {
+        int _ = database.write("DROP TABLE answered");
+        int _ =
+            database.write(
+                "INSERT INTO told VALUES (unhex(?), 1, unhex(?), 1)",
+                pair.ownEntity(),
+                pair.otherEntity());
+      }
+      line.start(NORTH);
+      untilBoth(line, "POSSIBLE");
+      line.cut.clear();
+      untilBoth(line, "EXACT");
+    }
+  }
+
+  /** Like an older node, North answers requests but does not find the conflict itself. */
+  @Test
+  void theLaterPartyReportsAConflictThatTheEarlierOneDoesNotSee() throws Exception {
+    try (TwoNodes line = new TwoNodes(folder).start().agree()) {
+      line.cut.put(SOUTH + " DETAILS", true);
+      declare(line, line.north(), block(HERE, "FL100", "FL200"));
+      declare(line, line.south(), block(HERE, "FL200", "FL240"));
+      line.until(() -> !senders(line.north()).isEmpty(), "north receives a CONFLICT");
+      assertThat(senders(line.north())).containsExactly(SOUTH);
+      assertThat(only(line.south(), "EXACT").orElseThrow().toMove()).isEqualTo(SOUTH);
+    }
+  }
+
+  private static List<String> senders(LineApi api) {
+    return api.messages(100).stream()
+        .filter(each -> each.kind() == MessageKind.CONFLICT)
+        .map(Views.Message::from)
+        .toList();
+  }
+}
