@@ -102,7 +102,7 @@ class MinimaTest {
       cutDetails(line);
       declare(line, line.north(), block(HERE, "FL100", "FL200"));
       declare(line, line.south(), block("47.425 N 8.0 E", "FL100", "FL200"));
-      untilBoth(line, "POSSIBLE");
+      line.until(() -> only(line.north(), "POSSIBLE").isPresent(), "the extents cannot tell");
       line.cut.clear();
       line.until(() -> line.north().conflicts(false).isEmpty(), "clear in north");
       line.until(() -> line.south().conflicts(false).isEmpty(), "clear in south");

@@ -1,6 +1,7 @@
 package hotline.node.service.notice;
 
 import hotline.airspace.Extent;
+import hotline.line.LineState;
 import hotline.line.Outcome;
 import hotline.line.agreement.TermsEffect;
 import hotline.line.base.EntityId;
@@ -34,6 +35,7 @@ import java.util.Collection;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -98,7 +100,7 @@ public final class NoticeFollowUp implements Closeable {
             details,
             book,
             surroundings,
-            context::terms,
+            this::terms,
             context.warnings(),
             context.threads(),
             this::known);
@@ -246,6 +248,11 @@ public final class NoticeFollowUp implements Closeable {
     context.changes().happened();
   }
 
+  /** Reads the terms from the state, so that they are never older than its notices. */
+  private Optional<Terms> terms() {
+    return context.read(LineState::terms);
+  }
+
   private boolean isOwn(Notice notice) {
     return notice.party().equals(context.party());
   }
@@ -264,7 +271,7 @@ public final class NoticeFollowUp implements Closeable {
 
   /** Indexes an own notice, and returns the other parties' notices within its minima. */
   private Collection<Notice> meeting(Notice own) {
-    Terms terms = context.terms().orElseThrow();
+    Terms terms = terms().orElseThrow();
     List<Extent> around = surroundings.put(own, terms).list();
     long marginFt = terms.separation().datumMarginFt();
     return context.read(
@@ -273,7 +280,7 @@ public final class NoticeFollowUp implements Closeable {
 
   /** Returns the own notices within whose minima another party's notice may lie. */
   private List<Notice> ownNear(Notice other) {
-    Set<EntityId> near = surroundings.enteredBy(other, context.terms().orElseThrow());
+    Set<EntityId> near = surroundings.enteredBy(other, terms().orElseThrow());
     return context.read(state ->
         near.stream()
             .flatMap(entity -> state.notices().live(entity).stream())
