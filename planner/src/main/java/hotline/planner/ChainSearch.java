@@ -1,36 +1,47 @@
 package hotline.planner;
 
-import hotline.planner.Candidates.Encounter;
+import hotline.planner.FlightOptions.Encounter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 
 /**
- * Chooses a move for each own flight by local search with ejection chains.
+ * Chooses a move for each own flight by simulated annealing over ejection chains.
  *
  * <p>One step takes a flight to a different move, even if own flights are in the way. Each of those
  * is ejected and must find another move in turn. The step is undone if a flight finds none, or if
- * the total score rises by more than a tolerance that falls to zero over the rounds. Between steps
- * the assignment therefore never contains a new conflict.
+ * the total score rises by more than the temperature permits. Between steps the assignment
+ * therefore never contains a new conflict.
+ *
+ * <p>The first phase runs hot and concentrates on the flights with conflicts. The second phase runs
+ * cold and removes needless moves. The constants were chosen with the benchmark {@code
+ * PlannerRounds}.
  */
 final class ChainSearch {
-  private static final int ROUNDS = 60;
-  private static final int TRIES_PER_CONFLICTED_FLIGHT = 6;
+  /**
+   * The parameters of one phase.
+   *
+   * @param temperature the mean rise of the score that is accepted in the first round; it falls
+   *     linearly to zero
+   * @param ejectionMax the expected cost of ejecting a flight is drawn up to this value, which
+   *     varies the chains
+   * @param chainMax once a chain holds this many flights, none of them may eject another
+   * @param triesPerConflict the chains per round for a flight that could have fewer conflicts
+   */
+  private record Phase(
+      int rounds, int temperature, int ejectionMax, int chainMax, int triesPerConflict) {}
 
-  /** Once a chain holds this many flights, none of them may eject another. */
-  private static final int CHAIN_MAX = 8;
-
-  /** The expected cost of ejecting a flight is drawn up to this value, to vary the chains. */
-  private static final int EJECTION_COST_MAX = 40;
-
-  private static final int TOLERANCE_AT_START = 12;
+  private static final Phase RESOLVE = new Phase(300, 200, 1_000, 12, 60);
+  private static final Phase ECONOMISE = new Phase(100, 8, 30, 6, 1);
 
   private enum State {
     SETTLED,
     EJECTED,
     MOVED_IN_CHAIN
   }
+
+  private record Link(int flight, int previousCell) {}
 
   private final SearchSpace<?> space;
   private final int[] cells;
@@ -56,26 +67,20 @@ final class ChainSearch {
   /** Searches for the moves of all flights. Afterwards no single flight has a better move. */
   void optimiseAll() {
     descend();
-    for (int round = 0; round < ROUNDS; round++) {
-      int tolerance = TOLERANCE_AT_START * (ROUNDS - 1 - round) / ROUNDS;
-      for (int flight = 0; flight < cells.length; flight++) {
-        int tries = score(flight) >= Candidates.CONFLICT ? TRIES_PER_CONFLICTED_FLIGHT : 1;
-        while (tries-- > 0 && space.candidates(flight).canImproveOn(cells[flight])) {
-          tryChain(flight, tolerance);
-        }
-      }
-    }
+    anneal(RESOLVE);
+    anneal(ECONOMISE);
     descend();
   }
 
   /** Gives one flight its best move while all others stay. Returns whether its score improved. */
   boolean optimise(int flight) {
-    Candidates candidates = space.candidates(flight);
-    if (!candidates.canImproveOn(cells[flight])) {
+    FlightOptions options = space.options(flight);
+    if (score(flight) <= options.lowerBound()) {
       return false;
     }
-    int best = candidates.best(penalties(flight, false));
-    boolean better = best >= 0 && candidates.score(best) < score(flight);
+    fillPenalties(flight, 0);
+    int best = options.best(penalties);
+    boolean better = best >= 0 && options.score(best) < score(flight);
     if (better) {
       cells[flight] = best;
     }
@@ -115,27 +120,63 @@ final class ChainSearch {
     }
   }
 
-  private record Link(int flight, int previousCell) {}
+  /** Runs one phase, and ends with the best assignment that it had after any round or before. */
+  private void anneal(Phase phase) {
+    int[] best = cells.clone();
+    long bestRank = rank();
+    for (int round = 1; round <= phase.rounds(); round++) {
+      double temperature = phase.temperature() * (1 - (double) round / phase.rounds());
+      for (int flight = 0; flight < cells.length; flight++) {
+        if (score(flight) > space.options(flight).lowerBound()) {
+          tryChain(flight, phase, temperature);
+        }
+        for (int i = 1; i < phase.triesPerConflict() && hasAvoidableConflict(flight); i++) {
+          tryChain(flight, phase, temperature);
+        }
+      }
+      if (rank() < bestRank) {
+        bestRank = rank();
+        best = cells.clone();
+      }
+    }
+    System.arraycopy(best, 0, cells, 0, cells.length);
+  }
 
-  private void tryChain(int first, int tolerance) {
-    int lengthMax = 2 + random.nextInt(CHAIN_MAX - 1);
+  private boolean hasAvoidableConflict(int flight) {
+    return score(flight) / FlightOptions.CONFLICT
+        > space.options(flight).lowerBound() / FlightOptions.CONFLICT;
+  }
+
+  /** Orders assignments by their conflicts first, and by their cost second. */
+  private long rank() {
+    long rank = 0;
+    for (int flight = 0; flight < cells.length; flight++) {
+      long score = score(flight);
+      rank += ((score / FlightOptions.CONFLICT) << 32) + score % FlightOptions.CONFLICT;
+    }
+    return rank;
+  }
+
+  private void tryChain(int first, Phase phase, double temperature) {
+    int lengthMax = 2 + random.nextInt(phase.chainMax() - 1);
     List<Link> chain = new ArrayList<>(List.of(new Link(first, cells[first])));
     long change = 0;
     boolean placed = true;
     for (int i = 0; placed && i < chain.size(); i++) {
       int flight = chain.get(i).flight();
-      penalties(flight, chain.size() < lengthMax);
+      fillPenalties(flight, chain.size() < lengthMax ? phase.ejectionMax() : 0);
       if (i == 0) {
-        penalties[cells[flight]] = Candidates.EXCLUDED;
+        penalties[cells[flight]] = FlightOptions.EXCLUDED;
       }
-      int cell = space.candidates(flight).best(penalties);
+      int cell = space.options(flight).best(penalties);
       placed = cell >= 0;
       if (placed) {
-        change += space.candidates(flight).score(cell) - score(flight);
+        change -= score(flight);
         place(flight, cell, chain);
+        change += score(flight);
       }
     }
-    boolean accepted = placed && change <= random.nextInt(tolerance + 1);
+    boolean accepted = placed && change <= -temperature * StrictMath.log(random.nextDouble());
     for (Link link : chain) {
       states[link.flight()] = State.SETTLED;
       if (!accepted) {
@@ -157,24 +198,27 @@ final class ChainSearch {
     }
   }
 
-  /** Fills the shared array with the penalty of each move for the own flights in its way. */
-  private long[] penalties(int flight, boolean mayEject) {
+  /**
+   * Computes the penalty of each move for the own flights in its way.
+   *
+   * @param ejectionMax the greatest penalty for ejecting a flight; 0 if none may be ejected
+   */
+  private void fillPenalties(int flight, int ejectionMax) {
     MoveGrid grid = space.grid(flight);
     Arrays.fill(penalties, 0, grid.size(), 0);
     for (Encounter other : space.neighbours(flight)) {
       int index = other.flight();
       if (states[index] != State.EJECTED) {
-        boolean ejectable = mayEject && states[index] == State.SETTLED && space.canMove(index);
-        long penalty = ejectable ? 1 + random.nextInt(EJECTION_COST_MAX) : Candidates.EXCLUDED;
+        boolean ejectable = ejectionMax > 0 && states[index] == State.SETTLED && space.canMove(index);
+        long penalty = ejectable ? 1 + random.nextInt(ejectionMax) : FlightOptions.EXCLUDED;
         MoveGrid otherGrid = space.grid(index);
         int cell = cells[index];
         other.table().addTo(penalties, grid, otherGrid.level(cell), otherGrid.time(cell), penalty);
       }
     }
-    return penalties;
   }
 
   private long score(int flight) {
-    return space.candidates(flight).score(cells[flight]);
+    return space.options(flight).score(cells[flight]);
   }
 }

@@ -18,24 +18,37 @@ final class ConflictTable {
     this.runs = runs;
   }
 
-  /** Computes the table for all relative moves in {@code relative}. */
-  static ConflictTable of(FlightGeometry first, FlightGeometry second, MoveGrid relative) {
+  /**
+   * Computes the table for all relative moves in {@code relative}.
+   *
+   * @param bothMove whether the second flight may move too
+   */
+  static ConflictTable of(
+      FlightGeometry first, FlightGeometry second, MoveGrid relative, boolean bothMove) {
     BitSet cells = new BitSet();
     for (FlightGeometry.Part a : first.parts()) {
       for (FlightGeometry.Part b : second.parts()) {
-        StepRange times = a.conflictingTimes(b, relative);
-        if (times.isEmpty() || !a.bound().meets(b.bound())) {
+        if (!a.bound().meets(b.bound())) {
           continue;
         }
-        StepRange levels = a.conflictingLevels(b, relative);
+        StepRange times = a.conflictingTimes(b, relative);
+        if (times.isEmpty()) {
+          continue;
+        }
+        StepRange levels = a.conflictingLevels(b, relative, bothMove);
         // The horizontal test is by far the most expensive, so it comes last.
-        if (!allSet(cells, levels, times, relative) && a.conflictsHorizontally(b)) {
+        if (!allSet(cells, levels, times, relative) && a.prism().meetsHorizontally(b.prism())) {
           for (int level = levels.first(); level <= levels.last(); level++) {
             cells.set(relative.cell(level, times.first()), relative.cell(level, times.last()) + 1);
           }
         }
       }
     }
+    return of(cells, relative);
+  }
+
+  /** Returns the table of the given cells of {@code relative}. */
+  static ConflictTable of(BitSet cells, MoveGrid relative) {
     return cells.isEmpty() ? EMPTY : new ConflictTable(runs(cells, relative));
   }
 
@@ -60,6 +73,15 @@ final class ConflictTable {
       first = cells.nextSetBit(last + 1);
     }
     return Arrays.copyOf(runs, length);
+  }
+
+  /** Returns the cells of {@code relative}, the grid for which this table was computed. */
+  BitSet cells(MoveGrid relative) {
+    BitSet cells = new BitSet();
+    for (int i = 0; i < runs.length; i += 3) {
+      cells.set(relative.cell(runs[i], runs[i + 1]), relative.cell(runs[i], runs[i + 2]) + 1);
+    }
+    return cells;
   }
 
   /** Returns the table with the two flights exchanged. */

@@ -1,34 +1,40 @@
 package hotline.planner;
 
-import hotline.airspace.HeightBand;
+import hotline.airspace.Datum;
 import hotline.airspace.Minima;
+import hotline.airspace.ProtectedVolume;
 import hotline.airspace.TimeInterval;
-import hotline.airspace.Volume;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The airspace that one flight occupies, prepared for comparison under many moves.
+ * The protected airspace of one flight, prepared for comparison under many moves.
  *
- * @param heights the declared bands, which must stay valid when the flight moves
- * @param times from the start of the first volume to the end of the last
+ * @param times from the start of the first volume to the end of the last, as declared
  */
 record FlightGeometry(
-    List<Part> parts, List<HeightBand> heights, TimeInterval times, BoundingBall bound) {
-  static FlightGeometry of(List<FlightVolume> volumes, Minima minima) {
-    List<Part> parts =
-        volumes.stream()
-            .map(each ->
-                new Part(each.volume(), BoundingBall.around(each.volume().footprint(), 0), minima))
-            .toList();
+    List<ProtectedVolume> volumes,
+    List<Part> parts,
+    TimeInterval times,
+    BoundingBall bound) {
+  /** Applies the minima to the volumes, of which there is at least one. */
+  static FlightGeometry of(List<FlightVolume> declared, Minima minima) {
+    List<ProtectedVolume> volumes = new ArrayList<>();
+    List<Part> parts = new ArrayList<>();
     long startUs = Long.MAX_VALUE;
     long endUs = 0;
-    for (FlightVolume each : volumes) {
+    for (FlightVolume each : declared) {
+      ProtectedVolume volume = ProtectedVolume.of(each.volume(), each.path(), minima);
+      volumes.add(volume);
+      for (ProtectedVolume.Part part : volume.parts()) {
+        parts.add(new Part(part, BoundingBall.of(part.centre(), part.radiusMm())));
+      }
       startUs = Math.min(startUs, each.volume().times().startUs());
       endUs = Math.max(endUs, each.volume().times().endUs());
     }
     return new FlightGeometry(
+        volumes,
         parts,
-        volumes.stream().map(each -> each.volume().heights()).toList(),
         new TimeInterval(startUs, endUs),
         BoundingBall.around(parts.stream().map(Part::bound).toList()));
   }
@@ -41,33 +47,45 @@ record FlightGeometry(
   }
 
   boolean conflictsWith(FlightGeometry other) {
-    return bound.meets(other.bound) && parts.stream().anyMatch(a -> other.parts.stream().anyMatch(b -> a.volume.overlaps(b.volume, a.minima.datumMarginFeet())));
+    return times.meets(other.times)
+        && bound.meets(other.bound)
+        && volumes.stream().anyMatch(mine -> other.volumes.stream().anyMatch(mine::conflictsWith));
   }
 
-  /** One volume. Two parts are in conflict if they are so in time, in level and horizontally. */
-  record Part(Volume volume, BoundingBall bound, Minima minima) {
+  /** One prism of protected airspace, with a bound that is cheap to test. */
+  record Part(ProtectedVolume.Part prism, BoundingBall bound) {
+    /** Returns the relative changes of time under which the two parts exist at the same time. */
     StepRange conflictingTimes(Part other, MoveGrid relative) {
-      TimeInterval a = volume.times();
-      TimeInterval b = other.volume.times();
+      TimeInterval a = prism.times();
+      TimeInterval b = other.prism.times();
       return StepRange.strictlyBetween(
           b.startUs() - a.endUs(), b.endUs() - a.startUs(), relative.stepUs(), relative.times());
     }
 
-    StepRange conflictingLevels(Part other, MoveGrid relative) {
-      HeightBand a = volume.heights();
-      HeightBand b = other.volume.heights();
-      long ua = a.datum().isInFeet() ? 3048 : 10;
-      long ub = b.datum().isInFeet() ? 3048 : 10;
-      long margin = a.datum() == b.datum() ? 0 : minima.datumMarginFeet() * 3048;
-      return StepRange.strictlyBetween(
-          b.floor() * ub - a.ceiling() * ua - margin,
-          b.ceiling() * ub - a.floor() * ua + margin,
-          relative.stepFeet() * 3048,
-          relative.levels());
-    }
-
-    boolean conflictsHorizontally(Part other) {
-      return volume.footprint().intersects(other.volume.footprint());
+    /**
+     * Returns the relative changes of level under which the two parts share a height.
+     *
+     * @param bothMove whether the other part may move too. Moves in a metric datum are rounded to
+     *     millimetres, so the difference of two moves is then known only to a millimetre
+     */
+    StepRange conflictingLevels(Part other, MoveGrid relative, boolean bothMove) {
+      Datum datum = prism.datum();
+      boolean rounded =
+          relative.stepFeet() * Datum.TENTHS_OF_MM_PER_FOOT % 10 != 0
+              && !(datum.isInFeet() && other.prism.datum().isInFeet());
+      int first = Integer.MAX_VALUE;
+      int last = Integer.MIN_VALUE;
+      for (int level = relative.levels().first(); level <= relative.levels().last(); level++) {
+        long by = new Displacement(level * relative.stepFeet(), 0).height(datum);
+        long tenths = by * (datum.isInFeet() ? Datum.TENTHS_OF_MM_PER_FOOT : 10);
+        long slack = rounded && bothMove && level != 0 ? 10 : 0;
+        if (prism.meetsVertically(other.prism, tenths - slack)
+            || prism.meetsVertically(other.prism, tenths + slack)) {
+          first = Math.min(first, level);
+          last = level;
+        }
+      }
+      return new StepRange(first, last);
     }
   }
 }

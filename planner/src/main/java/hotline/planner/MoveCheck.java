@@ -2,6 +2,7 @@ package hotline.planner;
 
 import hotline.airspace.FlightPath;
 import hotline.airspace.HeightBand;
+import hotline.airspace.Minima;
 import hotline.airspace.TimeInterval;
 import hotline.airspace.Volume;
 import java.util.ArrayList;
@@ -14,16 +15,22 @@ final class MoveCheck {
   private MoveCheck() {}
 
   /** A flight before and after the chosen moves. */
-  private record Flown<K>(K id, boolean own, FlightGeometry before, FlightGeometry after) {}
+  private record Flown<K>(
+      K id,
+      boolean own,
+      List<FlightVolume> volumes,
+      Displacement move,
+      FlightGeometry before,
+      FlightGeometry after) {}
 
   static <K> List<Rejection<K>> rejections(PlanningProblem<K> problem, Map<K, Displacement> moves) {
     moves.keySet().forEach(problem::indexOf);
     List<Rejection<K>> rejections = new ArrayList<>();
     List<Flown<K>> all = new ArrayList<>();
-    List<Flown<K>> moved = new ArrayList<>();
     for (OwnFlight<K> flight : problem.own()) {
       FlightGeometry before = FlightGeometry.of(flight.volumes(), problem.minima());
       FlightGeometry after = before;
+      Displacement made = Displacement.NONE;
       Displacement move = moves.getOrDefault(flight.id(), Displacement.NONE);
       if (!move.equals(Displacement.NONE)) {
         Optional<Obstacle> obstacle =
@@ -33,29 +40,53 @@ final class MoveCheck {
         if (obstacle.isPresent()) {
           rejections.add(new Rejection<>(flight.id(), obstacle.get(), null));
         } else {
+          made = move;
           after = FlightGeometry.of(moved(flight.volumes(), move), problem.minima());
-          moved.add(new Flown<>(flight.id(), true, before, after));
         }
       }
-      all.add(new Flown<>(flight.id(), true, before, after));
+      all.add(new Flown<>(flight.id(), true, flight.volumes(), made, before, after));
     }
     for (OtherFlight<K> flight : problem.others()) {
       if (!flight.volumes().isEmpty()) {
         FlightGeometry geometry = FlightGeometry.of(flight.volumes(), problem.minima());
-        all.add(new Flown<>(flight.id(), false, geometry, geometry));
+        all.add(new Flown<>(flight.id(), false, flight.volumes(), Displacement.NONE, geometry, geometry));
       }
     }
-    for (Flown<K> flight : moved) {
+    for (Flown<K> flight : all) {
+      if (flight.move().equals(Displacement.NONE)) {
+        continue;
+      }
       for (Flown<K> other : all) {
-        if (!other.id().equals(flight.id())
-            && flight.after().conflictsWith(other.after())
-            && !flight.before().conflictsWith(other.before())) {
+        if (!other.id().equals(flight.id()) && isWorse(flight, other, problem.minima())) {
           Obstacle reason = other.own() ? Obstacle.OWN_FLIGHTS : Obstacle.OTHER_FLIGHTS;
           rejections.add(new Rejection<>(flight.id(), reason, other.id()));
         }
       }
     }
     return List.copyOf(rejections);
+  }
+
+  /** Returns whether the moves create a conflict, or break the {@link OwnConflictRule}. */
+  private static boolean isWorse(Flown<?> flight, Flown<?> other, Minima minima) {
+    if (!flight.after().conflictsWith(other.after())) {
+      return false;
+    }
+    if (!flight.before().conflictsWith(other.before())) {
+      return true;
+    }
+    if (!other.own() || flight.move().equals(other.move())) {
+      return false;
+    }
+    return switch (OwnConflictRule.of(flight.volumes(), other.volumes(), minima)) {
+      case KEEP_PATH_SPACING ->
+          new PathSpacing(flight.volumes(), other.volumes(), minima)
+              .isViolatedBy(
+                  new Displacement(
+                      flight.move().feet() - other.move().feet(),
+                      flight.move().us() - other.move().us()));
+      case UNRESTRICTED -> false;
+      case TOGETHER_OR_APART -> true;
+    };
   }
 
   private static List<FlightVolume> moved(List<FlightVolume> volumes, Displacement move) {

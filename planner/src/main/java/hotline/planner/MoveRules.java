@@ -6,9 +6,10 @@ import java.util.Optional;
 
 /** The rules and the cost of one own flight's moves, without regard to other flights. */
 record MoveRules(OwnFlight<?> flight, FlightGeometry geometry, MoveLimits limits, long nowUs) {
+  static final int COST_MAX = 999;
+
   private static final int COST_OF_MOVING = 10;
   private static final int COST_OF_HALF_LEVEL = 5;
-  private static final int COST_MAX = 100_000;
   private static final long FEET_PER_POINT = 250;
   private static final long US_PER_POINT = 60_000_000;
   private static final long WHOLE_LEVEL_FEET = 1_000;
@@ -57,7 +58,8 @@ record MoveRules(OwnFlight<?> flight, FlightGeometry geometry, MoveLimits limits
     if (!isWithin(flight.offset().feet(), move.feet(), limits.limitFeet())) {
       return false;
     }
-    for (HeightBand band : geometry.heights()) {
+    for (FlightVolume each : flight.volumes()) {
+      HeightBand band = each.volume().heights();
       long by = move.height(band.datum());
       // Terrain is not known, so zero in the band's datum stands for the ground.
       if (by < 0 ? band.floor() + by < 0 : band.ceiling() + by > band.datum().most()) {

@@ -8,7 +8,8 @@ import java.util.Map;
  *
  * <p>The planner first minimises the number of remaining conflicts, and then the total cost of the
  * moves. No move creates a conflict between two flights that have none now. Two own flights that are
- * already in conflict are left to their party.
+ * already in conflict are left to their party, but no move makes their aircraft lose a separation
+ * that they have.
  *
  * <p>This class is thread-safe.
  */

@@ -27,7 +27,7 @@ public record Resolution<K>(
    * @param total the resulting displacement from the flight as its officer last entered it
    * @param cost the disruption in points: 10 for moving at all, 1 for each 250 ft, 1 for each
    *     minute, and 5 if the new level differs from the entered one by other than a multiple of
-   *     1,000 ft
+   *     1,000 ft; at most 999
    * @param resolves the other parties' flights with which this flight is no longer in conflict;
    *     empty if the move only makes room for another own flight
    * @param requires the own flights that must move as well, because this move takes their place

@@ -1,6 +1,6 @@
 package hotline.planner;
 
-import hotline.planner.Candidates.Encounter;
+import hotline.planner.FlightOptions.Encounter;
 import hotline.planner.Resolution.FlightMove;
 import hotline.planner.Resolution.Remaining;
 import java.util.ArrayList;
@@ -37,11 +37,11 @@ final class ResolutionBuilder<K> {
   /** Adds the move and the remaining conflicts of one own flight. */
   void add(int index) {
     OwnFlight<K> flight = problem.own().get(index);
-    Candidates candidates = space.candidates(index);
-    MoveGrid grid = candidates.grid();
+    FlightOptions options = space.options(index);
+    MoveGrid grid = options.grid();
     int cell = search.cell(index);
     List<K> resolves = new ArrayList<>();
-    for (Encounter conflict : candidates.conflicts()) {
+    for (Encounter conflict : options.conflicts()) {
       conflictsBefore++;
       K other = problem.others().get(conflict.flight()).id();
       if (conflict.table().contains(grid.level(cell), grid.time(cell))) {
@@ -52,7 +52,7 @@ final class ResolutionBuilder<K> {
     }
     if (cell != grid.origin()) {
       Displacement by = grid.move(cell);
-      int cost = candidates.rules().cost(by);
+      int cost = options.rules().cost(by);
       moves.add(
           new FlightMove<>(
               flight.id(), by, flight.offset().plus(by), cost, resolves, requires(index, cell)));
@@ -76,26 +76,26 @@ final class ResolutionBuilder<K> {
    * that blocks the permitted moves or, if none is permitted, the rule.
    */
   private Obstacle reason(int index, Encounter conflict) {
-    Candidates candidates = space.candidates(index);
-    MoveGrid grid = candidates.grid();
-    long trafficNow = candidates.trafficScore(search.cell(index));
+    FlightOptions options = space.options(index);
+    MoveGrid grid = options.grid();
+    long trafficNow = options.trafficScore(search.cell(index));
     Set<Obstacle> ofClearMoves = EnumSet.noneOf(Obstacle.class);
     Set<Obstacle> ofPermittedMoves = EnumSet.noneOf(Obstacle.class);
     Set<Obstacle> ofOtherMoves = EnumSet.noneOf(Obstacle.class);
     for (int cell = 0; cell < grid.size(); cell++) {
-      Optional<Obstacle> rule = candidates.rules().obstacle(grid.move(cell));
+      Optional<Obstacle> rule = options.rules().obstacle(grid.move(cell));
       if (conflict.table().contains(grid.level(cell), grid.time(cell))
           || rule.equals(Optional.of(Obstacle.LIMITS))) {
         continue;
       }
       Optional<Obstacle> traffic =
-          candidates.trafficScore(cell) >= trafficNow
+          options.trafficScore(cell) >= trafficNow
               ? Optional.of(Obstacle.OTHER_FLIGHTS)
               : search.isClearOfOwnFlights(index, cell)
                   ? Optional.empty()
                   : Optional.of(Obstacle.OWN_FLIGHTS);
       if (traffic.isEmpty()) {
-        (rule.isPresent() ? rule : candidates.restriction(cell)).ifPresent(ofClearMoves::add);
+        (rule.isPresent() ? rule : options.restriction(cell)).ifPresent(ofClearMoves::add);
       } else if (rule.isEmpty()) {
         ofPermittedMoves.add(traffic.get());
       } else {

@@ -1,7 +1,8 @@
 package hotline.planner;
 
-import hotline.planner.Candidates.Encounter;
+import hotline.planner.FlightOptions.Encounter;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +16,7 @@ final class SearchSpace<K> {
   private final List<MoveRules> rules = new ArrayList<>();
   private final List<MoveGrid> grids = new ArrayList<>();
   private final List<KnownFlight> others = new ArrayList<>();
-  private final @Nullable Candidates[] candidates;
+  private final @Nullable FlightOptions[] options;
   private final List<List<Encounter>> neighbours = new ArrayList<>();
   private final boolean[] neighboursComplete;
 
@@ -35,7 +36,7 @@ final class SearchSpace<K> {
         others.add(new KnownFlight(i, FlightGeometry.of(volumes, problem.minima())));
       }
     }
-    candidates = new Candidates[size()];
+    options = new FlightOptions[size()];
     neighboursComplete = new boolean[size()];
   }
 
@@ -52,29 +53,29 @@ final class SearchSpace<K> {
     return rules.get(flight).canMove();
   }
 
-  Candidates candidates(int flight) {
-    Candidates known = candidates[flight];
+  FlightOptions options(int flight) {
+    FlightOptions known = options[flight];
     if (known == null) {
       FlightGeometry geometry = rules.get(flight).geometry();
       List<Encounter> encounters = new ArrayList<>();
       for (KnownFlight other : others) {
         if (geometry.mayMeet(other.geometry(), grid(flight))) {
-          ConflictTable table = ConflictTable.of(geometry, other.geometry(), grid(flight));
+          ConflictTable table = ConflictTable.of(geometry, other.geometry(), grid(flight), false);
           encounters.add(new Encounter(other.index(), table));
         }
       }
       K id = problem.own().get(flight).id();
       known =
-          new Candidates(
+          new FlightOptions(
               rules.get(flight), grid(flight), encounters, move -> restriction(problem, id, move));
-      candidates[flight] = known;
+      options[flight] = known;
     }
     return known;
   }
 
   /**
-   * Returns the own flights that a flight must avoid. Those that are in conflict with it already are
-   * left to the party, and are not included.
+   * Returns the own flights that a flight must avoid. For a pair that is in conflict already, the
+   * table holds the moves that {@link OwnConflictRule} forbids.
    */
   List<Encounter> neighbours(int flight) {
     if (!neighboursComplete[flight]) {
@@ -97,12 +98,29 @@ final class SearchSpace<K> {
     }
     MoveGrid relative = grid(first).minus(grid(second));
     if (a.mayMeet(b, relative)) {
-      ConflictTable table = ConflictTable.of(a, b, relative);
-      if (!table.isEmpty() && !table.contains(0, 0)) {
+      ConflictTable table = ConflictTable.of(a, b, relative, true);
+      if (table.contains(0, 0)) {
+        table = forbiddenMoves(first, second, table, relative);
+      }
+      if (!table.isEmpty()) {
         neighbours.get(first).add(new Encounter(second, table));
         neighbours.get(second).add(new Encounter(first, table.reversed()));
       }
     }
+  }
+
+  private ConflictTable forbiddenMoves(
+      int first, int second, ConflictTable conflicts, MoveGrid relative) {
+    List<FlightVolume> a = problem.own().get(first).volumes();
+    List<FlightVolume> b = problem.own().get(second).volumes();
+    BitSet cells =
+        switch (OwnConflictRule.of(a, b, problem.minima())) {
+          case KEEP_PATH_SPACING -> new PathSpacing(a, b, problem.minima()).violations(relative);
+          case UNRESTRICTED -> new BitSet();
+          case TOGETHER_OR_APART -> conflicts.cells(relative);
+        };
+    cells.clear(relative.origin());
+    return ConflictTable.of(cells, relative);
   }
 
   /** Returns the caller's objection to a move. */

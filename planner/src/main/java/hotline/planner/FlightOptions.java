@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
  * The candidate moves of one own flight, scored against the other parties' flights. Those flights
  * do not move, so the scores are computed once. A lower score is better.
  */
-final class Candidates {
-  /** The score of one unresolved conflict. It exceeds the cost of any chain of moves. */
-  static final long CONFLICT = 1L << 26;
+final class FlightOptions {
+  /** The score of one unresolved conflict. It exceeds the cost of any single move. */
+  static final long CONFLICT = MoveRules.COST_MAX + 1;
 
   /** Scores from this value upward mark moves that must not be chosen. */
   static final long EXCLUDED = 1L << 44;
@@ -28,8 +28,9 @@ final class Candidates {
   private final long[] scores;
   private final boolean[] asked;
   private final @Nullable Obstacle[] restricted;
+  private long lowerBound = -1;
 
-  Candidates(
+  FlightOptions(
       MoveRules rules,
       MoveGrid grid,
       List<Encounter> others,
@@ -79,14 +80,12 @@ final class Candidates {
     return trafficScores[cell];
   }
 
-  /** Returns whether any move scores better than the given one. */
-  boolean canImproveOn(int cell) {
-    for (long score : scores) {
-      if (score < scores[cell]) {
-        return true;
-      }
+  /** Returns the least score of any move, without regard to own flights. */
+  long lowerBound() {
+    if (lowerBound < 0) {
+      lowerBound = scores[best(new long[scores.length])];
     }
-    return false;
+    return lowerBound;
   }
 
   /** Returns the caller's objection to a move. A move with an objection is excluded from now on. */

@@ -1,0 +1,182 @@
+package hotline.planner;
+
+import hotline.airspace.Datum;
+import hotline.airspace.Ellipsoid;
+import hotline.airspace.FlightPath;
+import hotline.airspace.Minima;
+import hotline.airspace.PathPoint;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * Protects two own flights whose volumes are already in conflict, such as two aircraft in trail.
+ * Their party separates them by its own means, which a move must not defeat. A move may therefore
+ * bring their paths neither inside the minima nor, if they are inside already, any closer.
+ *
+ * <p>Legs are treated as straight lines in space, which is accurate to a few metres for legs of up
+ * to 100 km.
+ */
+final class PathSpacing {
+  /** Keeps a spacing that is exactly the required one from counting as less through rounding. */
+  private static final double TOLERANCE = 1 - 1e-6;
+
+  /** A part of a path with constant velocity. Coordinates are x, y, z in metres and feet. */
+  record Leg(long startUs, long endUs, double[] start, double[] perUs, Datum datum) {
+    private static Leg between(PathPoint from, PathPoint to, Datum datum) {
+      double[] start = coordinates(from, datum);
+      double[] perUs = coordinates(to, datum);
+      for (int axis = 0; axis < perUs.length; axis++) {
+        perUs[axis] = (perUs[axis] - start[axis]) / (to.timeUs() - from.timeUs());
+      }
+      return new Leg(from.timeUs(), to.timeUs(), start, perUs, datum);
+    }
+
+    private static double[] coordinates(PathPoint point, Datum datum) {
+      double[] values = new double[4];
+      Ellipsoid.put(
+          point.position().latNanodegrees() / 1e9, point.position().lngNanodegrees() / 1e9, values, 0);
+      values[3] =
+          datum.isInFeet() ? point.height() : 10.0 * point.height() / Datum.TENTHS_OF_MM_PER_FOOT;
+      return values;
+    }
+
+    private double at(int axis, long timeUs) {
+      return start[axis] + perUs[axis] * (timeUs - startUs);
+    }
+  }
+
+  /** Receives the least and greatest height difference, in feet, while two legs are near. */
+  private interface NearPass {
+    void accept(double leastFeet, double greatestFeet);
+  }
+
+  private final List<Leg> first;
+  private final List<Leg> second;
+  private final Minima minima;
+
+  /** The share of the minima that the paths must keep, from 0 to 1. */
+  private final double share;
+
+  PathSpacing(List<FlightVolume> first, List<FlightVolume> second, Minima minima) {
+    this.first = legs(first);
+    this.second = legs(second);
+    this.minima = minima;
+    share = TOLERANCE * currentShare(paths(first), paths(second), minima);
+  }
+
+  private static List<FlightPath> paths(List<FlightVolume> volumes) {
+    List<FlightPath> paths = new ArrayList<>();
+    for (FlightVolume volume : volumes) {
+      if (volume.path() != null) {
+        paths.add(volume.path());
+      }
+    }
+    return paths;
+  }
+
+  private static List<Leg> legs(List<FlightVolume> volumes) {
+    List<Leg> legs = new ArrayList<>();
+    for (FlightPath path : paths(volumes)) {
+      for (int i = 1; i < path.points().size(); i++) {
+        legs.add(Leg.between(path.points().get(i - 1), path.points().get(i), path.datum()));
+      }
+    }
+    legs.sort(Comparator.comparingLong(Leg::startUs));
+    return legs;
+  }
+
+  private static double currentShare(List<FlightPath> some, List<FlightPath> others, Minima minima) {
+    double least = 1;
+    for (FlightPath one : some) {
+      for (FlightPath other : others) {
+        double share =
+            FlightPath.closestApproach(one, other, minima)
+                .map(closest -> minima.share(closest.horizontalMm(), closest.verticalFeet()))
+                .orElse(1.0);
+        least = Math.min(least, share);
+      }
+    }
+    return least;
+  }
+
+  /** Returns whether moving the first flight relative to the second brings them too close. */
+  boolean isViolatedBy(Displacement relative) {
+    boolean[] violated = {false};
+    forEachNearPass(
+        relative.us(),
+        (least, greatest) -> violated[0] |= isTooClose(least, greatest, relative.feet()));
+    return violated[0];
+  }
+
+  /** Returns the cells of the relative moves for which {@link #isViolatedBy} is true. */
+  BitSet violations(MoveGrid relative) {
+    BitSet cells = new BitSet();
+    for (int time = relative.times().first(); time <= relative.times().last(); time++) {
+      int column = time;
+      forEachNearPass(
+          time * relative.stepUs(),
+          (least, greatest) -> {
+            for (int level = relative.levels().first(); level <= relative.levels().last(); level++) {
+              if (isTooClose(least, greatest, level * relative.stepFeet())) {
+                cells.set(relative.cell(level, column));
+              }
+            }
+          });
+    }
+    return cells;
+  }
+
+  private boolean isTooClose(double leastFeet, double greatestFeet, long higherFeet) {
+    double requiredFeet = TOLERANCE * Math.ceil(share * minima.verticalFeet());
+    return leastFeet + higherFeet < requiredFeet && greatestFeet + higherFeet > -requiredFeet;
+  }
+
+  private void forEachNearPass(long laterUs, NearPass receiver) {
+    int from = 0;
+    for (Leg a : first) {
+      while (from < second.size() && second.get(from).endUs < a.startUs + laterUs) {
+        from++;
+      }
+      for (int i = from; i < second.size() && second.get(i).startUs <= a.endUs + laterUs; i++) {
+        compare(a, second.get(i), laterUs, receiver);
+      }
+    }
+  }
+
+  /** Solves |r + v t| < the required distance for t, within the time that both legs share. */
+  private void compare(Leg a, Leg b, long laterUs, NearPass receiver) {
+    long startUs = Math.max(a.startUs + laterUs, b.startUs);
+    double rr = 0;
+    double rv = 0;
+    double vv = 0;
+    for (int axis = 0; axis < 3; axis++) {
+      double r = a.at(axis, startUs - laterUs) - b.at(axis, startUs);
+      double v = a.perUs[axis] - b.perUs[axis];
+      rr += r * r;
+      rv += r * v;
+      vv += v * v;
+    }
+    double requiredM = share * minima.horizontalMm() / 1000;
+    double excess = rr - requiredM * requiredM;
+    double discriminant = rv * rv - vv * excess;
+    if (vv == 0 ? excess >= 0 : discriminant <= 0) {
+      return;
+    }
+    double enter = 0;
+    double leave = Math.min(a.endUs + laterUs, b.endUs) - (double) startUs;
+    if (vv > 0) {
+      enter = Math.max(enter, (-rv - Math.sqrt(discriminant)) / vv);
+      leave = Math.min(leave, (-rv + Math.sqrt(discriminant)) / vv);
+    }
+    if (enter <= leave) {
+      double feet = a.at(3, startUs - laterUs) - b.at(3, startUs);
+      double climb = a.perUs[3] - b.perUs[3];
+      double margin = a.datum == b.datum ? 0 : minima.datumMarginFeet();
+      receiver.accept(
+          feet + Math.min(climb * enter, climb * leave) - margin,
+          feet + Math.max(climb * enter, climb * leave) + margin);
+    }
+  }
+}

@@ -1,0 +1,210 @@
+package hotline.planner;
+
+import static java.util.Objects.requireNonNull;
+
+import hotline.airspace.ClosestApproach;
+import hotline.airspace.FlightPath;
+import hotline.airspace.HeightBand;
+import hotline.airspace.ProtectedVolume;
+import hotline.airspace.TimeInterval;
+import hotline.airspace.Volume;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * An oracle that moves the volumes and compares them all. It shares only the definition of a
+ * conflict, and the choice of the {@link OwnConflictRule} for blocks, with the planner.
+ */
+final class BruteForce {
+  record Pair(String own, String other) {}
+
+  /** The result of a set of moves. Fewer conflicts are better, and then a lower cost. */
+  record Outcome(int conflicts, long cost) implements Comparable<Outcome> {
+    @Override
+    public int compareTo(Outcome other) {
+      return conflicts != other.conflicts
+          ? Integer.compare(conflicts, other.conflicts)
+          : Long.compare(cost, other.cost);
+    }
+  }
+
+  private record Placed(String flight, Displacement move) {}
+
+  private final PlanningProblem<String> problem;
+  private final Map<String, List<FlightVolume>> volumes = new LinkedHashMap<>();
+  private final Map<Placed, List<ProtectedVolume>> airspace = new HashMap<>();
+  private final Map<List<Placed>, Boolean> verdicts = new HashMap<>();
+  private final Set<Pair> before;
+
+  BruteForce(PlanningProblem<String> problem) {
+    this.problem = problem;
+    problem.own().forEach(each -> volumes.put(each.id(), each.volumes()));
+    problem.others().forEach(each -> volumes.put(each.id(), each.volumes()));
+    before = conflicts(Map.of());
+  }
+
+  /** Returns all conflicts of own flights. A pair of own flights appears in both orders. */
+  Set<Pair> conflicts(Map<String, Displacement> moves) {
+    Set<Pair> pairs = new HashSet<>();
+    for (OwnFlight<String> own : problem.own()) {
+      for (String other : volumes.keySet()) {
+        if (!other.equals(own.id()) && conflict(placed(own.id(), moves), placed(other, moves))) {
+          pairs.add(new Pair(own.id(), other));
+        }
+      }
+    }
+    return pairs;
+  }
+
+  Set<Pair> conflictsWithOthers(Map<String, Displacement> moves) {
+    Set<Pair> pairs = conflicts(moves);
+    pairs.removeIf(pair -> pair.other().startsWith("own"));
+    return pairs;
+  }
+
+  /** Returns the new conflicts, and the old ones among own flights that the moves make worse. */
+  Set<Pair> newConflicts(Map<String, Displacement> moves) {
+    Set<Pair> pairs = conflicts(moves);
+    pairs.removeIf(pair ->
+        before.contains(pair)
+            && !(pair.other().startsWith("own")
+                && isWorse(placed(pair.own(), moves), placed(pair.other(), moves))));
+    return pairs;
+  }
+
+  private boolean isWorse(Placed a, Placed b) {
+    if (a.move().equals(b.move())) {
+      return false;
+    }
+    List<FlightVolume> first = flown(new Placed(a.flight(), Displacement.NONE));
+    List<FlightVolume> second = flown(new Placed(b.flight(), Displacement.NONE));
+    if (Stream.concat(first.stream(), second.stream()).allMatch(each -> each.path() != null)) {
+      return share(flown(a), flown(b)) < share(first, second) - 1e-5;
+    }
+    return OwnConflictRule.of(first, second, problem.minima()) != OwnConflictRule.UNRESTRICTED;
+  }
+
+  /** Returns the least share of the minima between two flights with paths, at most 1. */
+  private double share(List<FlightVolume> first, List<FlightVolume> second) {
+    double least = 1;
+    for (FlightVolume one : first) {
+      for (FlightVolume other : second) {
+        for (ClosestApproach closest :
+            FlightPath.closestApproach(
+                    requireNonNull(one.path()), requireNonNull(other.path()), problem.minima())
+                .stream()
+                .toList()) {
+          least =
+              Math.min(least, problem.minima().share(closest.horizontalMm(), closest.verticalFeet()));
+        }
+      }
+    }
+    return least;
+  }
+
+  /** Returns every move that the rules permit for a flight, including none. */
+  List<Displacement> permitted(OwnFlight<String> flight) {
+    MoveLimits limits = problem.limits();
+    List<Displacement> moves = new ArrayList<>();
+    for (int level = -8; level <= 8; level++) {
+      for (int time = -8; time <= 8; time++) {
+        Displacement move = new Displacement(level * limits.stepFeet(), time * limits.stepUs());
+        if (move.equals(Displacement.NONE) || isPermitted(flight, move)) {
+          moves.add(move);
+        }
+      }
+    }
+    return moves;
+  }
+
+  private boolean isPermitted(OwnFlight<String> flight, Displacement move) {
+    Displacement total = flight.offset().plus(move);
+    for (FlightVolume each : flight.volumes()) {
+      HeightBand band = each.volume().heights();
+      long startUs = each.volume().times().startUs();
+      if (band.floor() + RandomProblems.units(band.datum(), move.feet()) < 0
+          || (move.us() != 0
+              && (startUs <= problem.nowUs() || startUs + move.us() < problem.nowUs()))) {
+        return false;
+      }
+    }
+    return (move.feet() == 0
+            || (!flight.levelLocked() && Math.abs(total.feet()) <= problem.limits().limitFeet()))
+        && (move.us() == 0
+            || (!flight.timeLocked() && Math.abs(total.us()) <= problem.limits().limitUs()))
+        && problem.restrictions().permission(flight.id(), move)
+            == MoveRestrictions.Permission.ALLOWED;
+  }
+
+  Outcome outcome(Map<String, Displacement> moves) {
+    long cost = 0;
+    for (OwnFlight<String> flight : problem.own()) {
+      Displacement move = moves.getOrDefault(flight.id(), Displacement.NONE);
+      if (!move.equals(Displacement.NONE)) {
+        cost += 10 + (long) Math.ceil(Math.abs(move.feet()) / 250.0);
+        cost += Math.abs(move.us()) / RandomProblems.MINUTE_US;
+        cost += move.feet() != 0 && (flight.offset().feet() + move.feet()) % 1_000 != 0 ? 5 : 0;
+      }
+    }
+    return new Outcome(conflictsWithOthers(moves).size(), cost);
+  }
+
+  /** Returns the best outcome of all combinations of moves of the given flights. */
+  Outcome optimum(List<OwnFlight<String>> movable, Map<String, Displacement> fixed) {
+    if (movable.isEmpty()) {
+      return newConflicts(fixed).isEmpty() ? outcome(fixed) : new Outcome(Integer.MAX_VALUE, 0);
+    }
+    Outcome best = new Outcome(Integer.MAX_VALUE, 0);
+    Map<String, Displacement> moves = new HashMap<>(fixed);
+    for (Displacement move : permitted(movable.getFirst())) {
+      moves.put(movable.getFirst().id(), move);
+      Outcome outcome = optimum(movable.subList(1, movable.size()), moves);
+      best = outcome.compareTo(best) < 0 ? outcome : best;
+    }
+    return best;
+  }
+
+  private static Placed placed(String flight, Map<String, Displacement> moves) {
+    return new Placed(flight, moves.getOrDefault(flight, Displacement.NONE));
+  }
+
+  private boolean conflict(Placed a, Placed b) {
+    return verdicts.computeIfAbsent(
+        List.of(a, b),
+        _ -> airspace(a).stream().anyMatch(one -> airspace(b).stream().anyMatch(one::conflictsWith)));
+  }
+
+  private List<ProtectedVolume> airspace(Placed placed) {
+    return airspace.computeIfAbsent(
+        placed,
+        _ ->
+            flown(placed).stream()
+                .map(each -> ProtectedVolume.of(each.volume(), each.path(), problem.minima()))
+                .toList());
+  }
+
+  private List<FlightVolume> flown(Placed placed) {
+    return requireNonNull(volumes.get(placed.flight())).stream()
+        .map(each -> moved(each, placed.move()))
+        .toList();
+  }
+
+  private static FlightVolume moved(FlightVolume declared, Displacement move) {
+    HeightBand band = declared.volume().heights();
+    TimeInterval times = declared.volume().times();
+    long up = RandomProblems.units(band.datum(), move.feet());
+    FlightPath path = declared.path();
+    return new FlightVolume(
+        new Volume(
+            declared.volume().footprint(),
+            new HeightBand(band.datum(), band.floor() + up, band.ceiling() + up),
+            new TimeInterval(times.startUs() + move.us(), times.endUs() + move.us())),
+        path == null ? null : path.shifted(move.us(), up));
+  }
+}

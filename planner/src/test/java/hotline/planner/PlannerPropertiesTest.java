@@ -1,0 +1,132 @@
+package hotline.planner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hotline.planner.BruteForce.Pair;
+import hotline.planner.Resolution.FlightMove;
+import hotline.testkit.Chance;
+import java.util.HashMap;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.LongConsumer;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+/** Compares the planner with {@link BruteForce} on random problems. */
+class PlannerPropertiesTest {
+  private static void forEachSeed(LongConsumer property) {
+    Chance.seeds()
+        .forEach(seed -> {
+          try {
+            property.accept(seed);
+          } catch (AssertionError failed) {
+            throw new AssertionError("-Dseed=" + seed + ": " + failed.getMessage(), failed);
+          }
+        });
+  }
+
+  @Test
+  void resolutionObeysTheRulesAndReportsExactlyWhatRemains() {
+    forEachSeed(seed -> {
+      PlanningProblem<String> problem = RandomProblems.draw(Chance.of(seed), 10, 8);
+      BruteForce oracle = new BruteForce(problem);
+      Resolution<String> resolution = Planner.resolve(problem);
+      Map<String, Displacement> moves = resolution.displacements();
+
+      assertThat(oracle.newConflicts(moves)).isEmpty();
+      Set<Pair> before = oracle.conflictsWithOthers(Map.of());
+      Set<Pair> after = oracle.conflictsWithOthers(moves);
+      assertThat(resolution.conflictsBefore()).isEqualTo(before.size());
+      assertThat(resolution.remaining())
+          .map(each -> new Pair(each.flight(), each.other()))
+          .containsExactlyInAnyOrderElementsOf(after);
+      before.removeAll(after);
+      assertThat(
+              resolution.moves().stream()
+                  .flatMap(move ->
+                      move.resolves().stream().map(other -> new Pair(move.flight(), other))))
+          .containsExactlyInAnyOrderElementsOf(before);
+      assertThat(resolution.moves().stream().mapToLong(FlightMove::cost).sum())
+          .isEqualTo(oracle.outcome(moves).cost());
+      for (FlightMove<String> move : resolution.moves()) {
+        OwnFlight<String> flight = problem.own().get(problem.indexOf(move.flight()));
+        assertThat(oracle.permitted(flight)).contains(move.by());
+        assertThat(move.total()).isEqualTo(flight.offset().plus(move.by()));
+        assertThat(oracle.newConflicts(Map.of(move.flight(), move.by())))
+            .filteredOn(pair -> pair.own().equals(move.flight()))
+            .map(Pair::other)
+            .containsExactlyInAnyOrderElementsOf(move.requires());
+      }
+      assertThat(Planner.check(problem, moves)).isEmpty();
+      assertThat(Planner.resolve(problem)).isEqualTo(resolution);
+    });
+  }
+
+  @Test
+  void smallProblemsLeaveTheFewestConflictsAtNearlyTheLeastCost() {
+    LongSummaryStatistics excessCost = new LongSummaryStatistics();
+    forEachSeed(seed -> {
+      PlanningProblem<String> problem = RandomProblems.draw(Chance.of(seed), 3, 5);
+      BruteForce oracle = new BruteForce(problem);
+      BruteForce.Outcome found = oracle.outcome(Planner.resolve(problem).displacements());
+      BruteForce.Outcome optimum = oracle.optimum(problem.own(), Map.of());
+      assertThat(found.conflicts()).isEqualTo(optimum.conflicts());
+      excessCost.accept(found.cost() - optimum.cost());
+    });
+    // The search is a heuristic. The cheapest possible move costs 11 points.
+    assertThat(excessCost.getMin()).isNotNegative();
+    assertThat(excessCost.getAverage()).isLessThan(0.5);
+  }
+
+  @Test
+  void resolveOneFindsTheBestMoveAndMovesNoOtherFlight() {
+    forEachSeed(seed -> {
+      PlanningProblem<String> problem = RandomProblems.draw(Chance.of(seed), 5, 8);
+      BruteForce oracle = new BruteForce(problem);
+      OwnFlight<String> flight = problem.own().get(2);
+      Map<String, Displacement> moves = Planner.resolveOne(problem, flight.id()).displacements();
+      assertThat(moves.keySet()).isSubsetOf(flight.id());
+      assertThat(oracle.newConflicts(moves)).isEmpty();
+      assertThat(oracle.outcome(moves)).isEqualTo(oracle.optimum(List.of(flight), Map.of()));
+    });
+  }
+
+  @Test
+  void checkRejectsExactlyTheForbiddenMovesAndTheNewConflicts() {
+    forEachSeed(seed -> {
+      Chance chance = Chance.of(seed);
+      PlanningProblem<String> problem = RandomProblems.draw(chance, 6, 4);
+      BruteForce oracle = new BruteForce(problem);
+      Map<String, Displacement> chosen = new HashMap<>();
+      Map<String, Displacement> permitted = new HashMap<>();
+      for (OwnFlight<String> flight : problem.own()) {
+        Displacement move =
+            new Displacement(
+                chance.between(-2, 3) * problem.limits().stepFeet(),
+                chance.between(-2, 3) * problem.limits().stepUs());
+        if (!chance.oneIn(4) && !move.equals(Displacement.NONE)) {
+          chosen.put(flight.id(), move);
+          if (oracle.permitted(flight).contains(move)) {
+            permitted.put(flight.id(), move);
+          }
+        }
+      }
+      Map<Boolean, List<Rejection<String>>> byRule =
+          Planner.check(problem, chosen).stream()
+              .collect(Collectors.partitioningBy(each -> each.other() == null));
+
+      assertThat(byRule.get(true))
+          .map(Rejection::flight)
+          .containsExactlyInAnyOrderElementsOf(
+              chosen.keySet().stream().filter(id -> !permitted.containsKey(id)).toList());
+      assertThat(byRule.get(false))
+          .map(each -> new Pair(each.flight(), String.valueOf(each.other())))
+          .containsExactlyInAnyOrderElementsOf(
+              oracle.newConflicts(permitted).stream()
+                  .filter(pair -> permitted.containsKey(pair.own()))
+                  .toList());
+    });
+  }
+}

@@ -1,0 +1,235 @@
+package hotline.planner;
+
+import static hotline.planner.RandomProblems.MINUTE_US;
+import static hotline.planner.RandomProblems.NOW_US;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import hotline.airspace.Circle;
+import hotline.airspace.Datum;
+import hotline.airspace.FlightPath;
+import hotline.airspace.HeightBand;
+import hotline.airspace.PathPoint;
+import hotline.airspace.Position;
+import hotline.airspace.TimeInterval;
+import hotline.airspace.Volume;
+import hotline.planner.MoveRestrictions.Permission;
+import hotline.planner.Resolution.FlightMove;
+import hotline.planner.Resolution.Remaining;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Examples with blocks in one place. Levels are flight levels, and times are minutes from now. */
+class PlannerTest {
+  private static final MoveLimits LIMITS = new MoveLimits(500, 2_000, MINUTE_US, 10 * MINUTE_US);
+
+  private static List<FlightVolume> block(int floor, int ceiling, int start, int end) {
+    return List.of(
+        new FlightVolume(
+            new Volume(
+                new Circle(Position.ofDegrees(47.4, 8.5), 18_520_000),
+                new HeightBand(Datum.STANDARD_PRESSURE, 100L * floor, 100L * ceiling),
+                new TimeInterval(NOW_US + start * MINUTE_US, NOW_US + end * MINUTE_US)),
+            null));
+  }
+
+  private static OwnFlight<String> own(String id, int floor, int ceiling, int start, int end) {
+    return new OwnFlight<>(id, block(floor, ceiling, start, end));
+  }
+
+  private static OwnFlight<String> locked(OwnFlight<String> flight) {
+    return new OwnFlight<>(flight.id(), flight.volumes(), flight.offset(), true, true);
+  }
+
+  private static OtherFlight<String> other(String id, int floor, int ceiling, int start, int end) {
+    return new OtherFlight<>(id, block(floor, ceiling, start, end));
+  }
+
+  private static PlanningProblem<String> problem(
+      List<OwnFlight<String>> own, List<OtherFlight<String>> others) {
+    return problem(own, others, LIMITS, MoveRestrictions.none());
+  }
+
+  private static PlanningProblem<String> problem(
+      List<OwnFlight<String>> own,
+      List<OtherFlight<String>> others,
+      MoveLimits limits,
+      MoveRestrictions<String> restrictions) {
+    return new PlanningProblem<>(own, others, RandomProblems.MINIMA, limits, NOW_US, restrictions);
+  }
+
+  private static Map<String, Displacement> moves(PlanningProblem<String> problem) {
+    return Planner.resolve(problem).displacements();
+  }
+
+  private static List<Obstacle> reasons(PlanningProblem<String> problem) {
+    return Planner.resolve(problem).remaining().stream().map(Remaining::reason).toList();
+  }
+
+  @Test
+  void movedBlockKeepsTheVerticalMinimum() {
+    var own = List.of(own("a", 180, 220, 60, 120));
+    var others = List.of(other("x", 100, 200, 60, 120));
+    assertThat(reasons(problem(own, others))).containsExactly(Obstacle.LIMITS);
+    assertThat(moves(problem(own, others, LIMITS.doubled(), MoveRestrictions.none())))
+        .isEqualTo(Map.of("a", new Displacement(3_000, 0)));
+  }
+
+  @Test
+  void moveAvoidsTheLevelsOfOwnFlights() {
+    var others = List.of(other("x", 200, 210, 60, 120));
+    OwnFlight<String> flight = own("a", 200, 210, 60, 120);
+    assertThat(moves(problem(List.of(flight, own("b", 220, 240, 60, 120)), others)))
+        .isEqualTo(Map.of("a", new Displacement(-2_000, 0)));
+    assertThat(moves(problem(List.of(flight, own("b", 170, 190, 60, 120)), others)))
+        .isEqualTo(Map.of("a", new Displacement(2_000, 0)));
+  }
+
+  @Test
+  void moveChangesLevelAndTimeTogether() {
+    var others = List.of(other("x", 100, 200, 0, 200), other("y", 100, 400, 0, 63));
+    assertThat(moves(problem(List.of(own("a", 200, 210, 60, 120)), others)))
+        .isEqualTo(Map.of("a", new Displacement(1_000, 3 * MINUTE_US)));
+  }
+
+  @Test
+  void wholeFlightLevelIsPreferredToASmallerHalfLevel() {
+    var problem =
+        problem(List.of(own("a", 205, 215, 60, 120)), List.of(other("x", 100, 200, 60, 120)));
+    assertThat(moves(problem)).isEqualTo(Map.of("a", new Displacement(1_000, 0)));
+  }
+
+  @Test
+  void flightWithoutAConflictMakesRoomAndItsMoveCannotBeLeftOut() {
+    var problem =
+        problem(
+            List.of(own("a", 200, 210, 60, 120), own("b", 220, 230, 60, 120)),
+            List.of(other("x", 100, 200, 60, 120)));
+    Displacement up = new Displacement(1_000, 0);
+    assertThat(Planner.resolve(problem).moves())
+        .containsExactly(
+            new FlightMove<>("a", up, up, 14, List.of("x"), List.of("b")),
+            new FlightMove<>("b", up, up, 14, List.of(), List.of()));
+    assertThat(Planner.check(problem, Map.of("a", up)))
+        .containsExactly(new Rejection<>("a", Obstacle.OWN_FLIGHTS, "b"));
+    assertThat(Planner.resolveOne(problem, "a").remaining())
+        .containsExactly(new Remaining<>("a", "x", Obstacle.OWN_FLIGHTS));
+  }
+
+  /** An aircraft that flies 15 NM east in two minutes at FL300, inside a wide volume. */
+  private static OwnFlight<String> track(String id, int start) {
+    Position from = Position.ofDegrees(47.4, 8.5);
+    Volume volume = block(295, 305, start - 1, start + 3).getFirst().volume();
+    FlightPath path =
+        new FlightPath(
+            List.of(
+                new PathPoint(NOW_US + start * MINUTE_US, from, 30_000),
+                new PathPoint(
+                    NOW_US + (start + 2) * MINUTE_US, from.toward(90_000, 27_780_000), 30_000)),
+            Datum.STANDARD_PRESSURE);
+    return new OwnFlight<>(id, List.of(new FlightVolume(volume, path)));
+  }
+
+  @Test
+  void aircraftInTrailIsNotDelayedOntoTheNextOne() {
+    var problem =
+        problem(
+            List.of(track("a", 60), locked(track("b", 62))), List.of(other("x", 0, 400, 0, 61)));
+    assertThat(Planner.check(problem, Map.of("a", new Displacement(0, 2 * MINUTE_US))))
+        .containsExactly(new Rejection<>("a", Obstacle.OWN_FLIGHTS, "b"));
+    assertThat(moves(problem)).isEqualTo(Map.of("a", new Displacement(0, 3 * MINUTE_US)));
+  }
+
+  @Test
+  void aircraftMayMoveInsideAnOwnBlockOnlyIfItIsInsideAlready() {
+    Map<String, Displacement> later = Map.of("a", new Displacement(0, 2 * MINUTE_US));
+    var inside = problem(List.of(track("a", 60), own("b", 200, 400, 0, 120)), List.of());
+    assertThat(Planner.check(inside, later)).isEmpty();
+    var behind = problem(List.of(track("a", 60), own("b", 200, 400, 0, 60)), List.of());
+    assertThat(Planner.check(behind, Map.of("a", new Displacement(0, -MINUTE_US))))
+        .containsExactly(new Rejection<>("a", Obstacle.OWN_FLIGHTS, "b"));
+    assertThat(Planner.check(behind, later)).isEmpty();
+  }
+
+  @Test
+  void limitsCountFromTheFlightAsEntered() {
+    var moved =
+        new OwnFlight<>("a", block(200, 210, 60, 120), new Displacement(1_500, 0), false, false);
+    assertThat(reasons(problem(List.of(moved), List.of(other("x", 100, 200, 60, 120)))))
+        .containsExactly(Obstacle.LIMITS);
+    assertThat(moves(problem(List.of(moved), List.of(other("x", 190, 300, 60, 120)))))
+        .isEqualTo(Map.of("a", new Displacement(-3_500, 0)));
+  }
+
+  @Test
+  void flightIsNotMovedBelowGround() {
+    assertThat(reasons(problem(List.of(own("a", 5, 20, 60, 120)), List.of(other("x", 20, 90, 60, 120)))))
+        .containsExactly(Obstacle.LIMITS);
+  }
+
+  @Test
+  void timeDoesNotChangeUnderWayOrIntoThePast() {
+    assertThat(
+            reasons(problem(List.of(own("a", 200, 210, -1, 30)), List.of(other("x", 0, 400, -9, 1)))))
+        .containsExactly(Obstacle.UNDER_WAY);
+    assertThat(
+            reasons(problem(List.of(own("a", 200, 210, 1, 30)), List.of(other("x", 0, 400, 28, 90)))))
+        .containsExactly(Obstacle.UNDER_WAY);
+  }
+
+  @Test
+  void reasonNamesWhatPreventsTheMove() {
+    OwnFlight<String> flight = own("a", 200, 210, 60, 120);
+    OtherFlight<String> below = other("x", 100, 200, 60, 120);
+    assertThat(reasons(problem(List.of(locked(flight)), List.of(below))))
+        .containsExactly(Obstacle.LOCKED);
+    assertThat(reasons(problem(List.of(flight, locked(own("b", 220, 230, 60, 120))), List.of(below))))
+        .containsExactly(Obstacle.OWN_FLIGHTS);
+    assertThat(reasons(problem(List.of(flight), List.of(below, other("y", 220, 300, 60, 120)))))
+        .containsExactly(Obstacle.OTHER_FLIGHTS);
+    assertThat(
+            reasons(problem(List.of(flight), List.of(below), LIMITS, (_, _) -> Permission.FORBIDDEN)))
+        .containsExactly(Obstacle.FORBIDDEN);
+  }
+
+  @Test
+  void oneMoveIntoUnknownAirspaceIsReportedBeforeAnyOtherReason() {
+    var problem =
+        problem(
+            List.of(own("a", 200, 210, 60, 120)),
+            List.of(other("x", 100, 200, 60, 120)),
+            LIMITS,
+            (_, move) ->
+                move.equals(new Displacement(2_000, MINUTE_US))
+                    ? Permission.NOT_KNOWN
+                    : Permission.FORBIDDEN);
+    assertThat(reasons(problem)).containsExactly(Obstacle.NOT_KNOWN);
+  }
+
+  @Test
+  void finestStepsStillReachTheLimits() {
+    MoveLimits fine = new MoveLimits(10, 2_000, 3_000_000, 10 * MINUTE_US);
+    var problem =
+        problem(
+            List.of(own("a", 200, 210, 60, 120)),
+            List.of(other("x", 100, 210, 0, 200), other("y", 100, 400, 0, 70)),
+            fine,
+            MoveRestrictions.none());
+    assertThat(moves(problem)).isEqualTo(Map.of("a", new Displacement(2_000, 10 * MINUTE_US)));
+  }
+
+  @Test
+  void invalidInputIsRejected() {
+    var own = List.of(own("a", 200, 210, 60, 120));
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> problem(own, List.of(other("a", 100, 200, 60, 120))))
+        .withMessageContaining("given twice");
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> Planner.resolveOne(problem(own, List.of()), "b"));
+    assertThatIllegalArgumentException().isThrownBy(() -> new MoveLimits(0, 0, 1, 1));
+    assertThat(
+            Planner.check(problem(own, List.of()), Map.of("a", new Displacement(0, Long.MIN_VALUE))))
+        .containsExactly(new Rejection<>("a", Obstacle.LIMITS, null));
+  }
+}
