@@ -97,6 +97,30 @@ class FlightFormTest {
     }
   }
 
+  @Test
+  void allConflictsArePlannedWithOneButtonAndAppliedInPart(@TempDir Path own) throws Exception {
+    try (TwoParties apart = new TwoParties(own).start().agree();
+        Desk north = Desk.at(browser, apart.north);
+        Desk south = Desk.at(browser, apart.south)) {
+      for (String levels : List.of("FL100-110", "FL200-210", "FL300-400")) {
+        declares(north, "EAGLE " + levels, levels);
+        declares(south, "HAWK " + levels, levels);
+      }
+      await(apart.south, "conflict list", all -> all.size() == 3);
+      south.go("/flights").picture("flights");
+      south.presses("Plan moves for all conflicts");
+      south.reads("#plan", "Moving 2 flights resolves 2 of 3 conflicts").picture("plan");
+      south.page().setViewportSize(390, 844);
+      south.picture("plan-phone");
+      isReadable(south);
+      south.page().locator("main [name=notices]").first().uncheck();
+      south.presses("Apply the selected moves").reads("#plan", "Moved 1 flight.");
+      await(apart.north, "conflict list", all -> all.size() == 2);
+      south.presses("Look twice as far").reads("#plan", "resolves 1 of 2 conflicts");
+      assertThat(south.complaints()).isEmpty();
+    }
+  }
+
   /** On a line of its own: the conflict stays. */
   @Test
   void aConflictOnAnotherDayFitsAPhone(@TempDir Path own) throws Exception {

@@ -28,6 +28,7 @@ class ObserverTest {
         "/group",
         "/group/W-TRBD",
         "/third",
+        "/plan",
         "/watch"
       })
   void noPageHasAFormThatSpeaks(String address) {

@@ -82,6 +82,7 @@ class RightsTest {
           "/breaches",
           "/third",
           "/stick",
+          "/plan",
           "/phrases");
 
   private static final Pattern IN_FILE = Pattern.compile("(incidents|cases|items|dues)/[^/]+/(.+)");

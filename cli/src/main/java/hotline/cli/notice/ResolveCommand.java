@@ -78,9 +78,7 @@ final class ResolveCommand implements Callable<Integer> {
     if (apply && (only != null || !plan.moves().isEmpty())) {
       Reply reply = line.say(new PlanRequest.Apply(plan.id(), only));
       plan = await(line, plan.id());
-      boolean incomplete =
-          reply.state() == Reply.State.QUEUED
-              && plan.moves().stream().filter(each -> each.applied()).count() < plan.total();
+      boolean incomplete = plan.state() == PlanState.FAILED || plan.done() < plan.total();
       if (!reply.done() || incomplete) {
         node.print(plan, PlanTables::printRows);
         throw reply.done()

@@ -33,6 +33,7 @@ class PageBrowserTest extends BrowserTest {
           "/watch",
           "/paper",
           "/stick",
+          "/plan",
           "/notices/new",
           "/notices/import",
           "/messages/new",

@@ -1,5 +1,6 @@
 package hotline.node.service.plan;
 
+import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.line.disclosure.Extents;
 import hotline.line.notice.Notice;
@@ -37,9 +38,11 @@ final class PlanSearch implements PlanTask {
   /** The flights to survey; the first {@link #done} of them are finished. */
   private final List<Notice> wanted = new ArrayList<>();
 
-  private final Map<NoticeRef, Sentence> failures = new LinkedHashMap<>();
+  private final Map<EntityId, Sentence> failures = new LinkedHashMap<>();
   private int done;
   private boolean madeRoom;
+  private boolean waited;
+  private boolean refreshed;
   private volatile Proposal proposal = Proposal.EMPTY;
 
   PlanSearch(Survey.Source surveys, ConflictBook book, boolean twiceAsFar) {
@@ -68,6 +71,13 @@ final class PlanSearch implements PlanTask {
 
   @Override
   public Progress step() {
+    if (done == wanted.size() && waited && !refreshed) {
+      // Notices may have changed during the wait. The second pass asks only about those.
+      refreshed = true;
+      survey.clear();
+      failures.clear();
+      done = 0;
+    }
     if (done == wanted.size()) {
       return search();
     }
@@ -77,10 +87,11 @@ final class PlanSearch implements PlanTask {
         survey.add(Flight.load(next, surveys.store()));
         wait.progressed();
       } catch (RateLimited limit) {
+        waited = true;
         return wait.waiting(limit, done, wanted.size());
       }
     } catch (RefusedException unknown) {
-      failures.put(next.ref(), unknown.reply().sentence());
+      failures.put(next.entity(), unknown.reply().sentence());
     }
     done++;
     return progress();

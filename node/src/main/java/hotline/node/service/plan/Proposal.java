@@ -1,5 +1,6 @@
 package hotline.node.service.plan;
 
+import hotline.line.base.EntityId;
 import hotline.airspace.HeightBand;
 import hotline.airspace.Volume;
 import hotline.line.base.NoticeRef;
@@ -55,11 +56,11 @@ record Proposal(List<Move> moves, List<Unresolved> remaining, int conflicts) {
       Resolution<NoticeRef> resolution,
       Survey survey,
       List<Meeting> open,
-      Map<NoticeRef, Sentence> failures,
+      Map<EntityId, Sentence> failures,
       PrivateStore store) {
     List<Unresolved> remaining = new ArrayList<>();
     for (Meeting each : open) {
-      Sentence failure = failures.get(each.own());
+      Sentence failure = failures.get(each.own().entity());
       if (failure != null) {
         Pair pair = new Pair(each.own(), each.other(), each.otherParty());
         String reference = ConflictViews.reference(each.own(), each.other(), each.ownToMove());

@@ -122,6 +122,12 @@ final class Survey {
     }
   }
 
+  /** Removes all flights, so that they can be added again with the latest notices around them. */
+  void clear() {
+    movable.clear();
+    others.clear();
+  }
+
   /** Returns a movable flight. */
   Optional<Flight> movable(NoticeRef ref) {
     return Optional.ofNullable(movable.get(ref));

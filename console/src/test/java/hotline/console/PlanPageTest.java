@@ -1,0 +1,40 @@
+package hotline.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hotline.node.api.PlanViews.PlanState;
+import hotline.text.Sentence;
+import org.junit.jupiter.api.Test;
+
+/** The planner's page in each state of a plan. */
+class PlanPageTest {
+  private final FakeLine line = new FakeLine();
+  private final Screen screen = new Screen(line);
+
+  @Test
+  void listsMovesAndWhatRemains() {
+    screen.standsByItself("/plan");
+    assertThat(screen.text(screen.get("/plan")))
+        .contains("1000 ft up and 2 min later", "only together with N-0413", "2000 ft down")
+        .contains("A lock on the flight", "Look twice as far", "Apply the selected moves");
+    assertThat(screen.text(screen.get("/flights"))).contains("Plan moves for all conflicts");
+  }
+
+  @Test
+  void showsProgressAtTheRateLimit() {
+    line.plan =
+        SamplePlans.unfinished(PlanState.WAITING, Sentence.of("plan.waiting", "south", 3, 8));
+    assertThat(screen.text(screen.get("/plan")))
+        .contains("Flights done: 3 of 8", "<progress value=\"3\" max=\"8\"")
+        .doesNotContain("Apply the selected moves");
+  }
+
+  @Test
+  void offersNoUnableAfterAFailure() {
+    line.plan =
+        SamplePlans.unfinished(PlanState.FAILED, Sentence.of("plan.no-answer", "south", "timeout"));
+    assertThat(screen.text(screen.get("/plan")))
+        .contains("The search did not finish", "Plan moves for all conflicts")
+        .doesNotContain("Answer UNABLE for these");
+  }
+}
