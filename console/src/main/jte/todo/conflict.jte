@@ -23,5 +23,4 @@
 </p>
 @if(page.may(Right.SPEAK))@template.notice.move(page, conflict)@endif
 @if(conflict.unresolvable() || !conflict.toMove().equals(page.line().party()))@template.message.call(page, conflict.otherParty())@endif
-@if(page.may(Right.SPEAK))<a href="/plan">${page.text("plan.title")}</a>@endif
 <a href="${page.notice(conflict.ownEntity())}">${page.text("todo.details")}</a>

@@ -107,6 +107,9 @@ class FlightFormTest {
         declares(south, "HAWK " + levels, levels);
       }
       await(apart.south, "conflict list", all -> all.size() == 3);
+      south.go(pageOf(south, "HAWK FL300-400"));
+      south.page().locator("main [name=time]").check();
+      south.presses("Save locks").reads("body", "time locked").picture("locks");
       south.go("/flights").picture("flights");
       south.presses("Plan moves for all conflicts");
       south.reads("#plan", "Moving 2 flights resolves 2 of 3 conflicts").picture("plan");

@@ -42,6 +42,7 @@ class RightsTest {
       officer supervisor: stop urgent todo/accept messages/*/accept messages/*/displayed alerts/accept watch/*/sounding
       officer supervisor: messages messages/*/answer messages/*/lift messages/*/hand-off alerts/*/*
       officer supervisor: notices notices/** disputes import import/* stick
+      officer supervisor: plan plan/*/apply plan/*/unable
       officer supervisor: third-parties/*/reach relays
       officer supervisor: watch/*/take watch/*/handover
       interpreter: translations/* phrases reviews

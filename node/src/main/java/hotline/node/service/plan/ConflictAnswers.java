@@ -13,7 +13,7 @@ import java.util.Optional;
 /** Finds and answers the CONFLICT messages that other parties have sent to this party. */
 record ConflictAnswers(String party, ConflictBook book, MessageViews views, MessageService sender) {
   /** Returns the ids of the unanswered messages about exactly these versions. */
-  List<String> unanswered(List<Proposal.Pair> conflicts) {
+  List<String> unanswered(List<ProposedPlan.Pair> conflicts) {
     return conflicts.stream()
         .flatMap(each -> book.calls(each.own(), each.other(), each.otherParty()).stream())
         .filter(id ->

@@ -59,14 +59,14 @@ final class EnquiryClient {
    *
    * @throws RefusedException if the flight is too large for the enquiries that the terms allow
    */
-  static List<Extents> reach(Flight flight, MoveLimits limits, Terms terms) {
+  static List<Extents> reach(MovableFlight flight, MoveLimits limits, Terms terms) {
     Displacement offset = flight.offset();
     boolean level = !flight.locks().level();
     boolean time = !flight.locks().time() && !flight.isActivated();
     List<ExactVolume> centre =
         flight
             .moved(new Displacement(level ? -offset.feet() : 0, time ? -offset.us() : 0))
-            .orElseThrow(Flight::volumesMissing);
+            .orElseThrow(MovableFlight::volumesMissing);
     Extents reach =
         Extents.withinMinima(centre, terms.separation().minima(), terms.granularity())
             .underShifts(
@@ -135,7 +135,7 @@ final class EnquiryClient {
     try {
       return details.unanswered(extents, notice, terms).isEmpty();
     } catch (IOException failed) {
-      throw Flight.diskFailure(failed);
+      throw MovableFlight.diskFailure(failed);
     }
   }
 

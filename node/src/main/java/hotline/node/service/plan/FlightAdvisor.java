@@ -65,7 +65,7 @@ public final class FlightAdvisor {
             ? null
             : surveys.context().read(state -> state.notices().live(amended)).orElse(null);
     Locks locks = amended == null ? Locks.NONE : surveys.store().moves().locks(amended);
-    Flight flight = new Flight(DRAFT, replaced, volumes, Displacement.NONE, locks);
+    MovableFlight flight = new MovableFlight(DRAFT, replaced, volumes, Displacement.NONE, locks);
     Survey survey = surveys.start(false);
     survey.addNow(flight);
     List<Met> conflicts =
@@ -88,7 +88,7 @@ public final class FlightAdvisor {
 
   /** Implements {@link hotline.node.api.PlanApi#findShift}. */
   Optional<NoticeRequest.Shift> findShift(Notice notice) {
-    Flight flight = Flight.load(notice, surveys.store());
+    MovableFlight flight = MovableFlight.load(notice, surveys.store());
     Survey survey = surveys.start(false);
     survey.addNow(flight);
     PlanningProblem<NoticeRef> problem = survey.toSearch(OwnTraffic.all(surveys.context()));

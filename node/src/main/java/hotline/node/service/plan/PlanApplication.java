@@ -8,7 +8,7 @@ import hotline.node.api.RefusedException;
 import hotline.node.api.Reply;
 import hotline.node.details.RateLimited;
 import hotline.node.service.common.ServiceContext;
-import hotline.node.service.plan.Proposal.Move;
+import hotline.node.service.plan.ProposedPlan.Move;
 import hotline.planner.Displacement;
 import hotline.planner.Planner;
 import hotline.planner.Rejection;
@@ -150,7 +150,7 @@ final class PlanApplication implements PlanTask {
                   new RefusedException(
                       "version-outdated",
                       Sentence.of("plan.check.outdated", move.view().reference())));
-      survey.add(Flight.load(notice, surveys.store()));
+      survey.add(MovableFlight.load(notice, surveys.store()));
       displacements.put(move.flight(), move.by());
     }
     List<Rejection<NoticeRef>> rejections = Planner.check(survey.toCheck(own), displacements);

@@ -29,7 +29,7 @@ final class PlanRun {
     progress = search.progress();
   }
 
-  Proposal proposal() {
+  ProposedPlan proposal() {
     return search.proposal();
   }
 
@@ -55,7 +55,7 @@ final class PlanRun {
   PlanViews.Plan view() {
     // The progress is read first, because a proposal is complete before the state is READY.
     Progress now = progress;
-    Proposal proposal = proposal();
+    ProposedPlan proposal = proposal();
     return new PlanViews.Plan(
         id,
         now.state(),
@@ -68,6 +68,6 @@ final class PlanRun {
         proposal.moves().stream()
             .map(each -> applied.contains(each.flight()) ? each.view().asApplied() : each.view())
             .toList(),
-        proposal.remaining().stream().map(Proposal.Unresolved::view).toList());
+        proposal.remaining().stream().map(ProposedPlan.Unresolved::view).toList());
   }
 }

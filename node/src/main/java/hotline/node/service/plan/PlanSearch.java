@@ -43,7 +43,7 @@ final class PlanSearch implements PlanTask {
   private boolean madeRoom;
   private boolean waited;
   private boolean refreshed;
-  private volatile Proposal proposal = Proposal.EMPTY;
+  private volatile ProposedPlan proposal = ProposedPlan.EMPTY;
 
   PlanSearch(Survey.Source surveys, ConflictBook book, boolean twiceAsFar) {
     this.surveys = surveys;
@@ -56,7 +56,7 @@ final class PlanSearch implements PlanTask {
   }
 
   /** Returns the result, which is empty until the task has finished. */
-  Proposal proposal() {
+  ProposedPlan proposal() {
     return proposal;
   }
 
@@ -84,7 +84,7 @@ final class PlanSearch implements PlanTask {
     Notice next = wanted.get(done);
     try {
       try {
-        survey.add(Flight.load(next, surveys.store()));
+        survey.add(MovableFlight.load(next, surveys.store()));
         wait.progressed();
       } catch (RateLimited limit) {
         waited = true;
@@ -113,7 +113,7 @@ final class PlanSearch implements PlanTask {
         return progress();
       }
     }
-    proposal = Proposal.of(resolution, survey, open, failures, surveys.store());
+    proposal = ProposedPlan.of(resolution, survey, open, failures, surveys.store());
     Sentence summary = proposal.summary();
     return new Progress(
         PlanState.READY,

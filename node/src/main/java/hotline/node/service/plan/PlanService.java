@@ -22,7 +22,7 @@ import hotline.node.service.message.MessageViews;
 import hotline.node.service.notice.NoticeService;
 import hotline.node.service.notice.PlanningService;
 import hotline.node.service.plan.PlanTask.Progress;
-import hotline.node.service.plan.Proposal.Move;
+import hotline.node.service.plan.ProposedPlan.Move;
 import hotline.text.Sentence;
 import java.io.Closeable;
 import java.io.IOException;
@@ -163,7 +163,7 @@ public final class PlanService implements PlanApi, Closeable {
     try {
       moves.setLocks(notice.entity(), locks);
     } catch (IOException failed) {
-      throw Flight.diskFailure(failed);
+      throw MovableFlight.diskFailure(failed);
     }
     context.changes().happened();
     return Reply.ok(
@@ -252,11 +252,11 @@ public final class PlanService implements PlanApi, Closeable {
     return move.view().entity().equals(name) || move.view().reference().equalsIgnoreCase(name);
   }
 
-  private Reply unable(Proposal proposal) {
-    List<Proposal.Pair> searched =
+  private Reply unable(ProposedPlan proposal) {
+    List<ProposedPlan.Pair> searched =
         proposal.remaining().stream()
             .filter(each -> each.view().reason() != RemainingReason.NOT_KNOWN)
-            .map(Proposal.Unresolved::pair)
+            .map(ProposedPlan.Unresolved::pair)
             .filter(this::isCurrent)
             .toList();
     List<String> messages = answers.unanswered(searched);
@@ -273,7 +273,7 @@ public final class PlanService implements PlanApi, Closeable {
   }
 
   /** Returns whether neither notice has changed since the plan was made. */
-  private boolean isCurrent(Proposal.Pair pair) {
+  private boolean isCurrent(ProposedPlan.Pair pair) {
     return book.meeting(new ConflictBook.Pair(pair.own().entity(), pair.other().entity()))
         .filter(each -> each.own().equals(pair.own()) && each.other().equals(pair.other()))
         .filter(ConflictBook::isOpen)

@@ -13,7 +13,7 @@ import hotline.text.Sentence;
 final class PlanText {
   private PlanText() {}
 
-  static RemainingReason reason(Obstacle obstacle, Flight flight) {
+  static RemainingReason reason(Obstacle obstacle, MovableFlight flight) {
     return switch (obstacle) {
       case LIMITS -> RemainingReason.LIMITS;
       // The planner sees the time of an activated flight as locked.

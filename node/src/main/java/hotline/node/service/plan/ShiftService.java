@@ -56,7 +56,7 @@ final class ShiftService {
               request.entity(),
               request.version(),
               notice -> {
-                Flight flight = Flight.load(notice, surveys.store());
+                MovableFlight flight = MovableFlight.load(notice, surveys.store());
                 requireAllowed(flight, by, limits);
                 if (Boolean.TRUE.equals(request.onlyIfClear())) {
                   requireClear(flight, by);
@@ -70,13 +70,13 @@ final class ShiftService {
   }
 
   /** Submits a move that the caller has checked. A stale refusal is returned, not retried. */
-  Reply submitChecked(Flight flight, Displacement by, NoticeRequest.Shift request, Terms terms) {
+  Reply submitChecked(MovableFlight flight, Displacement by, NoticeRequest.Shift request, Terms terms) {
     return planning.amend(
         request.entity(), request.version(), notice -> submit(notice, flight, by, request, terms));
   }
 
   private Reply submit(
-      Notice notice, Flight flight, Displacement by, NoticeRequest.Shift request, Terms terms) {
+      Notice notice, MovableFlight flight, Displacement by, NoticeRequest.Shift request, Terms terms) {
     List<ExactVolume> moved =
         flight
             .moved(by)
@@ -89,7 +89,7 @@ final class ShiftService {
     return reply.code().equals(Refusals.STALE.code());
   }
 
-  private static void requireAllowed(Flight flight, Displacement by, Planning limits) {
+  private static void requireAllowed(MovableFlight flight, Displacement by, Planning limits) {
     Displacement offset = flight.offset();
     if (!isWithin(offset.feet(), by.feet(), limits.verticalLimitFt())
         || !isWithin(offset.us(), by.us(), limits.timeLimitUs())) {
@@ -112,7 +112,7 @@ final class ShiftService {
     return move >= Math.min(-limit, offset) - offset && move <= Math.max(limit, offset) - offset;
   }
 
-  private void requireClear(Flight flight, Displacement by) {
+  private void requireClear(MovableFlight flight, Displacement by) {
     Survey survey = surveys.start(false);
     survey.addNow(flight);
     List<Rejection<NoticeRef>> rejections =

@@ -56,7 +56,7 @@ final class Survey {
   private final Terms terms;
   private final MoveLimits limits;
 
-  private final SortedMap<NoticeRef, Flight> movable = new TreeMap<>();
+  private final SortedMap<NoticeRef, MovableFlight> movable = new TreeMap<>();
   private final Map<NoticeRef, List<Extents>> reaches = new HashMap<>();
   private final SortedMap<NoticeRef, Notice> others = new TreeMap<>();
   private final Map<String, Sentence> silent = new HashMap<>();
@@ -98,7 +98,7 @@ final class Survey {
    * @throws RateLimited if the call has to be repeated later
    * @throws RefusedException if the traffic cannot be obtained
    */
-  void add(Flight flight) throws RateLimited {
+  void add(MovableFlight flight) throws RateLimited {
     List<Extents> reach =
         reaches.computeIfAbsent(flight.ref(), _ -> EnquiryClient.reach(flight, limits, terms));
     for (Extents extents : reach) {
@@ -108,7 +108,7 @@ final class Survey {
   }
 
   /** Calls {@link #add}, and refuses if the rate limit lasts longer than a few seconds. */
-  void addNow(Flight flight) {
+  void addNow(MovableFlight flight) {
     for (int waits = 0; ; waits++) {
       try {
         add(flight);
@@ -129,7 +129,7 @@ final class Survey {
   }
 
   /** Returns a movable flight. */
-  Optional<Flight> movable(NoticeRef ref) {
+  Optional<MovableFlight> movable(NoticeRef ref) {
     return Optional.ofNullable(movable.get(ref));
   }
 
@@ -153,7 +153,7 @@ final class Survey {
       }
       return known;
     } catch (IOException failed) {
-      throw Flight.diskFailure(failed);
+      throw MovableFlight.diskFailure(failed);
     }
   }
 
@@ -169,7 +169,7 @@ final class Survey {
 
   private PlanningProblem<NoticeRef> problem(Map<NoticeRef, Extents> own, long nowUs) {
     List<OwnFlight<NoticeRef>> flights = new ArrayList<>();
-    for (Flight each : movable.values()) {
+    for (MovableFlight each : movable.values()) {
       flights.add(
           new OwnFlight<>(
               each.ref(),
@@ -207,7 +207,7 @@ final class Survey {
       return volumes.map(
           known -> new OwnFlight<>(ref, convert(known), Displacement.NONE, true, true));
     } catch (IOException failed) {
-      throw Flight.diskFailure(failed);
+      throw MovableFlight.diskFailure(failed);
     }
   }
 
@@ -217,7 +217,7 @@ final class Survey {
 
   /** Forbids a move that takes a flight outside a party's condition that covers it now. */
   private Permission permission(NoticeRef ref, Displacement move) {
-    Flight flight = movable.get(ref);
+    MovableFlight flight = movable.get(ref);
     if (flight == null) {
       return Permission.NOT_KNOWN;
     }

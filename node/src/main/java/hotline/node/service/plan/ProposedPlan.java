@@ -29,8 +29,8 @@ import java.util.Objects;
  *
  * @param moves soonest flight first
  */
-record Proposal(List<Move> moves, List<Unresolved> remaining, int conflicts) {
-  static final Proposal EMPTY = new Proposal(List.of(), List.of(), 0);
+record ProposedPlan(List<Move> moves, List<Unresolved> remaining, int conflicts) {
+  static final ProposedPlan EMPTY = new ProposedPlan(List.of(), List.of(), 0);
 
   /** A conflict between two versions of notices. */
   record Pair(NoticeRef own, NoticeRef other, String otherParty) {}
@@ -52,7 +52,7 @@ record Proposal(List<Move> moves, List<Unresolved> remaining, int conflicts) {
    * @param open the conflicts that were open when planning began
    * @param failures for each flight that could not be surveyed, the reason
    */
-  static Proposal of(
+  static ProposedPlan of(
       Resolution<NoticeRef> resolution,
       Survey survey,
       List<Meeting> open,
@@ -87,7 +87,7 @@ record Proposal(List<Move> moves, List<Unresolved> remaining, int conflicts) {
             .sorted(Comparator.comparing(each -> each.view().start()))
             .toList();
     int resolved = moves.stream().mapToInt(each -> each.resolves().size()).sum();
-    return new Proposal(moves, List.copyOf(remaining), resolved + remaining.size());
+    return new ProposedPlan(moves, List.copyOf(remaining), resolved + remaining.size());
   }
 
   private static Unresolved unresolved(
@@ -105,7 +105,7 @@ record Proposal(List<Move> moves, List<Unresolved> remaining, int conflicts) {
   }
 
   private static Move move(FlightMove<NoticeRef> move, Survey survey, PrivateStore store) {
-    Flight flight = survey.movable(move.flight()).orElseThrow();
+    MovableFlight flight = survey.movable(move.flight()).orElseThrow();
     List<Notice> resolves = move.resolves().stream().map(survey::other).toList();
     List<Volume> moved =
         flight.moved(move.by()).orElseThrow().stream().map(ExactVolume::volume).toList();
@@ -147,11 +147,11 @@ record Proposal(List<Move> moves, List<Unresolved> remaining, int conflicts) {
         .orElseThrow();
   }
 
-  private static Pair pair(Flight flight, Notice other) {
+  private static Pair pair(MovableFlight flight, Notice other) {
     return new Pair(flight.ref(), other.ref(), other.party());
   }
 
-  private static String reference(Flight flight, Notice other) {
+  private static String reference(MovableFlight flight, Notice other) {
     boolean ownToMove = Objects.requireNonNull(flight.notice()).index() > other.index();
     return ConflictViews.reference(flight.ref(), other.ref(), ownToMove);
   }

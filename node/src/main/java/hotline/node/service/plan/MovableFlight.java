@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param notice its entry in the record; null if the flight is not declared yet
  * @param offset the sum of the moves since the officer last entered it
  */
-record Flight(
+record MovableFlight(
     NoticeRef ref,
     @Nullable Notice notice,
     List<ExactVolume> volumes,
@@ -33,10 +33,10 @@ record Flight(
    *
    * @throws RefusedException if its volumes are missing or cannot be read
    */
-  static Flight load(Notice notice, PrivateStore store) {
+  static MovableFlight load(Notice notice, PrivateStore store) {
     try {
-      List<ExactVolume> volumes = store.own(notice.ref()).orElseThrow(Flight::volumesMissing);
-      return new Flight(
+      List<ExactVolume> volumes = store.own(notice.ref()).orElseThrow(MovableFlight::volumesMissing);
+      return new MovableFlight(
           notice.ref(),
           notice,
           volumes,
