@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The data, API and commands of commit 021419b, against which later builds are tested: the files
+ * The data, API and commands of release 0.1.0, against which later builds are tested: the files
  * beside {@code released/README.md} of this package.
  */
 public final class Released {

@@ -194,7 +194,7 @@ final class ApiConnection implements AutoCloseable {
     }
   }
 
-  /** Whether a node of commit 021419b answers: it asks for the token before anything else. */
+  /** Whether a node of release 0.1.0 answers: it asks for the token before anything else. */
   private static boolean isReleased(HttpResponse<byte[]> answer) {
     return answer.statusCode() == 401
         && new String(answer.body(), StandardCharsets.UTF_8).contains("\"code\":\"token\"");

@@ -69,8 +69,8 @@ public final class LineCommand {
               paramLabel = "VERSION",
               converter = Rules.class,
               description =
-                  "The rules that it begins with, 1 or 2 (default: the newest). A party with the"
-                      + " first released program needs 1.")
+                  "The rules that it begins with, 1 or 2 (default: the newest). A party that runs"
+                      + " release 0.1.0 needs 1.")
           @Nullable RulesVersion rules,
       @Parameters(paramLabel = "NAME", description = "For people, up to 64 characters.")
           String name) {

@@ -79,7 +79,7 @@ class PhrasesTest {
         .isNotEqualTo(wording);
   }
 
-  /** The number was computed from the files of the first release. */
+  /** The number was computed from the files of release 0.1.0. */
   @Test
   void releasedSignaturesStillFit() {
     StringBuilder wordings = new StringBuilder();

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /** Parses the values of settings. Each error begins with the key. */
 final class SettingValues {
-  /** The first release read 1.125nm as decimals, and stored settings keep their meaning. */
+  /** Release 0.1.0 read 1.125nm as decimals, and stored settings keep their meaning. */
   private static final Pattern RELEASED_MILES = Pattern.compile("(?i)^\\d{1,3}\\.\\d{3}(?=nm,)");
 
   private SettingValues() {}

@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Lines with a greedy party, kept entry by entry with what became of each: every later build makes
- * the same of them. Commit 021419b makes the same of those under rules 1. {@code
+ * the same of them. Release 0.1.0 makes the same of those under rules 1. {@code
  * -Dhotline.golden=write} writes the others anew, until a release has their rules.
  */
 class KeptLinesTest {
