@@ -13,5 +13,6 @@
   <dependencies>
     <dependency><groupId>hotline</groupId><artifactId>hotline-console</artifactId></dependency>
     <dependency><groupId>hotline</groupId><artifactId>hotline-simulator</artifactId></dependency>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-testkit</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -15,5 +15,6 @@
   <dependencies>
     <dependency><groupId>hotline</groupId><artifactId>hotline-node</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-testkit</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -1,0 +1,129 @@
+package hotline.testkit;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Prints the summary at the end of a build: the tests that were left out, and the ten slowest
+ * classes.
+ *
+ * <p>It compares the test methods in the source files with those in Surefire's reports, and so does
+ * not depend on {@link SuiteFilter}. A complete run of the long suite fails if a test did not run,
+ * for example because no profile compiles its folder or Surefire ignores its name.
+ */
+public final class SuiteReport {
+  private static final Pattern TEST_SOURCE =
+      Pattern.compile("[^/]+/src/(?:test|full|browser)/java/(.*)\\.java");
+  private static final Pattern TEST_METHOD =
+      Pattern.compile(
+          "^  @(?:Test|ParameterizedTest|RepeatedTest|TestFactory|FuzzTest)\\b.*?"
+              + "^  [\\w<>]+ (\\w+)\\(",
+          Pattern.MULTILINE | Pattern.DOTALL);
+  private static final Pattern TEST_CASE =
+      Pattern.compile("<testcase name=\"(\\w+)[^\"]*\" classname=\"([\\w.]+)[^\"]*\"");
+  private static final Pattern TEST_CLASS =
+      Pattern.compile("<testsuite [^>]*?\\bname=\"([\\w.]+)\" time=\"([0-9.]+)\"");
+
+  private final Set<String> leftOut = new TreeSet<>();
+  private final Map<String, Double> seconds = new TreeMap<>();
+
+  /** Reads the sources below {@code root}, and the reports written since {@code started}. */
+  SuiteReport(Path root, Instant started) throws IOException {
+    List<String> ran = new ArrayList<>();
+    for (Path file : files(root)) {
+      String name = root.relativize(file).toString().replace('\\', '/');
+      Matcher source = TEST_SOURCE.matcher(name);
+      if (source.matches()) {
+        String type = source.group(1).replace('/', '.');
+        TEST_METHOD
+            .matcher(Files.readString(file))
+            .results()
+            .forEach(method -> leftOut.add(type + "#" + method.group(1)));
+      } else if (name.matches("[^/]+/target/surefire-reports/TEST-.*\\.xml")
+          && !Files.getLastModifiedTime(file).toInstant().isBefore(started)) {
+        String report = Files.readString(file);
+        TEST_CASE
+            .matcher(report)
+            .results()
+            .forEach(test -> ran.add(test.group(2) + "#" + test.group(1)));
+        Matcher type = TEST_CLASS.matcher(report);
+        if (type.find()) {
+          seconds.put(type.group(1), Double.valueOf(type.group(2)));
+        }
+      }
+    }
+    ran.forEach(leftOut::remove);
+  }
+
+  /** Takes the project's root folder and the instant at which the build started. */
+  public static void main(String[] arguments) throws IOException {
+    SuiteReport report = new SuiteReport(Path.of(arguments[0]), Instant.parse(arguments[1]));
+    report.print(System.out);
+    if (Suite.isLong()
+        && System.getProperty(SuiteFilter.PARTS, "").isEmpty()
+        && !report.leftOut().isEmpty()) {
+      System.out.println("The long suite must run every test, but missed " + report.leftOut());
+      System.exit(1);
+    }
+  }
+
+  /** Returns the test methods that did not run, as {@code package.Class#method}. */
+  Set<String> leftOut() {
+    return leftOut;
+  }
+
+  void print(PrintStream out) {
+    if (leftOut.isEmpty()) {
+      out.println("Every test has run.");
+    } else {
+      Map<String, Integer> counts = new TreeMap<>();
+      leftOut.forEach(test -> counts.merge(test.replaceAll(".*\\.|#.*", ""), 1, Integer::sum));
+      out.println("Tests left out: " + leftOut.size() + ". Run .ci/long for all of them.");
+      StringBuilder line = new StringBuilder(" ");
+      for (Map.Entry<String, Integer> type : counts.entrySet()) {
+        if (line.length() > 72) {
+          out.println(line);
+          line.setLength(1);
+        }
+        line.append(' ').append(type.getKey()).append(" (").append(type.getValue()).append(')');
+      }
+      out.println(line);
+    }
+    out.println("Slowest test classes:");
+    seconds.entrySet().stream()
+        .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
+        .limit(10)
+        .forEach(type -> out.printf(Locale.ROOT, "%7.1f s  %s%n", type.getValue(), type.getKey()));
+  }
+
+  private static List<Path> files(Path root) throws IOException {
+    List<Path> files = new ArrayList<>();
+    try (Stream<Path> modules = Files.list(root)) {
+      for (Path module : modules.toList()) {
+        for (Path folder :
+            List.of(module.resolve("src"), module.resolve("target/surefire-reports"))) {
+          if (Files.isDirectory(folder)) {
+            try (Stream<Path> below = Files.walk(folder)) {
+              below.filter(Files::isRegularFile).forEach(files::add);
+            }
+          }
+        }
+      }
+    }
+    return files;
+  }
+}

@@ -1,0 +1,162 @@
+package hotline.testkit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.lang.reflect.Method;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The gate's slices together cover the long suite, and contain nothing else. */
+class SuiteTest {
+  private static final List<Integer> FIRST_ROTATIONS = List.of(0, 7, 999_999_000);
+
+  /** One method for each way of marking a test. */
+  interface Marked {
+    void plain();
+
+    @GateTest
+    void process();
+
+    @InBrowser
+    void page();
+
+    @InBrowser
+    void otherPage();
+
+    @InBrowser
+    @GateTest
+    void stopOnPage();
+
+    @LongTest(slice = 0)
+    void firstLong();
+
+    @LongTest(slice = LongTest.SLICES - 1)
+    void lastLong();
+  }
+
+  @InBrowser
+  static class BrowserBase {}
+
+  static final class InheritsMark extends BrowserBase {}
+
+  private static List<String> selected(Suite suite, int rotation) {
+    List<String> names = new ArrayList<>();
+    for (Method method : Marked.class.getMethods()) {
+      if (SuiteFilter.runs(suite, rotation, Marked.class, method)) {
+        names.add(method.getName());
+      }
+    }
+    return names;
+  }
+
+  @Test
+  void quickSuiteRunsOnlyUnmarkedTestsAndNeverRotates() {
+    for (int rotation = 0; rotation < LongTest.SLICES; rotation++) {
+      assertThat(selected(Suite.QUICK, rotation)).containsExactly("plain");
+      assertThat(Suite.QUICK.seeds(2, 9, rotation)).containsExactly(0L, 1L);
+      assertThat(Suite.QUICK.cases(List.of("a", "b", "c"), 1, 2, rotation)).containsExactly("a");
+    }
+  }
+
+  @Test
+  void consecutiveRotationsRunEveryTestOfTheLongSuite() {
+    assertThat(selected(Suite.LONG, 0)).hasSameSizeAs(Marked.class.getMethods());
+    for (int first : FIRST_ROTATIONS) {
+      List<String> runs = new ArrayList<>();
+      for (int rotation = first; rotation < first + LongTest.SLICES; rotation++) {
+        assertThat(selected(Suite.GATE, rotation)).contains("plain", "process", "stopOnPage");
+        runs.addAll(selected(Suite.GATE, rotation));
+      }
+      assertThat(runs).hasSameElementsAs(selected(Suite.LONG, 0));
+      assertThat(runs).containsOnlyOnce("firstLong", "lastLong");
+      assertThat(runs).filteredOn("page"::equals).hasSize(LongTest.SLICES / InBrowser.SLICES);
+    }
+  }
+
+  @Test
+  void consecutiveRotationsRunEverySeedAndCaseOfTheLongSuite() {
+    for (int first : FIRST_ROTATIONS) {
+      for (int all = 1; all <= 30; all++) {
+        List<Integer> cases = IntStream.range(0, all).boxed().toList();
+        for (int slice = 1; slice <= all; slice++) {
+          Set<Integer> seenCases = new HashSet<>();
+          Set<Long> seenSeeds = new HashSet<>();
+          for (int rotation = first; rotation < first + Math.ceilDiv(all, slice); rotation++) {
+            List<Integer> some = Suite.GATE.cases(cases, 0, slice, rotation);
+            assertThat(Set.copyOf(some)).hasSize(slice);
+            seenCases.addAll(some);
+            Suite.GATE.seeds(slice, all, rotation).forEach(seenSeeds::add);
+          }
+          assertThat(seenCases).isEqualTo(Set.copyOf(Suite.LONG.cases(cases, 0, slice, 0)));
+          assertThat(seenSeeds)
+              .isEqualTo(Set.copyOf(Suite.LONG.seeds(slice, all, 0).boxed().toList()));
+        }
+      }
+    }
+  }
+
+  @Test
+  void partIsTheModuleUnlessTheTestUsesABrowser() throws NoSuchMethodException {
+    Method plain = Marked.class.getMethod("plain");
+    assertThat(SuiteFilter.part(Marked.class, plain)).isEqualTo("testkit");
+    assertThat(SuiteFilter.part(InheritsMark.class, plain)).isEqualTo("browser");
+  }
+
+  @Test
+  void reportNamesTestsThatNoReportOfThisBuildContains(@TempDir Path root) throws IOException {
+    String source =
+        String.join(
+            "\n  ",
+            "class Sample {",
+            "@Test",
+            "void first() {}",
+            "void helper() {}",
+            "@ParameterizedTest",
+            "@ValueSource(ints = 1)",
+            "void second(int n) {}");
+    write(root.resolve("a/src/test/java/p/RanTest.java"), source);
+    write(root.resolve("a/src/full/java/p/StaleTest.java"), source);
+    Instant started = Instant.now().minusSeconds(60);
+    writeReport(root, "p.RanTest", "second(int)[1]");
+    Files.setLastModifiedTime(
+        writeReport(root, "p.StaleTest", "first"), FileTime.from(started.minusSeconds(1)));
+
+    SuiteReport report = new SuiteReport(root, started);
+    assertThat(report.leftOut())
+        .containsExactly("p.RanTest#first", "p.StaleTest#first", "p.StaleTest#second");
+    ByteArrayOutputStream text = new ByteArrayOutputStream();
+    report.print(new PrintStream(text, true, StandardCharsets.UTF_8));
+    assertThat(text.toString(StandardCharsets.UTF_8))
+        .contains("RanTest (1) StaleTest (2)", "2.5 s  p.RanTest")
+        .doesNotContain("s  p.StaleTest");
+  }
+
+  private static Path writeReport(Path root, String type, String test) throws IOException {
+    return write(
+        root.resolve("a/target/surefire-reports/TEST-" + type + ".xml"),
+        """
+        <testsuite version="3.0.2" name="%s" time="2.5" tests="1">
+          <testcase name="%s" classname="%s" time="2.4"/>
+        </testsuite>
+        """
+            .formatted(type, test, type));
+  }
+
+  private static Path write(Path file, String text) throws IOException {
+    Files.createDirectories(file.resolveSibling(""));
+    return Files.writeString(file, text);
+  }
+}
