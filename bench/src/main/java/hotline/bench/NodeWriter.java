@@ -90,7 +90,11 @@ final class NodeWriter implements Writers.Writer, Submitter {
             () -> new ChainBody.Begin(List.of(), Optional.empty()));
     sender =
         new Sender(
-            outbox, this, Threads.real(), (refused, _) -> answer(refused.id()).complete(false));
+            outbox,
+            this,
+            _ -> false,
+            Threads.real(),
+            (refused, _) -> answer(refused.id()).complete(false));
     sender.start();
   }
 

@@ -24,6 +24,7 @@ import hotline.node.stick.StickBook;
 import hotline.record.note.NoteSigner;
 import hotline.record.statement.LineId;
 import hotline.record.statement.Statement;
+import hotline.record.statement.StatementId;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -85,7 +86,9 @@ final class RecordWiring implements Closeable {
       outbox = opened.keep(there ? Outbox.open(box) : Outbox.lost(box));
       StickBook stick = opened.keep(there ? StickBook.open(book) : StickBook.lost(book));
       root = speaker(PartyTerms.ROOT_NODE);
-      Sender sender = opened.keep(new Sender(outbox, submitter, world.threads(), this::refused));
+      Sender sender =
+          opened.keep(
+              new Sender(outbox, submitter, this::isRecorded, world.threads(), this::refused));
       context = context(sender, stick);
     } catch (IOException | RuntimeException | LinkageError failed) {
       close();
@@ -217,6 +220,10 @@ final class RecordWiring implements Closeable {
                 isRoot && config.isHost() && record.size() == 0
                     ? Optional.of(base.genesis())
                     : Optional.empty()));
+  }
+
+  private boolean isRecorded(StatementId id) {
+    return record.indexOf(id).isPresent();
   }
 
   private void refused(Statement statement, Submitter.Submission.Rejected no) {

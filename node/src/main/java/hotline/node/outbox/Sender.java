@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,6 +31,7 @@ public final class Sender implements Closeable {
 
   private final Outbox outbox;
   private final Submitter submitter;
+  private final Predicate<StatementId> isRecorded;
   private final BiConsumer<Statement, Submitter.Submission.Rejected> refused;
   private final Backoff backoff = new Backoff(FIRST_WAIT, WAIT_MAX);
 
@@ -46,15 +48,18 @@ public final class Sender implements Closeable {
   /**
    * Not started.
    *
+   * @param isRecorded tests whether the verified record has a statement
    * @param refused told of every statement that was refused admission
    */
   public Sender(
       Outbox outbox,
       Submitter submitter,
+      Predicate<StatementId> isRecorded,
       Threads threads,
       BiConsumer<Statement, Submitter.Submission.Rejected> refused) {
     this.outbox = outbox;
     this.submitter = submitter;
+    this.isRecorded = isRecorded;
     this.refused = refused;
     this.threads = threads;
     this.batchesFromNs = threads.nanoTime();
@@ -128,8 +133,13 @@ public final class Sender implements Closeable {
   }
 
   private void promised(Statement statement) {
-    promisedNs.put(statement.id(), threads.nanoTime());
-    if (outbox.waiting(statement.id()).isEmpty()) {
+    boolean again = promisedNs.put(statement.id(), threads.nanoTime()) != null;
+    if (again && isRecorded.test(statement.id())) {
+      // The record announces an entry only once, and the outbox can miss that: a withdrawal that
+      // the disk loses puts the original back. After the first promise the announcement may still
+      // be under way, and it must come first because it carries the outcome.
+      recorded(statement.id());
+    } else if (outbox.waiting(statement.id()).isEmpty()) {
       // The record was faster than the answer.
       promisedNs.remove(statement.id());
     }

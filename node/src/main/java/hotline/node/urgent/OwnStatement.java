@@ -8,7 +8,9 @@ import java.util.Set;
 final class OwnStatement {
   final Statement statement;
   final Set<String> reached = new LinkedHashSet<>();
-  boolean recorded;
+
+  /** Whether the record has the statement, or can never accept it. */
+  boolean settled;
 
   OwnStatement(Statement statement) {
     this.statement = statement;

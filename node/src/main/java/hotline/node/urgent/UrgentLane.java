@@ -153,7 +153,7 @@ public final class UrgentLane implements Closeable {
     for (String peer : self.peers()) {
       senders.add(new UrgentSender(peer, store, transport, clock, around, open));
     }
-    this.recorder = new UrgentRecorder(store, submitter, around, this::keepAll);
+    this.recorder = new UrgentRecorder(self, store, submitter, around, this::keepAll);
     for (Statement each : store.own()) {
       if (decode(each).orElse(null) instanceof MessageBody.Delivered(StatementId message)) {
         replies.confirms(message);
@@ -300,7 +300,7 @@ public final class UrgentLane implements Closeable {
   /** Takes note of an urgent statement that the verified record has. */
   public void onRecorded(Statement statement) {
     if (statement.header().chain().party().equals(self.party())) {
-      store.recorded(statement.id());
+      store.settle(statement.id());
     } else {
       boolean _ = take(statement, true);
     }
@@ -375,7 +375,7 @@ public final class UrgentLane implements Closeable {
     return store.own(id);
   }
 
-  /** Own statements that the record does not have; oldest first. */
+  /** Returns the own statements that still wait for the record, oldest first. */
   public List<Statement> notRecorded() {
     return store.notRecorded();
   }

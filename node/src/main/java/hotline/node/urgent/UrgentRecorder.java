@@ -1,16 +1,22 @@
 package hotline.node.urgent;
 
+import hotline.line.base.UtcText;
+import hotline.line.body.Kind;
+import hotline.line.rule.Refusals;
 import hotline.node.base.Backoff;
 import hotline.node.base.Loop;
 import hotline.node.outbox.Submitter;
 import hotline.record.statement.Statement;
 import hotline.record.statement.StatementId;
+import hotline.text.Sentence;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,6 +24,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Brings urgent statements into the record as soon as it takes them: this node's own, and those it
  * received from parties that may be gone by then. One thread.
+ *
+ * <p>An own statement stops waiting when the record has it, or when the host has refused it and its
+ * key can never become valid again. After any other refusal it is submitted again.
  */
 final class UrgentRecorder implements Closeable {
   private static final Logger LOG = LoggerFactory.getLogger(UrgentRecorder.class);
@@ -26,6 +35,7 @@ final class UrgentRecorder implements Closeable {
   /** A promised place that has not come into the record is asked for again after this. */
   private static final long ASK_AGAIN_NS = Duration.ofSeconds(10).toNanos();
 
+  private final UrgentLane.Identity self;
   private final UrgentStore store;
   private final Submitter submitter;
   private final UrgentLane.LaneContext around;
@@ -38,7 +48,12 @@ final class UrgentRecorder implements Closeable {
 
   /** {@code keepAll} is called every few seconds: the disk may be back. */
   UrgentRecorder(
-      UrgentStore store, Submitter submitter, UrgentLane.LaneContext around, Runnable keepAll) {
+      UrgentLane.Identity self,
+      UrgentStore store,
+      Submitter submitter,
+      UrgentLane.LaneContext around,
+      Runnable keepAll) {
+    this.self = self;
     this.keepAll = keepAll;
     this.store = store;
     this.submitter = submitter;
@@ -56,6 +71,7 @@ final class UrgentRecorder implements Closeable {
 
   private Duration round() {
     keepAll.run();
+    settleRecorded();
     List<Statement> missing = missing();
     long nowNs = around.threads().nanoTime();
     handedInNs.keySet().retainAll(missing.stream().map(Statement::id).toList());
@@ -70,6 +86,9 @@ final class UrgentRecorder implements Closeable {
               .addKeyValue("id", each.id())
               .addKeyValue("code", no.code())
               .log("the record refused an urgent statement: {}", no.sentence());
+          if (store.own(each.id()).isPresent() && isFinal(each, no)) {
+            abandon(each, no);
+          }
         }
         handedInNs.put(each.id(), around.threads().nanoTime());
         backoff.succeeded();
@@ -78,6 +97,50 @@ final class UrgentRecorder implements Closeable {
       }
     }
     return IDLE;
+  }
+
+  /**
+   * Settles own statements that the record already has. The record announces an entry only once,
+   * and a key statement can be submitted to this node after that: a second time, or after another
+   * party's node has forwarded it.
+   */
+  private void settleRecorded() {
+    for (Statement each : store.notRecorded()) {
+      if (around.isRecorded(each.id())) {
+        store.settle(each.id());
+        around.changed();
+      }
+    }
+  }
+
+  /**
+   * Returns whether the key of a refused own statement has ended: it was revoked or replaced, or
+   * the party has left the line. This node must know that itself, because the host may lie. The
+   * node's current key may merely be waiting for its enrolment.
+   */
+  private boolean isFinal(Statement statement, Submitter.Submission.Rejected refusal) {
+    if (!around.knowsAllKeys() || around.key(statement).isPresent()) {
+      return false;
+    }
+    boolean replaced = !statement.keyId().equals(self.signer().publicKey().id());
+    boolean left =
+        refusal.code().equals(Refusals.PARTY_LEFT.code()) && !around.isParty(self.party());
+    return around.isRevoked(statement) || replaced || left;
+  }
+
+  /** Stops submitting a statement, and warns the officers unless it is an automatic receipt. */
+  private void abandon(Statement statement, Submitter.Submission.Rejected refusal) {
+    if (SendOrder.of(statement) != SendOrder.RECEIPT) {
+      String kind = Kind.ofCode(statement.header().kind()).orElseThrow().word();
+      Instant signedAt = UtcText.instant(statement.header().timeUs());
+      around
+          .warnings()
+          .raise(
+              "refused-" + kind.toLowerCase(Locale.ROOT),
+              Sentence.of("warning.refused-later", kind, signedAt, refusal.sentence()));
+    }
+    store.settle(statement.id());
+    around.changed();
   }
 
   private List<Statement> missing() {

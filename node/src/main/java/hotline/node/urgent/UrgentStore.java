@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  *   OWN       the statement
  *   RECEIVED  when (µs, 8 bytes), 1 if it came too late to alarm, 1 if by the record, the statement
  *   REACHED   the statement's id, the name of the party that has it
- *   RECORDED  the statement's id
+ *   SETTLED   the statement's id
  */
 /**
  * The urgent statements of this node and of the others, on disk. Thread-safe.
@@ -51,7 +51,7 @@ final class UrgentStore implements Closeable {
   private static final byte OWN = 1;
   private static final byte RECEIVED = 2;
   private static final byte REACHED = 3;
-  private static final byte RECORDED = 4;
+  private static final byte SETTLED = 4;
 
   private final FramedFile file;
 
@@ -112,7 +112,7 @@ final class UrgentStore implements Closeable {
     }
     Instant oldest = now.minus(KEPT);
     boolean dropped = store.received.values().removeIf(each -> each.at().isBefore(oldest));
-    dropped |= store.own.values().removeIf(each -> each.recorded && signed(each).isBefore(oldest));
+    dropped |= store.own.values().removeIf(each -> each.settled && signed(each).isBefore(oldest));
     if (dropped) {
       store.rewrite();
     }
@@ -156,13 +156,13 @@ final class UrgentStore implements Closeable {
         statement.ifPresent(each -> keep(new Received(each, at, late, byRecord)));
         yield statement.isPresent();
       }
-      case REACHED, RECORDED -> {
+      case REACHED, SETTLED -> {
         if (frame.remaining() < StatementId.BYTES) {
           yield false;
         }
         OwnStatement of = own.get(StatementId.of(StatementFrames.take(frame, StatementId.BYTES)));
-        if (of != null && type == RECORDED) {
-          of.recorded = true;
+        if (of != null && type == SETTLED) {
+          of.settled = true;
         } else if (of != null) {
           of.reached.add(
               new String(
@@ -181,8 +181,8 @@ final class UrgentStore implements Closeable {
       frames.add(StatementFrames.of(OWN, each.statement.bytes()));
       byte[] id = each.statement.id().bytes();
       each.reached.forEach(party -> frames.add(StatementFrames.of(REACHED, id, ascii(party))));
-      if (each.recorded) {
-        frames.add(StatementFrames.of(RECORDED, id));
+      if (each.settled) {
+        frames.add(StatementFrames.of(SETTLED, id));
       }
     }
     return frames;
@@ -216,12 +216,12 @@ final class UrgentStore implements Closeable {
             : null;
     String party = about == null ? "" : about.statement().header().chain().party();
     UrgentMemory.Room room = new UrgentMemory.Room(party, SendOrder.of(said), true);
-    memory.add(room, said, id -> !isRecorded(id)).forEach(this::forget);
+    memory.add(room, said, id -> !isSettled(id)).forEach(this::forget);
   }
 
-  private boolean isRecorded(StatementId said) {
+  private boolean isSettled(StatementId said) {
     OwnStatement mine = own.get(said);
-    return mine == null || mine.recorded;
+    return mine == null || mine.settled;
   }
 
   private void keep(Received what) {
@@ -348,33 +348,30 @@ final class UrgentStore implements Closeable {
     }
   }
 
-  /** An own statement is in the verified record. */
-  synchronized void recorded(StatementId id) {
+  /** Notes that the verified record has an own statement, or can never accept it. */
+  synchronized void settle(StatementId id) {
     OwnStatement of = own.get(id);
-    if (of != null && !of.recorded) {
-      of.recorded = true;
-      note(StatementFrames.of(RECORDED, id.bytes()));
+    if (of != null && !of.settled) {
+      of.settled = true;
+      note(StatementFrames.of(SETTLED, id.bytes()));
     }
   }
 
   /**
-   * Own statements that this party's node does not have, as far as known; oldest first. A recorded
+   * Own statements that this party's node does not have, as far as known; oldest first. A settled
    * statement that was signed before {@code worth} is not sent directly.
    */
   synchronized List<Statement> notReached(String party, Instant worth) {
     return own.values().stream()
         .filter(each -> !each.reached.contains(party))
-        .filter(each -> !each.recorded || !signed(each).isBefore(worth))
+        .filter(each -> !each.settled || !signed(each).isBefore(worth))
         .map(each -> each.statement)
         .toList();
   }
 
-  /** Own statements that are not in the verified record; oldest first. */
+  /** Returns the own statements that still wait for the record, oldest first. */
   synchronized List<Statement> notRecorded() {
-    return own.values().stream()
-        .filter(each -> !each.recorded)
-        .map(each -> each.statement)
-        .toList();
+    return own.values().stream().filter(each -> !each.settled).map(each -> each.statement).toList();
   }
 
   /** The parties that have an own statement. */

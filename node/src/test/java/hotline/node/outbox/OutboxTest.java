@@ -6,6 +6,7 @@ import hotline.line.body.Body;
 import hotline.line.body.ChainBody;
 import hotline.line.body.Kind;
 import hotline.line.body.TermsBody;
+import hotline.node.base.StepThreads;
 import hotline.node.keys.PartyKeys;
 import hotline.record.merkle.Merkle;
 import hotline.record.statement.LineId;
@@ -16,6 +17,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -95,6 +98,24 @@ class OutboxTest {
     try (Outbox outbox = Outbox.open(path)) {
       assertThat(sent(outbox)).hasSize(3 + 2).doesNotContain(withdraw);
       assertThat(speaker(outbox).withdraw(expected.getFirst())).as("another chain").isNull();
+    }
+  }
+
+  @Test
+  void senderSettlesARecordedStatementWhoseAnnouncementWasMissed() throws IOException {
+    StepThreads threads = new StepThreads(Instant.EPOCH);
+    try (Outbox outbox = Outbox.open(path)) {
+      ChainSigner signer = speaker(outbox);
+      StatementId recorded = say(signer);
+      StatementId onlyPromised = say(signer);
+      Submitter host = _ -> new Submitter.Submission.Placed(1);
+      try (Sender sender = new Sender(outbox, host, recorded::equals, threads, (_, _) -> {})) {
+        sender.start();
+        threads.pass(Duration.ofSeconds(1));
+        assertThat(sent(outbox)).as("the announcement may be under way").contains(recorded);
+        threads.pass(Duration.ofMinutes(1));
+        assertThat(sent(outbox)).contains(onlyPromised).doesNotContain(recorded);
+      }
     }
   }
 

@@ -1,0 +1,141 @@
+package hotline.node.urgent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hotline.line.body.MessageBody;
+import hotline.node.api.Views;
+import hotline.node.base.StepThreads;
+import hotline.node.base.Warnings;
+import hotline.node.outbox.Submitter;
+import hotline.record.signature.PublicKey;
+import hotline.record.signature.SigningKey;
+import hotline.record.statement.Chain;
+import hotline.record.statement.Header;
+import hotline.record.statement.Incarnation;
+import hotline.record.statement.Lane;
+import hotline.record.statement.LineId;
+import hotline.record.statement.Mode;
+import hotline.record.statement.Statement;
+import hotline.record.statement.StatementId;
+import hotline.record.statement.Statements;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A refused STOP is abandoned only if the node knows for itself that the STOP's key has ended. */
+class UrgentRecorderTest {
+  private static final LineId LINE = LineId.of(new byte[LineId.BYTES]);
+
+  /** What the node knows about the key that signed the STOP. */
+  enum KeyState {
+    VALID,
+    NOT_YET_ENROLLED,
+    RECORD_UNAVAILABLE,
+    REVOKED,
+    REPLACED,
+    PARTY_LEFT
+  }
+
+  @TempDir Path folder;
+
+  @ParameterizedTest
+  @CsvSource({
+    "VALID, key-revoked, false",
+    "VALID, party-left, false",
+    "VALID, chains-full, false",
+    "NOT_YET_ENROLLED, unknown-key, false",
+    "NOT_YET_ENROLLED, party-left, false",
+    "RECORD_UNAVAILABLE, unknown-key, false",
+    "REVOKED, key-revoked, true",
+    "REPLACED, unknown-key, true",
+    "PARTY_LEFT, party-left, true"
+  })
+  void refusedStopWaitsUnlessItsKeyHasEnded(KeyState state, String refusal, boolean abandoned)
+      throws IOException {
+    SigningKey key = SigningKey.generate(new SecureRandom());
+    boolean hasNewKey = state == KeyState.REPLACED || state == KeyState.RECORD_UNAVAILABLE;
+    SigningKey current = hasNewKey ? SigningKey.generate(new SecureRandom()) : key;
+    var self = new UrgentLane.Identity(LINE, "south", "a", Mode.LIVE, current, Set.of());
+    StepThreads threads = new StepThreads(Instant.EPOCH);
+    Context context = new Context(state, key.publicKey(), new Warnings(threads, () -> {}), threads);
+    Submitter host = _ -> new Submitter.Submission.Rejected(refusal, "Refused.");
+    Statement stop = stop(key);
+    List<StatementId> waiting = abandoned ? List.of() : List.of(stop.id());
+
+    try (UrgentStore store =
+            UrgentStore.open(folder.resolve("urgent"), Instant.EPOCH, context.warnings());
+        UrgentRecorder recorder = new UrgentRecorder(self, store, host, context, () -> {})) {
+      store.say(stop);
+      assertThat(store.isKept(stop.id())).isTrue();
+      recorder.start();
+      threads.pass(Duration.ofMinutes(1));
+      assertThat(store.notRecorded()).map(Statement::id).isEqualTo(waiting);
+      assertThat(store.own(stop.id())).isPresent();
+      assertThat(context.warnings().open())
+          .map(Views.Trouble::code)
+          .isEqualTo(abandoned ? List.of("refused-stop") : List.of());
+    }
+  }
+
+  private static Statement stop(SigningKey key) {
+    MessageBody.Message stop = LoneLane.stop();
+    Chain chain = new Chain("south", "a", new Incarnation(1, 1), Lane.URGENT);
+    Header header = new Header(LINE, chain, 0, null, null, null, Mode.LIVE, stop.kind().code(), 1);
+    return Statements.sign(key, header, stop.content());
+  }
+
+  private record Context(KeyState state, PublicKey signer, Warnings warnings, StepThreads threads)
+      implements UrgentLane.LaneContext {
+    @Override
+    public Optional<PublicKey> key(Statement statement) {
+      return Optional.of(signer).filter(_ -> state == KeyState.VALID);
+    }
+
+    @Override
+    public boolean isRevoked(Statement statement) {
+      return state == KeyState.REVOKED;
+    }
+
+    @Override
+    public boolean isParty(String name) {
+      return state != KeyState.PARTY_LEFT;
+    }
+
+    @Override
+    public boolean knowsAllKeys() {
+      return state != KeyState.RECORD_UNAVAILABLE;
+    }
+
+    @Override
+    public void learn(Statement statement) {}
+
+    @Override
+    public boolean isRecorded(StatementId id) {
+      return false;
+    }
+
+    @Override
+    public boolean isForUs(MessageBody.Message message) {
+      return true;
+    }
+
+    @Override
+    public void arrived(Statement statement) {}
+
+    @Override
+    public Duration ahead(String party) {
+      return Duration.ZERO;
+    }
+
+    @Override
+    public void changed() {}
+  }
+}
