@@ -79,9 +79,13 @@ final class KeyChange {
     if (who.below(3) != 0) {
       return Optional.empty();
     }
+    return Optional.of(at(world, founding, checks, honest.get(who.below(honest.size()))));
+  }
+
+  /** Returns a change of the key of this machine's node. */
+  static KeyChange at(World world, Founding founding, Checks checks, Machine machine) {
     try {
-      return Optional.of(
-          new KeyChange(world, founding, checks, honest.get(who.below(honest.size()))));
+      return new KeyChange(world, founding, checks, machine);
     } catch (IOException unread) {
       throw new IllegalStateException("no key to change", unread);
     }

@@ -77,16 +77,19 @@ final class OfficerKeys {
     if (who.below(3) != 0) {
       return Optional.empty();
     }
-    Machine machine = honest.get(who.below(honest.size()));
+    return Optional.of(at(world, founding, checks, honest.get(who.below(honest.size()))));
+  }
+
+  /** Returns a change of the key of an officer at this machine. */
+  static OfficerKeys at(World world, Founding founding, Checks checks, Machine machine) {
     try {
-      return Optional.of(
-          new OfficerKeys(
-              world,
-              checks,
-              machine,
-              founding.line(),
-              founding.keys(machine.party()).root().read(),
-              world.seed().of("officer's keys")));
+      return new OfficerKeys(
+          world,
+          checks,
+          machine,
+          founding.line(),
+          founding.keys(machine.party()).root().read(),
+          world.seed().of("officer's keys"));
     } catch (IOException unread) {
       throw new IllegalStateException("no root key", unread);
     }

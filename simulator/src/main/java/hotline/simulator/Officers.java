@@ -34,6 +34,7 @@ final class Officers {
   private final Checks checks;
   private final Seed.Draws draws;
   private final Optional<OfficerKeys> keys;
+  private boolean crowded;
   private boolean over;
 
   /** {@code keys} sign inside the statements of their party's officers. */
@@ -62,6 +63,11 @@ final class Officers {
                 begin();
               }
             });
+  }
+
+  /** Makes every officer declare the same volume from now on, so that nodes request details. */
+  void crowd() {
+    crowded = true;
   }
 
   /** They have said all. */
@@ -108,9 +114,18 @@ final class Officers {
 
   /** Somewhere near one place, so that notices of two parties meet now and then. */
   private NoticeRequest.Declare circle(Instant now) {
-    Instant start = now.truncatedTo(ChronoUnit.SECONDS).plusSeconds(60L * draws.between(5, 60));
+    if (crowded) {
+      return circle(now, 5, 10_000, "47.25N 8.25E");
+    }
+    long inMinutes = draws.between(5, 60);
     long floor = 1_000 * draws.between(10, 20);
     String position = "47." + draws.between(10, 40) + "N 8." + draws.between(10, 40) + "E";
+    return circle(now, inMinutes, floor, position);
+  }
+
+  private static NoticeRequest.Declare circle(
+      Instant now, long inMinutes, long floor, String position) {
+    Instant start = now.truncatedTo(ChronoUnit.SECONDS).plusSeconds(60 * inMinutes);
     return new NoticeRequest.Declare(
         null,
         "transit",

@@ -2,19 +2,18 @@ package hotline.simulator;
 
 import hotline.node.api.RecordRequest;
 import hotline.node.api.SequencerState;
+import hotline.record.merkle.Merkle;
 import hotline.simulator.check.Checks;
 import hotline.simulator.greedy.GreedyRun;
-import hotline.simulator.hostile.Liar;
-import hotline.simulator.world.FaultSchedule;
 import hotline.simulator.world.FaultTally;
 import hotline.simulator.world.Founding;
 import hotline.simulator.world.Machine;
 import hotline.simulator.world.Seed;
 import hotline.simulator.world.World;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /** One seed from the founding of its line to the end: calm, storm, repair, and the last look. */
@@ -23,6 +22,7 @@ public final class SeedRun {
   private static final int STORM_MORE_S = 180;
   private static final Duration REPAIR_MIN = Duration.ofMinutes(1);
   private static final Duration REPAIR_MAX = Duration.ofMinutes(15);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
   private SeedRun() {}
 
@@ -51,6 +51,20 @@ public final class SeedRun {
           Stream.concat(violations.stream(), greedy.violations().stream()).toList(),
           digest);
     }
+
+    /** Returns the sum of this result and that of a later world of the same seed. */
+    Result plus(Result later) {
+      FaultTally both = new FaultTally();
+      both.add(tally);
+      both.add(later.tally);
+      return new Result(
+          seed,
+          simulated.plus(later.simulated),
+          statements + later.statements,
+          both,
+          Stream.concat(violations.stream(), later.violations.stream()).toList(),
+          Merkle.plain((digest + later.digest).getBytes(StandardCharsets.US_ASCII)).hex());
+    }
   }
 
   /** Runs it. */
@@ -62,13 +76,32 @@ public final class SeedRun {
   /** Runs it with a storm of that length. */
   static Result run(long number, Duration storm) {
     Seed seed = new Seed(number);
-    Seed.Draws draws = seed.of("world");
-    try (World world = new World(seed, 2 + draws.below(3))) {
+    World world = new World(seed, 2 + seed.of("world").below(3));
+    return run(
+        number,
+        world,
+        (founding, checks) -> {
+          Actors actors = Actors.random(world, founding, checks);
+          actors.begin();
+          boolean _ = world.run(storm, () -> false, checks::look);
+          actors.end();
+        });
+  }
+
+  /**
+   * Founds a line in {@code world}, runs the storm, waits for the line to recover, applies the
+   * final checks and closes the world.
+   *
+   * @param number the seed that repeats the run
+   */
+  static Result run(long number, World world, BiConsumer<Founding, Checks> storm) {
+    try (world) {
       Founding founding = new Founding(world);
       Checks checks = new Checks(world, founding);
       try {
         founding.found();
-        live(world, founding, checks, storm);
+        storm.accept(founding, checks);
+        recover(world, checks);
       } catch (Founding.Failed failed) {
         world.violated(String.valueOf(failed.getMessage()));
       }
@@ -82,33 +115,18 @@ public final class SeedRun {
     }
   }
 
-  private static void live(World world, Founding founding, Checks checks, Duration storm) {
-    FaultSchedule weather = new FaultSchedule(world);
-    Optional<Liar> liar =
-        world.seed().of("a liar").below(2) == 0
-            ? Optional.of(Liar.of(world, founding))
-            : Liar.greedy(world, founding);
-    liar.ifPresent(checks::expect);
-    Predicate<String> lies = party -> liar.filter(who -> who.party().equals(party)).isPresent();
-    Optional<KeyChange> keys = KeyChange.of(world, founding, checks, lies);
-    Optional<OfficerKeys> officersKeys = OfficerKeys.of(world, founding, checks, lies);
-    Officers officers = new Officers(world, checks, officersKeys);
-    officers.begin();
-    weather.begin();
-    liar.ifPresent(Liar::begin);
-    keys.ifPresent(KeyChange::begin);
-    officersKeys.ifPresent(OfficerKeys::begin);
-    boolean _ = world.run(storm, () -> false, checks::look);
-    officers.end();
-    weather.end();
-    liar.ifPresent(Liar::end);
-    keys.ifPresent(KeyChange::end);
-    officersKeys.ifPresent(OfficerKeys::end);
+  private static void recover(World world, Checks checks) {
+    long untilNs = world.agenda().nowNs() + REPAIR_MAX.toNanos();
     boolean rests =
-        world.run(
-            checks.hostLies() ? REPAIR_MIN : REPAIR_MAX,
-            () -> !checks.hostLies() && isRepaired(world, checks),
-            checks::look);
+        world.run(REPAIR_MIN, () -> !checks.hostLies() && isRepaired(world, checks), checks::look);
+    // Querying every node after every step for the remaining time would take minutes.
+    while (!rests
+        && !checks.hostLies()
+        && world.violations().isEmpty()
+        && world.agenda().nowNs() < untilNs) {
+      boolean _ = world.run(POLL_INTERVAL, () -> false, checks::look);
+      rests = isRepaired(world, checks);
+    }
     if (!rests && !checks.hostLies() && world.violations().isEmpty()) {
       world.violated("it does not come to rest: " + checks.unrest());
     }

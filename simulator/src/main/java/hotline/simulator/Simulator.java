@@ -15,7 +15,8 @@ public final class Simulator {
 
   /**
    * Runs seeds from {@code first} on until the time is over, or something happened that must not.
-   * The seed under way is run to its end.
+   * The seed under way is run to its end. However short the time, {@value Scenario#CYCLE} seeds are
+   * run, whose scenarios together contain every kind of fault.
    *
    * @param time of the real clock
    */
@@ -23,7 +24,9 @@ public final class Simulator {
     long deadlineNs = System.nanoTime() + time.toNanos();
     List<SeedRun.Result> results = new ArrayList<>();
     boolean holds = true;
-    for (long seed = first; holds && System.nanoTime() < deadlineNs; seed++) {
+    for (long seed = first;
+        holds && (results.size() < Scenario.CYCLE || System.nanoTime() - deadlineNs < 0);
+        seed++) {
       SeedRun.Result result = quietly(seed);
       holds = result.violations().isEmpty();
       results.add(result);
@@ -37,7 +40,18 @@ public final class Simulator {
   }
 
   private static SeedRun.Result quietly(long seed) {
-    return withoutLog(() -> SeedRun.run(seed).with(GreedyRun.run(seed)));
+    return withoutLog(() -> runSeed(seed));
+  }
+
+  /** Runs the random world, the greedy line and the scenarios of one seed. */
+  private static SeedRun.Result runSeed(long seed) {
+    SeedRun.Result result = SeedRun.run(seed).with(GreedyRun.run(seed));
+    for (Scenario each : Scenario.of(seed)) {
+      if (result.violations().isEmpty()) {
+        result = result.plus(each.run(seed));
+      }
+    }
+    return result;
   }
 
   /** Runs with the log switched off: nodes under faults would fill the output with warnings. */

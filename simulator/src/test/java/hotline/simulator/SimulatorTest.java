@@ -2,57 +2,93 @@ package hotline.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
 import hotline.simulator.world.Fault;
+import hotline.simulator.world.FaultTally;
+import hotline.testkit.GateTest;
+import hotline.testkit.Suite;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
-import org.slf4j.LoggerFactory;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** The simulator itself: it repeats to the bit, and finds nothing wrong with the node. */
+/** The simulator is repeatable, meets every kind of fault, and finds no violation in the node. */
 @Isolated("sets the level of the root logger")
 class SimulatorTest {
-  private static final boolean FULL = Boolean.getBoolean("hotline.full");
-
-  /** In the full profile seeds are run as the command runs them. */
-  private static final int SEEDS = FULL ? 20 : 2;
-
   private static final Duration SHORT = Duration.ofSeconds(20);
 
-  @BeforeAll
-  static void quiet() {
-    ((Logger) LoggerFactory.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME)).setLevel(Level.OFF);
-  }
+  /** The first seeds of the shortest runs that together consist of seeds 100 to 119. */
+  private static final List<Long> FIRST_SEEDS =
+      LongStream.iterate(100, seed -> seed < 120, seed -> seed + Scenario.CYCLE).boxed().toList();
 
   @Test
-  void aSeedIsRepeatedToTheBit() {
-    SeedRun.Result once = SeedRun.run(7, SHORT);
-    SeedRun.Result again = SeedRun.run(7, SHORT);
+  void shortSeedHoldsAndIsRepeatedExactly() {
+    SeedRun.Result once = runShort(7);
+    SeedRun.Result again = runShort(7);
+    assertThat(once.violations()).isEmpty();
     assertThat(again.digest()).hasSize(64).isEqualTo(once.digest());
     assertThat(again.statements()).isEqualTo(once.statements()).isGreaterThan(20);
-    SeedRun.Result other = SeedRun.run(8, SHORT);
-    assertThat(other.digest()).isNotEqualTo(once.digest());
-    assertThat(once.violations()).isEmpty();
+  }
+
+  @GateTest
+  @Test
+  void differentSeedsHaveDifferentDigests() {
+    SeedRun.Result other = runShort(8);
     assertThat(other.violations()).isEmpty();
+    assertThat(other.digest()).isNotEqualTo(runShort(7).digest());
   }
 
+  /** A time of zero is the limit of a slow machine: the time is over before the first seed. */
+  @GateTest
   @Test
-  void nothingThatMustNotHappenHappens() {
+  void shortestRunMeetsEveryFaultAndHolds() {
     Long one = Long.getLong("seed");
-    LongStream seeds = one == null ? LongStream.range(100, 100 + SEEDS) : LongStream.of(one);
-    seeds.forEach(seed -> {
-      SeedRun.Result result = FULL ? SeedRun.run(seed) : SeedRun.run(seed, SHORT);
-      assertThat(result.violations()).as("seed %d", seed).isEmpty();
-    });
+    List<Long> firstSeeds = one == null ? Suite.cases(FIRST_SEEDS, 1, 1) : List.of(one);
+    for (long first : firstSeeds) {
+      SimulationReport report = Simulator.run(Duration.ZERO, first);
+      assertThat(report.violations()).as("seed %d", report.failedSeed()).isEmpty();
+      assertThat(report.missing()).as("from seed %d", first).isEmpty();
+      assertThat(report.seeds()).isEqualTo(Scenario.CYCLE);
+      if (first == firstSeeds.getFirst()) {
+        long last = first + Scenario.CYCLE - 1;
+        assertThat(Simulator.only(last).digest()).as("--only %d", last).isEqualTo(report.digest());
+      }
+    }
+  }
+
+  @GateTest
+  @ParameterizedTest
+  @ValueSource(longs = 1798308177)
+  void seedThatOnceFailedHolds(long seed) {
+    assertThat(Simulator.withoutLog(() -> SeedRun.run(seed)).violations()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {Long.MIN_VALUE, -3, -1, 0, 1, Long.MAX_VALUE})
+  void consecutiveSeedsScheduleEveryFault(long first) {
+    List<Fault> scheduled =
+        LongStream.range(0, Scenario.CYCLE)
+            .mapToObj(offset -> Scenario.of(first + offset))
+            .flatMap(List::stream)
+            .flatMap(scenario -> scenario.faults().stream())
+            .toList();
+    assertThat(scheduled).containsExactlyInAnyOrder(Fault.values());
   }
 
   @Test
-  void aRunInWhichSomeFaultNeverHappenedDoesNotHold() {
-    SimulationReport nothing = Simulator.run(Duration.ZERO, 1);
-    assertThat(nothing.holds()).isFalse();
-    assertThat(nothing.missing()).hasSize(Fault.values().length).contains("power cut");
+  void runDoesNotHoldIfOneKindOfFaultNeverOccurred() {
+    FaultTally tally = new FaultTally();
+    Arrays.stream(Fault.values()).filter(each -> each != Fault.POWER_CUT).forEach(tally::count);
+    SeedRun.Result result = new SeedRun.Result(1, SHORT, 0, tally, List.of(), "");
+    SimulationReport report = SimulationReport.of(List.of(result), true);
+    assertThat(report.holds()).isFalse();
+    assertThat(report.missing()).containsExactly("power cut");
+  }
+
+  private static SeedRun.Result runShort(long seed) {
+    return Simulator.withoutLog(() -> SeedRun.run(seed, SHORT));
   }
 }

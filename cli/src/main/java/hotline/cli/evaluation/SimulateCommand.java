@@ -38,7 +38,9 @@ public final class SimulateCommand implements Callable<Integer> {
       paramLabel = "TIME",
       defaultValue = "60s",
       converter = Seconds.class,
-      description = "How long: 90s, 10m, 2h (default: ${DEFAULT-VALUE}).")
+      description =
+          "How long: 90s, 10m, 2h (default: ${DEFAULT-VALUE}). At least two seeds are run,"
+              + " which together contain every kind of fault.")
   private Duration time = Duration.ofMinutes(1);
 
   @Option(

@@ -50,9 +50,18 @@ public abstract sealed class Liar permits GreedyParty, LyingHost, LyingParty {
   public static Liar of(World world, Founding founding) {
     Seed.Draws who = world.seed().of("who lies");
     return who.below(2) == 0
-        ? new LyingHost(world, founding)
-        : new LyingParty(
-            world, founding, world.parties().get(1 + who.below(world.parties().size() - 1)));
+        ? host(world, founding, HostLies.draw(world.seed()))
+        : follower(world, founding, world.parties().get(1 + who.below(world.parties().size() - 1)));
+  }
+
+  /** Returns a host that tells these lies. */
+  public static Liar host(World world, Founding founding, HostLies lies) {
+    return new LyingHost(world, founding, lies);
+  }
+
+  /** Returns a lying party, which must not be the host. */
+  public static Liar follower(World world, Founding founding, String party) {
+    return new LyingParty(world, founding, party);
   }
 
   /** In one seed of three where nobody lies, a party other than the host is greedy. */

@@ -41,14 +41,8 @@ final class LyingHost extends Liar {
 
   private static final int CONFLICT = 409;
 
-  /** One in so many tells histories alone, and another outcomes. */
-  private static final int SORTS = 4;
-
-  private static final int HISTORIES = 0;
-  private static final int OUTCOMES = 1;
-
   /** Its one kind of lie: with all kinds, the first that is seen would hide the rest. */
-  private final int sort;
+  private final HostLies sort;
 
   private final NoteSigner log;
   private final NoteSigner outcomes;
@@ -66,9 +60,9 @@ final class LyingHost extends Liar {
   /** The files that are shown in the place of the record, while a lie is told. */
   private @Nullable TileSource shown;
 
-  LyingHost(World world, Founding founding) {
+  LyingHost(World world, Founding founding, HostLies sort) {
     super(world, founding, world.host());
-    sort = world.seed().of("what the host lies about").below(SORTS);
+    this.sort = sort;
     log = NoteSigner.log(genesis.origin(), keys.log());
     outcomes = NoteSigner.log(genesis.outcomesOrigin(), keys.outcome());
   }
@@ -88,12 +82,12 @@ final class LyingHost extends Liar {
   }
 
   /** Whether it tells lies of this sort. */
-  private boolean tells(int which) {
+  private boolean tells(HostLies which) {
     return sort == which || tellsAll();
   }
 
   private boolean tellsAll() {
-    return sort != HISTORIES && sort != OUTCOMES;
+    return sort == HostLies.ALL;
   }
 
   /** Alters incoming calls. */
@@ -173,7 +167,7 @@ final class LyingHost extends Liar {
           AddCheckpointRequest.parse(body).asOptional().orElseThrow(IllegalStateException::new);
       Checkpoint next = Checkpoint.of(request.note());
       boolean ofRecord = next.origin().equals(genesis.origin());
-      if (tells(ofRecord ? HISTORIES : OUTCOMES) && lies(60)) {
+      if (tells(ofRecord ? HostLies.HISTORIES : HostLies.OUTCOMES) && lies(60)) {
         return ofRecord ? rewritten(to, next.origin()) : wrongOutcome(to, request, next);
       }
       if (ofRecord && tellsAll() && lies(40)) {

@@ -1,39 +1,59 @@
 package hotline.simulator.world;
 
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 
 /**
- * Plans faults of machines and their links, at times that the seed chooses. Each seed leaves some
- * kinds of fault out, so that the others are seen alone as well.
+ * Injects the faults of machines and their links, at times that the seed chooses, and restarts
+ * machines that have lost power.
  */
 public final class FaultSchedule {
   private static final Duration BOOT_MAX = Duration.ofSeconds(20);
   private static final int CUT_AFTER_CHANGES_MAX = 60;
+  private static final int PROVOKED_CUT_AFTER_CHANGES_MAX = 10;
+  private static final Duration PROVOKE_WITHIN = Duration.ofSeconds(3);
 
   private final World world;
   private final Seed.Draws draws;
   private boolean over;
 
-  /** Kinds that this seed has; each two seeds in three. */
-  private final boolean power;
+  /** The groups of faults that are injected at random. */
+  private final Set<Group> groups = EnumSet.noneOf(Group.class);
 
-  private final boolean writes;
-  private final boolean disks;
-  private final boolean clocks;
-  private final boolean links;
-  private final boolean calls;
+  /** The order of the constants determines what each seed does. */
+  private enum Group {
+    POWER,
+    WRITES,
+    DISKS,
+    CLOCKS,
+    LINKS,
+    CALLS
+  }
 
-  /** Over {@code world}; nothing goes wrong yet. */
-  public FaultSchedule(World world) {
+  private FaultSchedule(World world) {
     this.world = world;
     this.draws = world.seed().of("weather");
-    power = draws.below(3) > 0;
-    writes = draws.below(3) > 0;
-    disks = draws.below(3) > 0;
-    clocks = draws.below(3) > 0;
-    links = draws.below(3) > 0;
-    calls = draws.below(3) > 0;
+  }
+
+  /**
+   * Returns a schedule of random faults. Each group of faults is left out in one seed of three, so
+   * that the others are also seen without it.
+   */
+  public static FaultSchedule random(World world) {
+    FaultSchedule schedule = new FaultSchedule(world);
+    for (Group each : Group.values()) {
+      if (schedule.draws.below(3) > 0) {
+        schedule.groups.add(each);
+      }
+    }
+    return schedule;
+  }
+
+  /** Returns a schedule without random faults. */
+  public static FaultSchedule calm(World world) {
+    return new FaultSchedule(world);
   }
 
   /** From now on it does. */
@@ -41,9 +61,52 @@ public final class FaultSchedule {
     world.onFall(machine ->
         world.agenda().in(soon(BOOT_MAX), machine.party() + " boots", () -> boot(machine)));
     next();
-    if (calls) {
+    if (groups.contains(Group.CALLS)) {
       wind();
     }
+  }
+
+  /** Provokes one kind of fault after another, and each until it has occurred. */
+  public void provokeEveryKind() {
+    world.network().weather(100, 100, 100, 100);
+    provokeNext();
+  }
+
+  private void provokeNext() {
+    if (over) {
+      return;
+    }
+    Machine machine = anyMachine();
+    if (machine.isUp()) {
+      provokeMissing(machine);
+    }
+    world.agenda().in(soon(PROVOKE_WITHIN), "scheduled fault", this::provokeNext);
+  }
+
+  private void provokeMissing(Machine machine) {
+    if (isMissing(Fault.DISK_SLOW)) {
+      slowDown(machine, PROVOKE_WITHIN);
+    } else if (isMissing(Fault.CLOCK_JUMP)) {
+      jump(machine);
+    } else if (isMissing(Fault.DISK_FULL)) {
+      fill(machine, PROVOKE_WITHIN);
+    } else if (isMissing(Fault.SYNC_FAILED)) {
+      failSyncs(machine, PROVOKE_WITHIN);
+    } else if (isMissing(Fault.POWER_CUT_WRITING, Fault.UNFORCED_LOST, Fault.WRITE_TORN)) {
+      machine.disk().cutAfter(draws.below(PROVOKED_CUT_AFTER_CHANGES_MAX));
+    } else if (isMissing(Fault.POWER_CUT)) {
+      pull(machine);
+    } else if (isMissing(Fault.LINK_CUT)) {
+      link(machine);
+    }
+  }
+
+  private boolean isMissing(Fault... anyOf) {
+    return !world.tally().hasAll(Set.of(anyOf));
+  }
+
+  private Machine anyMachine() {
+    return world.machines().get(draws.below(world.machines().size()));
   }
 
   private Duration soon(Duration most) {
@@ -72,7 +135,7 @@ public final class FaultSchedule {
             "weather",
             () -> {
               if (!over) {
-                strike(draws.below(6), world.machines().get(draws.below(world.machines().size())));
+                strike(draws.below(6), anyMachine());
                 next();
               }
             });
@@ -81,53 +144,66 @@ public final class FaultSchedule {
   private void strike(int what, Machine machine) {
     switch (what) {
       case 0 -> {
-        if (power && machine.isUp()) {
-          world.tally().count(Fault.POWER_CUT);
-          machine.pull();
+        if (groups.contains(Group.POWER) && machine.isUp()) {
+          pull(machine);
         }
       }
       case 1 -> {
-        if (writes && machine.isUp()) {
-          world.tally().count(Fault.POWER_CUT_WRITING);
+        if (groups.contains(Group.WRITES) && machine.isUp()) {
           machine.disk().cutAfter(draws.below(CUT_AFTER_CHANGES_MAX));
         }
       }
       case 2 -> {
-        if (disks) {
+        if (groups.contains(Group.DISKS)) {
           disk(machine);
         }
       }
       case 3 -> {
-        if (clocks) {
-          world.tally().count(Fault.CLOCK_JUMP);
-          long most = draws.below(4) == 0 ? 900_000 : 5_000;
-          machine.clock().jump(draws.between(-most, most) * 1_000_000);
+        if (groups.contains(Group.CLOCKS)) {
+          jump(machine);
         }
       }
       default -> {
-        if (links) {
+        if (groups.contains(Group.LINKS)) {
           link(machine);
         }
       }
     }
   }
 
+  private void pull(Machine machine) {
+    world.tally().count(Fault.POWER_CUT);
+    machine.pull();
+  }
+
+  private void jump(Machine machine) {
+    world.tally().count(Fault.CLOCK_JUMP);
+    long most = draws.below(4) == 0 ? 900_000 : 5_000;
+    machine.clock().jump(draws.between(-most, most) * 1_000_000);
+  }
+
   private void disk(Machine machine) {
     Duration lasts = soon(Duration.ofSeconds(15));
     switch (draws.below(3)) {
-      case 0 -> {
-        machine.disk().full(true);
-        world.agenda().in(lasts, "room again", () -> machine.disk().full(false));
-      }
-      case 1 -> {
-        machine.disk().failing(true);
-        world.agenda().in(lasts, "syncs again", () -> machine.disk().failing(false));
-      }
-      default -> {
-        machine.slow(true);
-        world.agenda().in(lasts, "fast again", () -> machine.slow(false));
-      }
+      case 0 -> fill(machine, lasts);
+      case 1 -> failSyncs(machine, lasts);
+      default -> slowDown(machine, lasts);
     }
+  }
+
+  private void fill(Machine machine, Duration lasts) {
+    machine.disk().full(true);
+    world.agenda().in(lasts, "room again", () -> machine.disk().full(false));
+  }
+
+  private void failSyncs(Machine machine, Duration lasts) {
+    machine.disk().failing(true);
+    world.agenda().in(lasts, "syncs again", () -> machine.disk().failing(false));
+  }
+
+  private void slowDown(Machine machine, Duration lasts) {
+    machine.slow(true);
+    world.agenda().in(lasts, "fast again", () -> machine.slow(false));
   }
 
   private void link(Machine machine) {

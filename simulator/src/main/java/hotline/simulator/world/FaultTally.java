@@ -2,6 +2,7 @@ package hotline.simulator.world;
 
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Set;
 
 /** How often each kind of fault happened. */
 public final class FaultTally {
@@ -15,6 +16,16 @@ public final class FaultTally {
   /** Adds the counts of another run. */
   public void add(FaultTally other) {
     other.counts.forEach((fault, count) -> counts.merge(fault, count, Long::sum));
+  }
+
+  /** Returns whether this kind has occurred. */
+  public boolean has(Fault kind) {
+    return counts.containsKey(kind);
+  }
+
+  /** Returns whether each of these kinds has occurred. */
+  public boolean hasAll(Set<Fault> kinds) {
+    return counts.keySet().containsAll(kinds);
   }
 
   /** How often. */

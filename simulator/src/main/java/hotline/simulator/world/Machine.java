@@ -287,6 +287,9 @@ public final class Machine implements AutoCloseable {
       throw why;
     }
     boolean was = node != null || starting;
+    if (was && disk.isCut()) {
+      world.tally().count(Fault.POWER_CUT_WRITING);
+    }
     node = null;
     run++;
     disk.stop();

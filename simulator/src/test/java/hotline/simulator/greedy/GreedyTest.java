@@ -3,6 +3,8 @@ package hotline.simulator.greedy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.line.base.RulesVersion;
+import hotline.testkit.GateTest;
+import hotline.testkit.Suite;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -15,9 +17,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Rules 1 are the mutant of each kind of greed: there it harms another party, and a check sees it.
  */
+@GateTest
 class GreedyTest {
-  private static final boolean FULL = Boolean.getBoolean("hotline.full");
-  private static final int SEEDS = FULL ? 200 : 20;
+  private static final List<Long> SEEDS = LongStream.rangeClosed(1, 200).boxed().toList();
+  private static final int SEEDS_PER_ROTATION = 20;
 
   /**
    * Which translations are remembered is no rule, and right under each version; what fills the
@@ -25,7 +28,7 @@ class GreedyTest {
    */
   private static Stream<Greed> harmful() {
     Set<Greed> without =
-        FULL
+        Suite.isLong()
             ? EnumSet.of(Greed.TRANSLATIONS)
             : EnumSet.of(Greed.TRANSLATIONS, Greed.NOTICES, Greed.MINUTES);
     return EnumSet.complementOf(EnumSet.copyOf(without)).stream();
@@ -68,7 +71,8 @@ class GreedyTest {
   @Test
   void theNewestRulesLetNobodyHarmAnother() {
     Long one = Long.getLong("seed");
-    LongStream seeds = one == null ? LongStream.rangeClosed(1, SEEDS) : LongStream.of(one);
+    List<Long> seeds =
+        one == null ? Suite.cases(SEEDS, SEEDS_PER_ROTATION, SEEDS_PER_ROTATION) : List.of(one);
     seeds.forEach(
         seed -> assertThat(GreedyRun.run(seed).violations()).as("seed %d", seed).isEmpty());
   }

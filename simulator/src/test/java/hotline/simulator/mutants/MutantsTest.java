@@ -2,6 +2,8 @@ package hotline.simulator.mutants;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
+import hotline.testkit.Suite;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -10,7 +12,8 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 
 /**
- * Each kept mutant of the product makes a checker fail; {@code -Dmutant=NAME} tries one alone.
+ * Each kept mutant of the product makes a checker fail. {@code -Dmutant=TEXT} tries those whose
+ * names contain the text, and prints a better seed for {@code mutants.tsv} if there is one.
  *
  * <p>Some wrongs survive because two places refuse them, each alone: a follower that does not check
  * consistency proofs still computes every root, and a host that does not look for a number used
@@ -23,9 +26,9 @@ import org.junit.jupiter.api.Test;
  *       fails writes and syncs alone.
  * </ul>
  */
+@GateTest
 class MutantsTest {
-  private static final boolean FULL = Boolean.getBoolean("hotline.full");
-  private static final int QUICK = 3;
+  private static final int PER_ROTATION = 3;
   private static final int AT_ONCE = 2;
 
   /** A change of the product moves what happens in a seed; then one of the next few kills. */
@@ -38,8 +41,8 @@ class MutantsTest {
     String one = System.getProperty("mutant");
     List<Mutant> tried =
         one != null
-            ? all.stream().filter(each -> each.name().equals(one)).toList()
-            : FULL ? all : all.subList(0, QUICK);
+            ? all.stream().filter(each -> each.name().contains(one)).toList()
+            : Suite.cases(all, PER_ROTATION, PER_ROTATION);
     assertThat(tried).isNotEmpty();
     // Each has classes and a world of its own, so they can run side by side.
     try (ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE)) {
@@ -56,7 +59,7 @@ class MutantsTest {
     for (long seed = mutant.seed(); seed < mutant.seed() + SEEDS; seed++) {
       String violations = Trial.of(mutant).violations(seed).toString();
       if (violations.contains(mutant.said())) {
-        if (seed != mutant.seed()) {
+        if (seed != mutant.seed() && System.getProperty("mutant") != null) {
           IO.println(
               "mutants.tsv: write seed %d for “%s”, to save time".formatted(seed, mutant.name()));
         }

@@ -1,0 +1,125 @@
+package hotline.simulator;
+
+import hotline.simulator.check.Checks;
+import hotline.simulator.hostile.HostLies;
+import hotline.simulator.hostile.Liar;
+import hotline.simulator.world.Fault;
+import hotline.simulator.world.Founding;
+import hotline.simulator.world.Seed;
+import hotline.simulator.world.World;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * A short world of two parties that lasts until a given set of faults has occurred. The scenarios
+ * together contain every {@link Fault}, and any {@value #CYCLE} consecutive seeds run all of them.
+ * A run therefore meets every kind of fault, whatever its first seed and the speed of the machine.
+ *
+ * <p>A scenario depends on its seed alone, and is subject to the same checks as a random world.
+ */
+enum Scenario {
+  MACHINE_FAULTS,
+  LYING_PARTY,
+  KEY_CHANGES,
+  FALSE_OUTCOMES,
+  FALSE_HISTORIES,
+  FALSE_ENTRIES;
+
+  /** The number of consecutive seeds that run all scenarios. */
+  static final int CYCLE = 2;
+
+  /** The simulated time after which a world that still lacks a fault is given up. */
+  private static final Duration STORM_MAX = Duration.ofMinutes(2);
+
+  /** The simulated time for which the actors continue, so that the last fault takes effect. */
+  private static final Duration AFTERMATH = Duration.ofSeconds(5);
+
+  /** After so many worlds, a fault that has not occurred is reported as missing. */
+  private static final int WORLDS_MAX = 20;
+
+  /** Returns the scenarios that belong to a seed. */
+  static List<Scenario> of(long seed) {
+    return Math.floorMod(seed, CYCLE) == 0
+        ? List.of(MACHINE_FAULTS, KEY_CHANGES, FALSE_HISTORIES)
+        : List.of(LYING_PARTY, FALSE_OUTCOMES, FALSE_ENTRIES);
+  }
+
+  /** Returns the kinds of fault that this scenario waits for. */
+  Set<Fault> faults() {
+    return switch (this) {
+      case MACHINE_FAULTS -> EnumSet.range(Fault.CALL_LOST, Fault.DISK_SLOW);
+      case LYING_PARTY ->
+          EnumSet.of(
+              Fault.FORGED_STATEMENT,
+              Fault.REPLAYED,
+              Fault.REPEATED,
+              Fault.DOUBLE_USED,
+              Fault.FALSE_OPENING,
+              Fault.FALSE_ANSWER,
+              Fault.NO_COSIGNATURE,
+              Fault.SILENCE,
+              Fault.DELAY,
+              Fault.GARBAGE);
+      case KEY_CHANGES -> EnumSet.range(Fault.KEY_CHANGED, Fault.OFFICER_KEY_ENDED);
+      case FALSE_OUTCOMES -> EnumSet.of(Fault.WRONG_OUTCOME);
+      case FALSE_HISTORIES -> EnumSet.of(Fault.TWO_HISTORIES, Fault.REWRITTEN_HISTORY);
+      case FALSE_ENTRIES -> EnumSet.of(Fault.BROKEN_PROMISE, Fault.INVALID_ENTRY);
+    };
+  }
+
+  /**
+   * Runs the scenario. A world can take a course in which a fault is no longer possible, for
+   * example because a follower has stopped at an earlier lie; another world then follows.
+   */
+  SeedRun.Result run(long seed) {
+    Seed.Draws worlds = new Seed(seed).of("scenario " + name());
+    SeedRun.Result result = runWorld(seed, worlds, faults());
+    for (int count = 1; count < WORLDS_MAX && result.violations().isEmpty(); count++) {
+      Set<Fault> missing = EnumSet.copyOf(faults());
+      missing.removeIf(result.tally()::has);
+      if (missing.isEmpty()) {
+        break;
+      }
+      result = result.plus(runWorld(seed, worlds, missing));
+    }
+    return result;
+  }
+
+  private SeedRun.Result runWorld(long seed, Seed.Draws worlds, Set<Fault> awaited) {
+    World world = new World(new Seed(worlds.next()), 2);
+    return SeedRun.run(
+        seed,
+        world,
+        (founding, checks) -> {
+          Actors actors = actors(world, founding, checks);
+          actors.begin();
+          boolean _ = world.run(STORM_MAX, () -> world.tally().hasAll(awaited), checks::look);
+          boolean _ = world.run(AFTERMATH, () -> false, checks::look);
+          actors.end();
+        });
+  }
+
+  private Actors actors(World world, Founding founding, Checks checks) {
+    return switch (this) {
+      case MACHINE_FAULTS -> {
+        Actors actors = Actors.honest(world, checks);
+        actors.faults().provokeEveryKind();
+        yield actors;
+      }
+      case LYING_PARTY -> {
+        Liar liar = Liar.follower(world, founding, world.parties().getLast());
+        Actors actors = Actors.lying(world, checks, liar);
+        actors.officers().crowd();
+        yield actors;
+      }
+      case KEY_CHANGES -> Actors.changingKeys(world, founding, checks);
+      case FALSE_OUTCOMES ->
+          Actors.lying(world, checks, Liar.host(world, founding, HostLies.OUTCOMES));
+      case FALSE_HISTORIES ->
+          Actors.lying(world, checks, Liar.host(world, founding, HostLies.HISTORIES));
+      case FALSE_ENTRIES -> Actors.lying(world, checks, Liar.host(world, founding, HostLies.ALL));
+    };
+  }
+}

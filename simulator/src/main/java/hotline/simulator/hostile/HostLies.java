@@ -1,0 +1,25 @@
+package hotline.simulator.hostile;
+
+import hotline.simulator.world.Seed;
+
+/**
+ * The lies that a host tells. A follower stops at the first lie that it detects, so false histories
+ * and false outcomes are also tested alone.
+ */
+public enum HostLies {
+  /** Two histories, or a rewritten one. */
+  HISTORIES,
+  /** False outcome roots. */
+  OUTCOMES,
+  /** Both of these, broken promises and invalid entries. */
+  ALL;
+
+  /** Returns {@link #ALL} for half of the seeds, and each other constant for a quarter. */
+  static HostLies draw(Seed seed) {
+    return switch (seed.of("what the host lies about").below(4)) {
+      case 0 -> HISTORIES;
+      case 1 -> OUTCOMES;
+      default -> ALL;
+    };
+  }
+}
