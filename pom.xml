@@ -4,8 +4,10 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>hotline</groupId>
   <artifactId>hotline</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>0.3.0-SNAPSHOT</version>
   <packaging>pom</packaging>
+  <name>Hotline</name>
+  <description>A deconfliction line for organisations that share airspace but do not trust each other.</description>
 
   <licenses>
     <license>
@@ -58,9 +60,11 @@
     <lint.more/>
     <!-- JaCoCo (-Pcoverage) fills it in; the same two switches stand in the launcher. -->
     <argLine/>
-    <!-- The last module prints these two when all is verified. -->
-    <left.out>left out (run with -Pfull): long crash loops and sweeps, the browser, Go tools</left.out>
-    <left.out.here>left out here: formatting (checked when Maven itself runs on JDK 25)</left.out.here>
+    <!-- quick, gate or long; see docs/testing.md. -->
+    <hotline.suite>quick</hotline.suite>
+    <hotline.parts/>
+    <!-- The log output of tests goes to target/surefire-reports, so that a passing run is quiet. -->
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <jvm.switches>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</jvm.switches>
   </properties>
 
@@ -149,12 +153,25 @@
         <plugin><artifactId>maven-site-plugin</artifactId><version>3.22.0</version></plugin>
         <plugin><artifactId>maven-deploy-plugin</artifactId><version>3.2.0</version></plugin>
         <plugin><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version></plugin>
-        <plugin><artifactId>maven-antrun-plugin</artifactId><version>3.2.0</version></plugin>
+        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.6.2</version></plugin>
         <plugin><groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId><version>3.6.1</version></plugin>
         <plugin><groupId>org.codehaus.mojo</groupId><artifactId>license-maven-plugin</artifactId><version>2.7.1</version></plugin>
       </plugins>
     </pluginManagement>
     <plugins>
+      <!-- The formatter parses Java 25 inside Maven's own JVM, so Maven must run on JDK 25 to use it. -->
+      <plugin>
+        <groupId>com.diffplug.spotless</groupId>
+        <artifactId>spotless-maven-plugin</artifactId>
+        <version>3.11.0</version>
+        <configuration>
+          <java>
+            <includes><include>src/*/java/**/*.java</include></includes>
+            <googleJavaFormat><version>2.0.0</version></googleJavaFormat>
+            <removeUnusedImports/>
+          </java>
+        </configuration>
+      </plugin>
       <!--
         Not marked as thread-safe, and .mvn/maven.config hides that warning: it finds the JDK for this project, which
         is built first and alone.
@@ -197,28 +214,11 @@
           <failOnWarning>true</failOnWarning>
           <compilerArgs>
             <arg>-Xlint:all,-processing,-requires-automatic,-exports${lint.more}</arg>
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
-            <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-            <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Spec,picocli.CommandLine.ParentCommand,picocli.CommandLine.Mixin</arg>
             <!-- A compiler runs for seconds: the optimising JIT and a parallel collector cost more than they give. -->
             <arg>-J-XX:TieredStopAtLevel=1</arg>
             <arg>-J-XX:+UseSerialGC</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
+            <arg>-J-Xms512m</arg>
           </compilerArgs>
-          <annotationProcessorPaths>
-            <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
-            <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
-          </annotationProcessorPaths>
         </configuration>
       </plugin>
       <plugin>
@@ -228,6 +228,7 @@
           <argLine>@{argLine} ${jvm.switches} ${test.jit} -XX:+UseSerialGC -Xmn256m</argLine>
           <forkCount>${test.forks}</forkCount>
           <systemPropertyVariables>
+            <hotline.suite>${hotline.suite}</hotline.suite>
             <junit.jupiter.execution.parallel.enabled>${test.parallel}</junit.jupiter.execution.parallel.enabled>
             <junit.jupiter.execution.parallel.mode.classes.default>concurrent</junit.jupiter.execution.parallel.mode.classes.default>
             <junit.jupiter.execution.parallel.config.executor-service>worker_thread_pool</junit.jupiter.execution.parallel.config.executor-service>
@@ -238,25 +239,43 @@
   </build>
 
   <profiles>
-    <!-- What needs more time or tools: long crash loops and sweeps, a browser, Go. -->
+    <!-- Error Prone, NullAway and the formatter, on main code and tests. Maven must run on JDK 25. -->
     <profile>
-      <id>full</id>
-      <properties><left.out>nothing was left out</left.out></properties>
+      <id>checks</id>
       <build>
         <plugins>
           <plugin>
-            <artifactId>maven-surefire-plugin</artifactId>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution><phase>validate</phase><goals><goal>check</goal></goals></execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
-              <!-- These tests start browsers and processes, which need the cores too. -->
-              <forkCount>2</forkCount>
-              <systemPropertyVariables>
-                <hotline.full>true</hotline.full>
-                <junit.jupiter.execution.parallel.enabled>false</junit.jupiter.execution.parallel.enabled>
-              </systemPropertyVariables>
+              <compilerArgs combine.children="append">
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Spec,picocli.CommandLine.ParentCommand,picocli.CommandLine.Mixin</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
+                <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
+              </annotationProcessorPaths>
             </configuration>
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <!--
+      In the modules, this profile compiles the tests in src/full and src/browser, which need a browser, Go or a C
+      compiler. Those tests start processes that need the cores too, so each JVM runs one class at a time.
+    -->
+    <profile>
+      <id>full</id>
+      <properties><test.parallel>false</test.parallel><test.forks>2</test.forks></properties>
     </profile>
     <!-- Reports in target/site/jacoco. They decide nothing, and counting slows the tests. -->
     <profile>
@@ -279,7 +298,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- What the launcher builds with: no Error Prone, no lint. -->
+    <!-- The launcher and the release build with this profile, so that no compiler warning stops them. -->
     <profile>
       <id>launcher</id>
       <build>
@@ -289,8 +308,6 @@
             <configuration>
               <showWarnings>false</showWarnings>
               <failOnWarning>false</failOnWarning>
-              <compilerArgs combine.self="override"/>
-              <annotationProcessorPaths combine.self="override"/>
             </configuration>
           </plugin>
         </plugins>
@@ -299,7 +316,7 @@
     <!-- Sources and Javadoc beside each jar (docs/libraries.md). -->
     <profile>
       <id>libraries</id>
-      <properties><maven.test.skip>true</maven.test.skip><spotless.check.skip>true</spotless.check.skip></properties>
+      <properties><maven.test.skip>true</maven.test.skip></properties>
       <build>
         <plugins>
           <plugin>
@@ -317,31 +334,6 @@
               <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
             </configuration>
             <executions><execution><goals><goal>jar</goal></goals></execution></executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <!-- Formatting needs the JVM that runs Maven to be 25: the formatter parses Java 25 in-process. -->
-    <profile>
-      <id>on-jdk-25</id>
-      <activation><jdk>[25,)</jdk></activation>
-      <properties><left.out.here>formatting was checked</left.out.here></properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>com.diffplug.spotless</groupId>
-            <artifactId>spotless-maven-plugin</artifactId>
-            <version>3.11.0</version>
-            <configuration>
-              <java>
-                <includes><include>src/*/java/**/*.java</include></includes>
-                <googleJavaFormat><version>2.0.0</version></googleJavaFormat>
-                <removeUnusedImports/>
-              </java>
-            </configuration>
-            <executions>
-              <execution><phase>validate</phase><goals><goal>check</goal></goals></execution>
-            </executions>
           </plugin>
         </plugins>
       </build>

@@ -6,7 +6,9 @@ def package($where):
   rows | {type: "library", name: .[0], version: .[1], description: $where,
           purl: "pkg:deb/\($system)/\(.[0] | @uri)@\(.[1] | @uri)"};
 
-del(.serialNumber) | .components += [
+del(.serialNumber)
+| .metadata.component.properties += [{name: "hotline:commit", value: $commit}]
+| .components += [
   {type: "platform", name: "OpenJDK", publisher: jdk("IMPLEMENTOR"),
    version: jdk("JAVA_RUNTIME_VERSION"),
    licenses: [{expression: "GPL-2.0-only WITH Classpath-exception-2.0"}]},

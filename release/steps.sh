@@ -19,6 +19,7 @@ need() {
 
 project=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd -P)
 JAVA_HOME=$("$project/bin/find-jdk")
+commit=$("$project/bin/source-commit")
 timestamp=$(sed -n 's/.*<project.build.outputTimestamp>\(.*\)<.*/\1/p' "$project/pom.xml")
 SOURCE_DATE_EPOCH=$(date -d "$timestamp" +%s)
 export JAVA_HOME SOURCE_DATE_EPOCH
@@ -47,12 +48,13 @@ maven() (
 # copy_sources TO
 copy_sources() {
   mkdir "$1"
-  (cd "$project" && cp -r --parents --no-preserve=mode .mvn pom.xml ./*/pom.xml ./*/src/main "$1")
+  (cd "$project" && cp -r --parents --no-preserve=mode .mvn bin pom.xml ./*/pom.xml ./*/src/main "$1")
+  echo "$commit" >"$1/.mvn/commit"
 }
 
 # build_jars SOURCES
 build_jars() {
-  maven "$1" -Plauncher -pl cli -am package -Dmaven.test.skip -Denforcer.skip -Dspotless.check.skip
+  maven "$1" -Plauncher,inventory -pl cli -am package -Dmaven.test.skip -Denforcer.skip -Dspotless.check.skip
 }
 
 # pack BUILT WORK OUT: all files of a release. BUILT is the folder cli/target of a build.
@@ -143,7 +145,8 @@ make_deb() {
   local kib
   kib=$(find "$root" -type f -printf '%s\n' | awk '{ sum += $1 } END { print int(sum / 1024) }')
   install -Dt "$root/DEBIAN" "$debian"/{postinst,prerm,postrm}
-  sed "s/@VERSION@/$3/; s/@ARCH@/$arch/; s/@KIB@/$kib/" "$debian/control" >"$root/DEBIAN/control"
+  sed "s/@VERSION@/$3/; s/@COMMIT@/$commit/; s/@ARCH@/$arch/; s/@KIB@/$kib/" \
+    "$debian/control" >"$root/DEBIAN/control"
   echo /etc/hotline/hotline.env >"$root/DEBIAN/conffiles"
   (cd "$root" && find lib usr -type f | sort | xargs -d '\n' md5sum >DEBIAN/md5sums)
   find "$root" -exec touch -h -d "$timestamp" {} +
@@ -180,8 +183,11 @@ make_image() {
   local layer config manifest
   layer=$(gzip -n <"$2/layer.tar" | add_blob "$layout" layer.v1.tar+gzip)
   config=$(jq -c --arg arch $arch --arg user $user:$user --arg created "$timestamp" \
+    --arg version "$3" --arg commit "$commit" \
     --arg layer "sha256:$(sha256sum <"$2/layer.tar" | cut -c1-64)" \
-    '.architecture = $arch | .created = $created | .config.User = $user | .rootfs.diff_ids = [$layer]' \
+    '.architecture = $arch | .created = $created | .config.User = $user | .rootfs.diff_ids = [$layer]
+    | .config.Labels = {"org.opencontainers.image.version": $version,
+                        "org.opencontainers.image.revision": $commit}' \
     "$project/release/files/image.json" | add_blob "$layout" config.v1+json)
   manifest=$(jq -nc "{schemaVersion: 2, mediaType: \"application/vnd.oci.image.manifest.v1+json\",
     config: $config, layers: [$layer]}" | add_blob "$layout" manifest.v1+json)
@@ -208,7 +214,7 @@ add_blob() {
 make_sbom() {
   # shellcheck disable=SC2016 # fields of dpkg-query
   local fields='${Package} ${Version}\n'
-  jq -f "$project/release/sbom.jq" \
+  jq -f "$project/release/sbom.jq" --arg commit "$commit" \
     --arg jars "$(cd "$2" && sha256sum hotline.jar lib/*)" \
     --rawfile jdk "$JAVA_HOME/release" \
     --arg system "$(sed -n 's/^ID=//p' /etc/os-release)" \

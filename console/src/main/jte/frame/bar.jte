@@ -2,6 +2,7 @@
 @import hotline.console.page.Form
 @import hotline.console.page.Format
 @import hotline.console.page.Frame
+@import hotline.node.api.BuildInfo
 @import hotline.node.api.Views
 @import hotline.node.api.Visitor
 @param hotline.console.page.PageContext page
@@ -26,6 +27,7 @@
           @if(record.confirmedAt() != null)${page.text("frame.confirmed", record.confirmedAt())}@endif
           ${page.text("frame.unconfirmed", record.size() - record.confirmedSize(), page.line().outbox().waiting())}
         </p>
+        <p class="soft" id="build">${page.text("frame.build", BuildInfo.CURRENT.version(), BuildInfo.CURRENT.shortCommit())}</p>
       </div>
     </details>
   </nav>

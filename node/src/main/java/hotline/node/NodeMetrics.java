@@ -1,5 +1,6 @@
 package hotline.node;
 
+import hotline.node.api.BuildInfo;
 import hotline.node.api.FeedState;
 import hotline.node.api.TrafficViews;
 import hotline.node.api.Views;
@@ -12,7 +13,6 @@ import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,10 +36,18 @@ final class NodeMetrics {
     MetricsText out = new MetricsText();
     boolean ready = wiring.api().urgentOnly().isEmpty();
     Views.Line line = wiring.api().line();
-    String version =
-        Objects.requireNonNullElse(Node.class.getPackage().getImplementationVersion(), "unknown");
+    BuildInfo build = BuildInfo.CURRENT;
     out.metric("hotline_build_info", "Always 1.")
-        .sample(1, "version", version, "party", line.party(), "node", line.node());
+        .sample(
+            1,
+            "version",
+            build.version(),
+            "commit",
+            build.commit(),
+            "party",
+            line.party(),
+            "node",
+            line.node());
     out.metric("hotline_ready", "1 if the record is open, 0 if only urgent messages work.")
         .sample(ready ? 1 : 0);
     out.metric("hotline_alarms_unaccepted", "Alarms that no officer has accepted.")

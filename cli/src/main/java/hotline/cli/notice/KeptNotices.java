@@ -35,9 +35,7 @@ abstract class KeptNotices {
   private static final String ACCEPTED = "ACCEPTED";
   private static final long FILE_BYTES_MAX = 64 << 20;
 
-  /**
-   * Release 0.1.0 saved millimetres as 123.456 m; one more zero says that they are decimals.
-   */
+  /** Release 0.1.0 saved millimetres as 123.456 m; one more zero says that they are decimals. */
   private static final Pattern THREE_DECIMALS =
       Pattern.compile("\\b[1-9]\\d{0,2}\\.\\d{3}(?= m(?: W84)?\")");
 
