@@ -11,6 +11,7 @@ import hotline.casebook.play.Story;
 import hotline.casebook.play.Variation;
 import hotline.node.api.MessageKind;
 import hotline.node.api.MessageRequest;
+import hotline.testkit.Suite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,14 +26,15 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Three cases; with {@code hotline.full} all of them. Every time here is played time. */
+/** Plays the cases that belong to the running suite. All times are simulated. */
 @Isolated("sets the level of the root logger")
 class CasebookTest {
   private static final Path PAGE = Path.of("../docs/casebook.md");
-  private static final boolean FULL = Boolean.getBoolean("hotline.full");
+  private static final boolean FULL = Suite.isLong();
 
   static IntStream cases() {
-    return FULL ? IntStream.rangeClosed(1, Casebook.COUNT) : IntStream.of(1, 9, 13);
+    List<Integer> all = IntStream.rangeClosed(1, Casebook.COUNT).boxed().toList();
+    return Suite.cases(all, 1, 3).stream().mapToInt(Integer::intValue);
   }
 
   @ParameterizedTest
@@ -46,7 +48,7 @@ class CasebookTest {
     }
     assertHeld(result);
     assertThat(Files.readAllLines(PAGE))
-        .as("write it anew: -Dhotline.full=true -Dhotline.golden=write")
+        .as("to regenerate the table: -Dhotline.suite=long -Dhotline.golden=write")
         .contains(row(result));
     if (FULL) {
       assertHeld(Casebook.sweep(number, Long.getLong("seed", 2)));
@@ -57,7 +59,7 @@ class CasebookTest {
     return cases().filter(number -> Casebook.get(number).hasDrill());
   }
 
-  @ParameterizedTest
+  @ParameterizedTest(allowZeroInvocations = true)
   @MethodSource("drills")
   void aDrillHasATaskAndEndsInExerciseMode(int number) {
     List<OfficerTask> tasks = new ArrayList<>();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Playwright;
+import hotline.testkit.InBrowser;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Flights in browsers before two real nodes. */
+@InBrowser
 class FlightFormTest {
   /** The labels of the plain map that cover another one, and all text under 13 px. */
   private static final String UNREADABLE =

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.options.FilePayload;
+import hotline.testkit.InBrowser;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A file of airspace in a browser without scripts, before a real node. */
+@InBrowser
 class ImportPageTest {
   private static final String FILE =
       """

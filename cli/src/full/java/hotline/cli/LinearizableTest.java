@@ -3,6 +3,7 @@ package hotline.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.testkit.Chance;
+import hotline.testkit.LongTest;
 import hotline.testkit.history.History;
 import hotline.testkit.history.Op;
 import java.io.IOException;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * faults; {@code -Dhotline.faults.seconds=N} goes on for longer. The history stays in {@code
  * target/history-SEED.jsonl}.
  */
+@LongTest(slice = 0)
 class LinearizableTest {
   private static final long SEED = Long.getLong("seed", 1);
   private static final long FAULTS_S = Long.getLong("hotline.faults.seconds", 30);

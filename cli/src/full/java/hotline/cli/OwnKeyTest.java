@@ -13,6 +13,7 @@ import hotline.node.account.Account;
 import hotline.node.account.Accounts;
 import hotline.node.account.PasswordHash;
 import hotline.node.api.Role;
+import hotline.testkit.InBrowser;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import org.junit.jupiter.api.AfterEach;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** An officer's own key: made in a real browser, enrolled by the root, used, revoked. */
+@InBrowser
 class OwnKeyTest {
   private static final String PASSWORD = "correct horse battery";
 

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.console.Console;
 import hotline.node.api.Pages;
+import hotline.testkit.InBrowser;
 import hotline.text.Language;
 import hotline.text.Languages;
 import hotline.text.Sentence;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * No English is left on a page. A translator's file turns every English letter into a Cyrillic one;
  * then every linked page of two real nodes is opened, and every form is sent.
  */
+@InBrowser
 class PseudoLanguageTest {
   private static final String CODE = "qps";
   private static final String WHEN = "--start 2026-01-22T10:00Z --end 2026-01-22T10:10Z";

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Playwright;
+import hotline.testkit.InBrowser;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * One night at two real nodes: North at a desk, South on a telephone. Each step asserts the whole
  * list of what to do now. The counted presses stand in docs/console/README.md.
  */
+@InBrowser
 class ShiftTest {
   private static final String NOTHING = "Nothing to do.";
   private static final String NO_FEED = "No traffic feed";

@@ -6,6 +6,7 @@ import hotline.node.api.PartyState;
 import hotline.node.api.Reply;
 import hotline.node.api.StatusRequest;
 import hotline.testkit.Chance;
+import hotline.testkit.LongTest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@link SoakFault}. {@code -Dseed=N} draws another plan; {@code -Dhotline.soak=10m} goes on for as
  * long, three months after three months.
  */
+@LongTest(slice = 1)
 class SoakTest {
   private static final long SEED = Long.getLong("seed", 1);
   private static final Duration AT_LEAST =

@@ -11,6 +11,8 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.WaitUntilState;
+import hotline.testkit.GateTest;
+import hotline.testkit.InBrowser;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -25,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two officers, each with a browser before the node of one party, and all between them real. */
+@InBrowser
 class TwoDesksTest {
   private static final String USELESS = "does not help";
   private static final String NOTHING_KEPT = "No tracks or alerts are kept";
@@ -65,6 +68,7 @@ class TwoDesksTest {
 
   /** Each key goes down at another moment of the change. */
   @Test
+  @GateTest
   void aStopWhileThePageChangesIsSentOnce() {
     int sent = 0;
     for (int afterMs : new int[] {0, 20, 40, 60, 90, 120, 200, 300}) {
@@ -83,6 +87,7 @@ class TwoDesksTest {
   }
 
   @Test
+  @GateTest
   void aStopIsHeardBeforeAnyFileOfThePageHasCome() {
     List<Route> held = new ArrayList<>();
     north.page().route("**/urgent.js", held::add, new Page.RouteOptions().setTimes(1));
@@ -107,6 +112,7 @@ class TwoDesksTest {
   }
 
   @Test
+  @GateTest
   void anOfficerWhoWritesKeepsThePageAfterAStop() {
     north.go("/messages/new").types("text", "half a sentence").key("F8");
     north.reads("#todo-list h3", "On a screen there");

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Playwright;
+import hotline.testkit.InBrowser;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The watch at two real nodes and browsers: handed over, fallen silent, on an untested line. */
+@InBrowser
 class WatchDesksTest {
   private static final String TAKE = "form[action='/act/watch/duty/take'] ";
   private static final String HAND = "form[action='/act/watch/duty/handover'] ";

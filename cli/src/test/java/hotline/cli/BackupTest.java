@@ -11,6 +11,7 @@ import static hotline.cli.TwoParties.said;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -31,6 +32,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Backups of running nodes, which are then killed, lose their folders, and are restored. */
 @Timeout(300)
+@GateTest
 class BackupTest {
   @TempDir private Path temp;
 

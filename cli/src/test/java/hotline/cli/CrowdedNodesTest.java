@@ -7,6 +7,8 @@ import hotline.cli.Crowd.Sends;
 import hotline.node.config.ListenAddress;
 import hotline.node.config.NodeConfig;
 import hotline.node.config.NodeConfigFile;
+import hotline.testkit.GateTest;
+import hotline.testkit.Suite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,8 +26,9 @@ import org.junit.jupiter.api.io.TempDir;
  * STOP goes out and comes in all the same. North's page is over TLS, South's in clear.
  */
 @Timeout(900)
+@GateTest
 class CrowdedNodesTest {
-  private static final boolean FULL = Boolean.getBoolean("hotline.full");
+  private static final boolean FULL = Suite.isLong();
 
   /** More than a door has room for. */
   private static final int MANY = FULL ? 600 : 300;

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.SimpleFileServer;
 import hotline.cli.command.ExitCode;
 import hotline.node.config.NodeConfigFile;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** An administrator watches South, one of two nodes that talk over TLS. */
 @Timeout(180)
+@GateTest
 class MonitoringTest {
   private static final Pattern METRIC = Pattern.compile("\\b(hotline|process)_[a-z_]+");
 

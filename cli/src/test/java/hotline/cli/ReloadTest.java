@@ -8,6 +8,7 @@ import static hotline.cli.TwoParties.said;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.cli.command.ExitCode;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -23,6 +24,7 @@ import tools.jackson.databind.JsonNode;
 
 /** A running node reads its settings and certificates again. */
 @Timeout(300)
+@GateTest
 class ReloadTest {
   private static final Pattern ANSWER = Pattern.compile("reload was refused|were read again");
 

@@ -11,6 +11,7 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.options.ColorScheme;
 import hotline.node.web.LineServer;
+import hotline.testkit.InBrowser;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A line of samples, served, and the system's Chromium before it; nothing is downloaded. */
+@InBrowser
 public abstract class BrowserTest {
   private static Playwright playwright;
   private static Browser browser;

@@ -19,6 +19,7 @@ import hotline.record.statement.Statement;
 import hotline.record.statement.StatementId;
 import hotline.record.statement.Statements;
 import hotline.testkit.Chance;
+import hotline.testkit.Suite;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -48,7 +49,8 @@ class QuarrelPropertiesTest {
   @Test
   void everyRefusalIsReached() {
     Set<String> reached = new TreeSet<>();
-    Seeds.some(20)
+    // Fewer than twenty histories miss a refusal.
+    Suite.seeds(20, 200)
         .forEach(seed -> history(seed).outcomes.stream().map(Outcome::code).forEach(reached::add));
     assertThat(reached)
         .containsAll(

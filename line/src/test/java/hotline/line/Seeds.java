@@ -1,17 +1,17 @@
 package hotline.line;
 
-import hotline.testkit.Chance;
+import hotline.testkit.Suite;
 import java.util.stream.LongStream;
 
-/** The seeds that a property over whole histories is tried with. */
+/** The seeds of properties over whole histories, which are the most expensive ones here. */
 final class Seeds {
   private Seeds() {}
 
-  /** So many, ten times as many in a full run; {@code -Dseed=N} repeats one. */
+  /**
+   * Returns a quarter of {@code count} seeds in the quick suite, half in the gate, and ten times as
+   * many in the long suite.
+   */
   static LongStream some(int count) {
-    if (Long.getLong("seed") != null) {
-      return Chance.seeds();
-    }
-    return LongStream.range(0, Boolean.getBoolean("hotline.full") ? 10L * count : count);
+    return Suite.seeds(Math.ceilDiv(count, 4), 10 * count);
   }
 }

@@ -79,14 +79,15 @@ public final class ChildJava {
     return java;
   }
 
-  /** A process that is not started; its errors go where those of this process go. */
+  /** Returns a process, not yet started, that logs to {@code target/child-java/stderr.log}. */
   public ProcessBuilder process(Class<?> main, String... arguments) {
     List<String> command = command("-XX:AOTCache=" + CACHE);
     // The JVM says on standard output when it makes a part of the cache anew.
     command.add(1, "-Xlog:aot*=off");
     command.add(main.getName());
     command.addAll(List.of(arguments));
-    return new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
+    return new ProcessBuilder(command)
+        .redirectError(ProcessBuilder.Redirect.appendTo(FOLDER.resolve("stderr.log").toFile()));
   }
 
   private String files() throws IOException {

@@ -47,8 +47,7 @@ public final class Preload {
               .start();
     } catch (IOException missing) {
       throw new AssertionError(
-          "The full tests need a C compiler as cc. On Debian: apt-get install gcc libc6-dev",
-          missing);
+          "These tests need a C compiler as cc. On Debian: apt-get install gcc libc6-dev", missing);
     }
     if (compiler.waitFor() != 0) {
       throw new AssertionError(name + ".c does not compile");

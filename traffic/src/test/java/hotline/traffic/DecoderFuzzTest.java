@@ -20,9 +20,9 @@ import java.util.List;
 
 /**
  * Any bytes of any format give reports and counted rejects, and what is reported can be kept as
- * tracks. Replays kept inputs in the build; the full profile searches for new ones for a short
- * time, and {@link DecoderLongFuzzTest} for a long one. The first byte says which format the rest
- * is read as, so that one search finds its way into all of them.
+ * tracks. Replays kept inputs in the build; the long suite searches for new ones for a short time,
+ * and {@link DecoderLongFuzzTest} for a long one. The first byte says which format the rest is read
+ * as, so that one search finds its way into all of them.
  */
 class DecoderFuzzTest {
   private static final long NOW_US = 1_700_000_000_000_000L;

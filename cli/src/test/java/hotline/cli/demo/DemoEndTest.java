@@ -3,6 +3,7 @@ package hotline.cli.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.cli.RealNode;
+import hotline.testkit.GateTest;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A demo that is ended early, in order or by force. */
+@GateTest
 class DemoEndTest {
   private static final int END_WITHIN_S = 30;
 

@@ -3,6 +3,7 @@ package hotline.cli.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.cli.RealNode;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The demo as a newcomer runs it: a process of its own, which starts its nodes as processes. */
+@GateTest
 class DemoTest {
   @TempDir private Path temp;
 

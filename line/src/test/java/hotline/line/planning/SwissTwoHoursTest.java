@@ -19,6 +19,7 @@ import hotline.record.cbor.Decoded;
 import hotline.record.merkle.Hash;
 import hotline.record.merkle.Merkle;
 import hotline.record.statement.LineId;
+import hotline.testkit.Suite;
 import hotline.traffic.LossSearch;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -42,7 +43,7 @@ class SwissTwoHoursTest {
   private static final long LEAD_US = 300_000_000;
 
   /** Every so many of North's notices are asked about; all of them in the full run. */
-  private static final int EVERY = Boolean.getBoolean("hotline.full") ? 1 : 4;
+  private static final int EVERY = Suite.isLong() ? 1 : 4;
 
   private static SwissTwoHours hours;
   private static List<NoticeVolumes> north;

@@ -12,6 +12,7 @@ import hotline.record.statement.Chain;
 import hotline.record.statement.Statement;
 import hotline.record.statement.StatementId;
 import hotline.record.tiles.TileSource;
+import hotline.testkit.LongTest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A machine that is behind the log gets both logs by their tiles, from the one that leads. */
+@LongTest(slice = 8)
 class CatchUpTest {
   private static final long SNAPSHOT_EVERY = 40;
   private static final int STATEMENTS = 60;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.testkit.Chance;
 import hotline.testkit.ChildJava;
+import hotline.testkit.LongTest;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A real host on a disk that is full: it says what it cannot do and what to do about it, loses
  * nothing that it acknowledged, and goes on when there is room again.
  */
+@LongTest(slice = 3)
 class FullDiskTest {
   private static final int END_WITHIN_MINUTES = 3;
   private static final List<String> SAYINGS = List.of("TEXT", "STOP", "NOTICE");

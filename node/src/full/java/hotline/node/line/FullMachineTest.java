@@ -3,6 +3,7 @@ package hotline.node.line;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.node.peer.HttpPeerTransport;
+import hotline.testkit.LongTest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The disk of one machine of three is full: it says so, the others order on, and with room again it
  * comes back with all that it missed.
  */
+@LongTest(slice = 4)
 class FullMachineTest {
   private static final int ANSWERS = 100;
   private static final String FULL = "c";

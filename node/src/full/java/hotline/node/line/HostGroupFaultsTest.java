@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.node.line.GroupWriters.Pinned;
 import hotline.node.peer.HttpPeerTransport;
+import hotline.testkit.LongTest;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
  * the one that leads dies, stops for a while or is cut off, the network between them is slow and
  * lossy, and machines come and go.
  */
+@LongTest(slice = 5)
 class HostGroupFaultsTest {
   /** Answers before something goes on. */
   private static final int ANSWERS = 100;

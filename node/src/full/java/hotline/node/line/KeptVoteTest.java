@@ -6,6 +6,7 @@ import hotline.node.config.ListenAddress;
 import hotline.node.order.GroupAdmin;
 import hotline.node.order.Member;
 import hotline.node.tls.MachineTls;
+import hotline.testkit.LongTest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A machine of the host's group votes, and its power is cut as soon as the other one knows: it must
  * remember the vote, or it could give another one in the same term.
  */
+@LongTest(slice = 6)
 class KeptVoteTest {
   private static final RaftGroupId GROUP = RaftGroupId.valueOf(new UUID(0x686f746cL, 1));
 

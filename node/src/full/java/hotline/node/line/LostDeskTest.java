@@ -8,6 +8,7 @@ import hotline.node.api.Reply;
 import hotline.node.config.ListenAddress;
 import hotline.node.config.NodeConfigFile;
 import hotline.node.peer.HttpPeerTransport;
+import hotline.testkit.LongTest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A host of three machines loses the one with its desk: the line goes on without its people, and
  * they come back with nothing lost, on the same machine or, from a backup, on another.
  */
+@LongTest(slice = 7)
 class LostDeskTest {
   private static final int ANSWERS = 50;
   private static final String DESK = HostGroup.DESK;

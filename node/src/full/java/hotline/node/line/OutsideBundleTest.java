@@ -3,6 +3,7 @@ package hotline.node.line;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.node.bundle.Archive;
+import hotline.testkit.LongTest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A bundle checked by a program that shares no code with this one: src/full/go/bundlecheck, on Go's
  * own note and tlog modules, knowing the root keys alone.
  */
+@LongTest(slice = 10)
 class OutsideBundleTest {
   @TempDir Path folder;
 

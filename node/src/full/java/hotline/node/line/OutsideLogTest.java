@@ -9,6 +9,7 @@ import hotline.line.party.Genesis;
 import hotline.node.api.MessageKind;
 import hotline.node.api.MessageRequest;
 import hotline.node.keys.LineFolder;
+import hotline.testkit.LongTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Both logs of a line, as its host serves them and as the other party keeps them, checked whole by
  * a tool that this project did not write: fsck of Tessera.
  */
+@LongTest(slice = 10)
 class OutsideLogTest {
   /** More than one full tile. */
   private static final int ENTRIES = 300;

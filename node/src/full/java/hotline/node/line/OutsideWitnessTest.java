@@ -15,6 +15,7 @@ import hotline.record.note.Checkpoint;
 import hotline.record.note.Note;
 import hotline.record.note.VerifierKey;
 import hotline.testkit.FreePort;
+import hotline.testkit.LongTest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
  * for its host. Then both parties go back to an old backup together and write another history: no
  * party can tell, and the witness refuses.
  */
+@LongTest(slice = 11)
 class OutsideWitnessTest {
   private static final String NAME = "witness.example/outside";
   private static final Duration PATIENCE = Duration.ofSeconds(20);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hotline.node.line.GroupWriters.Pinned;
 import hotline.node.peer.HttpPeerTransport;
 import hotline.testkit.ChildJava;
+import hotline.testkit.LongTest;
 import java.io.BufferedReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Machines that are frozen for longer than a minute, as when they are moved to another computer: a
  * host alone, and all three of a group. They order again by themselves.
  */
+@LongTest(slice = 2)
 class PausedHostTest {
   /** Ratis ends a server by itself after a pause of 60 s, as long as nobody tells it otherwise. */
   private static final Duration PAUSE = Duration.ofSeconds(65);

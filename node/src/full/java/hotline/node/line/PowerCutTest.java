@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hotline.testkit.Chance;
 import hotline.testkit.ChildJava;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A real host with the real sequencer, whose power is cut at random points: what was written and
  * not forced is gone, or half there, and what was acknowledged is there.
  */
+@GateTest
 class PowerCutTest {
   private static final int CUTS = 12;
   private static final int ANSWERS_MAX = 60;

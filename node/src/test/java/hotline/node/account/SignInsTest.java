@@ -39,8 +39,23 @@ class SignInsTest {
     accounts = Accounts.in(data);
     signIns = new SignIns(accounts, Audit.of(accounts), () -> now, Duration.ZERO);
     assertThat(accounts.any()).isFalse();
+    accounts.add(new Account("anna", "Анна", Role.OFFICER, cheapHash(), null));
+  }
+
+  /** Returns a hash with the smallest Argon2 parameters, because the real ones are slow. */
+  private static PasswordHash cheapHash() {
+    byte[] salt = new byte[16];
+    HexFormat hex = HexFormat.of();
+    return new PasswordHash(
+        8, 1, hex.formatHex(salt), hex.formatHex(PasswordHash.argon2id(PASSWORD, salt, 8, 1)));
+  }
+
+  @Test
+  void passwordHashedWithTheRealParametersSignsIn() throws IOException {
     accounts.add(
-        new Account("anna", "Анна", Role.OFFICER, PasswordHash.of(PASSWORD, RANDOM), null));
+        new Account("duty", "Duty", Role.OFFICER, PasswordHash.of(PASSWORD, RANDOM), null));
+    assertThat(attempt("duty", PASSWORD)).isEqualTo("Duty");
+    assertThat(attempt("duty", PASSWORD + "!")).isEqualTo("401");
   }
 
   private String attempt(String name, String password, String code, String address) {

@@ -19,6 +19,7 @@ import hotline.node.peer.HttpPeerTransport;
 import hotline.node.peer.PeerEndpoints;
 import hotline.node.peer.PeerTransport;
 import hotline.testkit.ChildJava;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -41,6 +42,7 @@ import tools.jackson.databind.JsonNode;
  * All that South has, on disk, in memory, in its log and behind its API, is searched for what North
  * has not released to it. South has what it was told of: the same search finds that.
  */
+@GateTest
 class CanaryTest {
   private static final String HERE = "47°01'17.4819\"N 008°02'41.7326\"E";
 
@@ -73,7 +75,7 @@ class CanaryTest {
     Path dumps = Files.createDirectory(folder.resolve("dumps"));
     ChildJava java = KillableHost.java();
     LateWay toSouth = new LateWay();
-    try (TwoNodes line = new TwoNodes(folder);
+    try (TwoNodes line = new TwoNodes(folder).onRatis();
         Node north =
             Pageless.start(
                 line.config(NORTH), new Environment(line.clock, line.random, _ -> toSouth, true));

@@ -9,6 +9,7 @@ import hotline.node.keys.PartyKeys;
 import hotline.node.peer.HttpPeerTransport;
 import hotline.node.peer.PeerEndpoints.Call;
 import hotline.record.statement.Statement;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A host of three machines, of which the one that leads is a process of its own, and is killed
  * while clients go on handing in statements.
  */
+@GateTest
 class HostGroupTest {
   private static final int ANSWERS = 20;
   private static final long SNAPSHOT_EVERY = 50;

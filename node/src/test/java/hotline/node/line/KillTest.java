@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.testkit.Chance;
 import hotline.testkit.ChildJava;
+import hotline.testkit.GateTest;
+import hotline.testkit.Suite;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,8 +18,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real host processes, killed without warning at random points, again and again. */
+@GateTest
 class KillTest {
-  private static final int KILLS = Boolean.getBoolean("hotline.full") ? 200 : 20;
+  private static final int KILLS = Suite.isLong() ? 200 : 20;
 
   /** Side by side, so that no core idles while the other starts a host. */
   private static final int AT_ONCE = 2;

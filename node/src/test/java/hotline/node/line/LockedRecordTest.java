@@ -32,7 +32,7 @@ class LockedRecordTest {
   @ParameterizedTest
   @ValueSource(strings = {TwoNodes.NORTH, TwoNodes.SOUTH})
   void aStopDoesNotWaitForIt(String sender) throws IOException {
-    try (TwoNodes line = new TwoNodes(folder).start().agree();
+    try (TwoNodes line = new TwoNodes(folder).onRatis().start().agree();
         ExecutorService officers = Executors.newCachedThreadPool()) {
       line.until(() -> line.south().line().outbox().waiting() == 0, "south has said all");
       line.untilSouthKeepsAll();

@@ -38,7 +38,7 @@ class LostFolderTest {
   /** What was said and recorded is there once; what waited is gone, and nothing contradicts it. */
   @Test
   void aLostOutboxSaysNothingTwiceAndContradictsNothing() throws Exception {
-    try (TwoNodes line = new TwoNodes(folder).start().agree()) {
+    try (TwoNodes line = new TwoNodes(folder).onRatis().start().agree()) {
       String recorded = id(TwoNodes.expectDone(text(line.south(), "recorded")));
       TwoNodes.expectDone(line.north().say(new RecordRequest.Sequencer(false)));
       String waited = id(text(line.south(), "waits"));
@@ -85,7 +85,7 @@ class LostFolderTest {
   /** The machine is gone with all its keys; the stick was in the safe. */
   @Test
   void aPartyComesBackWithItsRootKeyAlone() throws Exception {
-    try (TwoNodes line = new TwoNodes(folder).start().agree()) {
+    try (TwoNodes line = new TwoNodes(folder).onRatis().start().agree()) {
       String before = id(TwoNodes.expectDone(text(line.south(), "before the fire")));
       line.until(() -> line.north().message(before).isPresent(), "recorded");
       Path south = line.data(TwoNodes.SOUTH);

@@ -34,7 +34,7 @@ class RestartTest {
 
   @Test
   void whatWasSaidStaysAndWhatWaitsIsSentOnce() throws Exception {
-    try (TwoNodes line = new TwoNodes(folder).start().agree()) {
+    try (TwoNodes line = new TwoNodes(folder).onRatis().start().agree()) {
       String recorded = say(line.south(), "before");
       line.stop(TwoNodes.NORTH);
       Reply queued = text(line.south(), "waits");
@@ -55,7 +55,7 @@ class RestartTest {
 
   @Test
   void aFollowerFetchesWhatTheHostCannotBring() throws Exception {
-    try (TwoNodes line = new TwoNodes(folder).start().agree()) {
+    try (TwoNodes line = new TwoNodes(folder).onRatis().start().agree()) {
       line.cut.put(TwoNodes.SOUTH, true);
       String id = say(line.north(), "nobody brings it");
       line.until(() -> line.south().message(id).isPresent(), "fetched by south");
@@ -72,7 +72,7 @@ class RestartTest {
 
   @Test
   void aLostSequencerLogIsMadeAnewFromTheRecord() throws Exception {
-    try (TwoNodes line = new TwoNodes(folder).start().agree()) {
+    try (TwoNodes line = new TwoNodes(folder).onRatis().start().agree()) {
       String kept = say(line.north(), "kept");
       confirmed(line);
       line.stop(TwoNodes.NORTH);
@@ -121,7 +121,7 @@ class RestartTest {
   /** A follower publishes its entries first; what a stop in between leaves out comes back. */
   @Test
   void aFollowerWhoseOutcomesEndBeforeItsEntriesGoesOn() throws Exception {
-    try (TwoNodes line = new TwoNodes(folder).start().agree()) {
+    try (TwoNodes line = new TwoNodes(folder).onRatis().start().agree()) {
       String _ = say(line.north(), "before");
       confirmed(line);
       line.stop(TwoNodes.SOUTH);
@@ -138,7 +138,7 @@ class RestartTest {
 
   @Test
   void aFollowerRestoredFromAnOldBackupCatchesUpAndSpeaksInANewChain() throws Exception {
-    try (TwoNodes line = new TwoNodes(folder).start().agree()) {
+    try (TwoNodes line = new TwoNodes(folder).onRatis().start().agree()) {
       String _ = say(line.south(), "before the backup");
       confirmed(line);
       line.stop(TwoNodes.SOUTH);
@@ -168,7 +168,7 @@ class RestartTest {
   /** Every sync leaves a partial tile with all entries so far: kept, they would fill the disk. */
   @Test
   void aFullTileHasNoPartialOnesBesideIt() throws Exception {
-    try (TwoNodes line = new TwoNodes(folder).start().agree()) {
+    try (TwoNodes line = new TwoNodes(folder).onRatis().start().agree()) {
       while (line.north().line().record().size() <= 256) {
         String _ = say(line.north(), "on");
       }
@@ -201,7 +201,7 @@ class RestartTest {
 
   @Test
   void aSecondNodeOnTheFolderIsRefused() throws Exception {
-    try (TwoNodes line = new TwoNodes(folder)) {
+    try (TwoNodes line = new TwoNodes(folder).onRatis()) {
       line.start(TwoNodes.NORTH);
       assertThatThrownBy(() -> line.start(TwoNodes.NORTH))
           .hasMessageContaining("Another node is running");

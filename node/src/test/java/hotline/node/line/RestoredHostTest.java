@@ -29,7 +29,7 @@ class RestoredHostTest {
 
   @BeforeEach
   void agree() throws Exception {
-    line = new TwoNodes(folder).start().agree();
+    line = new TwoNodes(folder).onRatis().start().agree();
     confirmed();
   }
 

@@ -192,7 +192,7 @@ class SnapshotStartTest {
   }
 
   private TwoNodes withStoppedHost() throws IOException {
-    TwoNodes line = new TwoNodes(folder);
+    TwoNodes line = new TwoNodes(folder).onRatis();
     line.snapshotInterval = INTERVAL;
     line.threads = new SlowCheck();
     line.start().agree();

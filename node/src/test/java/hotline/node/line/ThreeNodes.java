@@ -24,6 +24,7 @@ import hotline.node.config.TlsConfig;
 import hotline.node.config.TrafficConfig;
 import hotline.node.keys.LineFolder;
 import hotline.node.keys.PartyKeys;
+import hotline.node.order.DirectSequencer;
 import hotline.node.peer.PeerEndpoints;
 import hotline.node.peer.PeerTransport;
 import hotline.record.statement.Mode;
@@ -95,7 +96,8 @@ final class ThreeNodes implements AutoCloseable {
           party,
           Pageless.start(
               config(party),
-              new Environment(InstantSource.system(), random, _ -> new Way(), false)));
+              new Environment(InstantSource.system(), random, _ -> new Way(), false)
+                  .with(DirectSequencer.orRatisBySuite())));
     }
     this.terms = agree(times);
   }

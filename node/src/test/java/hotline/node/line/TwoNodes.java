@@ -34,7 +34,9 @@ import hotline.node.config.TlsConfig;
 import hotline.node.config.TrafficConfig;
 import hotline.node.keys.LineFolder;
 import hotline.node.keys.PartyKeys;
+import hotline.node.order.DirectSequencer;
 import hotline.node.order.RatisSequencer;
+import hotline.node.order.Sequencer;
 import hotline.node.peer.PeerEndpoints;
 import hotline.node.peer.PeerTransport;
 import hotline.node.store.NodeDatabase;
@@ -143,6 +145,14 @@ final class TwoNodes implements AutoCloseable {
 
   volatile int snapshotInterval = CacheFolder.INTERVAL;
 
+  private volatile Sequencer.Maker sequencers = DirectSequencer.orRatisBySuite();
+
+  /** Makes the host order with Ratis in every suite. Call this before the host first starts. */
+  TwoNodes onRatis() {
+    sequencers = RatisSequencer::of;
+    return this;
+  }
+
   /** Whether nodes that start from now on serve HTTP. */
   volatile boolean listening;
 
@@ -187,7 +197,7 @@ final class TwoNodes implements AutoCloseable {
                 _ -> new Way(),
                 listening,
                 threads,
-                RatisSequencer::of,
+                sequencers,
                 NodeDatabase.Opener.FILES,
                 snapshotInterval));
     nodes.put(party, node);

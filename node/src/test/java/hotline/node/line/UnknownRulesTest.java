@@ -44,7 +44,7 @@ class UnknownRulesTest {
 
   @Test
   void underAGenesisWithNewerRulesANodeWarnsAndIsWarned() throws Exception {
-    try (TwoNodes line = new TwoNodes(folder)) {
+    try (TwoNodes line = new TwoNodes(folder).onRatis()) {
       for (String party : List.of(NORTH, SOUTH)) {
         Path genesis = line.data(party).resolve(LineFolder.GENESIS);
         byte[] bytes = Files.readAllBytes(genesis);
@@ -60,7 +60,7 @@ class UnknownRulesTest {
 
   @Test
   void atTermsWithNewerRulesANodeFollowsNoFurtherAndAHostOrdersNothing() throws Exception {
-    try (TwoNodes line = new TwoNodes(folder).start().agree()) {
+    try (TwoNodes line = new TwoNodes(folder).onRatis().start().agree()) {
       Statement north = knowsRules3(line, NORTH);
       Statement south = knowsRules3(line, SOUTH);
       assertThat(north.id()).isNotEqualTo(south.id());

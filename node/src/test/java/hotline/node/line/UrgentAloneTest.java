@@ -107,7 +107,7 @@ class UrgentAloneTest {
 
   @Test
   void whateverTheStateOfTheRecordAStopGoesBothWays() throws Exception {
-    try (TwoNodes line = new TwoNodes(folder).start().agree()) {
+    try (TwoNodes line = new TwoNodes(folder).onRatis().start().agree()) {
       List<String> said = new ArrayList<>();
       for (String party : List.of(TwoNodes.SOUTH, TwoNodes.NORTH)) {
         said.addAll(without(line, party, UrgentAloneTest::damageTiles, "tile"));
@@ -130,7 +130,7 @@ class UrgentAloneTest {
 
   @Test
   void recordedStopsStillStandWithoutTheRecord() throws Exception {
-    try (TwoNodes line = new TwoNodes(folder).start().agree()) {
+    try (TwoNodes line = new TwoNodes(folder).onRatis().start().agree()) {
       String own = stop(line.south());
       line.until(() -> stops(line.south()).contains(own), "South has its own STOP in the record");
       line.cut.put("south URGENT", true);
@@ -249,7 +249,7 @@ class UrgentAloneTest {
 
   @Test
   void itGoesOnByItselfWhenTheCauseIsGone() throws Exception {
-    try (TwoNodes line = new TwoNodes(folder).start().agree()) {
+    try (TwoNodes line = new TwoNodes(folder).onRatis().start().agree()) {
       for (String party : List.of(TwoNodes.SOUTH, TwoNodes.NORTH)) {
         line.stop(party);
         Path database = line.data(party).resolve("private.db");
@@ -272,7 +272,7 @@ class UrgentAloneTest {
 
   @Test
   void withoutTheSavedKeysItSoundsAsNotVerified() throws Exception {
-    try (TwoNodes line = new TwoNodes(folder).start().agree()) {
+    try (TwoNodes line = new TwoNodes(folder).onRatis().start().agree()) {
       line.stop(TwoNodes.SOUTH);
       damageTiles(line.data(TwoNodes.SOUTH));
       Files.delete(line.data(TwoNodes.SOUTH).resolve("urgent.keys"));

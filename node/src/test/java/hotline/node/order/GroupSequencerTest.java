@@ -7,6 +7,7 @@ import hotline.node.config.ListenAddress;
 import hotline.node.tls.MachineTls;
 import hotline.node.tls.TlsIdentity;
 import hotline.testkit.FreePort;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Machines of one group in one process, over their own TLS. */
+@GateTest
 class GroupSequencerTest {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final long SNAPSHOT_EVERY = 10;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hotline.record.note.Checkpoint;
 import hotline.record.note.NoteSigner;
 import hotline.record.signature.SigningKey;
+import hotline.testkit.LongTest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A log of ours, checked whole by a tool that this project did not write: fsck of Tessera, brought
  * by the Go tool chain. It exits 0 when it fails, so its words are the verdict.
  */
+@LongTest(slice = 10)
 class OutsideCheckTest {
   private static final String TOOL = "github.com/transparency-dev/tessera/cmd/fsck@v1.0.4";
   private static final String ORIGIN = "hotline/outside-check/0001020304050607";

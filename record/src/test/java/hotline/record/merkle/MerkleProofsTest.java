@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hotline.testkit.Chance;
+import hotline.testkit.Suite;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -15,7 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 
 class MerkleProofsTest {
-  private static final int ALL_UP_TO = Boolean.getBoolean("hotline.full") ? 300 : 130;
+  private static final int ALL_UP_TO = Suite.isLong() ? 300 : 130;
   private static final List<byte[]> ENTRIES = TlogVectors.entries(ALL_UP_TO);
   private static final MemoryTree TREE = TlogVectors.tree(ALL_UP_TO);
 

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hotline.record.statement.ChainVerdict.Admitted;
 import hotline.record.statement.ChainVerdict.Used;
+import hotline.testkit.Suite;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.Test;
  * rules against the whole history, which the heads do not have.
  */
 class ChainRulesExhaustiveTest {
-  private static final int DELIVERIES = Boolean.getBoolean("hotline.full") ? 6 : 5;
+  private static final int DELIVERIES = Suite.isLong() ? 6 : 5;
 
   private static final Claim BEGIN = routine(1, 0, null, Header.BEGIN);
   private static final Claim ONE = routine(2, 1, BEGIN, 46);

@@ -7,6 +7,7 @@ import hotline.record.disk.CrashDisk;
 import hotline.record.merkle.MemoryTree;
 import hotline.record.merkle.MerkleProofs;
 import hotline.record.merkle.TlogVectors;
+import hotline.testkit.Suite;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -20,8 +21,7 @@ import org.junit.jupiter.api.Test;
  * and the log must go on from it.
  */
 class LogCrashTest {
-  private static final boolean FULL = Boolean.getBoolean("hotline.full");
-  private static final int SEEDS = FULL ? 60 : 8;
+  private static final int SEEDS = Suite.size(4, 8, 60);
 
   /** Sizes at which the log is synced and published; between them only synced where odd. */
   private static final int[] SMALL = {1, 2, 3, 5};

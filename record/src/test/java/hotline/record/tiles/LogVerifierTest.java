@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.record.merkle.TlogVectors;
 import hotline.record.note.VerifierKey;
+import hotline.testkit.Suite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class LogVerifierTest {
-  private static final boolean FULL = Boolean.getBoolean("hotline.full");
+  private static final boolean FULL = Suite.isLong();
 
   @TempDir Path folder;
 

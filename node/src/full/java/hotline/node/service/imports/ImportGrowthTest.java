@@ -3,12 +3,14 @@ package hotline.node.service.imports;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
+import hotline.testkit.LongTest;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Ten times the items allocate about ten times the memory. Prints the processor time. */
+@LongTest(slice = 9)
 class ImportGrowthTest {
   @ParameterizedTest
   @ValueSource(

@@ -1,0 +1,138 @@
+package hotline.node.order;
+
+import hotline.node.order.NotOrdered.Why;
+import hotline.node.order.OrderedMachine.Position;
+import hotline.node.store.FramedFile;
+import hotline.testkit.Suite;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A sequencer without Ratis, for scenario tests. Ratis needs more than a second to start and stop,
+ * which is longer than most scenarios take. {@link SequencerContractTest} holds both sequencers to
+ * the same contract.
+ *
+ * <p>One thread appends each entry to a synced log and then applies it. The log is never purged.
+ * This class is thread-safe.
+ */
+public final class DirectSequencer implements Sequencer {
+  private static final int RATIS_SLICES = 8;
+
+  private final Path folder;
+  private final OrderedMachine machine;
+
+  /** Guarded by this. Null while the sequencer is stopped. */
+  private @Nullable Run run;
+
+  private record Run(FramedFile log, ExecutorService thread) {}
+
+  private volatile boolean failed;
+
+  /** Used by the thread that starts a run, and then by the thread of that run. */
+  private long nextIndex;
+
+  DirectSequencer(Path folder, OrderedMachine machine) {
+    this.folder = folder;
+    this.machine = machine;
+  }
+
+  /**
+   * Returns the sequencer for the calling test class. That is Ratis in the long suite and in one of
+   * every eight rotations of the gate, and a direct sequencer otherwise.
+   */
+  public static Maker orRatisBySuite() {
+    String test =
+        StackWalker.getInstance()
+            .walk(frames ->
+                frames
+                    .map(StackWalker.StackFrame::getClassName)
+                    .filter(name -> name.startsWith("hotline.") && name.endsWith("Test"))
+                    .findFirst()
+                    .orElse(""));
+    return Suite.includes(test, RATIS_SLICES) ? RatisSequencer::of : DirectSequencer::new;
+  }
+
+  @Override
+  public synchronized void start() throws IOException {
+    if (run != null) {
+      return;
+    }
+    machine.mend();
+    FramedFile.Opened opened = FramedFile.open(Files.createDirectories(folder).resolve("log"));
+    nextIndex = 0;
+    failed = false;
+    try {
+      for (byte[] entry : opened.contents()) {
+        Position position = new Position(1, nextIndex++);
+        if (position.compareTo(machine.applied()) > 0) {
+          byte[] _ = machine.apply(position, entry, null);
+        }
+      }
+    } catch (RuntimeException failure) {
+      opened.file().close();
+      throw new IOException("the sequencer's log could not be applied", failure);
+    }
+    run = new Run(opened.file(), Executors.newSingleThreadExecutor());
+  }
+
+  @Override
+  public synchronized CompletableFuture<byte[]> submit(byte[] entry, @Nullable Object known) {
+    Run current = run;
+    if (current == null || failed) {
+      return CompletableFuture.failedFuture(stopped());
+    }
+    CompletableFuture<byte[]> answer = new CompletableFuture<>();
+    current.thread().execute(() -> order(current.log(), entry, known, answer));
+    return answer;
+  }
+
+  private void order(
+      FramedFile log, byte[] entry, @Nullable Object known, CompletableFuture<byte[]> answer) {
+    if (failed) {
+      answer.completeExceptionally(stopped());
+      return;
+    }
+    try {
+      log.append(entry);
+      answer.complete(machine.apply(new Position(1, nextIndex++), entry, known));
+    } catch (IOException | RuntimeException failure) {
+      failed = true;
+      machine.failed(failure);
+      answer.completeExceptionally(
+          new NotOrdered(Why.UNKNOWN, "The sequencer failed before it answered.", failure));
+    }
+  }
+
+  private static NotOrdered stopped() {
+    return new NotOrdered(Why.STOPPED, "The sequencer is stopped.", null);
+  }
+
+  @Override
+  public synchronized boolean isRunning() {
+    return run != null && !failed;
+  }
+
+  @Override
+  public void stop() throws IOException {
+    Run ending;
+    synchronized (this) {
+      ending = run;
+      run = null;
+    }
+    // The lock is released first, because the remaining entries may call back into this class.
+    if (ending != null) {
+      ending.thread().close();
+      ending.log().close();
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    stop();
+  }
+}

@@ -1,0 +1,78 @@
+package hotline.node.order;
+
+import static hotline.node.order.RatisSequencerTest.leaf;
+import static hotline.node.order.RatisSequencerTest.place;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The contract of {@link Sequencer}, for Ratis and for the sequencer of the scenario tests. */
+class SequencerContractTest {
+  @TempDir Path folder;
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ratis", "direct"})
+  void continuesItsLogAfterARestart(String kind) throws IOException {
+    try (Sequencer sequencer = started(kind, new ListMachine())) {
+      assertThat(place(sequencer, 1)).isEqualTo(0);
+      assertThat(place(sequencer, 2)).isEqualTo(1);
+    }
+    ListMachine machine = new ListMachine();
+    try (Sequencer sequencer = started(kind, machine)) {
+      assertThat(place(sequencer, 3)).isEqualTo(2);
+    }
+    assertThat(machine.entries()).containsExactly(leaf(1), leaf(2), leaf(3));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ratis", "direct"})
+  void stopsAndStartsWithoutApplyingTwice(String kind) throws IOException {
+    ListMachine machine = new ListMachine();
+    try (Sequencer sequencer = started(kind, machine)) {
+      assertThat(place(sequencer, 1)).isEqualTo(0);
+      sequencer.stop();
+      assertThat(sequencer.isRunning()).isFalse();
+      assertThatThrownBy(() -> sequencer.submit(leaf(9), null).join())
+          .hasCauseInstanceOf(NotOrdered.class)
+          .extracting(RatisSequencerTest::why)
+          .isEqualTo(NotOrdered.Why.STOPPED);
+      sequencer.start();
+      assertThat(place(sequencer, 2)).isEqualTo(1);
+    }
+    assertThat(machine.entries()).containsExactly(leaf(1), leaf(2));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ratis", "direct"})
+  void preservesTheOrderAndHintsOfOneThread(String kind) throws IOException {
+    ListMachine machine = new ListMachine();
+    try (Sequencer sequencer = started(kind, machine)) {
+      List<CompletableFuture<byte[]>> answers = new ArrayList<>();
+      for (int i = 0; i < 1000; i++) {
+        answers.add(sequencer.submit(leaf(i), i));
+      }
+      for (int i = 0; i < 1000; i++) {
+        assertThat(ByteBuffer.wrap(answers.get(i).join()).getInt()).isEqualTo(i);
+        assertThat(machine.known().get(i)).isEqualTo(i);
+      }
+    }
+  }
+
+  private Sequencer started(String kind, ListMachine machine) throws IOException {
+    Sequencer sequencer =
+        kind.equals("ratis")
+            ? RatisSequencer.of(folder, machine)
+            : new DirectSequencer(folder, machine);
+    sequencer.start();
+    return sequencer;
+  }
+}
