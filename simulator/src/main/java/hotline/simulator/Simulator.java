@@ -15,8 +15,8 @@ public final class Simulator {
 
   /**
    * Runs seeds from {@code first} on until the time is over, or something happened that must not.
-   * The seed under way is run to its end. However short the time, {@value Scenario#CYCLE} seeds are
-   * run, whose scenarios together contain every kind of fault.
+   * The seed under way is run to its end. However short the time, {@value FaultScenario#CYCLE}
+   * seeds are run, whose scenarios together contain every kind of fault.
    *
    * @param time of the real clock
    */
@@ -25,7 +25,7 @@ public final class Simulator {
     List<SeedRun.Result> results = new ArrayList<>();
     boolean holds = true;
     for (long seed = first;
-        holds && (results.size() < Scenario.CYCLE || System.nanoTime() - deadlineNs < 0);
+        holds && (results.size() < FaultScenario.CYCLE || System.nanoTime() - deadlineNs < 0);
         seed++) {
       SeedRun.Result result = quietly(seed);
       holds = result.violations().isEmpty();
@@ -46,7 +46,7 @@ public final class Simulator {
   /** Runs the random world, the greedy line and the scenarios of one seed. */
   private static SeedRun.Result runSeed(long seed) {
     SeedRun.Result result = SeedRun.run(seed).with(GreedyRun.run(seed));
-    for (Scenario each : Scenario.of(seed)) {
+    for (FaultScenario each : FaultScenario.of(seed)) {
       if (result.violations().isEmpty()) {
         result = result.plus(each.run(seed));
       }

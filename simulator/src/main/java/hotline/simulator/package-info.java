@@ -26,7 +26,7 @@
  * seed of three an honest party changes its node's key while a thief uses the old one, and in one
  * of three an officer's key. After this random world, the seed runs a line with a greedy party, and
  * half of the scenarios: short worlds that each last until certain kinds of fault have occurred
- * (see {@code Scenario}).
+ * (see {@code FaultScenario}).
  *
  * <p>All chance comes from the seed, each use with draws of its own, found by name. So the same
  * seed gives the same trace, to the bit, in every process.

@@ -22,7 +22,9 @@ class SimulatorTest {
 
   /** The first seeds of the shortest runs that together consist of seeds 100 to 119. */
   private static final List<Long> FIRST_SEEDS =
-      LongStream.iterate(100, seed -> seed < 120, seed -> seed + Scenario.CYCLE).boxed().toList();
+      LongStream.iterate(100, seed -> seed < 120, seed -> seed + FaultScenario.CYCLE)
+          .boxed()
+          .toList();
 
   @Test
   void shortSeedHoldsAndIsRepeatedExactly() {
@@ -51,9 +53,9 @@ class SimulatorTest {
       SimulationReport report = Simulator.run(Duration.ZERO, first);
       assertThat(report.violations()).as("seed %d", report.failedSeed()).isEmpty();
       assertThat(report.missing()).as("from seed %d", first).isEmpty();
-      assertThat(report.seeds()).isEqualTo(Scenario.CYCLE);
+      assertThat(report.seeds()).isEqualTo(FaultScenario.CYCLE);
       if (first == firstSeeds.getFirst()) {
-        long last = first + Scenario.CYCLE - 1;
+        long last = first + FaultScenario.CYCLE - 1;
         assertThat(Simulator.only(last).digest()).as("--only %d", last).isEqualTo(report.digest());
       }
     }
@@ -70,8 +72,8 @@ class SimulatorTest {
   @ValueSource(longs = {Long.MIN_VALUE, -3, -1, 0, 1, Long.MAX_VALUE})
   void consecutiveSeedsScheduleEveryFault(long first) {
     List<Fault> scheduled =
-        LongStream.range(0, Scenario.CYCLE)
-            .mapToObj(offset -> Scenario.of(first + offset))
+        LongStream.range(0, FaultScenario.CYCLE)
+            .mapToObj(offset -> FaultScenario.of(first + offset))
             .flatMap(List::stream)
             .flatMap(scenario -> scenario.faults().stream())
             .toList();

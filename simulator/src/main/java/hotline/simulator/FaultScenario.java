@@ -19,7 +19,7 @@ import java.util.Set;
  *
  * <p>A scenario depends on its seed alone, and is subject to the same checks as a random world.
  */
-enum Scenario {
+enum FaultScenario {
   MACHINE_FAULTS,
   LYING_PARTY,
   KEY_CHANGES,
@@ -40,7 +40,7 @@ enum Scenario {
   private static final int WORLDS_MAX = 20;
 
   /** Returns the scenarios that belong to a seed. */
-  static List<Scenario> of(long seed) {
+  static List<FaultScenario> of(long seed) {
     return Math.floorMod(seed, CYCLE) == 0
         ? List.of(MACHINE_FAULTS, KEY_CHANGES, FALSE_HISTORIES)
         : List.of(LYING_PARTY, FALSE_OUTCOMES, FALSE_ENTRIES);
