@@ -5,7 +5,7 @@
   <parent>
     <groupId>hotline</groupId>
     <artifactId>hotline</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.3.0-SNAPSHOT</version>
   </parent>
   <artifactId>hotline-casebook</artifactId>
   <description>Recorded failures of real lines, played on real nodes.</description>
@@ -13,5 +13,6 @@
   <dependencies>
     <dependency><groupId>hotline</groupId><artifactId>hotline-console</artifactId></dependency>
     <dependency><groupId>hotline</groupId><artifactId>hotline-simulator</artifactId></dependency>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-testkit</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

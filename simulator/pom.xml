@@ -5,7 +5,7 @@
   <parent>
     <groupId>hotline</groupId>
     <artifactId>hotline</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.3.0-SNAPSHOT</version>
   </parent>
   <artifactId>hotline-simulator</artifactId>
   <description>Whole lines in one thread from one seed.</description>
@@ -15,5 +15,6 @@
   <dependencies>
     <dependency><groupId>hotline</groupId><artifactId>hotline-node</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-testkit</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>
