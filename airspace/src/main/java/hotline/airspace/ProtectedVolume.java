@@ -152,7 +152,12 @@ public final class ProtectedVolume {
     private final Minima minima;
 
     private Part(
-        GroundFigure figure, Datum datum, long floor, long ceiling, TimeInterval times, Minima minima) {
+        GroundFigure figure,
+        Datum datum,
+        long floor,
+        long ceiling,
+        TimeInterval times,
+        Minima minima) {
       this.figure = figure;
       this.datum = datum;
       this.floor = floor;

@@ -11,10 +11,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A union of figures as S2's covering algorithm asks about it: on the sphere of normals, with every doubt
- * resolved outward. Sides are cut until their sway is below {@link #SWAY_ENOUGH}; each is then an
- * arc with that sway, {@link #PAD} wide at least, which swallows the rounding of S2's chord angles
- * (0.2 m at worst: they square).
+ * A union of figures as S2's covering algorithm asks about it: on the sphere of normals, with every
+ * doubt resolved outward. Sides are cut until their sway is below {@link #SWAY_ENOUGH}; each is
+ * then an arc with that sway, {@link #PAD} wide at least, which swallows the rounding of S2's chord
+ * angles (0.2 m at worst: they square).
  */
 final class Region implements S2Region {
   /** One metre, in radians. */

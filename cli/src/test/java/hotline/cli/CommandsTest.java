@@ -242,7 +242,7 @@ class CommandsTest {
   /** The volume of a test's notice: a circle of 5 NM, in 2030. */
   private static Cli.Words volume(String label, String at) {
     return new Cli.Words(
-        "--category transit --floor FL310 --ceiling FL330",
+        "--category transit --floor FL310 --ceiling FL320",
         "--start 2030-01-01T10:00Z --end 2030-01-01T10:30Z --label",
         label,
         "--at",

@@ -105,8 +105,8 @@ public record Extents(List<Extent> list) {
   }
 
   /**
-   * Whether the volume or its path reaches into one of the extents: strictly in height and time; in the plane,
-   * within a metre of a cell counts as in it.
+   * Whether the volume or its path reaches into one of the extents: strictly in height and time; in
+   * the plane, within a metre of a cell counts as in it.
    *
    * @param datumMarginFeet the terms' margin, used where the height datums differ
    */
