@@ -70,7 +70,8 @@ class PlanCommandsTest {
             "conflict list",
             all -> all.size() == 1 && all.get(0).hasNonNull("counterMessageId"));
     assertThat(done("conflict list --data", line.north).out()).contains("ours to try");
-    done("conflict answer --data", line.north, offered.get(0).get("reference").asString(), "unable");
+    done(
+        "conflict answer --data", line.north, offered.get(0).get("reference").asString(), "unable");
     await(line.south, "conflict list", all -> has(all, "unresolvable", "true"));
 
     done("conflict unlock --data", line.south, locked);

@@ -35,7 +35,8 @@ record MovableFlight(
    */
   static MovableFlight load(Notice notice, PrivateStore store) {
     try {
-      List<ExactVolume> volumes = store.own(notice.ref()).orElseThrow(MovableFlight::volumesMissing);
+      List<ExactVolume> volumes =
+          store.own(notice.ref()).orElseThrow(MovableFlight::volumesMissing);
       return new MovableFlight(
           notice.ref(),
           notice,

@@ -1,8 +1,8 @@
 package hotline.node.service.plan;
 
-import hotline.line.base.EntityId;
 import hotline.airspace.HeightBand;
 import hotline.airspace.Volume;
+import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.notice.Notice;

@@ -70,13 +70,18 @@ final class ShiftService {
   }
 
   /** Submits a move that the caller has checked. A stale refusal is returned, not retried. */
-  Reply submitChecked(MovableFlight flight, Displacement by, NoticeRequest.Shift request, Terms terms) {
+  Reply submitChecked(
+      MovableFlight flight, Displacement by, NoticeRequest.Shift request, Terms terms) {
     return planning.amend(
         request.entity(), request.version(), notice -> submit(notice, flight, by, request, terms));
   }
 
   private Reply submit(
-      Notice notice, MovableFlight flight, Displacement by, NoticeRequest.Shift request, Terms terms) {
+      Notice notice,
+      MovableFlight flight,
+      Displacement by,
+      NoticeRequest.Shift request,
+      Terms terms) {
     List<ExactVolume> moved =
         flight
             .moved(by)
