@@ -23,7 +23,7 @@ public record Capture(List<Datagram> datagrams, Map<Reject, Long> rejects) {
     UNKNOWN_LINK,
     /** A packet's length is beyond the file or absurd: the rest was not read. */
     BROKEN_OFF,
-    /** Not UDP over IP, or a fragment, or cut short. */
+    /** Not UDP over IP, a fragment, cut short, or dated outside the years 1970 to 2106. */
     NO_DATAGRAM
   }
 

@@ -2,6 +2,7 @@ package hotline.traffic.pcap;
 
 import hotline.traffic.pcap.Capture.Datagram;
 import hotline.traffic.pcap.Capture.Reject;
+import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
@@ -37,7 +38,13 @@ public final class CaptureReader {
   private static final int INTERFACE_HEADER = 16;
   private static final int PACKET_HEADER = 28;
   private static final int RESOLUTION_OPTION = 9;
+  private static final int OFFSET_OPTION = 14;
   private static final int INTERFACES_MAX = 1_000;
+
+  private static final BigInteger MICROS_PER_SECOND = BigInteger.valueOf(1_000_000);
+
+  /** The year 2106, where the range of the classic format ends. */
+  private static final BigInteger TIME_LIMIT_US = MICROS_PER_SECOND.shiftLeft(32);
 
   private final IntFunction<byte[]> source;
   private final Consumer<Reject> rejects;
@@ -52,8 +59,23 @@ public final class CaptureReader {
   /** The time of the last packet that had a time. */
   private long timeUs;
 
-  /** Where packets were captured: its kind of link, and units of its time stamps in a second. */
-  private record Interface(int link, long perSecond) {}
+  /**
+   * The interface on which packets were captured.
+   *
+   * @param perSecond the units of its time stamps in one second
+   * @param offsetS the seconds to add to each time stamp
+   */
+  private record Interface(int link, BigInteger perSecond, long offsetS) {
+    /** Has no known link type, so its packets are rejected. */
+    static final Interface MALFORMED = new Interface(-1, MICROS_PER_SECOND, 0);
+
+    BigInteger micros(BigInteger stamp) {
+      return stamp
+          .multiply(MICROS_PER_SECOND)
+          .divide(perSecond)
+          .add(BigInteger.valueOf(offsetS).multiply(MICROS_PER_SECOND));
+    }
+  }
 
   /**
    * Reads the file's header.
@@ -71,7 +93,8 @@ public final class CaptureReader {
     } else if (!blocks) {
       in.order(isClassic(in.getInt(0)) ? ByteOrder.BIG_ENDIAN : ByteOrder.LITTLE_ENDIAN);
       int link = in.getInt(20) & 0xffff;
-      interfaces.add(new Interface(link, in.getInt(0) == NANOSECONDS ? 1_000_000_000 : 1_000_000));
+      long perSecond = in.getInt(0) == NANOSECONDS ? 1_000_000_000 : 1_000_000;
+      interfaces.add(new Interface(link, BigInteger.valueOf(perSecond), 0));
       in.limit(0);
       if (!Packet.knows(link)) {
         end(Reject.UNKNOWN_LINK);
@@ -126,8 +149,8 @@ public final class CaptureReader {
     if (!fill(RECORD_HEADER) || !fill(RECORD_HEADER + unsigned(8))) {
       return null;
     }
-    long stamp = unsigned(0) * interfaces.getFirst().perSecond() + unsigned(4);
-    return packet(0, stamp, RECORD_HEADER, unsigned(8));
+    long stamp = unsigned(0) * interfaces.getFirst().perSecond().longValue() + unsigned(4);
+    return packet(0, BigInteger.valueOf(stamp), RECORD_HEADER, unsigned(8));
   }
 
   private @Nullable Datagram block() {
@@ -147,36 +170,56 @@ public final class CaptureReader {
     if (type == INTERFACE) {
       addInterface();
     } else if (type == SIMPLE_PACKET) {
-      return packet(0, -1, BLOCK_MIN, in.limit() - BLOCK_MIN);
+      return packet(0, null, BLOCK_MIN, in.limit() - BLOCK_MIN);
     } else if (type == PACKET || type == OLD_PACKET) {
       if (in.limit() >= PACKET_HEADER) {
         int number = type == PACKET ? in.getInt(8) : in.getShort(8);
-        return packet(number, unsigned(12) << 32 | unsigned(16), PACKET_HEADER, unsigned(20));
+        BigInteger stamp =
+            BigInteger.valueOf(unsigned(12)).shiftLeft(32).add(BigInteger.valueOf(unsigned(16)));
+        return packet(number, stamp, PACKET_HEADER, unsigned(20));
       }
       rejects.accept(Reject.NO_DATAGRAM);
     }
     return null;
   }
 
+  /** Adds an interface even if its block is malformed, because packets refer to it by position. */
   private void addInterface() {
-    long perSecond = 1_000_000;
-    int option = INTERFACE_HEADER;
-    while (option + 4 < in.limit() && in.getShort(option) != 0) {
-      if (in.getShort(option) == RESOLUTION_OPTION) {
-        int power = in.get(option + 4) & 0x7f;
-        boolean binary = in.get(option + 4) < 0;
-        perSecond =
-            binary ? 1L << Math.min(power, 62) : Math.round(Math.pow(10, Math.min(power, 18)));
-      }
-      option += 4 + Math.ceilDiv(in.getShort(option + 2) & 0xffff, 4) * 4;
-    }
-    if (in.limit() >= INTERFACE_HEADER && interfaces.size() < INTERFACES_MAX) {
-      interfaces.add(new Interface(in.getShort(8) & 0xffff, perSecond));
+    if (interfaces.size() < INTERFACES_MAX) {
+      interfaces.add(in.limit() < INTERFACE_HEADER ? Interface.MALFORMED : readInterface());
     }
   }
 
-  /** A packet of the interface with this number; a negative stamp is no time. */
-  private @Nullable Datagram packet(int number, long stamp, int from, long length) {
+  /**
+   * Reads the two options that affect a packet's time. No other option changes how a datagram is
+   * read: time stamps are UTC whatever {@code if_tzone} says, and a frame check sequence ({@code
+   * if_fcslen}) lies beyond the length in the UDP header.
+   */
+  private Interface readInterface() {
+    BigInteger perSecond = MICROS_PER_SECOND;
+    long offsetS = 0;
+    int option = INTERFACE_HEADER;
+    while (option + 4 <= in.limit() && in.getShort(option) != 0) {
+      int code = in.getShort(option);
+      int length = in.getShort(option + 2) & 0xffff;
+      int value = option + 4;
+      if (code == RESOLUTION_OPTION || code == OFFSET_OPTION) {
+        if (length != (code == OFFSET_OPTION ? Long.BYTES : 1) || value + length > in.limit()) {
+          return Interface.MALFORMED;
+        }
+        if (code == OFFSET_OPTION) {
+          offsetS = in.getLong(value);
+        } else {
+          perSecond = BigInteger.valueOf(in.get(value) < 0 ? 2 : 10).pow(in.get(value) & 0x7f);
+        }
+      }
+      option = value + Math.ceilDiv(length, 4) * 4;
+    }
+    return new Interface(in.getShort(8) & 0xffff, perSecond, offsetS);
+  }
+
+  /** Reads a packet. One without a time stamp gets the time of the packet before it. */
+  private @Nullable Datagram packet(int number, @Nullable BigInteger stamp, int from, long length) {
     if (number < 0 || number >= interfaces.size() || length < 0 || length > in.limit() - from) {
       rejects.accept(Reject.NO_DATAGRAM);
       return null;
@@ -186,10 +229,13 @@ public final class CaptureReader {
       rejects.accept(Reject.UNKNOWN_LINK);
       return null;
     }
-    if (stamp >= 0) {
-      // No later than the classic format can say.
-      long seconds = Math.min(stamp / each.perSecond, 0xffff_ffffL);
-      timeUs = seconds * 1_000_000 + (long) (stamp % each.perSecond * 1e6 / each.perSecond);
+    if (stamp != null) {
+      BigInteger micros = each.micros(stamp);
+      if (micros.signum() < 0 || micros.compareTo(TIME_LIMIT_US) >= 0) {
+        rejects.accept(Reject.NO_DATAGRAM);
+        return null;
+      }
+      timeUs = micros.longValueExact();
     }
     Datagram found =
         Packet.udp(in.array(), from, from + (int) length, each.link, timeUs).orElse(null);
