@@ -8,7 +8,10 @@
     @template.part.pane("tn", page.text("traffic.title"), body = @`<p>${page.text("replay.no-traffic")}</p>`)
   @else
     @template.traffic.alerts(page, page.past() ? traffic.alerts() : page.api().alerts(true))
-    @if(!page.past())@template.traffic.flights(page, page.api().conformance())@endif
+    @if(!page.past())
+      @template.traffic.proximity(page)
+      @template.traffic.flights(page, page.api().conformance())
+    @endif
     !{var tracks = TrafficText.listed(traffic);}
     @template.part.table("tth", page.text("traffic.tracks"), page.words("traffic.tracks.columns"), rows = @`
       @for(var track : tracks)@template.traffic.track(page, track, TrafficText.position(track))@endfor

@@ -24,6 +24,7 @@
         <p aria-live="off">
           ${page.text("todo.calm.traffic", sky.watched())}
           @if(sky.live() > sky.watched())${page.text("todo.calm.unchecked", sky.live() - sky.watched())}@endif
+          ${page.text("todo.calm.proximity")}
         </p>
       @endif
     </div>
@@ -33,4 +34,5 @@
       <a class="btn more" href="/todo">${page.text("todo.more", list.items().size() - shown.size())}</a>
     @endif
   @endif
+  ${list.exclusions(page)}
 </div>

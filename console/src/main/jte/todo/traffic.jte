@@ -1,5 +1,6 @@
 <%-- A loss of separation: where, and the advice that helps most. --%>
 @import hotline.console.page.Format
+@import hotline.console.traffic.TrafficText
 @import hotline.node.api.AlertRequest
 @import hotline.node.api.AlertState
 @import hotline.node.api.Distances
@@ -25,6 +26,7 @@
   @if(alert.state() != AlertState.PREDICTED)
     ${page.text("todo.traffic.nearest", Format.ltr(Distances.apart(alert.closestMm())), alert.closestFt())}
   @endif
+  ${TrafficText.heights(page, alert)}
   @if(alert.life().warned() != null)${page.text("todo.traffic.warned", alert.life().warned())}@endif
 </p>
 @if(live && alert.life().warned() == null && page.may(Right.SPEAK))

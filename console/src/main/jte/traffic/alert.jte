@@ -15,6 +15,7 @@
     <p class="headline">
       @template.traffic.aircraft(page, alert.first()) · @template.traffic.aircraft(page, alert.second())
     </p>
+    ${TrafficText.heights(page, alert)}
     <dl class="facts">
       <dt>${page.text("traffic.begins")}</dt><dd>${Format.second(alert.begins(), page.now())}</dd>
       <dt>${page.text("traffic.closest")}</dt><dd>${TrafficText.apart(alert.closestMm(), alert.closestFt())}</dd>

@@ -15,6 +15,7 @@
         <td>${TrafficText.state(page, alert)}</td>
         <td class="full">
           @template.traffic.aircraft(page, alert.first()) · @template.traffic.aircraft(page, alert.second())
+          <div class="soft">${TrafficText.heights(page, alert)}</div>
         </td>
         <td>${Format.second(alert.begins(), page.now())}</td>
         <td>${TrafficText.apart(alert.closestMm(), alert.closestFt())}</td>

@@ -140,6 +140,12 @@ class TrafficCommandsTest {
     assertThat(warned.getFirst())
         .isEqualTo("id1,id2,first_alert_s,last_alert_s,predicted_loss_s,cause");
     assertThat(warned.get(1)).startsWith("aaaaaa,bbbbbb,1080,1180,1150,").endsWith(",straight");
+    // Each aircraft enters the other's corridor, and both cross the block.
+    String block = "--block=47.0N,7.5E;5nm;FL340;FL360";
+    var rates = Cli.done("replay", recording, "--proximity --json", block).json().get("proximity");
+    assertThat(rates.findValuesAsString("items")).containsExactly("1", "1", "1");
+    assertThat(rates.findValuesAsString("entered")).containsExactly("1", "1", "1");
+    assertThat(Cli.run("replay", recording, "--block 5nm").code()).isEqualTo(ExitCode.USAGE);
     assertThat(Cli.done("replay", recording).out()).contains("PREDICTOR").contains("the watch");
     Path wide = Files.writeString(temp.resolve("wide.csv"), rows, StandardCharsets.UTF_16);
     assertThat(Cli.done("replay", wide, "--json").json().get("losses").asInt()).isEqualTo(1);
@@ -147,6 +153,13 @@ class TrafficCommandsTest {
     assertThat(Cli.run("replay", recording, "--lookahead 5s").code()).isEqualTo(ExitCode.USAGE);
     Files.writeString(recording, "no heading\n");
     assertThat(Cli.refused("replay", recording).err()).contains("heading");
+  }
+
+  @Test
+  void decodeAppliesTheTimeOffsetOfAPcapngInterface() throws IOException {
+    Path out = temp.resolve("out.csv");
+    Cli.done("decode", SAMPLES.resolve("feeds/tsoffset.pcapng"), "--format cat062 --out", out);
+    assertThat(Files.readAllLines(out).get(1).split(",", -1)).contains("1700086400.5");
   }
 
   @Test

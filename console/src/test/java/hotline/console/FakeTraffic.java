@@ -4,6 +4,7 @@ import hotline.node.api.AlertViews;
 import hotline.node.api.ConformanceViews;
 import hotline.node.api.ImportApi;
 import hotline.node.api.LineApi;
+import hotline.node.api.ProximityViews;
 import hotline.node.api.RefusedException;
 import hotline.node.api.Reply;
 import hotline.node.api.TermsViews;
@@ -30,6 +31,19 @@ public abstract class FakeTraffic implements LineApi {
   final List<TrafficViews.Feed> feeds = new ArrayList<>(SampleTraffic.feeds());
   volatile List<TrafficViews.Track> tracks = SampleTraffic.tracks();
   final List<TrafficViews.Alert> alerts = new ArrayList<>(SampleTraffic.alerts());
+
+  final List<ProximityViews.Warning> proximity = new ArrayList<>();
+  final List<ProximityViews.Exclusion> exclusions = new ArrayList<>();
+
+  @Override
+  public List<ProximityViews.Warning> proximityWarnings(boolean all) {
+    return proximity;
+  }
+
+  @Override
+  public List<ProximityViews.Exclusion> proximityExclusions() {
+    return exclusions;
+  }
 
   /** Notes what was said. */
   abstract Reply said(String call);

@@ -3,6 +3,7 @@ package hotline.console;
 import hotline.node.api.AdviceEffect;
 import hotline.node.api.AlertAlarm;
 import hotline.node.api.AlertCause;
+import hotline.node.api.AlertHeights;
 import hotline.node.api.AlertState;
 import hotline.node.api.AlertViews;
 import hotline.node.api.FeedKind;
@@ -94,7 +95,8 @@ final class SampleTraffic {
             Samples.at("08:01:05"),
             21_000_000,
             200,
-            life("ACCEPTED")));
+            life("ACCEPTED"),
+            AlertHeights.PRESSURE));
   }
 
   /** As somebody, or nobody, has left it. */
@@ -127,7 +129,8 @@ final class SampleTraffic {
         one.begins(),
         one.closestMm(),
         one.closestFt(),
-        life(alarm));
+        life(alarm),
+        one.heights());
   }
 
   static AlertViews.Detail detail(TrafficViews.Alert alert) {

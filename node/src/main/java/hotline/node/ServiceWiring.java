@@ -15,6 +15,7 @@ import hotline.node.peer.PeerEndpoints;
 import hotline.node.peer.PeerEndpoints.Call;
 import hotline.node.peer.PeerEndpoints.PeerReply;
 import hotline.node.peer.PeerHandlers;
+import hotline.node.proximity.ProximityMonitor;
 import hotline.node.record.ApplyResult;
 import hotline.node.record.KeySaver;
 import hotline.node.record.PublicFiles;
@@ -51,6 +52,7 @@ final class ServiceWiring implements Closeable {
   private final OverdueNotices overdue;
   private final ConformanceWatch conformance;
   private final LiveTraffic traffic;
+  private final ProximityMonitor proximity;
   private final AlertBook alerts;
   private final TrafficRecorder recorder;
   private final LineApi api;
@@ -100,6 +102,10 @@ final class ServiceWiring implements Closeable {
       conformance =
           opened.keep(new ConformanceWatch(config.traffic().conformance(), context, details));
       conformance.watch(traffic);
+      proximity =
+          opened.keep(
+              new ProximityMonitor(
+                  context, details.store(), traffic, conformance, world.database()));
       alerts =
           opened.keep(
               AlertBook.open(
@@ -123,6 +129,7 @@ final class ServiceWiring implements Closeable {
                   traffic,
                   conformance,
                   alerts,
+                  proximity,
                   recorder,
                   stick,
                   world.random()));
@@ -199,6 +206,7 @@ final class ServiceWiring implements Closeable {
     overdue.start();
     conformance.start();
     alerts.start();
+    proximity.start();
     traffic.start();
     recorder.start(api);
     if (context.follower().isPresent()) {

@@ -16,6 +16,7 @@ import hotline.line.casefile.Motion;
 import hotline.line.status.Offer;
 import hotline.line.terms.AgreedLine;
 import hotline.node.api.AdviceEffect;
+import hotline.node.api.AlertHeights;
 import hotline.node.api.AlertState;
 import hotline.node.api.AnswerWord;
 import hotline.node.api.AssessmentWord;
@@ -37,6 +38,7 @@ import hotline.node.api.TrackState;
 import hotline.record.statement.Mode;
 import hotline.traffic.track.Track;
 import hotline.traffic.watch.Advice;
+import hotline.traffic.watch.HeightBasis;
 import hotline.traffic.watch.Situation;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -63,6 +65,7 @@ class ApiEnumsTest {
     covers(RelayState.values(), ThirdPartyBody.Step.values());
     covers(TrackState.values(), Track.State.values());
     covers(AlertState.values(), Situation.State.values());
+    covers(AlertHeights.values(), HeightBasis.values());
     covers(AdviceEffect.values(), Advice.Effect.values());
   }
 

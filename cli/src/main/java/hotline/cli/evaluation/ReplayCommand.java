@@ -29,6 +29,7 @@ import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -110,6 +111,8 @@ public final class ReplayCommand implements Callable<Integer> {
   @Option(names = "--alerts", paramLabel = "OUT.csv", description = "Where to write the alerts.")
   private @Nullable Path alerts;
 
+  @Mixin private ProximityOptions proximity = new ProximityOptions();
+
   @Option(names = "--json", description = "Answer with JSON, for programs.")
   private boolean json;
 
@@ -125,7 +128,8 @@ public final class ReplayCommand implements Callable<Integer> {
       double alertsPerHour,
       Map<String, Long> causes,
       Judged watch,
-      Judged straightLine) {}
+      Judged straightLine,
+      List<ProximityReplay.Rate> proximity) {}
 
   /** One predictor's score with its shares. */
   private record Judged(Score score, double foreseenPercent, double nuisancePercent) {
@@ -234,6 +238,7 @@ public final class ReplayCommand implements Callable<Integer> {
   }
 
   private void print(Recording recording, ReplayCoverage coverage, Replay replay) {
+    List<ProximityReplay.Rate> rates = proximity.measure(recording);
     Map<String, Long> causes = new TreeMap<>();
     for (Cause cause : Cause.values()) {
       long count = replay.alerts().stream().filter(each -> each.cause() == cause).count();
@@ -261,7 +266,8 @@ public final class ReplayCommand implements Callable<Integer> {
               perHour,
               causes,
               Judged.of(replay.score()),
-              Judged.of(replay.baseline()));
+              Judged.of(replay.baseline()),
+              rates);
       spec.commandLine().getOut().println(JSON.writeValueAsString(result));
       return;
     }
@@ -283,6 +289,9 @@ public final class ReplayCommand implements Callable<Integer> {
     table.row("alerts per hour", String.format(Locale.ROOT, "%.1f", perHour));
     output.table(table, "");
     output.table(scores(replay.score(), replay.baseline()), "");
+    if (!rates.isEmpty()) {
+      output.table(ProximityOptions.table(rates), "");
+    }
   }
 
   private static Table scores(Score watch, Score straight) {

@@ -6,9 +6,11 @@ import hotline.cli.command.NodeOptions;
 import hotline.cli.print.Output;
 import hotline.cli.print.QuantityText;
 import hotline.cli.print.Table;
+import hotline.node.api.AlertHeights;
 import hotline.node.api.AlertRequest;
 import hotline.node.api.AlertViews;
 import hotline.node.api.TrafficViews;
+import hotline.text.Sentence;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -101,6 +103,10 @@ public final class AlertCommand {
 
   private static void print(Output output, AlertViews.Detail one) {
     print(output, List.of(one.alert()));
+    AlertHeights heights = one.alert().heights();
+    if (heights != null && heights != AlertHeights.PRESSURE) {
+      output.line(Sentence.word("alert.heights", heights).toString());
+    }
     AlertViews.Approach near = one.approach();
     if (near != null) {
       output.line(
@@ -153,6 +159,7 @@ public final class AlertCommand {
                     + QuantityText.feet((long) each.closestFt()))
         .column("CAUSE", each -> each.cause().toString())
         .column("SEEN", each -> QuantityText.words(each.life().alarm()))
+        .column("HEIGHTS", each -> each.heights() == null ? "" : QuantityText.words(each.heights()))
         .print(output, "No alerts.");
   }
 

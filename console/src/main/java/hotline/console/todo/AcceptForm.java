@@ -30,6 +30,10 @@ public final class AcceptForm {
       return FormAnswer.of(
           page.api().say(new AlertRequest.Accept(List.of(number), post, officer)), "/", "/");
     }
+    if (item != null && key.startsWith(ProximityItems.PREFIX)) {
+      return FormAnswer.of(
+          page.api().say(ProximityItems.acknowledgement(key, post, officer)), "/", "/");
+    }
     if (item != null) {
       page.accepted().add(key);
     }

@@ -27,6 +27,7 @@ public record DoNow(List<TodoItem> items) {
                 Faults.items(page, "messages", MessageItems::of),
                 Faults.items(page, "conflicts", FlightItems::conflicts),
                 Faults.items(page, "traffic", FlightItems::alerts),
+                Faults.items(page, "proximity", ProximityItems::of),
                 Faults.items(page, "line", LineItems::of))
             .flatMap(List::stream)
             .map(item -> withAcceptance(page, item))
@@ -72,6 +73,11 @@ public record DoNow(List<TodoItem> items) {
             message -> (alsoRoutine || message.urgent()) && message.delivery().displayed() == null)
         .map(Views.Message::id)
         .toList();
+  }
+
+  /** Returns the reminder that the area proximity warning is switched off, if it is. */
+  public Html exclusions(PageContext page) {
+    return Faults.body(page, Template.of("todo/exclusions", page));
   }
 
   public Html html(PageContext page) {

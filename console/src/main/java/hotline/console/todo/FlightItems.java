@@ -95,7 +95,7 @@ final class FlightItems {
         .about(conflict.messageHere());
   }
 
-  private static Duration trafficBehind(PageContext page) {
+  static Duration trafficBehind(PageContext page) {
     Instant at = Objects.requireNonNullElse(page.api().sky().at(), page.now());
     Duration behind = Duration.between(at, page.now());
     return behind.abs().compareTo(LIVE_WITHIN) > 0 ? behind : Duration.ZERO;

@@ -6,6 +6,7 @@ import hotline.console.page.Html;
 import hotline.console.page.PageContext;
 import hotline.console.page.Texts;
 import hotline.node.api.AlertAlarm;
+import hotline.node.api.AlertHeights;
 import hotline.node.api.AlertState;
 import hotline.node.api.AlertViews;
 import hotline.node.api.ConformanceState;
@@ -49,6 +50,14 @@ public final class TrafficText {
 
   public static Html apart(long horizontalMm, int verticalFt) {
     return Format.ltr(Distances.apart(horizontalMm) + " / " + verticalFt + " ft");
+  }
+
+  /** Explains how the heights were compared, unless both are pressure heights. */
+  public static Html heights(PageContext page, Alert alert) {
+    AlertHeights heights = alert.heights();
+    return heights == null || heights == AlertHeights.PRESSURE
+        ? Html.none()
+        : page.word("alert.heights", heights);
   }
 
   public static Html position(Track track) {

@@ -22,4 +22,5 @@ public interface LineApi
         TrafficApi,
         ConformanceApi,
         AlertApi,
+        ProximityApi,
         StickApi {}

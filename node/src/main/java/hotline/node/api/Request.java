@@ -15,6 +15,7 @@ public sealed interface Request
         MessageRequest,
         NoticeRequest,
         PlanRequest,
+        ProximityRequest,
         RecordRequest,
         ReviewRequest,
         StatusRequest,

@@ -40,7 +40,7 @@ public final class TrafficViews {
    * All traffic in numbers.
    *
    * @param at the time of the traffic; null before the first look
-   * @param watched tracks that a loss can be predicted from: live, flying, with a pressure height
+   * @param watched tracks that a loss can be predicted from: live, flying, with a height
    * @param forgotten silent tracks that made room for others
    * @param refused reports of new aircraft for which there was no room
    * @param whole whether every pair was looked at
@@ -97,6 +97,7 @@ public final class TrafficViews {
    * @param closestMm the least horizontal distance while it stood
    * @param closestFt the difference in height at that moment
    * @param life the officers' actions
+   * @param heights how the heights were compared; null in alerts that release 0.2.0 stored
    */
   public record Alert(
       long number,
@@ -109,7 +110,8 @@ public final class TrafficViews {
       Instant begins,
       long closestMm,
       int closestFt,
-      Life life) {}
+      Life life,
+      @Nullable AlertHeights heights) {}
 
   /**
    * The officers' actions on an alert.

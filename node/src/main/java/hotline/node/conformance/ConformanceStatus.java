@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param fit how far outside, where that is known
  * @param leavesInS seconds until it leaves; null if that is not foreseen
  * @param proposal the state that an officer should send; null: nothing
+ * @param datumsDiffer whether the aircraft reports only a kind of height that a volume does not use
  */
 public record ConformanceStatus(
     Notice notice,
@@ -31,4 +32,5 @@ public record ConformanceStatus(
     long sinceUs,
     Fit.@Nullable Outside fit,
     @Nullable Integer leavesInS,
-    @Nullable NoticeState proposal) {}
+    @Nullable NoticeState proposal,
+    boolean datumsDiffer) {}

@@ -32,6 +32,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -76,6 +77,7 @@ public final class ConformanceWatch implements Closeable {
 
   private volatile List<ConformanceStatus> standings = List.of();
   private volatile Set<String> own = Set.of();
+  private volatile Supplier<List<IdentifiedFlight>> flights = List::of;
   private volatile boolean readsOpened;
   private volatile Declarations declarations = Declarations.NONE;
 
@@ -129,6 +131,14 @@ public final class ConformanceWatch implements Closeable {
     Collection<OwnNotice> all = notices.now();
     TrackMatcher matching = new TrackMatcher(all, tracks, nowUs);
     own = matching.own();
+    List<OwnNotice> copy = List.copyOf(all);
+    flights =
+        () ->
+            copy.stream()
+                .map(each ->
+                    new IdentifiedFlight(
+                        each.notice(), each.volumes(), matching.identified(each.flownBy())))
+                .toList();
     declarations = new Declarations(matching.ways(all), opened.now(nowUs));
     readsOpened = opened.isBehind();
     if (readsOpened) {
@@ -252,6 +262,11 @@ public final class ConformanceWatch implements Closeable {
   /** How each own notice stands that is flown, or may be: flown ones first. */
   public List<ConformanceStatus> standings() {
     return standings;
+  }
+
+  /** Returns this party's flights as of the last update. The caller's thread does the work. */
+  public List<IdentifiedFlight> flights() {
+    return flights.get();
   }
 
   /** Whether a track is of this party's own aircraft. */

@@ -165,6 +165,20 @@ final class TrackMatcher {
     return matches.getOrDefault(notice, Match.NONE);
   }
 
+  /** Returns every track that matches one of the identifiers, even if it flies another notice. */
+  Set<String> identified(FlownBy flownBy) {
+    Set<String> found = new HashSet<>();
+    for (MatchedBy by : MatchedBy.values()) {
+      String name = name(flownBy, by);
+      for (Track track : name == null ? List.<Track>of() : of(by).getOrDefault(name, List.of())) {
+        if (by == MatchedBy.HAND || !isAnother(flownBy.address(), track)) {
+          found.add(track.id());
+        }
+      }
+    }
+    return found;
+  }
+
   /** The declared path of each track that flies one of these notices. */
   Map<String, List<DeclaredWay>> ways(Collection<OwnNotice> notices) {
     Map<String, List<DeclaredWay>> ways = new HashMap<>();

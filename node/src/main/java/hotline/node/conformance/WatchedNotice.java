@@ -3,6 +3,7 @@ package hotline.node.conformance;
 import static hotline.airspace.Datum.TENTHS_OF_MM_PER_FOOT;
 import static hotline.airspace.typed.TypedDistance.NAUTICAL_MILE_MM;
 
+import hotline.airspace.Datum;
 import hotline.airspace.Position;
 import hotline.airspace.conformance.Conformance;
 import hotline.airspace.conformance.Fit;
@@ -77,7 +78,16 @@ final class WatchedNotice {
         seen.sinceUs == null ? sinceUs : seen.sinceUs,
         seen.fit,
         seen.leavesInS,
-        proposal(notice.notice().state(), seen, match, nowUs));
+        proposal(notice.notice().state(), seen, match, nowUs),
+        (judged || now == ConformanceState.NO_HEIGHT) && datumsDiffer(notice, match.track()));
+  }
+
+  private static boolean datumsDiffer(OwnNotice notice, @Nullable Track track) {
+    if (track == null || (track.pressureFt() == null) == (track.geometricFt() == null)) {
+      return false;
+    }
+    Datum reported = track.pressureFt() == null ? Datum.W84 : Datum.STANDARD_PRESSURE;
+    return notice.volumes().stream().anyMatch(each -> each.heights().datum() != reported);
   }
 
   private static boolean isInside(ConformanceState state) {

@@ -58,7 +58,7 @@ public final class FeedQueue {
   private long offClock;
   private long lastUs = -1;
   private long placeUs = -1;
-  private long pressureUs = -1;
+  private long heightUs = -1;
 
   /** {@code nowUs}: the time of the traffic, µs since 1970 UTC. */
   public FeedQueue(LongSupplier nowUs) {
@@ -115,8 +115,7 @@ public final class FeedQueue {
     offClock += off ? 1 : 0;
     lastUs = Math.max(lastUs, Math.min(report.timeUs(), now));
     placeUs = report.place() == null ? placeUs : lastUs;
-    Integer feet = report.pressureFt();
-    pressureUs = feet == null || !AircraftLimits.isHeight(feet) ? pressureUs : lastUs;
+    heightUs = isHeight(report.pressureFt()) || isHeight(report.geometricFt()) ? lastUs : heightUs;
     roll(now);
     perSecond[(int) Math.floorMod(second, (long) RATE_S)]++;
   }
@@ -158,9 +157,13 @@ public final class FeedQueue {
     }
   }
 
-  /** Until when places and pressure heights have both come; −1 if never. Alerts need both. */
+  private static boolean isHeight(@Nullable Integer feet) {
+    return feet != null && AircraftLimits.isHeight(feet);
+  }
+
+  /** Until when places and heights have both come; −1 if never. Alerts need both. */
   synchronized long comparableUs() {
-    return Math.min(placeUs, pressureUs);
+    return Math.min(placeUs, heightUs);
   }
 
   /** Says so if too many of the recent records were refused. */

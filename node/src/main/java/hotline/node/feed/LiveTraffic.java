@@ -56,6 +56,7 @@ public final class LiveTraffic implements Closeable {
   private volatile Supplier<Optional<Terms>> terms = Optional::empty;
   private volatile Supplier<Declarations> declared = () -> Declarations.NONE;
   private volatile Look before = (_, _) -> {};
+  private volatile Runnable afterUpdate = () -> {};
   private volatile Scene scene = Scene.EMPTY;
   private volatile Picture picture = new Picture(0, List.of(), List.of(), 0, 0, 0, true);
 
@@ -152,7 +153,9 @@ public final class LiveTraffic implements Closeable {
   }
 
   private void takeTerms() {
-    Optional<Terms> now = config.minima() == null ? terms.get() : Optional.empty();
+    Optional<Terms> inForce = terms.get();
+    watch.datumMargin(TermsMinima.datumMarginFt(inForce));
+    Optional<Terms> now = config.minima() == null ? inForce : Optional.empty();
     Optional<Hash> hash = now.map(Terms::hash);
     if (!hash.equals(watchedBy)) {
       TermsMinima minima = TermsMinima.of(now, config.jitterFt());
@@ -164,6 +167,11 @@ public final class LiveTraffic implements Closeable {
   /** Says who looks at the tracks before the pairs. */
   public void before(Look look) {
     before = look;
+  }
+
+  /** Sets a listener that runs on the traffic thread after each update, and must not block. */
+  public void afterUpdate(Runnable listener) {
+    afterUpdate = listener;
   }
 
   private void look(long nowUs, List<Track> all) {
@@ -198,6 +206,7 @@ public final class LiveTraffic implements Closeable {
             tracks.refused(),
             watch.isWhole());
     publishState();
+    afterUpdate.run();
   }
 
   private void publishState() {

@@ -59,6 +59,11 @@ public final class TermsMinima implements LiveWatch.MinimaByPlace {
         less(apart.minima(), jitterFt), List.copyOf(zones), less(HIGH_VERTICAL_FT, jitterFt));
   }
 
+  /** Returns the margin between datums of these terms, or the default margin without terms. */
+  public static long datumMarginFt(Optional<Terms> terms) {
+    return terms.map(each -> each.separation().datumMarginFt()).orElse(LiveWatch.DATUM_MARGIN_FT);
+  }
+
   private static Minima less(Minima minima, int jitterFt) {
     return new Minima(minima.horizontalMm(), less(minima.verticalFeet(), jitterFt));
   }

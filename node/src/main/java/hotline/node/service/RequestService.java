@@ -14,6 +14,7 @@ import hotline.node.api.NoticeRequest;
 import hotline.node.api.Operation;
 import hotline.node.api.Past;
 import hotline.node.api.PlanRequest;
+import hotline.node.api.ProximityRequest;
 import hotline.node.api.RecordRequest;
 import hotline.node.api.Reply;
 import hotline.node.api.Request;
@@ -26,6 +27,7 @@ import hotline.node.api.WatchRequest;
 import hotline.node.conformance.ConformanceWatch;
 import hotline.node.details.DetailExchange;
 import hotline.node.feed.LiveTraffic;
+import hotline.node.proximity.ProximityMonitor;
 import hotline.node.record.PastStates;
 import hotline.node.service.common.OwnKey;
 import hotline.node.service.common.ServiceContext;
@@ -42,6 +44,7 @@ import hotline.node.service.record.StickService;
 import hotline.node.service.terms.SheetService;
 import hotline.node.service.traffic.AlertService;
 import hotline.node.service.traffic.ConformanceService;
+import hotline.node.service.traffic.ProximityService;
 import hotline.node.service.traffic.TrafficRecorder;
 import hotline.node.service.traffic.TrafficService;
 import java.io.Closeable;
@@ -66,6 +69,7 @@ public final class RequestService implements NodeQueries.Calls, Closeable {
   private final TrafficService traffic;
   private final ConformanceService conformance;
   private final AlertService alerts;
+  private final ProximityService proximity;
   private final TrafficRecorder recorder;
   private final PostMonitor posts;
 
@@ -77,6 +81,7 @@ public final class RequestService implements NodeQueries.Calls, Closeable {
       LiveTraffic traffic,
       ConformanceWatch conformance,
       AlertBook alerts,
+      ProximityMonitor proximity,
       TrafficRecorder recorder,
       StickService stick,
       SecureRandom random) {
@@ -92,6 +97,9 @@ public final class RequestService implements NodeQueries.Calls, Closeable {
     messages =
         new MessageService(
             context, services.messageViews, services.watches, services.notices::find);
+    this.proximity =
+        new ProximityService(
+            context, details.store(), proximity, traffic, services.notices, services.watches);
     this.alerts =
         new AlertService(
             context,
@@ -146,6 +154,7 @@ public final class RequestService implements NodeQueries.Calls, Closeable {
             this.traffic,
             this.conformance,
             this.alerts,
+            this.proximity,
             stick);
   }
 
@@ -180,6 +189,7 @@ public final class RequestService implements NodeQueries.Calls, Closeable {
       case NoticeRequest.ChangeState change -> services.notices.state(change);
       case NoticeRequest.Dispute dispute -> services.notices.dispute(dispute);
       case PlanRequest plan -> planner.submit(plan);
+      case ProximityRequest area -> proximity.execute(area);
       case ReviewRequest.Sign review -> reviews.say(review);
       case StatusRequest status -> services.statuses.say(status);
       case TermsRequest proposal -> services.terms.say(proposal);

@@ -52,17 +52,17 @@ class FeedTest {
     }
   }
 
-  /** A receiver may be set to send GNSS heights only, or lose its server for multilateration. */
+  /** A receiver may send no usable height, or lose its server for multilateration. */
   @Test
-  void aFeedWithoutPressureHeightsOrPlacesSaysSo() {
+  void warnsOfAFeedWithoutHeightsOrPositions() {
     try (Feed feed = listening()) {
       nowUs.addAndGet(MINUTE_US);
-      intake.take(report().place(PLACE).geometricFt(35_200).build());
+      intake.take(report().place(PLACE).build());
       assertThat(feed.view(nowUs.get()).trouble()).isNull();
       nowUs.addAndGet(1);
       intake.take(report().place(PLACE).pressureFt(-9_999).build());
       assertThat(String.valueOf(feed.view(nowUs.get()).trouble())).contains("NOT checked");
-      intake.take(report().pressureFt(35_000).build());
+      intake.take(report().geometricFt(35_200).build());
       assertThat(feed.view(nowUs.get()).trouble()).isNull();
       nowUs.addAndGet(MINUTE_US + 1);
       intake.take(report().pressureFt(35_000).build());

@@ -55,11 +55,23 @@ final class Candidates {
   record Pairs(List<int[]> all, boolean isWhole) {}
 
   Pairs of(List<Snapshot> now) {
+    return of(now, 0);
+  }
+
+  /**
+   * Finds the pairs. The box of an aircraft without a pressure height is made taller by the margin,
+   * or by the largest difference between the two heights of any aircraft.
+   */
+  Pairs of(List<Snapshot> now, double datumMarginFt) {
+    double slackFt = datumMarginFt;
     boolean[] turns = new boolean[now.size()];
     Movers movers = new Movers(now.size());
     for (int i = 0; i < turns.length; i++) {
       Snapshot each = now.get(i);
       turns[i] = turns(each);
+      if (Math.abs(each.geometricOffsetFt()) > slackFt) {
+        slackFt = Math.abs(each.geometricOffsetFt());
+      }
       movers.add(
           place(each), each.heightFt(), limited(each.eastMps()), limited(each.northMps()), 0);
     }
@@ -69,7 +81,8 @@ final class Candidates {
       Snapshot each = now.get(i);
       double feet =
           (minima.verticalFeet() + MARGIN_FT) / 2
-              + each.reachFt(aheadS) * (1 + Tuning.SPREAD_OF_CLIMB);
+              + each.reachFt(aheadS) * (1 + Tuning.SPREAD_OF_CLIMB)
+              + (each.geometricOnly() ? slackFt : 0);
       if (turns[i]) {
         boxes.set(i, 0, 0, nearM / 2 + each.reachM(aheadS), feet);
       } else {

@@ -30,10 +30,12 @@ final class Duplicates {
   }
 
   /** At one place and height, and staying so. */
-  static boolean moveAsOne(RelativeMotion motion) {
+  static boolean moveAsOne(Snapshot one, Snapshot other, long datumMarginFt) {
+    RelativeMotion motion = one.alignedWith(other).seenFrom(other.alignedWith(one));
+    long marginFt = one.basis(other) == HeightBasis.MIXED ? datumMarginFt : 0;
     return motion.horizontalM(0) < APART_M
         && motion.horizontalM(TOGETHER_S) < APART_M
-        && motion.vertical(0) <= APART_FT;
+        && motion.vertical(0) <= APART_FT + marginFt;
   }
 
   private static boolean isNumbered(Track track) {

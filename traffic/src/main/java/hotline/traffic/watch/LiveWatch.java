@@ -1,5 +1,6 @@
 package hotline.traffic.watch;
 
+import hotline.airspace.HeightBand;
 import hotline.airspace.Minima;
 import hotline.airspace.Position;
 import hotline.traffic.separation.RelativeMotion;
@@ -23,7 +24,7 @@ import java.util.function.Predicate;
  * The watch over live tracks: predicts as {@link Replay} does, update by update, and keeps one
  * situation a pair over its life.
  *
- * <p>Watched are tracks that fly, with a pressure height; a geometric height never stands for one.
+ * <p>Watched are tracks that fly, with a pressure or a geometric height ({@link HeightBasis}).
  * Their motion is the reported one, else derived from their places and heights ({@link
  * DerivedMotion}). A track's place is moved on straight to the time of the update, for at most
  * {@link Tracker#CARRY_US}. At most {@link #SITUATIONS_MAX} situations stand at a time, those that
@@ -36,6 +37,9 @@ public final class LiveWatch {
   /** A situation that is over is shown for so long. */
   public static final long KEPT_US = 1_800_000_000;
 
+  /** The margin between datums until another is set: that of the default terms, in feet. */
+  public static final long DATUM_MARGIN_FT = 3_000;
+
   /** A prediction that fails for a moment does not make a situation past. */
   private static final long MOMENT_US = 5_000_000;
 
@@ -45,10 +49,12 @@ public final class LiveWatch {
   private final int lookAheadS;
   private final Map<Minima, Predictor> predictors = new HashMap<>();
   private final LevelUsage usage = new LevelUsage();
+  private final LevelUsage geometricUsage = new LevelUsage();
+  private long datumMarginFt = DATUM_MARGIN_FT;
   private Candidates candidates;
   private MinimaByPlace areas;
   private final Map<String, Watched> watched = new HashMap<>();
-  private final Map<Pair, Open> open = new TreeMap<>();
+  private final Map<Pair, OpenSituation> open = new TreeMap<>();
   private final Deque<Situation> over = new ArrayDeque<>();
   private long lastUpdateUs = Long.MIN_VALUE / 2;
   private long raised;
@@ -115,6 +121,19 @@ public final class LiveWatch {
     predictors.clear();
   }
 
+  /**
+   * Sets by how much a pressure height and a geometric height of one point may differ. It is added
+   * to the vertical minimum of two aircraft that report no common kind of height.
+   *
+   * @param feet 0 to {@value HeightBand#DATUM_MARGIN_MAX_FEET}
+   */
+  public void datumMargin(long feet) {
+    if (feet < 0 || feet > HeightBand.DATUM_MARGIN_MAX_FEET) {
+      throw new IllegalArgumentException("the datum margin must be 0 to 100,000 ft, not " + feet);
+    }
+    datumMarginFt = feet;
+  }
+
   /** Sets the declarations for the next updates. */
   public void declarations(Declarations now) {
     declarations = now;
@@ -149,39 +168,6 @@ public final class LiveWatch {
     }
   }
 
-  /** A situation, or a prediction that is not confirmed yet. */
-  private static final class Open {
-    private final Standing standing;
-    private long number;
-    private Situation.State state = Situation.State.PREDICTED;
-    private Cause cause = Cause.STRAIGHT;
-    private long beginsUs;
-    private double closestM = Double.POSITIVE_INFINITY;
-    private double closestFt;
-
-    Open(long timeUs) {
-      standing = new Standing(timeUs);
-    }
-
-    boolean isPast() {
-      return state == Situation.State.PAST;
-    }
-
-    Situation as(Pair pair) {
-      return new Situation(
-          number,
-          pair.first(),
-          pair.second(),
-          state,
-          cause,
-          standing.firstUs(),
-          standing.lastUs(),
-          beginsUs,
-          Math.round(closestM * 1000),
-          (int) Math.round(closestFt));
-    }
-  }
-
   /**
    * Looks at all pairs as of a time that is later than that of the last update.
    *
@@ -202,20 +188,24 @@ public final class LiveWatch {
       seen++;
       Snapshot known =
           watched
-              .computeIfAbsent(track.id(), _ -> new Watched(usage))
+              .computeIfAbsent(track.id(), _ -> new Watched(usage, geometricUsage))
               .at(nowUs, track, track.place());
       if (known != null) {
         flying.add(track);
-        now.add(known.declared(declarations.of(track.id(), known, nowUs)));
+        // Declared paths have pressure heights.
+        now.add(
+            known.geometricOnly()
+                ? known
+                : known.declared(declarations.of(track.id(), known, nowUs)));
       }
     }
     if (seen < watched.size()) {
       watched.values().removeIf(each -> !each.isSeen(nowUs));
     }
     watchedNow = flying.size();
-    scene =
-        new Scene(nowUs, flying.stream().map(Track::id).toList(), now, widest, areas, lookAheadS);
-    Candidates.Pairs pairs = candidates.of(now);
+    List<String> ids = flying.stream().map(Track::id).toList();
+    scene = new Scene(nowUs, ids, now, widest, areas, lookAheadS, datumMarginFt);
+    Candidates.Pairs pairs = candidates.of(now, datumMarginFt);
     whole = pairs.isWhole();
     hold(silent, nowUs);
     settle(nowUs);
@@ -226,7 +216,7 @@ public final class LiveWatch {
       // Two that were seen to approach each other are two, however alike they look now.
       if (Duplicates.shareIdentity(one, other)
           && !open.containsKey(names)
-          && Duplicates.moveAsOne(now.get(pair[0]).seenFrom(now.get(pair[1])))) {
+          && Duplicates.moveAsOne(now.get(pair[0]), now.get(pair[1]), datumMarginFt)) {
         continue;
       }
       look(names, now.get(pair[0]), now.get(pair[1]), own.test(one) && own.test(other), nowUs);
@@ -245,62 +235,40 @@ public final class LiveWatch {
     });
   }
 
-  private void look(Pair pair, Snapshot one, Snapshot other, boolean sameParty, long nowUs) {
-    Open known = open.get(pair);
+  private void look(Pair pair, Snapshot first, Snapshot second, boolean sameParty, long nowUs) {
+    OpenSituation known = open.get(pair);
     boolean standing = known != null && known.standing.isRaised();
+    HeightBasis basis = first.basis(second);
+    Snapshot one = first.alignedWith(second);
+    Snapshot other = second.alignedWith(first);
     RelativeMotion motion = one.seenFrom(other);
     double inS = motion.nearest(0, lookAheadS);
     Optional<Prediction> predicted =
-        predictor(minima(one.moved(inS), other.moved(inS)))
+        predictor(basis.applyTo(minima(one.moved(inS), other.moved(inS)), datumMarginFt))
             .predict(one, other, sameParty, standing);
     double metres = motion.horizontalM(0);
     double feet = motion.vertical(0);
-    boolean lost = minima(one, other).areLost(metres * 1000, feet);
+    boolean lost = basis.applyTo(minima(one, other), datumMarginFt).areLost(metres * 1000, feet);
     if (predicted.isEmpty() && !lost) {
       return;
     }
     if (known == null) {
-      known = new Open(nowUs);
+      known = new OpenSituation(nowUs);
       open.put(pair, known);
     }
     boolean before = known.standing.isRaised();
     if (predicted.isPresent()) {
-      predict(known, predicted.get(), nowUs);
+      known.predict(predicted.get(), nowUs, lastUpdateUs);
     }
     if (lost) {
-      lose(known, nowUs);
+      known.lose(nowUs);
     } else {
       known.state = Situation.State.PREDICTED;
     }
     if (!before && known.standing.isRaised()) {
       known.number = ++raised;
     }
-    if (metres < known.closestM) {
-      known.closestM = metres;
-      known.closestFt = feet;
-    }
-  }
-
-  private void predict(Open known, Prediction predicted, long nowUs) {
-    known.standing.update(predicted, nowUs, lastUpdateUs);
-    if (known.state != Situation.State.CURRENT) {
-      known.beginsUs = nowUs + Math.round(predicted.inS() * 1e6);
-      known.cause = predicted.cause();
-    }
-  }
-
-  /** They are inside the minima: that is raised whatever was predicted. */
-  private static void lose(Open known, long nowUs) {
-    if (known.state != Situation.State.CURRENT) {
-      known.beginsUs = nowUs;
-    }
-    known.state = Situation.State.CURRENT;
-    if (known.standing.isRaised()) {
-      known.standing.hold(nowUs);
-    } else {
-      known.standing.raise(nowUs, nowUs, Cause.CURRENT);
-      known.cause = Cause.CURRENT;
-    }
+    known.measure(metres, feet, basis);
   }
 
   /**
@@ -308,16 +276,16 @@ public final class LiveWatch {
    * over.
    */
   private void settle(long nowUs) {
-    Iterator<Map.Entry<Pair, Open>> all = open.entrySet().iterator();
+    Iterator<Map.Entry<Pair, OpenSituation>> all = open.entrySet().iterator();
     while (all.hasNext()) {
-      Map.Entry<Pair, Open> each = all.next();
+      Map.Entry<Pair, OpenSituation> each = all.next();
       Standing standing = each.getValue().standing;
       if (nowUs - standing.lastUs() > MOMENT_US) {
         each.getValue().state = Situation.State.PAST;
       }
       if (standing.isOver(nowUs)) {
         if (standing.isRaised()) {
-          over.addLast(each.getValue().as(each.getKey()));
+          over.addLast(each.getValue().as(each.getKey().first(), each.getKey().second()));
         }
         all.remove();
       }
@@ -326,7 +294,8 @@ public final class LiveWatch {
       whole = false;
       open.entrySet().stream()
           .sorted(
-              Comparator.comparing((Map.Entry<Pair, Open> each) -> each.getValue().isPast())
+              Comparator.comparing(
+                      (Map.Entry<Pair, OpenSituation> each) -> each.getValue().isPast())
                   .thenComparingLong(each -> each.getValue().beginsUs))
           .skip(SITUATIONS_MAX)
           .map(Map.Entry::getKey)
@@ -344,7 +313,7 @@ public final class LiveWatch {
     List<Situation> all = new ArrayList<>(over);
     open.forEach((pair, each) -> {
       if (each.standing.isRaised()) {
-        all.add(each.as(pair));
+        all.add(each.as(pair.first(), pair.second()));
       }
     });
     all.sort(Comparator.comparingLong(Situation::number).reversed());

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,6 +80,32 @@ public record Replay(
         Score.of(losses, alerts, settings.lookAheadS()),
         Score.of(losses, run.baseline.finish(), settings.lookAheadS()),
         (run.lastUs - firstUs) / HOUR_US);
+  }
+
+  /**
+   * Passes the states of the aircraft at each instant of a recording to {@code instant}, in order
+   * of time and as the live watch would estimate them. The time is in µs since 1970 UTC.
+   */
+  public static void states(Recording recording, BiConsumer<Long, List<AircraftState>> instant) {
+    List<Flight> flights = recording.flights();
+    LevelUsage usage = new LevelUsage();
+    Map<Integer, Tracker> trackers = new HashMap<>();
+    Instants.walk(
+        flights,
+        (timeUs, sightings) -> {
+          List<AircraftState> states = new ArrayList<>();
+          for (Instants.Sighting each : sightings) {
+            Tracker tracker = trackers.computeIfAbsent(each.flight(), _ -> new Tracker(usage));
+            Snapshot known = tracker.update(each.sight());
+            if (each.isLast()) {
+              trackers.remove(each.flight());
+            }
+            if (known != null) {
+              states.add(known.state(flights.get(each.flight()).name()));
+            }
+          }
+          instant.accept(timeUs, states);
+        });
   }
 
   /** One walk through a recording. */

@@ -51,6 +51,7 @@ public final class Scene {
   private final Minima widest;
   private final LiveWatch.MinimaByPlace areas;
   private final int lookAheadS;
+  private final long datumMarginFt;
   private final Ways ways;
 
   /** Made when first asked for: most updates are never asked. Guarded by this. */
@@ -64,6 +65,18 @@ public final class Scene {
       Minima widest,
       LiveWatch.MinimaByPlace areas,
       int lookAheadS) {
+    this(nowUs, ids, aircraft, widest, areas, lookAheadS, LiveWatch.DATUM_MARGIN_FT);
+  }
+
+  Scene(
+      long nowUs,
+      List<String> ids,
+      List<Snapshot> aircraft,
+      Minima widest,
+      LiveWatch.MinimaByPlace areas,
+      int lookAheadS,
+      long datumMarginFt) {
+    this.datumMarginFt = datumMarginFt;
     this.nowUs = nowUs;
     this.ids = ids;
     this.aircraft = aircraft;
@@ -72,6 +85,22 @@ public final class Scene {
     this.areas = areas;
     this.lookAheadS = Math.min(lookAheadS, AHEAD_MAX_S);
     ways = new Ways(this.lookAheadS);
+  }
+
+  /** Returns the time of the update, in µs since 1970 UTC. */
+  public long nowUs() {
+    return nowUs;
+  }
+
+  /** Returns the position and motion of every watched aircraft at the time of the update. */
+  public List<AircraftState> states() {
+    return IntStream.range(0, ids.size()).mapToObj(i -> aircraft.get(i).state(ids.get(i))).toList();
+  }
+
+  /** Returns whether the heights in this aircraft's advice are geometric heights. */
+  public boolean isGeometricOnly(String id) {
+    Snapshot found = find(id);
+    return found != null && found.geometricOnly();
   }
 
   private synchronized @Nullable Snapshot find(String id) {
@@ -94,7 +123,7 @@ public final class Scene {
     if (one == null || other == null) {
       return Optional.empty();
     }
-    RelativeMotion motion = one.seenFrom(other);
+    RelativeMotion motion = one.alignedWith(other).seenFrom(other.alignedWith(one));
     double atS = motion.nearest(0, lookAheadS);
     return Optional.of(
         new Approach(
@@ -126,8 +155,7 @@ public final class Scene {
 
   private void tryAll(String id, Snapshot self, String otherId, Snapshot other, List<Advice> into) {
     List<Near> near = near(id, self, otherId);
-    double[] there = other.from(self);
-    List<Ways.Way> theirs = ways.of(other, there[0], there[1]);
+    Near theirs = near(otherId, other, self);
     double doingNothing = lostS(self, ways.of(self, 0, 0, Manoeuvre.MAINTAIN), theirs);
     for (Manoeuvre manoeuvre : Manoeuvre.values()) {
       if (!isPossible(self, manoeuvre)) {
@@ -137,7 +165,7 @@ public final class Scene {
       double lost = lostS(self, way, theirs);
       List<String> meets = new ArrayList<>();
       for (Near each : near) {
-        if (meets.size() < MEETS_MAX && lostS(self, way, each.ways()) > 0) {
+        if (meets.size() < MEETS_MAX && lostS(self, way, each) > 0) {
           meets.add(each.id());
         }
       }
@@ -159,16 +187,27 @@ public final class Scene {
     return (int) Math.floorMod(Math.round(Math.toDegrees(radians)) - 1, 360L) + 1;
   }
 
+  /** An aircraft whose pressure height is unknown is not advised a flight level. */
   private boolean isPossible(Snapshot self, Manoeuvre manoeuvre) {
     return switch (manoeuvre) {
-      case DESCEND -> ways.level(self, manoeuvre) >= LOWEST_FT;
-      case STOP_CLIMB_OR_DESCENT -> self.steadyClimbFps() != 0;
-      case CLIMB, TURN_LEFT, TURN_RIGHT, MAINTAIN -> true;
+      case DESCEND -> !self.geometricOnly() && ways.level(self, manoeuvre) >= LOWEST_FT;
+      case STOP_CLIMB_OR_DESCENT -> !self.geometricOnly() && self.steadyClimbFps() != 0;
+      case CLIMB -> !self.geometricOnly();
+      case TURN_LEFT, TURN_RIGHT, MAINTAIN -> true;
     };
   }
 
-  /** Another aircraft that may be met, with its ways. */
-  private record Near(String id, List<Ways.Way> ways) {}
+  /**
+   * Another aircraft that may be met, with its possible paths.
+   *
+   * @param shiftFt added to its heights to compare them with those of the manoeuvring aircraft
+   */
+  private record Near(String id, List<Ways.Way> ways, HeightBasis basis, double shiftFt) {}
+
+  private Near near(String id, Snapshot other, Snapshot self) {
+    double[] apart = other.from(self);
+    return new Near(id, ways.of(other, apart[0], apart[1]), other.basis(self), other.shiftFt(self));
+  }
 
   /** All that may come inside the minima, whatever both do: the rest is out of reach. */
   private List<Near> near(String id, Snapshot self, String otherId) {
@@ -185,37 +224,39 @@ public final class Scene {
       }
       double[] apart = each.from(self);
       if (Math.hypot(apart[0], apart[1]) <= reachM) {
-        near.add(new Near(ids.get(i), ways.of(each, apart[0], apart[1])));
+        near.add(near(ids.get(i), each, self));
       }
     }
     return near;
   }
 
   /** For how long, at most, separation is lost along one of the other's ways. */
-  private double lostS(Snapshot self, Ways.Way one, List<Ways.Way> others) {
+  private double lostS(Snapshot self, Ways.Way one, Near near) {
     double most = 0;
-    for (Ways.Way other : others) {
+    for (Ways.Way other : near.ways()) {
       double lost = 0;
       for (int leg = 0; leg < one.legs(); leg++) {
-        lost += lostS(self, one, other, leg);
+        lost += lostS(self, one, near, other, leg);
       }
       most = Math.max(most, lost);
     }
     return most;
   }
 
-  private double lostS(Snapshot self, Ways.Way one, Ways.Way other, int leg) {
+  private double lostS(Snapshot self, Ways.Way one, Near near, Ways.Way other, int leg) {
     double east = one.eastM()[leg] - other.eastM()[leg];
     double north = one.northM()[leg] - other.northM()[leg];
     double feet = one.heightFt()[leg] - other.heightFt()[leg];
     double eastMps = (one.eastM()[leg + 1] - other.eastM()[leg + 1] - east) / Ways.STEP_S;
     double northMps = (one.northM()[leg + 1] - other.northM()[leg + 1] - north) / Ways.STEP_S;
     double fps = (one.heightFt()[leg + 1] - other.heightFt()[leg + 1] - feet) / Ways.STEP_S;
-    RelativeMotion motion = new RelativeMotion(east, north, eastMps, northMps, feet, fps);
-    if (lostS(motion, widest) == 0) {
+    RelativeMotion motion =
+        new RelativeMotion(east, north, eastMps, northMps, feet - near.shiftFt(), fps);
+    if (lostS(motion, near.basis().applyTo(widest, datumMarginFt)) == 0) {
       return 0;
     }
-    return lostS(motion, minima(self, one, leg).larger(minima(self, other, leg)));
+    Minima here = minima(self, one, leg).larger(minima(self, other, leg));
+    return lostS(motion, near.basis().applyTo(here, datumMarginFt));
   }
 
   private Minima minima(Snapshot self, Ways.Way way, int leg) {

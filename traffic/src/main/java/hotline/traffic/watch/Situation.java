@@ -11,6 +11,7 @@ package hotline.traffic.watch;
  * @param beginsUs when the loss begins, as predicted last; when it began, once it has
  * @param closestMm the least horizontal distance while it stood
  * @param closestFt the difference in height at that moment
+ * @param heights how the heights were compared when the alert last applied
  */
 public record Situation(
     long number,
@@ -22,7 +23,34 @@ public record Situation(
     long lastUs,
     long beginsUs,
     long closestMm,
-    int closestFt) {
+    int closestFt,
+    HeightBasis heights) {
+  /** Creates a situation of two aircraft that both report a pressure height. */
+  public Situation(
+      long number,
+      String first,
+      String second,
+      State state,
+      Cause cause,
+      long firstUs,
+      long lastUs,
+      long beginsUs,
+      long closestMm,
+      int closestFt) {
+    this(
+        number,
+        first,
+        second,
+        state,
+        cause,
+        firstUs,
+        lastUs,
+        beginsUs,
+        closestMm,
+        closestFt,
+        HeightBasis.PRESSURE);
+  }
+
   /** Where in its life it is. */
   public enum State {
     /** A loss is predicted. */

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param latDegrees W84
  * @param lngDegrees W84
- * @param heightFt pressure height
+ * @param heightFt pressure height, or geometric height if {@code geometricOnly}
  * @param speedMps over ground
  * @param trackRadians over ground, clockwise from true north
  * @param climbFps reported vertical rate, feet a second
@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param clearedFt pressure height that it is cleared for, or has selected; NaN where that is not
  *     known
  * @param declared how it goes on by what was declared, if it keeps to that
+ * @param geometricOnly whether the aircraft reports no pressure height
+ * @param geometricOffsetFt the geometric height minus {@code heightFt}; NaN if it reports none
  */
 record Snapshot(
     double latDegrees,
@@ -30,7 +32,9 @@ record Snapshot(
     double turnRadiansPerS,
     double clearedFt,
     Trend trend,
-    @Nullable Declared declared) {
+    @Nullable Declared declared,
+    boolean geometricOnly,
+    double geometricOffsetFt) {
   /**
    * The trend from earlier reports.
    *
@@ -69,7 +73,9 @@ record Snapshot(
         turnRadiansPerS,
         clearedFt,
         Trend.NONE,
-        null);
+        null,
+        false,
+        Double.NaN);
   }
 
   /** The same with its declaration. */
@@ -85,7 +91,63 @@ record Snapshot(
         turnRadiansPerS,
         clearedFt,
         trend,
-        by);
+        by,
+        geometricOnly,
+        geometricOffsetFt);
+  }
+
+  /** Returns a copy with another height and height reference. */
+  Snapshot withHeight(double feet, boolean onlyGeometric, double offsetFt) {
+    return new Snapshot(
+        latDegrees,
+        lngDegrees,
+        feet,
+        speedMps,
+        trackRadians,
+        climbFps,
+        steadyClimbFps,
+        turnRadiansPerS,
+        clearedFt,
+        trend,
+        declared,
+        onlyGeometric,
+        offsetFt);
+  }
+
+  /** Returns how the heights of the two aircraft can be compared. */
+  HeightBasis basis(Snapshot other) {
+    if (!geometricOnly && !other.geometricOnly) {
+      return HeightBasis.PRESSURE;
+    }
+    return Double.isNaN(geometricOffsetFt + other.geometricOffsetFt)
+        ? HeightBasis.MIXED
+        : HeightBasis.GEOMETRIC;
+  }
+
+  /** Returns what must be added to this height to compare it with that of the other aircraft. */
+  double shiftFt(Snapshot other) {
+    return basis(other) == HeightBasis.GEOMETRIC ? geometricOffsetFt - other.geometricOffsetFt : 0;
+  }
+
+  /**
+   * Converts a geometric height into the other aircraft's pressure height, if that aircraft reports
+   * both. Their difference is then the geometric one, and the other's flight levels stay valid.
+   */
+  Snapshot alignedWith(Snapshot other) {
+    double shiftFt = geometricOnly ? shiftFt(other) : 0;
+    return shiftFt == 0 ? this : withHeight(heightFt + shiftFt, true, -shiftFt);
+  }
+
+  AircraftState state(String id) {
+    return new AircraftState(
+        id,
+        Math.clamp(latDegrees, -90, 90),
+        lngDegrees,
+        geometricOnly ? Double.NaN : heightFt,
+        heightFt + geometricOffsetFt,
+        eastMps(),
+        northMps(),
+        steadyClimbFps);
   }
 
   /** The same with its declaration taken as this party's own word, or as another's. */
@@ -122,7 +184,9 @@ record Snapshot(
         turnRadiansPerS,
         clearedFt,
         trend,
-        null);
+        null,
+        geometricOnly,
+        geometricOffsetFt);
   }
 
   /** A declared way that stays this near to going straight on is as good as that. */

@@ -142,7 +142,9 @@ final class Tracker {
         Math.toRadians(turned),
         isLevel(sight.clearedFt()) ? sight.clearedFt() : Double.NaN,
         new Snapshot.Trend(levelFt, usage.oddness(lat, lng, degrees, heightFt)),
-        null);
+        null,
+        false,
+        Double.NaN);
   }
 
   private static boolean isLevel(double clearedFt) {

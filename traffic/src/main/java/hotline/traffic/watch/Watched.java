@@ -7,6 +7,10 @@ import org.jspecify.annotations.Nullable;
 /** One live track between the updates of the watch. Not thread-safe. */
 final class Watched {
   private final Tracker tracker;
+  private final LevelUsage geometricUsage;
+
+  /** Follows the geometric height; null while the aircraft reports a pressure height. */
+  private @Nullable Tracker geometric;
 
   private long placeUs = Long.MIN_VALUE;
 
@@ -15,8 +19,10 @@ final class Watched {
 
   private @Nullable Snapshot known;
 
-  Watched(LevelUsage usage) {
+  /** Geometric heights are no flight levels, so their usage is counted separately. */
+  Watched(LevelUsage usage, LevelUsage geometricUsage) {
     tracker = new Tracker(usage);
+    this.geometricUsage = geometricUsage;
   }
 
   /** Its state now, its place moved on straight; null if nothing can be predicted. */
@@ -24,7 +30,7 @@ final class Watched {
     seenUs = nowUs;
     if (track.placeUs() > placeUs) {
       placeUs = track.placeUs();
-      known = tracker.update(sight(track, place));
+      known = update(track, place);
     }
     return known == null || nowUs - placeUs > Tracker.CARRY_US
         ? null
@@ -35,17 +41,36 @@ final class Watched {
     return seenUs == nowUs;
   }
 
-  private static Tracker.Sight sight(Track track, Place place) {
+  private @Nullable Snapshot update(Track track, Place place) {
+    Integer pressureFt = track.pressureFt();
+    Integer geometricFt = track.geometricFt();
+    Snapshot byPressure = tracker.update(sight(track, place, pressureFt, track.clearedFt()));
+    if (pressureFt != null || geometricFt == null) {
+      geometric = null;
+      return byPressure == null || geometricFt == null
+          ? byPressure
+          : byPressure.withHeight(
+              byPressure.heightFt(), false, geometricFt - byPressure.heightFt());
+    }
+    if (geometric == null) {
+      geometric = new Tracker(geometricUsage);
+    }
+    Snapshot found = geometric.update(sight(track, place, geometricFt, null));
+    return found == null ? byPressure : found.withHeight(found.heightFt(), true, 0);
+  }
+
+  private static Tracker.Sight sight(
+      Track track, Place place, @Nullable Integer heightFt, @Nullable Integer clearedFt) {
     return new Tracker.Sight(
         track.placeUs(),
         place.latNanodegrees() * 1e-9,
         place.lngNanodegrees() * 1e-9,
         false,
-        real(track.pressureFt(), 1),
+        real(heightFt, 1),
         real(track.speedMilliknots(), 1e-3),
         real(track.trackMillidegrees(), 1e-3),
         real(track.climbFpm(), 1),
-        real(track.clearedFt(), 1));
+        real(clearedFt, 1));
   }
 
   private static double real(@Nullable Integer value, double scale) {

@@ -4,8 +4,8 @@
  * good they were.
  *
  * <p>A recording is walked instant by instant as live traffic would come: an alert knows nothing of
- * later rows. No clock, no I/O, no chance; the same recording gives the same report. Pressure
- * heights only: a row without one is in no loss and in no prediction.
+ * later rows. No clock, no I/O, no chance; the same recording gives the same report. Recordings
+ * have only pressure heights: a row without one is in no loss and in no prediction.
  *
  * <p>Motion alone foresees at most 303 of the 339 losses of folded odd hours (docs/traffic.md):
  * before the others the aircraft are level, and fly straight or turn, until the last minute. Where

@@ -295,25 +295,4 @@ class LiveWatchTest {
     }
     assertThat(watch.situations()).extracting(Situation::second).contains("00000b");
   }
-
-  @Test
-  void aGeometricHeightNeverStandsForAPressureHeight() {
-    for (int second = 0; second < 60; second++) {
-      long now = START + second * SECOND;
-      for (int aircraft = 1; aircraft <= 2; aircraft++) {
-        tracks.hear(
-            "f",
-            new TargetReport.Builder(now)
-                .aircraft(aircraft)
-                .place(new Place(LAT + second * STEP, 7_000_000_000L + aircraft))
-                .geometricFt(30_000)
-                .motion(466, 0)
-                .climbFpm(0)
-                .build());
-      }
-      watch.update(now, tracks.at(now), any -> false);
-    }
-    assertThat(watch.watched()).isZero();
-    assertThat(watch.situations()).isEmpty();
-  }
 }

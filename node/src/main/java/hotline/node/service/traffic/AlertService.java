@@ -6,6 +6,7 @@ import hotline.node.api.AdviceEffect;
 import hotline.node.api.AlertAlarm;
 import hotline.node.api.AlertApi;
 import hotline.node.api.AlertCause;
+import hotline.node.api.AlertHeights;
 import hotline.node.api.AlertRequest;
 import hotline.node.api.AlertState;
 import hotline.node.api.AlertViews;
@@ -148,7 +149,8 @@ public final class AlertService implements AlertApi {
         AircraftText.instant(each.beginsUs()),
         each.closestMm(),
         each.closestFt(),
-        done(life));
+        done(life),
+        AlertHeights.valueOf(each.heights().name()));
   }
 
   private TrafficViews.Life done(AlertLife life) {
@@ -203,7 +205,7 @@ public final class AlertService implements AlertApi {
             over
                 ? List.of()
                 : scene.advice(situation.first(), situation.second()).stream()
-                    .map(this::advice)
+                    .map(each -> advice(each, scene.isGeometricOnly(each.aircraft())))
                     .sorted(Comparator.comparing(each -> !each.onlyHelps()))
                     .toList(),
             AlertText.warning(situation, approach, first, second, context.terms(), config)
@@ -224,8 +226,8 @@ public final class AlertService implements AlertApi {
         : PlaceText.place(SideEffects.position(place), context.terms()).text();
   }
 
-  private AlertViews.Advice advice(Advice each) {
-    SideEffects.Found found = sideEffects.of(each);
+  private AlertViews.Advice advice(Advice each, boolean geometric) {
+    SideEffects.Found found = sideEffects.of(each, geometric);
     return new AlertViews.Advice(
         each.aircraft(),
         AlertText.manoeuvre(each),

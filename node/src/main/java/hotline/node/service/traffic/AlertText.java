@@ -8,6 +8,7 @@ import hotline.line.terms.Frequency;
 import hotline.line.terms.Terms;
 import hotline.node.api.AlertViews;
 import hotline.node.config.AlertConfig;
+import hotline.node.feed.TermsMinima;
 import hotline.node.service.common.AircraftText;
 import hotline.node.service.common.PlaceText;
 import hotline.text.Sentence;
@@ -81,8 +82,16 @@ final class AlertText {
                     + ": "
                     + apart(near.horizontalMm(), near.verticalFt()))
             .orElse("");
-    Integer low = least(one.pressureFt(), other.pressureFt(), true);
-    Integer high = least(one.pressureFt(), other.pressureFt(), false);
+    int marginFt = Math.toIntExact(TermsMinima.datumMarginFt(terms));
+    Integer low = least(pressureFt(one, -marginFt), pressureFt(other, -marginFt), true);
+    Integer high = least(pressureFt(one, marginFt), pressureFt(other, marginFt), false);
+    String heights =
+        switch (situation.heights()) {
+          case PRESSURE -> "";
+          case GEOMETRIC -> ". Their geometric heights were compared";
+          case MIXED ->
+              ". One reports only a geometric height, so a margin of " + marginFt + " ft applies";
+        };
     int floor = low == null ? 0 : Math.max(0, Math.floorDiv(low, 100) * 100 - 100);
     int ceiling =
         high == null ? 66_000 : Math.max(floor + 200, Math.ceilDiv(high, 100) * 100 + 100);
@@ -91,6 +100,7 @@ final class AlertText {
         new AlertViews.Draft(
             what
                 + nearest
+                + heights
                 + ". "
                 + aircraft("One", one, first, terms, config)
                 + ". "
@@ -101,6 +111,15 @@ final class AlertText {
             PlaceText.place(middle, terms).text().toString(),
             TypedHeight.flightLevel(floor / 100),
             TypedHeight.flightLevel(ceiling / 100)));
+  }
+
+  /** Returns the pressure height, or else the geometric height plus the signed margin. */
+  private static @Nullable Integer pressureFt(Track track, int marginFt) {
+    Integer geometricFt = track.geometricFt();
+    if (track.pressureFt() != null || geometricFt == null) {
+      return track.pressureFt();
+    }
+    return Math.clamp((long) geometricFt + marginFt, 0, 66_000);
   }
 
   /** The frequencies of the terms. */
@@ -128,6 +147,9 @@ final class AlertText {
             PlaceText.place(SideEffects.position(place), terms).text(),
             track.pressureFt(),
             track.trackMillidegrees(),
-            track.speedMilliknots());
+            track.speedMilliknots())
+        + (track.pressureFt() == null && track.geometricFt() != null
+            ? ", geometric height " + track.geometricFt() + " ft"
+            : "");
   }
 }

@@ -96,7 +96,7 @@ public final class ConformanceService implements ConformanceApi {
         fit == null ? null : fit.horizontalMm(),
         fit == null ? null : fit.verticalFeet(),
         fit == null ? null : fit.timeUs() / 1_000,
-        fit != null && fit.datumsDiffer(),
+        standing.datumsDiffer(),
         standing.leavesInS(),
         standing.proposal() == null ? null : NoticeStatus.valueOf(standing.proposal().name()),
         words(standing));
@@ -111,7 +111,10 @@ public final class ConformanceService implements ConformanceApi {
           case SEVERAL_TRACKS -> Sentence.of("conformance.says.several", standing.several());
           case SILENT -> Sentence.of("conformance.says.silent");
           case ON_GROUND -> Sentence.of("conformance.says.on-ground");
-          case NO_HEIGHT -> Sentence.of("conformance.says.no-height");
+          case NO_HEIGHT ->
+              standing.datumsDiffer()
+                  ? Sentence.of("conformance.says.height-in-doubt")
+                  : Sentence.of("conformance.says.no-height");
           case NOT_ACTIVE -> Sentence.of("conformance.says.not-active");
           case INSIDE ->
               fit == null
@@ -123,6 +126,9 @@ public final class ConformanceService implements ConformanceApi {
                   ? Sentence.of("conformance.says.outside")
                   : Sentence.of("conformance.says.outside-by", far(fit));
         };
+    if (standing.datumsDiffer()) {
+      seen = seen.then(Sentence.of("alert.heights.mixed"));
+    }
     return standing.proposal() == null
         ? seen
         : seen.then(Sentence.of("conformance.says.proposal", standing.proposal().name()));

@@ -49,10 +49,11 @@ final class SideEffects {
    */
   record Found(List<String> notices, List<String> possible) {}
 
-  Found of(Advice advice) {
+  /** Finds the notices; {@code geometric} says that the advice has geometric heights. */
+  Found of(Advice advice, boolean geometric) {
     List<Volume> legs = new ArrayList<>();
     for (int i = 0; i + 1 < advice.way().size(); i++) {
-      legs.add(leg(advice.way().get(i), advice.way().get(i + 1)));
+      legs.add(leg(advice.way().get(i), advice.way().get(i + 1), geometric));
     }
     if (legs.isEmpty()) {
       return new Found(List.of(), List.of());
@@ -104,7 +105,7 @@ final class SideEffects {
     }
   }
 
-  private static Volume leg(Advice.Point from, Advice.Point to) {
+  private static Volume leg(Advice.Point from, Advice.Point to, boolean geometric) {
     Position start = position(from.place());
     Position end = position(to.place());
     long apart = start.distanceMm(end);
@@ -112,17 +113,20 @@ final class SideEffects {
         apart == 0 ? start : start.toward(start.initialBearingMillidegrees(end), apart / 2);
     return new Volume(
         new Circle(middle, apart / 2 + 1_000),
-        band(Math.min(from.heightFt(), to.heightFt()), Math.max(from.heightFt(), to.heightFt())),
+        band(
+            Math.min(from.heightFt(), to.heightFt()),
+            Math.max(from.heightFt(), to.heightFt()),
+            geometric),
         new TimeInterval(from.timeUs(), to.timeUs()));
   }
 
-  private static HeightBand band(long lowFt, long highFt) {
-    long least = Datum.STANDARD_PRESSURE.least();
-    long most = Datum.STANDARD_PRESSURE.most();
+  private static HeightBand band(long lowFt, long highFt, boolean geometric) {
+    Datum datum = geometric ? Datum.W84 : Datum.STANDARD_PRESSURE;
+    double unitsPerFoot = geometric ? Datum.TENTHS_OF_MM_PER_FOOT / 10.0 : 1;
     return new HeightBand(
-        Datum.STANDARD_PRESSURE,
-        Math.clamp(lowFt - 1, least, most - 2),
-        Math.clamp(highFt + 1, least + 2, most));
+        datum,
+        Math.clamp(Math.round((lowFt - 1) * unitsPerFoot), datum.least(), datum.most() - 2),
+        Math.clamp(Math.round((highFt + 1) * unitsPerFoot), datum.least() + 2, datum.most()));
   }
 
   private static Extent around(List<Volume> legs) {
@@ -134,7 +138,7 @@ final class SideEffects {
     long high = legs.stream().mapToLong(each -> each.heights().ceiling()).max().orElseThrow();
     return new Extent(
         Cells.union(cells, CELLS_MAX),
-        new HeightBand(Datum.STANDARD_PRESSURE, low, high),
+        new HeightBand(legs.getFirst().heights().datum(), low, high),
         new TimeInterval(legs.getFirst().times().startUs(), legs.getLast().times().endUs()));
   }
 

@@ -1,0 +1,141 @@
+package hotline.cli.traffic;
+
+import hotline.cli.command.NodeOptions;
+import hotline.cli.notice.NoticeCommand;
+import hotline.cli.print.Output;
+import hotline.cli.print.QuantityText;
+import hotline.cli.print.Table;
+import hotline.node.api.ProximityRequest;
+import hotline.node.api.ProximityViews;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code hotline proximity …}: the area proximity warning. */
+@Command(
+    name = "proximity",
+    description = "Aircraft that are in or entering declared airspace where they do not belong.")
+public final class ProximityCommand {
+  /** The officer who acts. */
+  static final class OfficerOptions {
+    @Option(
+        names = "--post",
+        paramLabel = "POST",
+        defaultValue = "duty",
+        description = "Your post (default: ${DEFAULT-VALUE}).")
+    private String post = "duty";
+
+    @Option(
+        names = "--officer",
+        paramLabel = "NAME",
+        defaultValue = "",
+        description = "Your name (default: the officer on watch).")
+    private String officer = "";
+  }
+
+  /** The category or flight to which a switch applies. */
+  static final class SubjectOptions {
+    @Option(
+        names = "--category",
+        paramLabel = "CATEGORY",
+        description = "All your party's flights of this category.")
+    private @Nullable String category;
+
+    @Option(
+        names = "--notice",
+        paramLabel = "NOTICE",
+        description = "One flight of any party, by its reference or id.")
+    private @Nullable String notice;
+  }
+
+  @Command(
+      description = "Lists the area proximity warnings, one for each volume, the newest first.",
+      footer = "hotline proximity list --data north")
+  int list(
+      @Mixin NodeOptions node,
+      @Option(names = "--all", description = "Also past warnings that were acknowledged.")
+          boolean all) {
+    return node.show(line -> line.proximityWarnings(all), ProximityCommand::printWarnings);
+  }
+
+  @Command(
+      description = "Acknowledges a warning, so that it stops sounding.",
+      footer = "hotline proximity accept --data north 3")
+  int accept(
+      @Mixin NodeOptions node,
+      @Mixin OfficerOptions by,
+      @Parameters(paramLabel = "WARNING", description = "Its number in the list.") long number) {
+    return node.say(new ProximityRequest.Acknowledge(number, null, by.post, by.officer));
+  }
+
+  @Command(
+      description = "Switches the warning off for the volumes of a category or a flight.",
+      footer = "hotline proximity off --data north --category transit")
+  int off(@Mixin NodeOptions node, @Mixin OfficerOptions by, @Mixin SubjectOptions subject) {
+    return change(node, by, subject, false);
+  }
+
+  @Command(
+      description = "Switches the warning on again for a category or a flight.",
+      footer = "hotline proximity on --data north --notice N-GR7SJ")
+  int on(@Mixin NodeOptions node, @Mixin OfficerOptions by, @Mixin SubjectOptions subject) {
+    return change(node, by, subject, true);
+  }
+
+  @Command(
+      description = "Lists the categories and flights for which the warning is switched off.",
+      footer = "hotline proximity exclusions --data north")
+  int exclusions(@Mixin NodeOptions node) {
+    return node.show(line -> line.proximityExclusions(), ProximityCommand::printExclusions);
+  }
+
+  private static int change(
+      NodeOptions node, OfficerOptions by, SubjectOptions subject, boolean on) {
+    String notice = subject.notice;
+    return node.say(line ->
+        new ProximityRequest.Switch(
+            subject.category,
+            notice == null ? null : NoticeCommand.find(line, notice).entity(),
+            on,
+            by.post,
+            by.officer));
+  }
+
+  private static void printWarnings(Output output, List<ProximityViews.Warning> warnings) {
+    Table.of(warnings)
+        .column("WARNING", each -> Long.toString(each.number()))
+        .column("STATE", each -> QuantityText.words(each.state()))
+        .column("PARTY", ProximityViews.Warning::party)
+        .column(
+            "NOTICE",
+            each -> each.reference() + (each.volume() == null ? "" : " volume " + each.volume()))
+        .column("LABEL", each -> each.label() == null ? "" : each.label())
+        .column("SEEN", each -> QuantityText.words(each.alarm()))
+        .column("AIRCRAFT", each -> Integer.toString(each.aircraftCount()))
+        .column(
+            "",
+            each ->
+                each.aircraft().stream()
+                    .limit(3)
+                    .map(ProximityViews.Intruder::words)
+                    .collect(Collectors.joining(" ")))
+        .print(
+            output,
+            "No area proximity warnings. \"hotline proximity exclusions\" lists where they are off.");
+  }
+
+  private static void printExclusions(Output output, List<ProximityViews.Exclusion> exclusions) {
+    Instant now = Instant.now();
+    Table.of(exclusions)
+        .column(
+            "OFF FOR", each -> (each.category() == null ? "flight " : "category ") + each.name())
+        .column("SINCE", each -> QuantityText.time(each.since(), now))
+        .column("BY", ProximityViews.Exclusion::by)
+        .print(output, "The warning is not switched off for any category or flight.");
+  }
+}

@@ -1,0 +1,52 @@
+package hotline.console.todo;
+
+import hotline.console.page.PageContext;
+import hotline.console.page.Template;
+import hotline.console.todo.TodoItem.Rank;
+import hotline.console.todo.TodoItem.State;
+import hotline.console.traffic.ProximityText;
+import hotline.node.api.AlertAlarm;
+import hotline.node.api.AlertState;
+import hotline.node.api.ProximityRequest;
+import hotline.node.api.ProximityViews.Warning;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Creates one item for each area proximity warning. The items rank below every loss of separation.
+ * Their keys include the revision, so an acknowledgement covers only what the officer has seen.
+ */
+final class ProximityItems {
+  static final String PREFIX = "proximity:";
+
+  private ProximityItems() {}
+
+  static List<TodoItem> of(PageContext page) {
+    List<Warning> warnings = page.api().proximityWarnings(false);
+    Duration behind = warnings.isEmpty() ? Duration.ZERO : FlightItems.trafficBehind(page);
+    return warnings.stream().map(each -> item(page, each, behind)).toList();
+  }
+
+  private static TodoItem item(PageContext page, Warning warning, Duration behind) {
+    boolean past = warning.state() == AlertState.PAST;
+    State unseen = past ? State.UNSEEN : State.UNACCEPTED;
+    return new TodoItem(
+            PREFIX + warning.number() + "." + warning.revision(),
+            past ? Rank.PAST : Rank.DUE,
+            past ? "p3" : "p2",
+            warning.alarm() == AlertAlarm.ACCEPTED ? State.ACCEPTED : unseen,
+            ProximityText.title(page, warning),
+            Template.of("todo/proximity", page, "warning", warning))
+        .at(past ? null : warning.entry().plus(behind));
+  }
+
+  /** Returns the request that acknowledges the item with this key. */
+  static ProximityRequest acknowledgement(String key, String post, String officer) {
+    int dot = key.indexOf('.');
+    return new ProximityRequest.Acknowledge(
+        Long.parseLong(key.substring(PREFIX.length(), dot)),
+        Integer.valueOf(key.substring(dot + 1)),
+        post,
+        officer);
+  }
+}

@@ -1,0 +1,81 @@
+package hotline.console.traffic;
+
+import hotline.console.page.AlarmShapes;
+import hotline.console.page.Format;
+import hotline.console.page.Html;
+import hotline.console.page.Option;
+import hotline.console.page.PageContext;
+import hotline.node.api.AlertState;
+import hotline.node.api.ProximityViews;
+import hotline.node.api.ProximityViews.Warning;
+import hotline.node.api.Views;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Formats area proximity warnings for the pages. */
+public final class ProximityText {
+  private static final int WARNINGS_MAX = 100;
+  private static final int FLIGHTS_MAX = 200;
+  private static final int EXCLUSIONS_MAX = 5;
+
+  private ProximityText() {}
+
+  public static Html title(PageContext page, Warning warning) {
+    Html flight = flight(page, warning);
+    if (warning.state() == AlertState.PAST) {
+      return page.text("proximity.past", flight);
+    }
+    boolean inside = warning.state() == AlertState.CURRENT;
+    if (warning.own()) {
+      return page.text(inside ? "proximity.own.current" : "proximity.own.predicted", flight);
+    }
+    String party = Format.party(warning.party());
+    if (warning.aircraft().stream().noneMatch(each -> each.exact() && each.inside() == inside)) {
+      return page.text("proximity.foreign.possible", flight, party);
+    }
+    return page.text(
+        inside ? "proximity.foreign.current" : "proximity.foreign.predicted", flight, party);
+  }
+
+  /** Names the flight, and the volume if the flight has several. */
+  public static Html flight(PageContext page, Warning warning) {
+    Html name = name(warning.label(), warning.reference());
+    return warning.volume() == null ? name : page.text("proximity.volume", name, warning.volume());
+  }
+
+  private static Html name(@Nullable String label, String reference) {
+    return Format.ltr(label == null ? reference : label + " " + reference);
+  }
+
+  public static Html state(PageContext page, Warning warning) {
+    Html word = page.word("proximity.state", warning.state());
+    return warning.state() == AlertState.PAST ? word : AlarmShapes.named("p2", word);
+  }
+
+  /** Returns the warnings for the traffic page, the past ones last. */
+  public static List<Warning> listed(PageContext page) {
+    return page.api().proximityWarnings(true).stream()
+        .sorted(Comparator.comparing(each -> each.state() == AlertState.PAST))
+        .limit(WARNINGS_MAX)
+        .toList();
+  }
+
+  /** Returns this party's next flights, for which the warning can be switched off in advance. */
+  public static List<Option> flights(PageContext page) {
+    return page.coming()
+        .filter(Views.Notice::own)
+        .limit(FLIGHTS_MAX)
+        .map(each -> new Option(each.entity(), name(each.label(), each.reference())))
+        .toList();
+  }
+
+  /** Returns the reminder that the warning is switched off. */
+  public static Html excluded(PageContext page, List<ProximityViews.Exclusion> exclusions) {
+    Stream<String> names =
+        exclusions.stream().limit(EXCLUSIONS_MAX).map(ProximityViews.Exclusion::name);
+    Stream<String> more = exclusions.size() > EXCLUSIONS_MAX ? Stream.of("…") : Stream.empty();
+    return page.text("proximity.excluded", Stream.concat(names, more).toList());
+  }
+}

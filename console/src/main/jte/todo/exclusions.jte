@@ -1,0 +1,6 @@
+@import hotline.console.traffic.ProximityText
+@param hotline.console.page.PageContext page
+!{var excluded = page.api().proximityExclusions();}
+@if(!excluded.isEmpty())
+  <p class="note"><a href="/traffic#tx">${ProximityText.excluded(page, excluded)}</a></p>
+@endif

@@ -1,0 +1,10 @@
+<%-- An area proximity warning: the first aircraft involved, and where to see the rest. --%>
+@import hotline.node.api.AlertState
+@import hotline.node.api.ProximityViews
+@param hotline.console.page.PageContext page
+@param ProximityViews.Warning warning
+@template.traffic.intruders(page, warning, 2)
+<a class="btn big" href="/traffic#tp">${page.text("proximity.show")}</a>
+@if(warning.own() && warning.state() != AlertState.PAST)
+  <a class="btn big" href="/notices/${warning.entity()}#nc">${page.text("proximity.identify")}</a>
+@endif

@@ -1,0 +1,54 @@
+package hotline.console;
+
+import hotline.node.api.AlertAlarm;
+import hotline.node.api.AlertState;
+import hotline.node.api.ProximityViews;
+import hotline.node.api.TrafficViews;
+import hotline.text.Sentence;
+import java.time.Instant;
+import java.util.List;
+
+/** Sample area proximity warnings and exclusions. */
+final class SampleProximity {
+  private SampleProximity() {}
+
+  static ProximityViews.Warning warning(
+      long number, boolean own, AlertState state, AlertAlarm alarm) {
+    boolean inside = state != AlertState.PREDICTED;
+    Instant entry = Samples.at("08:00:00").plusSeconds(inside ? -20 : 40);
+    String callsign = own ? "EZY81QJ" : "DLH4YK";
+    Sentence words =
+        Sentence.of(
+            inside ? "proximity.entered" : "proximity.enters", callsign + " (FL190)", entry);
+    var aircraft = new TrafficViews.Aircraft("4b1805", callsign, 19_000, !own);
+    return new ProximityViews.Warning(
+        number,
+        2,
+        state,
+        Samples.entity(own ? 412 : 287),
+        own ? "N-0412" : "S-0287",
+        own ? "north" : "south",
+        own,
+        "patrol",
+        own ? "DLH4YK" : null,
+        own ? 2 : null,
+        entry.minusSeconds(60),
+        entry,
+        own ? 3 : 1,
+        List.of(
+            new ProximityViews.Intruder(
+                aircraft,
+                inside,
+                entry,
+                own,
+                false,
+                own ? words : words.then(Sentence.of("proximity.coarse")))),
+        alarm,
+        alarm == AlertAlarm.ACCEPTED ? Samples.NOW : null,
+        alarm == AlertAlarm.ACCEPTED ? "Ann" : null);
+  }
+
+  static ProximityViews.Exclusion transit() {
+    return new ProximityViews.Exclusion("transit", null, "transit", Samples.at("13:10:00"), "Ann");
+  }
+}

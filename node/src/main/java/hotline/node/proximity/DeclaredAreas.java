@@ -1,0 +1,170 @@
+package hotline.node.proximity;
+
+import hotline.airspace.Cells;
+import hotline.airspace.Circle;
+import hotline.airspace.Datum;
+import hotline.airspace.Extent;
+import hotline.airspace.HeightBand;
+import hotline.airspace.Position;
+import hotline.airspace.TimeInterval;
+import hotline.airspace.Volume;
+import hotline.line.base.EntityId;
+import hotline.line.base.NoticeRef;
+import hotline.line.commitment.ExactVolume;
+import hotline.line.notice.Notice;
+import hotline.node.conformance.IdentifiedFlight;
+import hotline.node.details.PrivateStore;
+import hotline.node.service.common.ServiceContext;
+import hotline.traffic.area.AreaWatch;
+import hotline.traffic.area.ProtectedArea;
+import hotline.traffic.watch.AircraftState;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Collects the areas that matter within the next minute: all of this party's, and those of other
+ * parties near this party's aircraft. The latter are found through the record's spatial index, so
+ * the cost does not depend on the size of the line. This class is not thread-safe.
+ */
+final class DeclaredAreas {
+  private static final int FOREIGN_MAX = 5_000;
+  private static final int CELLS_MAX = 8;
+
+  /** How long the notices found near an aircraft are reused. */
+  private static final long REFRESH_US = 2_000_000;
+
+  private static final long REACH_US = AreaWatch.LOOK_AHEAD_S * 1_000_000L + 2 * REFRESH_US;
+  private static final long REACH_MARGIN_MM = 2_000_000;
+  private static final HeightBand ALL_HEIGHTS =
+      new HeightBand(
+          Datum.STANDARD_PRESSURE, Datum.STANDARD_PRESSURE.least(), Datum.STANDARD_PRESSURE.most());
+
+  private record Nearby(long foundUs, List<Notice> notices) {}
+
+  private final ServiceContext context;
+  private final PrivateStore store;
+  private final ExclusionStore exclusions;
+  private Map<NoticeRef, List<List<Volume>>> grouped = Map.of();
+  private Map<String, Nearby> nearby = Map.of();
+  private boolean complete = true;
+
+  DeclaredAreas(ServiceContext context, PrivateStore store, ExclusionStore exclusions) {
+    this.context = context;
+    this.store = store;
+    this.exclusions = exclusions;
+  }
+
+  List<DeclaredArea> at(
+      long nowUs, List<IdentifiedFlight> flights, List<AircraftState> ownAircraft) {
+    List<DeclaredArea> areas = new ArrayList<>();
+    addOwn(nowUs, flights, areas);
+    List<Notice> foreign = near(nowUs, ownAircraft);
+    complete = foreign.size() <= FOREIGN_MAX;
+    foreign.stream().limit(FOREIGN_MAX).forEach(each -> areas.add(foreign(each)));
+    return areas;
+  }
+
+  /** Returns false if the last call left out notices of other parties. */
+  boolean isComplete() {
+    return complete;
+  }
+
+  private void addOwn(long nowUs, List<IdentifiedFlight> flights, List<DeclaredArea> areas) {
+    Map<NoticeRef, List<List<Volume>>> used = new HashMap<>();
+    for (IdentifiedFlight flight : flights) {
+      Notice notice = flight.notice();
+      if (notice.mode() != context.config().mode()
+          || notice.startUs() > nowUs + REACH_US
+          || notice.endUs() <= nowUs) {
+        continue;
+      }
+      if (flight.volumes().isEmpty()) {
+        areas.add(area(notice, 0, List.of(), notice.extents(), flight.tracks()));
+        continue;
+      }
+      List<List<Volume>> groups = grouped.get(notice.ref());
+      if (groups == null) {
+        groups = ProtectedArea.group(flight.volumes());
+      }
+      used.put(notice.ref(), groups);
+      int first = 1;
+      for (List<Volume> group : groups) {
+        areas.add(area(notice, groups.size() == 1 ? 0 : first, group, List.of(), flight.tracks()));
+        first += group.size();
+      }
+    }
+    grouped = used;
+  }
+
+  private List<Notice> near(long nowUs, List<AircraftState> ownAircraft) {
+    Map<String, Nearby> next = new HashMap<>();
+    Map<EntityId, Notice> found = new LinkedHashMap<>();
+    for (AircraftState aircraft : ownAircraft) {
+      Nearby known = nearby.get(aircraft.id());
+      if (known == null || nowUs - known.foundUs() >= REFRESH_US) {
+        known = new Nearby(nowUs, withinReach(nowUs, aircraft));
+      }
+      next.put(aircraft.id(), known);
+      for (Notice notice : known.notices()) {
+        found.merge(notice.entity(), notice, (a, b) -> a.version() < b.version() ? b : a);
+      }
+    }
+    nearby = next;
+    return List.copyOf(found.values());
+  }
+
+  private List<Notice> withinReach(long nowUs, AircraftState aircraft) {
+    double speedMps = Math.hypot(aircraft.eastMps(), aircraft.northMps());
+    Circle reach =
+        new Circle(
+            Position.ofDegrees(aircraft.latDegrees(), aircraft.lngDegrees()),
+            Math.round(speedMps * REACH_US / 1_000) + REACH_MARGIN_MM);
+    List<Extent> around =
+        List.of(
+            new Extent(
+                Cells.covering(reach, Cells.LEVEL_MAX, CELLS_MAX),
+                ALL_HEIGHTS,
+                new TimeInterval(nowUs, nowUs + REACH_US)));
+    return context
+        .read(state ->
+            state
+                .notices()
+                .meeting(
+                    context.party(),
+                    context.config().mode(),
+                    around,
+                    HeightBand.DATUM_MARGIN_MAX_FEET))
+        .stream()
+        .limit(FOREIGN_MAX + 1)
+        .toList();
+  }
+
+  /** This node cannot know whether it has all volumes of a notice, so the extents always apply. */
+  private DeclaredArea foreign(Notice notice) {
+    List<Volume> disclosed;
+    try {
+      disclosed = store.opened(notice.ref()).values().stream().map(ExactVolume::volume).toList();
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException("cannot read the disclosed volumes", unreadable);
+    }
+    return area(notice, 0, disclosed, notice.extents(), Set.of());
+  }
+
+  private DeclaredArea area(
+      Notice notice, int first, List<Volume> volumes, List<Extent> extents, Set<String> members) {
+    boolean own = notice.party().equals(context.party());
+    String id = notice.entity().hex() + "/" + first;
+    boolean enabled = !exclusions.excludes(notice, own);
+    return new DeclaredArea(
+        notice,
+        own ? store.label(notice.entity()).orElse(null) : null,
+        first,
+        new ProtectedArea(id, own, volumes, extents, members, enabled));
+  }
+}

@@ -1,0 +1,124 @@
+package hotline.node.proximity;
+
+import hotline.line.notice.Notice;
+import hotline.node.base.Micros;
+import hotline.node.store.NodeDatabase;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Stores the categories and flights for which the warning is switched off. A change is durable when
+ * its method returns. This class is thread-safe, and reading never waits for the disk.
+ */
+public final class ExclusionStore implements Closeable {
+  private static final String TABLE =
+      "CREATE TABLE IF NOT EXISTS exclusion (scope TEXT NOT NULL, name TEXT NOT NULL,"
+          + " at_us INTEGER NOT NULL, officer TEXT NOT NULL, title TEXT NOT NULL,"
+          + " PRIMARY KEY (scope, name)) STRICT";
+
+  /** What an exclusion applies to. The names are stored. */
+  public enum Scope {
+    CATEGORY,
+    NOTICE
+  }
+
+  /** A category by its name, or a notice by its id in hexadecimal. */
+  public record Subject(Scope scope, String name) {}
+
+  /**
+   * Records who switched the warning off, and when.
+   *
+   * @param title the subject's name on screen. It is stored here so that the list of alarms need
+   *     not wait for the private database
+   */
+  public record Exclusion(Subject subject, Instant since, String officer, String title) {}
+
+  private final NodeDatabase database;
+  private volatile Map<Subject, Exclusion> exclusions = Map.of();
+
+  private ExclusionStore(NodeDatabase database) {
+    this.database = database;
+  }
+
+  static ExclusionStore open(Path file, NodeDatabase.Opener opener) throws IOException {
+    ExclusionStore store = new ExclusionStore(NodeDatabase.open(file, opener, List.of(TABLE)));
+    try {
+      Map<Subject, Exclusion> read = new HashMap<>();
+      store
+          .database
+          .read(
+              "SELECT scope, name, at_us, officer, title FROM exclusion",
+              row ->
+                  new Exclusion(
+                      new Subject(Scope.valueOf(row.getString(1)), row.getString(2)),
+                      Micros.instant(row.getLong(3)),
+                      row.getString(4),
+                      row.getString(5)))
+          .forEach(each -> read.put(each.subject(), each));
+      store.exclusions = Map.copyOf(read);
+      return store;
+    } catch (IOException unreadable) {
+      store.close();
+      throw unreadable;
+    }
+  }
+
+  /**
+   * Returns whether the warning is off for a notice. A category applies only to this party's
+   * notices, because another party could otherwise suppress warnings by its choice of category.
+   */
+  boolean excludes(Notice notice, boolean own) {
+    Map<Subject, Exclusion> all = exclusions;
+    return all.containsKey(new Subject(Scope.NOTICE, notice.entity().hex()))
+        || (own && all.containsKey(new Subject(Scope.CATEGORY, notice.category())));
+  }
+
+  public boolean contains(Subject subject) {
+    return exclusions.containsKey(subject);
+  }
+
+  public Collection<Exclusion> all() {
+    return exclusions.values();
+  }
+
+  /** Adds an exclusion; an existing one for the same subject is left as it is. */
+  public synchronized void add(Exclusion exclusion) throws IOException {
+    int _ =
+        database.write(
+            "INSERT OR IGNORE INTO exclusion VALUES (?, ?, ?, ?, ?)",
+            exclusion.subject().scope().name(),
+            exclusion.subject().name(),
+            Micros.of(exclusion.since()),
+            exclusion.officer(),
+            exclusion.title());
+    Map<Subject, Exclusion> next = new HashMap<>(exclusions);
+    next.putIfAbsent(exclusion.subject(), exclusion);
+    exclusions = Map.copyOf(next);
+  }
+
+  public synchronized void remove(Collection<Subject> subjects) throws IOException {
+    database.together(() -> {
+      for (Subject each : subjects) {
+        int _ =
+            database.write(
+                "DELETE FROM exclusion WHERE scope = ? AND name = ?",
+                each.scope().name(),
+                each.name());
+      }
+    });
+    Map<Subject, Exclusion> next = new HashMap<>(exclusions);
+    subjects.forEach(next::remove);
+    exclusions = Map.copyOf(next);
+  }
+
+  @Override
+  public void close() throws IOException {
+    database.close();
+  }
+}

@@ -1,0 +1,207 @@
+package hotline.node.proximity;
+
+import hotline.node.base.Loop;
+import hotline.node.conformance.ConformanceWatch;
+import hotline.node.details.PrivateStore;
+import hotline.node.feed.LiveTraffic;
+import hotline.node.feed.TermsMinima;
+import hotline.node.service.common.ServiceContext;
+import hotline.node.store.NodeDatabase;
+import hotline.text.Sentence;
+import hotline.traffic.area.AreaWarning;
+import hotline.traffic.area.AreaWatch;
+import hotline.traffic.track.Track;
+import hotline.traffic.watch.AircraftState;
+import hotline.traffic.watch.Scene;
+import java.io.Closeable;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the area proximity warning on a thread of its own, so that it never delays an alert for a
+ * loss of separation. It checks the newest traffic after each update, and skips updates if it falls
+ * behind. If it is more than ten seconds behind, or reaches a limit, the officer is warned.
+ *
+ * <p>Acknowledgements are held in memory: after a restart, every warning that still applies sounds
+ * again. This class is thread-safe.
+ */
+public final class ProximityMonitor implements Closeable {
+  private static final String INCOMPLETE = "proximity-incomplete";
+  private static final String LATE = "proximity-late";
+  private static final Duration LATE_AFTER = Duration.ofSeconds(10);
+  private static final Duration IDLE = Duration.ofMinutes(1);
+
+  /** A warning and the area that it is about, as that was last declared. */
+  public record Raised(AreaWarning warning, DeclaredArea declared) {}
+
+  /** An officer's acknowledgement of one revision of a warning. */
+  public record Acknowledgement(int revision, Instant at, String officer) {}
+
+  private final ServiceContext context;
+  private final LiveTraffic traffic;
+  private final ConformanceWatch conformance;
+  private final Loop loop;
+  private final Map<Long, Acknowledgement> acknowledged = new ConcurrentHashMap<>();
+
+  /** Both are null in a node without feeds, where the loop never starts. */
+  private final @Nullable ExclusionStore exclusions;
+
+  private final @Nullable DeclaredAreas areas;
+
+  // Used only by the loop.
+  private final AreaWatch watch = new AreaWatch();
+  private long checkedUs;
+  private String summary = "";
+
+  private volatile List<Raised> raised = List.of();
+  private volatile long checkedNs;
+
+  /** Opens the stored exclusions, but does not start checking. */
+  public ProximityMonitor(
+      ServiceContext context,
+      PrivateStore store,
+      LiveTraffic traffic,
+      ConformanceWatch conformance,
+      NodeDatabase.Opener database)
+      throws IOException {
+    this.context = context;
+    this.traffic = traffic;
+    this.conformance = conformance;
+    exclusions =
+        context.config().traffic().feeds().isEmpty()
+            ? null
+            : ExclusionStore.open(context.config().data().resolve("proximity.db"), database);
+    areas = exclusions == null ? null : new DeclaredAreas(context, store, exclusions);
+    // A long computation on a virtual thread would keep a core from all other virtual threads.
+    loop = context.threads().writer("proximity", Duration.ZERO, this::round);
+  }
+
+  /** Starts checking, if the node has a feed. */
+  public void start() {
+    if (areas != null) {
+      checkedNs = context.threads().nanoTime();
+      traffic.afterUpdate(this::onTraffic);
+      loop.start();
+    }
+  }
+
+  /** Runs on the traffic thread, which can thus report a check that hangs. */
+  private void onTraffic() {
+    loop.wake();
+    if (context.threads().nanoTime() - checkedNs > LATE_AFTER.toNanos()) {
+      context.warnings().raise(LATE, Sentence.of("proximity.late"));
+    } else {
+      context.warnings().over(LATE);
+    }
+  }
+
+  private Duration round() {
+    Scene scene = traffic.scene();
+    if (areas != null && scene.nowUs() > checkedUs) {
+      check(scene, areas);
+      checkedUs = scene.nowUs();
+      checkedNs = context.threads().nanoTime();
+    }
+    return IDLE;
+  }
+
+  private void check(Scene scene, DeclaredAreas source) {
+    Set<String> own = new HashSet<>();
+    Set<String> silent = new HashSet<>();
+    for (Track track : traffic.picture().tracks()) {
+      if (traffic.isOwn(track)) {
+        own.add(track.id());
+      }
+      if (track.state() == Track.State.COASTING) {
+        silent.add(track.id());
+      }
+    }
+    List<AircraftState> aircraft = scene.states();
+    List<DeclaredArea> declared =
+        source.at(
+            scene.nowUs(),
+            conformance.flights(),
+            aircraft.stream().filter(each -> own.contains(each.id())).toList());
+    watch.update(
+        new AreaWatch.Observation(scene.nowUs(), aircraft, own, silent),
+        declared.stream().map(DeclaredArea::area).toList(),
+        TermsMinima.datumMarginFt(context.terms()));
+    if (watch.isComplete() && source.isComplete()) {
+      context.warnings().over(INCOMPLETE);
+    } else {
+      context.warnings().raise(INCOMPLETE, Sentence.of("proximity.incomplete"));
+    }
+    publish(declared);
+  }
+
+  private void publish(List<DeclaredArea> declared) {
+    Map<String, DeclaredArea> byId = new HashMap<>();
+    raised.forEach(each -> byId.put(each.warning().area(), each.declared()));
+    declared.forEach(each -> byId.put(each.area().id(), each));
+    List<AreaWarning> warnings = watch.warnings();
+    raised =
+        warnings.stream()
+            .map(each -> new Raised(each, Objects.requireNonNull(byId.get(each.area()))))
+            .toList();
+    var _ =
+        acknowledged
+            .keySet()
+            .retainAll(warnings.stream().map(AreaWarning::number).collect(Collectors.toSet()));
+    String now =
+        warnings.stream()
+            .map(each -> each.number() + "." + each.revision() + each.state())
+            .collect(Collectors.joining(","));
+    if (!now.equals(summary)) {
+      summary = now;
+      context.changes().happened();
+    }
+  }
+
+  /** Returns the warnings, the newest first. An exclusion takes effect at once. */
+  public List<Raised> warnings() {
+    ExclusionStore off = exclusions;
+    return raised.stream()
+        .filter(each ->
+            off == null || !off.excludes(each.declared().notice(), each.declared().area().own()))
+        .toList();
+  }
+
+  /** Returns the acknowledgement of a warning, unless the warning has become worse since. */
+  public Optional<Acknowledgement> acknowledgement(AreaWarning warning) {
+    return Optional.ofNullable(acknowledged.get(warning.number()))
+        .filter(each -> each.revision() >= warning.revision());
+  }
+
+  /** Acknowledges this revision of a warning. */
+  public void acknowledge(AreaWarning warning, String officer) {
+    acknowledged.merge(
+        warning.number(),
+        new Acknowledgement(warning.revision(), context.clock().instant(), officer),
+        (before, next) -> before.revision() < next.revision() ? next : before);
+    context.changes().happened();
+  }
+
+  /** Returns the exclusions; empty if the node has no feed. */
+  public Optional<ExclusionStore> exclusions() {
+    return Optional.ofNullable(exclusions);
+  }
+
+  @Override
+  public void close() throws IOException {
+    loop.close();
+    if (exclusions != null) {
+      exclusions.close();
+    }
+  }
+}

@@ -1,0 +1,11 @@
+/**
+ * Runs the area proximity warning in a node. The inputs are the live traffic, this party's notices
+ * and the known airspace of other parties; the outputs are warnings for the officer.
+ *
+ * <p>Nothing here runs on the thread that checks separation, except a wake-up, and nothing is sent
+ * to another party.
+ */
+@NullMarked
+package hotline.node.proximity;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,249 @@
+package hotline.node.service.traffic;
+
+import hotline.line.notice.Notice;
+import hotline.line.rule.Refusals;
+import hotline.line.terms.Terms;
+import hotline.node.api.AlertAlarm;
+import hotline.node.api.AlertState;
+import hotline.node.api.ProximityApi;
+import hotline.node.api.ProximityRequest;
+import hotline.node.api.ProximityViews;
+import hotline.node.api.Reply;
+import hotline.node.api.TrafficViews;
+import hotline.node.details.PrivateStore;
+import hotline.node.feed.LiveTraffic;
+import hotline.node.proximity.DeclaredArea;
+import hotline.node.proximity.ExclusionStore;
+import hotline.node.proximity.ExclusionStore.Exclusion;
+import hotline.node.proximity.ExclusionStore.Scope;
+import hotline.node.proximity.ExclusionStore.Subject;
+import hotline.node.proximity.ProximityMonitor;
+import hotline.node.service.common.AircraftText;
+import hotline.node.service.common.NoticeText;
+import hotline.node.service.common.ServiceContext;
+import hotline.node.service.common.StatementService;
+import hotline.node.service.message.WatchService;
+import hotline.node.service.notice.NoticeService;
+import hotline.text.Sentence;
+import hotline.traffic.area.AreaWarning;
+import hotline.traffic.area.Intrusion;
+import hotline.traffic.track.Track;
+import hotline.traffic.watch.Situation;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Presents area proximity warnings, acknowledges them, and switches them on and off. */
+public final class ProximityService implements ProximityApi {
+  private static final int AIRCRAFT_MAX = 20;
+
+  private final ServiceContext context;
+  private final PrivateStore store;
+  private final ProximityMonitor monitor;
+  private final LiveTraffic traffic;
+  private final NoticeService notices;
+  private final WatchService watch;
+
+  public ProximityService(
+      ServiceContext context,
+      PrivateStore store,
+      ProximityMonitor monitor,
+      LiveTraffic traffic,
+      NoticeService notices,
+      WatchService watch) {
+    this.context = context;
+    this.store = store;
+    this.monitor = monitor;
+    this.traffic = traffic;
+    this.notices = notices;
+    this.watch = watch;
+  }
+
+  @Override
+  public List<ProximityViews.Warning> proximityWarnings(boolean all) {
+    List<ProximityMonitor.Raised> shown =
+        monitor.warnings().stream()
+            .filter(each ->
+                all
+                    || each.warning().state() != Situation.State.PAST
+                    || monitor.acknowledgement(each.warning()).isEmpty())
+            .toList();
+    Map<String, Track> tracks = new HashMap<>();
+    if (!shown.isEmpty()) {
+      traffic.picture().tracks().forEach(each -> tracks.put(each.id(), each));
+    }
+    return shown.stream().map(each -> view(each.warning(), each.declared(), tracks)).toList();
+  }
+
+  private ProximityViews.Warning view(
+      AreaWarning warning, DeclaredArea declared, Map<String, Track> tracks) {
+    Notice notice = declared.notice();
+    boolean past = warning.state() == Situation.State.PAST;
+    ProximityMonitor.Acknowledgement seen = monitor.acknowledgement(warning).orElse(null);
+    AlertAlarm unseen = past ? AlertAlarm.RETURNED : AlertAlarm.UNACCEPTED;
+    return new ProximityViews.Warning(
+        warning.number(),
+        warning.revision(),
+        AlertState.valueOf(warning.state().name()),
+        notice.entity().hex(),
+        NoticeText.reference(notice.entity()),
+        notice.party(),
+        declared.area().own(),
+        notice.category(),
+        declared.label(),
+        declared.firstVolume() == 0 ? null : declared.firstVolume(),
+        AircraftText.instant(warning.raisedUs()),
+        AircraftText.instant(warning.intrusions().getFirst().entryUs()),
+        warning.intrusions().size(),
+        warning.intrusions().stream()
+            .limit(AIRCRAFT_MAX)
+            .map(each -> view(each, tracks.get(each.track()), past))
+            .toList(),
+        seen == null ? unseen : AlertAlarm.ACCEPTED,
+        seen == null ? null : seen.at(),
+        seen == null ? null : seen.officer());
+  }
+
+  private ProximityViews.Intruder view(Intrusion intrusion, @Nullable Track track, boolean past) {
+    var aircraft =
+        new TrafficViews.Aircraft(
+            intrusion.track(),
+            track == null ? null : track.callsign(),
+            track == null ? null : track.pressureFt(),
+            track != null && traffic.isOwn(track));
+    String name = Objects.requireNonNullElse(aircraft.callsign(), aircraft.id());
+    Integer pressureFt = aircraft.pressureFt();
+    if (!past && pressureFt != null) {
+      name += " (" + AircraftText.level(pressureFt) + ")";
+    } else if (!past && track != null && track.geometricFt() != null) {
+      name += " (" + track.geometricFt() + " ft GNSS)";
+    }
+    var entry = AircraftText.instant(intrusion.entryUs());
+    Sentence words;
+    if (intrusion.inside()) {
+      words = Sentence.of("proximity.entered", name, entry);
+    } else {
+      words = Sentence.of(past ? "proximity.was-to-enter" : "proximity.enters", name, entry);
+    }
+    if (!intrusion.exact()) {
+      words = words.then(Sentence.of("proximity.coarse"));
+    }
+    if (intrusion.datumsDiffer()) {
+      words = words.then(Sentence.of("alert.heights.mixed"));
+    }
+    return new ProximityViews.Intruder(
+        aircraft, intrusion.inside(), entry, intrusion.exact(), intrusion.datumsDiffer(), words);
+  }
+
+  @Override
+  public List<ProximityViews.Exclusion> proximityExclusions() {
+    return monitor.exclusions().stream()
+        .flatMap(exclusions -> exclusions.all().stream())
+        .sorted(Comparator.comparing(Exclusion::since).thenComparing(each -> each.subject().name()))
+        .flatMap(this::view)
+        .toList();
+  }
+
+  /** The exclusion of a flight ends with its notice. */
+  private Stream<ProximityViews.Exclusion> view(Exclusion each) {
+    String name = each.subject().name();
+    if (each.subject().scope() == Scope.CATEGORY) {
+      return Stream.of(
+          new ProximityViews.Exclusion(name, null, name, each.since(), each.officer()));
+    }
+    return notices.live(name).stream()
+        .map(_ ->
+            new ProximityViews.Exclusion(null, name, each.title(), each.since(), each.officer()));
+  }
+
+  private String name(Notice notice) {
+    return store.label(notice.entity()).map(label -> label + " ").orElse("")
+        + NoticeText.reference(notice.entity());
+  }
+
+  /** Executes a request. */
+  public Reply execute(ProximityRequest request) {
+    return switch (request) {
+      case ProximityRequest.Acknowledge seen -> acknowledge(seen);
+      case ProximityRequest.Switch change ->
+          monitor
+              .exclusions()
+              .map(exclusions -> change(change, exclusions))
+              .orElseGet(() -> Reply.refused("no-feed", Sentence.of("traffic.feeds.none")));
+    };
+  }
+
+  private Reply acknowledge(ProximityRequest.Acknowledge request) {
+    Optional<AreaWarning> warning =
+        monitor.warnings().stream()
+            .map(ProximityMonitor.Raised::warning)
+            .filter(each -> each.number() == request.number())
+            .findFirst();
+    if (warning.isEmpty()) {
+      return Reply.refused("alert-unknown", Sentence.of("alert.reply.unknown"));
+    }
+    if (request.revision() != null && request.revision() != warning.get().revision()) {
+      return Reply.refused("version-outdated", Sentence.of("proximity.reply.changed"));
+    }
+    monitor.acknowledge(warning.get(), watch.officer(request.post(), request.officer()));
+    return Reply.ok(Sentence.of("proximity.reply.acknowledged"));
+  }
+
+  private Reply change(ProximityRequest.Switch request, ExclusionStore exclusions) {
+    String category = request.category();
+    String entity = request.notice();
+    if (entity != null && category == null) {
+      return notices
+          .live(entity)
+          .map(notice -> {
+            Subject flight = new Subject(Scope.NOTICE, notice.entity().hex());
+            boolean stillOff =
+                notice.party().equals(context.party())
+                    && exclusions.contains(new Subject(Scope.CATEGORY, notice.category()));
+            Reply reply = change(request, exclusions, flight, name(notice));
+            return reply.done() && request.on() && stillOff
+                ? Reply.ok(Sentence.of("proximity.reply.category-off", notice.category()))
+                : reply;
+          })
+          .orElseGet(() -> StatementService.refused(Refusals.NOTICE_UNKNOWN, entity));
+    }
+    if (category == null || entity != null) {
+      return Reply.refused("not-understood", Sentence.of("proximity.reply.choose"));
+    }
+    Subject subject = new Subject(Scope.CATEGORY, category);
+    List<String> agreed = context.terms().map(Terms::categories).orElse(List.of());
+    return agreed.contains(category) || exclusions.contains(subject)
+        ? change(request, exclusions, subject, category)
+        : Reply.refused("category-unknown", Sentence.of("proximity.reply.no-category", agreed));
+  }
+
+  private Reply change(
+      ProximityRequest.Switch request, ExclusionStore exclusions, Subject subject, String name) {
+    try {
+      if (request.on()) {
+        exclusions.remove(List.of(subject));
+      } else {
+        exclusions.remove(endedFlights(exclusions));
+        String officer = watch.officer(request.post(), request.officer());
+        exclusions.add(new Exclusion(subject, context.clock().instant(), officer, name));
+      }
+    } catch (IOException failed) {
+      return Reply.refused("disk", Sentence.of("proximity.reply.not-saved", Sentence.from(failed)));
+    }
+    context.changes().happened();
+    return Reply.ok(Sentence.of(request.on() ? "proximity.reply.on" : "proximity.reply.off", name));
+  }
+
+  private List<Subject> endedFlights(ExclusionStore exclusions) {
+    return exclusions.all().stream()
+        .map(Exclusion::subject)
+        .filter(each -> each.scope() == Scope.NOTICE && notices.live(each.name()).isEmpty())
+        .toList();
+  }
+}

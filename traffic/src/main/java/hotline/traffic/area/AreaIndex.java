@@ -1,0 +1,118 @@
+package hotline.traffic.area;
+
+import hotline.airspace.Extent;
+import hotline.airspace.HeightBand;
+import hotline.airspace.TimeInterval;
+import hotline.airspace.Volume;
+import hotline.traffic.separation.Interval;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.locationtech.jts.geom.Envelope;
+import org.locationtech.jts.index.strtree.STRtree;
+
+/**
+ * A spatial index of the volumes and extents that are active within the next minute.
+ *
+ * <p>Shapes are projected onto one plane. A projection never makes a distance longer, so the index
+ * misses nothing at a pole or at the antimeridian. This class is not thread-safe.
+ */
+final class AreaIndex {
+  /** A volume ({@code exact}) or an extent of an area, and the seconds in which it is active. */
+  record Part(
+      ProtectedArea area, GroundShape shape, HeightBand heights, Interval active, boolean exact) {
+    /** Returns the times at which a trajectory is in this part, in ascending order. */
+    List<Interval> entered(Trajectory trajectory, long datumMarginFt) {
+      return trajectory
+          .within(heights, datumMarginFt)
+          .flatMap(active::meet)
+          .flatMap(window -> trajectory.within(shape.centre, shape.radiusM).flatMap(window::meet))
+          .map(window -> shape.inside(trajectory, window))
+          .orElse(List.of());
+    }
+  }
+
+  private final IdentityHashMap<Object, GroundShape> shapes = new IdentityHashMap<>();
+  private final Map<String, List<Part>> byMember = new HashMap<>();
+  private final STRtree own = new STRtree();
+  private final STRtree foreign = new STRtree();
+  private final Vector3 xAxis;
+  private final Vector3 yAxis;
+
+  /** Builds the index, reusing the shapes that the previous index has prepared. */
+  AreaIndex(Collection<ProtectedArea> areas, long nowUs, Optional<AreaIndex> previous) {
+    List<Part> parts = new ArrayList<>();
+    for (ProtectedArea area : areas) {
+      int first = parts.size();
+      for (Volume each : area.volumes()) {
+        active(each.times(), nowUs)
+            .ifPresent(active -> {
+              GroundShape shape = shape(each, previous, () -> GroundShape.of(each.footprint()));
+              parts.add(new Part(area, shape, each.heights(), active, true));
+            });
+      }
+      for (String member : area.members()) {
+        byMember
+            .computeIfAbsent(member, _ -> new ArrayList<>())
+            .addAll(parts.subList(first, parts.size()));
+      }
+      for (Extent each : area.extents()) {
+        active(each.times(), nowUs)
+            .ifPresent(active -> {
+              GroundShape shape = shape(each, previous, () -> GroundShape.of(each.cells()));
+              parts.add(new Part(area, shape, each.heights(), active, false));
+            });
+      }
+    }
+    Vector3 up =
+        parts.stream()
+            .map(each -> each.shape().centre)
+            .reduce(new Vector3(0, 0, 0), Vector3::plus)
+            .unit();
+    xAxis = up.perpendicular();
+    yAxis = up.cross(xAxis);
+    for (Part part : parts) {
+      if (part.area().enabled()) {
+        Envelope box = box(part.shape().centre, part.shape().centre);
+        box.expandBy(part.shape().radiusM);
+        (part.area().own() ? own : foreign).insert(box, part);
+      }
+    }
+  }
+
+  private GroundShape shape(Object key, Optional<AreaIndex> previous, Supplier<GroundShape> make) {
+    return shapes.computeIfAbsent(
+        key, _ -> previous.map(index -> index.shapes.get(key)).orElseGet(make));
+  }
+
+  private static Optional<Interval> active(TimeInterval times, long nowUs) {
+    return Interval.of(
+        Math.max(0, (times.startUs() - nowUs) / 1e6),
+        Math.min(AreaWatch.LOOK_AHEAD_S, (times.endUs() - nowUs) / 1e6));
+  }
+
+  private Envelope box(Vector3 from, Vector3 to) {
+    return new Envelope(from.dot(xAxis), to.dot(xAxis), from.dot(yAxis), to.dot(yAxis));
+  }
+
+  /** Returns the parts of enabled areas that a trajectory may enter. */
+  List<Part> near(Trajectory trajectory, boolean alsoForeign) {
+    Envelope box = box(trajectory.at(0), trajectory.at(AreaWatch.LOOK_AHEAD_S));
+    List<Part> found = new ArrayList<>();
+    if (alsoForeign) {
+      foreign.query(box, part -> found.add((Part) part));
+    }
+    own.query(box, part -> found.add((Part) part));
+    return found;
+  }
+
+  /** Returns the volumes that were declared for a track. */
+  List<Part> declaredFor(String track) {
+    return byMember.getOrDefault(track, List.of());
+  }
+}

@@ -1,0 +1,137 @@
+package hotline.traffic.area;
+
+import hotline.traffic.watch.AircraftState;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Checks aircraft against protected areas, and maintains one warning for each area.
+ *
+ * <p>Each aircraft is assumed to continue straight at its present speed and vertical rate. It
+ * intrudes on one of this party's areas unless it is a member of that area, or is at that moment
+ * inside another volume that was declared for it. An aircraft of this party also intrudes on
+ * another party's exact volumes, and on that party's coarse extents wherever it is outside its own
+ * volumes.
+ *
+ * <p>A warning is past five seconds after its last intrusion, and is then retained for half an
+ * hour. The warning of a disabled area is removed at once. This class is not thread-safe.
+ */
+public final class AreaWatch {
+  /** How far ahead an entry is predicted, in seconds. */
+  public static final int LOOK_AHEAD_S = 60;
+
+  /**
+   * The most warnings for this party's areas, and separately for the areas of others, so that
+   * another party's declarations cannot displace the former.
+   */
+  public static final int WARNINGS_MAX = 1_000;
+
+  private static final long RETAINED_US = 1_800_000_000;
+
+  private final Map<String, OpenWarning> open = new HashMap<>();
+  private Optional<AreaIndex> index = Optional.empty();
+  private long updatedUs;
+  private long raised;
+  private boolean complete = true;
+
+  /**
+   * The aircraft at one instant.
+   *
+   * @param nowUs µs since 1970 UTC
+   * @param own the tracks of this party's aircraft
+   * @param silent tracks that are no longer reported but not yet lost; their intrusions persist
+   */
+  public record Observation(
+      long nowUs, List<AircraftState> aircraft, Set<String> own, Set<String> silent) {}
+
+  /**
+   * Checks all aircraft at a time that is later than that of the previous update. It is fastest if
+   * unchanged volumes and extents are the same objects as in the previous update.
+   *
+   * @param areas the areas, with distinct identifiers
+   * @param datumMarginFt by how much a pressure height and a geometric height may differ
+   */
+  public void update(Observation traffic, Collection<ProtectedArea> areas, long datumMarginFt) {
+    long nowUs = traffic.nowUs();
+    AreaIndex current = new AreaIndex(areas, nowUs, index);
+    index = Optional.of(current);
+    IntrusionSearch search = new IntrusionSearch(current, nowUs, datumMarginFt);
+    // If the search reaches its limits, this party's aircraft have been checked.
+    for (boolean own : new boolean[] {true, false}) {
+      for (AircraftState each : traffic.aircraft()) {
+        if (traffic.own().contains(each.id()) == own) {
+          search.check(each, own);
+        }
+      }
+    }
+    complete = search.isComplete();
+    Map<String, ProtectedArea> byId = new HashMap<>();
+    areas.forEach(each -> byId.put(each.id(), each));
+    Map<String, Map<String, Intrusion>> found = new TreeMap<>(search.found());
+    open.entrySet()
+        .removeIf(each -> {
+          ProtectedArea area = byId.get(each.getKey());
+          OpenWarning warning = each.getValue();
+          if (area != null && (!area.enabled() || warning.removeMembers(area.members()))) {
+            return true;
+          }
+          if (warning.isClosed(nowUs) && found.containsKey(each.getKey())) {
+            return true;
+          }
+          Map<String, Intrusion> intrusions = found.remove(each.getKey());
+          warning.update(
+              intrusions == null ? List.of() : intrusions.values(),
+              area == null ? Set.of() : traffic.silent(),
+              updatedUs,
+              nowUs);
+          return nowUs - warning.lastUs() > RETAINED_US;
+        });
+    for (boolean own : new boolean[] {true, false}) {
+      List<String> added =
+          found.keySet().stream()
+              .filter(id -> Optional.ofNullable(byId.get(id)).orElseThrow().own() == own)
+              .toList();
+      int room = makeRoom(own, added.size(), nowUs);
+      complete &= room >= added.size();
+      for (String id : added.subList(0, Math.min(room, added.size()))) {
+        OpenWarning warning = new OpenWarning(++raised, own, nowUs);
+        warning.update(found.getOrDefault(id, Map.of()).values(), Set.of(), nowUs, nowUs);
+        open.put(id, warning);
+      }
+    }
+    updatedUs = nowUs;
+  }
+
+  /** Removes the oldest past warnings as far as needed; returns how many warnings can be added. */
+  private int makeRoom(boolean own, int needed, long nowUs) {
+    int room = WARNINGS_MAX - (int) open.values().stream().filter(each -> each.own == own).count();
+    List<String> evicted =
+        open.entrySet().stream()
+            .filter(each -> each.getValue().own == own && each.getValue().isPast(nowUs))
+            .sorted(Comparator.comparingLong(each -> each.getValue().lastUs()))
+            .limit(Math.max(0, needed - room))
+            .map(Map.Entry::getKey)
+            .toList();
+    evicted.forEach(open::remove);
+    return room + evicted.size();
+  }
+
+  /** Returns the warnings as of the last update, including past ones, the newest first. */
+  public List<AreaWarning> warnings() {
+    return open.entrySet().stream()
+        .map(each -> each.getValue().view(each.getKey(), updatedUs))
+        .sorted(Comparator.comparingLong(AreaWarning::number).reversed())
+        .toList();
+  }
+
+  /** Returns false if the last update reached a limit, so that warnings may be missing. */
+  public boolean isComplete() {
+    return complete;
+  }
+}

@@ -1,0 +1,162 @@
+package hotline.traffic.area;
+
+import hotline.airspace.Cells;
+import hotline.airspace.Circle;
+import hotline.airspace.Footprint;
+import hotline.airspace.Outline;
+import hotline.airspace.Position;
+import hotline.traffic.separation.Interval;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/** The horizontal form of a volume or an extent, prepared for many trajectories. */
+abstract sealed class GroundShape {
+  /** The centre of a ball that contains the shape. */
+  final Vector3 centre;
+
+  final double radiusM;
+
+  private GroundShape(Vector3 centre, double radiusM) {
+    this.centre = centre;
+    this.radiusM = radiusM;
+  }
+
+  /** Encloses the corners, with an allowance for the curved edges between them. */
+  private GroundShape(List<Vector3> corners) {
+    Vector3 direction = corners.stream().reduce(Vector3::plus).orElseThrow().unit();
+    Vector3 middle = Vector3.of(direction.times(6_371_000).position());
+    double farthestM =
+        corners.stream().mapToDouble(each -> each.minus(middle).length()).max().orElseThrow();
+    // A ball that covers more than a hemisphere need not contain the edges between its points.
+    this(middle, farthestM > 8_000_000 ? 13_000_000 : 1.01 * farthestM + 100);
+  }
+
+  static GroundShape of(Footprint footprint) {
+    return switch (footprint) {
+      case Circle circle -> new Disc(circle);
+      case Outline outline -> new Polygon(outline.vertices().stream().map(Vector3::of).toList());
+    };
+  }
+
+  static GroundShape of(Cells cells) {
+    return new CellSet(cells);
+  }
+
+  /**
+   * Returns the times at which a trajectory is inside, in ascending order.
+   *
+   * @param window a finite interval during which the trajectory is within the enclosing ball
+   */
+  abstract List<Interval> inside(Trajectory trajectory, Interval window);
+
+  /** A circle is the part of the surface inside its ball. */
+  private static final class Disc extends GroundShape {
+    Disc(Circle circle) {
+      Vector3 middle = Vector3.of(circle.centre());
+      Position edge = circle.centre().toward(45_000, circle.radiusMm());
+      super(middle, Vector3.of(edge).minus(middle).length());
+    }
+
+    @Override
+    List<Interval> inside(Trajectory trajectory, Interval window) {
+      return List.of(window);
+    }
+  }
+
+  /**
+   * A polygon in the gnomonic projection, where both its edges and a trajectory are straight. The
+   * edges are thus great ellipses, which are within 1 m of a geodesic of 100 km.
+   */
+  private static final class Polygon extends GroundShape {
+    private final Vector3 up;
+    private final Vector3 xAxis;
+    private final Vector3 yAxis;
+    private final double[] xs;
+    private final double[] ys;
+
+    Polygon(List<Vector3> corners) {
+      super(corners);
+      up = centre.unit();
+      xAxis = up.perpendicular();
+      yAxis = up.cross(xAxis);
+      xs = corners.stream().mapToDouble(each -> project(each, xAxis)).toArray();
+      ys = corners.stream().mapToDouble(each -> project(each, yAxis)).toArray();
+    }
+
+    private double project(Vector3 point, Vector3 axis) {
+      return point.dot(axis) / point.dot(up);
+    }
+
+    /** Cuts the window wherever an edge is crossed, and tests the middle of each part. */
+    @Override
+    List<Interval> inside(Trajectory trajectory, Interval window) {
+      Vector3 from = trajectory.at(window.fromS());
+      Vector3 to = trajectory.at(window.untilS());
+      double x = project(from, xAxis);
+      double y = project(from, yAxis);
+      double dx = project(to, xAxis) - x;
+      double dy = project(to, yAxis) - y;
+      double[] cuts = new double[xs.length + 2];
+      int count = 1;
+      for (int i = 0, j = xs.length - 1; i < xs.length; j = i++) {
+        double sideI = dx * (ys[i] - y) - dy * (xs[i] - x);
+        double sideJ = dx * (ys[j] - y) - dy * (xs[j] - x);
+        if ((sideI > 0) != (sideJ > 0)) {
+          double share = ((xs[i] - x) * (ys[j] - y) - (ys[i] - y) * (xs[j] - x)) / (sideJ - sideI);
+          cuts[count++] = Math.clamp(share, 0, 1);
+        }
+      }
+      cuts[count++] = 1;
+      Arrays.sort(cuts, 0, count);
+      List<Interval> inside = new ArrayList<>();
+      double lengthS = window.untilS() - window.fromS();
+      for (int i = 1; i < count; i++) {
+        double middle = (cuts[i - 1] + cuts[i]) / 2;
+        if (cuts[i - 1] < cuts[i] && contains(x + middle * dx, y + middle * dy)) {
+          Interval.of(window.fromS() + cuts[i - 1] * lengthS, window.fromS() + cuts[i] * lengthS)
+              .ifPresent(inside::add);
+        }
+      }
+      return inside;
+    }
+
+    private boolean contains(double x, double y) {
+      boolean inside = false;
+      for (int i = 0, j = xs.length - 1; i < xs.length; j = i++) {
+        if ((ys[i] > y) != (ys[j] > y)
+            && x < xs[i] + (y - ys[i]) / (ys[j] - ys[i]) * (xs[j] - xs[i])) {
+          inside = !inside;
+        }
+      }
+      return inside;
+    }
+  }
+
+  /** Cells are at least 1 km wide, so one sample each second is enough. */
+  private static final class CellSet extends GroundShape {
+    private final Cells cells;
+
+    CellSet(Cells cells) {
+      super(
+          Arrays.stream(cells.ids())
+              .boxed()
+              .flatMap(id -> Cells.corners(id).stream())
+              .map(Vector3::of)
+              .toList());
+      this.cells = cells;
+    }
+
+    @Override
+    List<Interval> inside(Trajectory trajectory, Interval window) {
+      List<Interval> inside = new ArrayList<>();
+      for (int step = 0; window.fromS() + step < window.untilS(); step++) {
+        double atS = window.fromS() + step;
+        if (cells.contains(trajectory.positionAt(atS))) {
+          inside.add(new Interval(atS, Math.min(atS + 1, window.untilS())));
+        }
+      }
+      return inside;
+    }
+  }
+}

@@ -1,0 +1,113 @@
+package hotline.traffic.area;
+
+import hotline.traffic.separation.Interval;
+import hotline.traffic.watch.AircraftState;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Finds the intrusions of one instant, with a bounded amount of work. Not thread-safe. */
+final class IntrusionSearch {
+  private static final int TESTS_MAX = 2_000_000;
+  private static final int INTRUSIONS_MAX = 100_000;
+
+  /** Shorter stays outside an aircraft's own volumes are rounding errors. */
+  private static final double ROUNDING_S = 0.001;
+
+  private final AreaIndex index;
+  private final long nowUs;
+  private final long datumMarginFt;
+  private final Map<String, Map<String, Intrusion>> found = new HashMap<>();
+  private int tests;
+  private int intrusions;
+  private boolean complete = true;
+
+  IntrusionSearch(AreaIndex index, long nowUs, long datumMarginFt) {
+    this.index = index;
+    this.nowUs = nowUs;
+    this.datumMarginFt = datumMarginFt;
+  }
+
+  void check(AircraftState aircraft, boolean own) {
+    if (tests > TESTS_MAX || intrusions > INTRUSIONS_MAX) {
+      complete = false;
+      return;
+    }
+    Trajectory trajectory = new Trajectory(aircraft);
+    List<Interval> declared = null;
+    for (AreaIndex.Part part : index.near(trajectory, own)) {
+      tests++;
+      if (part.area().members().contains(aircraft.id())) {
+        continue;
+      }
+      List<Interval> entered = part.entered(trajectory, datumMarginFt);
+      if (entered.isEmpty()) {
+        continue;
+      }
+      if (declared == null) {
+        declared = declared(aircraft.id(), trajectory);
+      }
+      // Within its own volumes an aircraft is where its party planned it, and the other party has
+      // disclosed every volume there. Only such a disclosed volume is then a reason to warn.
+      boolean always = part.exact() && !part.area().own();
+      double entryS = firstOutside(entered, always ? List.of() : declared);
+      if (!Double.isNaN(entryS)) {
+        add(
+            part.area().id(),
+            new Intrusion(
+                aircraft.id(),
+                entryS == 0,
+                nowUs + Math.round(entryS * 1e6),
+                part.exact(),
+                !trajectory.reports(part.heights().datum())));
+      }
+    }
+  }
+
+  /** Returns when an aircraft is certainly within the volumes that were declared for it. */
+  private List<Interval> declared(String track, Trajectory trajectory) {
+    return index.declaredFor(track).stream()
+        .flatMap(part -> part.entered(trajectory, -datumMarginFt).stream())
+        .sorted(Comparator.comparingDouble(Interval::fromS))
+        .toList();
+  }
+
+  /** Returns the first time in {@code times} that is in none of {@code excluded}, or NaN. */
+  private static double firstOutside(List<Interval> times, List<Interval> excluded) {
+    for (Interval each : times) {
+      double atS = each.fromS();
+      for (Interval skipped : excluded) {
+        if (skipped.fromS() <= atS + ROUNDING_S) {
+          atS = Math.max(atS, skipped.untilS());
+        }
+      }
+      if (atS == each.fromS() || atS + ROUNDING_S < each.untilS()) {
+        return atS;
+      }
+    }
+    return Double.NaN;
+  }
+
+  /** Of two intrusions of one aircraft, an exact one takes precedence, then the earlier one. */
+  private void add(String area, Intrusion next) {
+    Map<String, Intrusion> byTrack = found.computeIfAbsent(area, _ -> new HashMap<>());
+    Intrusion known = byTrack.get(next.track());
+    if (known == null) {
+      intrusions++;
+    }
+    if (known == null
+        || (known.exact() == next.exact() ? next.entryUs() < known.entryUs() : next.exact())) {
+      byTrack.put(next.track(), next);
+    }
+  }
+
+  /** Returns the intrusions by area and track. */
+  Map<String, Map<String, Intrusion>> found() {
+    return found;
+  }
+
+  boolean isComplete() {
+    return complete;
+  }
+}

@@ -1,0 +1,20 @@
+package hotline.traffic.watch;
+
+import hotline.airspace.Minima;
+
+/** How the heights of two aircraft are compared. The first applicable constant is used. */
+public enum HeightBasis {
+  /** Both aircraft report a pressure height. */
+  PRESSURE,
+  /** Both aircraft report a geometric height. */
+  GEOMETRIC,
+  /**
+   * One aircraft reports only a pressure height, and the other only a geometric height. The margin
+   * between datums is added to the vertical minimum.
+   */
+  MIXED;
+
+  Minima applyTo(Minima minima, long datumMarginFt) {
+    return this == MIXED ? minima.widened(0, (double) datumMarginFt) : minima;
+  }
+}

@@ -1,0 +1,301 @@
+package hotline.traffic.area;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import hotline.airspace.Cells;
+import hotline.airspace.Circle;
+import hotline.airspace.Datum;
+import hotline.airspace.Extent;
+import hotline.airspace.Footprint;
+import hotline.airspace.HeightBand;
+import hotline.airspace.Outline;
+import hotline.airspace.Position;
+import hotline.airspace.TimeInterval;
+import hotline.airspace.Volume;
+import hotline.testkit.Chance;
+import hotline.traffic.watch.AircraftState;
+import hotline.traffic.watch.Situation.State;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class AreaWatchTest {
+  private static final long START_US = 1_700_000_000_000_000L;
+  private static final long SECOND_US = 1_000_000;
+  private static final Position CENTRE = Position.ofDegrees(47, 8);
+  private static final HeightBand BAND = new HeightBand(Datum.STANDARD_PRESSURE, 20_000, 22_000);
+  private static final Volume BLOCK = volume(new Circle(CENTRE, 5_000_000), 0, 3_600);
+
+  private final AreaWatch watch = new AreaWatch();
+
+  private static Volume volume(Footprint footprint, long fromS, long untilS) {
+    return new Volume(
+        footprint,
+        BAND,
+        new TimeInterval(START_US + fromS * SECOND_US, START_US + untilS * SECOND_US));
+  }
+
+  private static ProtectedArea ours(String id, Volume volume, String... members) {
+    return new ProtectedArea(id, true, List.of(volume), List.of(), Set.of(members), true);
+  }
+
+  private static AircraftState state(
+      String id, Position at, double pressureFt, double degrees, double mps, double climbFps) {
+    return new AircraftState(
+        id,
+        at.latNanodegrees() * 1e-9,
+        at.lngNanodegrees() * 1e-9,
+        pressureFt,
+        Double.NaN,
+        mps * Math.sin(Math.toRadians(degrees)),
+        mps * Math.cos(Math.toRadians(degrees)),
+        climbFps);
+  }
+
+  /** Returns an aircraft that flies north at 200 m/s, so many metres north of the centre. */
+  private static AircraftState northbound(String id, long metres) {
+    Position at = CENTRE.toward(metres < 0 ? 180_000 : 0, 1_000 * Math.abs(metres));
+    return state(id, at, 21_000, 0, 200, 0);
+  }
+
+  /** The track named "own" is this party's. */
+  private List<AreaWarning> update(
+      int second, List<ProtectedArea> areas, AircraftState... aircraft) {
+    watch.update(
+        new AreaWatch.Observation(
+            START_US + second * SECOND_US, List.of(aircraft), Set.of("own"), Set.of()),
+        areas,
+        3_000);
+    return watch.warnings();
+  }
+
+  private static Footprint randomFootprint(Chance chance, Position centre) {
+    if (chance.oneIn(3)) {
+      return new Circle(centre, chance.between(300_000, 9_000_000));
+    }
+    List<Position> corners = new ArrayList<>();
+    for (long bearing = 0; bearing < 340_000; bearing += chance.between(20_000, 100_000)) {
+      corners.add(centre.toward(bearing, chance.between(300_000, 12_000_000)));
+    }
+    return new Outline(corners);
+  }
+
+  /** The oracle: flies along the geodesic, and asks the exact geometry of the footprint. */
+  private static boolean isInside(
+      Volume volume, Position from, long bearing, AircraftState state, double seconds) {
+    double feet = state.pressureFt() + state.climbFps() * seconds;
+    long timeUs = START_US + Math.round(seconds * 1e6);
+    double mps = Math.hypot(state.eastMps(), state.northMps());
+    return feet >= 20_000
+        && feet <= 22_000
+        && timeUs >= volume.times().startUs()
+        && timeUs < volume.times().endUs()
+        && volume.footprint().contains(from.toward(bearing, Math.round(1_000 * mps * seconds)));
+  }
+
+  @Test
+  void predictsTheEntryThatFlyingTheGeodesicFinds() {
+    List<Position> sites =
+        List.of(CENTRE, Position.ofDegrees(-17, 180), Position.ofDegrees(89.95, 30));
+    int[] entered = {0};
+    Chance.seeds()
+        .forEach(seed -> {
+          Chance chance = Chance.of(seed);
+          List<ProtectedArea> areas = new ArrayList<>();
+          for (Position site : sites) {
+            long fromS = chance.between(-60, 30);
+            Volume volume = volume(randomFootprint(chance, site), fromS, fromS + 100);
+            areas.add(ours(Integer.toString(areas.size()), volume));
+          }
+          for (int i = 0; i < 12; i++) {
+            Position from =
+                sites.get(i % 3).toward(chance.between(0, 359_999), chance.between(0, 12_000_000));
+            long bearing = chance.between(0, 359_999);
+            AircraftState aircraft =
+                state(
+                    "a",
+                    from,
+                    (double) chance.between(19_500, 22_500),
+                    bearing / 1_000.0,
+                    chance.oneIn(8) ? 0 : (double) chance.between(30, 300),
+                    chance.oneIn(2) ? 0 : (double) chance.between(-40, 40));
+            entered[0] += compare(areas, areas.get(i % 3), from, bearing, aircraft) ? 1 : 0;
+          }
+        });
+    assertThat(entered[0]).isPositive();
+  }
+
+  private static boolean compare(
+      List<ProtectedArea> areas,
+      ProtectedArea area,
+      Position from,
+      long bearing,
+      AircraftState aircraft) {
+    AreaWatch fresh = new AreaWatch();
+    fresh.update(
+        new AreaWatch.Observation(START_US, List.of(aircraft), Set.of(), Set.of()), areas, 3_000);
+    Volume volume = area.volumes().getFirst();
+    List<AreaWarning> warnings = fresh.warnings();
+    double entryS = 60.2;
+    if (!warnings.isEmpty()) {
+      assertThat(warnings).singleElement().returns(area.id(), AreaWarning::area);
+      entryS = (warnings.getFirst().intrusions().getFirst().entryUs() - START_US) / 1e6;
+      double mps = Math.hypot(aircraft.eastMps(), aircraft.northMps());
+      Position entry = from.toward(bearing, Math.round(1_000 * mps * entryS));
+      assertThat(volume.footprint().distanceMm(entry)).as("mm outside at entry").isLessThan(1_000);
+      assertThat(aircraft.pressureFt() + aircraft.climbFps() * entryS)
+          .isBetween(19_999.0, 22_001.0);
+      assertThat(START_US + Math.round(entryS * 1e6))
+          .isBetween(volume.times().startUs(), volume.times().endUs());
+    }
+    for (int step = 0; step * 0.25 < entryS - 0.25; step++) {
+      assertThat(isInside(volume, from, bearing, aircraft, step * 0.25))
+          .as("inside after %s s, before the warning's entry", step * 0.25)
+          .isFalse();
+    }
+    return !warnings.isEmpty();
+  }
+
+  @Test
+  void transitIsOneWarningFromAMinuteBeforeEntryUntilAfterExit() {
+    List<String> life = new ArrayList<>();
+    for (int second = 0; second < 200; second++) {
+      for (AreaWarning each :
+          update(second, List.of(ours("a", BLOCK)), northbound("x", -19_100 + 200L * second))) {
+        String now = each.number() + " " + each.state() + " " + each.revision();
+        if (life.isEmpty() || !life.getLast().startsWith(now)) {
+          life.add(now + " at " + second);
+        }
+      }
+    }
+    assertThat(life).containsExactly("1 PREDICTED 1 at 11", "1 CURRENT 2 at 71", "1 PAST 2 at 126");
+    assertThat(update(2_000, List.of())).isEmpty();
+  }
+
+  @Test
+  void furtherAircraftRevisesTheSameWarning() {
+    List<ProtectedArea> areas = List.of(ours("a", BLOCK));
+    assertThat(update(0, areas, northbound("x", 0)).getFirst().revision()).isEqualTo(1);
+    assertThat(update(1, areas, northbound("x", 200), northbound("y", -9_000)))
+        .singleElement()
+        .returns(2, AreaWarning::revision)
+        .returns(State.CURRENT, AreaWarning::state)
+        .returns(2, each -> each.intrusions().size());
+  }
+
+  @Test
+  void silentTrackKeepsItsWarning() {
+    List<ProtectedArea> areas = List.of(ours("a", BLOCK));
+    var _ = update(0, areas, northbound("x", 0));
+    for (int second = 1; second < 45; second++) {
+      watch.update(
+          new AreaWatch.Observation(
+              START_US + second * SECOND_US, List.of(), Set.of(), Set.of("x")),
+          areas,
+          0);
+    }
+    assertThat(watch.warnings().getFirst().state()).isEqualTo(State.CURRENT);
+    assertThat(update(55, areas).getFirst().state()).isEqualTo(State.PAST);
+  }
+
+  @Test
+  void identifyingTheAircraftOrDisablingTheAreaRemovesTheWarning() {
+    assertThat(update(0, List.of(ours("a", BLOCK)), northbound("own", 0))).hasSize(1);
+    assertThat(update(1, List.of(ours("a", BLOCK, "own")), northbound("own", 0))).isEmpty();
+    assertThat(update(2, List.of(ours("a", BLOCK, "own")), northbound("x", 0))).hasSize(1);
+    var off = new ProtectedArea("a", true, List.of(BLOCK), List.of(), Set.of(), false);
+    assertThat(update(3, List.of(off), northbound("x", 0))).isEmpty();
+  }
+
+  @Test
+  void ownAircraftIntrudesOnAnotherOwnAreaOnlyOutsideItsPlan() {
+    ProtectedArea plan = ours("plan", volume(new Circle(CENTRE, 2_000_000), 0, 600), "own");
+    AreaWarning warning =
+        update(0, List.of(plan, ours("other", BLOCK)), northbound("own", 0)).getFirst();
+    assertThat(warning.state()).isEqualTo(State.PREDICTED);
+    assertThat(warning.intrusions().getFirst().entryUs())
+        .isCloseTo(START_US + 10 * SECOND_US, within(10_000L));
+  }
+
+  @Test
+  void foreignAirspaceConcernsOnlyOwnAircraft() {
+    Extent extent = new Extent(Cells.covering(BLOCK.footprint(), 10, 32), BAND, BLOCK.times());
+    var coarse = new ProtectedArea("f", false, List.of(), List.of(extent), Set.of(), true);
+    var exact = new ProtectedArea("f", false, List.of(BLOCK), List.of(extent), Set.of(), true);
+    ProtectedArea plan = ours("plan", volume(new Circle(CENTRE, 50_000_000), 0, 600), "own");
+    assertThat(update(0, List.of(exact), northbound("x", 0))).isEmpty();
+    assertThat(update(1, List.of(plan, coarse), northbound("own", 0))).isEmpty();
+    assertThat(update(2, List.of(coarse), northbound("own", 0)).getFirst().intrusions())
+        .singleElement()
+        .returns(false, Intrusion::exact);
+    AreaWarning warning = update(3, List.of(plan, exact), northbound("own", 0)).getFirst();
+    assertThat(warning.revision()).isEqualTo(2);
+    assertThat(warning.intrusions()).singleElement().returns(true, Intrusion::exact);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    // the band's datum, pressure height, geometric height, whether it warns, with the margin
+    "STANDARD_PRESSURE, 22000, NaN, true, false",
+    "STANDARD_PRESSURE, 22025, 21000, false, false",
+    "STANDARD_PRESSURE, NaN, 25000, true, true",
+    "STANDARD_PRESSURE, NaN, 25025, false, false",
+    "W84, NaN, 20000, true, false",
+    "W84, 21000, 19975, false, false",
+    "W84, 17000, NaN, true, true"
+  })
+  void usesTheHeightOfTheBandsDatumOrElseTheMargin(
+      Datum datum, double pressureFt, double geometricFt, boolean warns, boolean margin) {
+    HeightBand band = datum == Datum.W84 ? new HeightBand(datum, 6_096_000, 6_705_600) : BAND;
+    ProtectedArea area = ours("a", new Volume(BLOCK.footprint(), band, BLOCK.times()));
+    var aircraft = new AircraftState("x", 47, 8, pressureFt, geometricFt, 0, 0, 0);
+    assertThat(update(0, List.of(area), aircraft))
+        .extracting(each -> each.intrusions().getFirst().datumsDiffer())
+        .isEqualTo(warns ? List.of(margin) : List.of());
+  }
+
+  @Test
+  void piecesOfARouteFormOneArea() {
+    Circle next = new Circle(CENTRE.toward(0, 8_000_000), 5_000_000);
+    Circle far = new Circle(CENTRE.toward(0, 80_000_000), 5_000_000);
+    List<Volume> volumes =
+        List.of(
+            volume(BLOCK.footprint(), 0, 150),
+            volume(next, 90, 270),
+            volume(far, 210, 390),
+            volume(far, 210, 400));
+    assertThat(ProtectedArea.group(volumes)).extracting(List::size).containsExactly(2, 1, 1);
+  }
+
+  @Test
+  void checksThousandsOfAreasAndAircraftCompletely() {
+    List<ProtectedArea> areas = new ArrayList<>();
+    List<AircraftState> aircraft = new ArrayList<>();
+    for (int i = 0; i < 5_000; i++) {
+      int row = i / 100;
+      Position site = Position.ofDegrees(30 + 0.5 * row, 0.5 * (i % 100));
+      areas.add(ours("a" + i, volume(new Circle(site, 5_000_000), 0, 600), "x" + i));
+      aircraft.add(state("x" + i, site, 21_000, 0, 200, 0));
+      aircraft.add(state("y" + i, site, i % 10 == 0 ? 21_000 : 30_000, 0, 200, 0));
+    }
+    assertThat(update(0, areas, aircraft.toArray(AircraftState[]::new))).hasSize(500);
+    assertThat(watch.isComplete()).isTrue();
+  }
+
+  @Test
+  void floodOfForeignAreasIsReportedAndHidesNoOwnWarning() {
+    List<ProtectedArea> areas = new ArrayList<>(List.of(ours("z", BLOCK)));
+    for (int i = 0; i <= AreaWatch.WARNINGS_MAX; i++) {
+      areas.add(new ProtectedArea("f" + i, false, List.of(BLOCK), List.of(), Set.of(), true));
+    }
+    assertThat(update(0, areas, northbound("own", 0)))
+        .hasSize(AreaWatch.WARNINGS_MAX + 1)
+        .extracting(AreaWarning::area)
+        .contains("z");
+    assertThat(watch.isComplete()).isFalse();
+  }
+}
