@@ -54,7 +54,8 @@
 `, none = page.text("proximity.off.none"), aside = page.text("proximity.off.note"), live = "tx")
 !{var form = page.form(ProximityRequest.Switch.class);}
 @template.part.fold(form, page.text("proximity.off.form"), body = @`
-  @template.message.post(form)
+  @template.part.hidden(form, "post", page.post().map(post -> post.post()).orElse(""))
+  @template.part.hidden(form, "officer", page.post().map(post -> post.officer()).orElse(""))
   @template.part.select(form, "category", page.text("proximity.off.category"),
     Option.of(page.ofTerms(terms -> terms.categories()), name -> name), none = @`–`)
   @template.part.select(form, "notice", page.text("proximity.off.notice"), ProximityText.flights(page), none = @`–`)

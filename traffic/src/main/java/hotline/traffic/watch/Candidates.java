@@ -62,8 +62,8 @@ final class Candidates {
    * Finds the pairs. The box of an aircraft without a pressure height is made taller by the margin,
    * or by the largest difference between the two heights of any aircraft.
    */
-  Pairs of(List<Snapshot> now, double datumMarginFt) {
-    double slackFt = datumMarginFt;
+  Pairs of(List<Snapshot> now, long datumMarginFt) {
+    double slackFt = (double) datumMarginFt;
     boolean[] turns = new boolean[now.size()];
     Movers movers = new Movers(now.size());
     for (int i = 0; i < turns.length; i++) {
