@@ -171,6 +171,10 @@ class ApiContractTest {
           Map.entry(
               "post-alerts-nuisance", "{\"nuisance\": true, \"post\": \"p\", \"officer\": \"o\"}"),
           Map.entry("post-alerts-warn", "{\"post\": \"p\", \"officer\": \"o\"}"),
+          Map.entry("post-proximity-accept", "{\"post\": \"p\", \"officer\": \"o\"}"),
+          Map.entry(
+              "post-proximity-switch",
+              "{\"category\": \"c\", \"on\": false, \"post\": \"p\", \"officer\": \"o\"}"),
           Map.entry("post-feeds-run", "{\"running\": true}"),
           Map.entry(
               "post-notices-flown-by",
