@@ -40,7 +40,9 @@ class InterfaceOptionsTest {
   }
 
   private static Capture read(ByteBuffer file) {
-    return Capture.read(Arrays.copyOf(file.array(), file.position()));
+    byte[] bytes = new byte[file.position()];
+    file.get(0, bytes);
+    return Capture.read(bytes);
   }
 
   @ParameterizedTest
