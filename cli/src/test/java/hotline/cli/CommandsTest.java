@@ -110,7 +110,7 @@ class CommandsTest {
     await(north, "watch show", posts -> has(posts, "handingTo", "Bea"));
     String token = Files.readString(north.resolve("api.token")).strip();
     try (LineClient unread = LineClient.of(URI.create(address(north)), Optional.of(token))) {
-      assertThat(unread.say(new WatchRequest.Take("duty", "Bea")).code())
+      assertThat(unread.say(new WatchRequest.Take("duty", "Bea", false)).code())
           .isEqualTo("open-items-not-read");
     }
     Cli.Ran taken = done("watch take --data", north, "duty Bea");

@@ -75,7 +75,7 @@ public class FakeLine extends FakeMatters {
       return Reply.refused("not-a-key", "That is no sound key of an officer: make it again.");
     }
     if (request instanceof WatchRequest.Take(String post, _, Boolean read)
-        && !Boolean.TRUE.equals(read)
+        && Boolean.FALSE.equals(read)
         && watch().stream().anyMatch(w -> w.post().equals(post) && w.handingTo() != null)) {
       return Reply.refused("open-items-not-read", "Read them.");
     }

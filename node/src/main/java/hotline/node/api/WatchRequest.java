@@ -8,15 +8,15 @@ public sealed interface WatchRequest extends Request {
   /**
    * Takes the watch.
    *
-   * @param read whether the officer has read the open items; a watch that is handed over is not
-   *     taken without that
+   * @param read whether the officer has read the open items. After a handover, {@code false} is
+   *     refused. Null is accepted, because clients of release 0.1.0 do not send this member.
    */
   @Operation(
       path = "/watch/{post}/take",
       does = "Take the watch at a post of this party",
       right = Right.WATCH)
   record Take(String post, @Acting String officer, @Nullable Boolean read) implements WatchRequest {
-    /** Where nobody hands it over. */
+    /** Creates a request that does not state whether the open items were read. */
     public Take(String post, String officer) {
       this(post, officer, null);
     }

@@ -115,23 +115,23 @@ public final class WatchService implements LineQueries.Watches {
   public Reply say(WatchRequest request, PostMonitor posts) {
     return switch (request) {
       case WatchRequest.Take(String post, String officer, Boolean read) ->
-          take(post, officer, Boolean.TRUE.equals(read));
+          take(post, officer, Boolean.FALSE.equals(read));
       case WatchRequest.HandOver(String post, String officer, var openItems) ->
           handOver(post, officer, openItems);
       case WatchRequest.Sounding(String post) -> posts.sounding(post);
     };
   }
 
-  private Reply take(String post, String officer, boolean read) {
+  private Reply take(String post, String officer, boolean unread) {
     if (context.terms().isEmpty()) {
       return StatementService.refused(Refusals.NO_TERMS);
     }
     boolean handedOver =
         context
-            .read(state -> state.watches().at(context.party(), post))
+            .read(state -> state.watches().at(context.party(), post, mode()))
             .filter(watch -> watch.handingTo() != null)
             .isPresent();
-    return handedOver && !read
+    return handedOver && unread
         ? Reply.refused("open-items-not-read", Sentence.of("handover.not-read"))
         : context.statements().say(new WatchBody.Take(post, officer.strip()));
   }
