@@ -11,16 +11,19 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * What other programs use of {@code airspace}, {@code record} and {@code traffic} is still there.
  */
 class ReleasedClassesTest {
-  @Test
-  void everyPublicClassCanBeUsedAsBefore() throws IOException {
+  @ParameterizedTest
+  @CsvSource({"V0_1_0, 247", "V0_2_0, 279"})
+  void everyPublicClassCanBeUsedAsBefore(Released release, int classes) throws IOException {
     Map<String, Set<String>> released = new LinkedHashMap<>();
     Set<String> uses = new TreeSet<>();
-    for (String line : Released.lines("classes.txt")) {
+    for (String line : release.lines("classes.txt")) {
       if (line.startsWith("  ")) {
         uses.add(line.strip());
       } else {
@@ -28,7 +31,7 @@ class ReleasedClassesTest {
         released.put(line, uses);
       }
     }
-    assertThat(released).hasSize(247);
+    assertThat(released).hasSize(classes);
     List<String> broken = new ArrayList<>();
     released.forEach((name, before) -> broken.addAll(broken(name, before)));
     assertThat(broken).isEmpty();

@@ -10,23 +10,26 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 import tools.jackson.databind.JsonNode;
 
-/** Whatever could be typed at the released version can still be typed. */
+/** Every command, flag, exit code and JSON field of each release still exists. */
 class ReleasedCommandsTest {
   @TempDir private Path temp;
   private final CommandLine today = Main.commandLine();
 
-  @Test
-  void everyCommandAndFlagIsStillTaken() throws IOException {
+  @ParameterizedTest
+  @CsvSource({"V0_1_0, 179", "V0_2_0, 191"})
+  void everyCommandAndFlagIsStillTaken(Released release, int commands) throws IOException {
     // Before each help text stands the line that asked for it.
     List<HelpText> released =
-        Arrays.stream(Released.text("cli.txt").split("(?m)^\\$ .*\n"))
+        Arrays.stream(release.text("cli.txt").split("(?m)^\\$ .*\n"))
             .filter(text -> !text.isEmpty())
             .map(HelpText::parse)
             .toList();
-    assertThat(released).hasSize(179);
+    assertThat(released).hasSize(commands);
     assertThat(released.stream().flatMap(each -> each.brokenBy(today).stream())).isEmpty();
   }
 
@@ -41,7 +44,7 @@ class ReleasedCommandsTest {
   /** What the node answers is in the OpenAPI document; this is what the command line adds. */
   @Test
   void programsFindTheFieldsOfJson() throws IOException {
-    Released.unpack(temp);
+    Released.V0_1_0.unpack("folders.zip", temp);
     Path north = temp.resolve("north");
     Path bundle = temp.resolve("near-pass.zip");
     fields(done("line show --json --data", north), "name", "id", "origin", "parties");

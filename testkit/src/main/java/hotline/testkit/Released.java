@@ -14,21 +14,32 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The data, API and commands of release 0.1.0, against which later builds are tested: the files
- * beside {@code released/README.md} of this package.
+ * A release, with the data, API and commands against which every later build is tested. The
+ * resource {@code released/README.md} of this package describes the files.
  */
-public final class Released {
-  /** Just after both nodes stopped for the last time: nothing has expired then. */
-  public static final Instant TIME = Instant.parse("2026-12-22T23:27:00Z");
+public enum Released {
+  V0_1_0("0.1.0", "2026-12-22T23:27:00Z"),
+  V0_2_0("0.2.0", "2026-12-27T06:00:00Z");
 
   private static final String POSIX = "posix";
 
-  private Released() {}
+  private final String number;
+  private final Instant time;
 
-  /** Unpacks the parties' data folders and their other files into {@code folder}. */
-  public static void unpack(Path folder) throws IOException {
-    Path packed = folder.resolve("folders.zip");
-    try (InputStream in = open("folders.zip")) {
+  Released(String number, String time) {
+    this.number = number;
+    this.time = Instant.parse(time);
+  }
+
+  /** Returns a time soon after {@code folders.zip} was made, when nothing in it has expired. */
+  public Instant time() {
+    return time;
+  }
+
+  /** Unpacks one of this release's ZIP files into {@code folder}, with its file permissions. */
+  public void unpack(String name, Path folder) throws IOException {
+    Path packed = folder.resolve(name);
+    try (InputStream in = open(name)) {
       Files.copy(in, packed);
     }
     boolean posix = folder.getFileSystem().supportedFileAttributeViews().contains(POSIX);
@@ -46,22 +57,29 @@ public final class Released {
     Files.delete(packed);
   }
 
-  /** The text of one of these files. */
-  public static String text(String name) throws IOException {
+  /** Returns the text of one of this release's files. */
+  public String text(String name) throws IOException {
     try (InputStream in = open(name)) {
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     }
   }
 
-  /** The lines of one of these files. */
-  public static List<String> lines(String name) throws IOException {
+  /** Returns the lines of one of this release's files. */
+  public List<String> lines(String name) throws IOException {
     return text(name).lines().toList();
   }
 
-  private static InputStream open(String name) throws IOException {
-    InputStream in = Released.class.getResourceAsStream("released/" + name);
+  /** Returns the release's number, such as {@code 0.2.0}. */
+  @Override
+  public String toString() {
+    return number;
+  }
+
+  private InputStream open(String name) throws IOException {
+    String resource = "released/" + number + "/" + name;
+    InputStream in = Released.class.getResourceAsStream(resource);
     if (in == null) {
-      throw new FileNotFoundException(name);
+      throw new FileNotFoundException(resource);
     }
     return in;
   }

@@ -6,16 +6,18 @@ import hotline.testkit.Released;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** Each key that the released {@code hotline.toml} had is still read, and still does something. */
+/** Each key that a release's {@code hotline.toml} had is still read, and still does something. */
 class ReleasedSettingsTest {
-  @Test
-  void everyKeyStillCounts() throws IOException {
+  @ParameterizedTest
+  @EnumSource
+  void everyKeyStillCounts(Released release) throws IOException {
     for (String name : new String[] {"host.toml", "follower.toml"}) {
-      String file = Released.text(name);
+      String file = release.text(name);
       NodeConfig whole = config(file).orElseThrow();
-      for (String line : Released.lines(name)) {
+      for (String line : release.lines(name)) {
         if (line.contains(" = ")) {
           assertThat(config(file.replace(line + "\n", "")))
               .as(line)
@@ -25,9 +27,10 @@ class ReleasedSettingsTest {
     }
   }
 
-  @Test
-  void everyDefaultIsTheSame() throws IOException {
-    assertThat(config(Released.text("defaults.toml")))
+  @ParameterizedTest
+  @EnumSource
+  void everyDefaultIsTheSame(Released release) throws IOException {
+    assertThat(config(release.text("defaults.toml")))
         .isEqualTo(config("party = 'north'"))
         .isPresent();
   }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A client that was written for the released API finds all of it in today's. */
+/** A client that was written for a release's API finds all of it in today's. */
 class ReleasedApiTest {
   @TempDir private Path folder;
 
@@ -22,14 +22,20 @@ class ReleasedApiTest {
     try (Door door = new Door(folder, 1)) {
       today = JsonMapper.shared().readTree(door.get("/line/v1/openapi.json").body());
     }
-    // The released document described the body of close and reopen by a view of the same name; the
+    // Release 0.1.0 described the body of close and reopen by a view of the same name; the
     // node has always refused these two members. The view keeps the name.
     assertThat(ApiPromises.broken(released("", ""), today))
         .filteredOn(each -> !each.matches("Closing[.](by|step) is gone"))
         .containsOnly(
             "Closing is renamed to FileCloseRequest", "Closing is renamed to FileReopenRequest");
-    assertThat(today.at("/components/schemas").propertyNames())
-        .containsAll(released("", "").at("/components/schemas").propertyNames());
+    for (Released release : Released.values()) {
+      JsonNode document = JsonMapper.shared().readTree(release.text("openapi.json"));
+      if (release != Released.V0_1_0) {
+        assertThat(ApiPromises.broken(document, today)).as("%s", release).isEmpty();
+      }
+      assertThat(today.at("/components/schemas").propertyNames())
+          .containsAll(document.at("/components/schemas").propertyNames());
+    }
   }
 
   /** A call or a file that is not found would leave a released node waiting. */
@@ -38,6 +44,7 @@ class ReleasedApiTest {
     Map<String, Integer> calls =
         Map.of(
             "statements", 16_384,
+            "batch", 65_536,
             "urgent", 16_384,
             "add-checkpoint", 65_536,
             "details", 65_536,
@@ -88,6 +95,6 @@ class ReleasedApiTest {
   }
 
   private static JsonNode released(String text, String by) throws IOException {
-    return JsonMapper.shared().readTree(Released.text("openapi.json").replace(text, by));
+    return JsonMapper.shared().readTree(Released.V0_1_0.text("openapi.json").replace(text, by));
   }
 }

@@ -1,0 +1,187 @@
+package hotline.cli.day;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hotline.cli.TwoParties;
+import hotline.cli.day.Exchange.Response;
+import hotline.cli.setup.NodeSettings;
+import hotline.cli.setup.PartyFolder;
+import hotline.console.Console;
+import hotline.node.Environment;
+import hotline.node.Node;
+import hotline.node.api.SequencerState;
+import hotline.node.peer.HttpPeerTransport;
+import hotline.testkit.Released;
+import java.io.IOException;
+import java.net.http.HttpClient;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Replays a working day of each release's requests against two of today's nodes, and compares the
+ * responses with those that the release gave. {@link DayRecorder} records the day, and {@link
+ * ResponseComparison} defines what must be the same.
+ *
+ * <p>The nodes start from the recorded data folders, and their clock shows the recorded time of the
+ * current request. A query is repeated until its response matches, because the nodes exchange
+ * statements in the background. Any other request is sent once.
+ */
+@Timeout(300)
+class ReleasedDayTest {
+  private static final JsonMapper JSON = JsonMapper.shared();
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+  /** After the first difference, the replay only collects the remaining ones. */
+  private static final Duration TIMEOUT_AFTER_DIFFERENCE = Duration.ofMillis(200);
+
+  /** During a recorded gap of this length, every statement was confirmed. */
+  private static final Duration PAUSE = Duration.ofSeconds(2);
+
+  @TempDir private Path folder;
+  private final AtomicLong clockUs = new AtomicLong();
+  private final List<String> differences = new ArrayList<>();
+
+  @ParameterizedTest
+  @EnumSource
+  void todaysNodesRespondAsTheReleaseDid(Released release) throws Exception {
+    release.unpack("day.zip", folder);
+    List<Exchange> day =
+        Files.readAllLines(folder.resolve(Exchange.FILE)).stream()
+            .map(line -> JSON.readValue(line, Exchange.class))
+            .toList();
+    assertThat(day).hasSizeGreaterThan(240);
+    ResponseComparison comparison = new ResponseComparison(suppliedTexts(day));
+    advanceClock(day.getFirst().at());
+    String atNorth = TwoParties.freeAddress();
+    String atSouth = TwoParties.freeAddress();
+    try (Node north = start("north", "--listen", atNorth, "--peer", "south=http://" + atSouth);
+        Node south = start("south", "--listen", atSouth, "--follow", "http://" + atNorth);
+        HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+      for (Exchange exchange : day) {
+        boolean afterPause = exchange.at().isAfter(now().plus(PAUSE));
+        if (afterPause || exchange.method().equals("POST")) {
+          awaitSameRecord(north, south, afterPause);
+        }
+        advanceClock(exchange.at());
+        replay(exchange, exchange.party().equals("north") ? north : south, http, comparison);
+        if (exchange.path().equals("evidence/bytes")) {
+          backdateSealedFiles(exchange.party());
+        }
+      }
+    }
+    assertThat(differences).isEmpty();
+  }
+
+  private void replay(Exchange exchange, Node node, HttpClient http, ResponseComparison comparison)
+      throws IOException, InterruptedException {
+    String path = comparison.translate(exchange.path());
+    Exchange.Body body = comparison.translate(exchange.request());
+    long deadline = deadline();
+    List<String> found;
+    while (true) {
+      long change = node.api().awaitChange(-1, 0);
+      Response response =
+          Exchange.send(http, node.address(), exchange.method(), path, body)
+              .replace(folder.toString(), Exchange.FOLDER);
+      found = comparison.compare(path, exchange.response(), response);
+      if (found.isEmpty() || exchange.method().equals("POST") || System.nanoTime() - deadline > 0) {
+        break;
+      }
+      long _ = node.api().awaitChange(change, 20);
+    }
+    comparison.accept();
+    for (String difference : found) {
+      differences.add(
+          "%s%n  %s %s: %s".formatted(exchange.command(), exchange.method(), path, difference));
+    }
+  }
+
+  /**
+   * Waits until each node has all statements of the other, unless the host is stopped. If {@code
+   * confirmed} is set, also waits until they are confirmed.
+   */
+  private void awaitSameRecord(Node north, Node south, boolean confirmed)
+      throws InterruptedException {
+    long deadline = deadline();
+    while (System.nanoTime() - deadline < 0) {
+      long change = south.api().awaitChange(-1, 0);
+      var follower = south.api().line();
+      var host = north.api().line();
+      long size = host.record().size();
+      boolean complete = host.outbox().waiting() + follower.outbox().waiting() == 0 && size > 0;
+      boolean same =
+          confirmed
+              ? host.record().confirmedSize() == size && follower.record().confirmedSize() == size
+              : follower.record().size() == size;
+      if ((complete && same) || host.record().sequencer() == SequencerState.STOPPED) {
+        return;
+      }
+      long _ = south.api().awaitChange(change, 5);
+    }
+    differences.add("The nodes do not have the same record.");
+  }
+
+  /** A node takes the modification time of a sealed file as the time when it received the file. */
+  private void backdateSealedFiles(String party) throws IOException {
+    try (Stream<Path> files = Files.list(folder.resolve(party).resolve("sealed"))) {
+      for (Path file : files.toList()) {
+        Files.setLastModifiedTime(file, FileTime.from(now()));
+      }
+    }
+  }
+
+  private long deadline() {
+    return System.nanoTime()
+        + (differences.isEmpty() ? TIMEOUT : TIMEOUT_AFTER_DIFFERENCE).toNanos();
+  }
+
+  private void advanceClock(Instant time) {
+    clockUs.accumulateAndGet(ChronoUnit.MICROS.between(Instant.EPOCH, time), Math::max);
+  }
+
+  /** Each reading is a microsecond later than the last one, so that events have an order. */
+  private Instant now() {
+    return Instant.EPOCH.plus(clockUs.incrementAndGet(), ChronoUnit.MICROS);
+  }
+
+  private Node start(String party, String... flags) throws IOException {
+    NodeSettings settings = new NodeSettings();
+    var _ = new CommandLine(settings).parseArgs(flags);
+    return Node.start(
+        PartyFolder.open(settings.complete(folder.resolve(party))).settings(),
+        Console::new,
+        new Environment(this::now, new SecureRandom(), HttpPeerTransport::new, true));
+  }
+
+  private static Set<String> suppliedTexts(List<Exchange> day) {
+    return day.stream()
+        .map(Exchange::request)
+        .filter(Exchange.Body::holdsJson)
+        .flatMap(body -> texts(JSON.readTree(body.content())))
+        .collect(Collectors.toSet());
+  }
+
+  private static Stream<String> texts(JsonNode json) {
+    return json.isString()
+        ? Stream.of(json.asString())
+        : json.valueStream().flatMap(ReleasedDayTest::texts);
+  }
+}
