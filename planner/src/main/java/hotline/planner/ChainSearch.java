@@ -24,39 +24,48 @@ final class ChainSearch {
    *
    * @param temperature the mean rise of the score that is accepted in the first round; it falls
    *     linearly to zero
-   * @param ejectionMax the expected cost of ejecting a flight is drawn up to this value, which
-   *     varies the chains
-   * @param chainMax once a chain holds this many flights, none of them may eject another
+   * @param ejectionMax bounds the random estimate of what ejecting a flight will cost
+   * @param chainMax once a chain has this many links, no further flight may be ejected
    * @param triesPerConflict the chains per round for a flight that could have fewer conflicts
    */
   private record Phase(
       int rounds, int temperature, int ejectionMax, int chainMax, int triesPerConflict) {}
 
-  private static final Phase RESOLVE = new Phase(300, 200, 1_000, 12, 60);
-  private static final Phase ECONOMISE = new Phase(100, 8, 30, 6, 1);
+  private static final Phase RESOLVE = new Phase(100, 400, 1_500, 60, 30);
+  private static final Phase ECONOMISE = new Phase(80, 8, 30, 8, 1);
 
-  private enum State {
-    SETTLED,
-    EJECTED,
-    MOVED_IN_CHAIN
-  }
+  /**
+   * Ends a phase early in an extremely crowded sky. The unit is roughly one visit to a cell, so the
+   * limit corresponds to some tens of seconds.
+   */
+  private static final long WORK_MAX = 10_000_000_000L;
+
+  private static final int WORK_PER_NEIGHBOUR = 50;
 
   private record Link(int flight, int previousCell) {}
 
   private final SearchSpace<?> space;
   private final int[] cells;
-  private final State[] states;
+
+  /** Marks the flights of the current chain that have been ejected and have no move yet. */
+  private final boolean[] waiting;
+
+  /** Counts how often the current chain has ejected each flight. */
+  private final int[] ejections;
+
   private final long[] penalties;
 
   /** The JDK specifies this generator's algorithm, so every machine draws the same numbers. */
   private final Random random = new Random(0);
 
+  private long work;
+
   ChainSearch(SearchSpace<?> space) {
     this.space = space;
     cells = new int[space.size()];
     Arrays.setAll(cells, flight -> space.grid(flight).origin());
-    states = new State[space.size()];
-    Arrays.fill(states, State.SETTLED);
+    waiting = new boolean[space.size()];
+    ejections = new int[space.size()];
     int largest = 0;
     for (int flight = 0; flight < cells.length; flight++) {
       largest = Math.max(largest, space.grid(flight).size());
@@ -78,7 +87,7 @@ final class ChainSearch {
     if (score(flight) <= options.lowerBound()) {
       return false;
     }
-    fillPenalties(flight, 0);
+    fillPenalties(flight, flight, 0);
     int best = options.best(penalties);
     boolean better = best >= 0 && options.score(best) < score(flight);
     if (better) {
@@ -122,11 +131,12 @@ final class ChainSearch {
 
   /** Runs one phase, and ends with the best assignment that it had after any round or before. */
   private void anneal(Phase phase) {
+    work = 0;
     int[] best = cells.clone();
     long bestRank = rank();
     for (int round = 1; round <= phase.rounds(); round++) {
       double temperature = phase.temperature() * (1 - (double) round / phase.rounds());
-      for (int flight = 0; flight < cells.length; flight++) {
+      for (int flight = 0; flight < cells.length && work < WORK_MAX; flight++) {
         if (score(flight) > space.options(flight).lowerBound()) {
           tryChain(flight, phase, temperature);
         }
@@ -158,59 +168,74 @@ final class ChainSearch {
   }
 
   private void tryChain(int first, Phase phase, double temperature) {
-    int lengthMax = 2 + random.nextInt(phase.chainMax() - 1);
-    List<Link> chain = new ArrayList<>(List.of(new Link(first, cells[first])));
-    long change = 0;
-    boolean placed = true;
-    for (int i = 0; placed && i < chain.size(); i++) {
+    double tolerance = -temperature * StrictMath.log(random.nextDouble());
+    int ejectionCost = 1 + random.nextInt(phase.ejectionMax());
+    List<Link> chain = new ArrayList<>();
+    // Waiting flights count with their lower bound, so that a hopeless chain ends early.
+    long change = eject(first, chain);
+    boolean viable = true;
+    for (int i = 0; viable && i < chain.size(); i++) {
       int flight = chain.get(i).flight();
-      fillPenalties(flight, chain.size() < lengthMax ? phase.ejectionMax() : 0);
+      FlightOptions options = space.options(flight);
+      fillPenalties(flight, first, chain.size() < phase.chainMax() ? ejectionCost : 0);
       if (i == 0) {
         penalties[cells[flight]] = FlightOptions.EXCLUDED;
       }
-      int cell = space.options(flight).best(penalties);
-      placed = cell >= 0;
-      if (placed) {
-        change -= score(flight);
-        place(flight, cell, chain);
-        change += score(flight);
+      int cell = options.best(penalties);
+      if (cell >= 0) {
+        change += options.score(cell) - options.lowerBound() + place(flight, cell, chain);
       }
+      viable = cell >= 0 && change <= tolerance;
     }
-    boolean accepted = placed && change <= -temperature * StrictMath.log(random.nextDouble());
-    for (Link link : chain) {
-      states[link.flight()] = State.SETTLED;
-      if (!accepted) {
+    for (Link link : chain.reversed()) {
+      waiting[link.flight()] = false;
+      ejections[link.flight()] = 0;
+      if (!viable) {
         cells[link.flight()] = link.previousCell();
       }
     }
   }
 
-  /** Moves a flight, and appends the flights that it ejects to the chain. */
-  private void place(int flight, int cell, List<Link> chain) {
+  /** Moves a flight, and ejects those in its way. Returns the sum of {@link #eject} for them. */
+  private long place(int flight, int cell, List<Link> chain) {
     cells[flight] = cell;
-    states[flight] = State.MOVED_IN_CHAIN;
+    waiting[flight] = false;
+    long change = 0;
     for (Encounter other : space.neighbours(flight)) {
       int index = other.flight();
-      if (states[index] == State.SETTLED && conflicts(flight, cell, other, cells[index])) {
-        states[index] = State.EJECTED;
-        chain.add(new Link(index, cells[index]));
+      if (!waiting[index] && conflicts(flight, cell, other, cells[index])) {
+        change += eject(index, chain);
       }
     }
+    return change;
+  }
+
+  /** Appends a flight to the chain. Returns the change of its score if it finds its best move. */
+  private long eject(int flight, List<Link> chain) {
+    waiting[flight] = true;
+    ejections[flight]++;
+    chain.add(new Link(flight, cells[flight]));
+    return space.options(flight).lowerBound() - score(flight);
   }
 
   /**
-   * Computes the penalty of each move for the own flights in its way.
+   * Computes the penalty of each move for the own flights in its way. The penalty for a flight
+   * grows each time that it is ejected, which keeps a chain from cycling.
    *
-   * @param ejectionMax the greatest penalty for ejecting a flight; 0 if none may be ejected
+   * @param first the flight that started the chain, which is never ejected
+   * @param ejectionCost bounds the random penalty for a first ejection; 0 forbids all ejections
    */
-  private void fillPenalties(int flight, int ejectionMax) {
+  private void fillPenalties(int flight, int first, int ejectionCost) {
     MoveGrid grid = space.grid(flight);
+    work += grid.size() + (long) WORK_PER_NEIGHBOUR * space.neighbours(flight).size();
     Arrays.fill(penalties, 0, grid.size(), 0);
     for (Encounter other : space.neighbours(flight)) {
       int index = other.flight();
-      if (states[index] != State.EJECTED) {
-        boolean ejectable = ejectionMax > 0 && states[index] == State.SETTLED && space.canMove(index);
-        long penalty = ejectable ? 1 + random.nextInt(ejectionMax) : FlightOptions.EXCLUDED;
+      if (!waiting[index]) {
+        long penalty =
+            ejectionCost > 0 && index != first && space.canMove(index)
+                ? 1 + random.nextInt(ejectionCost) + (long) ejections[index] * ejectionCost
+                : FlightOptions.EXCLUDED;
         MoveGrid otherGrid = space.grid(index);
         int cell = cells[index];
         other.table().addTo(penalties, grid, otherGrid.level(cell), otherGrid.time(cell), penalty);

@@ -5,8 +5,8 @@ import java.util.BitSet;
 
 /**
  * The relative moves under which two flights are in conflict. A relative move is the first flight's
- * move minus the second's, in steps. Ground tracks never change, so this table replaces all geometry
- * during the search.
+ * move minus the second's, in steps. Ground tracks never change, so this table replaces all
+ * geometry during the search.
  */
 final class ConflictTable {
   private static final ConflictTable EMPTY = new ConflictTable(new int[0]);
@@ -110,8 +110,8 @@ final class ConflictTable {
   }
 
   /**
-   * Adds {@code weight} to every cell of the first flight's grid that is in conflict with the second
-   * flight after the second has made the given move.
+   * Adds {@code weight} to every cell of the first flight's grid that is in conflict with the
+   * second flight after the second has made the given move.
    */
   void addTo(long[] cells, MoveGrid grid, int otherLevel, int otherTime, long weight) {
     for (int i = 0; i < runs.length; i += 3) {

@@ -13,10 +13,7 @@ import java.util.List;
  * @param times from the start of the first volume to the end of the last, as declared
  */
 record FlightGeometry(
-    List<ProtectedVolume> volumes,
-    List<Part> parts,
-    TimeInterval times,
-    BoundingBall bound) {
+    List<ProtectedVolume> volumes, List<Part> parts, TimeInterval times, BoundingBall bound) {
   /** Applies the minima to the volumes, of which there is at least one. */
   static FlightGeometry of(List<FlightVolume> declared, Minima minima) {
     List<ProtectedVolume> volumes = new ArrayList<>();
@@ -78,7 +75,8 @@ record FlightGeometry(
       for (int level = relative.levels().first(); level <= relative.levels().last(); level++) {
         long by = new Displacement(level * relative.stepFeet(), 0).height(datum);
         long tenths = by * (datum.isInFeet() ? Datum.TENTHS_OF_MM_PER_FOOT : 10);
-        long slack = rounded && bothMove && level != 0 ? 10 : 0;
+        boolean sameRounding = level == 0 && datum == other.prism.datum();
+        long slack = rounded && bothMove && !sameRounding ? 10 : 0;
         if (prism.meetsVertically(other.prism, tenths - slack)
             || prism.meetsVertically(other.prism, tenths + slack)) {
           first = Math.min(first, level);

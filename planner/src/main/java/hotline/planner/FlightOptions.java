@@ -105,7 +105,8 @@ final class FlightOptions {
     while (true) {
       int best = -1;
       long least = EXCLUDED;
-      for (int cell = 0; cell < scores.length; cell++) {
+      // Among equal moves the highest wins, because terrain is not known, and then the latest.
+      for (int cell = scores.length - 1; cell >= 0; cell--) {
         if (scores[cell] + penalties[cell] < least) {
           least = scores[cell] + penalties[cell];
           best = cell;

@@ -49,7 +49,9 @@ final class MoveCheck {
     for (OtherFlight<K> flight : problem.others()) {
       if (!flight.volumes().isEmpty()) {
         FlightGeometry geometry = FlightGeometry.of(flight.volumes(), problem.minima());
-        all.add(new Flown<>(flight.id(), false, flight.volumes(), Displacement.NONE, geometry, geometry));
+        all.add(
+            new Flown<>(
+                flight.id(), false, flight.volumes(), Displacement.NONE, geometry, geometry));
       }
     }
     for (Flown<K> flight : all) {
@@ -66,7 +68,7 @@ final class MoveCheck {
     return List.copyOf(rejections);
   }
 
-  /** Returns whether the moves create a conflict, or break the {@link OwnConflictRule}. */
+  /** Returns whether the moves create a conflict, or may worsen one between own flights. */
   private static boolean isWorse(Flown<?> flight, Flown<?> other, Minima minima) {
     if (!flight.after().conflictsWith(other.after())) {
       return false;
@@ -77,16 +79,11 @@ final class MoveCheck {
     if (!other.own() || flight.move().equals(other.move())) {
       return false;
     }
-    return switch (OwnConflictRule.of(flight.volumes(), other.volumes(), minima)) {
-      case KEEP_PATH_SPACING ->
-          new PathSpacing(flight.volumes(), other.volumes(), minima)
-              .isViolatedBy(
-                  new Displacement(
-                      flight.move().feet() - other.move().feet(),
-                      flight.move().us() - other.move().us()));
-      case UNRESTRICTED -> false;
-      case TOGETHER_OR_APART -> true;
-    };
+    Displacement relative =
+        new Displacement(
+            flight.move().feet() - other.move().feet(), flight.move().us() - other.move().us());
+    return !PathSpacing.appliesTo(flight.volumes(), other.volumes())
+        || new PathSpacing(flight.volumes(), other.volumes(), minima).isViolatedBy(relative);
   }
 
   private static List<FlightVolume> moved(List<FlightVolume> volumes, Displacement move) {

@@ -1,8 +1,8 @@
 package hotline.planner;
 
 /**
- * The moves that the planner may propose. A move is a whole number of steps on each axis. The limits
- * apply to the total displacement from the flight as its officer last entered it.
+ * The moves that the planner may propose. A move is a whole number of steps on each axis. The
+ * limits apply to the total displacement from the flight as its officer last entered it.
  */
 public record MoveLimits(long stepFeet, long limitFeet, long stepUs, long limitUs) {
   /** The greatest number of steps within a limit, which bounds the size of the search. */

@@ -6,8 +6,8 @@ import java.util.List;
  * A flight of the planning party. A flight with both locks is only an obstacle for the others.
  *
  * @param volumes the flight as it is declared now; at least one
- * @param offset how far earlier moves have displaced it since its officer last entered it. An offset
- *     beyond the limits is accepted, but a move on that axis must end within them
+ * @param offset how far earlier moves have displaced it since its officer last entered it. An
+ *     offset beyond the limits is accepted, but a move on that axis must end within them
  * @param <K> the type that identifies a flight
  */
 public record OwnFlight<K>(

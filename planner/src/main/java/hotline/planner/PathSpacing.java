@@ -23,20 +23,31 @@ final class PathSpacing {
   private static final double TOLERANCE = 1 - 1e-6;
 
   /** A part of a path with constant velocity. Coordinates are x, y, z in metres and feet. */
-  record Leg(long startUs, long endUs, double[] start, double[] perUs, Datum datum) {
-    private static Leg between(PathPoint from, PathPoint to, Datum datum) {
-      double[] start = coordinates(from, datum);
-      double[] perUs = coordinates(to, datum);
+  private static final class Leg {
+    private final long startUs;
+    private final long endUs;
+    private final double[] start;
+    private final double[] perUs;
+    private final Datum datum;
+
+    Leg(PathPoint from, PathPoint to, Datum datum) {
+      this.datum = datum;
+      startUs = from.timeUs();
+      endUs = to.timeUs();
+      start = coordinates(from, datum);
+      perUs = coordinates(to, datum);
       for (int axis = 0; axis < perUs.length; axis++) {
-        perUs[axis] = (perUs[axis] - start[axis]) / (to.timeUs() - from.timeUs());
+        perUs[axis] = (perUs[axis] - start[axis]) / (endUs - startUs);
       }
-      return new Leg(from.timeUs(), to.timeUs(), start, perUs, datum);
     }
 
     private static double[] coordinates(PathPoint point, Datum datum) {
       double[] values = new double[4];
       Ellipsoid.put(
-          point.position().latNanodegrees() / 1e9, point.position().lngNanodegrees() / 1e9, values, 0);
+          point.position().latNanodegrees() / 1e9,
+          point.position().lngNanodegrees() / 1e9,
+          values,
+          0);
       values[3] =
           datum.isInFeet() ? point.height() : 10.0 * point.height() / Datum.TENTHS_OF_MM_PER_FOOT;
       return values;
@@ -66,6 +77,11 @@ final class PathSpacing {
     share = TOLERANCE * currentShare(paths(first), paths(second), minima);
   }
 
+  /** Returns whether both flights have a path in every volume. */
+  static boolean appliesTo(List<FlightVolume> first, List<FlightVolume> second) {
+    return paths(first).size() == first.size() && paths(second).size() == second.size();
+  }
+
   private static List<FlightPath> paths(List<FlightVolume> volumes) {
     List<FlightPath> paths = new ArrayList<>();
     for (FlightVolume volume : volumes) {
@@ -80,20 +96,21 @@ final class PathSpacing {
     List<Leg> legs = new ArrayList<>();
     for (FlightPath path : paths(volumes)) {
       for (int i = 1; i < path.points().size(); i++) {
-        legs.add(Leg.between(path.points().get(i - 1), path.points().get(i), path.datum()));
+        legs.add(new Leg(path.points().get(i - 1), path.points().get(i), path.datum()));
       }
     }
-    legs.sort(Comparator.comparingLong(Leg::startUs));
+    legs.sort(Comparator.comparingLong(leg -> leg.startUs));
     return legs;
   }
 
-  private static double currentShare(List<FlightPath> some, List<FlightPath> others, Minima minima) {
+  private static double currentShare(
+      List<FlightPath> some, List<FlightPath> others, Minima minima) {
     double least = 1;
     for (FlightPath one : some) {
       for (FlightPath other : others) {
         double share =
             FlightPath.closestApproach(one, other, minima)
-                .map(closest -> minima.share(closest.horizontalMm(), closest.verticalFeet()))
+                .map(closest -> minima.share((double) closest.horizontalMm(), (double) closest.verticalFeet()))
                 .orElse(1.0);
         least = Math.min(least, share);
       }
@@ -118,7 +135,9 @@ final class PathSpacing {
       forEachNearPass(
           time * relative.stepUs(),
           (least, greatest) -> {
-            for (int level = relative.levels().first(); level <= relative.levels().last(); level++) {
+            for (int level = relative.levels().first();
+                level <= relative.levels().last();
+                level++) {
               if (isTooClose(least, greatest, level * relative.stepFeet())) {
                 cells.set(relative.cell(level, column));
               }

@@ -7,9 +7,9 @@ import java.util.Map;
  * Plans the moves of one party's flights against the known volumes of the other parties.
  *
  * <p>The planner first minimises the number of remaining conflicts, and then the total cost of the
- * moves. No move creates a conflict between two flights that have none now. Two own flights that are
- * already in conflict are left to their party, but no move makes their aircraft lose a separation
- * that they have.
+ * moves. No move creates a conflict between two flights that have none now. Two own flights that
+ * are already in conflict are left to their party, but no move makes their aircraft lose a
+ * separation that they have.
  *
  * <p>This class is thread-safe.
  */

@@ -75,7 +75,7 @@ final class SearchSpace<K> {
 
   /**
    * Returns the own flights that a flight must avoid. For a pair that is in conflict already, the
-   * table holds the moves that {@link OwnConflictRule} forbids.
+   * table holds the {@link #forbiddenMoves}.
    */
   List<Encounter> neighbours(int flight) {
     if (!neighboursComplete[flight]) {
@@ -109,16 +109,22 @@ final class SearchSpace<K> {
     }
   }
 
+  /**
+   * Returns the relative moves that are forbidden for two own flights that are in conflict already.
+   * Their aircraft may well keep the minima, and a move must not take that away. If both have
+   * paths, {@link PathSpacing} decides. Otherwise the flights must make the same move or end the
+   * conflict.
+   */
   private ConflictTable forbiddenMoves(
       int first, int second, ConflictTable conflicts, MoveGrid relative) {
     List<FlightVolume> a = problem.own().get(first).volumes();
     List<FlightVolume> b = problem.own().get(second).volumes();
+    // The table allows for rounding, so it can also contain a pair that is only just clear.
+    boolean inConflict = rules.get(first).geometry().conflictsWith(rules.get(second).geometry());
     BitSet cells =
-        switch (OwnConflictRule.of(a, b, problem.minima())) {
-          case KEEP_PATH_SPACING -> new PathSpacing(a, b, problem.minima()).violations(relative);
-          case UNRESTRICTED -> new BitSet();
-          case TOGETHER_OR_APART -> conflicts.cells(relative);
-        };
+        inConflict && PathSpacing.appliesTo(a, b)
+            ? new PathSpacing(a, b, problem.minima()).violations(relative)
+            : conflicts.cells(relative);
     cells.clear(relative.origin());
     return ConflictTable.of(cells, relative);
   }

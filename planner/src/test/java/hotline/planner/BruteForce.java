@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 
 /**
  * An oracle that moves the volumes and compares them all. It shares only the definition of a
- * conflict, and the choice of the {@link OwnConflictRule} for blocks, with the planner.
+ * conflict with the planner.
  */
 final class BruteForce {
   record Pair(String own, String other) {}
@@ -87,7 +87,7 @@ final class BruteForce {
     if (Stream.concat(first.stream(), second.stream()).allMatch(each -> each.path() != null)) {
       return share(flown(a), flown(b)) < share(first, second) - 1e-5;
     }
-    return OwnConflictRule.of(first, second, problem.minima()) != OwnConflictRule.UNRESTRICTED;
+    return true;
   }
 
   /** Returns the least share of the minima between two flights with paths, at most 1. */
@@ -101,7 +101,8 @@ final class BruteForce {
                 .stream()
                 .toList()) {
           least =
-              Math.min(least, problem.minima().share(closest.horizontalMm(), closest.verticalFeet()));
+              Math.min(
+                  least, problem.minima().share((double) closest.horizontalMm(), (double) closest.verticalFeet()));
         }
       }
     }
@@ -177,7 +178,9 @@ final class BruteForce {
   private boolean conflict(Placed a, Placed b) {
     return verdicts.computeIfAbsent(
         List.of(a, b),
-        _ -> airspace(a).stream().anyMatch(one -> airspace(b).stream().anyMatch(one::conflictsWith)));
+        _ ->
+            airspace(a).stream()
+                .anyMatch(one -> airspace(b).stream().anyMatch(one::conflictsWith)));
   }
 
   private List<ProtectedVolume> airspace(Placed placed) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hotline.planner.BruteForce.Pair;
 import hotline.planner.Resolution.FlightMove;
 import hotline.testkit.Chance;
+import hotline.testkit.Suite;
 import java.util.HashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /** Compares the planner with {@link BruteForce} on random problems. */
 class PlannerPropertiesTest {
   private static void forEachSeed(LongConsumer property) {
-    Chance.seeds()
+    Suite.seeds(60, 200)
         .forEach(seed -> {
           try {
             property.accept(seed);
@@ -35,7 +36,7 @@ class PlannerPropertiesTest {
       Resolution<String> resolution = Planner.resolve(problem);
       Map<String, Displacement> moves = resolution.displacements();
 
-      assertThat(oracle.newConflicts(moves)).isEmpty();
+      assertThat(oracle.newConflicts(moves)).as("%s", moves).isEmpty();
       Set<Pair> before = oracle.conflictsWithOthers(Map.of());
       Set<Pair> after = oracle.conflictsWithOthers(moves);
       assertThat(resolution.conflictsBefore()).isEqualTo(before.size());
@@ -54,10 +55,17 @@ class PlannerPropertiesTest {
         OwnFlight<String> flight = problem.own().get(problem.indexOf(move.flight()));
         assertThat(oracle.permitted(flight)).contains(move.by());
         assertThat(move.total()).isEqualTo(flight.offset().plus(move.by()));
-        assertThat(oracle.newConflicts(Map.of(move.flight(), move.by())))
-            .filteredOn(pair -> pair.own().equals(move.flight()))
-            .map(Pair::other)
-            .containsExactlyInAnyOrderElementsOf(move.requires());
+        List<String> inTheWay =
+            oracle.newConflicts(Map.of(move.flight(), move.by())).stream()
+                .filter(pair -> pair.own().equals(move.flight()))
+                .map(Pair::other)
+                .toList();
+        if (problem.limits().stepFeet() % 5 == 0) {
+          assertThat(move.requires()).containsExactlyInAnyOrderElementsOf(inTheWay);
+        } else {
+          // The allowance for rounding to millimetres can add a flight that is only just clear.
+          assertThat(move.requires()).containsAll(inTheWay);
+        }
       }
       assertThat(Planner.check(problem, moves)).isEmpty();
       assertThat(Planner.resolve(problem)).isEqualTo(resolution);
@@ -68,7 +76,7 @@ class PlannerPropertiesTest {
   void smallProblemsLeaveTheFewestConflictsAtNearlyTheLeastCost() {
     LongSummaryStatistics excessCost = new LongSummaryStatistics();
     forEachSeed(seed -> {
-      PlanningProblem<String> problem = RandomProblems.draw(Chance.of(seed), 3, 5);
+      PlanningProblem<String> problem = RandomProblems.drawExact(Chance.of(seed), 3, 5);
       BruteForce oracle = new BruteForce(problem);
       BruteForce.Outcome found = oracle.outcome(Planner.resolve(problem).displacements());
       BruteForce.Outcome optimum = oracle.optimum(problem.own(), Map.of());
@@ -83,7 +91,7 @@ class PlannerPropertiesTest {
   @Test
   void resolveOneFindsTheBestMoveAndMovesNoOtherFlight() {
     forEachSeed(seed -> {
-      PlanningProblem<String> problem = RandomProblems.draw(Chance.of(seed), 5, 8);
+      PlanningProblem<String> problem = RandomProblems.drawExact(Chance.of(seed), 5, 8);
       BruteForce oracle = new BruteForce(problem);
       OwnFlight<String> flight = problem.own().get(2);
       Map<String, Displacement> moves = Planner.resolveOne(problem, flight.id()).displacements();

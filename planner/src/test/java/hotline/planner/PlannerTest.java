@@ -87,6 +87,13 @@ class PlannerTest {
   }
 
   @Test
+  void climbIsPreferredToAnEqualDescent() {
+    var problem =
+        problem(List.of(own("a", 100, 110, 60, 120)), List.of(other("x", 100, 110, 60, 120)));
+    assertThat(moves(problem)).isEqualTo(Map.of("a", new Displacement(2_000, 0)));
+  }
+
+  @Test
   void moveChangesLevelAndTimeTogether() {
     var others = List.of(other("x", 100, 200, 0, 200), other("y", 100, 400, 0, 63));
     assertThat(moves(problem(List.of(own("a", 200, 210, 60, 120)), others)))
@@ -142,14 +149,15 @@ class PlannerTest {
   }
 
   @Test
-  void aircraftMayMoveInsideAnOwnBlockOnlyIfItIsInsideAlready() {
-    Map<String, Displacement> later = Map.of("a", new Displacement(0, 2 * MINUTE_US));
-    var inside = problem(List.of(track("a", 60), own("b", 200, 400, 0, 120)), List.of());
-    assertThat(Planner.check(inside, later)).isEmpty();
-    var behind = problem(List.of(track("a", 60), own("b", 200, 400, 0, 60)), List.of());
-    assertThat(Planner.check(behind, Map.of("a", new Displacement(0, -MINUTE_US))))
+  void ownBlocksThatAreTooCloseAlreadyMoveTogetherOrApart() {
+    var own = List.of(own("a", 200, 210, 60, 120), own("b", 215, 240, 60, 120));
+    assertThat(moves(problem(own, List.of(other("x", 200, 204, 60, 120)))))
+        .isEqualTo(Map.of("a", new Displacement(-2_000, 0)));
+    var fromBelow = problem(own, List.of(other("x", 100, 200, 60, 120)));
+    Displacement up = new Displacement(1_000, 0);
+    assertThat(moves(fromBelow)).isEqualTo(Map.of("a", up, "b", up));
+    assertThat(Planner.check(fromBelow, Map.of("a", up)))
         .containsExactly(new Rejection<>("a", Obstacle.OWN_FLIGHTS, "b"));
-    assertThat(Planner.check(behind, later)).isEmpty();
   }
 
   @Test
@@ -164,17 +172,21 @@ class PlannerTest {
 
   @Test
   void flightIsNotMovedBelowGround() {
-    assertThat(reasons(problem(List.of(own("a", 5, 20, 60, 120)), List.of(other("x", 20, 90, 60, 120)))))
+    assertThat(
+            reasons(
+                problem(List.of(own("a", 5, 20, 60, 120)), List.of(other("x", 20, 90, 60, 120)))))
         .containsExactly(Obstacle.LIMITS);
   }
 
   @Test
   void timeDoesNotChangeUnderWayOrIntoThePast() {
     assertThat(
-            reasons(problem(List.of(own("a", 200, 210, -1, 30)), List.of(other("x", 0, 400, -9, 1)))))
+            reasons(
+                problem(List.of(own("a", 200, 210, -1, 30)), List.of(other("x", 0, 400, -9, 1)))))
         .containsExactly(Obstacle.UNDER_WAY);
     assertThat(
-            reasons(problem(List.of(own("a", 200, 210, 1, 30)), List.of(other("x", 0, 400, 28, 90)))))
+            reasons(
+                problem(List.of(own("a", 200, 210, 1, 30)), List.of(other("x", 0, 400, 28, 90)))))
         .containsExactly(Obstacle.UNDER_WAY);
   }
 
@@ -184,12 +196,14 @@ class PlannerTest {
     OtherFlight<String> below = other("x", 100, 200, 60, 120);
     assertThat(reasons(problem(List.of(locked(flight)), List.of(below))))
         .containsExactly(Obstacle.LOCKED);
-    assertThat(reasons(problem(List.of(flight, locked(own("b", 220, 230, 60, 120))), List.of(below))))
+    assertThat(
+            reasons(problem(List.of(flight, locked(own("b", 220, 230, 60, 120))), List.of(below))))
         .containsExactly(Obstacle.OWN_FLIGHTS);
     assertThat(reasons(problem(List.of(flight), List.of(below, other("y", 220, 300, 60, 120)))))
         .containsExactly(Obstacle.OTHER_FLIGHTS);
     assertThat(
-            reasons(problem(List.of(flight), List.of(below), LIMITS, (_, _) -> Permission.FORBIDDEN)))
+            reasons(
+                problem(List.of(flight), List.of(below), LIMITS, (_, _) -> Permission.FORBIDDEN)))
         .containsExactly(Obstacle.FORBIDDEN);
   }
 
@@ -229,7 +243,8 @@ class PlannerTest {
         .isThrownBy(() -> Planner.resolveOne(problem(own, List.of()), "b"));
     assertThatIllegalArgumentException().isThrownBy(() -> new MoveLimits(0, 0, 1, 1));
     assertThat(
-            Planner.check(problem(own, List.of()), Map.of("a", new Displacement(0, Long.MIN_VALUE))))
+            Planner.check(
+                problem(own, List.of()), Map.of("a", new Displacement(0, Long.MIN_VALUE))))
         .containsExactly(new Rejection<>("a", Obstacle.LIMITS, null));
   }
 }

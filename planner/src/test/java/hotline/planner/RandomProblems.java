@@ -23,13 +23,25 @@ final class RandomProblems {
   static final Minima MINIMA = new Minima(9_260_000, 1_000, 500);
 
   private static final List<Position> REGIONS =
-      List.of(Position.ofDegrees(47, 8), Position.ofDegrees(-20, 179.99), Position.ofDegrees(89.95, 0));
+      List.of(
+          Position.ofDegrees(47, 8), Position.ofDegrees(-20, 179.99), Position.ofDegrees(89.95, 0));
 
   private RandomProblems() {}
 
+  /** Draws a problem whose level step is a whole number of millimetres, or 984 ft, which is not. */
   static PlanningProblem<String> draw(Chance chance, int ownCount, int otherCount) {
+    return draw(chance, ownCount, otherCount, List.of(500L, 1_000L, 984L));
+  }
+
+  /** Draws a problem in which the planner needs no allowance for rounding. */
+  static PlanningProblem<String> drawExact(Chance chance, int ownCount, int otherCount) {
+    return draw(chance, ownCount, otherCount, List.of(500L, 1_000L));
+  }
+
+  private static PlanningProblem<String> draw(
+      Chance chance, int ownCount, int otherCount, List<Long> stepsFeet) {
     Position region = chance.pick(REGIONS);
-    long stepFeet = chance.pick(List.of(500L, 1_000L, 984L));
+    long stepFeet = chance.pick(stepsFeet);
     MoveLimits limits = new MoveLimits(stepFeet, 2 * stepFeet, 2 * MINUTE_US, 4 * MINUTE_US);
     List<OwnFlight<String>> own = new ArrayList<>();
     for (int i = 0; i < ownCount; i++) {
@@ -53,7 +65,8 @@ final class RandomProblems {
         limits,
         NOW_US,
         (flight, move) ->
-            switch (Math.floorMod(salt + flight.hashCode() + move.feet() / 7 + move.us() / 13, 11)) {
+            switch (Math.floorMod(
+                salt + flight.hashCode() + move.feet() / 7 + move.us() / 13, 11)) {
               case 0 -> Permission.FORBIDDEN;
               case 1 -> Permission.NOT_KNOWN;
               default -> Permission.ALLOWED;
