@@ -77,7 +77,8 @@
     @endfor
     <p class="brief" aria-hidden="true"></p>
     <button class="btn go big">${amended == null ? page.text("notice.declare") : page.text("notice.amend")}</button>
-    <noscript>@template.part.button(form, "do", "draft", page.text("notice.form.check"))</noscript>
+    @template.part.button(form, "do", "check", page.text("notice.form.check"))
+    <p class="soft">${page.text("notice.form.check-enquires")}</p>
     <p class="soft">
       ${page.text("notice.form.limit")} <a href="/notices/import">${page.text("notice.form.import")}</a>
     </p>

@@ -11,7 +11,10 @@
 @param hotline.node.api.Reply refused = null
 @param String outline = null
 @param Boolean isRoute = false
-<section class="pane verdict" id="check" data-outline="${outline}" data-route="${isRoute ? "true" : null}">
+@param hotline.node.api.FlightCheck result = null
+@param hotline.node.api.Pages.Request typed = null
+<section class="pane verdict" id="check" data-outline="${outline}" data-route="${isRoute ? "true" : null}"
+         data-enquired="${typed != null ? "true" : null}">
   <p class="old">${page.text("notice.check.old")}</p>
   @if(checked != null)
     !{var seen = checked.seen();}
@@ -31,6 +34,11 @@
         @if(conflict.place() != null)· ${Format.place(conflict.place())}@endif
       </p>
     @endfor
+    @if(result != null)
+      <p id="advice">${page.say(result.summary())}</p>
+      @if(result.alternative() != null)@template.notice.alternative(page, typed, result.alternative())@endif
+      <p class="soft">${page.text("notice.check.enquired")}</p>
+    @endif
     @if(possible > 0)<p class="soft">${page.text("notice.check.possible-means")}</p>@endif
     @if(checked.route() != null)<p id="corridor">${page.say(checked.route())}</p>@endif
     @if(seen.late())

@@ -126,6 +126,34 @@ class FlightFormTest {
     }
   }
 
+  @Test
+  void routeIsCheckedAndItsAlternativeDeclared() throws Exception {
+    try (Desk north = Desk.at(browser, line.north);
+        Desk south = Desk.at(browser, line.south)) {
+      declares(north, "ORBIT4", "FL450-470");
+      await(line.south, "notice list", all -> all.toString().contains("FL450"));
+      south
+          .go("/notices/new")
+          .types("label", "SWIFT5")
+          .types("where", "Zurich to 46.9 N 7.9 E to 46.24 N 6.11 E")
+          .types("levels", "FL470-490")
+          .types("when", "+20")
+          .types("speed", "420 kt")
+          .reads("#corridor", "420 kt")
+          .reads("#check-said", "1 possible conflict");
+      south.presses("Check for conflicts").reads("#advice", "1000 ft up");
+      south.picture("route-checked");
+      south.page().setViewportSize(390, 844);
+      south.presses("Check for conflicts").reads("#advice", "1000 ft up");
+      isReadable(south);
+      south.picture("route-checked-phone");
+      south.presses("Declare the alternative").page().waitForURL(Pattern.compile("said="));
+      assertThat(south.go("/notices/new").all("[name=where]").inputValue()).isEmpty();
+      south.go(pageOf(south, "SWIFT5")).reads("#facts", "FL480");
+      assertThat(south.complaints()).isEmpty();
+    }
+  }
+
   /** On a line of its own: the conflict stays. */
   @Test
   void aConflictOnAnotherDayFitsAPhone(@TempDir Path own) throws Exception {

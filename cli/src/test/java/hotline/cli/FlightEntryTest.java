@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hotline.airspace.Outline;
 import hotline.airspace.Position;
 import hotline.console.Console;
+import hotline.node.api.FlightCheck;
 import hotline.node.api.LineApi;
 import hotline.node.api.NoticeRequest;
 import hotline.node.api.Pages;
@@ -20,18 +21,24 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Enters routes and time spans on the page, on the command line and through the API of two real
- * nodes. Each test flies in a place or at levels of its own.
+ * Enters and checks flights on the page, on the command line and through the API of two real nodes.
+ * Each test flies in a place or at levels of its own.
  */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class FlightEntryTest {
   private static final String ROUTE = "Zurich to 46.24 N 6.11 E";
 
@@ -187,5 +194,111 @@ class FlightEntryTest {
         line.south,
         new Cli.Words("--start", clock(morning), "--end", clock(now.plusSeconds(600))));
     assertThat(south.breaches().getFirst().from()).isEqualTo(morning);
+  }
+
+  /** Declares a flight of North, and waits until South has it and has reached the host. */
+  private static void northDeclares(String label, String fields) {
+    assertThat(submit(north, "label=" + label + "&" + fields)).isEmpty();
+    String entity = labelled(north, label).entity();
+    TwoParties.await(line.south, "notice list", all -> TwoParties.has(all, "entity", entity));
+    TwoParties.await(
+        line.south,
+        "status show",
+        shown -> shown.at("/line/record/sequencer").asString().equals("REACHED"));
+  }
+
+  /** Returns the hidden fields of the form that declares the alternative. */
+  private static String alternativeForm(String page) {
+    String form = page.substring(page.indexOf("id=\"alternative\""));
+    return Pattern.compile("name=\"([\\w-]+)\" value=\"([^\"]*)\"")
+        .matcher(form.substring(0, form.indexOf("</form>")))
+        .results()
+        .map(field -> field.group(1) + "=" + field.group(2))
+        .collect(Collectors.joining("&"));
+  }
+
+  @Test
+  void pageShowsTheExactConflictAndDeclaresTheAlternative() {
+    northDeclares("BLOCK", "where=10 NM around 20N 20E&levels=FL100-200&when=+10 for 3 h");
+    String flight = "label=AREA&where=5 NM around 20N 20E&levels=FL190-220&when=+60 for 1 h";
+    String page = submit(south, "do=check&" + flight);
+    assertThat(page).contains("1 conflict", "Free alternative: 2000 ft up (FL210–FL240");
+    assertThat(south.notices(true)).noneMatch(each -> "AREA".equals(each.label()));
+
+    assertThat(post(south, "/act/notices", alternativeForm(page))).isEmpty();
+    assertThat(labelled(south, "AREA").volumes())
+        .singleElement()
+        .satisfies(volume -> assertThat(volume.band().text()).isEqualTo("FL210–FL240"));
+
+    String route = "label=OVER&where=20N 19E to 20N 21E&levels=FL240&when=+80&speed=300 kt";
+    northDeclares("SLAB", "where=5 NM around 20N 20.7E&levels=FL230-240&when=+10 for 3 h");
+    assertThat(post(south, "/act/notices", alternativeForm(submit(south, "do=check&" + route))))
+        .isEmpty();
+    assertThat(labelled(south, "OVER").volumes())
+        .allSatisfy(volume -> assertThat(volume.path()).allMatch(at -> at.endsWith("25000 ft STD")));
+  }
+
+  @Test
+  void alternativeOfARouteMovesInTimeAndIsItselfFree() {
+    Instant noon = Instant.now().plusSeconds(7_200).truncatedTo(ChronoUnit.MINUTES);
+    String until = noon.minusSeconds(3_600) + " to " + noon.plusSeconds(180);
+    northDeclares("TOWER", "where=3 NM around 30N 30E&levels=GND to UNL&when=" + until);
+    var route =
+        new NoticeRequest.Route(
+            List.of("30N 30E", "30N 31E"), null, "FL100", "FL120", noon.toString(), null, "300 kt");
+    FlightCheck check = south.checkFlight(NoticeRequest.Declare.of("transit", null, route));
+    assertThat(check.free()).isFalse();
+
+    // The corridor begins 30 s before the departure, so 3 minutes are not enough.
+    var alternative = Objects.requireNonNull(check.alternative());
+    assertThat(alternative.verticalFeet()).isZero();
+    assertThat(alternative.start()).isEqualTo(noon.plusSeconds(240));
+    FlightCheck again = south.checkFlight(alternative.notice());
+    assertThat(again.free()).isTrue();
+    assertThat(again.preview().conflicts()).isEmpty();
+  }
+
+  private static Cli.Ran check(String place, String options) {
+    return Cli.run(
+        "notice check --category patrol --start +60 --end +30 " + options + " --data",
+        line.south,
+        new Cli.Words("--at", Cli.text("5 NM around " + place)));
+  }
+
+  @Test
+  void commandDeclaresOnlyWhatIsFree() {
+    northDeclares("WIDE", "where=10 NM around 40N 40E&levels=FL100-200&when=+10 for 3 h");
+    Cli.Ran hopeless = check("40N 40E", "--label DEEP --floor FL140 --ceiling FL160 --declare");
+    assertThat(hopeless.code()).isEqualTo(1);
+    assertThat(hopeless.err()).contains("No free level or time");
+    assertThat(south.notices(true)).noneMatch(each -> "DEEP".equals(each.label()));
+
+    Cli.Ran conflict = check("40N 40E", "--floor FL200 --ceiling FL220");
+    assertThat(conflict.code()).isEqualTo(1);
+    assertThat(conflict.out()).contains("enquiry", "conflict with", "1000 ft up");
+    assertThat(check("40N 40E", "--floor FL210 --ceiling FL230").code()).isZero();
+    assertThat(check("40N 40E", "--label TOP --floor FL200 --ceiling FL220 --declare").code())
+        .isZero();
+    assertThat(labelled(south, "TOP").band().text()).isEqualTo("FL210–FL230");
+  }
+
+  @Test
+  @Order(Integer.MAX_VALUE)
+  void silentPeerNeverReadsAsNoConflict() throws IOException {
+    northDeclares("NEAR", "where=10 NM around 50N 50E&levels=FL100-200&when=+10 for 3 h");
+    line.stop(line.north);
+    String flight = "do=check&where=5 NM around 50N 50E&levels=FL210-220&when=+60 for 1 h";
+    assertThat(submit(south, flight))
+        .contains("The check is incomplete")
+        .doesNotContain("No conflict", "No free level");
+
+    // Far from every known notice no enquiry is sent, but the copy of the record may be outdated.
+    TwoParties.await(
+        line.south,
+        "status show",
+        shown -> shown.at("/line/record/sequencer").asString().equals("UNREACHED"));
+    Cli.Ran far = check("60S 60W", "--floor FL200 --ceiling FL220");
+    assertThat(far.code()).isEqualTo(1);
+    assertThat(far.err()).contains("not-known", "no answer from north");
   }
 }

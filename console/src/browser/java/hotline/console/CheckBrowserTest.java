@@ -58,7 +58,7 @@ class CheckBrowserTest extends BrowserTest {
   void withoutScriptsAButtonChecksAndEverythingStaysFilledIn() {
     Page page = form(false, ColorScheme.LIGHT);
     fill(page);
-    page.locator("button[value=draft]").click();
+    page.locator("button[value=check]").click();
     assertThat(page.locator("#seen").isVisible()).isTrue();
     assertThat(page.locator("input[name=levels]").inputValue()).isEqualTo("FL180-200");
     assertThat(page.locator("textarea[name=where]").inputValue()).contains("N 47 30.0");

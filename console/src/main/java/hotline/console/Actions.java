@@ -84,7 +84,7 @@ final class Actions {
     if (Rights.refusal(form.visitor(), act, api).isEmpty()) {
       new FormCheck(api, form, notes).check(act.path());
       if (act.path().equals(List.of("notices"))) {
-        verdict = new NoticeForm(api, form).verdict(page, notes);
+        verdict = new NoticeForm(api, form).verdict(page, notes, false);
       }
     }
     return new Template("check", Map.of("notes", notes, "verdict", verdict));
@@ -192,7 +192,7 @@ final class Actions {
       case FIND_SHIFT -> Move.find(api, form, path.get(1));
       case IMPORT -> ImportPage.act(api, form);
       case STICK -> new FormAnswer(StickPage.bring(api, form.upload()), StickPage.PAGE);
-      case CHECK, LOOK_AT_NOTICE, LOOK_AT_TERMS, REVIEW_IMPORT -> unknown();
+      case CHECK, CHECK_FLIGHT, LOOK_AT_NOTICE, LOOK_AT_TERMS, REVIEW_IMPORT -> unknown();
     };
   }
 

@@ -3,6 +3,7 @@ package hotline.console;
 import hotline.node.api.AnswerWord;
 import hotline.node.api.Crossing;
 import hotline.node.api.FieldReader;
+import hotline.node.api.FlightCheck;
 import hotline.node.api.IncidentRequest;
 import hotline.node.api.KeyRequest;
 import hotline.node.api.LineMode;
@@ -201,6 +202,12 @@ public class FakeLine extends FakeMatters {
   @Override
   public List<PlanViews.FlightLock> locks() {
     return List.of();
+  }
+
+  @Override
+  public FlightCheck checkFlight(NoticeRequest.Declare notice) {
+    calls.add("check " + notice);
+    return SampleDraft.withAlternative(notice);
   }
 
   @Override

@@ -3,8 +3,12 @@ package hotline.console;
 import hotline.node.api.Certainty;
 import hotline.node.api.ConflictState;
 import hotline.node.api.Crossing;
+import hotline.node.api.FlightCheck;
 import hotline.node.api.NoticePreview;
+import hotline.node.api.NoticeRequest;
 import hotline.node.api.Views;
+import hotline.text.Sentence;
+import java.time.Duration;
 import java.util.List;
 
 /** What would come of a notice that North is typing. */
@@ -31,6 +35,17 @@ final class SampleDraft {
         asOthersSee(seen),
         List.of(new NoticePreview.Opens("south", 1)),
         600);
+  }
+
+  /** The same conflicts, and an alternative that is 20 minutes later. */
+  static FlightCheck withAlternative(NoticeRequest.Declare notice) {
+    Sentence move = Sentence.of("notice.move.later", Duration.ofMinutes(20));
+    return new FlightCheck(
+        false,
+        Sentence.of("notice.check.alternative", move),
+        checked(List.of()),
+        new FlightCheck.FreeAlternative(
+            0, 1_200, move, Samples.at("14:27:00"), Samples.at("15:10:00"), notice));
   }
 
   private static Views.Conflict possible() {

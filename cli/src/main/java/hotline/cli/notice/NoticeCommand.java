@@ -7,11 +7,10 @@ import hotline.cli.command.NodeOptions;
 import hotline.cli.print.Output;
 import hotline.cli.print.QuantityText;
 import hotline.cli.print.Table;
-import hotline.node.api.Certainty;
 import hotline.node.api.DisputeGround;
+import hotline.node.api.FlightCheck;
 import hotline.node.api.LineApi;
 import hotline.node.api.LineView;
-import hotline.node.api.NoticePreview;
 import hotline.node.api.NoticeRequest;
 import hotline.node.api.NoticeStatus;
 import hotline.node.api.RefusedException;
@@ -21,6 +20,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -142,44 +142,59 @@ public final class NoticeCommand extends ImportCommand {
   int draft(@Mixin NodeOptions node, @Mixin VolumeOptions volume) {
     NoticeRequest.Declare notice = volume.notice(node, null, null, null);
     return node.attempt(line -> {
-      node.print(line.draft(notice), NoticeCommand::printChecked);
+      node.print(line.draft(notice), PreviewPrint::preview);
       return ExitCode.DONE;
     });
   }
 
-  private static void printChecked(Output output, NoticePreview drafted) {
-    if (drafted.route() != null) {
-      output.line(drafted.route().toString());
+  @Command(
+      description = {
+        "Checks a flight for exact conflicts before it is declared, and offers a free alternative.",
+        "Sends an enquiry to every party that has a flight nearby. Exits with 1 unless it is free."
+      },
+      footer = {
+        "hotline notice check --data north --category transit --level FL240",
+        "--route \"47.46 N 8.55 E to 46.24 N 6.11 E\" --start 2030-01-02T12:00Z --speed \"250 kt\""
+      })
+  int check(
+      @Mixin NodeOptions node,
+      @Mixin VolumeOptions volume,
+      @Option(names = "--amends", paramLabel = "NOTICE", description = "The notice it replaces.")
+          @Nullable String amends,
+      @Option(
+              names = "--declare",
+              description = "Declare the flight if it is free, and otherwise the alternative.")
+          boolean declare) {
+    Function<LineApi, NoticeRequest.Declare> typed =
+        line -> {
+          Views.Notice old = amends == null ? null : find(line, amends);
+          return old == null
+              ? volume.notice(node, null, null, null)
+              : volume.notice(node, old.entity(), null, old.version());
+        };
+    if (declare) {
+      return node.say(line -> freeFlight(node, line, typed.apply(line)));
     }
-    if (drafted.crossings().isEmpty()) {
-      output.line("It crosses no agreed line and uses no corridor.");
+    return node.attempt(line -> {
+      FlightCheck check = line.checkFlight(typed.apply(line));
+      node.print(check, PreviewPrint::check);
+      return check.free() ? ExitCode.DONE : ExitCode.REFUSED;
+    });
+  }
+
+  /** Returns the flight if it is free, and otherwise its alternative. */
+  private static NoticeRequest.Declare freeFlight(
+      NodeOptions node, LineApi line, NoticeRequest.Declare typed) {
+    FlightCheck check = line.checkFlight(typed);
+    FlightCheck.FreeAlternative alternative = check.alternative();
+    if (!check.free() && alternative == null) {
+      throw new RefusedException("no-shift", check.summary());
     }
-    drafted.crossings().forEach(each -> output.line(each.words().toString()));
-    drafted.conflicts().stream()
-        .map(each ->
-            (each.certainty() == Certainty.EXACT ? "conflict with " : "possible conflict with ")
-                + each.otherReference()
-                + " of "
-                + each.otherParty()
-                + ", "
-                + each.overlapStart()
-                + " to "
-                + each.overlapEnd())
-        .forEach(output::line);
-    Views.Notice seen = drafted.seen();
-    output.line(
-        "The others see: %s, %s, %s to %s, %d coarse cells%s"
-            .formatted(
-                seen.category(),
-                seen.band().text(),
-                seen.start(),
-                seen.end(),
-                seen.cellTokens().size(),
-                seen.late() ? ": late" : ""));
-    drafted
-        .opens()
-        .forEach(each ->
-            output.line("Exact volumes that " + each.party() + " may ask for: " + each.volumes()));
+    node.beside(output -> {
+      PreviewPrint.check(output, check);
+      output.line(alternative == null ? "Declaring the flight." : "Declaring the alternative.");
+    });
+    return alternative == null ? typed : alternative.notice();
   }
 
   @Command(

@@ -9,6 +9,7 @@ import hotline.console.page.PageContext;
 import hotline.console.page.Template;
 import hotline.console.page.TypedText;
 import hotline.node.api.FieldReader;
+import hotline.node.api.FlightCheck;
 import hotline.node.api.LineApi;
 import hotline.node.api.NoticeRequest;
 import hotline.node.api.Pages;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +35,9 @@ public final class NoticeForm {
   /** An amendment carries the old value of each, as {@code was-NAME}. */
   public static final List<String> FIELDS =
       List.of("label", "where", "levels", "when", "speed", "category", "release");
+
+  private static final List<String> OTHER_FIELDS =
+      List.of("entity", "version", "answers", "enteredLater");
 
   private final LineApi api;
   private final Pages.Request form;
@@ -85,7 +90,8 @@ public final class NoticeForm {
     shown.check(notes, page.now());
     Map<String, Object> parameters =
         new HashMap<>(Map.of("page", page, "assets", assets, "typed", shown.form));
-    parameters.put("verdict", shown.verdict(page, notes));
+    boolean checkPressed = returned && sent.field("do").equals("check");
+    parameters.put("verdict", shown.verdict(page, notes, checkPressed));
     parameters.put("notes", returned || amended != null ? notes : new FieldNotes());
     if (amended != null) {
       parameters.put("amended", amended);
@@ -252,15 +258,52 @@ public final class NoticeForm {
     return Outlines.of(area.latLng(), area.radiusMm());
   }
 
-  /** The preview of the flight, once {@code notes} has no error. */
-  public Html verdict(PageContext page, FieldNotes notes) {
+  /** Returns the fields of this form with the levels and times of the alternative. */
+  public static Map<String, List<String>> fieldsOf(
+      FlightCheck.FreeAlternative alternative, Pages.Request typed) {
+    Map<String, List<String>> fields = new TreeMap<>(typed.form());
+    fields
+        .keySet()
+        .removeIf(name ->
+            !FIELDS.contains(name.replaceFirst("^was-", "")) && !OTHER_FIELDS.contains(name));
+    fields.put("levels", List.of(levels(alternative.notice()).text()));
+    Range times = new Range(alternative.start().toString(), alternative.end().toString());
+    fields.put("when", List.of(times.text()));
+    fields.remove("speed");
+    return fields;
+  }
+
+  private static Range levels(NoticeRequest.Declare notice) {
+    NoticeRequest.Route route = notice.route();
+    if (route == null) {
+      NoticeRequest.Volume volume = Objects.requireNonNull(notice.volumes()).getFirst();
+      return new Range(volume.floor(), volume.ceiling());
+    }
+    return new Range(
+        Objects.requireNonNullElse(route.level(), route.floor()),
+        Objects.requireNonNullElse(route.ceiling(), ""));
+  }
+
+  /**
+   * Returns the preview of the flight, once {@code notes} has no error.
+   *
+   * @param enquire whether to ask the other parties; false while the officer is typing
+   */
+  public Html verdict(PageContext page, FieldNotes notes, boolean enquire) {
     Map<String, Object> parameters = new HashMap<>(Map.of("page", page, "isRoute", isRoute()));
     new FieldNotes()
         .read("where", this::shape)
         .ifPresent(shape -> parameters.put("outline", shape.toString()));
     if (!notes.anyWrong() && page.visitor().may(Right.SPEAK) && api.urgentOnly().isEmpty()) {
       try {
-        parameters.put("checked", api.draft(read()));
+        if (enquire) {
+          parameters.put("typed", form);
+          FlightCheck result = api.checkFlight(read());
+          parameters.put("result", result);
+          parameters.put("checked", result.preview());
+        } else {
+          parameters.put("checked", api.draft(read()));
+        }
       } catch (RefusedException refused) {
         parameters.put("refused", refused.reply());
       }

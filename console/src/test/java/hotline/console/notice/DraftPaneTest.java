@@ -33,6 +33,20 @@ class DraftPaneTest {
   }
 
   @Test
+  void onlyTheCheckButtonSendsAnEnquiry() {
+    assertThat(screen.html("/notices/new")).contains("it sends an enquiry");
+    screen.html("/notices/new?do=check&category=rescue");
+    screen.post("/act/check", "checked=/act/notices&do=check&" + FLIGHT);
+    screen.post("/act/notices", "do=draft&" + FLIGHT);
+    assertThat(line.calls).noneMatch(call -> call.startsWith("check "));
+
+    assertThat(screen.html(screen.post("/act/notices", "do=check&" + FLIGHT)))
+        .contains("Free alternative: 20 min later", "Declare the alternative");
+    assertThat(line.calls).filteredOn(call -> call.startsWith("check ")).hasSize(1);
+    assertThat(line.calls).noneMatch(call -> call.startsWith("Declare["));
+  }
+
+  @Test
   void beforeSendingOneSeesTheConflictsTheLeadTimeAndWhatTheOthersWillSee() {
     assertThat(screen.html("/notices/new")).contains("Not checked yet. Fill in");
     Pages.Response answer = screen.post("/act/notices", "do=draft&" + FLIGHT);

@@ -128,7 +128,8 @@ public final class FieldReader {
     return widened == 0 ? words : words.then(Sentence.of("field.widened", widened));
   }
 
-  static String level(Datum datum, long height) {
+  /** Writes a height as a flight level if it is one, and otherwise with its unit. */
+  public static String level(Datum datum, long height) {
     return datum == Datum.STANDARD_PRESSURE && height >= 0 && height < 100_000 && height % 100 == 0
         ? TypedHeight.flightLevel(height / 100)
         : TypedHeight.write(datum, height);

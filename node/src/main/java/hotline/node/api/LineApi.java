@@ -8,6 +8,7 @@ public interface LineApi
     extends LineView,
         NodeQueries.Summary,
         NodeQueries.Planning,
+        NodeQueries.FlightChecks,
         NodeQueries.Alarms,
         NodeQueries.Entries,
         NodeQueries.Disclosures,

@@ -23,6 +23,21 @@ public interface NodeQueries {
     NoticePreview draft(NoticeRequest.Declare notice);
   }
 
+  interface FlightChecks {
+    /**
+     * Checks a flight against the other parties' exact volumes, and searches for a free level or
+     * time if it conflicts. Sends a planning enquiry to each party that has a notice nearby, and
+     * declares nothing.
+     *
+     * @throws RefusedException if the flight is invalid, or with the code {@code not-known} if a
+     *     party does not answer
+     */
+    @Query(
+        value = "/notices/check",
+        shows = "The exact conflicts of a flight and a free alternative; sends an enquiry")
+    FlightCheck checkFlight(NoticeRequest.Declare notice);
+  }
+
   interface Alarms extends LineQueries.Messages {
     /**
      * Every message of other parties that alarms and still waits for a person here: to be accepted,

@@ -28,6 +28,8 @@ public enum PageAct {
   FIND_SHIFT("notices/{notice}/find-shift", Right.SPEAK),
   /** Previews a notice. */
   LOOK_AT_NOTICE("notices/draft", Right.SPEAK),
+  /** Checks a flight by an enquiry to the other parties. */
+  CHECK_FLIGHT("notices/check", Right.SPEAK),
   /** Previews the changes of a filled sheet of terms. */
   LOOK_AT_TERMS("terms/sheet/check", Right.DECIDE),
   /** Reads notices out of a file, to be looked at. */

@@ -29,6 +29,7 @@ import hotline.node.details.DetailExchange;
 import hotline.node.feed.LiveTraffic;
 import hotline.node.proximity.ProximityMonitor;
 import hotline.node.record.PastStates;
+import hotline.node.service.check.FlightCheckService;
 import hotline.node.service.common.OwnKey;
 import hotline.node.service.common.ServiceContext;
 import hotline.node.service.imports.ImportService;
@@ -147,6 +148,7 @@ public final class RequestService implements NodeQueries.Calls, Closeable {
             line,
             planning,
             planner,
+            new FlightCheckService(context, line, planning, planner.advisor()),
             new SheetService(context),
             keys,
             new ImportService(context, () -> services.notices.notices(false)),

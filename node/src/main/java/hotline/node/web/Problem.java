@@ -41,7 +41,10 @@ record Problem(
 
   /** A refusal by the rules of the line. */
   static Problem refused(Reply said) {
-    int status = CONFLICTS.contains(said.code()) ? 409 : 422;
+    int status = said.code().equals("not-known") ? 503 : 422;
+    if (CONFLICTS.contains(said.code())) {
+      status = 409;
+    }
     return new Problem(
         "about:blank",
         title(status),

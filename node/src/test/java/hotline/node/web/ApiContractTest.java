@@ -50,6 +50,12 @@ class ApiContractTest {
                 {"outline": ["N 47 0 E 8 0"], "radius": "5 NM", "floor": "FL100", "ceiling": "FL120",
                  "start": "+20min", "end": "+40min", "path": null}]}\
               """),
+          Map.entry(
+              "post-notices-check",
+              """
+              {"category": "patrol", "route": {"points": ["N 47 0 E 8 0", "N 46 0 E 7 0"],
+                "level": "FL200", "start": "+20min", "speed": "250 kt"}}\
+              """),
           Map.entry("post-notices-shift", "{\"verticalFeet\": 500}"),
           Map.entry("post-notices-find-shift", ""),
           Map.entry("post-notices-lock", "{\"level\": true}"),

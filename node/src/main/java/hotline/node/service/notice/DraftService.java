@@ -4,6 +4,7 @@ import hotline.airspace.Extent;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.disclosure.Extents;
 import hotline.line.notice.Notice;
+import hotline.line.planning.Conflict;
 import hotline.line.terms.Terms;
 import hotline.node.api.NoticePreview;
 import hotline.node.api.Views;
@@ -60,7 +61,8 @@ final class DraftService {
     List<Notice> looked = met.stream().limit(MEETING_MAX).toList();
     List<Views.Conflict> found = new ArrayList<>();
     for (Notice other : looked) {
-      found.add(conflicts.drafted(meeting(drafted, volumes, other, terms), drafted, other));
+      Knowledge known = knowledge(drafted, volumes, other, terms);
+      found.add(conflicts.drafted(meeting(drafted, other, known), drafted, other));
     }
     found.sort(ConflictViews.SOONEST_FIRST);
     return new NoticePreview(
@@ -82,15 +84,34 @@ final class DraftService {
         state -> state.notices().meeting(drafted.party(), drafted.mode(), extents, marginFt));
   }
 
+  /** Returns the preview with the given exact conflicts instead of those known beforehand. */
+  NoticePreview withConflicts(DraftedFlight flight, Map<Notice, Conflict> exact) {
+    Notice own = flight.notice();
+    List<Views.Conflict> found = new ArrayList<>();
+    exact.forEach((other, conflict) ->
+        found.add(
+            conflicts.drafted(meeting(own, other, new Knowledge.Exact(conflict)), own, other)));
+    found.sort(ConflictViews.SOONEST_FIRST);
+    NoticePreview known = check(own, flight.volumes(), flight.terms());
+    return new NoticePreview(
+            known.crossings(),
+            found,
+            0,
+            notices.seenByOthers(own, found.size(), flight.terms()),
+            known.opens(),
+            known.leadSeconds())
+        .withRoute(flight.readBack());
+  }
+
   /** The two as they would stand once it is declared: the later notice is the one to move. */
-  private Meeting meeting(Notice own, List<ExactVolume> volumes, Notice other, Terms terms) {
+  private static Meeting meeting(Notice own, Notice other, Knowledge knowledge) {
     return new Meeting(
         own.ref(),
         own.index(),
         other.ref(),
         other.index(),
         other.party(),
-        knowledge(own, volumes, other, terms),
+        knowledge,
         null,
         false);
   }

@@ -10,6 +10,7 @@ import hotline.line.commitment.ExactVolume;
 import hotline.line.commitment.Subject;
 import hotline.line.disclosure.Extents;
 import hotline.line.notice.Notice;
+import hotline.line.planning.Conflict;
 import hotline.line.rule.Refusals;
 import hotline.line.terms.Terms;
 import hotline.node.api.AnswerWord;
@@ -33,6 +34,7 @@ import hotline.text.Sentence;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -163,6 +165,23 @@ public final class PlanningService implements NodeQueries.Planning {
 
   @Override
   public NoticePreview draft(NoticeRequest.Declare request) {
+    DraftedFlight flight = prepare(request);
+    return drafts
+        .check(flight.notice(), flight.volumes(), flight.terms())
+        .withRoute(flight.readBack());
+  }
+
+  /** Previews a flight whose conflicts are known exactly, from the answers to an enquiry. */
+  public NoticePreview preview(DraftedFlight flight, Map<Notice, Conflict> conflicts) {
+    return drafts.withConflicts(flight, conflicts);
+  }
+
+  /**
+   * Reads and validates a flight as a declaration would, without declaring it.
+   *
+   * @throws RefusedException if the declaration would be refused for its input
+   */
+  public DraftedFlight prepare(NoticeRequest.Declare request) {
     Optional<Terms> terms = context.terms();
     String entity = request.entity();
     Optional<Notice> amended = entity == null ? Optional.empty() : notices.live(entity);
@@ -197,7 +216,7 @@ public final class PlanningService implements NodeQueries.Planning {
               drafts.nowUs(),
               Long.MAX_VALUE,
               amended.orElse(null));
-      return drafts.check(notice, volumes, terms.get()).withRoute(flight.readBack());
+      return new DraftedFlight(notice, volumes, flight.readBack(), terms.get());
     } catch (BadInput typed) {
       throw new RefusedException(VolumeParser.code(typed), typed.sentence());
     } catch (IllegalArgumentException wrong) {

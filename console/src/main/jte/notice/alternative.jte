@@ -1,0 +1,19 @@
+<%-- Declares the free alternative. It is a form of its own, so it sends exactly what was checked. --%>
+@import hotline.console.notice.NoticeForm
+@import hotline.node.api.FlightCheck
+@import hotline.node.api.NoticeRequest
+@import hotline.node.api.Pages
+@param hotline.console.page.PageContext page
+@param Pages.Request typed
+@param FlightCheck.FreeAlternative alternative
+!{String amended = alternative.notice().entity();}
+@if(amended != null && typed.field("where").isBlank())
+  <p><a href="${page.notice(amended)}">${page.text("notice.move.title")}</a></p>
+@else
+  @template.part.form(page.form(NoticeRequest.Declare.class), css = "row", id = "alternative", body = @`
+    @for(var field : NoticeForm.fieldsOf(alternative, typed).entrySet())
+      @for(String value : field.getValue())<input type="hidden" name="${field.getKey()}" value="${value}">@endfor
+    @endfor
+    <button class="btn go big">${page.text("notice.check.take")}</button>
+  `)
+@endif

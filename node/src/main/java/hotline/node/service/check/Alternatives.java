@@ -1,0 +1,106 @@
+package hotline.node.service.check;
+
+import hotline.airspace.FlightPath;
+import hotline.airspace.HeightBand;
+import hotline.airspace.Volume;
+import hotline.airspace.typed.TypedHeight;
+import hotline.line.commitment.ExactVolume;
+import hotline.line.terms.Terms;
+import hotline.node.api.FieldReader;
+import hotline.node.api.FlightCheck;
+import hotline.node.api.NoticeRequest;
+import hotline.node.api.PlanViews;
+import hotline.node.base.Micros;
+import hotline.node.service.common.PlaceText;
+import hotline.node.service.notice.NoticeService;
+import hotline.node.service.plan.FlightAdvisor;
+import hotline.text.Sentence;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+
+/**
+ * Writes a proposed move as a request that declares exactly the moved volumes. All times in it are
+ * absolute, so that {@code +20} does not drift between the check and the declaration.
+ */
+final class Alternatives {
+  private Alternatives() {}
+
+  static FlightCheck.FreeAlternative of(
+      NoticeRequest.Declare typed, FlightAdvisor.Alternative move, Terms terms) {
+    NoticeRequest.Route route = typed.route();
+    List<Volume> volumes = move.volumes().stream().map(ExactVolume::volume).toList();
+    // The volumes of a route begin before its departure and end after its arrival.
+    long bufferUs = route == null ? 0 : terms.separation().bufferTimeUs();
+    Instant start =
+        Micros.instant(
+            volumes.stream().mapToLong(each -> each.times().startUs()).min().orElseThrow()
+                + bufferUs);
+    Instant end =
+        Micros.instant(
+            volumes.stream().mapToLong(each -> each.times().endUs()).max().orElseThrow()
+                - bufferUs);
+    ExactVolume first = move.volumes().getFirst();
+    NoticeRequest.Declare request =
+        new NoticeRequest.Declare(
+            typed.entity(),
+            typed.category(),
+            typed.label(),
+            route == null ? typed(move.volumes()) : null,
+            typed.answers(),
+            typed.release(),
+            typed.version(),
+            typed.enteredLater(),
+            route == null ? null : moved(route, first, start, end));
+    Sentence words =
+        Sentence.of(
+            "notice.check.move",
+            PlanViews.describe(move.feet(), move.seconds()),
+            levels(move.volumes(), route != null),
+            start.truncatedTo(ChronoUnit.SECONDS),
+            end.truncatedTo(ChronoUnit.SECONDS));
+    return new FlightCheck.FreeAlternative(move.feet(), move.seconds(), words, start, end, request);
+  }
+
+  private static List<NoticeRequest.Volume> typed(List<ExactVolume> volumes) {
+    return volumes.stream().map(each -> FieldReader.typed(NoticeService.volume(0, each))).toList();
+  }
+
+  private static NoticeRequest.Route moved(
+      NoticeRequest.Route route, ExactVolume first, Instant start, Instant end) {
+    HeightBand band = first.volume().heights();
+    FlightPath path = first.path();
+    return new NoticeRequest.Route(
+        route.points(),
+        path == null ? null : level(path),
+        path == null ? TypedHeight.write(band.datum(), band.floor()) : null,
+        path == null ? TypedHeight.write(band.datum(), band.ceiling()) : null,
+        start.toString(),
+        end.toString(),
+        null);
+  }
+
+  private static String level(FlightPath path) {
+    return FieldReader.level(path.datum(), path.points().getFirst().height());
+  }
+
+  /** Describes the level of a route, or the band around all volumes in the first one's datum. */
+  private static String levels(List<ExactVolume> volumes, boolean isRoute) {
+    FlightPath path = volumes.getFirst().path();
+    if (isRoute && path != null) {
+      return level(path);
+    }
+    HeightBand all = volumes.getFirst().volume().heights();
+    for (ExactVolume each : volumes) {
+      HeightBand band = each.volume().heights();
+      if (band.datum() == all.datum()) {
+        all =
+            new HeightBand(
+                all.datum(),
+                Math.min(all.floor(), band.floor()),
+                Math.max(all.ceiling(), band.ceiling()));
+      }
+    }
+    return PlaceText.band(all).text();
+  }
+}

@@ -1,0 +1,94 @@
+package hotline.node.service.check;
+
+import hotline.line.notice.Notice;
+import hotline.line.planning.Conflict;
+import hotline.node.api.FlightCheck;
+import hotline.node.api.NodeQueries;
+import hotline.node.api.NoticeRequest;
+import hotline.node.api.RefusedException;
+import hotline.node.api.SequencerState;
+import hotline.node.api.Views;
+import hotline.node.service.common.OwnKey;
+import hotline.node.service.common.ServiceContext;
+import hotline.node.service.notice.DraftedFlight;
+import hotline.node.service.notice.PlanningService;
+import hotline.node.service.plan.FlightAdvisor;
+import hotline.text.Sentence;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Implements the check of a flight that is not declared yet. This class is thread-safe. */
+public final class FlightCheckService implements NodeQueries.FlightChecks {
+  private final ServiceContext context;
+  private final NodeQueries.Summary line;
+  private final PlanningService planning;
+  private final FlightAdvisor advisor;
+
+  public FlightCheckService(
+      ServiceContext context,
+      NodeQueries.Summary line,
+      PlanningService planning,
+      FlightAdvisor advisor) {
+    this.context = context;
+    this.line = line;
+    this.planning = planning;
+    this.advisor = advisor;
+  }
+
+  @Override
+  public FlightCheck checkFlight(NoticeRequest.Declare request) {
+    if (!context.speaks()) {
+      throw new RefusedException(OwnKey.notAParty(context.keyring(), context.party()));
+    }
+    DraftedFlight flight = planning.prepare(request);
+    FlightAdvisor.Advice advice = advise(flight, request.entity() != null);
+    Map<Notice, Conflict> conflicts =
+        advice.conflicts().stream()
+            .collect(Collectors.toMap(FlightAdvisor.Met::other, FlightAdvisor.Met::conflict));
+
+    // A party with no notice nearby gets no enquiry, so its silence has to be noticed here.
+    List<String> silent = silentParties();
+    if (!silent.isEmpty() && conflicts.isEmpty()) {
+      throw incomplete(Sentence.of("notice.check.silent", silent));
+    }
+    Optional<FlightCheck.FreeAlternative> alternative =
+        advice.alternative().map(move -> Alternatives.of(request, move, flight.terms()));
+    Sentence summary =
+        conflicts.isEmpty()
+            ? Sentence.of("notice.check.free")
+            : alternative
+                .map(each -> Sentence.of("notice.check.alternative", each.words()))
+                .orElseGet(() -> Sentence.of("notice.check.no-alternative"));
+    if (!silent.isEmpty()) {
+      summary = summary.then(Sentence.of("notice.check.silent", silent));
+    }
+    return new FlightCheck(
+        conflicts.isEmpty(), summary, planning.preview(flight, conflicts), alternative.orElse(null));
+  }
+
+  private FlightAdvisor.Advice advise(DraftedFlight flight, boolean amends) {
+    try {
+      return advisor.check(amends ? flight.notice().entity() : null, flight.volumes());
+    } catch (RefusedException unknown) {
+      throw incomplete(unknown.reply().sentence());
+    }
+  }
+
+  private static RefusedException incomplete(Sentence why) {
+    return new RefusedException("not-known", Sentence.of("notice.check.incomplete", why));
+  }
+
+  /** Returns the parties that are reported as unreachable, and the host if it is not reached. */
+  private List<String> silentParties() {
+    Views.Line now = line.line();
+    boolean hostSilent = now.record().sequencer() == SequencerState.UNREACHED;
+    return context.parties().stream()
+        .filter(party ->
+            (hostSilent && party.equals(now.host()))
+                || now.troubles().stream()
+                    .anyMatch(each -> each.code().equals("not-reachable-" + party)))
+        .toList();
+  }
+}
