@@ -128,7 +128,8 @@ class FlightEntryTest {
     assertThat(run.toString()).contains("Route Zurich to ", "(124.1 NM)", "250 kt", "at FL400");
     assertThat(labelled(north, "LEVEL").volumes())
         .hasSize(15)
-        .allSatisfy(volume -> assertThat(volume.path()).allMatch(point -> point.endsWith("40000 ft STD")));
+        .allSatisfy(
+            volume -> assertThat(volume.path()).allMatch(point -> point.endsWith("40000 ft STD")));
   }
 
   @Test
@@ -235,7 +236,8 @@ class FlightEntryTest {
     assertThat(post(south, "/act/notices", alternativeForm(submit(south, "do=check&" + route))))
         .isEmpty();
     assertThat(labelled(south, "OVER").volumes())
-        .allSatisfy(volume -> assertThat(volume.path()).allMatch(at -> at.endsWith("25000 ft STD")));
+        .allSatisfy(
+            volume -> assertThat(volume.path()).allMatch(at -> at.endsWith("25000 ft STD")));
   }
 
   @Test

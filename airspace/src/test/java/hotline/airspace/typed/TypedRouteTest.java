@@ -66,7 +66,8 @@ class TypedRouteTest {
   @Test
   void areasAndNamesThatContainASeparatorAreNotRoutes() {
     for (String text :
-        List.of("10 NM around Zurich", "Zurich\nGate to West\nGeneva", "5 NM around Gate to West")) {
+        List.of(
+            "10 NM around Zurich", "Zurich\nGate to West\nGeneva", "5 NM around Gate to West")) {
       assertThat(TypedRoute.looksLike(text.lines().toList(), INPUT)).as(text).isFalse();
     }
     assertThat(TypedRoute.read(List.of("Zurich", "Gate to West", "Zurich"), INPUT).points())
@@ -88,7 +89,9 @@ class TypedRouteTest {
           Zurich to 47 S 170 W | too long
           """)
   void refusesImpossiblePoints(String text, String message) {
-    assertThatThrownBy(() -> route(text)).isInstanceOf(BadInput.class).hasMessageContaining(message);
+    assertThatThrownBy(() -> route(text))
+        .isInstanceOf(BadInput.class)
+        .hasMessageContaining(message);
   }
 
   @Test
@@ -130,7 +133,14 @@ class TypedRouteTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"250kts, 250", "N0250, 250", "463 km/h, 250", "K0463, 250", "463 км/ч, 250", "18.52 m/s, 36"})
+  @CsvSource({
+    "250kts, 250",
+    "N0250, 250",
+    "463 km/h, 250",
+    "K0463, 250",
+    "463 км/ч, 250",
+    "18.52 m/s, 36"
+  })
   void convertsSpeedsToKnots(String text, double knots) {
     assertThat(TypedSpeed.knots(text)).isCloseTo(knots, within(1e-9));
   }

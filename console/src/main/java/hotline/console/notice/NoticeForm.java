@@ -166,8 +166,10 @@ public final class NoticeForm {
   /** An amendment whose airspace is left empty keeps the volumes. */
   private Optional<List<NoticeRequest.Volume>> unchangedVolumes() {
     return Optional.ofNullable(TypedText.orNull(form.field("entity")))
-        .filter(
-            _ -> Stream.of("where", "levels", "when", "speed").map(form::field).allMatch(String::isBlank))
+        .filter(_ ->
+            Stream.of("where", "levels", "when", "speed")
+                .map(form::field)
+                .allMatch(String::isBlank))
         .flatMap(api::notice)
         .map(notice -> notice.volumes().stream().map(FieldReader::typed).toList());
   }

@@ -65,7 +65,10 @@ public final class FlightCheckService implements NodeQueries.FlightChecks {
       summary = summary.then(Sentence.of("notice.check.silent", silent));
     }
     return new FlightCheck(
-        conflicts.isEmpty(), summary, planning.preview(flight, conflicts), alternative.orElse(null));
+        conflicts.isEmpty(),
+        summary,
+        planning.preview(flight, conflicts),
+        alternative.orElse(null));
   }
 
   private FlightAdvisor.Advice advise(DraftedFlight flight, boolean amends) {

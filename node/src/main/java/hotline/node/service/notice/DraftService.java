@@ -106,14 +106,7 @@ final class DraftService {
   /** The two as they would stand once it is declared: the later notice is the one to move. */
   private static Meeting meeting(Notice own, Notice other, Knowledge knowledge) {
     return new Meeting(
-        own.ref(),
-        own.index(),
-        other.ref(),
-        other.index(),
-        other.party(),
-        knowledge,
-        null,
-        false);
+        own.ref(), own.index(), other.ref(), other.index(), other.party(), knowledge, null, false);
   }
 
   /** Volumes that were opened earlier may show an overlap; they cannot show that there is none. */
