@@ -190,7 +190,7 @@ public final class TypedRoute {
         throw new BadInput("input.impossible.route-contradiction", knots, speed.strip());
       }
     }
-    if (!TypedSpeed.isPlausible(knots)) {
+    if (!TypedSpeed.isPlausible((double) knots)) {
       throw new BadInput("input.impossible.route-pace", TypedDistance.apart(lengthMm()), knots);
     }
     return times;
