@@ -60,7 +60,7 @@ class CheckBrowserTest extends BrowserTest {
     fill(page);
     page.locator("button[value=check]").click();
     assertThat(page.locator("#seen").isVisible()).isTrue();
-    assertThat(page.locator("input[name=levels]").inputValue()).isEqualTo("FL180-200");
+    assertThat(page.locator("#flight input[name=levels]").inputValue()).isEqualTo("FL180-200");
     assertThat(page.locator("textarea[name=where]").inputValue()).contains("N 47 30.0");
     assertThat(line.calls).noneMatch(call -> call.startsWith("Declare["));
   }
