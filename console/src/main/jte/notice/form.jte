@@ -40,7 +40,7 @@
       ${page.text("notice.form.label")}
       <input name="label" value="${typed.field("label")}" maxlength="40" dir="auto">
     </label>
-    @for(String name : List.of("where", "levels", "when", "speed"))
+    @for(String name : List.of("where", "levels", "when"))
       !{var note = notes.all().get(name);}
       !{var invalid = note != null && note.wrong() ? "true" : null;}
       <label>
@@ -55,15 +55,25 @@
         @template.part.note(name, note)
       </label>
     @endfor
-    <label>
-      ${page.text("notice.field.category")}
-      <select name="category">
-        @for(String category : page.ofTerms(TermsViews.Terms::categories))
-          <option value="${category}" selected="${category.equals(typed.field("category"))}">${category}</option>
-        @endfor
-      </select>
-      @template.part.note("category", form.note("category"))
-    </label>
+    <div class="fields">
+      !{var speed = notes.all().get("speed");}
+      <label>
+        ${page.text("notice.field.speed")}
+        <input name="speed" value="${typed.field("speed")}" maxlength="100" dir="auto" autocomplete="off"
+               placeholder="${page.word("notice.example", "speed")}"
+               aria-invalid="${speed != null && speed.wrong() ? "true" : null}">
+        @template.part.note("speed", speed)
+      </label>
+      <label>
+        ${page.text("notice.field.category")}
+        <select name="category">
+          @for(String category : page.ofTerms(TermsViews.Terms::categories))
+            <option value="${category}" selected="${category.equals(typed.field("category"))}">${category}</option>
+          @endfor
+        </select>
+        @template.part.note("category", form.note("category"))
+      </label>
+    </div>
     <label class="tick">
       <input type="checkbox" name="enteredLater" value="yes" checked="${!typed.field("enteredLater").isEmpty()}">
       ${page.text("notice.form.later")}
@@ -76,8 +86,10 @@
       </label>
     @endfor
     <p class="brief" aria-hidden="true"></p>
-    <button class="btn go big">${amended == null ? page.text("notice.declare") : page.text("notice.amend")}</button>
-    @template.part.button(form, "do", "check", page.text("notice.form.check"))
+    <div class="fields">
+      <button class="btn go big">${amended == null ? page.text("notice.declare") : page.text("notice.amend")}</button>
+      @template.part.button(form, "do", "check", page.text("notice.form.check"))
+    </div>
     <p class="soft">${page.text("notice.form.check-enquires")}</p>
     <p class="soft">
       ${page.text("notice.form.limit")} <a href="/notices/import">${page.text("notice.form.import")}</a>
