@@ -7,6 +7,7 @@ import hotline.node.api.LineApi;
 import hotline.node.api.PlanRequest;
 import hotline.node.api.PlanViews.Plan;
 import hotline.node.api.PlanViews.PlanState;
+import hotline.node.api.PlanViews.PlannedMove;
 import hotline.node.api.RefusedException;
 import hotline.node.api.Reply;
 import hotline.node.api.Request;
@@ -80,7 +81,9 @@ final class ResolveCommand implements Callable<Integer> {
       plan = await(line, plan.id());
       boolean incomplete = plan.state() == PlanState.FAILED || plan.done() < plan.total();
       if (!reply.done() || incomplete) {
-        node.print(plan, PlanTables::printRows);
+        if (plan.moves().stream().anyMatch(PlannedMove::applied)) {
+          node.print(plan, PlanTables::printRows);
+        }
         throw reply.done()
             ? new RefusedException("plan-incomplete", plan.summary())
             : new RefusedException(reply);

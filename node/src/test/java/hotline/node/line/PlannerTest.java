@@ -27,6 +27,7 @@ import hotline.node.api.Reply;
 import hotline.node.api.Views.Conflict;
 import hotline.node.base.Loop;
 import hotline.node.base.Threads;
+import hotline.testkit.GateTest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The planner between two real nodes, under the default terms: 1,000 ft, 2,000 ft, 10 min. */
+@GateTest
 class PlannerTest {
   @TempDir Path folder;
 
