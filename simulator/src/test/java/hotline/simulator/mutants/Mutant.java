@@ -40,14 +40,6 @@ record Mutant(String name, String place, String change, long seed, String said) 
     return new Mutant(cells[0], cells[1], cells[2], Long.parseLong(cells[3]), cells[4]);
   }
 
-  String className() {
-    return place.substring(0, place.indexOf('#'));
-  }
-
-  String method() {
-    return place.substring(place.indexOf('#') + 1);
-  }
-
   @Override
   public String toString() {
     return name;

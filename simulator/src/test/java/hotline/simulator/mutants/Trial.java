@@ -1,9 +1,9 @@
 package hotline.simulator.mutants;
 
+import hotline.testkit.MutantLoader;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Seeds run with a mutant in the place of the product. */
 final class Trial {
@@ -17,8 +17,8 @@ final class Trial {
     run.setAccessible(true);
   }
 
-  static Trial of(@Nullable Mutant mutant) throws ReflectiveOperationException {
-    return new Trial(new MutantLoader(mutant));
+  static Trial of(Mutant mutant) throws ReflectiveOperationException {
+    return new Trial(new MutantLoader(mutant.place(), mutant.change(), Wrong.class));
   }
 
   /** What the checkers say; also that a line could not even be founded. */

@@ -1,4 +1,4 @@
-package hotline.simulator.mutants;
+package hotline.testkit;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,26 +16,40 @@ import java.lang.constant.ClassDesc;
 import java.lang.constant.MethodTypeDesc;
 import java.util.Objects;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Our classes once more, one of them with a wrong in it: the product has no switches for that.
- * Everything else comes from the usual loader.
+ * Loads the project's classes a second time, with a deliberate fault in one method. This shows that
+ * a test can fail, without any switch in the product. All other classes come from the usual loader.
  */
-final class MutantLoader extends ClassLoader {
-  private static final ClassDesc WRONG = ClassDesc.of("hotline.simulator.mutants.Wrong");
+public final class MutantLoader extends ClassLoader {
+  private static final String RETURN = "return ";
 
-  private final @Nullable Mutant mutant;
-  private boolean changed;
+  private final String className;
+  private final String methodName;
+  private final String change;
+  private final ClassDesc replacements;
+  private volatile boolean changed;
 
-  /** {@code mutant} is null for the product as it is. */
-  MutantLoader(@Nullable Mutant mutant) {
+  /**
+   * Creates a loader for one mutant.
+   *
+   * @param place the class and method, such as {@code hotline.node.store.FramedFile#write}
+   * @param change either {@code return X}, which replaces the method's body and returns {@code
+   *     nothing}, {@code true}, {@code false}, {@code 0}, {@code max} or {@code empty}; or {@code
+   *     Owner.method > name}, which redirects the method's calls of {@code Owner.method}
+   * @param replacements the public class whose static method {@code name} receives redirected
+   *     calls, with the receiver as its first argument
+   */
+  public MutantLoader(String place, String change, Class<?> replacements) {
     super(MutantLoader.class.getClassLoader());
-    this.mutant = mutant;
+    this.className = place.substring(0, place.indexOf('#'));
+    this.methodName = place.substring(place.indexOf('#') + 1);
+    this.change = change;
+    this.replacements = ClassDesc.of(replacements.getName());
   }
 
-  /** Whether the place was found. */
-  boolean hasChanged() {
+  /** Returns whether the place has been loaded and changed. */
+  public boolean hasChanged() {
     return changed;
   }
 
@@ -57,42 +71,41 @@ final class MutantLoader extends ClassLoader {
         throw new ClassNotFoundException(name);
       }
       byte[] bytes = in.readAllBytes();
-      Mutant of = mutant;
-      byte[] loaded = of != null && name.equals(of.className()) ? change(bytes, of) : bytes;
+      byte[] loaded = name.equals(className) ? mutate(bytes) : bytes;
       return defineClass(name, loaded, 0, loaded.length);
     } catch (IOException unreadable) {
       throw new ClassNotFoundException(name, unreadable);
     }
   }
 
-  private byte[] change(byte[] bytes, Mutant of) {
+  private byte[] mutate(byte[] bytes) {
     ClassFile file =
         ClassFile.of(
             ClassFile.ClassHierarchyResolverOption.of(
                 ClassHierarchyResolver.ofResourceParsing(Objects.requireNonNull(getParent()))));
-    MethodTransform change =
-        of.change().startsWith("return ")
+    MethodTransform transform =
+        change.startsWith(RETURN)
             ? (into, element) -> {
               if (element instanceof java.lang.classfile.CodeModel code) {
                 changed = true;
                 MethodModel method = code.parent().orElseThrow();
                 into.withCode(
-                    body -> answer(body, method, of.change().substring("return ".length())));
+                    body -> answer(body, method, change.substring(RETURN.length())));
               } else {
                 into.with(element);
               }
             }
-            : MethodTransform.transformingCode(redirect(of.change()));
+            : MethodTransform.transformingCode(redirect());
     return file.transformClass(
         file.parse(bytes),
         ClassTransform.transformingMethods(
-            method -> isMeant(method.methodName().stringValue(), of), change));
+            method -> isMeant(method.methodName().stringValue()), transform));
   }
 
   /** A method that returns at once never comes to its lambdas. */
-  private static boolean isMeant(String name, Mutant of) {
-    return name.equals(of.method())
-        || (!of.change().startsWith("return ") && name.startsWith("lambda$" + of.method() + "$"));
+  private boolean isMeant(String name) {
+    return name.equals(methodName)
+        || (!change.startsWith(RETURN) && name.startsWith("lambda$" + methodName + "$"));
   }
 
   private static void answer(CodeBuilder body, MethodModel method, String what) {
@@ -114,7 +127,7 @@ final class MutantLoader extends ClassLoader {
   }
 
   /** {@code Owner.method > name}. */
-  private CodeTransform redirect(String change) {
+  private CodeTransform redirect() {
     String[] sides = change.split(" > ", -1);
     int dot = sides[0].lastIndexOf('.');
     String owner = sides[0].substring(0, dot).replace('.', '/');
@@ -126,7 +139,7 @@ final class MutantLoader extends ClassLoader {
         changed = true;
         MethodTypeDesc type = call.typeSymbol();
         body.invokestatic(
-            WRONG,
+            replacements,
             sides[1],
             call.opcode() == Opcode.INVOKESTATIC
                 ? type
