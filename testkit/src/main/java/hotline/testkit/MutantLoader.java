@@ -89,8 +89,7 @@ public final class MutantLoader extends ClassLoader {
               if (element instanceof java.lang.classfile.CodeModel code) {
                 changed = true;
                 MethodModel method = code.parent().orElseThrow();
-                into.withCode(
-                    body -> answer(body, method, change.substring(RETURN.length())));
+                into.withCode(body -> answer(body, method, change.substring(RETURN.length())));
               } else {
                 into.with(element);
               }

@@ -1,0 +1,54 @@
+package hotline.node.oracle;
+
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * The oracle's own model of a declared flight. It is never read back from a node.
+ *
+ * @param label unique on the line; begins with the seed
+ */
+record Flight(String label, String party, Form form, Reference reference, List<Piece> pieces) {
+  /** What the heights of a flight are measured from. */
+  enum Reference {
+    PRESSURE,
+    ELLIPSOID,
+    SEA_LEVEL
+  }
+
+  Flight moved(Point by, long feet, long seconds) {
+    List<Piece> moved = pieces.stream().map(piece -> piece.moved(by, feet, seconds)).toList();
+    return new Flight(label, party, form, reference, moved);
+  }
+
+  long startS() {
+    return pieces.getFirst().startS();
+  }
+
+  long endS() {
+    return pieces.getLast().endS();
+  }
+
+  long lowestFt() {
+    return pieces.stream().mapToLong(Piece::lowestFt).min().orElseThrow();
+  }
+
+  long highestFt() {
+    return pieces.stream().mapToLong(Piece::highestFt).max().orElseThrow();
+  }
+
+  @Override
+  public String toString() {
+    return String.format(
+        Locale.ROOT,
+        "%s (%s, %s, %d to %d ft %s, %d to %d s)",
+        label,
+        party,
+        form,
+        lowestFt(),
+        highestFt(),
+        reference,
+        startS(),
+        endS());
+  }
+}

@@ -1,0 +1,132 @@
+package hotline.node.oracle;
+
+import static java.util.Objects.requireNonNull;
+
+import hotline.node.Node;
+import hotline.node.Waiting;
+import hotline.node.api.Certainty;
+import hotline.node.api.LineApi;
+import hotline.node.api.NoticeRequest;
+import hotline.node.api.NoticeStatus;
+import hotline.node.api.PlanRequest;
+import hotline.node.api.PlanViews.Plan;
+import hotline.node.api.PlanViews.PlanState;
+import hotline.node.api.Reply;
+import hotline.node.api.Request;
+import hotline.node.api.Views;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Operates the two nodes through their public API, and waits for their background work. */
+record Parties(Map<String, Node> nodes) {
+  static final List<String> NAMES = List.of("north", "south");
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
+  private static final String MARKER = "MARKER";
+
+  LineApi api(String party) {
+    return requireNonNull(nodes.get(party)).api();
+  }
+
+  /** Submits a request, and waits until both nodes have its statement in their record. */
+  void submit(String party, Request request) {
+    Reply reply = expectDone(api(party).say(request), request);
+    Long index = reply.index();
+    if (index == null) {
+      until("the outbox is empty", () -> api(party).line().outbox().waiting() == 0);
+    }
+    long size = index == null ? recordSize(party) : index + 1;
+    for (String each : NAMES) {
+      until(each + " has the statement", () -> recordSize(each) >= size);
+    }
+  }
+
+  /** Returns a party's new plan for all of its conflicts. */
+  Plan plan(String party, boolean twiceAsFar) {
+    Request resolve = new PlanRequest.Resolve(twiceAsFar);
+    expectDone(api(party).say(resolve), resolve);
+    Plan plan = awaitPlan(party);
+    if (plan.state() != PlanState.READY) {
+      throw new AssertionError(party + " has no plan: " + plan.summary());
+    }
+    return plan;
+  }
+
+  /** Applies the moves of the given notices, or all if null, and waits until that has ended. */
+  Reply apply(String party, Plan plan, @Nullable List<String> entities) {
+    Reply reply = api(party).say(new PlanRequest.Apply(plan.id(), entities));
+    awaitPlan(party);
+    return reply;
+  }
+
+  private Plan awaitPlan(String party) {
+    until("the planner has finished", () -> !api(party).plan().orElseThrow().state().inProgress());
+    return api(party).plan().orElseThrow();
+  }
+
+  static Reply expectDone(Reply reply, Request request) {
+    if (!reply.done()) {
+      throw new AssertionError(reply.sentence() + " in reply to " + request);
+    }
+    return reply;
+  }
+
+  /**
+   * Waits until no comparison is pending. A node processes the record in order, so it has noticed
+   * all earlier pairs once it shows the conflict between two marker flights that are declared last.
+   */
+  void awaitComparisons() {
+    NoticeRequest.Volume volume =
+        new NoticeRequest.Volume(List.of("80 N 0 E"), "1 NM", "FL100", "FL110", "+60", "+60", null);
+    for (String party : NAMES) {
+      submit(party, new NoticeRequest.Declare(null, "transit", MARKER, List.of(volume), null));
+    }
+    Map<String, String> markers = new HashMap<>();
+    for (String party : NAMES) {
+      String marker = requireNonNull(entities(party).get(MARKER));
+      markers.put(party, marker);
+      until("the marker flights are in conflict", () -> conflictOf(party, marker).isPresent());
+    }
+    markers.forEach((party, marker) ->
+        submit(party, new NoticeRequest.ChangeState(marker, NoticeStatus.ENDED)));
+    markers.forEach((party, marker) -> {
+      until("the marker flights have ended", () -> conflictOf(party, marker).isEmpty());
+      until("no conflict is merely possible", () -> allConflictsAreExact(party));
+    });
+  }
+
+  private Optional<Views.Conflict> conflictOf(String party, String entity) {
+    return api(party).conflicts(false).stream()
+        .filter(conflict -> conflict.ownEntity().equals(entity))
+        .findFirst();
+  }
+
+  private boolean allConflictsAreExact(String party) {
+    return api(party).conflicts(false).stream()
+        .allMatch(conflict -> conflict.certainty() == Certainty.EXACT);
+  }
+
+  /** Returns the id of each of a party's live notices, by label. */
+  Map<String, String> entities(String party) {
+    Map<String, String> entities = new HashMap<>();
+    for (Views.Notice notice : api(party).notices(false)) {
+      if (notice.own()) {
+        entities.put(requireNonNull(notice.label()), notice.entity());
+      }
+    }
+    return entities;
+  }
+
+  private long recordSize(String party) {
+    return api(party).line().record().size();
+  }
+
+  void until(String what, BooleanSupplier condition) {
+    Waiting.until(condition, what, TIMEOUT, nodes);
+  }
+}

@@ -1,0 +1,119 @@
+package hotline.node.oracle;
+
+import java.util.List;
+
+/**
+ * Where an aircraft may be during one interval. A block is an area and a band of heights that do
+ * not move. A leg of a path is a single point that moves at a constant speed. It has one height,
+ * which may change at a constant rate, or a band.
+ *
+ * @param corners one point, the two ends of a segment, or the corners of a polygon
+ * @param radiusM how far the area extends beyond that shape
+ * @param travel the horizontal movement from the start to the end
+ * @param climbFt the vertical movement from the start to the end
+ * @param startS seconds after the scenario's epoch; included
+ * @param endS seconds after the scenario's epoch; excluded from a block, included in a leg
+ */
+record Piece(
+    List<Point> corners,
+    double radiusM,
+    Point travel,
+    long floorFt,
+    long ceilingFt,
+    long climbFt,
+    long startS,
+    long endS) {
+
+  static Piece block(
+      List<Point> corners, double radiusM, long floorFt, long ceilingFt, long startS, long endS) {
+    return new Piece(corners, radiusM, Point.ORIGIN, floorFt, ceilingFt, 0, startS, endS);
+  }
+
+  Piece moved(Point by, long feet, long seconds) {
+    return new Piece(
+        corners.stream().map(by::plus).toList(),
+        radiusM,
+        travel,
+        floorFt + feet,
+        ceilingFt + feet,
+        climbFt,
+        startS + seconds,
+        endS + seconds);
+  }
+
+  boolean isBlock() {
+    return travel.length() == 0;
+  }
+
+  /** Returns the last instant at which the aircraft is flown here. */
+  double lastS() {
+    return (double) endS - (isBlock() ? 0.001 : 0);
+  }
+
+  long lowestFt() {
+    return floorFt + Math.min(0, climbFt);
+  }
+
+  long highestFt() {
+    return ceilingFt + Math.max(0, climbFt);
+  }
+
+  /** Returns the least vertical distance between aircraft in the two pieces at an instant. */
+  double verticalFt(Piece other, double timeS) {
+    double rise = climbFt * fraction(timeS) - other.climbFt * other.fraction(timeS);
+    return Math.max(
+        0, Math.max(floorFt + rise - other.ceilingFt, other.floorFt - rise - ceilingFt));
+  }
+
+  /** Returns the least horizontal distance between aircraft in the two pieces at an instant. */
+  double horizontalM(Piece other, double timeS) {
+    Point drift = travel.times(fraction(timeS)).minus(other.travel.times(other.fraction(timeS)));
+    if (other.contains(corners.getFirst().plus(drift))
+        || contains(other.corners.getFirst().minus(drift))) {
+      return 0;
+    }
+    double least = Double.POSITIVE_INFINITY;
+    for (int i = 0; i < corners.size(); i++) {
+      for (int j = 0; j < other.corners.size(); j++) {
+        double between =
+            distance(
+                corner(i).plus(drift),
+                corner(i + 1).plus(drift),
+                other.corner(j),
+                other.corner(j + 1));
+        least = Math.min(least, between);
+      }
+    }
+    return Math.max(0, least - radiusM - other.radiusM);
+  }
+
+  private double fraction(double timeS) {
+    return (timeS - startS) / (endS - startS);
+  }
+
+  private Point corner(int index) {
+    return corners.get(index % corners.size());
+  }
+
+  /** Applies the even-odd rule. A point or a segment contains nothing. */
+  private boolean contains(Point point) {
+    boolean inside = false;
+    for (int i = 0; corners.size() > 2 && i < corners.size(); i++) {
+      Point from = corner(i);
+      Point to = corner(i + 1);
+      boolean spans = (from.north() > point.north()) != (to.north() > point.north());
+      inside ^= spans && point.isLeftOf(from, to) == (to.north() > from.north());
+    }
+    return inside;
+  }
+
+  /** Returns the distance between the segments ab and cd. */
+  private static double distance(Point a, Point b, Point c, Point d) {
+    if (a.isLeftOf(c, d) != b.isLeftOf(c, d) && c.isLeftOf(a, b) != d.isLeftOf(a, b)) {
+      return 0;
+    }
+    return Math.min(
+        Math.min(a.distanceTo(c, d), b.distanceTo(c, d)),
+        Math.min(c.distanceTo(a, b), d.distanceTo(a, b)));
+  }
+}

@@ -1,0 +1,47 @@
+package hotline.node.oracle;
+
+/** A point or a vector in the plane of one scenario, in metres east and north of its origin. */
+record Point(double east, double north) {
+  static final Point ORIGIN = new Point(0, 0);
+
+  /** Returns the point at a bearing, in radians from north, and a distance from the origin. */
+  static Point polar(double bearing, double metres) {
+    return new Point(metres * Math.sin(bearing), metres * Math.cos(bearing));
+  }
+
+  Point plus(Point other) {
+    return new Point(east + other.east, north + other.north);
+  }
+
+  Point minus(Point other) {
+    return new Point(east - other.east, north - other.north);
+  }
+
+  Point times(double factor) {
+    return new Point(east * factor, north * factor);
+  }
+
+  double length() {
+    return Math.sqrt(east * east + north * north);
+  }
+
+  double bearing() {
+    return Math.atan2(east, north);
+  }
+
+  /** Returns the distance from this point to the segment between two others. */
+  double distanceTo(Point from, Point to) {
+    Point along = to.minus(from);
+    Point offset = minus(from);
+    double squared = along.east * along.east + along.north * along.north;
+    double projected = offset.east * along.east + offset.north * along.north;
+    double fraction = squared == 0 ? 0 : Math.clamp(projected / squared, 0, 1);
+    return offset.minus(along.times(fraction)).length();
+  }
+
+  /** Returns whether this point lies to the left of the line through two others. */
+  boolean isLeftOf(Point from, Point to) {
+    return (to.east - from.east) * (north - from.north)
+        > (to.north - from.north) * (east - from.east);
+  }
+}

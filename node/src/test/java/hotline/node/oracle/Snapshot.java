@@ -1,0 +1,58 @@
+package hotline.node.oracle;
+
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BiConsumer;
+
+/**
+ * All plans and both screens at one moment.
+ *
+ * @param scenarios the flights of each seed
+ * @param shown for each conflict on a screen, the labels of the own and of the other flight
+ */
+record Snapshot(List<List<Flight>> scenarios, Set<List<String>> shown) {
+  /** Two flights of one seed. */
+  record Pair(Flight a, Flight b) {
+    boolean isOfOneParty() {
+      return a.party().equals(b.party());
+    }
+
+    @Override
+    public String toString() {
+      return a + " and " + b;
+    }
+  }
+
+  /** Returns all pairs, in the same order for every snapshot of a run. */
+  List<Pair> pairs() {
+    List<Pair> pairs = new ArrayList<>();
+    for (List<Flight> flights : scenarios) {
+      for (int i = 0; i < flights.size(); i++) {
+        for (Flight later : flights.subList(i + 1, flights.size())) {
+          pairs.add(new Pair(flights.get(i), later));
+        }
+      }
+    }
+    return pairs;
+  }
+
+  /** Passes each flight to the action, together with the same flight in a later snapshot. */
+  void forEachFlight(Snapshot later, BiConsumer<Flight, Flight> action) {
+    Iterator<Flight> laterFlights = later.scenarios.stream().flatMap(List::stream).iterator();
+    scenarios.stream()
+        .flatMap(List::stream)
+        .forEach(each -> action.accept(each, laterFlights.next()));
+  }
+
+  /** Returns how many of the two screens show a conflict between the two flights. */
+  int screens(Pair pair) {
+    List<String> labels = List.of(pair.a().label(), pair.b().label());
+    return (shown.contains(labels) ? 1 : 0) + (shown.contains(labels.reversed()) ? 1 : 0);
+  }
+
+  boolean hasConflict(Flight flight) {
+    return shown.stream().anyMatch(labels -> labels.getFirst().equals(flight.label()));
+  }
+}
