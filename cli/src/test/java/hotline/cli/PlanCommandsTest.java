@@ -8,6 +8,7 @@ import static hotline.cli.TwoParties.has;
 import static hotline.cli.TwoParties.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.node.api.Views;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -15,12 +16,14 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The planner's commands and HTTP operations against two real nodes. */
 class PlanCommandsTest {
@@ -82,6 +85,12 @@ class PlanCommandsTest {
   @Test
   void theResultOfFindShiftCanBePostedAsItIs() throws Exception {
     String flight = conflict("POSTED", "46.3 N 9.5 E", "FL310", "FL320");
+    // The command line also has to read the conflicts of a node of an earlier release.
+    ObjectNode released = (ObjectNode) json(line.south, "conflict list").get(0);
+    released.remove(List.of("counterMessageId", "unresolvable"));
+    assertThat(JsonMapper.shared().treeToValue(released, Views.Conflict.class).unresolvable())
+        .isFalse();
+
     String found = post("notices/" + flight + "/find-shift", "").body();
     String shift = JsonMapper.shared().readTree(found).get("shift").toString();
 

@@ -262,7 +262,12 @@ public final class Views {
       @Nullable String messageId,
       boolean toBeAnsweredHere,
       @Nullable String counterMessageId,
-      boolean unresolvable) {
+      Boolean unresolvable) {
+    /** Nodes of earlier releases omit {@code unresolvable}. */
+    public Conflict {
+      unresolvable = Boolean.TRUE.equals(unresolvable);
+    }
+
     /** Returns whether the other party is unable to move, and this party has yet to try. */
     public boolean offeredHere() {
       return state == ConflictState.UNABLE && !unresolvable && toMove.equals(otherParty);

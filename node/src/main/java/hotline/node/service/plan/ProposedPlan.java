@@ -15,6 +15,7 @@ import hotline.node.details.PrivateStore;
 import hotline.node.service.common.PlaceText;
 import hotline.node.service.notice.ConflictViews;
 import hotline.planner.Displacement;
+import hotline.planner.Obstacle;
 import hotline.planner.Resolution;
 import hotline.planner.Resolution.FlightMove;
 import hotline.text.Sentence;
@@ -72,7 +73,11 @@ record ProposedPlan(List<Move> moves, List<Unresolved> remaining, int conflicts)
           .movable(each.flight())
           .ifPresent(flight -> {
             Notice other = survey.other(each.other());
-            RemainingReason reason = PlanText.reason(each.reason(), flight);
+            // An own flight that is in the way might have moved, had its survey not failed.
+            RemainingReason reason =
+                each.reason() == Obstacle.OWN_FLIGHTS && !failures.isEmpty()
+                    ? RemainingReason.NOT_KNOWN
+                    : PlanText.reason(each.reason(), flight);
             remaining.add(
                 unresolved(
                     pair(flight, other),
