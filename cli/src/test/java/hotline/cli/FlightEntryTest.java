@@ -10,6 +10,7 @@ import hotline.node.api.FlightCheck;
 import hotline.node.api.LineApi;
 import hotline.node.api.NoticeRequest;
 import hotline.node.api.Pages;
+import hotline.node.api.RecordRequest;
 import hotline.node.api.Reply;
 import hotline.node.api.Views;
 import java.io.IOException;
@@ -288,6 +289,9 @@ class FlightEntryTest {
   @Order(Integer.MAX_VALUE)
   void silentPeerNeverReadsAsNoConflict() throws IOException {
     northDeclares("NEAR", "where=10 NM around 50N 50E&levels=FL100-200&when=+10 for 3 h");
+    north.say(new RecordRequest.Sequencer(false));
+    assertThat(submit(north, "do=check&where=5 NM around 60S 0E&levels=FL100-110&when=+60 for 1 h"))
+        .contains("The check is incomplete", "not accepting entries");
     line.stop(line.north);
     String flight = "do=check&where=5 NM around 50N 50E&levels=FL210-220&when=+60 for 1 h";
     assertThat(submit(south, flight))

@@ -1,5 +1,6 @@
 package hotline.cli.client;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import hotline.node.api.RefusedException;
 import hotline.node.tls.ClientTls;
 import hotline.node.web.TokenProof;
@@ -30,6 +31,13 @@ import tools.jackson.databind.json.JsonMapper;
 /** Requests and answers of {@code /line/v1}: JSON in, JSON out, one node. Thread-safe. */
 final class ApiConnection implements AutoCloseable {
   static final JsonMapper JSON = JsonMapper.shared();
+
+  /** Omits null members, because a node of an older release refuses those that it does not know. */
+  private static final JsonMapper REQUESTS =
+      JsonMapper.builder()
+          .changeDefaultPropertyInclusion(
+              all -> all.withValueInclusion(JsonInclude.Include.NON_NULL))
+          .build();
 
   /** Longer than any wait of the API itself. */
   private static final Duration ANSWER_WITHIN = Duration.ofSeconds(60);
@@ -79,7 +87,7 @@ final class ApiConnection implements AutoCloseable {
 
   /** The raw answer to a POST; the caller judges its status. */
   HttpResponse<byte[]> post(String path, @Nullable Object body) {
-    byte[] bytes = body == null ? new byte[0] : JSON.writeValueAsBytes(body);
+    byte[] bytes = body == null ? new byte[0] : REQUESTS.writeValueAsBytes(body);
     return send(
         request(path)
             .header("Content-Type", "application/json")

@@ -43,6 +43,10 @@ public final class FlightCheckService implements NodeQueries.FlightChecks {
       throw new RefusedException(OwnKey.notAParty(context.keyring(), context.party()));
     }
     DraftedFlight flight = planning.prepare(request);
+    SequencerState sequencer = line.line().record().sequencer();
+    if (sequencer == SequencerState.WAITING || sequencer == SequencerState.STOPPED) {
+      throw incomplete(Sentence.of("notice.check.not-recording"));
+    }
     FlightAdvisor.Advice advice = advise(flight, request.entity() != null);
     Map<Notice, Conflict> conflicts =
         advice.conflicts().stream()
