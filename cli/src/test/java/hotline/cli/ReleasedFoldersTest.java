@@ -27,6 +27,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -41,6 +42,7 @@ import tools.jackson.databind.JsonNode;
 class ReleasedFoldersTest {
   @TempDir private Path temp;
   private Clock then = Clock.systemUTC();
+  private Instant upgraded = Instant.EPOCH;
   private Path north;
   private Path south;
 
@@ -53,6 +55,7 @@ class ReleasedFoldersTest {
   /** Unpacks a release's files, and sets the nodes' clock back: certificates and offers expire. */
   private void unpack(Released release) throws IOException {
     release.unpack("folders.zip", temp);
+    upgraded = release.time();
     then = Clock.offset(Clock.systemUTC(), Duration.between(Instant.now(), release.time()));
   }
 
@@ -63,11 +66,18 @@ class ReleasedFoldersTest {
     String atSouth = TwoParties.freeAddress();
     try (Node host = startWithTls(north, atNorth, "--peer south=https://" + atSouth);
         Node _ = startWithTls(south, atSouth, "--follow https://" + atNorth)) {
-      assertThat(LineCounts.now(north)).isEqualTo(counted("north"));
-      assertThat(LineCounts.now(south)).isEqualTo(counted("south"));
+      assertThat(stored(north)).isEqualTo(counted("north"));
+      assertThat(stored(south)).isEqualTo(counted("south"));
       assertThat(LineCounts.at(north, "2026-12-22T23:23:12Z")).isEqualTo(counted("north-at"));
       assertThat(ownEvidence(north, "I-XFA44")).hasSameBinaryContentAs(temp.resolve("own.csv"));
       assertThat(signIn(host, "anna", Files.readString(temp.resolve("anna.txt")))).isEqualTo(303);
+      // The release cleared a pair of flights that do not keep the minima.
+      for (Path data : List.of(north, south)) {
+        await(
+            data,
+            "conflict list",
+            all -> has(all, "state", "OPEN") && !has(all, "certainty", "POSSIBLE"));
+      }
       assertLineContinuesAfter(169);
     }
   }
@@ -79,10 +89,8 @@ class ReleasedFoldersTest {
     String atSouth = TwoParties.freeAddress();
     try (Node _ = start(north, "--listen " + atNorth + " --peer south=http://" + atSouth);
         Node _ = start(south, "--listen " + atSouth + " --follow http://" + atNorth)) {
-      assertThat(withoutConflicts(LineCounts.now(north)))
-          .isEqualTo(withoutConflicts(counted("north")));
-      assertThat(withoutConflicts(LineCounts.now(south)))
-          .isEqualTo(withoutConflicts(counted("south")));
+      assertThat(withoutConflicts(stored(north))).isEqualTo(withoutConflicts(counted("north")));
+      assertThat(withoutConflicts(stored(south))).isEqualTo(withoutConflicts(counted("south")));
       assertThat(ownVolumes(north)).isEqualTo(1_038);
       assertThat(ownVolumes(south)).isEqualTo(1_171);
       assertThat(json(north, "record disclosures")).hasSize(20);
@@ -176,6 +184,22 @@ class ReleasedFoldersTest {
         PartyFolder.open(settings.complete(data)).settings(),
         Console::new,
         new Environment(then, new SecureRandom(), HttpPeerTransport::new, true));
+  }
+
+  /**
+   * Returns the counts of the stored data. After the upgrade a node compares all flights again and
+   * reports the conflicts that it finds, so the counts that this changes are read as of the
+   * upgrade.
+   */
+  private List<String> stored(Path data) {
+    List<String> now = LineCounts.now(data);
+    List<String> before = LineCounts.at(data, upgraded.toString());
+    return IntStream.range(0, now.size())
+        .mapToObj(i ->
+            now.get(i).matches("(entries|root|conflicts|messages by kind) .*")
+                ? before.get(i)
+                : now.get(i))
+        .toList();
   }
 
   private List<String> counted(String name) throws IOException {

@@ -183,12 +183,7 @@ public final class DetailLoop implements Closeable {
     List<Pair> rest = new ArrayList<>();
     for (Pair pair : pairs) {
       try {
-        comparison
-            .decide(pair)
-            .ifPresent(question -> {
-              comparison.undecided(question, Knowledge.NOT_ASKED.why());
-              rest.add(pair);
-            });
+        comparison.decide(pair).ifPresent(_ -> rest.add(pair));
       } catch (IOException unreadable) {
         book.meeting(pair)
             .ifPresent(meeting -> book.know(meeting.own(), meeting.other(), Knowledge.NOT_ASKED));

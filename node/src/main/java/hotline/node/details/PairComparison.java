@@ -80,9 +80,10 @@ final class PairComparison {
       decidePast(meeting, own, other, now);
       return Optional.empty();
     }
-    if (meeting.knowledge() instanceof Knowledge.Clear) {
-      update(meeting, Knowledge.NOT_ASKED);
-    }
+    // A conflict that is already proved must not wait for the remaining answers.
+    Knowledge possible =
+        meeting.knowledge() instanceof Knowledge.Possible known ? known : Knowledge.NOT_ASKED;
+    update(meeting, compare(meeting, now, possible));
     return Optional.of(new Question(own, other, around, unanswered));
   }
 
