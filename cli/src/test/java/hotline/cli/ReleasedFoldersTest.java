@@ -66,9 +66,10 @@ class ReleasedFoldersTest {
     String atSouth = TwoParties.freeAddress();
     try (Node host = startWithTls(north, atNorth, "--peer south=https://" + atSouth);
         Node _ = startWithTls(south, atSouth, "--follow https://" + atNorth)) {
-      assertThat(stored(north)).isEqualTo(counted("north"));
-      assertThat(stored(south)).isEqualTo(counted("south"));
-      assertThat(LineCounts.at(north, "2026-12-22T23:23:12Z")).isEqualTo(counted("north-at"));
+      assertThat(stored(north)).isEqualTo(stable(counted("north")));
+      assertThat(stored(south)).isEqualTo(stable(counted("south")));
+      assertThat(withoutRecordHead(LineCounts.at(north, "2026-12-22T23:23:12Z")))
+          .isEqualTo(withoutRecordHead(counted("north-at")));
       assertThat(ownEvidence(north, "I-XFA44")).hasSameBinaryContentAs(temp.resolve("own.csv"));
       assertThat(signIn(host, "anna", Files.readString(temp.resolve("anna.txt")))).isEqualTo(303);
       // The release cleared a pair of flights that do not keep the minima.
@@ -76,7 +77,10 @@ class ReleasedFoldersTest {
         await(
             data,
             "conflict list",
-            all -> has(all, "state", "OPEN") && !has(all, "certainty", "POSSIBLE"));
+            all ->
+                has(all, "state", "OPEN")
+                    && has(all, "state", "UNABLE")
+                    && !has(all, "certainty", "POSSIBLE"));
       }
       assertLineContinuesAfter(169);
     }
@@ -89,8 +93,8 @@ class ReleasedFoldersTest {
     String atSouth = TwoParties.freeAddress();
     try (Node _ = start(north, "--listen " + atNorth + " --peer south=http://" + atSouth);
         Node _ = start(south, "--listen " + atSouth + " --follow http://" + atNorth)) {
-      assertThat(withoutConflicts(stored(north))).isEqualTo(withoutConflicts(counted("north")));
-      assertThat(withoutConflicts(stored(south))).isEqualTo(withoutConflicts(counted("south")));
+      assertThat(stored(north)).isEqualTo(stable(counted("north")));
+      assertThat(stored(south)).isEqualTo(stable(counted("south")));
       assertThat(ownVolumes(north)).isEqualTo(1_038);
       assertThat(ownVolumes(south)).isEqualTo(1_171);
       assertThat(json(north, "record disclosures")).hasSize(20);
@@ -186,20 +190,26 @@ class ReleasedFoldersTest {
         new Environment(then, new SecureRandom(), HttpPeerTransport::new, true));
   }
 
-  /**
-   * Returns the counts of the stored data. After the upgrade a node compares all flights again and
-   * reports the conflicts that it finds, so the counts that this changes are read as of the
-   * upgrade.
-   */
+  /** Returns a node's counts, without the CONFLICT messages that it sent after the upgrade. */
   private List<String> stored(Path data) {
     List<String> now = LineCounts.now(data);
     List<String> before = LineCounts.at(data, upgraded.toString());
-    return IntStream.range(0, now.size())
-        .mapToObj(i ->
-            now.get(i).matches("(entries|root|conflicts|messages by kind) .*")
-                ? before.get(i)
-                : now.get(i))
-        .toList();
+    return stable(
+        IntStream.range(0, now.size())
+            .mapToObj(i -> now.get(i).startsWith("messages by kind") ? before.get(i) : now.get(i))
+            .toList());
+  }
+
+  private static List<String> stable(List<String> counts) {
+    return withoutRecordHead(withoutConflicts(counts));
+  }
+
+  /**
+   * Omits the record's size and roots, which change as soon as an upgraded node reports a conflict.
+   * {@link #recordVerifiesWithTheSameResult} checks the stored record.
+   */
+  private static List<String> withoutRecordHead(List<String> counts) {
+    return counts.stream().filter(line -> !line.matches("(entries|root) .*")).toList();
   }
 
   private List<String> counted(String name) throws IOException {

@@ -101,7 +101,10 @@ class ReleasedDayTest {
       Response response =
           Exchange.send(http, node.address(), exchange.method(), path, body)
               .replace(folder.toString(), Exchange.FOLDER);
-      found = comparison.compare(path, exchange.response(), response);
+      found =
+          comparison.compare(path, exchange.response(), response).stream()
+              .filter(difference -> !isCorrection(exchange, difference))
+              .toList();
       if (found.isEmpty() || exchange.method().equals("POST") || System.nanoTime() - deadline > 0) {
         break;
       }
@@ -112,6 +115,19 @@ class ReleasedDayTest {
       differences.add(
           "%s%n  %s %s: %s".formatted(exchange.command(), exchange.method(), path, difference));
     }
+  }
+
+  /**
+   * The recorded move leaves two blocks sharing a level, which the releases took for no conflict.
+   * Today's nodes also reuse answers, so the last disclosure may be in the other direction.
+   */
+  private static boolean isCorrection(Exchange exchange, String difference) {
+    return switch (exchange.command()) {
+      case "south: notice end ${conflict/0/ownReference}" ->
+          difference.endsWith("/conflicts was 0, is 1");
+      case "north: record disclosures --limit 1" -> difference.startsWith("/0/direction ");
+      default -> false;
+    };
   }
 
   /**
