@@ -220,8 +220,11 @@ final class PlanApplication implements PlanTask {
             : Sentence.of("plan.stopped", done(), chosen.size());
     summary = summary.then(cause.sentence());
     for (Move move : chosen) {
+      // A move that still waits in the outbox takes effect when the host is back.
+      boolean signed =
+          applied.contains(move.flight()) || (queued != null && move.equals(pending.peekFirst()));
       for (Move left : pending) {
-        if (applied.contains(move.flight()) && move.requires().contains(left.flight())) {
+        if (signed && move.requires().contains(left.flight())) {
           summary =
               summary.then(
                   Sentence.of(
