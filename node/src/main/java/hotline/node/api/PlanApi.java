@@ -16,6 +16,7 @@ public interface PlanApi {
   /**
    * Finds the cheapest move within the terms' limits that clears one flight of all its conflicts
    * and creates none with the party's own flights. Sends planning enquiries to the other parties.
+   * The move changes both level and time only if neither helps alone.
    *
    * @return the move, or empty if every allowed move was tried
    * @throws RefusedException if there is no such own notice, if a lock leaves no move, or if the

@@ -13,6 +13,7 @@ import hotline.node.api.RefusedException;
 import hotline.node.details.MoveBook.Locks;
 import hotline.planner.Displacement;
 import hotline.planner.MoveLimits;
+import hotline.planner.MoveRestrictions;
 import hotline.planner.Planner;
 import hotline.planner.PlanningProblem;
 import hotline.planner.Resolution;
@@ -92,16 +93,34 @@ public final class FlightAdvisor {
     Survey survey = surveys.start(false);
     survey.addNow(flight);
     PlanningProblem<NoticeRef> problem = survey.toSearch(OwnTraffic.all(surveys.context()));
-    Resolution<NoticeRef> resolution = Planner.resolveOne(problem, flight.ref());
+    Resolution<NoticeRef> resolution = Planner.resolveOne(levelOrTime(problem), flight.ref());
     Optional<Displacement> move =
         resolution.conflictsBefore() == 0
             ? nearestFreeMove(problem, flight.ref())
-            : clearingMove(resolution);
+            : clearingMove(resolution)
+                .or(() -> clearingMove(Planner.resolveOne(problem, flight.ref())));
     if (move.isEmpty() && !flight.locks().equals(Locks.NONE)) {
       throw new RefusedException(
           "locked", Sentence.of("plan.locked-no-move", PlanText.reference(flight.ref())));
     }
     return move.map(by -> request(flight.ref(), by, null));
+  }
+
+  /**
+   * Excludes moves that change both level and time. Programs written for release 0.2.0 expect one
+   * of the two, so a combined move is offered only where that release would have offered none.
+   */
+  private static PlanningProblem<NoticeRef> levelOrTime(PlanningProblem<NoticeRef> problem) {
+    return new PlanningProblem<>(
+        problem.own(),
+        problem.others(),
+        problem.minima(),
+        problem.limits(),
+        problem.nowUs(),
+        (flight, move) ->
+            move.feet() != 0 && move.us() != 0
+                ? MoveRestrictions.Permission.FORBIDDEN
+                : problem.restrictions().permission(flight, move));
   }
 
   /** A flight without a conflict is offered the nearest move that keeps it free of conflicts. */
