@@ -13,8 +13,7 @@
 @param Boolean isRoute = false
 @param hotline.node.api.FlightCheck result = null
 @param hotline.node.api.Pages.Request typed = null
-<section class="pane verdict" id="check" data-outline="${outline}" data-route="${isRoute ? "true" : null}"
-         data-enquired="${typed != null ? "true" : null}">
+<section class="pane verdict" id="check" data-outline="${outline}" data-route="${isRoute ? "true" : null}">
   <p class="old">${page.text("notice.check.old")}</p>
   @if(checked != null)
     !{var seen = checked.seen();}

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Playwright;
-import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import hotline.testkit.InBrowser;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -145,7 +144,6 @@ class FlightFormTest {
       south.picture("route-typed");
       south.page().setViewportSize(390, 844);
       south.presses("Check for conflicts").reads("#advice", "1000 ft up");
-      PlaywrightAssertions.assertThat(south.all("#advice")).isInViewport();
       isReadable(south);
       south.picture("route-checked-phone");
       south.presses("Declare the alternative").page().waitForURL(Pattern.compile("said="));

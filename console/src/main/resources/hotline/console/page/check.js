@@ -118,5 +118,4 @@
   const wrong = document.querySelectorAll("main [aria-invalid=true]");
   wrong.forEach(unfold);
   wrong[0]?.focus();
-  document.querySelector("#check[data-enquired] h2")?.scrollIntoView({ block: "center" });
 })();
