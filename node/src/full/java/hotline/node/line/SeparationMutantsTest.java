@@ -6,6 +6,8 @@ import hotline.airspace.Minima;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.disclosure.Extents;
 import hotline.line.terms.Granularity;
+import hotline.line.terms.SeparationTerms;
+import hotline.line.terms.Terms;
 import hotline.testkit.LongTest;
 import hotline.testkit.MutantLoader;
 import java.io.IOException;
@@ -54,6 +56,17 @@ class SeparationMutantsTest {
     public static Extents withoutMinima(
         List<ExactVolume> volumes, Minima minima, Granularity granularity) {
       return Extents.around(volumes, granularity);
+    }
+
+    public static SeparationTerms oneFootMore(Terms terms) {
+      SeparationTerms agreed = terms.separation();
+      return new SeparationTerms(
+          agreed.horizontalMm(),
+          agreed.verticalFt() + 1,
+          agreed.bufferHorizontalMm(),
+          agreed.bufferVerticalFt(),
+          agreed.bufferTimeUs(),
+          agreed.datumMarginFt());
     }
 
     public static long noMargin(Minima minima) {
