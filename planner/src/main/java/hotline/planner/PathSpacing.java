@@ -110,7 +110,8 @@ final class PathSpacing {
       for (FlightPath other : others) {
         double share =
             FlightPath.closestApproach(one, other, minima)
-                .map(closest -> minima.share((double) closest.horizontalMm(), (double) closest.verticalFeet()))
+                .map(closest ->
+                    minima.share((double) closest.horizontalMm(), (double) closest.verticalFeet()))
                 .orElse(1.0);
         least = Math.min(least, share);
       }

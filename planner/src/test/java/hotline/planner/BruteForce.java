@@ -102,7 +102,10 @@ final class BruteForce {
                 .toList()) {
           least =
               Math.min(
-                  least, problem.minima().share((double) closest.horizontalMm(), (double) closest.verticalFeet()));
+                  least,
+                  problem
+                      .minima()
+                      .share((double) closest.horizontalMm(), (double) closest.verticalFeet()));
         }
       }
     }
