@@ -1,187 +1,217 @@
 package hotline.cli.demo;
 
 import hotline.cli.demo.DemoContext.Pair;
+import hotline.cli.demo.DemoFlight.ShiftBy;
 import hotline.cli.print.Output.Tone;
 import hotline.cli.print.QuantityText;
-import hotline.node.api.AnswerWord;
-import hotline.node.api.MessageRequest;
-import hotline.node.api.NoticeRequest;
+import hotline.node.api.PlanRequest;
+import hotline.node.api.PlanViews;
+import hotline.node.api.PlanViews.PlanState;
 import hotline.node.api.Views;
-import java.util.ArrayList;
+import hotline.traffic.LossSearch;
+import hotline.traffic.RecordedTrack;
+import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import org.jspecify.annotations.Nullable;
 
 /**
- * An officer on each side answers each conflict: WILCO with one shift, or UNABLE. A shift has to be
- * clear of every notice of the other side that the node knows. If it were clear of the one in the
- * conflict alone, new conflicts would appear while old ones are solved, and the run need not end.
+ * The two parties clear the sky with their planners, in turn. For what remains they look twice as
+ * far. One pair of flights is locked beforehand, so that the later chapters have a near pass to
+ * investigate.
  */
 final class AmendmentsChapter implements Chapter {
-  private static final int SAID_ALOUD = 4;
-  private static final int AT_ONCE = 4;
+  private static final int MOVES_SHOWN = 3;
+  private static final Duration PLAN_TIMEOUT = Duration.ofMinutes(3);
 
-  private final Set<Pair> unable = new HashSet<>();
-  private int conflicts;
-  private int left;
-  private int wilco;
-  private int unableNotices;
+  /**
+   * The share of the conflicts that may remain. The result varies with the order of the flights.
+   */
+  private static final int LEFT_MAX_PERCENT = 2;
+
+  private final Set<String> moved = new HashSet<>();
+  private Set<Pair> conflicts = Set.of();
+  private Set<Pair> left = Set.of();
+  private Set<Pair> ownLossesBefore = Set.of();
 
   @Override
   public String title() {
-    return "Amendments: the notice ordered later moves";
+    return "Amendments: each side plans its own flights";
   }
 
   @Override
   public void play(DemoContext demo) {
-    conflicts = demo.north().line().conflicts(false).size();
-    demo.say(
-        "Of each pair the node whose notice came first has named it (CONFLICT); the other side's"
-            + " officer answers.");
-    boolean more = true;
-    while (more) {
-      more = false;
-      for (DemoParty side : demo.sides()) {
-        more |= answerAll(demo, side);
-        ConflictsChapter.settle(demo);
+    conflicts = ConflictsChapter.pairs(demo, demo.north(), demo.north().line().conflicts(false));
+    left = conflicts;
+    ownLossesBefore = ownLosses(demo);
+    lockOnePair(demo);
+    demo.sides().forEach(side -> planAndApply(demo, side, false));
+    for (DemoParty side : demo.sides()) {
+      if (left.size() > 1) {
+        planAndApply(demo, side, true);
       }
     }
-    left = demo.north().line().conflicts(false).size();
+    answerUnable(demo);
     demo.say(
-        ("%s moved by one shift each (WILCO); %s could not: from %s conflicts to %s, "
-                + "each of them shown UNABLE.")
+        "%s moved: from %s to %s, answered UNABLE by both sides."
             .formatted(
-                QuantityText.count(wilco, "notice"),
-                unableNotices,
-                QuantityText.count(conflicts),
-                QuantityText.count(left)));
+                QuantityText.count(moved.size(), "flight"),
+                QuantityText.count(conflicts.size(), "conflict"),
+                QuantityText.count(left.size())));
   }
 
-  /** An officer's answer for a notice that has to move. */
-  record Answered(String entity, List<Views.Conflict> conflicts, DemoFlight.@Nullable ShiftBy by) {}
+  /** Locks the pair that loses separation and has the fewest conflicts with further flights. */
+  private void lockOnePair(DemoContext demo) {
+    Pair pair =
+        ConflictsChapter.losses(demo).stream()
+            .min(
+                Comparator.comparingLong(this::conflictsOf)
+                    .thenComparing(each -> label(demo, demo.north(), each.north()))
+                    .thenComparing(each -> label(demo, demo.south(), each.south())))
+            .orElseThrow(() -> new DemoException("No two flights come inside the minima."));
+    demo.north().mustSay("lock a flight", new PlanRequest.Lock(pair.north(), true, true));
+    demo.south().mustSay("lock a flight", new PlanRequest.Lock(pair.south(), true, true));
+    demo.say(
+        "North cannot move %s, and South cannot move %s. Their officers lock level and time."
+            .formatted(
+                label(demo, demo.north(), pair.north()), label(demo, demo.south(), pair.south())));
+  }
 
-  /**
-   * A side's officer answers all conflicts that ask for it, a few at once: while the other side
-   * does nothing, moving one notice does not matter to another of the same side.
-   */
-  private boolean answerAll(DemoContext demo, DemoParty side) {
-    Map<String, List<Views.Conflict>> toMove = new LinkedHashMap<>();
-    for (Views.Conflict each : side.line().conflicts(false)) {
-      if (each.toBeAnsweredHere()) {
-        toMove.computeIfAbsent(each.ownEntity(), _ -> new ArrayList<>()).add(each);
+  private long conflictsOf(Pair pair) {
+    return conflicts.stream()
+        .filter(each -> each.north().equals(pair.north()) || each.south().equals(pair.south()))
+        .count();
+  }
+
+  private static String label(DemoContext demo, DemoParty side, String entity) {
+    return Objects.requireNonNull(demo.flights(side).get(entity)).track().callsign();
+  }
+
+  /** Makes a plan and applies all of it. */
+  private void planAndApply(DemoContext demo, DemoParty side, boolean twiceAsFar) {
+    PlanViews.Plan plan = plan(side, twiceAsFar);
+    demo.say(
+        "%s %s: %s for %s; %s would remain."
+            .formatted(
+                side.title(),
+                twiceAsFar ? "looks twice as far" : "plans",
+                QuantityText.count(plan.moves().size(), "move"),
+                QuantityText.count(plan.conflicts(), "conflict"),
+                QuantityText.count(plan.remaining().size())));
+    if (plan.moves().isEmpty()) {
+      return;
+    }
+    plan.moves().stream()
+        .limit(MOVES_SHOWN)
+        .forEach(move -> demo.more("%s flies %s.".formatted(move.reference(), shift(move))));
+    apply(side, plan);
+    for (PlanViews.PlannedMove move : plan.moves()) {
+      demo.flights(side)
+          .computeIfPresent(move.entity(), (_, flight) -> flight.shifted(shift(move)));
+      moved.add(move.entity());
+    }
+    left = ConflictsChapter.pairs(demo, demo.north(), ConflictsChapter.settle(demo).north());
+  }
+
+  /** The party that has to move answers first, and the other is then offered the move. */
+  private static void answerUnable(DemoContext demo) {
+    List<PlanViews.Plan> plans = demo.sides().stream().map(side -> plan(side, false)).toList();
+    for (int i = 0; i < plans.size(); i++) {
+      for (PlanViews.RemainingConflict each : plans.get(i).remaining()) {
+        demo.say(
+            "%s, %s: %s".formatted(demo.sides().get(i).title(), each.conflict(), each.why()),
+            Tone.CARE);
       }
     }
-    Map<String, Answered> answers = new ConcurrentHashMap<>();
-    try (ParallelCalls together = new ParallelCalls(AT_ONCE)) {
-      toMove.forEach((entity, conflicts) ->
-          together.run(() -> answers.put(entity, answer(side, entity, conflicts))));
-    }
-    toMove.keySet().forEach(entity -> note(demo, side, answers.get(entity)));
-    return !toMove.isEmpty();
+    Polling.until(
+        "both sides have answered UNABLE",
+        () -> {
+          for (int i = 0; i < plans.size(); i++) {
+            demo.sides().get(i).mustSay("answer UNABLE", new PlanRequest.Unable(plans.get(i).id()));
+          }
+          return demo.sides().stream()
+              .flatMap(side -> side.line().conflicts(false).stream())
+              .allMatch(Views.Conflict::unresolvable);
+        });
   }
 
-  /** The answer to the first conflict that asks a side for one; empty if none does. */
-  static Optional<Answered> answerFirst(DemoParty side) {
-    return side.line().conflicts(false).stream()
-        .filter(Views.Conflict::toBeAnsweredHere)
-        .findFirst()
-        .map(each -> answer(side, each.ownEntity(), List.of(each)));
+  /** Asks a party's node for a plan, and waits for it. */
+  static PlanViews.Plan plan(DemoParty side, boolean twiceAsFar) {
+    side.mustSay("plan", new PlanRequest.Resolve(twiceAsFar));
+    PlanViews.Plan plan = finished(side);
+    if (plan.state() == PlanState.FAILED) {
+      throw new DemoException(side.title() + " could not plan: " + plan.summary());
+    }
+    return plan;
   }
 
-  private static Answered answer(DemoParty side, String entity, List<Views.Conflict> conflicts) {
-    Optional<NoticeRequest.Shift> found = side.line().findShift(entity);
-    if (found.isEmpty()) {
-      for (Views.Conflict each : conflicts) {
-        String message = Objects.requireNonNull(each.messageId());
-        side.mustSay(
-            "answer UNABLE",
-            new MessageRequest.Answer(
-                message, AnswerWord.UNABLE, "No shift that the terms allow clears it."));
-      }
-      return new Answered(entity, conflicts, null);
-    }
-    Long feet = found.get().verticalFeet();
-    Long seconds = found.get().seconds();
-    side.mustSay(
-        "amend a notice",
-        new NoticeRequest.Shift(entity, feet, seconds, conflicts.getFirst().messageId()));
-    return new Answered(
-        entity,
-        conflicts,
-        new DemoFlight.ShiftBy(feet == null ? 0 : feet, seconds == null ? 0 : seconds));
-  }
-
-  /** Keeps the answers, and tells the first few. */
-  private void note(DemoContext demo, DemoParty side, @Nullable Answered answered) {
-    if (answered == null) {
-      throw new DemoException(side.title() + " left a conflict unanswered.");
-    }
-    DemoFlight.ShiftBy by = answered.by();
-    Views.Conflict first = answered.conflicts().getFirst();
-    if (by == null) {
-      answered.conflicts().forEach(each -> unable.add(demo.pair(side, each)));
-      unableNotices++;
-      tell(
-          demo,
-          unableNotices,
-          "%s: UNABLE to %s, no allowed shift clears %s."
-              .formatted(
-                  side.title(),
-                  QuantityText.list(
-                      answered.conflicts().stream().map(Views.Conflict::reference).toList()),
-                  first.ownReference()),
-          Tone.CARE);
-    } else {
-      demo.flights(side).computeIfPresent(answered.entity(), (_, flight) -> flight.shifted(by));
-      wilco++;
-      tell(
-          demo,
-          wilco,
-          "%s: WILCO to %s, %s flies %s."
-              .formatted(side.title(), first.reference(), first.ownReference(), by),
-          Tone.PLAIN);
+  /** Applies all moves of a plan, and waits until they are recorded. */
+  static void apply(DemoParty side, PlanViews.Plan plan) {
+    side.mustSay("apply its plan", new PlanRequest.Apply(plan.id(), null));
+    PlanViews.Plan applied = finished(side);
+    if (!applied.moves().stream().allMatch(PlanViews.PlannedMove::applied)) {
+      throw new DemoException(side.title() + " could not apply its plan: " + applied.summary());
     }
   }
 
-  private static void tell(DemoContext demo, int count, String sentence, Tone tone) {
-    if (count <= SAID_ALOUD) {
-      demo.say(sentence, tone);
-    } else if (count == SAID_ALOUD + 1) {
-      demo.more("and so on …");
+  private static PlanViews.Plan finished(DemoParty side) {
+    return Polling.until(
+        side.title() + "'s planner has finished",
+        PLAN_TIMEOUT,
+        () -> side.line().plan().filter(plan -> !plan.state().inProgress()));
+  }
+
+  static ShiftBy shift(PlanViews.PlannedMove move) {
+    return new ShiftBy(move.verticalFeet(), move.seconds());
+  }
+
+  /** Returns the pairs of one party's flights that lose separation, flown as amended so far. */
+  private static Set<Pair> ownLosses(DemoContext demo) {
+    Set<Pair> pairs = new HashSet<>();
+    for (DemoParty side : demo.sides()) {
+      List<DemoFlight> flights = List.copyOf(demo.flights(side).values());
+      List<RecordedTrack> tracks = ConflictsChapter.tracks(flights);
+      LossSearch.continuous(tracks, tracks, Sky.MINIMA)
+          .forEach(loss ->
+              pairs.add(
+                  new Pair(
+                      flights.get(loss.first()).entity(), flights.get(loss.second()).entity())));
     }
+    return pairs;
   }
 
   @Override
   public List<String> story(DemoContext demo) {
     return List.of(
-        "Moving one flight solves %s. The %s that no move solves stay on both screens."
-            .formatted(QuantityText.count(conflicts - left), QuantityText.count(left)));
+        "The planners resolve %s by moving %s. Left on both screens: %s; one pair was locked."
+            .formatted(
+                QuantityText.count(conflicts.size() - left.size()),
+                QuantityText.count(moved.size(), "flight"),
+                QuantityText.count(left.size())));
   }
 
   @Override
   public void check(DemoContext demo, DemoChecks checks) {
-    Set<Pair> shown =
-        ConflictsChapter.pairs(demo, demo.north(), demo.north().line().conflicts(false));
+    List<Views.Conflict> open = demo.north().line().conflicts(false);
+    Set<Pair> shown = ConflictsChapter.pairs(demo, demo.north(), open);
     checks.that(
-        unable.containsAll(shown),
-        "what is still a conflict was answered UNABLE (" + shown.size() + "), all of it");
+        conflicts.containsAll(shown)
+            && 100 * shown.size() <= LEFT_MAX_PERCENT * conflicts.size()
+            && open.stream().allMatch(Views.Conflict::unresolvable),
+        "no conflict is new, at most %d %% remain (%d), and both sides answered UNABLE to those"
+            .formatted(LEFT_MAX_PERCENT, shown.size()));
     Set<Pair> losses = ConflictsChapter.losses(demo);
     checks.that(
-        shown.containsAll(losses),
-        "the tracks, flown as amended: "
-            + losses.size()
-            + " pairs inside the minima, all of them shown UNABLE");
+        shown.containsAll(losses) && ownLossesBefore.containsAll(ownLosses(demo)),
+        "the tracks, flown as amended: %s inside the minima, all shown; none new within a party"
+            .formatted(QuantityText.count(losses.size(), "pair")));
     long amended =
         demo.sides().stream()
             .flatMap(side -> side.line().notices(false).stream())
             .filter(notice -> notice.own() && notice.version() > 1)
             .count();
-    checks.that(amended == wilco, amended + " notices were amended, each by one shift");
+    checks.that(amended == moved.size(), amended + " notices were amended, all by a plan");
   }
 }

@@ -10,23 +10,25 @@ import org.jspecify.annotations.Nullable;
  * @param track as recorded, moved to begin in the future
  * @param entity its notice
  * @param category of its notice
- * @param shift its amendment; null if there is none
+ * @param shift the sum of its moves; null if there is none
  */
 record DemoFlight(RecordedTrack track, String entity, String category, @Nullable ShiftBy shift) {
 
-  /** One shift: exactly one of the two is not zero. */
+  /** A change of level, of time, or of both. */
   record ShiftBy(long feet, long seconds) {
     @Override
     public String toString() {
-      if (feet != 0) {
-        return QuantityText.feet(Math.abs(feet)) + " " + (feet > 0 ? "higher" : "lower");
-      }
-      return Math.abs(seconds) / 60 + " min " + (seconds > 0 ? "later" : "earlier");
+      String level = QuantityText.feet(Math.abs(feet)) + " " + (feet > 0 ? "higher" : "lower");
+      String time = Math.abs(seconds) / 60 + " min " + (seconds > 0 ? "later" : "earlier");
+      return feet == 0 ? time : seconds == 0 ? level : level + " and " + time;
     }
   }
 
+  /** Returns this flight after a further move. */
   DemoFlight shifted(ShiftBy by) {
-    return new DemoFlight(track, entity, category, by);
+    ShiftBy total =
+        shift == null ? by : new ShiftBy(shift.feet() + by.feet(), shift.seconds() + by.seconds());
+    return new DemoFlight(track, entity, category, total);
   }
 
   /** The track as the notice now says it will be flown. */

@@ -1,6 +1,7 @@
 package hotline.cli.demo;
 
 import hotline.cli.print.QuantityText;
+import hotline.node.api.PlanViews;
 import hotline.node.api.Views;
 import hotline.traffic.RecordedTrack;
 import java.time.Duration;
@@ -71,12 +72,13 @@ final class FewFlightsChapter implements Chapter {
     demo.say(meeting);
     demo.commentary().pause(Duration.ofSeconds(3));
     DemoParty mover = demo.side(conflict.toMove());
-    AmendmentsChapter.Answered answered =
-        AmendmentsChapter.answerFirst(mover)
-            .orElseThrow(() -> new DemoException(mover.title() + " was not asked to move."));
+    PlanViews.Plan plan = AmendmentsChapter.plan(mover, false);
+    AmendmentsChapter.apply(mover, plan);
     left = ConflictsChapter.settle(demo).north().size();
-    moved = answered.by() != null;
-    moves = "%s's officer moves its flight %s: solved.".formatted(mover.title(), answered.by());
+    moved = plan.moves().size() == 1;
+    moves =
+        "%s's officer moves its flight %s: solved."
+            .formatted(mover.title(), AmendmentsChapter.shift(plan.moves().getFirst()));
     demo.say(moves);
   }
 

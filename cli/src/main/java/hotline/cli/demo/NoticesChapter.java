@@ -56,7 +56,7 @@ final class NoticesChapter implements Chapter {
     demo.sides().forEach(side -> tracks.put(side, recording.tracks(side.party(), begin)));
     demo.commentary()
         .step(
-            "Now the busy sky: %d real flights, two hours laid over each other. It takes a minute."
+            "Now the busy sky: %d real flights, two hours laid over each other. It takes minutes."
                 .formatted(tracks.values().stream().mapToInt(List::size).sum()));
     declareInTurns(demo, new LinkedHashMap<>(tracks));
     tracks.forEach((side, flown) -> {

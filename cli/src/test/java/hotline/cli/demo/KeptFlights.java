@@ -7,13 +7,13 @@ import hotline.cli.demo.PlainVolume.Overlap;
 import hotline.line.body.Kind;
 import hotline.node.api.CaseViews;
 import hotline.node.api.ConflictState;
+import hotline.node.api.PlanViews;
 import hotline.node.api.Views;
 import hotline.traffic.RecordedTrack;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,8 +28,10 @@ import java.util.stream.Collectors;
  * and after the last.
  */
 final class KeptFlights {
-  /** What the default terms allow. */
-  private static final List<DemoFlight.ShiftBy> ALLOWED = allowed();
+  /** The moves that the default terms allow, and those of a plan that looks twice as far. */
+  private static final List<DemoFlight.ShiftBy> ALLOWED = allowed(1);
+
+  private static final List<DemoFlight.ShiftBy> TWICE_AS_FAR = allowed(2);
 
   private static final Instant ANY_BEGIN = Instant.parse("2026-11-22T15:00:00Z");
 
@@ -38,12 +40,8 @@ final class KeptFlights {
   private final Instant before;
   private final Instant after;
 
-  /** One side's flight: its volumes as first declared, and since {@code moved} as they are. */
-  private record Declared(List<PlainVolume> first, List<PlainVolume> last, Instant moved) {
-    List<PlainVolume> at(Instant time) {
-      return moved.isAfter(time) ? first : last;
-    }
-  }
+  /** One side's flight: its volumes as first declared, and after the last move. */
+  private record Declared(List<PlainVolume> first, List<PlainVolume> last) {}
 
   private KeptFlights(DemoParty north, DemoParty south) {
     this.north = north;
@@ -58,14 +56,18 @@ final class KeptFlights {
             .orElseThrow()
             .signed()
             .minusMillis(1);
-    before =
-        List.of(north, south).stream()
-            .flatMap(side -> own(side, after).values().stream())
-            .filter(notice -> notice.version() > 1)
-            .map(notice -> notice.delivery().sent())
-            .min(Instant::compareTo)
-            .orElseThrow()
-            .minusMillis(1);
+    before = beforeAllMoves(after);
+  }
+
+  /** Goes back from amendment to amendment, since a flight may have been moved more than once. */
+  private Instant beforeAllMoves(Instant at) {
+    return List.of(north, south).stream()
+        .flatMap(side -> own(side, at).values().stream())
+        .filter(notice -> notice.version() > 1)
+        .map(notice -> notice.delivery().sent())
+        .min(Instant::compareTo)
+        .map(sent -> beforeAllMoves(sent.minusMillis(1)))
+        .orElse(at);
   }
 
   /** Judges what the demo left in {@code kept}. */
@@ -76,8 +78,16 @@ final class KeptFlights {
       Map<String, Declared> ours = flights.declared(north);
       Map<String, Declared> theirs = flights.declared(south);
       assertThat(ours.size() + theirs.size()).isEqualTo(270);
-      flights.conflictsAreTheOverlaps(flights.before, ours, theirs);
-      flights.conflictsAreTheOverlaps(flights.after, ours, theirs);
+      AllPairs filed =
+          AllPairs.of(volumes(ours, Declared::first), volumes(theirs, Declared::first));
+      AllPairs planned =
+          AllPairs.of(volumes(ours, Declared::last), volumes(theirs, Declared::last));
+      assertThat(filed.certain()).hasSizeGreaterThan(300);
+      assertThat(planned.certain()).hasSizeBetween(1, 6);
+      flights.conflictsAreTheOverlaps(flights.before, filed);
+      flights.conflictsAreTheOverlaps(flights.after, planned);
+      noOwnOverlapIsNew(ours);
+      noOwnOverlapIsNew(theirs);
       flights.unableIsSaidOnlyWhereNoShiftHelps(north, ours, theirs);
       flights.unableIsSaidOnlyWhereNoShiftHelps(south, theirs, ours);
       flights.theOpenedVolumeHoldsTheNearPass(ours);
@@ -92,8 +102,8 @@ final class KeptFlights {
   }
 
   /**
-   * Each notice holds every recorded point of its flight; it was moved by one allowed shift or not
-   * at all; and the record commits to these volumes and to no others.
+   * Each notice holds every recorded point of its flight; it was moved within the limits or not at
+   * all; and the record commits to these volumes and to no others.
    */
   private Map<String, Declared> declared(DemoParty side) {
     Map<String, Views.Notice> first = own(side, before);
@@ -109,19 +119,19 @@ final class KeptFlights {
       List<PlainVolume> then = PlainVolume.of(notice);
       List<PlainVolume> moved = PlainVolume.of(now);
       assertThat(notice.version()).isEqualTo(1);
-      assertThat(openings.versions(entity)).isEqualTo(now.version()).isLessThanOrEqualTo(2);
+      assertThat(openings.versions(entity)).isEqualTo(now.version());
       assertThat(holds(then, track)).as(notice.reference()).isTrue();
       assertThat(openings.opensTo(entity, 1, NoticesChapter.volumes(track))).isTrue();
-      if (now.version() == 2) {
+      if (now.version() > 1) {
         DemoFlight.ShiftBy by = by(then, moved);
         RecordedTrack flown = new DemoFlight(track, entity, now.category(), by).asAmended();
-        assertThat(ALLOWED).contains(by);
+        assertThat(TWICE_AS_FAR).contains(by);
         assertThat(PlainVolume.same(shifted(then, by), moved)).isTrue();
-        assertThat(openings.opensTo(entity, 2, NoticesChapter.volumes(flown))).isTrue();
+        assertThat(openings.opensTo(entity, now.version(), NoticesChapter.volumes(flown))).isTrue();
       } else {
         assertThat(PlainVolume.same(then, moved)).isTrue();
       }
-      all.put(entity, new Declared(then, moved, now.delivery().sent()));
+      all.put(entity, new Declared(then, moved));
     });
     return all;
   }
@@ -147,10 +157,7 @@ final class KeptFlights {
   }
 
   /** Both nodes knew all pairs that overlap as conflicts, and no others. */
-  private void conflictsAreTheOverlaps(
-      Instant at, Map<String, Declared> ours, Map<String, Declared> theirs) {
-    AllPairs truth = AllPairs.of(at(ours, at), at(theirs, at));
-    assertThat(truth.certain()).hasSizeGreaterThan(100);
+  private void conflictsAreTheOverlaps(Instant at, AllPairs truth) {
     for (DemoParty side : List.of(north, south)) {
       Set<Pair> known =
           side.line().past(at).conflicts(false).stream()
@@ -166,33 +173,47 @@ final class KeptFlights {
         : new Pair(conflict.otherEntity(), conflict.ownEntity());
   }
 
-  private static Map<String, List<PlainVolume>> at(Map<String, Declared> flights, Instant time) {
+  private static Map<String, List<PlainVolume>> volumes(
+      Map<String, Declared> flights, Function<Declared, List<PlainVolume>> version) {
     return flights.entrySet().stream()
-        .collect(Collectors.toMap(Map.Entry::getKey, each -> each.getValue().at(time)));
+        .collect(Collectors.toMap(Map.Entry::getKey, each -> version.apply(each.getValue())));
   }
 
-  /** Whatever still conflicts was answered UNABLE, when every allowed shift met another flight. */
+  private static void noOwnOverlapIsNew(Map<String, Declared> own) {
+    Map<String, List<PlainVolume>> first = volumes(own, Declared::first);
+    Map<String, List<PlainVolume>> last = volumes(own, Declared::last);
+    assertThat(AllPairs.of(last, last).certain())
+        .noneMatch(pair ->
+            AllPairs.overlap(
+                    Objects.requireNonNull(first.get(pair.north())),
+                    Objects.requireNonNull(first.get(pair.south())))
+                == Overlap.NO);
+  }
+
+  /** Each remaining flight is locked, or every allowed move of it meets another flight. */
   private void unableIsSaidOnlyWhereNoShiftHelps(
       DemoParty mover, Map<String, Declared> own, Map<String, Declared> others) {
+    List<String> locked = mover.line().locks().stream().map(PlanViews.FlightLock::entity).toList();
+    assertThat(locked).hasSize(1);
+    long earliestUs = ChronoUnit.MICROS.between(Instant.EPOCH, after.plusSeconds(60));
     for (Views.Conflict conflict : mover.line().past(after).conflicts(false)) {
       assertThat(conflict.state()).isEqualTo(ConflictState.UNABLE);
-      if (!conflict.toMove().equals(mover.party())) {
+      assertThat(conflict.unresolvable()).isTrue();
+      if (locked.contains(conflict.ownEntity())) {
         continue;
       }
-      Instant answered =
-          mover
-              .message(Objects.requireNonNull(conflict.messageId()))
-              .orElseThrow()
-              .answers()
-              .getFirst()
-              .said();
-      Collection<List<PlainVolume>> then = at(others, answered).values();
-      List<PlainVolume> volumes = Objects.requireNonNull(own.get(conflict.ownEntity())).first();
+      Map<String, List<PlainVolume>> traffic = new HashMap<>(volumes(own, Declared::last));
+      traffic.putAll(volumes(others, Declared::last));
+      traffic.remove(conflict.ownEntity());
+      List<PlainVolume> filed = Objects.requireNonNull(own.get(conflict.ownEntity())).first();
       assertThat(ALLOWED)
           .as(conflict.reference())
-          .noneMatch(by ->
-              then.stream()
-                  .allMatch(other -> AllPairs.overlap(shifted(volumes, by), other) == Overlap.NO));
+          .noneMatch(by -> {
+            List<PlainVolume> moved = shifted(filed, by);
+            return moved.getFirst().startUs() > earliestUs
+                && traffic.values().stream()
+                    .allMatch(other -> AllPairs.overlap(moved, other) == Overlap.NO);
+          });
     }
   }
 
@@ -218,13 +239,12 @@ final class KeptFlights {
     }
   }
 
-  private static List<DemoFlight.ShiftBy> allowed() {
+  private static List<DemoFlight.ShiftBy> allowed(int factor) {
     List<DemoFlight.ShiftBy> all = new ArrayList<>();
-    for (int feet = 500; feet <= 2_000; feet += 500) {
-      all.addAll(List.of(new DemoFlight.ShiftBy(feet, 0), new DemoFlight.ShiftBy(-feet, 0)));
-    }
-    for (int seconds = 60; seconds <= 600; seconds += 60) {
-      all.addAll(List.of(new DemoFlight.ShiftBy(0, seconds), new DemoFlight.ShiftBy(0, -seconds)));
+    for (int feet = -2_000 * factor; feet <= 2_000 * factor; feet += 500) {
+      for (int seconds = -600 * factor; seconds <= 600 * factor; seconds += 60) {
+        all.add(new DemoFlight.ShiftBy(feet, seconds));
+      }
     }
     return all;
   }
