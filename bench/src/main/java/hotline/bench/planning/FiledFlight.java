@@ -1,0 +1,91 @@
+package hotline.bench.planning;
+
+import hotline.airspace.ProtectedVolume;
+import hotline.line.commitment.ExactVolume;
+import hotline.line.planning.TrackNotices;
+import hotline.line.terms.TermsDefaults;
+import hotline.planner.Displacement;
+import hotline.planner.FlightVolume;
+import hotline.traffic.RecordedTrack;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A recorded flight as a node declares it under the default terms.
+ *
+ * @param track as recorded, without the offset
+ * @param volumes with the offset
+ */
+record FiledFlight(
+    int id,
+    RecordedTrack track,
+    Displacement offset,
+    List<ExactVolume> volumes,
+    List<ProtectedVolume> airspace) {
+  /** The Swiss recording is 4.6° wide, so flights that start 10° apart can never meet. */
+  private static final long APART_NANODEGREES = 10_000_000_000L;
+
+  /** Returns the declared flight, or empty if the track cannot be declared. */
+  static Optional<FiledFlight> of(int id, RecordedTrack track) {
+    return TrackNotices.path(track)
+        .map(path ->
+            TrackNotices.volumes(
+                path, TermsDefaults.SEPARATION, TermsDefaults.PLANNING, TermsDefaults.LIMITS))
+        .flatMap(result ->
+            result instanceof TrackNotices.Result.Volumes(List<ExactVolume> volumes)
+                ? Optional.of(of(id, track, Displacement.NONE, volumes))
+                : Optional.empty());
+  }
+
+  private static FiledFlight of(
+      int id, RecordedTrack track, Displacement offset, List<ExactVolume> volumes) {
+    List<ProtectedVolume> airspace =
+        volumes.stream()
+            .map(each ->
+                ProtectedVolume.of(each.volume(), each.path(), TermsDefaults.SEPARATION.minima()))
+            .toList();
+    return new FiledFlight(id, track, offset, volumes, airspace);
+  }
+
+  FiledFlight moved(Displacement by) {
+    return of(
+        id,
+        track,
+        offset.plus(by),
+        volumes.stream().map(each -> each.moved(by.us(), by.feet()).orElseThrow()).toList());
+  }
+
+  boolean isMoved() {
+    return !offset.equals(Displacement.NONE);
+  }
+
+  RecordedTrack asFlown() {
+    return track.moved(offset.us(), Math.toIntExact(offset.feet()));
+  }
+
+  List<FlightVolume> forPlanner() {
+    return volumes.stream().map(each -> new FlightVolume(each.volume(), each.path())).toList();
+  }
+
+  /** Compares all volumes directly, without any part of the planner. */
+  boolean conflictsWith(FiledFlight other) {
+    long eastNanodegrees =
+        track.points().getFirst().lngNanodegrees()
+            - other.track.points().getFirst().lngNanodegrees();
+    if (Math.abs(eastNanodegrees) > APART_NANODEGREES) {
+      return false;
+    }
+    if (airspace.getFirst().times().startUs() >= other.airspace.getLast().times().endUs()
+        || other.airspace.getFirst().times().startUs() >= airspace.getLast().times().endUs()) {
+      return false;
+    }
+    for (ProtectedVolume mine : airspace) {
+      for (ProtectedVolume theirs : other.airspace) {
+        if (mine.times().overlaps(theirs.times()) && mine.conflictsWith(theirs)) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+}

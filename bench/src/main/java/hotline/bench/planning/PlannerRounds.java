@@ -1,0 +1,171 @@
+package hotline.bench.planning;
+
+import hotline.line.terms.Planning;
+import hotline.line.terms.TermsDefaults;
+import hotline.planner.Displacement;
+import hotline.planner.MoveLimits;
+import hotline.planner.MoveRestrictions;
+import hotline.planner.OtherFlight;
+import hotline.planner.OwnFlight;
+import hotline.planner.Planner;
+import hotline.planner.PlanningProblem;
+import hotline.planner.Resolution;
+import hotline.traffic.RecordedTraffic;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.zip.GZIPInputStream;
+
+/**
+ * Compares the planner with {@link SingleShiftBaseline} on recorded traffic, under the default
+ * terms. Each party is given one recorded hour. The parties then plan in turn, up to three times
+ * each, and each sees only the other's current plans. All flights are planned before they start.
+ *
+ * <p>Usage: {@code PlannerRounds FILE [CASE...]}. FILE is the Swiss recording of 1 August 2018, or
+ * the demo's extract of it. The case {@code 9+11} gives the hours from 09:00 and 11:00 UTC to the
+ * two parties, and {@code 9+11x10} lays ten copies of them side by side. These two are the default.
+ *
+ * <p>"New own" counts the new conflicts within a party. "Own losses" counts the pairs of one
+ * party's aircraft that newly come within 5 NM and 800 ft when the recorded tracks are flown as
+ * moved.
+ *
+ * <p>The time is that of the longest single plan, including the geometry. There is no warm-up, so
+ * the first case includes just-in-time compilation, as a node's first plan does.
+ */
+public final class PlannerRounds {
+  private static final Instant DAY = Instant.parse("2018-08-01T00:00:00Z");
+  private static final Pattern CASE = Pattern.compile("(\\d\\d?)\\+(\\d\\d?)(?:x(\\d\\d?))?");
+  private static final int PLANS_PER_PARTY = 3;
+  private static final String ROW = "%-9s %7s %9s  %-8s %5s %7s %10s %5s %7s %8s %7s  %s%n";
+
+  private PlannerRounds() {}
+
+  /** Runs the cases and prints one row for each case and method. */
+  public static void main(String[] args) throws IOException {
+    List<String> cases =
+        args.length > 1 ? List.of(args).subList(1, args.length) : List.of("9+11", "9+11x10");
+    if (args.length == 0 || !cases.stream().allMatch(CASE.asMatchPredicate())) {
+      System.out.println("Usage: PlannerRounds FILE.csv.gz [HOUR+HOUR[xCOPIES]]...");
+      System.exit(2);
+    }
+    RecordedTraffic traffic;
+    try (InputStream in = new GZIPInputStream(Files.newInputStream(Path.of(args[0])))) {
+      traffic = RecordedTraffic.read(new String(in.readAllBytes(), StandardCharsets.US_ASCII));
+    }
+    System.out.printf(
+        Locale.ROOT,
+        ROW,
+        "case",
+        "flights",
+        "conflicts",
+        "method",
+        "left",
+        "new own",
+        "own losses",
+        "moved",
+        "mean ft",
+        "mean min",
+        "seconds",
+        "left after each plan");
+    for (String name : cases) {
+      run(name, parties(traffic, name));
+    }
+  }
+
+  private static TwoParties parties(RecordedTraffic traffic, String name) {
+    Matcher parts = CASE.matcher(name);
+    if (!parts.matches()) {
+      throw new IllegalArgumentException("not a case: " + name);
+    }
+    return TwoParties.of(
+        traffic,
+        DAY.plus(Duration.ofHours(Integer.parseInt(parts.group(1)))),
+        DAY.plus(Duration.ofHours(Integer.parseInt(parts.group(2)))),
+        parts.group(3) == null ? 1 : Integer.parseInt(parts.group(3)));
+  }
+
+  private static void run(String name, TwoParties filed) {
+    TwoParties planned = filed.copy();
+    List<Integer> left = new ArrayList<>();
+    long longestNs = 0;
+    for (TwoParties turn = planned;
+        left.size() < 2 * PLANS_PER_PARTY && !left.contains(0);
+        turn = turn.exchanged()) {
+      PlanningProblem<Integer> problem = problem(turn.north(), turn.south());
+      long startNs = System.nanoTime();
+      Resolution<Integer> resolution = Planner.resolve(problem);
+      longestNs = Math.max(longestNs, System.nanoTime() - startNs);
+      Map<Integer, Displacement> moves = resolution.displacements();
+      turn.north()
+          .replaceAll(
+              each -> moves.containsKey(each.id()) ? each.moved(moves.get(each.id())) : each);
+      left.add(resolution.remaining().size());
+      if (moves.isEmpty() && left.size() > 1) {
+        break;
+      }
+    }
+    TwoParties shifted = filed.copy();
+    long startNs = System.nanoTime();
+    SingleShiftBaseline.resolve(shifted);
+    long baselineNs = System.nanoTime() - startNs;
+
+    Set<TwoParties.Pair> own = filed.ownConflicts();
+    Before before = new Before(name, filed.conflicts().size(), own, filed.ownLosses(own));
+    before.print("baseline", shifted, baselineNs, "");
+    before.print("planner", planned, longestNs, left.toString());
+  }
+
+  private static PlanningProblem<Integer> problem(List<FiledFlight> own, List<FiledFlight> others) {
+    Planning rules = TermsDefaults.PLANNING;
+    return new PlanningProblem<>(
+        own.stream()
+            .map(each -> new OwnFlight<>(each.id(), each.forPlanner(), each.offset(), false, false))
+            .toList(),
+        others.stream().map(each -> new OtherFlight<>(each.id(), each.forPlanner())).toList(),
+        TermsDefaults.SEPARATION.minima(),
+        new MoveLimits(
+            rules.verticalStepFt(),
+            rules.verticalLimitFt(),
+            rules.timeStepUs(),
+            rules.timeLimitUs()),
+        0,
+        MoveRestrictions.none());
+  }
+
+  /** A case as it was filed. */
+  private record Before(
+      String name, int conflicts, Set<TwoParties.Pair> ownConflicts, Set<TwoParties.Pair> losses) {
+    void print(String method, TwoParties after, long ns, String rounds) {
+      Set<TwoParties.Pair> own = after.ownConflicts();
+      List<Displacement> moves = after.moved().stream().map(FiledFlight::offset).toList();
+      double feet = moves.stream().mapToLong(each -> Math.abs(each.feet())).average().orElse(0);
+      double us = moves.stream().mapToLong(each -> Math.abs(each.us())).average().orElse(0);
+      System.out.printf(
+          Locale.ROOT,
+          ROW,
+          name,
+          after.size(),
+          conflicts,
+          method,
+          after.conflicts().size(),
+          own.stream().filter(pair -> !ownConflicts.contains(pair)).count(),
+          after.ownLosses(own).stream().filter(pair -> !losses.contains(pair)).count(),
+          moves.size(),
+          Math.round(feet),
+          String.format(Locale.ROOT, "%.1f", us / 60e6),
+          String.format(Locale.ROOT, "%.2f", ns / 1e9),
+          rounds);
+    }
+  }
+}

@@ -1,0 +1,60 @@
+package hotline.bench.planning;
+
+import hotline.line.terms.Planning;
+import hotline.line.terms.TermsDefaults;
+import hotline.planner.Displacement;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The method of release 0.2.0. Of two flights in conflict only the one filed later moves, once, by
+ * the smallest change of either level or time that clears all flights of the other party. The
+ * party's own flights are ignored. Flights count as filed in the order in which they start.
+ */
+final class SingleShiftBaseline {
+  private SingleShiftBaseline() {}
+
+  static void resolve(TwoParties parties) {
+    for (TwoParties turn : List.of(parties, parties.exchanged())) {
+      List<FiledFlight> others = turn.south();
+      turn.north()
+          .replaceAll(flight -> mustMove(flight, others) ? shifted(flight, others) : flight);
+    }
+  }
+
+  private static boolean mustMove(FiledFlight flight, List<FiledFlight> others) {
+    return others.stream()
+        .anyMatch(other -> isFiledLater(flight, other) && flight.conflictsWith(other));
+  }
+
+  private static boolean isFiledLater(FiledFlight flight, FiledFlight other) {
+    long laterUs = flight.track().startUs() - other.track().startUs();
+    return laterUs > 0 || (laterUs == 0 && flight.id() > other.id());
+  }
+
+  private static FiledFlight shifted(FiledFlight flight, List<FiledFlight> others) {
+    return shifts(TermsDefaults.PLANNING).stream()
+        .map(flight::moved)
+        .filter(moved -> others.stream().noneMatch(moved::conflictsWith))
+        .findFirst()
+        .orElse(flight);
+  }
+
+  /** Returns the shifts by their number of steps, and then up, down, later and earlier. */
+  private static List<Displacement> shifts(Planning rules) {
+    long levels = rules.verticalLimitFt() / rules.verticalStepFt();
+    long times = rules.timeLimitUs() / rules.timeStepUs();
+    List<Displacement> shifts = new ArrayList<>();
+    for (long steps = 1; steps <= Math.max(levels, times); steps++) {
+      if (steps <= levels) {
+        shifts.add(new Displacement(steps * rules.verticalStepFt(), 0));
+        shifts.add(new Displacement(-steps * rules.verticalStepFt(), 0));
+      }
+      if (steps <= times) {
+        shifts.add(new Displacement(0, steps * rules.timeStepUs()));
+        shifts.add(new Displacement(0, -steps * rules.timeStepUs()));
+      }
+    }
+    return shifts;
+  }
+}

@@ -1,0 +1,121 @@
+package hotline.bench.planning;
+
+import hotline.airspace.Minima;
+import hotline.traffic.LossSearch;
+import hotline.traffic.RecordedTrack;
+import hotline.traffic.RecordedTraffic;
+import hotline.traffic.TrackPoint;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The flights of two parties in the same hour. The methods under test replace moved flights. */
+record TwoParties(List<FiledFlight> north, List<FiledFlight> south) {
+  private static final long HOUR_US = 3_600_000_000L;
+
+  /** A little more than the width of the Swiss recording, so that its copies lie side by side. */
+  private static final long COPY_EAST_NANODEGREES = 4_600_000_000L;
+
+  /** 5 NM and 800 ft, because aircraft that are 1,000 ft apart are recorded with jitter. */
+  private static final Minima FLOWN_MINIMA = new Minima(9_260_000, 800);
+
+  /** Two flights, by their identifiers, the lower one first. */
+  record Pair(int first, int second) {}
+
+  /** Gives each party one recorded hour, repeated {@code copies} times from west to east. */
+  static TwoParties of(RecordedTraffic traffic, Instant north, Instant south, int copies) {
+    long northUs = north.getEpochSecond() * 1_000_000;
+    long southUs = south.getEpochSecond() * 1_000_000;
+    TwoParties parties = new TwoParties(new ArrayList<>(), new ArrayList<>());
+    for (int copy = 0; copy < copies; copy++) {
+      for (RecordedTrack track : traffic.during(northUs, northUs + HOUR_US)) {
+        FiledFlight.of(parties.size(), copy(track, copy)).ifPresent(parties.north::add);
+      }
+      for (RecordedTrack track : traffic.during(southUs, southUs + HOUR_US)) {
+        FiledFlight.of(parties.size(), copy(track.moved(northUs - southUs, 0), copy))
+            .ifPresent(parties.south::add);
+      }
+    }
+    return parties;
+  }
+
+  private static RecordedTrack copy(RecordedTrack track, int copy) {
+    List<TrackPoint> points =
+        track.points().stream()
+            .map(point ->
+                new TrackPoint(
+                    point.timeUs(),
+                    point.latNanodegrees(),
+                    point.lngNanodegrees() + copy * COPY_EAST_NANODEGREES,
+                    point.heightFt()))
+            .toList();
+    return new RecordedTrack(track.aircraft(), track.callsign(), points);
+  }
+
+  TwoParties copy() {
+    return new TwoParties(new ArrayList<>(north), new ArrayList<>(south));
+  }
+
+  /** Returns the same lists with the parties exchanged. */
+  TwoParties exchanged() {
+    return new TwoParties(/* north= */ south, /* south= */ north);
+  }
+
+  int size() {
+    return north.size() + south.size();
+  }
+
+  List<FiledFlight> moved() {
+    return Stream.concat(north.stream(), south.stream()).filter(FiledFlight::isMoved).toList();
+  }
+
+  /** Returns the conflicts between the parties. */
+  Set<Pair> conflicts() {
+    return conflicts(north, south);
+  }
+
+  /** Returns the conflicts between flights of the same party. */
+  Set<Pair> ownConflicts() {
+    Set<Pair> pairs = conflicts(north, north);
+    pairs.addAll(conflicts(south, south));
+    return pairs;
+  }
+
+  /** Returns the pairs of one party's aircraft that lose separation when flown as recorded. */
+  Set<Pair> ownLosses(Set<Pair> ownConflicts) {
+    Map<Integer, List<RecordedTrack>> flown = new HashMap<>();
+    Stream.concat(north.stream(), south.stream())
+        .forEach(each -> flown.put(each.id(), List.of(each.asFlown())));
+    // A loss of separation implies a conflict, so no other pair needs to be flown.
+    Set<Pair> pairs = new HashSet<>();
+    for (Pair pair : ownConflicts) {
+      List<RecordedTrack> first = flown.getOrDefault(pair.first(), List.of());
+      List<RecordedTrack> second = flown.getOrDefault(pair.second(), List.of());
+      if (!LossSearch.continuous(first, second, FLOWN_MINIMA).isEmpty()) {
+        pairs.add(pair);
+      }
+    }
+    return pairs;
+  }
+
+  private static Set<Pair> conflicts(List<FiledFlight> some, List<FiledFlight> others) {
+    Set<Pair> pairs = new HashSet<>();
+    for (FiledFlight one : some) {
+      for (FiledFlight other : others) {
+        if (one.id() != other.id() && one.conflictsWith(other)) {
+          pairs.add(pair(one, other));
+        }
+      }
+    }
+    return pairs;
+  }
+
+  private static Pair pair(FiledFlight a, FiledFlight b) {
+    return new Pair(Math.min(a.id(), b.id()), Math.max(a.id(), b.id()));
+  }
+}
