@@ -1,5 +1,6 @@
 package hotline.cli.demo;
 
+import hotline.airspace.Minima;
 import hotline.cli.demo.DemoContext.Pair;
 import hotline.cli.demo.DemoFlight.ShiftBy;
 import hotline.cli.print.Output.Tone;
@@ -45,7 +46,7 @@ final class AmendmentsChapter implements Chapter {
   public void play(DemoContext demo) {
     conflicts = ConflictsChapter.pairs(demo, demo.north(), demo.north().line().conflicts(false));
     left = conflicts;
-    ownLossesBefore = ownLosses(demo);
+    ownLossesBefore = ownLosses(demo, ConflictsChapter.minima(demo));
     lockOnePair(demo);
     demo.sides().forEach(side -> planAndApply(demo, side, false));
     for (DemoParty side : demo.sides()) {
@@ -168,12 +169,12 @@ final class AmendmentsChapter implements Chapter {
   }
 
   /** Returns the pairs of one party's flights that lose separation, flown as amended so far. */
-  private static Set<Pair> ownLosses(DemoContext demo) {
+  private static Set<Pair> ownLosses(DemoContext demo, Minima minima) {
     Set<Pair> pairs = new HashSet<>();
     for (DemoParty side : demo.sides()) {
       List<DemoFlight> flights = List.copyOf(demo.flights(side).values());
       List<RecordedTrack> tracks = ConflictsChapter.tracks(flights);
-      LossSearch.continuous(tracks, tracks, Sky.MINIMA)
+      LossSearch.continuous(tracks, tracks, minima)
           .forEach(loss ->
               pairs.add(
                   new Pair(
@@ -204,7 +205,7 @@ final class AmendmentsChapter implements Chapter {
             .formatted(LEFT_MAX_PERCENT, shown.size()));
     Set<Pair> losses = ConflictsChapter.losses(demo);
     checks.that(
-        shown.containsAll(losses) && ownLossesBefore.containsAll(ownLosses(demo)),
+        shown.containsAll(losses) && ownLossesBefore.containsAll(ownLosses(demo, Sky.MINIMA)),
         "the tracks, flown as amended: %s inside the minima, all shown; none new within a party"
             .formatted(QuantityText.count(losses.size(), "pair")));
     long amended =
