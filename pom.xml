@@ -227,10 +227,9 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <argLine>@{argLine} ${jvm.switches} ${test.jit} -XX:+UseSerialGC -Xmn256m</argLine>
+          <argLine>@{argLine} ${jvm.switches} ${test.jit} -XX:+UseSerialGC -Xmn256m -Dhotline.suite=${hotline.suite}</argLine>
           <forkCount>${test.forks}</forkCount>
           <systemPropertyVariables>
-            <hotline.suite>${hotline.suite}</hotline.suite>
             <junit.jupiter.execution.parallel.enabled>${test.parallel}</junit.jupiter.execution.parallel.enabled>
             <junit.jupiter.execution.parallel.mode.classes.default>concurrent</junit.jupiter.execution.parallel.mode.classes.default>
             <junit.jupiter.execution.parallel.config.executor-service>worker_thread_pool</junit.jupiter.execution.parallel.config.executor-service>
