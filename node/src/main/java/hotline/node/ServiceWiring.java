@@ -105,7 +105,12 @@ final class ServiceWiring implements Closeable {
       proximity =
           opened.keep(
               new ProximityMonitor(
-                  context, details.store(), traffic, conformance, world.database()));
+                  context,
+                  details.store(),
+                  effects.book(),
+                  traffic,
+                  conformance,
+                  world.database()));
       alerts =
           opened.keep(
               AlertBook.open(

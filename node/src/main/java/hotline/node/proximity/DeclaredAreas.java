@@ -13,6 +13,7 @@ import hotline.line.base.NoticeRef;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.notice.Notice;
 import hotline.node.conformance.IdentifiedFlight;
+import hotline.node.details.ConflictBook;
 import hotline.node.details.PrivateStore;
 import hotline.node.service.common.ServiceContext;
 import hotline.traffic.area.AreaWatch;
@@ -49,12 +50,18 @@ final class DeclaredAreas {
 
   private final ServiceContext context;
   private final PrivateStore store;
+  private final ConflictBook conflicts;
   private final ExclusionStore exclusions;
   private Map<NoticeRef, List<List<Volume>>> grouped = Map.of();
   private Map<String, Nearby> nearby = Map.of();
   private boolean complete = true;
 
-  DeclaredAreas(ServiceContext context, PrivateStore store, ExclusionStore exclusions) {
+  DeclaredAreas(
+      ServiceContext context,
+      PrivateStore store,
+      ConflictBook conflicts,
+      ExclusionStore exclusions) {
+    this.conflicts = conflicts;
     this.context = context;
     this.store = store;
     this.exclusions = exclusions;
@@ -161,10 +168,16 @@ final class DeclaredAreas {
     boolean own = notice.party().equals(context.party());
     String id = notice.entity().hex() + "/" + first;
     boolean enabled = !exclusions.excludes(notice, own);
+    boolean unanswered =
+        !own && conflicts.of(notice.entity()).stream().anyMatch(DeclaredAreas::isPossibleConflict);
     return new DeclaredArea(
         notice,
         own ? store.label(notice.entity()).orElse(null) : null,
         first,
-        new ProtectedArea(id, own, volumes, extents, members, enabled));
+        new ProtectedArea(id, own, volumes, extents, members, enabled, unanswered));
+  }
+
+  private static boolean isPossibleConflict(ConflictBook.Meeting pair) {
+    return !pair.gone() && pair.knowledge() instanceof ConflictBook.Knowledge.Possible;
   }
 }

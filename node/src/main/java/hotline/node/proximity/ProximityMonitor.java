@@ -2,6 +2,7 @@ package hotline.node.proximity;
 
 import hotline.node.base.Loop;
 import hotline.node.conformance.ConformanceWatch;
+import hotline.node.details.ConflictBook;
 import hotline.node.details.PrivateStore;
 import hotline.node.feed.LiveTraffic;
 import hotline.node.feed.TermsMinima;
@@ -71,6 +72,7 @@ public final class ProximityMonitor implements Closeable {
   public ProximityMonitor(
       ServiceContext context,
       PrivateStore store,
+      ConflictBook conflicts,
       LiveTraffic traffic,
       ConformanceWatch conformance,
       NodeDatabase.Opener database)
@@ -82,7 +84,7 @@ public final class ProximityMonitor implements Closeable {
         context.config().traffic().feeds().isEmpty()
             ? null
             : ExclusionStore.open(context.config().data().resolve("proximity.db"), database);
-    areas = exclusions == null ? null : new DeclaredAreas(context, store, exclusions);
+    areas = exclusions == null ? null : new DeclaredAreas(context, store, conflicts, exclusions);
     // A long computation on a virtual thread would keep a core from all other virtual threads.
     loop = context.threads().writer("proximity", Duration.ZERO, this::round);
   }

@@ -163,6 +163,25 @@ class ProximityTest {
     }
   }
 
+  @Test
+  void aircraftOnItsPlanIsWarnedOfAirspaceThatASilentPartyHasNotDisclosed() throws IOException {
+    try (Receiver receiver = new Receiver();
+        TwoNodes line = new TwoNodes(folder)) {
+      line.northTraffic = receiver.config();
+      line.start().agree();
+      line.cut.put(SOUTH + " DETAILS", true);
+      expectDone(line.south().say(line.circle("47 N 8 E", "5 NM", 30_000, 0)));
+      expectDone(line.north().say(line.circle("47 N 8 E", "40 NM", 30_000, 0)));
+      String ours = entity(line, NORTH);
+      expectDone(line.north().say(new NoticeRequest.ChangeState(ours, NoticeStatus.ACTIVATED)));
+
+      receiver.report("4B0001 TEST01 31000 47.0");
+      Warning warning = await(line, each -> !each.own());
+      assertThat(warning.party()).isEqualTo(SOUTH);
+      assertThat(warning.aircraft()).singleElement().returns(false, it -> it.exact());
+    }
+  }
+
   private static void checkGeometricHeight(TwoNodes line) {
     line.until(() -> !line.north().alerts(false).isEmpty(), "the loss of separation is found");
     TrafficViews.Alert alert = line.north().alerts(false).getFirst();

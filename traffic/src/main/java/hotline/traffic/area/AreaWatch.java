@@ -17,7 +17,7 @@ import java.util.TreeMap;
  * intrudes on one of this party's areas unless it is a member of that area, or is at that moment
  * inside another volume that was declared for it. An aircraft of this party also intrudes on
  * another party's exact volumes, and on that party's coarse extents wherever it is outside its own
- * volumes.
+ * volumes or the area is {@linkplain ProtectedArea#unanswered unanswered}.
  *
  * <p>A warning is past five seconds after its last intrusion, and is then retained for half an
  * hour. The warning of a disabled area is removed at once. This class is not thread-safe.

@@ -48,9 +48,9 @@ final class IntrusionSearch {
       if (declared == null) {
         declared = declared(aircraft.id(), trajectory);
       }
-      // Within its own volumes an aircraft is where its party planned it, and the other party has
-      // disclosed every volume there. Only such a disclosed volume is then a reason to warn.
-      boolean always = part.exact() && !part.area().own();
+      // Once the other party has disclosed its volumes near our plans, its extents are no reason
+      // to warn about an aircraft that is within its own volumes.
+      boolean always = !part.area().own() && (part.exact() || part.area().unanswered());
       double entryS = firstOutside(entered, always ? List.of() : declared);
       if (!Double.isNaN(entryS)) {
         add(

@@ -16,6 +16,8 @@ import java.util.Set;
  * @param extents its coarse form, if the exact volumes may be incomplete
  * @param members the tracks that belong in it
  * @param enabled whether it raises a warning; its members belong in it either way
+ * @param unanswered whether its party has yet to disclose the volumes near one of this party's
+ *     plans. The extents then also apply to an aircraft that follows its plan
  */
 public record ProtectedArea(
     String id,
@@ -23,12 +25,24 @@ public record ProtectedArea(
     List<Volume> volumes,
     List<Extent> extents,
     Set<String> members,
-    boolean enabled) {
+    boolean enabled,
+    boolean unanswered) {
   /** Makes unmodifiable copies. */
   public ProtectedArea {
     volumes = List.copyOf(volumes);
     extents = List.copyOf(extents);
     members = Set.copyOf(members);
+  }
+
+  /** Creates an area for which no disclosure is outstanding. */
+  public ProtectedArea(
+      String id,
+      boolean own,
+      List<Volume> volumes,
+      List<Extent> extents,
+      Set<String> members,
+      boolean enabled) {
+    this(id, own, volumes, extents, members, enabled, false);
   }
 
   /**

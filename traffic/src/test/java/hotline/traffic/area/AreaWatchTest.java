@@ -237,6 +237,16 @@ class AreaWatchTest {
     assertThat(warning.intrusions()).singleElement().returns(true, Intrusion::exact);
   }
 
+  @Test
+  void unansweredExtentsApplyToAnAircraftOnItsPlan() {
+    Extent extent = new Extent(Cells.covering(BLOCK.footprint(), 10, 32), BAND, BLOCK.times());
+    var silent = new ProtectedArea("f", false, List.of(), List.of(extent), Set.of(), true, true);
+    ProtectedArea plan = ours("plan", volume(new Circle(CENTRE, 50_000_000), 0, 600), "own");
+    assertThat(update(0, List.of(plan, silent), northbound("own", 0)).getFirst().intrusions())
+        .singleElement()
+        .returns(false, Intrusion::exact);
+  }
+
   @ParameterizedTest
   @CsvSource({
     // the band's datum, pressure height, geometric height, whether it warns, with the margin
