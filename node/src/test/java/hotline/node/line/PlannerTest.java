@@ -27,6 +27,7 @@ import hotline.node.api.Reply;
 import hotline.node.api.Views.Conflict;
 import hotline.node.base.Loop;
 import hotline.node.base.Threads;
+import hotline.node.peer.PeerEndpoints;
 import hotline.testkit.GateTest;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -264,15 +265,24 @@ class PlannerTest {
       expectDone(south.say(new PlanRequest.Resolve(false)));
       line.until(() -> south.plan().orElseThrow().state() == PlanState.WAITING, "waiting");
       assertThat(south.plan().orElseThrow().summary()).contains("Waiting for north", "of 2");
-      line.until(
-          () -> {
-            Plan plan = south.plan().orElseThrow();
-            if (plan.state() == PlanState.WAITING) {
-              skippedNs.set(Duration.ofMinutes(1 + plan.done()).toNanos());
+      // The conflict search competes for the same enquiries, so a minute passes at each refusal.
+      line.northLies(honest ->
+          new PeerEndpoints() {
+            @Override
+            public PeerReply post(Call call, byte[] body) {
+              PeerReply reply = honest.post(call, body);
+              if (reply.status() == 429) {
+                skippedNs.addAndGet(Duration.ofMinutes(1).toNanos());
+              }
+              return reply;
             }
-            return plan.state() == PlanState.READY;
-          },
-          "planned");
+
+            @Override
+            public PeerReply file(Log log, String path) {
+              return honest.file(log, path);
+            }
+          });
+      line.until(() -> south.plan().orElseThrow().state() == PlanState.READY, "planned");
 
       // Planning again and applying need no further answer.
       line.cut.put(NORTH + " DETAILS", true);
