@@ -10,7 +10,6 @@ import hotline.node.api.ImportApi.ImportReview;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -73,10 +72,7 @@ abstract class ImportCommand extends KeptNotices {
             "  %s, at %s, %s, %s to %s"
                 .formatted(
                     item.declare().category(),
-                    Objects.requireNonNull(item.declare().volumes())
-                        .getFirst()
-                        .outline()
-                        .getFirst(),
+                    item.declare().volumes().getFirst().outline().getFirst(),
                     item.heights(),
                     item.from(),
                     item.until()));

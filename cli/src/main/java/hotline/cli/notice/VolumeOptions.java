@@ -84,7 +84,7 @@ final class VolumeOptions {
     }
     if (!route.isEmpty()) {
       return new NoticeRequest.Declare(
-          entity, category, label, null, answers, release, version, enteredLater, route(node));
+          entity, category, label, List.of(), answers, release, version, enteredLater, route(node));
     }
     if (level != null || speed != null) {
       throw node.usage("--level and --speed apply to a route only. Give --route, or remove them.");

@@ -136,7 +136,7 @@ public final class NoticeForm {
         TypedText.orNull(form.field("entity")),
         form.field("category"),
         TypedText.orNull(form.field("label")),
-        isRoute ? null : unchangedVolumes().orElse(List.of(typed)),
+        isRoute ? List.of() : unchangedVolumes().orElse(List.of(typed)),
         TypedText.orNull(form.field("answers")),
         lines(form.form(), "release"),
         Move.version(form),

@@ -1,6 +1,7 @@
 package hotline.node.api;
 
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Requests on notices. */
@@ -10,7 +11,7 @@ public sealed interface NoticeRequest extends Request {
    *
    * @param entity null declares a new one; otherwise the notice to amend
    * @param label private to this party (call sign); never leaves the node
-   * @param volumes the airspace of the flight; null or empty if {@code route} is given
+   * @param volumes the airspace of the flight; empty if {@code route} is given
    * @param answers the CONFLICT message that an amendment answers; null if none
    * @param release third parties of the terms to whom others may hand it on; null or none: nobody
    * @param version the version that is amended; refused if there is a newer one. Null: the newest
@@ -22,16 +23,24 @@ public sealed interface NoticeRequest extends Request {
       @Nullable String entity,
       String category,
       @Nullable String label,
-      @Nullable List<Volume> volumes,
+      List<Volume> volumes,
       @Nullable String answers,
       @Nullable List<String> release,
       @Nullable Integer version,
       @Nullable Boolean enteredLater,
       @Nullable Route route)
       implements NoticeRequest {
+    /**
+     * Reads missing volumes as none, so that a request with a route can omit them. The component
+     * itself is not nullable, because released clients rely on that in responses.
+     */
+    public Declare {
+      volumes = Objects.requireNonNullElse(volumes, List.of());
+    }
+
     /** Returns the request for a new flight along a route. */
     public static Declare of(String category, @Nullable String label, Route route) {
-      return new Declare(null, category, label, null, null, null, null, null, route);
+      return new Declare(null, category, label, List.of(), null, null, null, null, route);
     }
 
     /** Creates the request for a flight that is given as volumes. */

@@ -46,7 +46,7 @@ final class Alternatives {
             typed.entity(),
             typed.category(),
             typed.label(),
-            route == null ? typed(move.volumes()) : null,
+            route == null ? typed(move.volumes()) : List.of(),
             typed.answers(),
             typed.release(),
             typed.version(),

@@ -14,7 +14,6 @@ import hotline.text.BadInput;
 import hotline.text.Sentence;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +31,7 @@ final class VolumeParser {
 
   /** Reads the flight, or throws {@link IllegalArgumentException} with the reason. */
   static Flight read(NoticeRequest.Declare request, InputReader input, Terms terms) {
-    List<NoticeRequest.Volume> typed = Objects.requireNonNullElse(request.volumes(), List.of());
+    List<NoticeRequest.Volume> typed = request.volumes();
     boolean enteredLater = Boolean.TRUE.equals(request.enteredLater());
     NoticeRequest.Route route = request.route();
     if (route == null) {
