@@ -210,7 +210,7 @@ class ArrangementTest {
         .doesNotContainPattern("<input[^>]* checked");
     screen.post("/act/notices", "category=patrol&release=centre&release=redcross");
     assertThat(line.calls.getLast())
-        .endsWith("release=[centre, redcross], version=null, enteredLater=false]");
+        .endsWith("release=[centre, redcross], version=null, enteredLater=false, route=null]");
     assertThat(screen.html("/notices/N-0412")).contains("May be handed on to</dt><dd>nobody");
   }
 
