@@ -330,6 +330,8 @@
             <version>3.12.0</version>
             <configuration>
               <doclint>none</doclint>
+              <!-- Otherwise the plugin takes a jar with an Automatic-Module-Name for a module, and fails. -->
+              <legacyMode>true</legacyMode>
               <detectOfflineLinks>false</detectOfflineLinks>
               <additionalOptions>--no-fonts</additionalOptions>
               <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
