@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 
 /**
  * A coarse part of the globe: S2 cells of mixed levels, written in the one canonical way.
@@ -174,10 +173,11 @@ public final class Cells {
     if (CellIds.isFace(d)) {
       return false;
     }
-    int level = CellIds.level(d);
-    long parent = CellIds.parent(d);
-    return Stream.of(a, b, c)
-        .allMatch(id -> CellIds.level(id) == level && CellIds.parent(id) == parent);
+    return isSibling(a, d) && isSibling(b, d) && isSibling(c, d);
+  }
+
+  private static boolean isSibling(long id, long other) {
+    return CellIds.level(id) == CellIds.level(other) && CellIds.parent(id) == CellIds.parent(other);
   }
 
   private static void requireLimits(int levelMax, int countMax, int countLeast) {

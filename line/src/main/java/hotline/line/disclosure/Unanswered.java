@@ -76,6 +76,7 @@ public final class Unanswered {
         answered.stream()
             .filter(each -> Extents.holds(each.heights(), extent.heights()))
             .filter(each -> each.times().overlaps(extent.times()))
+            .filter(each -> each.cells().meets(extent.cells()))
             .toList();
     TimeInterval times = extent.times();
     SortedSet<Long> cutsUs = new TreeSet<>(List.of(times.startUs()));
