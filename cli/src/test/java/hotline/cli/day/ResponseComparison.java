@@ -35,13 +35,14 @@ final class ResponseComparison {
 
   /**
    * Members of which only the JSON type is compared: positions in the record, which depend on the
-   * order of automatic statements; links, measured durations, remarks and drawings.
+   * order of automatic statements; the transport of an urgent message, because the record can
+   * overtake the direct call; links, measured durations, remarks and drawings.
    */
   private static final Set<String> TYPE_ONLY =
       Set.of(
           """
           index size confirmedSize outcomesSize root outcomesRoot entries sequence enrolled revoked
-          suspendedAt restoredAt url expires page medianMs p90Ms startsInSeconds leadSeconds
+          suspendedAt restoredAt way url expires page medianMs p90Ms startsInSeconds leadSeconds
           notes warnings outlines
           """
               .strip()
