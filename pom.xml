@@ -227,7 +227,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <argLine>@{argLine} ${jvm.switches} ${test.jit} -XX:+UseSerialGC -Xmn256m -Dhotline.suite=${hotline.suite}</argLine>
+          <argLine>@{argLine} ${jvm.switches} ${test.jit} -XX:+UseSerialGC -Xmn256m</argLine>
           <forkCount>${test.forks}</forkCount>
           <systemPropertyVariables>
             <junit.jupiter.execution.parallel.enabled>${test.parallel}</junit.jupiter.execution.parallel.enabled>
@@ -240,6 +240,21 @@
   </build>
 
   <profiles>
+    <!-- Surefire passes on a suite that the command line names, and warns if it is also configured here. -->
+    <profile>
+      <id>quick</id>
+      <activation><property><name>!hotline.suite</name></property></activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <systemPropertyVariables><hotline.suite>quick</hotline.suite></systemPropertyVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- Error Prone, NullAway and the formatter, on main code and tests. Maven must run on JDK 25. -->
     <profile>
       <id>checks</id>
