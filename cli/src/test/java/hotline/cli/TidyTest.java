@@ -34,13 +34,55 @@ class TidyTest {
     List<String> tooLong = new ArrayList<>();
     for (Path file : sources()) {
       if (Set.of("java", "js", "sh").contains(ending(file))) {
-        int lines = Files.readAllLines(file).size();
+        long lines = linesOfCode(Files.readAllLines(file), ending(file));
         if (lines > LINES_MAX) {
-          tooLong.add(ROOT.relativize(file) + ": " + lines + " lines");
+          tooLong.add(ROOT.relativize(file) + ": " + lines + " lines of code");
         }
       }
     }
-    assertThat(tooLong).as("files over %d lines: redesign", LINES_MAX).isEmpty();
+    assertThat(tooLong).as("files over %d lines of code: redesign", LINES_MAX).isEmpty();
+  }
+
+  @Test
+  void commentsBlankLinesAndImportsDoNotCountAsCode() {
+    String java =
+        """
+        import java.util.List;
+
+        /**
+         * A comment
+           without a leading star.
+         */
+        class Product {
+          /** One line. */
+          // Another.
+          /* A label. */ int area = 2
+              * 3;
+        }
+        """;
+    assertThat(linesOfCode(java.lines().toList(), "java")).isEqualTo(4);
+    assertThat(linesOfCode(List.of("# A comment.", "", "rm build/*", "ls"), "sh")).isEqualTo(2);
+  }
+
+  /** Counts the lines that are not blank, an import or only a comment. */
+  private static long linesOfCode(List<String> lines, String ending) {
+    if (ending.equals("sh")) {
+      return lines.stream().filter(line -> !line.matches("\\s*(#.*)?")).count();
+    }
+    long count = 0;
+    boolean inComment = false;
+    for (String line : lines) {
+      String code = line.strip();
+      if (inComment || code.startsWith("/*")) {
+        int end = code.indexOf("*/");
+        inComment = end < 0;
+        code = inComment ? "" : code.substring(end + 2).strip();
+      }
+      if (!code.isEmpty() && !code.startsWith("//") && !code.startsWith("import ")) {
+        count++;
+      }
+    }
+    return count;
   }
 
   @Test
