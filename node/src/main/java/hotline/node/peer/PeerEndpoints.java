@@ -31,6 +31,8 @@ public interface PeerEndpoints {
     STATEMENTS("statements", 16_384),
     /** A statement of the urgent lane, node to node. */
     URGENT("urgent", 16_384),
+    /** A status change, question or answer of the routine lane that is not yet recorded. */
+    DIRECT("direct", 16_384),
     /** The C2SP witness call, for both logs. */
     ADD_CHECKPOINT("add-checkpoint", 65_536),
     /** A detail request; answered with a detail answer. */

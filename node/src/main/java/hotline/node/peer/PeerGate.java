@@ -63,6 +63,8 @@ public final class PeerGate {
       case STATEMENTS, BATCH -> 2_000;
       // Twice the 600 a minute that each of ten parties may sign, all brought by one.
       case URGENT -> 200;
+      // Written by officers; the receiver also limits the new statements of each party.
+      case DIRECT -> 20;
       // Both logs, with a new checkpoint each millisecond.
       case ADD_CHECKPOINT -> 2_000;
       // Each asks about up to 64 notices; how many of them are answered the terms say.
@@ -103,7 +105,7 @@ public final class PeerGate {
   /** Why this party may not make that call; empty if it may. */
   public Optional<PeerReply> refuse(String party, Call call, byte[] body) {
     return switch (call) {
-      case STATEMENTS, URGENT, ADD_CHECKPOINT, TELEMETRY -> Optional.empty();
+      case STATEMENTS, URGENT, DIRECT, ADD_CHECKPOINT, TELEMETRY -> Optional.empty();
       // Statements count alike, in a batch or not.
       case BATCH ->
           Objects.requireNonNull(rates.get(Call.STATEMENTS))

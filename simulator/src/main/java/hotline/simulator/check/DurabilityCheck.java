@@ -84,7 +84,7 @@ final class DurabilityCheck {
         }
       }
       case ADD_CHECKPOINT -> checkpoint(to.party(), body, answer);
-      case DETAILS, TELEMETRY -> {}
+      case DIRECT, DETAILS, TELEMETRY -> {}
     }
   }
 
