@@ -1,0 +1,169 @@
+package hotline.testkit.link;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+
+/**
+ * One connection through a {@link Relay}. Each direction has a thread that transmits and a thread
+ * that delivers. They are platform threads, so that busy nodes in the same JVM do not delay them.
+ */
+final class RelayedConnection {
+  private static final int PACKET_BYTES = 1_400;
+  private static final int UNLIMITED_PACKET_BYTES = 65_536;
+  private static final int PACKETS_IN_FLIGHT_MAX = 1_024;
+
+  private final Link link;
+  private final Socket client;
+  private final Socket server = new Socket();
+  private final Consumer<RelayedConnection> onClosed;
+  private final AtomicInteger openDirections = new AtomicInteger(2);
+
+  /** Guarded by this, as is {@link #closed}. */
+  private final List<Thread> threads = new ArrayList<>();
+
+  private boolean closed;
+
+  /** Bytes in flight. A packet without bytes is the end of the stream. */
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  private record Packet(long arrivalNs, byte[] bytes) {}
+
+  @FunctionalInterface
+  private interface Task {
+    void run() throws IOException, InterruptedException;
+  }
+
+  RelayedConnection(Link link, Socket client, Consumer<RelayedConnection> onClosed) {
+    this.link = link;
+    this.client = client;
+    this.onClosed = onClosed;
+  }
+
+  /** Connects to the target after one round trip, then forwards both directions. */
+  void forward(String caller, String called, int targetPort) {
+    start(() -> {
+      link.awaitUp();
+      sleepUntil(System.nanoTime() + link.roundTripNs());
+      server.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), targetPort));
+      client.setTcpNoDelay(true);
+      server.setTcpNoDelay(true);
+      startDirection(caller, client, server);
+      startDirection(called, server, client);
+    });
+  }
+
+  /** Discards what the client sends until it gives up. */
+  void discard() {
+    start(() -> {
+      client.getInputStream().transferTo(OutputStream.nullOutputStream());
+      close();
+    });
+  }
+
+  private void startDirection(String sender, Socket from, Socket to) {
+    BlockingQueue<Packet> inFlight = new ArrayBlockingQueue<>(PACKETS_IN_FLIGHT_MAX);
+    start(() -> transmit(sender, from.getInputStream(), inFlight));
+    start(() -> deliver(inFlight, to));
+  }
+
+  private void transmit(String sender, InputStream in, BlockingQueue<Packet> inFlight)
+      throws InterruptedException {
+    byte[] buffer = new byte[UNLIMITED_PACKET_BYTES];
+    int length;
+    do {
+      length = read(in, buffer);
+      link.awaitUp();
+      long sentNs = link.transmit(sender, length, System.nanoTime());
+      sleepUntil(sentNs);
+      inFlight.put(new Packet(sentNs + link.roundTripNs() / 2, Arrays.copyOf(buffer, length)));
+    } while (length > 0);
+  }
+
+  /** Returns the length of the next packet, or zero if the sender has closed or reset its end. */
+  private int read(InputStream in, byte[] buffer) {
+    try {
+      // The first byte is read alone, because the rate may change while this thread waits for it.
+      if (in.read(buffer, 0, 1) < 0) {
+        return 0;
+      }
+      int lengthMax = link.isRateLimited() ? PACKET_BYTES : buffer.length;
+      return 1 + in.readNBytes(buffer, 1, Math.min(in.available(), lengthMax - 1));
+    } catch (IOException reset) {
+      return 0;
+    }
+  }
+
+  private void deliver(BlockingQueue<Packet> inFlight, Socket to)
+      throws IOException, InterruptedException {
+    Packet packet;
+    do {
+      packet = inFlight.take();
+      sleepUntil(packet.arrivalNs());
+      link.awaitUp();
+      to.getOutputStream().write(packet.bytes());
+    } while (packet.bytes().length > 0);
+    to.shutdownOutput();
+    if (openDirections.decrementAndGet() == 0) {
+      close();
+    }
+  }
+
+  private static void sleepUntil(long timeNs) throws InterruptedException {
+    for (long leftNs = timeNs - System.nanoTime();
+        leftNs > 0;
+        leftNs = timeNs - System.nanoTime()) {
+      LockSupport.parkNanos(leftNs);
+      if (Thread.interrupted()) {
+        throw new InterruptedException();
+      }
+    }
+  }
+
+  private synchronized void start(Task task) {
+    if (!closed) {
+      threads.add(Thread.ofPlatform().daemon().name("relayed connection").start(() -> run(task)));
+    }
+  }
+
+  private void run(Task task) {
+    try {
+      task.run();
+    } catch (IOException | InterruptedException broken) {
+      close();
+    }
+  }
+
+  /** Closes both ends with a TCP reset. Bytes in flight are lost. */
+  void reset() {
+    for (Socket socket : List.of(client, server)) {
+      try {
+        socket.setSoLinger(true, 0);
+      } catch (IOException alreadyClosed) {
+        // There is nothing left to reset.
+      }
+    }
+    close();
+  }
+
+  private synchronized void close() {
+    closed = true;
+    try (client;
+        server) {
+      threads.forEach(Thread::interrupt);
+    } catch (IOException failed) {
+      // The sockets are unusable in any case.
+    }
+    onClosed.accept(this);
+  }
+}

@@ -1,0 +1,130 @@
+package hotline.testkit.link;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.util.Random;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Times are checked against lower bounds only, which a busy machine cannot violate. */
+class LinkTest {
+  private final ServerSocket server = new ServerSocket(0, 8, InetAddress.getLoopbackAddress());
+  private final Link link = new Link();
+  private final Relay relay = link.relay("south", "north", server.getLocalPort());
+
+  LinkTest() throws IOException {
+    Thread.startVirtualThread(() -> {
+      try {
+        while (true) {
+          Socket accepted = server.accept();
+          Thread.startVirtualThread(() -> echo(accepted));
+        }
+      } catch (IOException closed) {
+        // The test is over.
+      }
+    });
+  }
+
+  private static void echo(Socket socket) {
+    try (socket) {
+      socket.getInputStream().transferTo(socket.getOutputStream());
+    } catch (IOException reset) {
+      // Some tests cut the connection.
+    }
+  }
+
+  @AfterEach
+  void close() throws IOException {
+    link.close();
+    server.close();
+  }
+
+  private Socket connect() throws IOException {
+    Socket socket = new Socket(InetAddress.getLoopbackAddress(), relay.port());
+    socket.setSoTimeout(20_000);
+    return socket;
+  }
+
+  private static int exchange(Socket socket, int value) throws IOException {
+    socket.getOutputStream().write(value);
+    return socket.getInputStream().read();
+  }
+
+  @Test
+  void newConnectionCostsOneMoreRoundTrip() throws IOException {
+    link.setRoundTrip(Duration.ofMillis(60));
+    long startNs = System.nanoTime();
+    try (Socket socket = connect()) {
+      assertThat(exchange(socket, 7)).isEqualTo(7);
+    }
+    assertThat(Duration.ofNanos(System.nanoTime() - startNs))
+        .isGreaterThanOrEqualTo(Duration.ofMillis(120));
+  }
+
+  @Test
+  void connectionsShareTheBitRateAndLoseNothing() throws IOException {
+    link.setBitsPerSecond(800_000);
+    byte[] sent = new byte[10_000];
+    new Random(1).nextBytes(sent);
+    long startNs = System.nanoTime();
+    try (Socket first = connect();
+        Socket second = connect()) {
+      for (Socket socket : new Socket[] {first, second}) {
+        socket.getOutputStream().write(sent);
+        socket.shutdownOutput();
+      }
+      assertThat(first.getInputStream().readAllBytes()).isEqualTo(sent);
+      assertThat(second.getInputStream().readAllBytes()).isEqualTo(sent);
+    }
+    assertThat(Duration.ofNanos(System.nanoTime() - startNs))
+        .isGreaterThanOrEqualTo(Duration.ofMillis(200));
+    assertThat(link.bytes()).isEqualTo(40_000);
+    assertThat(link.connections()).isEqualTo(2);
+  }
+
+  @Test
+  void outageHoldsBytesUntilItEnds() throws IOException {
+    try (Socket socket = connect()) {
+      assertThat(exchange(socket, 1)).isEqualTo(1);
+      link.setDown(true);
+      socket.setSoTimeout(100);
+      assertThatThrownBy(() -> exchange(socket, 2)).isInstanceOf(SocketTimeoutException.class);
+      link.setDown(false);
+      socket.setSoTimeout(20_000);
+      assertThat(socket.getInputStream().read()).isEqualTo(2);
+    }
+  }
+
+  @Test
+  void cutResetsOpenConnections() throws IOException {
+    try (Socket socket = connect()) {
+      assertThat(exchange(socket, 1)).isEqualTo(1);
+      link.cutConnections();
+      assertThatThrownBy(() -> exchange(socket, 2)).isInstanceOf(SocketException.class);
+    }
+  }
+
+  @Test
+  void policyRefusesOrDropsNewConnections() throws IOException {
+    relay.setPolicy(Relay.Policy.REFUSE);
+    assertThatThrownBy(this::connect).isInstanceOf(ConnectException.class);
+    relay.setPolicy(Relay.Policy.DROP);
+    try (Socket socket = connect()) {
+      socket.setSoTimeout(100);
+      assertThatThrownBy(() -> exchange(socket, 1)).isInstanceOf(SocketTimeoutException.class);
+    }
+    relay.setPolicy(Relay.Policy.FORWARD);
+    try (Socket socket = connect()) {
+      assertThat(exchange(socket, 3)).isEqualTo(3);
+    }
+  }
+}
