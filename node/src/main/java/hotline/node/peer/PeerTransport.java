@@ -25,4 +25,9 @@ public interface PeerTransport extends Closeable {
    */
   PeerEndpoints.PeerReply file(String party, PeerEndpoints.Log log, String path, int bytesMax)
       throws IOException;
+
+  /** Returns the current measurements of the link to a party, without waiting. */
+  default LinkStatus link(String party) {
+    return LinkStatus.UNMEASURED;
+  }
 }
