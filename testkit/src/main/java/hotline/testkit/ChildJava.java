@@ -21,14 +21,14 @@ import java.util.stream.Stream;
 import java.util.zip.Deflater;
 
 /**
- * Java processes on the class path of a test. They start from a cache of loaded classes, in less
- * than half the time. All tests of a module share that cache, in {@code target/child-java}; it is
- * made again when a file of the class path has changed.
+ * Starts Java processes with the class path of a test. They use an ahead-of-time (AOT) cache, which
+ * more than halves their startup time. All tests of a module share the cache in {@code
+ * target/child-java}, and it is rebuilt when a file on the class path changes.
  */
 public final class ChildJava {
   /**
-   * The flags of the processes and of the cache: a cache that was made under other flags is not
-   * used.
+   * The JVM flags of both the training run and the processes. The JVM ignores a cache that was
+   * created with different flags.
    */
   private static final List<String> FLAGS =
       List.of(
@@ -40,15 +40,19 @@ public final class ChildJava {
   private static final Path FOLDER = Path.of("target", "child-java").toAbsolutePath();
   private static final Path CACHE = FOLDER.resolve("classes.aot");
 
-  /** The files from which the cache was made. Written last. */
+  /**
+   * Lists the files from which the cache was built. It is written last, once the cache is complete.
+   */
   private static final Path MADE_FROM = FOLDER.resolve("made-from");
 
   private final int heapMib;
   private final List<Path> classPath;
 
-  /** A run that loads the classes that the processes will load, and ends by itself. */
+  /** A training run, which loads the classes that the processes will need and then exits. */
   public interface Rehearsal {
-    /** Its main class and arguments; it may prepare files in the empty {@code folder}. */
+    /**
+     * Returns the main class and its arguments. It may create files in the empty {@code folder}.
+     */
     List<String> words(Path folder) throws IOException;
   }
 
@@ -57,7 +61,10 @@ public final class ChildJava {
     this.classPath = classPath;
   }
 
-  /** With the parts of this class path that are {@code kept}. Rehearses if no test has yet. */
+  /**
+   * Returns a launcher for the class path entries that match {@code kept}, and builds the cache if
+   * it is missing or out of date.
+   */
   public static synchronized ChildJava rehearsed(
       int heapMib, Predicate<String> kept, Rehearsal rehearsal) throws IOException {
     List<Path> parts =
@@ -82,7 +89,7 @@ public final class ChildJava {
   /** Returns a process, not yet started, that logs to {@code target/child-java/stderr.log}. */
   public ProcessBuilder process(Class<?> main, String... arguments) {
     List<String> command = command("-XX:AOTCache=" + CACHE);
-    // The JVM says on standard output when it makes a part of the cache anew.
+    // The JVM would otherwise log to standard output when it regenerates part of the cache.
     command.add(1, "-Xlog:aot*=off");
     command.add(main.getName());
     command.addAll(List.of(arguments));
@@ -119,11 +126,11 @@ public final class ChildJava {
     Process process =
         new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
     if (process.onExit().join().exitValue() != 0 || !Files.exists(CACHE)) {
-      throw new AssertionError("the rehearsal failed: " + Files.readString(log));
+      throw new AssertionError("the training run failed: " + Files.readString(log));
     }
   }
 
-  /** The cache remembers jars only. */
+  /** Returns the jar for a class path entry. The AOT cache covers jars only, not directories. */
   private Path jarOf(Path part) {
     return Files.isDirectory(part) ? FOLDER.resolve(classPath.indexOf(part) + ".jar") : part;
   }

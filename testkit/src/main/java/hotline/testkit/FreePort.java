@@ -7,9 +7,9 @@ import java.net.ServerSocket;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A port of loopback that is chosen now and listened on later. It lies below those that systems
- * give to outgoing connections: one that port 0 gave can be somebody's before it is listened on.
- * Each process has a range of its own, so that two of them never choose the same.
+ * Chooses loopback ports on which a test will listen later. The ports are below the ephemeral
+ * range, because a port obtained by binding to port 0 can be taken by an outgoing connection in the
+ * meantime. Each process reserves its own range, so two processes never choose the same port.
  */
 public final class FreePort {
   private static final int FIRST = 20_000;
@@ -32,7 +32,7 @@ public final class FreePort {
         last = taken;
       }
     }
-    throw new UncheckedIOException("every range of ports is another's", last);
+    throw new UncheckedIOException("all port ranges are reserved by other processes", last);
   }
 
   private static ServerSocket listen(int port) throws IOException {
@@ -40,9 +40,9 @@ public final class FreePort {
   }
 
   /**
-   * The next one; the same is not given again before all others of the range.
+   * Returns a free port. No port is returned again until the rest of the range has been used.
    *
-   * @throws IOException if none of them is free
+   * @throws IOException if no port in the range is free
    */
   public static int next() throws IOException {
     IOException last = new IOException("no port was tried");

@@ -101,7 +101,10 @@ public final class MutantLoader extends ClassLoader {
             method -> isMeant(method.methodName().stringValue()), transform));
   }
 
-  /** A method that returns at once never comes to its lambdas. */
+  /**
+   * Returns whether a method is to be mutated. A redirection also applies to the method's lambdas;
+   * a replaced body never reaches them.
+   */
   private boolean isMeant(String name) {
     return name.equals(methodName)
         || (!change.startsWith(RETURN) && name.startsWith("lambda$" + methodName + "$"));
@@ -125,7 +128,7 @@ public final class MutantLoader extends ClassLoader {
     body.return_(kind);
   }
 
-  /** {@code Owner.method > name}. */
+  /** Implements a change of the form {@code Owner.method > name}. */
   private CodeTransform redirect() {
     String[] sides = change.split(" > ", -1);
     int dot = sides[0].lastIndexOf('.');

@@ -8,8 +8,9 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * A library in C that child processes load before all others, so that it stands between them and
- * the system. Its source lies beside this class; the system's C compiler builds it.
+ * A C library that child processes load through {@code LD_PRELOAD}, so that it can intercept their
+ * system calls. Its source is a resource in this package, and is built with the system's C
+ * compiler.
  */
 public final class Preload {
   private static final String VARIABLE = "LD_PRELOAD";
@@ -54,7 +55,7 @@ public final class Preload {
     }
   }
 
-  /** Puts it, with those that are there already, under a process that is not started. */
+  /** Adds this library to those that a process will preload when it is started. */
   public void under(ProcessBuilder process) {
     Map<String, String> environment = process.environment();
     String _ = environment.merge(VARIABLE, library.toString(), (all, next) -> all + " " + next);

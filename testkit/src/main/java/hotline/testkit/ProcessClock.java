@@ -13,8 +13,9 @@ import java.time.Instant;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * One clock for all child processes that are under it, which a test moves on: {@code clock.c}. All
- * of a process lives by it: its libraries, its time-outs and the JDK itself.
+ * A clock that child processes share and that a test can advance. It is implemented by the
+ * preloaded library {@code clock.c}, so it applies to the whole process, including third-party
+ * libraries, timeouts and the JDK itself.
  */
 public final class ProcessClock {
   private static final VarHandle NUMBER =
@@ -23,7 +24,7 @@ public final class ProcessClock {
   private static final int DAY = 0;
   private static final int RUNNING = Long.BYTES;
 
-  /** {@link #run} goes on in steps of a second, and leaves the processes this long for each. */
+  /** The step of {@link #run}. After each step, the processes get some real time to react. */
   private static final Duration STEP = Duration.ofSeconds(1);
 
   private static final Duration STEP_TAKES = Duration.ofMillis(15);
@@ -32,7 +33,7 @@ public final class ProcessClock {
   private final Path file;
   private final ByteBuffer ahead;
 
-  /** As late as the system's; keeps its files in {@code folder}. */
+  /** Creates a clock that starts at the system's time, and stores its files in {@code folder}. */
   public ProcessClock(Path folder) throws IOException, InterruptedException {
     library = new Preload("clock", folder);
     file = folder.resolve("ahead");
@@ -43,30 +44,30 @@ public final class ProcessClock {
     }
   }
 
-  /** Puts it under a process that is not started. */
+  /** Makes a process use this clock when it is started. */
   public void under(ProcessBuilder process) {
     library.under(process);
     String _ = process.environment().put("CLOCK_AHEAD", file.toString());
   }
 
-  /** The time that the processes see. */
+  /** Returns the wall-clock time that the processes see. */
   public Instant now() {
     return Instant.now().plusNanos((long) NUMBER.getVolatile(ahead, DAY));
   }
 
-  /** How long the processes have run since some instant, in nanoseconds. */
+  /** Returns the monotonic time that the processes see, in nanoseconds. */
   public long runningNs() {
     return System.nanoTime() + (long) NUMBER.getVolatile(ahead, RUNNING);
   }
 
-  /** Leaves out a time in which nothing happened: the time of day goes on, and nobody waited. */
+  /** Advances the wall clock only, so that no timeout expires. */
   public void skip(Duration idle) {
     long _ = (long) NUMBER.getAndAdd(ahead, DAY, idle.toNanos());
   }
 
   /**
-   * Lets this time pass quickly for the processes: a waiting thread wakes when it is over. One that
-   * is stopped finds, when it goes on, that it has slept.
+   * Advances the wall clock and the monotonic clock in quick steps. Waiting threads wake up when
+   * their timeouts expire, and a stopped process sees the elapsed time when it resumes.
    */
   public void run(Duration time) {
     for (long steps = time.dividedBy(STEP); steps > 0; steps--) {

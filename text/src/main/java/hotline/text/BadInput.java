@@ -2,7 +2,10 @@ package hotline.text;
 
 import org.jspecify.annotations.Nullable;
 
-/** An illegal argument whose reason a person reads. The message is the English text. */
+/**
+ * Signals invalid input, with a reason that can be shown to the user in their language. {@link
+ * #getMessage} returns the English text.
+ */
 public class BadInput extends IllegalArgumentException {
   private static final long serialVersionUID = 1;
 

@@ -21,9 +21,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The texts of one language, from one file of {@code key = text} lines. {@code {0}} stands for the
- * first value, {@code {0:claim|claims}} for the word that goes with it as a number. A text that the
- * file lacks is shown in English. Immutable.
+ * The texts of one language, loaded from a file of {@code key = text} lines.
+ *
+ * <p>In a text, {@code {0}} is replaced by the first value, and {@code {0:claim|claims}} by the
+ * plural form that matches that value. A text that is missing from the file is shown in English.
+ *
+ * <p>This class is immutable.
  */
 public final class Language {
   static final Pattern PLACE = Pattern.compile("\\{([0-9])(?::([^{}]*))?}");
@@ -31,7 +34,7 @@ public final class Language {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss'Z'").withZone(ZoneOffset.UTC);
 
-  /** The source of all other languages. */
+  /** English, from which all other languages are translated. */
   public static final Language ENGLISH = english();
 
   private final String code;
@@ -54,9 +57,9 @@ public final class Language {
   }
 
   /**
-   * Reads the text of a language's file. No character needs an escape.
+   * Parses the contents of a language file. The format has no escape sequences.
    *
-   * @throws BadInput names the line that cannot be read
+   * @throws BadInput if a line is invalid; the message contains the line number
    */
   public static Language parse(String code, String file) {
     Map<String, String> texts = new LinkedHashMap<>();
@@ -81,7 +84,10 @@ public final class Language {
     return new Language(code, texts);
   }
 
-  /** A fault in the English file cannot be told by a text from that file. */
+  /**
+   * Creates the exception for an invalid line. An error in the English file gets an untranslated
+   * message, because translated messages depend on that file.
+   */
   private static RuntimeException badLine(String code, int number, String key) {
     return code.equals("en")
         ? new IllegalStateException("en.properties:" + number + ": " + key)
@@ -98,22 +104,22 @@ public final class Language {
     return plural.forms();
   }
 
-  /** The person who has checked the whole file; empty if nobody has. */
+  /** Returns the name of the person who reviewed the whole file, or an empty string. */
   public String reviewedBy() {
     return texts.getOrDefault("language.reviewed-by", "");
   }
 
-  /** The name of the file: {@code en}, {@code ru}. */
+  /** Returns the language code, such as {@code en}, which is also the name of its file. */
   public String code() {
     return code;
   }
 
-  /** The language's name for itself. */
+  /** Returns the name of the language in that language. */
   public String name() {
     return texts.getOrDefault("language.name", code);
   }
 
-  /** {@code ltr} or {@code rtl}. */
+  /** Returns the writing direction, {@code ltr} or {@code rtl}. */
   public String direction() {
     return text("language.direction");
   }
@@ -122,28 +128,33 @@ public final class Language {
     return direction().equals("rtl");
   }
 
-  /** The keys of this language's own file. */
+  /**
+   * Returns the keys that this language's file defines, without those that fall back to English.
+   */
   public Set<String> keys() {
     return texts.keySet();
   }
 
-  /** A text as it stands in the file, without values. */
+  /** Returns the text for a key, with its placeholders unreplaced. */
   public String text(String key) {
     return texts.getOrDefault(key, ENGLISH.texts.getOrDefault(key, key));
   }
 
-  /** The parts of a text between its bars: the columns of a table, the months. */
+  /**
+   * Returns the text for a key, split at its vertical bars. Such texts hold lists, such as table
+   * headings or the names of the months.
+   */
   public List<String> words(String key) {
     return List.of(text(key).split(" *\\| *", -1));
   }
 
-  /** Whether there is a text with this key, and so many values fill it. */
+  /** Returns whether the key has a text whose placeholders need at most {@code values} values. */
   boolean fits(String key, int values) {
     return texts.containsKey(key)
         && PLACE.matcher(text(key)).results().allMatch(p -> Integer.parseInt(p.group(1)) < values);
   }
 
-  /** A sentence or a value as plain text. */
+  /** Formats a sentence or a value as plain text. */
   public String plain(Object value) {
     StringBuilder out = new StringBuilder();
     write(
@@ -154,10 +165,12 @@ public final class Language {
   }
 
   /**
-   * Writes a sentence or a value piece by piece.
+   * Writes a sentence or a value in pieces, so that the caller can mark up text and values
+   * differently.
    *
-   * @param words takes the words of this language
-   * @param values takes all else: names, numbers, times, and sentences that exist only in English
+   * @param words receives the text in this language
+   * @param values receives everything else: names, numbers, times, and sentences that exist only in
+   *     English
    */
   public void write(Object value, Consumer<String> words, Consumer<Object> values) {
     switch (value) {
@@ -198,7 +211,7 @@ public final class Language {
     }
   }
 
-  /** {@code 3 h 38 min}: every unit that is not zero, down to seconds. */
+  /** Formats a duration such as {@code 3 h 38 min}, using every nonzero unit down to seconds. */
   private static Sentence units(Duration length) {
     long[] counts = {
       length.toDays(), length.toHoursPart(), length.toMinutesPart(), length.toSecondsPart()

@@ -10,26 +10,29 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
-/** Compares a translation with the English texts. */
+/**
+ * Checks a translation against the English texts, so that a mistake in a language file cannot drop
+ * a value or a code word from a message.
+ */
 public final class LanguageCheck {
-  /** A value by its number, or by its name in a coded phrase. */
+  /** Matches a numbered placeholder, or a named one in a coded phrase. */
   private static final Pattern VALUE = Pattern.compile("\\{([0-9]|[a-z]+)}");
 
-  /** All parties say these aloud, so they stay in every language. */
+  /** Matches the code words. All parties speak them aloud, so they are never translated. */
   private static final Pattern CODE_WORD =
       Pattern.compile("\\b(STOP|DISTRESS|WILCO|UNABLE|STANDBY|ROGER|AFFIRM|NEGATIVE)\\b");
 
-  /** Some scripts need the two joiners. */
+  /** Matches invisible characters, except the two joiners that some scripts need. */
   private static final Pattern INVISIBLE = Pattern.compile("[\\p{C}&&[^\\x{200c}\\x{200d}]]");
 
   private LanguageCheck() {}
 
-  /** The English keys that a language lacks. */
+  /** Returns the English keys that a language does not define. */
   public static List<String> missing(Language language) {
     return ENGLISH.keys().stream().filter(key -> !language.keys().contains(key)).toList();
   }
 
-  /** The texts that must not be shown, by key, each with the reason. */
+  /** Returns the keys of the texts that must not be shown, each with the reason. */
   public static Map<String, Sentence> unfitting(Language language) {
     Map<String, Sentence> faults = new LinkedHashMap<>();
     for (String key : language.keys()) {
@@ -82,7 +85,7 @@ public final class LanguageCheck {
     return found;
   }
 
-  /** The bars of a list, and braces that belong to no value. */
+  /** Returns the list separators in a text, and any braces that are not part of a placeholder. */
   private static String marks(String text) {
     return Language.PLACE
         .matcher(VALUE.matcher(text).replaceAll(""))

@@ -13,13 +13,13 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The languages that an officer can choose: one for each file {@code CODE.properties}.
+ * The languages that an officer can choose, one for each file named {@code CODE.properties}.
  *
- * @param all English first
- * @param problems the faults in a translator's files
+ * @param all the available languages, with English first
+ * @param problems the errors found in files that the party supplied
  */
 public record Languages(List<Language> all, List<Sentence> problems) {
-  /** A language's code: {@code ru}, {@code pt-BR}. */
+  /** A regular expression for a language code, such as {@code ru} or {@code pt-BR}. */
   public static final String CODE = "[a-z]{2,3}(-[A-Za-z0-9]{2,4})?";
 
   private static final String ENDING = ".properties";
@@ -27,7 +27,10 @@ public record Languages(List<Language> all, List<Sentence> problems) {
   private static final int FILE_BYTES_MAX = 2 << 20;
   private static final int FAULTS_NAMED_MAX = 20;
 
-  /** The languages that come with the program. Tests check their files. */
+  /**
+   * The languages that are shipped with the program. Their files are validated by tests, not at run
+   * time.
+   */
   public static final Languages BUILT_IN = builtIn();
 
   public Languages {
@@ -46,7 +49,7 @@ public record Languages(List<Language> all, List<Sentence> problems) {
         return builtIn(jar.getPath("hotline/text"));
       }
     } catch (IOException | URISyntaxException unreadable) {
-      throw new IllegalStateException("the program cannot read its own texts", unreadable);
+      throw new IllegalStateException("cannot read the built-in language files", unreadable);
     }
   }
 
@@ -61,8 +64,9 @@ public record Languages(List<Language> all, List<Sentence> problems) {
   }
 
   /**
-   * These languages and those in a translator's folder, which replace any with the same code. A
-   * fault never stops a node: the file or the text is left out, and named in {@link #problems}.
+   * Returns these languages together with those in the given folder, which replace any with the
+   * same code. An invalid file or text is skipped and reported in {@link #problems}, so that it
+   * cannot prevent a node from starting.
    */
   public Languages with(Path folder) {
     List<Language> languages = new ArrayList<>(all);
@@ -124,7 +128,7 @@ public record Languages(List<Language> all, List<Sentence> problems) {
     return Language.parse(code(file), TextDecoder.strict(code(file)).all(Files.readAllBytes(file)));
   }
 
-  /** The language with this code; English if there is none. */
+  /** Returns the language with the given code, or English if there is none. */
   public Language get(String code) {
     return all.stream()
         .filter(each -> each.code().equals(code))

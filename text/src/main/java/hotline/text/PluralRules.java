@@ -7,11 +7,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Chooses the form of a word beside a whole number. The rules are written as in Unicode's CLDR:
- * {@code one: n % 10 = 1 and n % 100 != 11; few: n % 10 = 2..4; other}. They stand in the language
- * file: ICU4J is too large to ship for this alone.
+ * Selects the plural form for an integer. The rules use the syntax of the Unicode CLDR: {@code one:
+ * n % 10 = 1 and n % 100 != 11; few: n % 10 = 2..4; other}. They are part of the language file,
+ * because ICU4J is too large to ship for this purpose alone.
  *
- * @param conditions of each form but the last, which takes all other numbers
+ * @param conditions the condition of each form except the last, which applies to all other numbers
  */
 record PluralRules(List<LongPredicate> conditions) {
   private static final int LENGTH_MAX = 1_000;
@@ -68,7 +68,9 @@ record PluralRules(List<LongPredicate> conditions) {
     return conditions.size() + 1;
   }
 
-  /** The index of the form for a value; the last form if the value is no whole number. */
+  /**
+   * Returns the index of the form for a value, or that of the last form if it is not an integer.
+   */
   int form(Object value) {
     String digits = value.toString();
     if (digits.matches("-?[0-9]{1,18}")) {

@@ -10,14 +10,18 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Text for a person: a key of {@code en.properties} and its values. A page shows it in the
- * officer's language. As characters, in JSON and in {@link #equals} it is its English text.
+ * A translatable text, consisting of a key of {@code en.properties} and the values for its
+ * placeholders. The console renders it in the officer's language. The {@link CharSequence} methods,
+ * JSON and {@link #equals} use the English text.
  *
- * <p>A value is another sentence, an {@link java.time.Instant}, a {@link java.time.Duration}, a
- * collection of values (written with commas), or any immutable object, written as it prints.
+ * <p>A value can be another sentence, an {@link java.time.Instant}, a {@link java.time.Duration}, a
+ * collection of values (separated by commas), or any immutable object, which is rendered with
+ * {@code toString}.
+ *
+ * <p>This class is immutable.
  */
 public final class Sentence implements CharSequence {
-  /** The key of a sentence that is only its values, one after the other. */
+  /** The key of a sentence that only concatenates its values. */
   static final String NO_KEY = "";
 
   public static final Sentence EMPTY = new Sentence(NO_KEY, List.of());
@@ -25,7 +29,7 @@ public final class Sentence implements CharSequence {
   private final String key;
   private final List<Object> values;
 
-  /** Made at first use; threads that race make the same text. */
+  /** The cached English text. It needs no lock, because racing threads compute the same value. */
   private @Nullable String english;
 
   private Sentence(String key, List<Object> values) {
@@ -33,7 +37,10 @@ public final class Sentence implements CharSequence {
     this.values = values;
   }
 
-  /** A missing key or value fails in tests only: an alarm must not be lost for its wording. */
+  /**
+   * Creates a sentence. A missing key or value is detected by an assertion, and so fails only in
+   * tests: a mistake in the wording must never suppress an alarm.
+   */
   public static Sentence of(String key, @Nullable Object... values) {
     assert Language.ENGLISH.fits(key, values.length) : "no text, or too few values, for " + key;
     return new Sentence(key, Arrays.stream(values).map(Sentence::copy).toList());
@@ -48,8 +55,9 @@ public final class Sentence implements CharSequence {
   }
 
   /**
-   * The word for a constant: {@code IN_FORCE} has the key {@code PREFIX.in-force}. A string without
-   * such a key stays as it is, since another party may have sent it.
+   * Returns the display name of a constant. For example, {@code IN_FORCE} has the key {@code
+   * PREFIX.in-force}. A string without such a key is returned verbatim, since it may have come from
+   * another party.
    */
   public static Sentence word(String prefix, Object constant) {
     String name = constant instanceof Enum<?> known ? known.name() : constant.toString();
@@ -57,25 +65,25 @@ public final class Sentence implements CharSequence {
     return constant instanceof Enum<?> || Language.ENGLISH.fits(key, 0) ? of(key) : verbatim(name);
   }
 
-  /** Text that is never translated: a name, a code, a person's own words. */
+  /** Wraps text that is never translated, such as a name, a code or what a user typed. */
   @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
   public static Sentence verbatim(String text) {
     return new Sentence(NO_KEY, List.of(text));
   }
 
-  /** A sentence as it is; other text verbatim. */
+  /** Returns the argument if it is a sentence, and otherwise wraps it verbatim. */
   public static Sentence from(CharSequence text) {
     return text instanceof Sentence sentence ? sentence : verbatim(text.toString());
   }
 
-  /** The message of an exception; that of a {@link BadInput} can be translated. */
+  /** Returns the message of an exception. Only that of a {@link BadInput} is translatable. */
   public static Sentence from(Throwable failure) {
     return failure instanceof BadInput bad
         ? bad.sentence()
         : verbatim(String.valueOf(failure.getMessage()));
   }
 
-  /** Values with punctuation between them. Empty texts are left out. */
+  /** Joins values with a separator, omitting empty texts. */
   public static Sentence join(String separator, Collection<?> parts) {
     List<Object> joined = new ArrayList<>();
     for (Object part : parts) {
@@ -90,15 +98,15 @@ public final class Sentence implements CharSequence {
     return new Sentence(NO_KEY, List.copyOf(joined));
   }
 
-  /** Runs in the direction of the language, unlike a value. */
+  /** A separator. Unlike a value, it follows the writing direction of the language. */
   record Punctuation(String text) {}
 
-  /** This sentence, a space, and the next. */
+  /** Returns this sentence followed by a space and {@code next}. */
   public Sentence then(CharSequence next) {
     return join(" ", List.of(this, next));
   }
 
-  /** The same with another sentence in the place of {@code part}. */
+  /** Returns a copy in which every occurrence of {@code part} is replaced, at any depth. */
   public Sentence replace(Sentence part, CharSequence by) {
     return equals(part)
         ? from(by)

@@ -9,9 +9,11 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns the bytes of one text file into text, piece by piece: UTF-8, UTF-16 or UTF-32, without byte
- * order marks, every line ending in LF. Throws {@link BadInput} with file, line, column and cause.
- * Not for use by several threads.
+ * Decodes a text file, whole or incrementally. It detects UTF-8, UTF-16 and UTF-32, removes byte
+ * order marks, and converts all line endings to LF. Invalid input causes a {@link BadInput} that
+ * names the file, line, column and cause.
+ *
+ * <p>This class is not thread-safe.
  */
 public final class TextDecoder {
   private static final Charset ANSI = Charset.forName("windows-1252");
@@ -33,22 +35,27 @@ public final class TextDecoder {
     this.lenient = lenient;
   }
 
-  /** Refuses "ANSI": the bytes do not say which code page is meant. */
+  /** Creates a decoder that rejects "ANSI" files, whose bytes do not identify their code page. */
   public static TextDecoder strict(String file) {
     return new TextDecoder(file, false);
   }
 
-  /** Reads bytes that are no UTF-8 as Windows-1252. Never for words that are signed. */
+  /**
+   * Creates a decoder that reads invalid UTF-8 as Windows-1252. This is a guess, so it must not be
+   * used for text that will be signed.
+   */
   public static TextDecoder lenient(String file) {
     return new TextDecoder(file, true);
   }
 
-  /** The text of a whole file. */
+  /** Decodes a complete file. */
   public String all(byte[] bytes) {
     return decode(ByteBuffer.wrap(bytes), true);
   }
 
-  /** The text of the next bytes. A character that they cut in two comes with the next call. */
+  /**
+   * Decodes the next chunk. A character that is split between chunks is returned by the next call.
+   */
   public String next(byte[] bytes, int offset, int length) {
     pending =
         ByteBuffer.allocate(pending.remaining() + length)
@@ -58,12 +65,12 @@ public final class TextDecoder {
     return decoder == null && pending.remaining() < HEAD_BYTES ? "" : decode(pending, false);
   }
 
-  /** The rest of the text, after the last bytes. */
+  /** Decodes the bytes that remain after the last chunk. */
   public String end() {
     return decode(pending, true);
   }
 
-  /** Whether a byte was read as Windows-1252. */
+  /** Returns whether any byte was read as Windows-1252. */
   public boolean guessed() {
     return guessed;
   }
@@ -87,7 +94,10 @@ public final class TextDecoder {
     return text;
   }
 
-  /** Counts lines and columns, and drops the marks that joined files have at a line's start. */
+  /**
+   * Normalizes line endings and tracks the line and column. It also removes a byte order mark at
+   * the start of a line, which results from concatenating files.
+   */
   private String lines(char[] chars, int count) {
     int kept = 0;
     for (int i = 0; i < count; i++) {
@@ -108,7 +118,10 @@ public final class TextDecoder {
     return new String(chars, 0, kept);
   }
 
-  /** By the byte order mark, or by the zero bytes that ASCII letters have in UTF-16. */
+  /**
+   * Detects the encoding from the byte order mark, or from the zero bytes of ASCII letters in
+   * UTF-16.
+   */
   private static Charset charset(ByteBuffer bytes) {
     int head = 0;
     for (int i = 0; i < HEAD_BYTES; i++) {

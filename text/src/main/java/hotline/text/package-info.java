@@ -1,7 +1,7 @@
 /**
- * Sentences for people. Code makes a {@link hotline.text.Sentence} of a key and values; a {@link
- * hotline.text.Language} has the words, from one file. A text never decides anything, and a missing
- * text never stops the program.
+ * Translatable texts and the decoding of text files. Code creates a {@link hotline.text.Sentence}
+ * from a key and values, and a {@link hotline.text.Language} renders it. No logic may depend on the
+ * wording of a text, and a missing text must never stop the program.
  */
 @NullMarked
 package hotline.text;

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** No text of the program is missing, unused or unfitting, in any language. */
+/** Checks that no text is missing, unused or invalid in any language. */
 class LanguageFilesTest {
   private static final String KEY = "[\"'`]([a-z][\\w-]*\\.[\\w.-]*\\w)[\"'`]";
   private static final String CALL =
@@ -86,7 +86,7 @@ class LanguageFilesTest {
     assertThat(LanguageCheck.unfitting(Languages.BUILT_IN.get(code))).as(code).isEmpty();
   }
 
-  /** A file has the coded phrases alone, or every text. */
+  /** A language file must contain either the coded phrases alone or every text. */
   @ParameterizedTest
   @MethodSource("codes")
   void translationIsComplete(String code) {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Sentences in a language, and what becomes of a translator's file. */
+/** Tests the rendering of sentences and the loading of a party's own language files. */
 class LanguagesTest {
   private static final String HEAD =
       "language.name = Deutsch\nlanguage.direction = ltr\nlanguage.plural = one: n = 1; other\n";

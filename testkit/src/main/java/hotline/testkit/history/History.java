@@ -10,11 +10,14 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The clients' operations on a line, in any order; kept as JSON lines, one {@link Op} each. */
+/**
+ * The operations that clients performed on a line, in any order. A history is stored as JSON lines,
+ * with one {@link Op} on each line.
+ */
 public record History(List<Op> ops) {
   private static final JsonMapper JSON = JsonMapper.shared();
 
-  /** Keeps its own copy. */
+  /** Creates a history from a copy of the list. */
   public History {
     ops = List.copyOf(ops);
   }
@@ -31,9 +34,9 @@ public record History(List<Op> ops) {
   }
 
   /**
-   * The first thing in it that no correct line can have done; empty if it can be explained. The
-   * record and its notices are judged by the order that it shows itself, in the time of a sort;
-   * each register by a bounded search.
+   * Returns the first violation in this history, or empty if a correct line could have produced it.
+   * The record and its notices are checked against the order that the record itself shows, which
+   * costs no more than a sort. Each register is checked by a bounded search.
    */
   public Optional<Wrong> wrong() {
     Optional<Wrong> record = new ListCheck(ops).wrong().or(() -> new NoticeCheck(ops).wrong());

@@ -19,20 +19,21 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The record as a sequential object: a list that is appended to. It shows its own order, so that no
- * order has to be searched: an append to place i comes i-th, and a read of size n between places n
- * - 1 and n. An operation that returned before another was called must not come after it.
+ * Checks that the record behaves as a linearizable append-only list. The record reveals its own
+ * order, so no search is needed: the append at index i is the i-th operation, and a read of size n
+ * lies between indexes n - 1 and n. An operation that returned before another was called must not
+ * be ordered after it.
  */
 final class ListCheck {
   private final List<Op> says;
   private final List<Op> sizes;
 
-  /** Notices whose clients were told a place. */
+  /** The declarations whose clients received an index. */
   private final List<Op> declared;
 
   private final List<Op> entries;
 
-  /** The entry at each place, by its first reader. */
+  /** The first read of the entry at each index. */
   private final Map<Long, Op> placed = new HashMap<>();
 
   private final Map<String, Long> places = new HashMap<>();
@@ -79,7 +80,7 @@ final class ListCheck {
     Set<String> said = new HashSet<>();
     for (Op say : says) {
       if (!said.add(String.valueOf(say.value()))) {
-        throw new IllegalArgumentException("this is no history, a text is said twice: " + say);
+        throw new IllegalArgumentException("invalid history: a text is submitted twice: " + say);
       }
       Long place = places.get(String.valueOf(say.value()));
       boolean lost =
@@ -89,19 +90,19 @@ final class ListCheck {
             case REFUSED, UNKNOWN -> false;
           };
       if (lost) {
-        return Optional.of(new Wrong(Rule.LOST, say + " stands at " + place));
+        return Optional.of(new Wrong(Rule.LOST, say + " is at index " + place));
       }
       if (say.outcome() == Outcome.REFUSED && place != null) {
-        return Optional.of(new Wrong(Rule.INVENTED, say + " stands at " + place));
+        return Optional.of(new Wrong(Rule.INVENTED, say + " is at index " + place));
       }
     }
     return places.keySet().stream()
         .filter(value -> !said.contains(value))
         .findFirst()
-        .map(value -> new Wrong(Rule.INVENTED, "nobody has said " + value));
+        .map(value -> new Wrong(Rule.INVENTED, "no client submitted " + value));
   }
 
-  /** The places that appends have, whatever their clients were told. */
+  /** Returns the appends that are in the record, whatever result their clients received. */
   private List<Op> placedSays() {
     return says.stream().filter(say -> places.containsKey(String.valueOf(say.value()))).toList();
   }
@@ -130,7 +131,7 @@ final class ListCheck {
                 pair.later()));
   }
 
-  /** The statements of one start of a node keep their order, also those that had to wait. */
+  /** Checks that the statements of one run of a node stay in order, including queued ones. */
   private Optional<Wrong> inTheOrderOfItsLane() {
     return byRun(placedSays())
         .flatMap(run ->
@@ -153,7 +154,7 @@ final class ListCheck {
         .stream();
   }
 
-  /** Each statement that a read shows was sent before the read returned. */
+  /** Checks that every statement that a read shows was submitted before the read returned. */
   private Optional<Wrong> nobodyIsAhead() {
     List<Op> calls =
         placedSays().stream().sorted(Comparator.comparingLong(Op::callUs).reversed()).toList();
@@ -173,7 +174,10 @@ final class ListCheck {
 
   private record Pair(Op one, Op later) {}
 
-  /** Two operations of which one returned before the other was called, and yet comes after it. */
+  /**
+   * Finds two operations of which one returned before the other was called, but is ordered after
+   * it.
+   */
   private static Optional<Pair> sweep(
       List<Op> ops, Predicate<Op> returned, ToLongFunction<Op> position) {
     List<Op> returns =

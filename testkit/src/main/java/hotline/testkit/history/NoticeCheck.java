@@ -15,17 +15,19 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Notices as a sequential object that is compared and set: the writer names how much of the record
- * was compared, and it is set if and only if nobody else has set it since. Every notice of a
- * history meets every other. The record shows the order, so that none has to be searched.
+ * Checks that notices behave as a compare-and-set register. A writer states how much of the record
+ * it has read, and its notice is accepted if and only if no other party's notice was accepted
+ * since. All notices of a history overlap each other. The record reveals the order, so no search is
+ * needed.
  *
- * <p>A writer that has read its refusal succeeds at the next try, whatever others set meanwhile.
+ * <p>A writer that has read its refusal succeeds at the next attempt, whatever others have declared
+ * in the meantime.
  */
 final class NoticeCheck {
   private final List<Op> declares;
   private final List<Op> reads;
 
-  /** The notice at each place, by its first reader. */
+  /** The first read of the notice at each index. */
   private final Map<Long, Op> placed = new TreeMap<>();
 
   private final Map<String, Op> byId = new HashMap<>();
@@ -77,7 +79,7 @@ final class NoticeCheck {
     for (Op notice : placed.values()) {
       long basis = Objects.requireNonNull(notice.basis());
       if (basis > notice.at()) {
-        return Optional.of(new Wrong(Rule.AHEAD, notice + " was compared with what came later"));
+        return Optional.of(new Wrong(Rule.AHEAD, notice + " has a basis beyond its own index"));
       }
       Optional<Op> newer =
           last.values().stream()
@@ -90,7 +92,7 @@ final class NoticeCheck {
         return wrong(Rule.OVERLOOKED, newer.get(), notice);
       }
       if (!counts(notice) && newer.isEmpty()) {
-        return Optional.of(new Wrong(Rule.NEEDLESS, notice + " had nothing against it"));
+        return Optional.of(new Wrong(Rule.NEEDLESS, notice + " was refused without a reason"));
       }
       if (counts(notice)) {
         last.put(notice.key(), notice);
@@ -99,7 +101,7 @@ final class NoticeCheck {
     return Optional.empty();
   }
 
-  /** Uses up the latest refusal that was read; whether there was one. */
+  /** Consumes the latest refusal that the writer had read, and returns whether there was one. */
   private static boolean spend(NavigableSet<Long> refused, long basis) {
     Long read = refused.lower(basis);
     return read != null && refused.remove(read);
@@ -110,7 +112,7 @@ final class NoticeCheck {
       Optional<Op> stands =
           Optional.ofNullable(told.value()).map(byId::get).filter(NoticeCheck::counts);
       if (told.isOk() && stands.filter(notice -> notice.at() == told.at()).isEmpty()) {
-        return Optional.of(new Wrong(Rule.LOST, told + " does not count there"));
+        return Optional.of(new Wrong(Rule.LOST, told + " is not accepted at that index"));
       }
       if (told.outcome() == Outcome.REFUSED && stands.isPresent()) {
         return wrong(Rule.INVENTED, told, stands.get());
@@ -120,8 +122,8 @@ final class NoticeCheck {
   }
 
   /**
-   * Each notice that counts was declared, by a client that knows of it or by one that was told
-   * nothing.
+   * Checks that every accepted notice was declared by a client, which either received its
+   * identifier or received no reply.
    */
   private Optional<Wrong> nobodyElseSpoke() {
     Set<String> known = new HashSet<>();
@@ -137,7 +139,7 @@ final class NoticeCheck {
       if (counts(notice)
           && !known.contains(Objects.requireNonNull(notice.value()))
           && untold.merge(notice.key(), -1, Integer::sum) < 0) {
-        return Optional.of(new Wrong(Rule.INVENTED, "nobody has declared " + notice));
+        return Optional.of(new Wrong(Rule.INVENTED, "no client declared " + notice));
       }
     }
     return Optional.empty();
