@@ -4,23 +4,23 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One operation as the client saw it: one line of a history. Times are microseconds since the
- * history began, by one clock.
+ * One operation as its client saw it, which is one line of a history. Times are microseconds since
+ * the history began, all measured by the same clock.
  *
- * @param client who called; one call at a time
- * @param node which node was called
- * @param run which start of that node answered, counted from 0
- * @param host whether that node is the host: only there is a read of the newest state
+ * @param client the caller, which makes one call at a time
+ * @param node the node that was called
+ * @param run how often that node had been restarted
+ * @param host whether that node is the host; only the host's reads are guaranteed to be current
  * @param act the operation
- * @param key {@code record}, the register: {@code party/post}, or whose notice it is
- * @param value the value that was sent, taken or read; of a notice the id of its statement; null:
- *     nothing of a client stands there, or it is not known
- * @param index the place in the record, or for SIZE how many entries there are; null if unknown
- * @param basis of a notice that stands in the record, how many entries its signer had verified; of
- *     anything else null, and left out
- * @param outcome the client's answer
- * @param callUs when it was called
- * @param returnUs when the answer came; of {@link Outcome#UNKNOWN} it means nothing
+ * @param key {@code record}, a register of the form {@code party/post}, or the party of a notice
+ * @param value the value that was written or read, or the statement ID of a notice; null if it is
+ *     unknown or no client wrote it
+ * @param index the index in the record or, for SIZE, the number of entries; null if unknown
+ * @param basis for a recorded notice, the number of entries that its signer had verified; otherwise
+ *     null, and omitted from the JSON
+ * @param outcome the result that the client received
+ * @param callUs when the call was made
+ * @param returnUs when the call returned; meaningless if the outcome is {@link Outcome#UNKNOWN}
  */
 public record Op(
     int client,
@@ -36,7 +36,7 @@ public record Op(
     long callUs,
     long returnUs) {
 
-  /** For anything but a notice in the record. */
+  /** Creates an operation without a basis, which is any operation but {@link Act#NOTICE}. */
   public Op(
       int client,
       String node,
@@ -54,40 +54,40 @@ public record Op(
 
   /** The kinds of operation. */
   public enum Act {
-    /** Appends a text, found nowhere else in the history, to the record. */
+    /** Appends a text to the record. The text is unique within the history. */
     SAY,
-    /** How many entries the record has. */
+    /** Reads the number of entries in the record. */
     SIZE,
-    /** Reads the entry at one place of the record. */
+    /** Reads the entry at one index of the record. */
     ENTRY,
-    /** Writes the register: who has the watch at a post. */
+    /** Writes a register, by taking the watch at a post. */
     TAKE,
     /** Reads the register. */
     HOLDER,
-    /** Declares or amends a notice; all of a history meet each other. */
+    /** Declares or amends a notice. All notices of a history overlap each other. */
     DECLARE,
-    /** Reads the notice at one place: it counts (OK), or is refused as stale (REFUSED). */
+    /** Reads the notice at one index, which was accepted (OK) or refused as stale (REFUSED). */
     NOTICE
   }
 
-  /** The answer that the client got. */
+  /** The result that the client received. */
   public enum Outcome {
-    /** Done, or read. */
+    /** The operation succeeded. */
     OK,
-    /** Kept at the node, and not in the record yet: it has to come there. */
+    /** The node has queued the statement durably, so it must reach the record eventually. */
     KEPT,
-    /** Refused, without effect. */
+    /** The operation was refused, and had no effect. */
     REFUSED,
-    /** Nothing: it may have had its effect, or have it later, or never. */
+    /** No reply arrived. The operation may take effect at any time after its call, or never. */
     UNKNOWN
   }
 
-  /** Whether the client knows that it had its effect between call and return. */
+  /** Returns whether the operation is known to have taken effect between its call and return. */
   boolean isOk() {
     return outcome == Outcome.OK;
   }
 
-  /** The place or size that it has to have. */
+  /** Returns the index or size, which must be present. */
   long at() {
     if (index == null) {
       throw new IllegalArgumentException("no index: " + this);

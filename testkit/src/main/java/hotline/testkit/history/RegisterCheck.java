@@ -15,15 +15,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One register: is there an order of its writes and of the host's reads, each between its call and
- * its return, in which every read reads the last written value?
+ * Checks that one register is linearizable: its writes and the host's reads can be ordered, each
+ * between its call and its return, so that every read returns the value written last.
  */
 final class RegisterCheck {
   /*
-   * Wing and Gong's search (Testing and verifying concurrent objects, 1993): take any operation that
-   * no other must come before, and go on with the rest; with Lowe's memory (Testing for
-   * linearizability, 2017) of what was taken and what the register was, so that nothing is searched
-   * twice. A write whose client was told nothing may come any time after its call, or never.
+   * This is the search of Wing and Gong (Testing and verifying concurrent objects, 1993): take any
+   * operation that no other must precede, and continue with the rest. As proposed by Lowe (Testing
+   * for linearizability, 2017), visited states are memoized, so that none is searched twice. A
+   * write without a reply may take effect at any time after its call, or never.
    */
   private static final int STEPS_MAX = 2_000_000;
 
@@ -33,7 +33,7 @@ final class RegisterCheck {
 
   private record State(BitSet taken, @Nullable String value) {}
 
-  /** The operation taken, the register's value before it, and the operation tried after it. */
+  /** One step of the search: the operation that was taken, and the register's previous value. */
   private record Step(int op, @Nullable String before) {}
 
   private RegisterCheck(List<Op> register) {
@@ -47,7 +47,7 @@ final class RegisterCheck {
             .toList();
   }
 
-  /** A write that may also come last changes nothing if nobody reads it. */
+  /** Returns whether an unacknowledged write matters. If nobody read it, it can be ordered last. */
   private static boolean mayBeSeen(Op op, Set<@Nullable String> read) {
     return op.act() == Act.TAKE && op.outcome() != Outcome.REFUSED && read.contains(op.value());
   }
@@ -100,7 +100,7 @@ final class RegisterCheck {
         Step last = path.pop();
         taken.clear(last.op());
         value = last.before();
-        // A read that fits never has to wait for another: nothing else is tried in its place.
+        // A matching read can always be ordered first, so no alternative to it needs to be tried.
         from = ops.get(last.op()).act() == Act.HOLDER ? ops.size() : last.op() + 1;
       }
     }
@@ -117,7 +117,7 @@ final class RegisterCheck {
     return true;
   }
 
-  /** The next operation that may come now and leads where the search has not been, or -1. */
+  /** Returns the next operation that may be taken and leads to an unvisited state, or -1. */
   private int next(int from, @Nullable String value) {
     int end = mayComeNow();
     for (int i = taken.nextClearBit(0); i < end && from == 0; i = taken.nextClearBit(i + 1)) {
@@ -136,7 +136,7 @@ final class RegisterCheck {
     return -1;
   }
 
-  /** The end of those that were called before any of the rest returned. */
+  /** Returns the exclusive end of the operations called before any remaining one returned. */
   private int mayComeNow() {
     long firstReturnUs = Long.MAX_VALUE;
     int i = taken.nextClearBit(0);
@@ -147,7 +147,7 @@ final class RegisterCheck {
     return Math.min(i, ops.size());
   }
 
-  /** Whether somebody has read {@code value}, and nothing could write it again. */
+  /** Returns whether a remaining operation reads {@code value} and none writes it again. */
   private boolean isStillToBeRead(@Nullable String value) {
     boolean read = false;
     for (int i = taken.nextClearBit(0); i < ops.size(); i = taken.nextClearBit(i + 1)) {

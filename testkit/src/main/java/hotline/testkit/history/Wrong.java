@@ -1,38 +1,38 @@
 package hotline.testkit.history;
 
 /**
- * The first thing found in a history that no correct line can have done.
+ * A violation found in a history: behaviour that no correct line can show.
  *
- * @param rule the broken rule
- * @param sentence which operations show it
+ * @param rule the violated rule
+ * @param sentence a description of the operations involved
  */
 public record Wrong(Rule rule, String sentence) {
 
-  /** The rules that a history must keep. */
+  /** The rules that every history must satisfy. */
   public enum Rule {
-    /** A statement that was acknowledged, or kept by a node, stands in the record in the end. */
+    /** A statement that was acknowledged or durably queued is eventually recorded. */
     LOST,
-    /** Nothing stands there twice. */
+    /** No statement is recorded twice. */
     TWICE,
-    /** Nothing stands there that was refused, or that nobody said. */
+    /** No statement is recorded that was refused or never submitted. */
     INVENTED,
-    /** A statement that was answered before another was sent stands before it. */
+    /** A statement that was acknowledged before another was submitted precedes it. */
     ORDER,
-    /** The host's record has all that was acknowledged before it was asked. */
+    /** A read at the host includes everything that was acknowledged before the read began. */
     STALE,
-    /** All readers of a place read the same, at every node and time. */
+    /** All reads of an index return the same entry, at every node and time. */
     FORKED,
-    /** The record of one start of a node never gets shorter. */
+    /** The record never shrinks during one run of a node. */
     BACKWARDS,
     /** No node has a statement before it was sent. */
     AHEAD,
-    /** No notice counts if another party's was recorded after its signer's basis. */
+    /** No notice is accepted if another party's notice was recorded after its basis. */
     OVERLOOKED,
-    /** No notice is refused as stale where nothing was. */
+    /** No notice is refused as stale unless a newer notice exists. */
     NEEDLESS,
-    /** There is an order of the register's writes and reads, within their times, that explains. */
+    /** The writes and reads of a register are linearizable. */
     REGISTER,
-    /** The search for such an order took more steps than it may. */
+    /** The search for a linearization exceeded its limit of steps. */
     UNDECIDED
   }
 }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A checker of histories is worth what it rejects. */
+/** Checks that the history checkers accept valid histories and reject each kind of violation. */
 class HistoryTest {
   private static Stream<Path> kept(String folder) throws IOException, URISyntaxException {
     Path all = Path.of(Objects.requireNonNull(HistoryTest.class.getResource(folder)).toURI());
@@ -41,7 +41,9 @@ class HistoryTest {
     return kept("bad");
   }
 
-  /** The rule that a kept bad history breaks: the first word of its name. */
+  /**
+   * Returns the rule that an invalid history violates, which is the first word of its file name.
+   */
   private static Rule broken(Path bad) {
     String name = bad.getFileName().toString();
     return Rule.valueOf(name.substring(0, name.indexOf('-')).toUpperCase(Locale.ROOT));
@@ -76,9 +78,7 @@ class HistoryTest {
     }
   }
 
-  /**
-   * Notices of three parties at random, judged by looking at all pairs; then one verdict is bent.
-   */
+  /** Generates random notices with correct outcomes, then inverts one outcome. */
   @Test
   void acceptsNoticesThatWereComparedAndNoOthers() {
     int[] verdicts = new int[2];
@@ -89,19 +89,19 @@ class HistoryTest {
           assertThat(new History(ops).wrong()).as("seed %d: %s", seed, ops).isEmpty();
           int bent = (int) chance.between(0, ops.size() / 2 - 1);
           if (hasReadRefusal(ops, ops.get(bent))) {
-            return; // The next test's.
+            return; // The next test covers this case.
           }
           Op right = ops.get(bent);
           verdicts[right.isOk() ? 0 : 1]++;
           ops.set(bent, with(right, right.isOk() ? Outcome.REFUSED : Outcome.OK));
-          // What its client was told is bent as well.
+          // The reply to the client must not contradict the inverted outcome.
           ops.set(ops.size() / 2 + bent, with(ops.get(ops.size() / 2 + bent), Outcome.UNKNOWN));
           assertThat(new History(ops).wrong().map(Wrong::rule))
               .as("seed %d, the notice at %d", seed, right.at())
               .contains(right.isOk() ? Rule.NEEDLESS : Rule.OVERLOOKED);
         });
     if (Long.getLong("seed") == null) {
-      assertThat(Arrays.stream(verdicts)).as("both verdicts are bent").allMatch(n -> n > 5);
+      assertThat(Arrays.stream(verdicts)).as("both outcomes are inverted").allMatch(n -> n > 5);
     }
   }
 
@@ -133,7 +133,7 @@ class HistoryTest {
         9, "north", 0, true, Act.NOTICE, party, "id " + place, place, basis, outcome, 9_000, 9_000);
   }
 
-  /** First what stands in the record, then what clients were told of it. */
+  /** Returns the reads of 30 recorded notices, followed by their declarations. */
   private static List<Op> notices(Chance chance) {
     List<Op> stand = new ArrayList<>();
     List<Op> told = new ArrayList<>();
@@ -170,7 +170,7 @@ class HistoryTest {
         op.returnUs());
   }
 
-  /** Small registers at random, against every order there is. */
+  /** Compares the search with an exhaustive one, on small random histories of a register. */
   @Test
   void findsAnOrderWhereThereIsOneAndOnlyThere() {
     int[] verdicts = new int[2];
@@ -214,7 +214,7 @@ class HistoryTest {
     return ops;
   }
 
-  /** By trying all orders, and leaving out each write of which nothing is known. */
+  /** Tries all orders, in which a write with an unknown outcome may also be omitted. */
   private static boolean explained(List<Op> left, @Nullable String value) {
     if (left.stream().noneMatch(Op::isOk)) {
       return true;
@@ -234,7 +234,7 @@ class HistoryTest {
     return false;
   }
 
-  /** A long register with many clients at once is decided, and so is one that cannot be decided. */
+  /** A long concurrent history is decided, and is reported as undecided if the limit is too low. */
   @Test
   void theSearchEnds() {
     Chance chance = Chance.of(1);
@@ -264,7 +264,7 @@ class HistoryTest {
     assertThat(RegisterCheck.wrong(ops, 100).map(Wrong::rule)).contains(Rule.UNDECIDED);
   }
 
-  /** Writes of which nothing is known may come at any time, and must not make the search long. */
+  /** Writes with an unknown outcome may take effect at any time, but must not slow the search. */
   @Test
   void manyOpenWritesAreDecidedInFewSteps() {
     List<Op> ops = new ArrayList<>();
