@@ -9,7 +9,7 @@
 @import hotline.node.api.Views
 @param hotline.console.page.PageContext page
 @param String title
-!{var watches = page.api().watch().stream().filter(post -> post.officer() != null).toList();}
+!{var watches = page.api().watches().watch().stream().filter(post -> post.officer() != null).toList();}
 <header class="masthead">
   <div class="facts-now" id="top" data-live>
     <div class="name">

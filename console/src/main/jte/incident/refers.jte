@@ -4,15 +4,15 @@
 @param hotline.console.page.PageContext page
 @param List<String> references
 @for(String reference : references)
-  !{var notice = page.view().notice(reference).orElse(null);}
-  !{var message = page.view().message(reference).orElse(null);}
+  !{var notice = page.view().notices().notice(reference).orElse(null);}
+  !{var message = page.view().messages().message(reference).orElse(null);}
   @if(notice != null)
     <a href="${page.notice(notice.entity())}">${Format.ltr(notice.reference())}</a>
   @elseif(message != null)
     <a href="${page.message(reference)}">${message.kind().word()} (${Format.party(message.from())})</a>
   @elseif(reference.startsWith("I-"))
     <a href="${page.to("/incidents/" + reference)}">${Format.ltr(reference)}</a>
-  @elseif(page.view().breaches().stream().anyMatch(breach -> breach.by().id().equals(reference)))
+  @elseif(page.view().claims().breaches().stream().anyMatch(breach -> breach.by().id().equals(reference)))
     <a href="${page.to("/breaches")}#b-${reference}">${page.text("exhibit.sort.breach")}</a>
   @else
     @template.part.details(page, Format.ltrLong(reference))

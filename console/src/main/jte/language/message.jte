@@ -12,7 +12,7 @@
   !{boolean interpreted = message.understood().translations().stream()
     .anyMatch(each -> phrases.language().code().equals(each.language()));}
   !{var notices = message.notices().stream()
-    .map(id -> Format.ltr(page.view().notice(id).map(Views.Notice::reference).orElse(Format.brief(id))))
+    .map(id -> Format.ltr(page.findNotice(id).map(Views.Notice::reference).orElse(Format.brief(id))))
     .toList();}
   <div class="translation">
     <p>

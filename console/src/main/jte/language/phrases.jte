@@ -6,7 +6,7 @@
 @param Phrases phrases
 @param boolean signs
 !{var language = phrases.language();}
-!{var reviews = page.api().reviews();}
+!{var reviews = page.api().phrases().reviews();}
 !{var ticked = page.request().form().getOrDefault("wording", List.of());}
 @template.part.table("ph-" + language.code(), heading = @`<span lang="${language.code()}">${language.name()}</span>`,
   columns = page.words("phrases.columns"),

@@ -1,10 +1,11 @@
+@import hotline.node.api.IfRecordOpen
 <%-- Says once a page, in both languages, what no person has reviewed. The page is null without a session. --%>
 @import hotline.console.page.Phrases
 @import hotline.console.page.Texts
 @param hotline.console.page.PageContext page
 !{var phrases = Phrases.current();}
 @if(!phrases.equals(Phrases.ENGLISH))
-  !{boolean signed = page != null && phrases.signed(page.api().reviews()) == phrases.keys().size();}
+  !{boolean signed = page != null && phrases.signed(IfRecordOpen.list(() -> page.api().phrases().reviews())) == phrases.keys().size();}
   !{boolean reviewed = !Texts.language().reviewedBy().isEmpty();}
   @if(!reviewed || (page != null && !signed))
     <p class="xs soft" id="unreviewed">

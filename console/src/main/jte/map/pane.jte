@@ -7,7 +7,7 @@
 @param hotline.console.map.MapFilter filter
 @param Content drawing
 @param Content count
-!{boolean traffic = page.past() ? page.traffic().isPresent() : !page.api().feeds().isEmpty();}
+!{boolean traffic = page.past() ? page.traffic().isPresent() : !page.api().traffic().feeds().isEmpty();}
 <section class="pane" id="map-pane" aria-labelledby="hm">
   @template.map.tools(page, List.of("rings", "measure"))
   <div class="map-bar row">

@@ -11,7 +11,7 @@
 @if(message.place() != null)${page.text("message.place", Format.place(message.place()))}@endif
 @if(message.band() != null)${Format.ltr(message.band().text())}@endif
 @for(String name : message.notices())
-  !{var notice = page.view().notice(name).orElse(null);}
+  !{var notice = page.findNotice(name).orElse(null);}
   @if(notice == null)
     ${Format.ltr(Format.brief(name))}
   @else

@@ -42,7 +42,7 @@
     `)
   `)
 @endif
-@if(!message.own() && !message.urgent() && page.isMeant(message))@template.incident.handOff(page, message.id())@endif
+@if(!message.own() && !message.urgent() && page.isMeant(message) && page.api().urgentOnly().isEmpty())@template.incident.handOff(page, message.id())@endif
 @if(!text.words().isEmpty() && message.understood().translates() == null && message.alarm() != MessageAlarm.UNACCEPTED
     && page.may(Right.INTERPRET))
   !{var form = Form.at(page, "/act/translations/" + message.id()).with("words", "into");}

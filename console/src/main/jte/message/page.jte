@@ -1,3 +1,4 @@
+@import hotline.node.api.IfRecordOpen
 <%-- One message: its state first, then what it says, the answer, and the flights that it touches. --%>
 @import hotline.console.map.MapDrawing
 @import hotline.console.message.MessageText
@@ -8,8 +9,8 @@
 @param Views.Message message
 !{var text = new MessageText(page, message);}
 !{String priority = text.stands() || text.awaitsAcceptance() ? AlarmShapes.priority(text.kind()) : "p4";}
-!{var named = message.notices().stream().flatMap(id -> page.view().notice(id).stream()).toList();}
-!{var flights = named.isEmpty() ? page.coming().filter(Views.Notice::own).limit(12).toList() : named;}
+!{var named = message.notices().stream().flatMap(id -> page.findNotice(id).stream()).toList();}
+!{var flights = named.isEmpty() ? IfRecordOpen.list(() -> page.coming().filter(Views.Notice::own).limit(12).toList()) : named;}
 <main class="page two message" id="main">
   <section class="stopbox wide ${priority}" id="stopbox" data-live aria-labelledby="sh">
     <span class="oct">${AlarmShapes.shape(priority)}</span>

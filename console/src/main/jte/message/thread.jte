@@ -3,7 +3,7 @@
 @import hotline.node.api.MessageKind
 @import hotline.node.api.Right
 @param hotline.console.page.PageContext page
-!{var messages = page.view().messages(WatchPage.MESSAGES_MAX);}
+!{var messages = page.view().messages().messages(WatchPage.MESSAGES_MAX);}
 @template.part.pane("hg", page.text("messages.title"), aside = page.text("messages.order"), flush = true, body = @`
   @if(page.may(Right.SPEAK))
     <form class="foot row" method="get" action="/messages/new">

@@ -4,5 +4,5 @@
 @import java.util.List
 @param hotline.console.page.PageContext page
 @param Views.Conflict conflict
-!{var notice = page.view().notice(conflict.ownEntity()).orElse(null);}
+!{var notice = page.view().notices().notice(conflict.ownEntity()).orElse(null);}
 @if(notice != null)@template.notice.find(page, notice, NoticePage.answers(List.of(conflict)))@endif

@@ -3,7 +3,7 @@
 @param hotline.console.page.PageContext page
 @param Views.Message message
 @if(message.kind() == hotline.node.api.MessageKind.CONFLICT)
-  @for(var notice : message.notices().stream().flatMap(each -> page.view().notice(each).stream()).toList())
+  @for(var notice : message.notices().stream().flatMap(each -> page.findNotice(each).stream()).toList())
     @if(notice.own())<input type="hidden" name="version" value="${notice.version()}">@endif
   @endfor
 @endif

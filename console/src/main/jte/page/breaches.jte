@@ -1,14 +1,14 @@
 @import hotline.console.incident.CaseOptions
 @import hotline.node.api.BreachRequest
 @param hotline.console.page.PageContext page
-!{var breaches = page.view().breaches();}
+!{var breaches = page.view().claims().breaches();}
 <main class="page side" id="main">
   <div class="wide">
     @template.part.table("bl", page.text("breaches.heading"), page.words("breaches.columns"), rows = @`
       @for(var breach : breaches.stream().limit(200).toList())@template.incident.breach(page, breach)@endfor
     `, none = page.text("breaches.none"), aside = page.text("breaches.count", breaches.size()))
   </div>
-  <div class="stack gap1">@template.incident.statistics(page, page.view().statistics())</div>
+  <div class="stack gap1">@template.incident.statistics(page, page.view().counts().statistics())</div>
   @if(!page.silent())
     !{var form = page.form(BreachRequest.Claim.class);}
     !{var none = page.text("page.none");}

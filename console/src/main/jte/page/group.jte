@@ -4,7 +4,7 @@
 @template.incident.apart(page, body = @`
   <div class="stack gap1">
     @template.part.table("gl", page.text("group.cases"), page.words("group.columns"), rows = @`
-      @for(var file : page.view().cases().stream().limit(200).toList())
+      @for(var file : page.view().workingGroup().cases().stream().limit(200).toList())
         <tr>
           <th scope="row"><a href="${page.to("/group/" + file.reference())}">${file.reference()}</a></th>
           <td>${page.tag(file.by().party(), true)}</td>
@@ -14,8 +14,8 @@
           <td>${page.say(file.next())}</td>
         </tr>
       @endfor
-    `, none = page.text("group.none"), aside = page.text("page.newest", page.view().cases().size()))
-    @template.incident.handedOff(page, page.view().handedOff())
+    `, none = page.text("group.none"), aside = page.text("page.newest", page.view().workingGroup().cases().size()))
+    @template.incident.handedOff(page, page.view().workingGroup().handedOff())
   </div>
   @if(!page.silent())
     !{var form = page.form(CaseRequest.Open.class);}

@@ -4,7 +4,7 @@
 <main class="page side" id="main">
   <div class="stack gap1">
     @template.part.table("il", page.text("incidents.title"), page.words("incidents.columns"), rows = @`
-      @for(var incident : page.view().incidents().stream().limit(200).toList())
+      @for(var incident : page.view().incidents().allIncidents().stream().limit(200).toList())
         <tr>
           <th scope="row"><a href="${page.to("/incidents/" + incident.reference())}">${incident.reference()}</a></th>
           <td>${page.tag(incident.by().party(), true)}</td>
@@ -17,9 +17,9 @@
           </td>
         </tr>
       @endfor
-    `, none = page.text("incidents.none"), aside = page.text("page.newest", page.view().incidents().size()))
+    `, none = page.text("incidents.none"), aside = page.text("page.newest", page.view().incidents().allIncidents().size()))
     @template.part.pane("iu", page.text("incidents.loose"), body = @`
-      @for(var exhibit : page.view().unattached())
+      @for(var exhibit : page.view().incidents().unattached())
         <article class="motion">
           <p>@template.incident.by(page, exhibit.by())</p>
           @template.incident.when(page, exhibit.from(), exhibit.to())

@@ -5,7 +5,7 @@
 <main class="page side" id="main">
   <div class="stack gap1" id="keys" data-live>
     @for(var party : page.line().parties())
-      !{var keys = page.api().keys().stream().filter(key -> key.party().equals(party.party())).toList();}
+      !{var keys = page.api().partyKeys().keys().stream().filter(key -> key.party().equals(party.party())).toList();}
       @template.part.table("k-" + party.party(), page.text("keys.heading", Format.party(party.party())),
         aside = page.text("keys.counting", keys.stream().filter(KeyApi.Key::counts).count(), keys.size()),
         columns = page.words("keys.columns"),

@@ -68,7 +68,7 @@
       @endfor
     `)
     @template.part.pane("rd", page.text("record.disclosures"), live = "disclosures", body = @`
-      @for(var shown : page.api().disclosures(20))
+      @for(var shown : page.api().disclosures().disclosures(20))
         <div>
           ${page.time(shown.at())} ${page.tag(shown.peer(), true)} ${page.word("record.direction", shown.direction())}
           ${page.text("record.disclosed", shown.opened(), shown.withheld())}

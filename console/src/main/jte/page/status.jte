@@ -7,9 +7,9 @@
 @import hotline.node.api.OfferState
 @import hotline.node.api.PartyState
 @param hotline.console.page.PageContext page
-!{var words = page.view().channelWords();}
-!{var offers = page.view().offers();}
-!{var outside = page.view().outside();}
+!{var words = page.view().channel().channelWords();}
+!{var offers = page.view().status().offers();}
+!{var outside = page.view().outsideNotices().outside();}
 !{var suspensions = words.stream().filter(each -> each.counts() && each.state() == PartyState.SUSPENDED).toList();}
 !{boolean whole = page.line().parties().stream().anyMatch(each -> each.state() == PartyState.SUSPENDED);}
 !{var state = ConditionFields.addTo(page.form(StatusRequest.State.class)).named("status");}
@@ -22,7 +22,7 @@
         @template.status.party(page, party, words)
       @endfor
       <div class="wide stack gap1">
-        @for(var found : page.view().contradictions())
+        @for(var found : page.view().channel().contradictions())
           !{var heading = AlarmShapes.named("p2", page.text("status.contradiction", Format.party(found.party())));}
           @template.part.pane("x-" + found.later().statementId() + found.earlier().statementId(), heading, body = @`
             <p>${found.to() == null

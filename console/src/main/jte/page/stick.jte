@@ -3,7 +3,7 @@
 @import hotline.console.page.Format
 @import hotline.console.record.StickPage
 @param hotline.console.page.PageContext page
-!{var waiting = page.api().stickWaiting();}
+!{var waiting = page.api().stick().stickWaiting();}
 <main class="page side" id="main">
   <div class="stack gap1">
     @template.part.pane("st", page.text("stick.take"), body = @`
@@ -23,7 +23,7 @@
       @endif
     `)
     @template.part.table("sl", page.text("stick.came"), page.words("stick.columns"), rows = @`
-      @for(var came : page.api().broughtByStick(40))
+      @for(var came : page.api().stick().broughtByStick(40))
         <tr>
           <th scope="row">${page.time(came.came())}</th>
           <td>${page.tag(came.party(), true)}</td>

@@ -3,7 +3,7 @@
 @import hotline.node.api.TermsRequest
 @import hotline.node.api.TermsState
 @param hotline.console.page.PageContext page
-!{var all = page.view().terms();}
+!{var all = page.view().terms().currentTerms();}
 <main class="page side" id="main">
   @for(var terms : all)
     @if(terms.state() != TermsState.IN_FORCE)
@@ -21,9 +21,9 @@
   @endif
   <div class="stack gap1">
     @if(inForce != null)@template.terms.signatures(page, inForce)@endif
-    @template.terms.rules(page, page.view().rules())
+    @template.terms.rules(page, page.view().rulesVersion().rules())
     @template.part.pane("te", page.text("terms.ended"), body = @`
-      @for(var terms : page.view().endedTerms().stream().limit(20).toList())
+      @for(var terms : page.view().terms().endedTerms().stream().limit(20).toList())
         !{var end = terms.end();}
         <article class="motion">
           <b>${page.text("terms.number", terms.number())} · ${page.word("terms.state", terms.state())}</b>

@@ -7,7 +7,7 @@
 @import hotline.node.api.ThirdPartyRequest
 @import java.util.List
 @param hotline.console.page.PageContext page
-!{var thirds = page.view().thirdParties();}
+!{var thirds = page.view().outsiders().thirdParties();}
 <main class="page side" id="main">
   <div class="stack gap1">
     @template.part.table("tr", page.text("third.heading"), page.words("third.columns"), rows = @`
@@ -25,7 +25,7 @@
       @endfor
     `, none = page.text("third.none"))
     @template.part.table("tl", page.text("third.relays"), page.words("third.relays.columns"), rows = @`
-      @for(var passed : page.view().relays(100))
+      @for(var passed : page.view().outsiders().relays(100))
         <tr>
           <th scope="row">
             @if(passed.notice())
@@ -44,7 +44,7 @@
       @endfor
     `, none = page.text("page.empty"))
     @template.part.pane("tg", page.text("third.guests"), body = @`
-      @for(var guest : page.view().guests())
+      @for(var guest : page.view().outsiders().guests())
         <div>
           <b>${Format.said(guest.title())} (${guest.name()})</b> ${page.word("third.guest", guest.role())}
           @if(guest.role() == GuestRole.WITNESS && !page.past())

@@ -7,10 +7,10 @@
   @if(traffic == null)
     @template.part.pane("tn", page.text("traffic.title"), body = @`<p>${page.text("replay.no-traffic")}</p>`)
   @else
-    @template.traffic.alerts(page, page.past() ? traffic.alerts() : page.api().alerts(true))
+    @template.traffic.alerts(page, page.past() ? traffic.alerts() : page.api().alerts().alerts(true))
     @if(!page.past())
       @template.traffic.proximity(page)
-      @template.traffic.flights(page, page.api().conformance())
+      @template.traffic.flights(page, page.api().ownAircraft().conformance())
     @endif
     !{var tracks = TrafficText.listed(traffic);}
     @template.part.table("tth", page.text("traffic.tracks"), page.words("traffic.tracks.columns"), rows = @`
@@ -19,7 +19,7 @@
       ${page.text("traffic.tracks.listed", tracks.size(), Format.second(traffic.taken(), page.now()))}
       @if(tracks.size() < traffic.tracks().size())${page.text("traffic.tracks.more")}@endif
       @if(!page.past())
-        !{var sky = page.api().sky();}
+        !{var sky = page.api().traffic().sky();}
         ${page.text("traffic.sky", sky.live(), sky.coasting(), sky.lost(), sky.watched())}
         @if(!sky.whole())<b class="v warn">${page.text("traffic.overload")}</b>@endif
       @endif
@@ -27,7 +27,7 @@
   @endif
   @if(!page.past())
     @template.part.table("tfh", page.text("traffic.feeds"), page.words("traffic.feeds.columns"), rows = @`
-      @for(var feed : page.api().feeds())
+      @for(var feed : page.api().traffic().feeds())
         <tr>
           <th scope="row">${feed.name()} <span class="note">${feed.kind().toString()}</span></th>
           <td>${page.word("traffic.feed-state", feed.state())}</td>

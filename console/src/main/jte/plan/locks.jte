@@ -4,7 +4,7 @@
 @import hotline.node.api.Views
 @param hotline.console.page.PageContext page
 @param Views.Notice notice
-!{var lock = page.api().locks().stream().filter(each -> each.entity().equals(notice.entity())).findFirst();}
+!{var lock = page.api().planner().locks().stream().filter(each -> each.entity().equals(notice.entity())).findFirst();}
 !{var form = page.form(PlanRequest.Lock.class, notice.entity());}
 @template.part.form(form, css = "row", body = @`
   <label class="field">

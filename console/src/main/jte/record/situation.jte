@@ -26,7 +26,7 @@
   @endfor
 `)
 <h2>${page.text("paper.unanswered")}</h2>
-!{var open = page.view().messages(60).stream().filter(page::awaitsReply).toList();}
+!{var open = page.view().messages().messages(60).stream().filter(page::awaitsReply).toList();}
 @template.record.printed(page, page.words("paper.unanswered.columns"), open.size() - 12, rows = @`
   @for(var message : open.stream().limit(12).toList())
     <tr>

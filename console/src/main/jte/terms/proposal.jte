@@ -4,7 +4,7 @@
 @import java.util.Objects
 @param hotline.console.page.PageContext page
 @param TermsViews.Terms terms
-!{var diff = page.view().termsDiff(terms.hash());}
+!{var diff = page.view().terms().termsDiff(terms.hash());}
 !{var party = Format.party(Objects.toString(terms.proposedBy(), ""));}
 @template.part.pane("t-" + terms.hash(), page.text("terms.proposed", terms.number(), party), body = @`
   @if(terms.state() == TermsState.AGREED)

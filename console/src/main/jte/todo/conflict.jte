@@ -4,8 +4,8 @@
 @import hotline.node.api.Views
 @param hotline.console.page.PageContext page
 @param Views.Conflict conflict
-!{var label = page.api().notice(conflict.ownEntity()).map(Views.Notice::label).filter(name -> !name.isEmpty());}
-!{var call = conflict.messageId() == null ? null : page.api().message(conflict.messageId()).orElse(null);}
+!{var label = page.api().notices().notice(conflict.ownEntity()).map(Views.Notice::label).filter(name -> !name.isEmpty());}
+!{var call = conflict.messageId() == null ? null : page.api().messages().message(conflict.messageId()).orElse(null);}
 !{String other = Format.party(conflict.otherParty());}
 <p>
   ${page.text("todo.conflict.flights", label.orElse(conflict.ownReference()), Format.ltr(conflict.otherReference()),

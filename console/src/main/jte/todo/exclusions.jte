@@ -1,6 +1,7 @@
+@import hotline.node.api.IfRecordOpen
 @import hotline.console.traffic.ProximityText
 @param hotline.console.page.PageContext page
-!{var excluded = page.api().proximityExclusions();}
+!{var excluded = IfRecordOpen.list(() -> page.api().proximity().proximityExclusions());}
 @if(!excluded.isEmpty())
   <p class="note"><a href="/traffic#tx">${ProximityText.excluded(page, excluded)}</a></p>
 @endif

@@ -1,3 +1,4 @@
+@import hotline.node.api.IfRecordOpen
 <%-- The part of the list that the node computes. The stream sends it to open pages at every change. --%>
 @import hotline.console.page.Format
 @import hotline.console.todo.DoNow
@@ -17,10 +18,11 @@
         @endfor
         ${page.text("todo.calm.checked")}
       </p>
-      @if(page.api().feeds().isEmpty())
+      !{var sky = IfRecordOpen.find(() -> java.util.Optional.of(page.api().traffic()))
+          .filter(traffic -> !traffic.feeds().isEmpty()).map(traffic -> traffic.sky()).orElse(null);}
+      @if(sky == null)
         <p>${page.text("todo.calm.no-feed")}</p>
       @else
-        !{var sky = page.api().sky();}
         <p aria-live="off">
           ${page.text("todo.calm.traffic", sky.watched())}
           @if(sky.live() > sky.watched())${page.text("todo.calm.unchecked", sky.live() - sky.watched())}@endif

@@ -12,7 +12,7 @@
 !{boolean live = alert.state() != AlertState.PAST;}
 <%-- Advice takes time, and the stream (which asks as /todo) must not wait for it. A page keeps the advice it has. --%>
 !{boolean kept = advise && page.request().path().equals("/todo");}
-!{var detail = advise && !kept ? page.api().alert(alert.number()).orElse(null) : null;}
+!{var detail = advise && !kept ? page.api().alerts().alert(alert.number()).orElse(null) : null;}
 <p>
   <span data-advice="${alert.number()}" data-kept="${kept}">
     @if(detail != null && detail.firstPlace() != null)${page.text("message.place", detail.firstPlace())}@endif

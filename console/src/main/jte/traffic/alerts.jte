@@ -33,7 +33,7 @@
     @endfor
   `, none = page.text("traffic.alerts.none"), aside = @`
     @if(!page.past())
-      !{var counts = page.api().alertCounts();}
+      !{var counts = page.api().alerts().alertCounts();}
       ${page.text("traffic.counts", counts.lastTenMinutes(), counts.lastHour(), counts.nuisance(), counts.raised())}
     @endif
   `)

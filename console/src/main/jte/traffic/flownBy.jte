@@ -5,8 +5,8 @@
 @import hotline.node.api.Views
 @param hotline.console.page.PageContext page
 @param Views.Notice notice
-!{var flight = page.api().conformance().stream().filter(each -> each.entity().equals(notice.entity())).findFirst();}
-!{var known = page.api().aircraft(notice.entity());}
+!{var flight = page.api().ownAircraft().conformance().stream().filter(each -> each.entity().equals(notice.entity())).findFirst();}
+!{var known = page.api().ownAircraft().aircraft(notice.entity());}
 !{var form = page.form(TrafficRequest.FlownBy.class, notice.entity());}
 @template.part.pane("nc", page.text("traffic.flown-by"), aside = page.text("traffic.private"), body = @`
   @if(flight.isPresent())

@@ -36,7 +36,7 @@
   @endfor
 `, none = page.text("proximity.none"), live = "tp")
 @template.part.table("txh", page.text("proximity.off.title"), page.words("proximity.off.columns"), rows = @`
-  @for(var exclusion : page.api().proximityExclusions())
+  @for(var exclusion : page.api().proximity().proximityExclusions())
     !{var on = page.form(ProximityRequest.Switch.class);}
     <tr>
       <th scope="row">${Format.ltr(exclusion.name())}</th>

@@ -2,7 +2,7 @@
 @import hotline.node.api.MessageAlarm
 @import java.time.Duration
 @param hotline.console.page.PageContext page
-!{long alarms = page.api().messages(200).stream()
+!{long alarms = page.api().messages().messages(200).stream()
     .filter(each -> each.alarm() != MessageAlarm.NONE && each.signed().isAfter(page.now().minus(Duration.ofHours(1))))
     .count();}
 @template.part.pane("ws", page.text("todo.checks"), body = @`

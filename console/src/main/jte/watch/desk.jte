@@ -32,7 +32,7 @@
       @template.part.pane("w-none", page.text("desk.none"), body = @`
         @if(page.observer())
           <p>${page.text("desk.none.observer")}</p>
-        @elseif(page.view().terms().stream().anyMatch(terms -> terms.state() == TermsState.IN_FORCE))
+        @elseif(page.view().terms().currentTerms().stream().anyMatch(terms -> terms.state() == TermsState.IN_FORCE))
           <p>${page.text("desk.none.post")}</p>
         @else
           <p>${page.text("desk.none.terms")}</p>
@@ -44,7 +44,7 @@
   <div class="stack gap1">
     @if(page.visitor().officer() != null && !page.observer())@template.signing.ownKey(page)@endif
     @template.part.pane("wo", page.text("desk.others"), aside = page.text("desk.others.note"), body = @`
-      @for(var post : page.view().watch())
+      @for(var post : page.view().watches().watch())
         @if(!post.party().equals(page.line().party()))
           <p>${page.tag(post.party(), true)} (${post.post()}) @template.watch.onWatch(page, post)</p>
         @endif

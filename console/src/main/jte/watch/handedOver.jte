@@ -13,7 +13,7 @@
         <li>
           ${items.stream().filter(item -> id.equals(item.statement())).map(TodoItem::title).findFirst()
               .orElse(page.text("handover.closed"))}
-          @if(page.view().message(id).isPresent())<a href="${page.message(id)}">${page.text("todo.details")}</a>@endif
+          @if(page.view().messages().message(id).isPresent())<a href="${page.message(id)}">${page.text("todo.details")}</a>@endif
         </li>
       @endfor
     </ul>

@@ -166,7 +166,7 @@ final class ScreenAlarm {
   }
 
   private List<Views.Message> unaccepted() {
-    return line.node(LoopbackLine.SOUTH).api().alarms().stream()
+    return line.node(LoopbackLine.SOUTH).api().messages().alarms().stream()
         .filter(each -> each.alarm() == MessageAlarm.UNACCEPTED)
         .toList();
   }
@@ -179,7 +179,7 @@ final class ScreenAlarm {
       String lift =
           Objects.requireNonNull(
               line.node(LoopbackLine.NORTH).api().say(new MessageRequest.Lift(each.id())).id());
-      LoopbackLine.await(() -> api.message(lift).isPresent());
+      LoopbackLine.await(() -> api.messages().message(lift).isPresent());
       LoopbackLine.require(api.say(new MessageRequest.Accept(lift, "duty", "Officer")));
     }
   }

@@ -44,9 +44,10 @@ final class ScreenLoad {
     declare(notices);
     sky.start();
     LineApi south = line.node(LoopbackLine.SOUTH).api();
-    LoopbackLine.await(() -> south.sky().live() >= tracks * 99L / 100);
+    LoopbackLine.await(() -> south.traffic().sky().live() >= tracks * 99L / 100);
     System.out.printf(
-        "%,d notices, %,d live tracks at 1 Hz%n", south.notices(false).size(), south.sky().live());
+        "%,d notices, %,d live tracks at 1 Hz%n",
+        south.notices().notices(false).size(), south.traffic().sky().live());
     screen("/", minutes);
     screen("/traffic", Math.min(minutes, TRAFFIC_MINUTES));
   }
@@ -79,7 +80,7 @@ final class ScreenLoad {
                       null)));
     }
     LineApi south = line.node(LoopbackLine.SOUTH).api();
-    LoopbackLine.await(() -> south.notices(false).size() >= notices);
+    LoopbackLine.await(() -> south.notices().notices(false).size() >= notices);
   }
 
   private static String position(double lat, double lng) {

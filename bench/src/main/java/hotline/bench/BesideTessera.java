@@ -52,7 +52,7 @@ public final class BesideTessera {
       row(Writers.Way.NODE, FEW, seconds, port, data);
       row(Writers.Way.SINGLE, FEW, seconds, port, data);
       LineApi host = line.north().api();
-      byte[] last = host.entryBytes(host.line().record().size() - 1).orElseThrow();
+      byte[] last = host.record().entryBytes(host.line().record().size() - 1).orElseThrow();
       System.out.printf("bytes: %d an entry, %d a statement%n", Writers.ENTRY_BYTES, last.length);
       return many;
     }

@@ -63,7 +63,7 @@ public final class Following {
     Load.placed(line.north().peers().post(PeerEndpoints.Call.STATEMENTS, statement).status());
     long recordedNs = System.nanoTime() - beganNs;
     for (LineApi other : others) {
-      LoopbackLine.await(() -> other.entryBytes(before).isPresent());
+      LoopbackLine.await(() -> other.record().entryBytes(before).isPresent());
     }
     long appliedNs = System.nanoTime() - beganNs;
     LoopbackLine.await(() -> north.line().record().confirmedSize() > before);

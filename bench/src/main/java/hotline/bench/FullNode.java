@@ -79,7 +79,7 @@ public final class FullNode {
     LineApi api = line.north().api();
     Views.RecordState record = api.line().record();
     this.basis = new Basis(record.size(), Hash.of(HexFormat.of().parseHex(record.root())));
-    this.terms = Hash.of(HexFormat.of().parseHex(api.terms().getFirst().hash()));
+    this.terms = Hash.of(HexFormat.of().parseHex(api.terms().currentTerms().getFirst().hash()));
   }
 
   /** {@code FullNode}, with {@code -Xmx1g}. */
@@ -134,7 +134,7 @@ public final class FullNode {
   private static Map<String, Integer> codes(LineApi api, long size) {
     Map<String, Integer> codes = new TreeMap<>();
     for (long from = 0; from < size; from += 1_000) {
-      api.entries(from, 1_000).forEach(each -> codes.merge(each.code(), 1, Integer::sum));
+      api.record().entries(from, 1_000).forEach(each -> codes.merge(each.code(), 1, Integer::sum));
     }
     return codes;
   }

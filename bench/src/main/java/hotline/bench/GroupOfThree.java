@@ -234,7 +234,7 @@ final class GroupOfThree implements AutoCloseable {
     long seen = 0;
     for (long endNs = System.nanoTime() + PATIENCE_NS;
         !missing.isEmpty() && System.nanoTime() < endNs; ) {
-      List<Views.Entry> page = south.api().entries(seen, 1_000);
+      List<Views.Entry> page = south.api().record().entries(seen, 1_000);
       page.forEach(entry -> missing.remove(entry.id()));
       seen += page.size();
       if (page.isEmpty()) {

@@ -77,7 +77,7 @@ public final class HourIncident {
 
   private static boolean canExport(LineApi api, String incident) {
     try {
-      BundleFile _ = api.exportIncident(incident);
+      BundleFile _ = api.bundles().exportIncident(incident);
       return true;
     } catch (RefusedException refused) {
       if (!refused.code().equals("not-confirmed")) {
@@ -92,7 +92,7 @@ public final class HourIncident {
   private static void once(LineApi api, String incident, Map<String, PublicKey> roots)
       throws IOException, Archive.NotABundle {
     long beganNs = System.nanoTime();
-    BundleFile archive = api.exportIncident(incident);
+    BundleFile archive = api.bundles().exportIncident(incident);
     long exportedNs = System.nanoTime();
     SortedMap<String, byte[]> files = Archive.files(archive.bytes());
     long readNs = System.nanoTime();

@@ -59,7 +59,7 @@ final class LineFiller {
     return new LineFiller(
         line,
         new Basis(record.size(), Hash.of(HexFormat.of().parseHex(record.root()))),
-        Hash.of(HexFormat.of().parseHex(api.terms().getFirst().hash())));
+        Hash.of(HexFormat.of().parseHex(api.terms().currentTerms().getFirst().hash())));
   }
 
   LineFiller(LoopbackLine line, Basis basis, Hash terms) throws IOException {

@@ -60,7 +60,7 @@ public final class LongLine {
   private static void lookBack(LineApi api, long size) {
     SplittableRandom random = new SplittableRandom(1);
     Function<Long, Views.Entry> from =
-        first -> api.entries(random.nextLong(first, size), 1).getFirst();
+        first -> api.record().entries(random.nextLong(first, size), 1).getFirst();
     Supplier<Views.Entry> recent = () -> from.apply(Math.max(0, size - NEWEST));
     measure("first look", 1, recent, entry -> look(api, entry));
     measure("a look within the newest million", LOOKS, recent, entry -> look(api, entry));
@@ -68,16 +68,16 @@ public final class LongLine {
         "joint statistics of such an instant",
         LOOKS,
         recent,
-        entry -> api.past(entry.signed()).statistics());
+        entry -> api.past(entry.signed()).counts().statistics());
     if (size > 2 * NEWEST) {
       measure("a look at any instant", 5, () -> from.apply(0L), entry -> look(api, entry));
     }
-    measure("joint statistics of now", LOOKS, recent, _ -> api.statistics());
+    measure("joint statistics of now", LOOKS, recent, _ -> api.counts().statistics());
     measure(
         "a proof by the id of any entry",
         LOOKS,
         () -> from.apply(0L),
-        entry -> api.prove(entry.id()).orElseThrow());
+        entry -> api.record().prove(entry.id()).orElseThrow());
     System.gc();
     Runtime runtime = Runtime.getRuntime();
     System.out.printf(
@@ -89,7 +89,11 @@ public final class LongLine {
   private static Object look(LineApi api, Views.Entry entry) {
     Past past = api.past(entry.signed());
     return List.of(
-        past.entries(), past.parties(), past.notices(false), past.messages(50), past.offers());
+        past.entries(),
+        past.parties(),
+        past.notices().notices(false),
+        past.messages().messages(50),
+        past.status().offers());
   }
 
   private static void measure(

@@ -126,11 +126,13 @@ final class LoopbackLine implements AutoCloseable {
     require(north.api().say(new TermsRequest.Propose(terms.encode())));
     for (String party : line.others(NORTH)) {
       Node node = line.node(party);
-      await(() -> !node.api().terms().isEmpty());
+      await(() -> !node.api().terms().currentTerms().isEmpty());
       require(
           node.api().say(new TermsRequest.Decide(terms.hash().hex(), TermsRequest.Verb.SIGN, "")));
     }
-    await(() -> north.api().terms().stream().anyMatch(each -> each.state() == TermsState.IN_FORCE));
+    await(() ->
+        north.api().terms().currentTerms().stream()
+            .anyMatch(each -> each.state() == TermsState.IN_FORCE));
     return line;
   }
 

@@ -132,7 +132,7 @@ public final class Urgent {
     long seen = 0;
     while (System.nanoTime() - beganNs < PATIENCE_NS) {
       seen = south.awaitChange(seen, 100);
-      List<Views.Message> alarms = south.alarms();
+      List<Views.Message> alarms = south.messages().alarms();
       if (!alarms.isEmpty()) {
         return alarms.getFirst().id();
       }

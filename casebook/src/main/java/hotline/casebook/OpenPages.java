@@ -4,6 +4,7 @@ import hotline.casebook.play.DutyRoom;
 import hotline.casebook.play.Play;
 import hotline.casebook.play.StuckException;
 import hotline.console.Console;
+import hotline.node.api.Features;
 import hotline.node.api.LineApi;
 import hotline.node.api.Pages;
 import hotline.node.api.Reply;
@@ -23,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
@@ -109,6 +111,10 @@ final class OpenPages implements AutoCloseable {
       turn.lock();
       try {
         called = target.get();
+        if (Features.isAccessor(method)) {
+          Object feature = Objects.requireNonNull(call(called, method, values));
+          return proxy(method.getReturnType(), inTurn(() -> feature));
+        }
         if (!method.getName().equals("awaitChange")) {
           return call(called, method, values);
         }

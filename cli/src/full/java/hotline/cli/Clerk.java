@@ -167,7 +167,7 @@ final class Clerk implements Runnable {
     String party = node.party;
     try {
       List<String> own =
-          life.api().notices(false).stream()
+          life.api().notices().notices(false).stream()
               .filter(Views.Notice::own)
               .map(Views.Notice::entity)
               .toList();
@@ -231,7 +231,7 @@ final class Clerk implements Runnable {
   private void holders(RealNode.Life life) {
     long callUs = times.nowUs();
     try {
-      for (Views.Watch watch : life.api().watch()) {
+      for (Views.Watch watch : life.api().watches().watch()) {
         note(
             life,
             Act.HOLDER,
@@ -249,7 +249,7 @@ final class Clerk implements Runnable {
   private void newest(RealNode.Life life) {
     long callUs = times.nowUs();
     try {
-      texts(life, life.api().messages(NEWEST), callUs);
+      texts(life, life.api().messages().messages(NEWEST), callUs);
     } catch (UnreachableException | RefusedException nothingRead) {
       LockSupport.parkNanos(GONE_NS);
     }

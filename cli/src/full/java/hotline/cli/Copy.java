@@ -74,7 +74,7 @@ final class Copy {
 
   /** How the node itself has judged the entries from there on. */
   private static List<Views.Entry> explained(RealNode node, long from) {
-    List<Views.Entry> entries = node.life().api().entries(from, BATCH);
+    List<Views.Entry> entries = node.life().api().record().entries(from, BATCH);
     if (entries.isEmpty() || entries.getFirst().index() != from) {
       throw new IllegalStateException(node.party + " shows no entry " + from);
     }

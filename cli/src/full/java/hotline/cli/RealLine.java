@@ -74,12 +74,14 @@ final class RealLine implements Closeable {
     hotline(words("terms propose", HOST), file("terms"));
     for (String party : others(HOST)) {
       var api = node(party).life().api();
-      until(() -> !api.terms().isEmpty(), "the proposal comes to " + party);
-      hotline(words("terms sign", party), api.terms().getFirst().hash());
+      until(() -> !api.terms().currentTerms().isEmpty(), "the proposal comes to " + party);
+      hotline(words("terms sign", party), api.terms().currentTerms().getFirst().hash());
     }
     for (String party : parties) {
       until(
-          () -> node(party).life().api().terms().getFirst().state() == TermsState.IN_FORCE,
+          () ->
+              node(party).life().api().terms().currentTerms().getFirst().state()
+                  == TermsState.IN_FORCE,
           "terms at " + party);
     }
   }

@@ -70,7 +70,7 @@ final class SoakTalk {
 
     /** Reads on from the last confirmed entry. */
     private void look(LineClient api) {
-      List<Views.Entry> more = api.entries(confirmed.size(), ENTRIES_MAX);
+      List<Views.Entry> more = api.record().entries(confirmed.size(), ENTRIES_MAX);
       for (Views.Entry each : more) {
         recorded = each.index() + 1;
         if (each.confirmed() && each.index() == confirmed.size() && !confirmed.add(each.id())) {
@@ -168,11 +168,11 @@ final class SoakTalk {
   }
 
   private Views.Delivery delivery(Urgent message) {
-    return line.api(message.from()).message(message.id()).orElseThrow().delivery();
+    return line.api(message.from()).messages().message(message.id()).orElseThrow().delivery();
   }
 
   private String alarm(String party, String id) {
-    return line.api(party).message(id).map(it -> it.alarm().name()).orElse("");
+    return line.api(party).messages().message(id).map(it -> it.alarm().name()).orElse("");
   }
 
   /** Both officers prove the line. */
@@ -180,7 +180,10 @@ final class SoakTalk {
     for (String party : SoakLine.PARTIES) {
       String other = SoakLine.other(party);
       String check = line.api(party).say(message("LINE-CHECK", null)).id();
-      until(() -> line.api(other).message(String.valueOf(check)).isPresent(), "a check", after);
+      until(
+          () -> line.api(other).messages().message(String.valueOf(check)).isPresent(),
+          "a check",
+          after);
       note(
           other,
           line.api(other)
@@ -250,7 +253,7 @@ final class SoakTalk {
 
   /** The newest offer that is open at a node. */
   Optional<String> openOffer(String party) {
-    return line.api(party).offers().stream()
+    return line.api(party).status().offers().stream()
         .filter(each -> each.state() == OfferState.OPEN)
         .map(Views.Offer::id)
         .findFirst();

@@ -114,7 +114,7 @@ class SoakTest {
     talk.checkLine("the end");
     var _ = talk.settle("the end");
     for (String party : SoakLine.PARTIES) {
-      assertThat(line.api(party).notices(false)).hasSize(2);
+      assertThat(line.api(party).notices().notices(false)).hasSize(2);
     }
     Reply suspended =
         line.api(SoakLine.SOUTH)

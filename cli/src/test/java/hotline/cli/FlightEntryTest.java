@@ -77,7 +77,7 @@ class FlightEntryTest {
   }
 
   private static Views.Notice labelled(LineApi node, String label) {
-    return node.notices(true).stream()
+    return node.notices().notices(true).stream()
         .filter(each -> label.equals(each.label()))
         .findFirst()
         .orElseThrow();
@@ -195,7 +195,7 @@ class FlightEntryTest {
         "breach claim north Outside. --clause 7 --data",
         line.south,
         new Cli.Words("--start", clock(morning), "--end", clock(now.plusSeconds(600))));
-    assertThat(south.breaches().getFirst().from()).isEqualTo(morning);
+    assertThat(south.claims().breaches().getFirst().from()).isEqualTo(morning);
   }
 
   /** Declares a flight of North, and waits until South has it and has reached the host. */
@@ -225,7 +225,7 @@ class FlightEntryTest {
     String flight = "label=AREA&where=5 NM around 20N 20E&levels=FL190-220&when=+60 for 1 h";
     String page = submit(south, "do=check&" + flight);
     assertThat(page).contains("1 conflict", "Free alternative: 2000 ft up (FL210–FL240");
-    assertThat(south.notices(true)).noneMatch(each -> "AREA".equals(each.label()));
+    assertThat(south.notices().notices(true)).noneMatch(each -> "AREA".equals(each.label()));
 
     assertThat(post(south, "/act/notices", alternativeForm(page))).isEmpty();
     assertThat(labelled(south, "AREA").volumes())
@@ -249,14 +249,15 @@ class FlightEntryTest {
     var route =
         new NoticeRequest.Route(
             List.of("30N 30E", "30N 31E"), null, "FL100", "FL120", noon.toString(), null, "300 kt");
-    FlightCheck check = south.checkFlight(NoticeRequest.Declare.of("transit", null, route));
+    FlightCheck check =
+        south.flightChecks().checkFlight(NoticeRequest.Declare.of("transit", null, route));
     assertThat(check.free()).isFalse();
 
     // The corridor begins 30 s before the departure, so 3 minutes are not enough.
     var alternative = Objects.requireNonNull(check.alternative());
     assertThat(alternative.verticalFeet()).isZero();
     assertThat(alternative.start()).isEqualTo(noon.plusSeconds(240));
-    FlightCheck again = south.checkFlight(alternative.notice());
+    FlightCheck again = south.flightChecks().checkFlight(alternative.notice());
     assertThat(again.free()).isTrue();
     assertThat(again.preview().conflicts()).isEmpty();
   }
@@ -274,7 +275,7 @@ class FlightEntryTest {
     Cli.Ran hopeless = check("40N 40E", "--label DEEP --floor FL140 --ceiling FL160 --declare");
     assertThat(hopeless.code()).isEqualTo(1);
     assertThat(hopeless.err()).contains("No free level or time");
-    assertThat(south.notices(true)).noneMatch(each -> "DEEP".equals(each.label()));
+    assertThat(south.notices().notices(true)).noneMatch(each -> "DEEP".equals(each.label()));
 
     Cli.Ran conflict = check("40N 40E", "--floor FL200 --ceiling FL220");
     assertThat(conflict.code()).isEqualTo(1);

@@ -69,7 +69,7 @@ class FormsTest {
     assertThat(page(node, "/act/notices", flight + "&label=" + levels + "&levels=" + levels))
         .isEmpty();
 
-    return node.notices(false).stream()
+    return node.notices().notices(false).stream()
         .filter(each -> levels.equals(each.label()))
         .findFirst()
         .orElseThrow();
@@ -106,7 +106,7 @@ class FormsTest {
                         && each.get("version").asInt() == 2));
     assertThat(page(south, "/act/disputes", form + "ground=TIME&reason=r&entity=" + entity))
         .contains("it is now version 2");
-    assertThat(north.notice(entity).orElseThrow().volumes().getFirst().band().floor())
+    assertThat(north.notices().notice(entity).orElseThrow().volumes().getFirst().band().floor())
         .isEqualTo(11_000);
     assertThat(page(north, "/act/notices/" + entity + "/state", form + "state=NONCONFORMING"))
         .isEmpty();
@@ -117,7 +117,7 @@ class FormsTest {
     declare(north, "FL200-240");
     String entity = declare(south, "FL210-230").entity();
     await(line.south, "conflict list", all -> has(all, "toBeAnsweredHere", "true"));
-    String call = String.valueOf(south.conflicts(false).getFirst().messageId());
+    String call = String.valueOf(south.conflicts().conflicts(false).getFirst().messageId());
     String answer = "/act/messages/" + call + "/answer";
     assertThat(south.say(new NoticeRequest.Shift(entity, 1_000L, null, null, 1)).done()).isTrue();
     assertThat(page(south, answer, "word=UNABLE&version=1")).contains("it is now version 2");
@@ -149,7 +149,7 @@ class FormsTest {
     assertThat(
             north.say(new NoticeRequest.Declare(one.entity(), "patrol", null, both, null)).done())
         .isTrue();
-    var before = north.notice(one.entity()).orElseThrow().volumes();
+    var before = north.notices().notice(one.entity()).orElseThrow().volumes();
     assertThat(page(north, "/notices/" + one.entity() + "/amend", "")).contains("several parts");
     assertThat(
             page(
@@ -157,7 +157,9 @@ class FormsTest {
                 "/act/notices",
                 "category=patrol&label=NEW&version=2&entity=" + one.entity()))
         .isEmpty();
-    assertThat(north.notice(one.entity()).orElseThrow().volumes()).hasSize(2).isEqualTo(before);
+    assertThat(north.notices().notice(one.entity()).orElseThrow().volumes())
+        .hasSize(2)
+        .isEqualTo(before);
   }
 
   @Test
@@ -209,7 +211,7 @@ class FormsTest {
   void aCheckSendsNothing() {
     assertThat(page(north, "/act/check", "checked=/act/messages&kind=STOP&position=zurich"))
         .contains("Zurich, 47°27.5");
-    assertThat(north.messages(100)).noneMatch(Views.Message::urgent);
+    assertThat(north.messages().messages(100)).noneMatch(Views.Message::urgent);
   }
 
   @Test
@@ -221,12 +223,12 @@ class FormsTest {
             "Refused while suspended",
             "Still works",
             "Allowed: all flights in zone east");
-    assertThat(north.channelWords()).isEmpty();
+    assertThat(north.channel().channelWords()).isEmpty();
     assertThat(page(north, "/act/status", form + "SUSPENDED&do=confirm")).isEmpty();
-    assertThat(north.channelWords().getFirst().condition())
+    assertThat(north.channel().channelWords().getFirst().condition())
         .isEqualTo(new Views.Condition("", List.of(new Views.Condition.Rule(null, "east"))));
     assertThat(page(north, "/act/status", form + "IN_FORCE")).contains("another status meanwhile");
-    String fresh = form.replace("none", north.channelWords().getFirst().statementId());
+    String fresh = form.replace("none", north.channel().channelWords().getFirst().statementId());
     assertThat(page(north, "/act/status", fresh + "IN_FORCE")).isEmpty();
   }
 

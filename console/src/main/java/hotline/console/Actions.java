@@ -28,6 +28,7 @@ import hotline.node.api.Operations;
 import hotline.node.api.PageAct;
 import hotline.node.api.Pages;
 import hotline.node.api.PlanRequest;
+import hotline.node.api.RecordUnavailableException;
 import hotline.node.api.RefusedException;
 import hotline.node.api.Reply;
 import hotline.node.api.Request;
@@ -58,6 +59,15 @@ final class Actions {
 
   /** Performs a form's action. If it comes back, each field has its read-back or its error. */
   FormAnswer act(Pages.Request form) {
+    try {
+      return actAndCheck(form);
+    } catch (RecordUnavailableException closed) {
+      return new FormAnswer(
+          FormResult.refused("urgent-only", closed.reason()), PageContext.pageOf(form));
+    }
+  }
+
+  private FormAnswer actAndCheck(Pages.Request form) {
     Rights.Act act = Rights.Act.form(form.path(), form::field);
     FieldNotes notes = new FieldNotes();
     FormAnswer answer = act(form, act, notes);

@@ -102,13 +102,14 @@ final class Routes {
   private Optional<? extends PageLookup> byId(String address, String id) {
     LineView view = page.view();
     return switch (address) {
-      case "/notices/*" -> view.notice(id).map(this::notice);
-      case "/notices/*/amend" -> view.notice(id).filter(Views.Notice::own).map(this::noticeForm);
-      case "/messages/*" -> view.message(id).map(this::message);
-      case "/paper/*" -> Optional.of(paper(view.message(id)));
-      case "/incidents/*" -> view.incident(id).map(this::incident);
-      case "/incidents/*/bundle" -> view.incident(id).map(_ -> bundle(id));
-      case "/group/*" -> view.caseOf(id).map(this::groupCase);
+      case "/notices/*" -> view.notices().notice(id).map(this::notice);
+      case "/notices/*/amend" ->
+          view.notices().notice(id).filter(Views.Notice::own).map(this::noticeForm);
+      case "/messages/*" -> view.messages().message(id).map(this::message);
+      case "/paper/*" -> Optional.of(paper(view.messages().message(id)));
+      case "/incidents/*" -> view.incidents().incident(id).map(this::incident);
+      case "/incidents/*/bundle" -> view.incidents().incident(id).map(_ -> bundle(id));
+      case "/group/*" -> view.workingGroup().caseOf(id).map(this::groupCase);
       case "/alerts/*" -> alert(id);
       case "/stick/*" -> StickPage.file(page, id);
       default -> Optional.empty();
@@ -183,7 +184,7 @@ final class Routes {
   private Optional<Page> alert(String number) {
     return Optional.of(number)
         .filter(digits -> digits.matches("[0-9]{1,18}"))
-        .flatMap(digits -> page.api().alert(Long.parseLong(digits)))
+        .flatMap(digits -> page.api().alerts().alert(Long.parseLong(digits)))
         .map(detail -> Template.of("traffic/alert", page, "detail", detail))
         .map(main -> new Page(page.text("traffic.alert", number), "/traffic", main));
   }
@@ -192,7 +193,7 @@ final class Routes {
     String back = "/incidents/" + incident;
     try {
       return new PageLookup.Download(
-          "application/zip", page.api().exportIncident(incident).bytes());
+          "application/zip", page.api().bundles().exportIncident(incident).bytes());
     } catch (RefusedException refused) {
       return new PageLookup.No(back, FormResult.of(refused.reply()));
     } catch (IOException e) {

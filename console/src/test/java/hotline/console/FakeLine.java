@@ -325,7 +325,7 @@ public class FakeLine extends FakeMatters {
   }
 
   @Override
-  public synchronized List<TermsViews.Terms> terms() {
+  public synchronized List<TermsViews.Terms> currentTerms() {
     return List.copyOf(terms);
   }
 

@@ -141,10 +141,10 @@ public abstract class FakeMatters extends FakeTraffic {
 
   @Override
   public Optional<TermsViews.TermsDiff> termsDiff(String hash) {
-    return terms().stream()
+    return currentTerms().stream()
         .filter(one -> one.hash().equals(hash))
         .findFirst()
-        .map(one -> SampleChannel.diff(terms().getFirst(), one));
+        .map(one -> SampleChannel.diff(currentTerms().getFirst(), one));
   }
 
   @Override
@@ -153,7 +153,7 @@ public abstract class FakeMatters extends FakeTraffic {
   }
 
   @Override
-  public List<CaseViews.IncidentLine> incidents() {
+  public List<CaseViews.IncidentLine> allIncidents() {
     return incidents.stream()
         .map(one ->
             new CaseViews.IncidentLine(

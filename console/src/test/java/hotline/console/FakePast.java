@@ -1,6 +1,7 @@
 package hotline.console;
 
 import hotline.node.api.CaseViews;
+import hotline.node.api.LineQueries;
 import hotline.node.api.Past;
 import hotline.node.api.TermsViews;
 import hotline.node.api.Views;
@@ -9,7 +10,22 @@ import java.util.List;
 import java.util.Optional;
 
 /** The sample line as its node knew it: what was signed or sent by then, nothing else. */
-record FakePast(FakeLine line, Instant at, List<Views.PartyStatus> parties) implements Past {
+record FakePast(FakeLine line, Instant at, List<Views.PartyStatus> parties)
+    implements Past,
+        LineQueries.Notices,
+        LineQueries.Conflicts,
+        LineQueries.Messages,
+        LineQueries.Offers,
+        LineQueries.AllTerms,
+        LineQueries.RulesInForce,
+        LineQueries.Channel,
+        LineQueries.OutsideNotices,
+        LineQueries.Watches,
+        LineQueries.Breaches,
+        LineQueries.Counts,
+        LineQueries.Incidents,
+        LineQueries.Cases,
+        LineQueries.Outsiders {
   private boolean come(Instant when) {
     return !when.isAfter(at);
   }
@@ -65,8 +81,8 @@ record FakePast(FakeLine line, Instant at, List<Views.PartyStatus> parties) impl
   }
 
   @Override
-  public List<TermsViews.Terms> terms() {
-    return line.terms();
+  public List<TermsViews.Terms> currentTerms() {
+    return line.terms().currentTerms();
   }
 
   @Override
@@ -120,8 +136,8 @@ record FakePast(FakeLine line, Instant at, List<Views.PartyStatus> parties) impl
   }
 
   @Override
-  public List<CaseViews.IncidentLine> incidents() {
-    return line.incidents();
+  public List<CaseViews.IncidentLine> allIncidents() {
+    return line.incidents().allIncidents();
   }
 
   @Override
@@ -167,5 +183,75 @@ record FakePast(FakeLine line, Instant at, List<Views.PartyStatus> parties) impl
   @Override
   public List<CaseViews.Relay> relays(int limit) {
     return line.relays(limit);
+  }
+
+  @Override
+  public LineQueries.Notices notices() {
+    return this;
+  }
+
+  @Override
+  public LineQueries.Conflicts conflicts() {
+    return this;
+  }
+
+  @Override
+  public LineQueries.Messages messages() {
+    return this;
+  }
+
+  @Override
+  public LineQueries.Offers status() {
+    return this;
+  }
+
+  @Override
+  public LineQueries.AllTerms terms() {
+    return this;
+  }
+
+  @Override
+  public LineQueries.RulesInForce rulesVersion() {
+    return this;
+  }
+
+  @Override
+  public LineQueries.Channel channel() {
+    return this;
+  }
+
+  @Override
+  public LineQueries.OutsideNotices outsideNotices() {
+    return this;
+  }
+
+  @Override
+  public LineQueries.Watches watches() {
+    return this;
+  }
+
+  @Override
+  public LineQueries.Breaches claims() {
+    return this;
+  }
+
+  @Override
+  public LineQueries.Counts counts() {
+    return this;
+  }
+
+  @Override
+  public LineQueries.Incidents incidents() {
+    return this;
+  }
+
+  @Override
+  public LineQueries.Cases workingGroup() {
+    return this;
+  }
+
+  @Override
+  public LineQueries.Outsiders outsiders() {
+    return this;
   }
 }

@@ -3,7 +3,6 @@ package hotline.console;
 import hotline.node.api.AlertViews;
 import hotline.node.api.ConformanceViews;
 import hotline.node.api.ImportApi;
-import hotline.node.api.LineApi;
 import hotline.node.api.ProximityViews;
 import hotline.node.api.RefusedException;
 import hotline.node.api.Reply;
@@ -19,7 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** Live traffic that a test can change, and what was done about its alerts. */
-public abstract class FakeTraffic implements LineApi {
+public abstract class FakeTraffic extends FakeFeatures {
   /** Why the node is without its record; null: it is not. */
   public @Nullable String away;
 

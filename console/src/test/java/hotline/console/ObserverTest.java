@@ -51,8 +51,9 @@ class ObserverTest {
     FakeLine joined =
         new FakeLine() {
           @Override
-          public synchronized List<TermsViews.Terms> terms() {
-            return List.of(SampleChannel.joining(super.terms().getLast(), line().party()));
+          public synchronized List<TermsViews.Terms> currentTerms() {
+            return List.of(
+                SampleChannel.joining(super.terms().currentTerms().getLast(), line().party()));
           }
         };
     joined.observe();

@@ -2,6 +2,11 @@ package hotline.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.node.api.MessageKind;
+import hotline.node.api.Views;
+import hotline.text.Sentence;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -32,5 +37,25 @@ class UrgentOnlyTest {
     assertThat(screen.html(address))
         .contains("Only urgent messages work")
         .doesNotContain("What does not work");
+  }
+
+  /** The fake node throws, as a real one does, if a page asks for a feature of the record. */
+  @Test
+  void messagePagesAndAlarmsNeedNoRecord() {
+    String fault = Sentence.of("todo.fault").toString();
+    line.away = WHY;
+    assertThat(line.messages(100)).anyMatch(Views.Message::urgent);
+    for (Views.Message message : line.messages(100)) {
+      for (String page : List.of("/messages/", "/paper/")) {
+        assertThat(screen.html(page + message.id()))
+            .contains("action=\"/act/urgent\"")
+            .doesNotContain(fault);
+      }
+    }
+    for (MessageKind kind : MessageKind.values()) {
+      if (kind.alarms() || kind == MessageKind.LINE_CHECK) {
+        assertThat(screen.html("/messages/new?kind=" + kind.word())).doesNotContain(fault);
+      }
+    }
   }
 }

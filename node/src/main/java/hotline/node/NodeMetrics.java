@@ -2,6 +2,7 @@ package hotline.node;
 
 import hotline.node.api.BuildInfo;
 import hotline.node.api.FeedState;
+import hotline.node.api.IfRecordOpen;
 import hotline.node.api.TrafficViews;
 import hotline.node.api.Views;
 import hotline.node.base.EntryCounts;
@@ -65,7 +66,7 @@ final class NodeMetrics {
     // Without the record these are unknown, and 0 would look healthy.
     if (ready) {
       record(out, line);
-      feeds(out, wiring.api().feeds());
+      feeds(out, IfRecordOpen.list(() -> wiring.api().traffic().feeds()));
     }
     files(out);
     process(out);

@@ -7,7 +7,6 @@ import hotline.line.party.Genesis;
 import hotline.node.api.LineApi;
 import hotline.node.base.ChangeCounter;
 import hotline.node.base.CloseStack;
-import hotline.node.base.Composite;
 import hotline.node.base.EntryCounts;
 import hotline.node.base.Loop;
 import hotline.node.base.Warnings;
@@ -20,10 +19,12 @@ import hotline.node.peer.PeerEndpoints;
 import hotline.node.peer.PeerHandlers;
 import hotline.node.peer.PeerMonitor;
 import hotline.node.peer.PeerTransport;
+import hotline.node.peer.SwitchedEndpoints;
 import hotline.node.record.Keyring;
 import hotline.node.record.LocalRecord;
 import hotline.node.record.NoRecord;
 import hotline.node.record.SavedKeys;
+import hotline.node.service.NodeApi;
 import hotline.node.service.UrgentOnlyService;
 import hotline.node.service.message.PeerClocks;
 import hotline.node.store.DataLock;
@@ -33,12 +34,10 @@ import hotline.node.urgent.UrgentLane;
 import hotline.text.Sentence;
 import java.io.Closeable;
 import java.io.IOException;
-import java.lang.reflect.InvocationHandler;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -71,7 +70,8 @@ final class NodeWiring implements Closeable {
   private final Loop opening;
   private final PeerMonitor monitor;
   private final LineApi api;
-  private final PeerEndpoints peers;
+  private final PeerEndpoints urgentOnlyPeers;
+  private final SwitchedEndpoints peers;
 
   /** Replaced by {@link #reconfigure}, as are the next two. */
   private volatile BaseWiring base;
@@ -169,15 +169,11 @@ final class NodeWiring implements Closeable {
       opening = world.threads().loop("open the record", this::openAgain);
       urgentOnly = urgentOnly();
       api =
-          UrgentOnlyService.api(
-              () -> Optional.ofNullable(services).map(ServiceWiring::api).orElse(null),
+          new NodeApi(
+              () -> Optional.ofNullable(services).map(ServiceWiring::requests).orElse(null),
               () -> urgentOnly);
-      PeerEndpoints alone = urgentAlone();
-      peers =
-          Composite.of(
-              PeerEndpoints.class,
-              () -> List.of(Optional.ofNullable(services).map(ServiceWiring::peers).orElse(alone)),
-              InvocationHandler::invokeDefault);
+      urgentOnlyPeers = urgentAlone();
+      peers = new SwitchedEndpoints(urgentOnlyPeers);
       monitor =
           opened.keep(
               PeerMonitor.start(
@@ -266,6 +262,7 @@ final class NodeWiring implements Closeable {
     away = Sentence.of("warning.urgent-only");
     try (RecordWiring _ = record;
         ServiceWiring _ = services) {
+      peers.switchTo(urgentOnlyPeers);
       services = null;
       record = null;
       around.know(saved);
@@ -322,6 +319,7 @@ final class NodeWiring implements Closeable {
       around.know(over.known());
       over.start();
       record = on;
+      peers.switchTo(over.peers());
       services = over;
     } catch (IOException | RuntimeException | LinkageError failed) {
       around.know(saved);

@@ -4,7 +4,6 @@ import hotline.line.agreement.TermsEffect;
 import hotline.line.key.KeyEffect;
 import hotline.line.rule.Effect;
 import hotline.node.alert.AlertBook;
-import hotline.node.api.LineApi;
 import hotline.node.base.CloseStack;
 import hotline.node.base.EntryCounts;
 import hotline.node.config.NodeConfig;
@@ -55,8 +54,7 @@ final class ServiceWiring implements Closeable {
   private final ProximityMonitor proximity;
   private final AlertBook alerts;
   private final TrafficRecorder recorder;
-  private final LineApi api;
-
+  private final RequestService requests;
   private final PeerEndpoints peers;
 
   /** Not started. */
@@ -124,7 +122,7 @@ final class ServiceWiring implements Closeable {
       recorder = opened.keep(new TrafficRecorder(context, world.database()));
       peers = handlers();
       var stick = new StickService(context, peers);
-      RequestService whole =
+      requests =
           opened.keep(
               new RequestService(
                   context,
@@ -138,7 +136,6 @@ final class ServiceWiring implements Closeable {
                   recorder,
                   stick,
                   world.random()));
-      api = whole.api();
       context.record().onRecorded(this::onRecorded);
     } catch (IOException | RuntimeException | LinkageError failed) {
       close();
@@ -213,7 +210,7 @@ final class ServiceWiring implements Closeable {
     alerts.start();
     proximity.start();
     traffic.start();
-    recorder.start(api);
+    requests.start();
     if (context.follower().isPresent()) {
       context.follower().get().start();
     }
@@ -243,8 +240,8 @@ final class ServiceWiring implements Closeable {
         context.record(), context.keyring(), on.submitter(), true, keySaver::wake);
   }
 
-  LineApi api() {
-    return api;
+  RequestService requests() {
+    return requests;
   }
 
   PeerEndpoints peers() {

@@ -175,7 +175,9 @@ final class KeyChange {
 
   private Optional<KeyApi.Key> shown(PublicKey key) {
     String digits = HexFormat.of().formatHex(key.encoded());
-    return machine.api().keys().stream().filter(each -> each.key().equals(digits)).findFirst();
+    return machine.api().partyKeys().keys().stream()
+        .filter(each -> each.key().equals(digits))
+        .findFirst();
   }
 
   private void use() {

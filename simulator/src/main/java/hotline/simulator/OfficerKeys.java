@@ -219,7 +219,7 @@ final class OfficerKeys {
   /** Whether the record has the key here, and it counts or not. */
   private boolean isShown(SigningKey key, boolean counts) {
     String digits = HexFormat.of().formatHex(key.publicKey().encoded());
-    return machine.api().keys().stream()
+    return machine.api().partyKeys().keys().stream()
         .filter(each -> each.key().equals(digits) && each.recorded())
         .map(KeyApi.Key::counts)
         .anyMatch(each -> each == counts);

@@ -144,7 +144,9 @@ final class Officers {
 
   private void changeNotice(Machine machine, LineApi api) {
     List<Views.Notice> own =
-        api.notices(false).stream().filter(each -> each.party().equals(machine.party())).toList();
+        api.notices().notices(false).stream()
+            .filter(each -> each.party().equals(machine.party()))
+            .toList();
     if (own.isEmpty()) {
       return;
     }
@@ -169,7 +171,7 @@ final class Officers {
 
   private void answer(Machine machine, LineApi api) {
     List<Views.Message> alarms =
-        api.messages(20).stream().filter(each -> !each.own() && each.urgent()).toList();
+        api.messages().messages(20).stream().filter(each -> !each.own() && each.urgent()).toList();
     if (alarms.isEmpty()) {
       return;
     }

@@ -134,7 +134,7 @@ class OutboxDrainsTest {
 
   private long timesRecorded(Statement statement) {
     return LongStream.range(0, api(SOUTH).line().record().size())
-        .mapToObj(index -> Statements.parse(api(SOUTH).entryBytes(index).orElseThrow()))
+        .mapToObj(index -> Statements.parse(api(SOUTH).record().entryBytes(index).orElseThrow()))
         .filter(entry -> entry instanceof Statement other && other.id().equals(statement.id()))
         .count();
   }

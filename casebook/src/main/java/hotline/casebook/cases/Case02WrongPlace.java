@@ -78,7 +78,7 @@ final class Case02WrongPlace implements Scenario {
   }
 
   private static Optional<Views.Message> readBack(DutyRoom room) {
-    return room.api().messages(100).stream()
+    return room.api().messages().messages(100).stream()
         .filter(each -> each.understood().readBack() != null && each.place() != null)
         .findFirst();
   }

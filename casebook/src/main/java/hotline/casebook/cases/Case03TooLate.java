@@ -76,7 +76,8 @@ final class Case03TooLate implements Scenario {
           room.screen("/notices/" + flight.entity()).contains("declared late"));
       play.check(
           room.name() + " can export a proof of each signature.",
-          room.api().prove(sent.id()).isPresent() && room.api().prove(accepted.id()).isPresent());
+          room.api().record().prove(sent.id()).isPresent()
+              && room.api().record().prove(accepted.id()).isPresent());
     }
     return "Both records prove the lead time: %s by the sender's signature, %s by the receiver's."
         .formatted(

@@ -55,7 +55,7 @@ final class Case05Denial implements Scenario {
         "North can export a proof of South's signed NEGATIVE.",
         denial.word() == AnswerWord.NEGATIVE
             && answer.party().equals("south")
-            && north.api().prove(answer.id()).isPresent());
+            && north.api().record().prove(answer.id()).isPresent());
     return "The signed %s stays in both records; a change is %s."
         .formatted(denial.word(), changed.done() ? "sent" : "refused");
   }

@@ -61,8 +61,9 @@ final class Case06TwoLedgers implements Scenario {
                 new BreachRequest.Answer(againstSouth, BreachWord.DISPUTES, null, "Not ours.")));
     play.until("North had every answer", () -> allAnswered(north));
 
-    List<CaseViews.WeekCount> weeks = north.api().statistics().weeks();
-    play.check("Both nodes count the same.", weeks.equals(south.api().statistics().weeks()));
+    List<CaseViews.WeekCount> weeks = north.api().counts().statistics().weeks();
+    play.check(
+        "Both nodes count the same.", weeks.equals(south.api().counts().statistics().weeks()));
     long declared = weeks.stream().mapToLong(CaseViews.WeekCount::notices).sum();
     long claimed = weeks.stream().mapToLong(CaseViews.WeekCount::breachesClaimed).sum();
     long disputed = weeks.stream().mapToLong(CaseViews.WeekCount::breachesDisputed).sum();
@@ -91,6 +92,6 @@ final class Case06TwoLedgers implements Scenario {
   }
 
   private static boolean allAnswered(DutyRoom room) {
-    return room.api().breaches().stream().noneMatch(each -> each.answers().isEmpty());
+    return room.api().claims().breaches().stream().noneMatch(each -> each.answers().isEmpty());
   }
 }

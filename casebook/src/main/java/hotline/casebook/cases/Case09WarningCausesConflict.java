@@ -45,7 +45,7 @@ final class Case09WarningCausesConflict implements Scenario {
         new InventedAircraft("4b0003", InventedAircraft.fromZurich(7, 90), 300, 360, 420);
     long alert = south.radar().alertAmong(first, opposite, third).number();
 
-    List<AlertViews.Advice> advice = south.api().alert(alert).orElseThrow().advice();
+    List<AlertViews.Advice> advice = south.api().alerts().alert(alert).orElseThrow().advice();
     AlertViews.Advice rightTurn =
         advice.stream()
             .filter(each -> each.aircraft().equals(first.address()))
@@ -58,7 +58,7 @@ final class Case09WarningCausesConflict implements Scenario {
     play.check(
         "Before anything is sent, the advice for that turn names the third aircraft.",
         rightTurn.aircraftMet().equals(List.of(third.address()))
-            && south.api().messages(1).isEmpty());
+            && south.api().messages().messages(1).isEmpty());
     play.check(
         "South's screen shows that side effect.",
         south.screen("/alerts/" + alert).contains("comes too close to " + third.address()));
@@ -80,6 +80,7 @@ final class Case09WarningCausesConflict implements Scenario {
   }
 
   private static boolean warned(DutyRoom room) {
-    return room.api().messages(100).stream().anyMatch(each -> each.kind() == MessageKind.WARNING);
+    return room.api().messages().messages(100).stream()
+        .anyMatch(each -> each.kind() == MessageKind.WARNING);
   }
 }

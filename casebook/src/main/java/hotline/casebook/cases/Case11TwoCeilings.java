@@ -53,10 +53,12 @@ final class Case11TwoCeilings implements Scenario {
     play.decisiveMessageTo(north);
     play.task(
         new OfficerTask(
-            "Declare that flight", DutyRoom.TO_TYPE, () -> !south.api().notices(false).isEmpty()),
+            "Declare that flight",
+            DutyRoom.TO_TYPE,
+            () -> !south.api().notices().notices(false).isEmpty()),
         () -> south.records(Objects.requireNonNull(corrected.declare())));
-    play.until("North had the flight", () -> !north.api().notices(false).isEmpty());
-    Views.Band band = north.api().notices(false).getFirst().band();
+    play.until("North had the flight", () -> !north.api().notices().notices(false).isEmpty());
+    Views.Band band = north.api().notices().notices(false).getFirst().band();
     play.check("North sees one band of heights, which includes FL320.", band.ceiling() >= 32_000);
     return "The import gives %d warning with both ceilings before anything is declared."
         .formatted(warnings.size());
@@ -74,8 +76,8 @@ final class Case11TwoCeilings implements Scenario {
         F) FL100 G) FL%3$d
         """
             .formatted(time.format(start), time.format(start.plusSeconds(3_600)), ceiling);
-    String file = room.api().importFile(notam.getBytes(StandardCharsets.UTF_8)).file();
+    String file = room.api().imports().importFile(notam.getBytes(StandardCharsets.UTF_8)).file();
     var query = new ImportApi.ImportQuery(file, List.of("category-default=transit"), null, null);
-    return room.api().reviewImport(query).items().getFirst();
+    return room.api().imports().reviewImport(query).items().getFirst();
   }
 }

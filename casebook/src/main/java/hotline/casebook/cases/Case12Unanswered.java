@@ -66,7 +66,7 @@ final class Case12Unanswered implements Scenario {
   }
 
   private static long unanswered(DutyRoom room) {
-    return room.api().statistics().answers().stream()
+    return room.api().counts().statistics().answers().stream()
         .filter(each -> each.party().equals("south"))
         .mapToLong(CaseViews.AnswerTimes::unanswered)
         .sum();

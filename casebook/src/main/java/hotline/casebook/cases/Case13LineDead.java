@@ -49,11 +49,12 @@ final class Case13LineDead implements Scenario {
         "The paper form has the kind, the number and the words of the signed STOP.",
         paper.contains("☒ STOP") && paper.contains(stop.substring(0, 8)) && paper.contains(words));
     play.check("The voice script announces a STOP.", paper.contains("Message STOP."));
-    byte[] stick = north.api().stickFile(1).orElseThrow();
+    byte[] stick = north.api().stick().stickFile(1).orElseThrow();
     play.pass(Duration.ofMinutes(1));
 
     play.tell("South reads the stick in, and by mistake a second time.");
-    play.check("Until then South does not have the STOP.", south.api().message(stop).isEmpty());
+    play.check(
+        "Until then South does not have the STOP.", south.api().messages().message(stop).isEmpty());
     play.check("The first reading takes the STOP.", read(south, stick, stop) == StickOutcome.TAKEN);
     play.check(
         "The second reading knows it already.", read(south, stick, stop) == StickOutcome.KNOWN);
@@ -76,7 +77,7 @@ final class Case13LineDead implements Scenario {
   }
 
   private static StickOutcome read(DutyRoom room, byte[] stick, String id) {
-    return room.api().bringStick(stick).items().stream()
+    return room.api().stick().bringStick(stick).items().stream()
         .filter(each -> each.id().equals(id))
         .map(StickApi.Item::became)
         .findAny()

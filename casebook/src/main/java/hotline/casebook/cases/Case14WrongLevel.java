@@ -53,12 +53,12 @@ final class Case14WrongLevel implements Scenario {
         new OfficerTask(
             "Open the text, and hand it to the working group",
             DutyRoom.TO_TYPE,
-            () -> !south.api().handedOff().isEmpty()),
+            () -> !south.api().workingGroup().handedOff().isEmpty()),
         () -> south.records(new CaseRequest.HandOff(ultimatum, null, "No matter of air safety.")));
-    play.until("North saw the hand-off", () -> !north.api().handedOff().isEmpty());
+    play.until("North saw the hand-off", () -> !north.api().workingGroup().handedOff().isEmpty());
     play.check(
         "North sees that the text is with the working group, and has no answer.",
-        north.api().handedOff().getFirst().message().equals(ultimatum)
+        north.api().workingGroup().handedOff().getFirst().message().equals(ultimatum)
             && north.message(ultimatum).answers().isEmpty());
     return "%d alarms. An interpreter cannot answer; both sides see the text go to the working group."
         .formatted(alarms);

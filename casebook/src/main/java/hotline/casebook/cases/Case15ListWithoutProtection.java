@@ -74,7 +74,7 @@ final class Case15ListWithoutProtection implements Scenario {
   }
 
   private static List<String> relays(DutyRoom room) {
-    return room.api().relays(100).stream()
+    return room.api().outsiders().relays(100).stream()
         .map(each -> each.to() + " " + each.state())
         .sorted()
         .toList();

@@ -43,14 +43,16 @@ final class Case17UnderReporting implements Scenario {
     String check = north.sends(MessageRequest.Send.toAll(MessageKind.LINE_CHECK, null, null));
     south.answers(check, AnswerWord.ROGER);
 
-    List<CaseViews.WeekCount> weeks = south.api().statistics().weeks();
+    List<CaseViews.WeekCount> weeks = south.api().counts().statistics().weeks();
     long late = weeks.stream().mapToLong(CaseViews.WeekCount::lateNotices).sum();
     long flights = weeks.stream().mapToLong(CaseViews.WeekCount::notices).sum();
-    int reports = south.api().incidents().size() + south.api().breaches().size();
+    int reports =
+        south.api().incidents().allIncidents().size() + south.api().claims().breaches().size();
     play.check(
         "Without any report, three of four flights count as late.",
         reports == 0 && late == 3 && flights == 4);
-    play.check("Both nodes count the same.", weeks.equals(north.api().statistics().weeks()));
+    play.check(
+        "Both nodes count the same.", weeks.equals(north.api().counts().statistics().weeks()));
     return "With %d reports filed, both nodes count %d of %d flights as late."
         .formatted(reports, late, flights);
   }

@@ -108,7 +108,7 @@ public final class DutyRoom {
 
   /** This node's copy of the record. */
   public List<Views.Entry> record() {
-    return api().entries(0, ENTRIES_MAX);
+    return api().record().entries(0, ENTRIES_MAX);
   }
 
   /** A flight of 20 minutes within 1 km of a place, from FL100 to FL120; not sent yet. */
@@ -123,9 +123,9 @@ public final class DutyRoom {
 
   /** Declares a flight, and returns it as this party's node shows it. */
   public Views.Notice declares(NoticeRequest.Declare flight) {
-    List<String> before = api().notices(true).stream().map(Views.Notice::entity).toList();
+    List<String> before = api().notices().notices(true).stream().map(Views.Notice::entity).toList();
     records(flight);
-    return api().notices(true).stream()
+    return api().notices().notices(true).stream()
         .filter(each -> each.own() && !before.contains(each.entity()))
         .findAny()
         .orElseThrow();
@@ -133,8 +133,8 @@ public final class DutyRoom {
 
   /** A message as this node has it now; waits until it has arrived. */
   public Views.Message message(String id) {
-    play.until("a message reached " + name, () -> api().message(id).isPresent());
-    return api().message(id).orElseThrow();
+    play.until("a message reached " + name, () -> api().messages().message(id).isPresent());
+    return api().messages().message(id).orElseThrow();
   }
 
   /** The task to accept a message that sounds. */

@@ -54,8 +54,8 @@ public final class Radar {
     var _ = machine.api().say(new TrafficRequest.RunFeed(FEED, true));
     awaitFeed(() -> receiver.listeners() > 0);
     report();
-    play.until("the node raised an alert", () -> !machine.api().alerts(false).isEmpty());
-    return machine.api().alerts(false).getFirst();
+    play.until("the node raised an alert", () -> !machine.api().alerts().alerts(false).isEmpty());
+    return machine.api().alerts().alerts(false).getFirst();
   }
 
   /** Where the aircraft truly are now. */
@@ -66,7 +66,7 @@ public final class Radar {
   private void report() {
     sky().forEach(each -> receiver.send(baseStationLine(each)));
     reports += atStart.size();
-    awaitFeed(() -> machine.api().feeds().getFirst().reports() >= reports);
+    awaitFeed(() -> machine.api().traffic().feeds().getFirst().reports() >= reports);
     play.later(EVERY, this::report);
   }
 

@@ -1,5 +1,6 @@
 package hotline.cli.client;
 
+import hotline.node.api.Features;
 import hotline.node.api.Query;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -16,8 +17,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers each {@link Query} by one call, made from the method itself. All other methods are
- * answered by an object that has them.
+ * Answers each {@link Query} by one call, made from the method itself. A feature of the API is
+ * another such client. All other methods are answered by an object that has them.
  *
  * @param at the instant to look from; empty: now
  */
@@ -33,6 +34,9 @@ record QueryClient(ApiConnection wire, Optional<Instant> at, Object others)
   public @Nullable Object invoke(Object proxy, Method method, @Nullable Object @Nullable [] given)
       throws Throwable {
     @Nullable Object[] arguments = given == null ? new Object[0] : given;
+    if (Features.isAccessor(method)) {
+      return at(method.getReturnType(), wire, at, others);
+    }
     Query look = method.getAnnotation(Query.class);
     if (look != null
         && arguments.length == 1

@@ -25,7 +25,7 @@ public final class ItemIds {
       return typed;
     }
     long index = Long.parseLong(typed);
-    return line.entries(index, 1).stream()
+    return line.record().entries(index, 1).stream()
         .filter(each -> each.index() == index)
         .map(Views.Entry::id)
         .findFirst()

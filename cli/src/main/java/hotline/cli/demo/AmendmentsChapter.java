@@ -44,7 +44,9 @@ final class AmendmentsChapter implements Chapter {
 
   @Override
   public void play(DemoContext demo) {
-    conflicts = ConflictsChapter.pairs(demo, demo.north(), demo.north().line().conflicts(false));
+    conflicts =
+        ConflictsChapter.pairs(
+            demo, demo.north(), demo.north().line().conflicts().conflicts(false));
     left = conflicts;
     ownLossesBefore = ownLosses(demo, ConflictsChapter.minima(demo));
     lockOnePair(demo);
@@ -133,7 +135,7 @@ final class AmendmentsChapter implements Chapter {
             demo.sides().get(i).mustSay("answer UNABLE", new PlanRequest.Unable(plans.get(i).id()));
           }
           return demo.sides().stream()
-              .flatMap(side -> side.line().conflicts(false).stream())
+              .flatMap(side -> side.line().conflicts().conflicts(false).stream())
               .allMatch(Views.Conflict::unresolvable);
         });
   }
@@ -161,7 +163,7 @@ final class AmendmentsChapter implements Chapter {
     return Polling.until(
         side.title() + "'s planner has finished",
         PLAN_TIMEOUT,
-        () -> side.line().plan().filter(plan -> !plan.state().inProgress()));
+        () -> side.line().planner().plan().filter(plan -> !plan.state().inProgress()));
   }
 
   static ShiftBy shift(PlanViews.PlannedMove move) {
@@ -195,7 +197,7 @@ final class AmendmentsChapter implements Chapter {
 
   @Override
   public void check(DemoContext demo, DemoChecks checks) {
-    List<Views.Conflict> open = demo.north().line().conflicts(false);
+    List<Views.Conflict> open = demo.north().line().conflicts().conflicts(false);
     Set<Pair> shown = ConflictsChapter.pairs(demo, demo.north(), open);
     checks.that(
         conflicts.containsAll(shown)
@@ -210,7 +212,7 @@ final class AmendmentsChapter implements Chapter {
             .formatted(QuantityText.count(losses.size(), "pair")));
     long amended =
         demo.sides().stream()
-            .flatMap(side -> side.line().notices(false).stream())
+            .flatMap(side -> side.line().notices().notices(false).stream())
             .filter(notice -> notice.own() && notice.version() > 1)
             .count();
     checks.that(amended == moved.size(), amended + " notices were amended, all by a plan");

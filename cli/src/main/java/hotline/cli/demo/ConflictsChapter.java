@@ -41,7 +41,7 @@ final class ConflictsChapter implements Chapter {
     atNorth = settled.north();
     atSouth = settled.south();
     long openedVolumes =
-        demo.north().line().disclosures(1_000).stream()
+        demo.north().line().disclosures().disclosures(1_000).stream()
             .filter(each -> each.direction() == DisclosureDirection.RECEIVED)
             .mapToLong(Views.Disclosure::opened)
             .sum();
@@ -71,8 +71,8 @@ final class ConflictsChapter implements Chapter {
         "both sides know the same conflicts, exactly",
         Duration.ofMinutes(2),
         () -> {
-          List<Views.Conflict> north = demo.north().line().conflicts(false);
-          List<Views.Conflict> south = demo.south().line().conflicts(false);
+          List<Views.Conflict> north = demo.north().line().conflicts().conflicts(false);
+          List<Views.Conflict> south = demo.south().line().conflicts().conflicts(false);
           Set<Pair> now = pairs(demo, demo.north(), north);
           if (!now.equals(last)) {
             last.clear();
@@ -135,7 +135,7 @@ final class ConflictsChapter implements Chapter {
 
   /** The separation minima of the terms in force. */
   static Minima minima(DemoContext demo) {
-    TermsViews.Terms terms = demo.north().line().terms().getFirst();
+    TermsViews.Terms terms = demo.north().line().terms().currentTerms().getFirst();
     return new Minima(terms.minimumHorizontalMm(), terms.minimumVerticalFeet());
   }
 

@@ -53,6 +53,7 @@ final class DemoIncident {
   /** The incident as a side sees it. */
   CaseViews.Incident at(DemoParty side) {
     return side.line()
+        .incidents()
         .incident(incident)
         .orElseThrow(
             () -> new DemoException(side.title() + " does not see the incident any more."));

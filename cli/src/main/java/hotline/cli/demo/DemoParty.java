@@ -86,7 +86,7 @@ final class DemoParty implements AutoCloseable {
     return Polling.until(
         "%s: the notice of %s is recorded".formatted(title(), label),
         () ->
-            line.notices(false).stream()
+            line.notices().notices(false).stream()
                 .filter(notice -> notice.own() && label.equals(notice.label()))
                 .map(Views.Notice::entity)
                 .findFirst());
@@ -94,7 +94,7 @@ final class DemoParty implements AutoCloseable {
 
   /** The message as this side sees it now. */
   Optional<Views.Message> message(String id) {
-    return line.message(id);
+    return line.messages().message(id);
   }
 
   /** Waits until this node has the message, and {@code wanted} accepts it. */
@@ -105,12 +105,14 @@ final class DemoParty implements AutoCloseable {
   /** Waits until this node has the incident, and {@code wanted} accepts it. */
   CaseViews.Incident awaitIncident(
       String what, String incident, Predicate<CaseViews.Incident> wanted) {
-    return Polling.until(title() + ": " + what, () -> line.incident(incident).filter(wanted));
+    return Polling.until(
+        title() + ": " + what, () -> line.incidents().incident(incident).filter(wanted));
   }
 
   /** Waits until this node has the case, and {@code wanted} accepts it. */
   CaseViews.Case awaitCase(String what, String file, Predicate<CaseViews.Case> wanted) {
-    return Polling.until(title() + ": " + what, () -> line.caseOf(file).filter(wanted));
+    return Polling.until(
+        title() + ": " + what, () -> line.workingGroup().caseOf(file).filter(wanted));
   }
 
   @Override

@@ -89,7 +89,7 @@ final class FewFlightsChapter implements Chapter {
   }
 
   private List<String> own(DemoParty side) {
-    return side.line().notices(false).stream()
+    return side.line().notices().notices(false).stream()
         .filter(Views.Notice::own)
         .map(each -> name(each.entity()))
         .toList();

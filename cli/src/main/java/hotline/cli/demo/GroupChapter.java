@@ -162,7 +162,7 @@ final class GroupChapter implements Chapter {
     boolean agreed = true;
     boolean signed = true;
     for (DemoParty side : demo.sides()) {
-      CaseViews.Case seen = side.line().caseOf(file).orElseThrow();
+      CaseViews.Case seen = side.line().workingGroup().caseOf(file).orElseThrow();
       vetoed &=
           motion(seen.differing(), wide, "VETOED")
               .filter(each -> each.words().equals(WIDE))

@@ -87,7 +87,7 @@ final class IncidentChapter implements Chapter {
 
   /** The one volume of North's notice that its flight was in. */
   private void openVolume(DemoContext demo, NearPass pass) {
-    Views.Notice notice = demo.north().line().notice(pass.north().entity()).orElseThrow();
+    Views.Notice notice = demo.north().line().notices().notice(pass.north().entity()).orElseThrow();
     int item = item(pass);
     Views.Volume exact =
         notice.volumes().stream().filter(each -> each.item() == item).findFirst().orElseThrow();
@@ -236,7 +236,7 @@ final class IncidentChapter implements Chapter {
 
   private static boolean unableTo(DemoContext demo, DemoParty side, NearPass pass) {
     DemoContext.Pair pair = new DemoContext.Pair(pass.north().entity(), pass.south().entity());
-    return side.line().conflicts(false).stream()
+    return side.line().conflicts().conflicts(false).stream()
         .anyMatch(
             each -> demo.pair(side, each).equals(pair) && each.state() == ConflictState.UNABLE);
   }

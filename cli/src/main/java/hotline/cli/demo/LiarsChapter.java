@@ -80,11 +80,11 @@ final class LiarsChapter implements Chapter {
   }
 
   private static byte[] terms(DemoContext demo) {
-    return demo.north().line().terms().stream()
+    return demo.north().line().terms().currentTerms().stream()
         .filter(each -> each.state() == TermsState.IN_FORCE)
         .map(TermsViews.Terms::hash)
         .findFirst()
-        .flatMap(hash -> demo.north().line().termsBytes(hash))
+        .flatMap(hash -> demo.north().line().terms().termsBytes(hash))
         .orElseThrow(() -> new DemoException("No terms are in force."));
   }
 
@@ -99,7 +99,7 @@ final class LiarsChapter implements Chapter {
 
   /** South's number, South's key, other words. */
   private void southRewrites(DemoContext demo, HttpClient http, Views.Entry old) {
-    byte[] bytes = demo.south().line().entryBytes(old.index()).orElseThrow();
+    byte[] bytes = demo.south().line().record().entryBytes(old.index()).orElseThrow();
     if (!(Statements.parse(bytes) instanceof Statement statement)
         || !(Body.decode(Kind.ACCOUNT, statement.content())
             instanceof Decoded.Value<Body>(IncidentBody.Account account))) {

@@ -33,7 +33,7 @@ record NearPass(DemoFlight north, DemoFlight south, Loss loss, Views.Conflict co
     List<DemoFlight> north = List.copyOf(demo.flights(demo.north()).values());
     List<DemoFlight> south = List.copyOf(demo.flights(demo.south()).values());
     Map<Pair, Views.Conflict> conflicts = new HashMap<>();
-    for (Views.Conflict each : demo.north().line().conflicts(false)) {
+    for (Views.Conflict each : demo.north().line().conflicts().conflicts(false)) {
       conflicts.put(demo.pair(demo.north(), each), each);
     }
     Minima minima = ConflictsChapter.minima(demo);

@@ -65,7 +65,7 @@ final class NoticesChapter implements Chapter {
     });
     for (DemoParty side : demo.sides()) {
       int volumes =
-          side.line().notices(false).stream()
+          side.line().notices().notices(false).stream()
               .filter(Views.Notice::own)
               .mapToInt(notice -> notice.volumes().size())
               .sum();
@@ -107,7 +107,7 @@ final class NoticesChapter implements Chapter {
 
   private static Set<String> labels(DemoParty side) {
     Set<String> labels = new HashSet<>();
-    for (Views.Notice notice : side.line().notices(false)) {
+    for (Views.Notice notice : side.line().notices().notices(false)) {
       if (notice.own() && notice.label() != null) {
         labels.add(notice.label());
       }
@@ -128,7 +128,7 @@ final class NoticesChapter implements Chapter {
 
   /** Ends the notices of earlier chapters. */
   private static void endAll(DemoParty side) {
-    for (Views.Notice notice : side.line().notices(false)) {
+    for (Views.Notice notice : side.line().notices().notices(false)) {
       if (notice.own()) {
         side.mustSay(
             "end a notice", new NoticeRequest.ChangeState(notice.entity(), NoticeStatus.ENDED));
@@ -158,7 +158,10 @@ final class NoticesChapter implements Chapter {
         Polling.until(
             side.title() + ": all its notices are recorded",
             () ->
-                Optional.of(side.line().notices(false).stream().filter(Views.Notice::own).toList())
+                Optional.of(
+                        side.line().notices().notices(false).stream()
+                            .filter(Views.Notice::own)
+                            .toList())
                     .filter(notices -> notices.size() == tracks.size()));
     for (Views.Notice notice : own) {
       RecordedTrack track =
@@ -183,7 +186,8 @@ final class NoticesChapter implements Chapter {
     int all = demo.sides().stream().mapToInt(side -> demo.flights(side).size()).sum();
     for (DemoParty side : demo.sides()) {
       Polling.until(
-          side.title() + " sees all notices", () -> side.line().notices(false).size() == all);
+          side.title() + " sees all notices",
+          () -> side.line().notices().notices(false).size() == all);
     }
   }
 
@@ -194,7 +198,7 @@ final class NoticesChapter implements Chapter {
     for (DemoParty side : demo.sides()) {
       everyFlight &=
           demo.flights(side).size() == Optional.ofNullable(declared.get(side.party())).orElse(-1);
-      for (Views.Notice notice : demo.other(side).line().notices(false)) {
+      for (Views.Notice notice : demo.other(side).line().notices().notices(false)) {
         coarse &= notice.own() || (notice.label() == null && !notice.cellTokens().isEmpty());
       }
     }

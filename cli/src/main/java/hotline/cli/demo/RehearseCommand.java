@@ -46,7 +46,7 @@ public final class RehearseCommand implements Callable<Integer> {
       north.mustSay(
           "declare", SuspensionChapter.circle(DemoNames.PATROL, SuspensionChapter.INSIDE, 60));
       TimedStop.press(demo, south, null).acceptAndAnswer("ROGER", "Heard.");
-      south.line().conflicts(true);
+      south.line().conflicts().conflicts(true);
       pages(north.line());
       pages(south.line());
     }

@@ -69,8 +69,8 @@ final class SummaryChapter implements Chapter {
     demo.table(table);
     long refused = entries.stream().filter(each -> !each.code().equals("ok")).count();
     demo.more(QuantityText.count(refused, "statement") + " refused by a rule, on the record.");
-    CaseViews.IncidentLine incident = demo.north().line().incidents().getFirst();
-    CaseViews.CaseLine group = demo.north().line().cases().getFirst();
+    CaseViews.IncidentLine incident = demo.north().line().incidents().allIncidents().getFirst();
+    CaseViews.CaseLine group = demo.north().line().workingGroup().cases().getFirst();
     demo.say(
         "Incident %s: %s brought forward, %s agreed. Case %s: %s agreed, %s open."
             .formatted(
@@ -151,7 +151,8 @@ final class SummaryChapter implements Chapter {
   private static Optional<Both> both(DemoContext demo) {
     long northern = demo.north().line().line().record().size();
     long southern = demo.south().line().line().record().size();
-    boolean statistics = demo.north().line().statistics().equals(demo.south().line().statistics());
+    boolean statistics =
+        demo.north().line().counts().statistics().equals(demo.south().line().counts().statistics());
     Views.RecordState south = demo.south().line().line().record();
     Views.RecordState north = demo.north().line().line().record();
     boolean atOneSize =

@@ -154,7 +154,7 @@ final class SuspensionChapter implements Chapter {
     return Polling.until(
         at.title() + " sees the offer " + state.toLowerCase(Locale.ROOT),
         () ->
-            at.line().offers().stream()
+            at.line().status().offers().stream()
                 .filter(each -> each.id().equals(id) && each.state().name().equalsIgnoreCase(state))
                 .findFirst());
   }
@@ -171,7 +171,7 @@ final class SuspensionChapter implements Chapter {
     Polling.until(
         "North sees the dispute",
         () ->
-            demo.north().line().notice(outside).stream()
+            demo.north().line().notices().notice(outside).stream()
                 .anyMatch(notice -> !notice.disputes().isEmpty()));
     demo.say("South disputes the second, on the record; North sees it.");
   }
@@ -182,7 +182,7 @@ final class SuspensionChapter implements Chapter {
     north.mustSay("declare a notice", notice);
     String entity = north.entityOf(String.valueOf(notice.label()));
     Views.Notice seen =
-        Polling.until("South sees the notice", () -> demo.south().line().notice(entity));
+        Polling.until("South sees the notice", () -> demo.south().line().notices().notice(entity));
     demo.say("North declares %s at %s, %s:".formatted(category, place, seen.reference()));
     seen.covered().forEach(each -> demo.more(coverage(each)));
     return entity;
@@ -233,7 +233,12 @@ final class SuspensionChapter implements Chapter {
         covered(demo, coveredNotice) && !covered(demo, uncoveredNotice),
         "the condition, worked out again: one later notice is covered and shown so, one is not");
     boolean disputed =
-        demo.north().line().notice(Optional.ofNullable(uncoveredNotice).orElse("")).stream()
+        demo
+            .north()
+            .line()
+            .notices()
+            .notice(Optional.ofNullable(uncoveredNotice).orElse(""))
+            .stream()
             .flatMap(notice -> notice.disputes().stream())
             .anyMatch(each -> each.party().equals(DemoNames.SOUTH));
     checks.that(disputed, "South's dispute stands with the notice at North");
@@ -243,7 +248,7 @@ final class SuspensionChapter implements Chapter {
   private static boolean covered(DemoContext demo, @Nullable String entity) {
     boolean covered = entity != null;
     for (DemoParty side : demo.sides()) {
-      Optional<Views.Notice> notice = side.line().notice(entity == null ? "" : entity);
+      Optional<Views.Notice> notice = side.line().notices().notice(entity == null ? "" : entity);
       covered &=
           notice.isPresent()
               && !notice.get().covered().isEmpty()

@@ -35,7 +35,7 @@ final class TamperingChapter implements Chapter {
             .findFirst()
             .orElseThrow(() -> new DemoException("No STOP is in the record."));
     index = entry.index();
-    byte[] statement = demo.north().line().entryBytes(index).orElseThrow();
+    byte[] statement = demo.north().line().record().entryBytes(index).orElseThrow();
     try {
       PublicCopy.make(demo.north().data(), copy);
       int changed = edit(copy.resolve("record"), statement);

@@ -95,7 +95,7 @@ final class TermsChapter implements Chapter {
     return Polling.until(
         side.title() + " sees the terms",
         () ->
-            side.line().terms().stream()
+            side.line().terms().currentTerms().stream()
                 .filter(each -> each.hash().equals(hash) && each.state().name().equals(state))
                 .findFirst());
   }
@@ -120,8 +120,8 @@ final class TermsChapter implements Chapter {
 
   @Override
   public void check(DemoContext demo, DemoChecks checks) {
-    TermsViews.Terms north = demo.north().line().terms().getFirst();
-    TermsViews.Terms south = demo.south().line().terms().getFirst();
+    TermsViews.Terms north = demo.north().line().terms().currentTerms().getFirst();
+    TermsViews.Terms south = demo.south().line().terms().currentTerms().getFirst();
     checks.that(
         north.hash().equals(south.hash())
             && north.state() == TermsState.IN_FORCE

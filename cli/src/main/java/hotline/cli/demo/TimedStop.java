@@ -66,7 +66,9 @@ final class TimedStop {
   /** It stands on the screen of every post, the person on watch accepts it, and answers. */
   void acceptAndAnswer(String word, String text) {
     List<Views.Watch> posts =
-        to.line().watch().stream().filter(each -> each.party().equals(to.party())).toList();
+        to.line().watches().watch().stream()
+            .filter(each -> each.party().equals(to.party()))
+            .toList();
     for (Views.Watch post : posts) {
       to.mustSay("display STOP", new MessageRequest.Displayed(id, post.post()));
     }

@@ -75,7 +75,8 @@ final class TrafficChapter implements Chapter {
     }
     warn(demo, sky, beginUs, start);
     for (DemoParty side : demo.sides()) {
-      List<Long> all = side.line().alerts(true).stream().map(TrafficViews.Alert::number).toList();
+      List<Long> all =
+          side.line().alerts().alerts(true).stream().map(TrafficViews.Alert::number).toList();
       side.mustSay(
           "accept the alerts", new AlertRequest.Accept(all, DemoNames.DUTY, side.officer()));
       side.mustSay("stop its feed", new TrafficRequest.RunFeed(FEED, false));
@@ -94,7 +95,7 @@ final class TrafficChapter implements Chapter {
   /** An alert of a pair that does lose separation later, raised long enough before. */
   private static Optional<TrafficViews.Alert> foreseen(
       DemoParty side, Sky sky, long beginUs, Instant start) {
-    return side.line().alerts(true).stream()
+    return side.line().alerts().alerts(true).stream()
         .filter(each -> leadS(each, sky, beginUs, start).orElse(0L) >= LEAD_S)
         .findFirst();
   }
@@ -114,9 +115,9 @@ final class TrafficChapter implements Chapter {
   }
 
   private void tell(DemoContext demo, DemoParty side, Sky sky, long beginUs, Instant start) {
-    List<TrafficViews.Alert> alerts = side.line().alerts(true);
+    List<TrafficViews.Alert> alerts = side.line().alerts().alerts(true);
     raised.put(side.party(), alerts);
-    TrafficViews.Sky now = side.line().sky();
+    TrafficViews.Sky now = side.line().traffic().sky();
     demo.say(
         "%s watches %s aircraft and has raised %s:"
             .formatted(side.title(), now.watched(), QuantityText.count(alerts.size(), "alert")),
@@ -146,7 +147,7 @@ final class TrafficChapter implements Chapter {
     TrafficViews.Alert alert =
         foreseen(north, sky, beginUs, start)
             .orElseThrow(() -> new DemoException("North foresaw no loss that the recording has."));
-    AlertViews.Detail detail = north.line().alert(alert.number()).orElseThrow();
+    AlertViews.Detail detail = north.line().alerts().alert(alert.number()).orElseThrow();
     demo.say(
         "What North's officer could ask for in alert "
             + alert.number()
@@ -181,7 +182,7 @@ final class TrafficChapter implements Chapter {
     Polling.until(
         "North sees who accepted",
         () ->
-            north.line().alert(alert.number()).stream()
+            north.line().alerts().alert(alert.number()).stream()
                 .anyMatch(each -> each.alert().life().warningAccepted() != null));
     demo.say("South's officer has it; the alert shows so at North, and lets nobody warn twice.");
   }

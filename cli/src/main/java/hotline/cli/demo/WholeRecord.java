@@ -12,10 +12,10 @@ final class WholeRecord {
 
   static List<Views.Entry> entries(DemoParty side) {
     List<Views.Entry> all = new ArrayList<>();
-    List<Views.Entry> page = side.line().entries(0, PAGE);
+    List<Views.Entry> page = side.line().record().entries(0, PAGE);
     while (!page.isEmpty()) {
       all.addAll(page);
-      page = page.size() < PAGE ? List.of() : side.line().entries(all.size(), PAGE);
+      page = page.size() < PAGE ? List.of() : side.line().record().entries(all.size(), PAGE);
     }
     return all;
   }

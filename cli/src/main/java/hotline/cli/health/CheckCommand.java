@@ -121,7 +121,7 @@ public final class CheckCommand implements Callable<Integer> {
     findings.add(HealthFinding.fine("node", "The node answers."));
     line.troubles().forEach(each -> findings.add(NodeChecks.warning(each)));
     findings.add(NodeChecks.record(line));
-    findings.add(NodeChecks.rules(client.rules()));
+    findings.add(NodeChecks.rules(client.rulesVersion().rules()));
     return ExitCode.DONE;
   }
 

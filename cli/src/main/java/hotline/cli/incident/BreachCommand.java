@@ -24,7 +24,7 @@ public final class BreachCommand {
       description = "Lists the claims of all parties, newest first.",
       footer = "hotline breach list --data north")
   int list(@Mixin NodeOptions node, @Mixin AtOption at) {
-    return node.show(line -> at.of(line).breaches(), BreachPrint::list);
+    return node.show(line -> at.of(line).claims().breaches(), BreachPrint::list);
   }
 
   @Command(
@@ -37,7 +37,7 @@ public final class BreachCommand {
     return node.show(
         line ->
             ItemIds.found(
-                at.of(line).breaches().stream()
+                at.of(line).claims().breaches().stream()
                     .filter(each -> ItemIds.is(each.by(), breach))
                     .findFirst(),
                 "claim of a breach",
@@ -124,6 +124,6 @@ public final class BreachCommand {
       },
       footer = "hotline breach statistics --data north")
   int statistics(@Mixin NodeOptions node, @Mixin AtOption at) {
-    return node.show(line -> at.of(line).statistics(), BreachPrint::statistics);
+    return node.show(line -> at.of(line).counts().statistics(), BreachPrint::statistics);
   }
 }

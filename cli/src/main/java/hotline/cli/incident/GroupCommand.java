@@ -23,7 +23,7 @@ public final class GroupCommand extends FileCommands {
       description = "Lists the cases, newest first.",
       footer = "hotline group list --data north")
   int list(@Mixin NodeOptions node, @Mixin AtOption at) {
-    return node.show(line -> at.of(line).cases(), GroupPrint::list);
+    return node.show(line -> at.of(line).workingGroup().cases(), GroupPrint::list);
   }
 
   @Command(
@@ -34,7 +34,8 @@ public final class GroupCommand extends FileCommands {
       @Mixin AtOption at,
       @Parameters(paramLabel = "CASE", description = WHICH) String file) {
     return node.show(
-        line -> ItemIds.found(at.of(line).caseOf(file), "case", file), GroupPrint::one);
+        line -> ItemIds.found(at.of(line).workingGroup().caseOf(file), "case", file),
+        GroupPrint::one);
   }
 
   @Command(
@@ -137,7 +138,7 @@ public final class GroupCommand extends FileCommands {
       description = "Lists messages that were handed to the group and to no case, newest first.",
       footer = "hotline group handed-off --data north")
   int handedOff(@Mixin NodeOptions node, @Mixin AtOption at) {
-    return node.show(line -> at.of(line).handedOff(), GroupPrint::handedOff);
+    return node.show(line -> at.of(line).workingGroup().handedOff(), GroupPrint::handedOff);
   }
 
   /** From which seat something is said. */

@@ -28,7 +28,7 @@ public final class IncidentCommand extends FileCommands {
       description = "Lists incidents, newest first.",
       footer = "hotline incident list --data north")
   int list(@Mixin NodeOptions node, @Mixin AtOption at) {
-    return node.show(line -> at.of(line).incidents(), IncidentPrint::list);
+    return node.show(line -> at.of(line).incidents().allIncidents(), IncidentPrint::list);
   }
 
   @Command(
@@ -40,7 +40,7 @@ public final class IncidentCommand extends FileCommands {
       @Mixin AtOption at,
       @Parameters(paramLabel = "INCIDENT", description = WHICH) String incident) {
     return node.show(
-        line -> ItemIds.found(at.of(line).incident(incident), "incident", incident),
+        line -> ItemIds.found(at.of(line).incidents().incident(incident), "incident", incident),
         IncidentPrint::one);
   }
 
@@ -115,7 +115,7 @@ public final class IncidentCommand extends FileCommands {
       description = "Lists claims and sealed things that belong to no incident yet.",
       footer = "hotline incident unattached --data north")
   int unattached(@Mixin NodeOptions node, @Mixin AtOption at) {
-    return node.show(line -> at.of(line).unattached(), IncidentPrint::exhibits);
+    return node.show(line -> at.of(line).incidents().unattached(), IncidentPrint::exhibits);
   }
 
   @Command(
@@ -210,7 +210,8 @@ public final class IncidentCommand extends FileCommands {
       @Parameters(paramLabel = "ITEM", description = ItemIds.HOW) String item,
       @Option(names = "--out", required = true, paramLabel = "FILE") Path out) {
     return node.ask(line -> {
-      byte[] bytes = ItemIds.found(line.keptSealed(ItemIds.id(line, item)), "kept file", item);
+      byte[] bytes =
+          ItemIds.found(line.sealedFiles().keptSealed(ItemIds.id(line, item)), "kept file", item);
       return node.wrote(out, bytes);
     });
   }
@@ -255,7 +256,7 @@ public final class IncidentCommand extends FileCommands {
       @Option(names = "--out", paramLabel = "FILE", description = "Not given: a name of its own.")
           @Nullable Path out) {
     return node.attempt(line -> {
-      BundleFile bundle = line.exportIncident(incident);
+      BundleFile bundle = line.bundles().exportIncident(incident);
       return node.wrote(out == null ? Path.of(bundle.name()) : out, bundle.bytes());
     });
   }

@@ -30,7 +30,7 @@ public final class ThirdPartyCommand {
       description = "Lists the third parties of the terms, and who says that it can reach them.",
       footer = "hotline third-party list --data north")
   int list(@Mixin NodeOptions node, @Mixin AtOption at) {
-    return node.show(line -> at.of(line).thirdParties(), ThirdPartyCommand::print);
+    return node.show(line -> at.of(line).outsiders().thirdParties(), ThirdPartyCommand::print);
   }
 
   private static void print(Output output, List<CaseViews.ThirdParty> all) {
@@ -57,7 +57,7 @@ public final class ThirdPartyCommand {
           "Lists the observers and witnesses of the terms, and the witnesses' cosignatures.",
       footer = "hotline third-party guests --data north")
   int guests(@Mixin NodeOptions node, @Mixin AtOption at) {
-    return node.show(line -> at.of(line).guests(), ThirdPartyCommand::printGuests);
+    return node.show(line -> at.of(line).outsiders().guests(), ThirdPartyCommand::printGuests);
   }
 
   private static void printGuests(Output output, List<CaseViews.Guest> all) {
@@ -121,7 +121,7 @@ public final class ThirdPartyCommand {
       @Mixin NodeOptions node,
       @Mixin AtOption at,
       @Option(names = "--limit", defaultValue = "50", paramLabel = "N") int limit) {
-    return node.show(line -> at.of(line).relays(limit), ThirdPartyCommand::printRelays);
+    return node.show(line -> at.of(line).outsiders().relays(limit), ThirdPartyCommand::printRelays);
   }
 
   private static void printRelays(Output output, List<CaseViews.Relay> relays) {

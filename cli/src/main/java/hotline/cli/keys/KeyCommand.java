@@ -39,7 +39,7 @@ public final class KeyCommand {
       description = "Lists the keys of every party: which count, from and until which entry.",
       footer = "hotline key list --data south")
   int list(@Mixin NodeOptions node) {
-    return node.show(LineClient::keys, KeyCommand::print);
+    return node.show(api -> api.partyKeys().keys(), KeyCommand::print);
   }
 
   private static void print(Output output, List<KeyApi.Key> keys) {
@@ -233,7 +233,7 @@ public final class KeyCommand {
       },
       footer = "hotline key requests --data south")
   int requests(@Mixin NodeOptions node) {
-    return node.show(LineClient::keyRequests, KeyCommand::printRequests);
+    return node.show(api -> api.partyKeys().keyRequests(), KeyCommand::printRequests);
   }
 
   private static void printRequests(Output output, List<KeyApi.RequestedKey> requests) {
@@ -270,7 +270,7 @@ public final class KeyCommand {
   }
 
   private static PublicKey own(LineClient line, String typed) {
-    List<KeyApi.Key> own = line.keys().stream().filter(KeyApi.Key::own).toList();
+    List<KeyApi.Key> own = line.partyKeys().keys().stream().filter(KeyApi.Key::own).toList();
     return inFull(
         own.stream().anyMatch(each -> each.key().equals(typed)) || typed.length() > 16
             ? typed

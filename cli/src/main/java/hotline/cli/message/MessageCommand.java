@@ -46,7 +46,7 @@ public final class MessageCommand {
       @Mixin NodeOptions node,
       @Mixin AtOption at,
       @Option(names = "--limit", defaultValue = "50", paramLabel = "N") int limit) {
-    return node.show(line -> at.of(line).messages(limit), MessageCommand::print);
+    return node.show(line -> at.of(line).messages().messages(limit), MessageCommand::print);
   }
 
   private static void print(Output output, List<Views.Message> messages) {
@@ -101,7 +101,7 @@ public final class MessageCommand {
       description = "Lists the messages to accept or answer here, oldest first.",
       footer = "hotline message alarms --data north")
   int alarms(@Mixin NodeOptions node) {
-    return node.show(line -> line.alarms(), MessageCommand::print);
+    return node.show(line -> line.messages().alarms(), MessageCommand::print);
   }
 
   @Command(
@@ -171,11 +171,12 @@ public final class MessageCommand {
       footer = "hotline message open --data south",
       description = "Lists alarms, STOPs that stand, and questions without an answer.")
   int open(@Mixin NodeOptions node) {
-    return node.show(line -> line.openMessages(), MessageCommand::print);
+    return node.show(line -> line.messages().openMessages(), MessageCommand::print);
   }
 
   public static String find(LineApi line, String id) {
-    return IdLookup.one(line.messages(1_000), message -> Map.entry(message.id(), ""), id, "message")
+    return IdLookup.one(
+            line.messages().messages(1_000), message -> Map.entry(message.id(), ""), id, "message")
         .id();
   }
 

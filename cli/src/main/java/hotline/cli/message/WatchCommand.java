@@ -23,7 +23,7 @@ public final class WatchCommand {
       footer = "hotline watch show --data north",
       description = "Shows every post and who has it.")
   int show(@Mixin NodeOptions node, @Mixin AtOption at) {
-    return node.show(line -> at.of(line).watch(), WatchCommand::print);
+    return node.show(line -> at.of(line).watches().watch(), WatchCommand::print);
   }
 
   private static void print(Output output, List<Views.Watch> posts) {
@@ -57,7 +57,7 @@ public final class WatchCommand {
 
   private static Optional<Views.Watch> handedOver(LineClient line, String post) {
     String own = line.line().party();
-    return line.watch().stream()
+    return line.watches().watch().stream()
         .filter(watch -> watch.party().equals(own) && watch.post().equals(post))
         .filter(watch -> watch.handingTo() != null)
         .findFirst();
@@ -68,7 +68,7 @@ public final class WatchCommand {
         "%s hands over with %s."
             .formatted(watch.officer(), QuantityText.count(watch.open().size(), "open item")));
     for (String id : watch.open()) {
-      String kind = line.message(id).map(it -> it.kind().word()).orElse("statement");
+      String kind = line.messages().message(id).map(it -> it.kind().word()).orElse("statement");
       output.line("  open  " + kind + " " + id);
     }
   }

@@ -36,7 +36,7 @@ public final class ConflictCommand {
       @Mixin NodeOptions node,
       @Mixin AtOption at,
       @Option(names = "--all", description = "Also those that are cleared.") boolean all) {
-    return node.show(line -> at.of(line).conflicts(all), ConflictCommand::print);
+    return node.show(line -> at.of(line).conflicts().conflicts(all), ConflictCommand::print);
   }
 
   @Command(
@@ -89,14 +89,17 @@ public final class ConflictCommand {
       footer = "hotline conflict locks --data south",
       description = "Lists the own flights whose level or time is locked.")
   int locks(@Mixin NodeOptions node) {
-    return node.show(LineApi::locks, PlanTables::printLocks);
+    return node.show(api -> api.planner().locks(), PlanTables::printLocks);
   }
 
   /** The CONFLICT message about a conflict. */
   private static String call(LineApi line, String reference) {
     Views.Conflict conflict =
         IdLookup.one(
-            line.conflicts(true), each -> Map.entry(each.reference(), ""), reference, "conflict");
+            line.conflicts().conflicts(true),
+            each -> Map.entry(each.reference(), ""),
+            reference,
+            "conflict");
     String message = conflict.messageHere();
     if (message == null) {
       throw new RefusedException(

@@ -41,11 +41,11 @@ abstract class ImportCommand extends KeptNotices {
           @Nullable String find) {
     byte[] bytes = node.bytes(file, ImportApi.IMPORT_BYTES_MAX);
     return node.ask(line -> {
-      String id = line.importFile(bytes).file();
-      ImportReview review = line.reviewImport(new ImportQuery(id, mapping, find, null));
+      String id = line.imports().importFile(bytes).file();
+      ImportReview review = line.imports().reviewImport(new ImportQuery(id, mapping, find, null));
       List<ImportItem> items = new ArrayList<>(review.items());
       while (review.next() != null) {
-        review = line.reviewImport(new ImportQuery(id, null, find, review.next()));
+        review = line.imports().reviewImport(new ImportQuery(id, null, find, review.next()));
         items.addAll(review.items());
       }
       node.print(

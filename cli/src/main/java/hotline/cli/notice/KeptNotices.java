@@ -134,13 +134,13 @@ abstract class KeptNotices {
   }
 
   private static Optional<Views.Notice> find(LineClient line, NoticeRequest.Declare notice) {
-    return line.notices(false).stream()
+    return line.notices().notices(false).stream()
         .filter(each -> each.own() && declared(each).equals(notice))
         .findFirst();
   }
 
   private static List<SavedNotice> own(LineClient line) {
-    return line.notices(false).stream()
+    return line.notices().notices(false).stream()
         .filter(Views.Notice::own)
         .map(each ->
             new SavedNotice(

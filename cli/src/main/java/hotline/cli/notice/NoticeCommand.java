@@ -37,7 +37,7 @@ public final class NoticeCommand extends ImportCommand {
       @Mixin NodeOptions node,
       @Mixin AtOption at,
       @Option(names = "--all", description = "Also those that have ended.") boolean all) {
-    return node.show(line -> at.of(line).notices(all), NoticeCommand::print);
+    return node.show(line -> at.of(line).notices().notices(all), NoticeCommand::print);
   }
 
   private static void print(Output output, List<Views.Notice> notices) {
@@ -142,7 +142,7 @@ public final class NoticeCommand extends ImportCommand {
   int draft(@Mixin NodeOptions node, @Mixin VolumeOptions volume) {
     NoticeRequest.Declare notice = volume.notice(node, null, null, null);
     return node.attempt(line -> {
-      node.print(line.draft(notice), PreviewPrint::preview);
+      node.print(line.previews().draft(notice), PreviewPrint::preview);
       return ExitCode.DONE;
     });
   }
@@ -176,7 +176,7 @@ public final class NoticeCommand extends ImportCommand {
       return node.say(line -> freeFlight(node, line, typed.apply(line)));
     }
     return node.attempt(line -> {
-      FlightCheck check = line.checkFlight(typed.apply(line));
+      FlightCheck check = line.flightChecks().checkFlight(typed.apply(line));
       node.print(check, PreviewPrint::check);
       return check.free() ? ExitCode.DONE : ExitCode.REFUSED;
     });
@@ -185,7 +185,7 @@ public final class NoticeCommand extends ImportCommand {
   /** Returns the flight if it is free, and otherwise its alternative. */
   private static NoticeRequest.Declare freeFlight(
       NodeOptions node, LineApi line, NoticeRequest.Declare typed) {
-    FlightCheck check = line.checkFlight(typed);
+    FlightCheck check = line.flightChecks().checkFlight(typed);
     FlightCheck.FreeAlternative alternative = check.alternative();
     if (!check.free() && alternative == null) {
       throw new RefusedException("no-shift", check.summary());
@@ -251,7 +251,8 @@ public final class NoticeCommand extends ImportCommand {
   }
 
   private static NoticeRequest.Shift found(LineApi line, String entity) {
-    return line.findShift(entity)
+    return line.planner()
+        .findShift(entity)
         .orElseThrow(() ->
             new RefusedException(
                 "no-shift",
@@ -314,7 +315,7 @@ public final class NoticeCommand extends ImportCommand {
 
   public static Views.Notice find(LineView line, String reference) {
     return IdLookup.one(
-        line.notices(true),
+        line.notices().notices(true),
         notice -> Map.entry(notice.entity(), notice.reference()),
         reference,
         "notice");

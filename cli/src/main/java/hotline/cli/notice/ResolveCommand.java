@@ -109,7 +109,8 @@ final class ResolveCommand implements Callable<Integer> {
   private Plan await(LineApi line, @Nullable String id) {
     for (int polls = 1; ; polls++) {
       Plan plan =
-          line.plan()
+          line.planner()
+              .plan()
               .filter(each -> id == null || each.id().equalsIgnoreCase(id))
               .orElseThrow(() ->
                   new RefusedException(

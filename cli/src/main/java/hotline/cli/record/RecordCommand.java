@@ -41,7 +41,7 @@ public final class RecordCommand {
       @Mixin NodeOptions node,
       @Option(names = "--from", defaultValue = "0", paramLabel = "INDEX") long from,
       @Option(names = "--limit", defaultValue = "50", paramLabel = "N") int limit) {
-    return node.show(line -> line.entries(from, limit), RecordCommand::print);
+    return node.show(line -> line.record().entries(from, limit), RecordCommand::print);
   }
 
   private static void print(Output output, List<Views.Entry> entries) {
@@ -77,7 +77,8 @@ public final class RecordCommand {
   int disclosures(
       @Mixin NodeOptions node,
       @Option(names = "--limit", defaultValue = "50", paramLabel = "N") int limit) {
-    return node.show(line -> line.disclosures(limit), RecordCommand::printDisclosures);
+    return node.show(
+        line -> line.disclosures().disclosures(limit), RecordCommand::printDisclosures);
   }
 
   private static void printDisclosures(Output output, List<Views.Disclosure> all) {
@@ -196,7 +197,8 @@ public final class RecordCommand {
           @Nullable Path out) {
     return node.ask(line -> {
       String proof =
-          line.prove(ItemIds.id(line, id))
+          line.record()
+              .prove(ItemIds.id(line, id))
               .orElseThrow(() ->
                   new RefusedException(
                       "not-found", "No statement " + id + " is in the record of this node."));

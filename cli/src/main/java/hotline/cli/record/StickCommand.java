@@ -49,7 +49,8 @@ public final class StickCommand {
     int parts = 1;
     for (int part = 1; part <= parts; part++) {
       byte[] bytes =
-          line.stickFile(part)
+          line.stick()
+              .stickFile(part)
               .orElseThrow(() ->
                   new RefusedException(
                       "changed", "The waiting statements have changed. Export them again."));
@@ -88,7 +89,7 @@ public final class StickCommand {
   int bring(@Mixin NodeOptions node, @Parameters(paramLabel = "FILE") Path file) {
     byte[] bytes = node.bytes(file);
     return node.attempt(line -> {
-      StickImport taken = line.bringStick(bytes);
+      StickImport taken = line.stick().bringStick(bytes);
       node.print(taken, StickCommand::brought);
       return taken.count(StickOutcome.REFUSED) == 0 ? ExitCode.DONE : ExitCode.REFUSED;
     });
@@ -135,7 +136,8 @@ public final class StickCommand {
               defaultValue = "100",
               description = "At most so many, 1 to 1,000; 100 if left out.")
           int limit) {
-    return node.show(line -> line.broughtByStick(Math.clamp(limit, 1, 1_000)), StickCommand::print);
+    return node.show(
+        line -> line.stick().broughtByStick(Math.clamp(limit, 1, 1_000)), StickCommand::print);
   }
 
   private static void print(Output output, List<StickApi.Arrived> brought) {

@@ -39,13 +39,14 @@ public final class StatusCommand {
         .map(then -> node.show(line -> past(line, then), StatusPrint::past))
         .orElseGet(() ->
             node.show(
-                line -> new Shown(line.line(), line.offers(), line.contradictions()),
+                line ->
+                    new Shown(line.line(), line.status().offers(), line.channel().contradictions()),
                 StatusPrint::now));
   }
 
   private static ShownPast past(LineClient line, Instant at) {
     Past past = line.past(at);
-    return new ShownPast(at, past.entries(), past.parties(), past.offers());
+    return new ShownPast(at, past.entries(), past.parties(), past.status().offers());
   }
 
   /** The JSON of {@code show}. */
@@ -60,14 +61,14 @@ public final class StatusCommand {
       description = "Shows every word of every party that stands, also on a zone or a category.",
       footer = "hotline status words --data north")
   int words(@Mixin NodeOptions node, @Mixin AtOption at) {
-    return node.show(line -> at.of(line).channelWords(), StatusPrint::channelWords);
+    return node.show(line -> at.of(line).channel().channelWords(), StatusPrint::channelWords);
   }
 
   @Command(
       description = "Shows where a party said otherwise than its own earlier word: both texts.",
       footer = "hotline status contradictions --data north")
   int contradictions(@Mixin NodeOptions node, @Mixin AtOption at) {
-    return node.show(line -> at.of(line).contradictions(), StatusPrint::contradictions);
+    return node.show(line -> at.of(line).channel().contradictions(), StatusPrint::contradictions);
   }
 
   @Command(
@@ -77,7 +78,7 @@ public final class StatusCommand {
       },
       footer = "hotline status outside --data north")
   int outside(@Mixin NodeOptions node, @Mixin AtOption at) {
-    return node.show(line -> at.of(line).outside(), StatusPrint::outside);
+    return node.show(line -> at.of(line).outsideNotices().outside(), StatusPrint::outside);
   }
 
   @Command(
@@ -87,6 +88,7 @@ public final class StatusCommand {
     return node.show(
         line ->
             at.of(line)
+                .channel()
                 .reconciliation()
                 .orElseThrow(
                     () -> new RefusedException("not-found", "The channel was never suspended.")),
@@ -193,6 +195,7 @@ public final class StatusCommand {
   }
 
   private static String find(LineApi line, String offer) {
-    return IdLookup.one(line.offers(), each -> Map.entry(each.id(), ""), offer, "offer").id();
+    return IdLookup.one(line.status().offers(), each -> Map.entry(each.id(), ""), offer, "offer")
+        .id();
   }
 }

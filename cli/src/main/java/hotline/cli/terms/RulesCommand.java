@@ -1,6 +1,5 @@
 package hotline.cli.terms;
 
-import hotline.cli.client.LineClient;
 import hotline.cli.command.NodeOptions;
 import hotline.cli.print.Output;
 import hotline.cli.print.Output.Tone;
@@ -24,7 +23,7 @@ public final class RulesCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    return node.show(LineClient::rules, RulesCommand::print);
+    return node.show(api -> api.rulesVersion().rules(), RulesCommand::print);
   }
 
   @Command(

@@ -44,14 +44,14 @@ public final class TermsCommand {
       description = "Shows the terms in force, then proposals, clause by clause.",
       footer = "hotline terms show --data north")
   int show(@Mixin NodeOptions node, @Mixin AtOption at) {
-    return node.show(line -> at.of(line).terms(), TermsPrint::all);
+    return node.show(line -> at.of(line).terms().currentTerms(), TermsPrint::all);
   }
 
   @Command(
       description = "Shows proposals that did not come into force, and why: vetoes among them.",
       footer = "hotline terms ended --data north")
   int ended(@Mixin NodeOptions node, @Mixin AtOption at) {
-    return node.show(line -> at.of(line).endedTerms(), TermsPrint::ended);
+    return node.show(line -> at.of(line).terms().endedTerms(), TermsPrint::ended);
   }
 
   @Command(
@@ -62,7 +62,7 @@ public final class TermsCommand {
       @Mixin AtOption at,
       @Parameters(paramLabel = "HASH", description = HASH) String hash) {
     return node.show(
-        line -> ItemIds.found(at.of(line).termsDiff(found(line, hash)), "terms", hash),
+        line -> ItemIds.found(at.of(line).terms().termsDiff(found(line, hash)), "terms", hash),
         TermsPrint::diff);
   }
 
@@ -73,8 +73,8 @@ public final class TermsCommand {
       @Mixin NodeOptions node,
       @Parameters(paramLabel = "HASH", description = HASH) String hash,
       @Option(names = "--out", required = true, paramLabel = "FILE") Path out) {
-    return node.ask(
-        line -> node.wrote(out, ItemIds.found(line.termsBytes(found(line, hash)), "terms", hash)));
+    return node.ask(line ->
+        node.wrote(out, ItemIds.found(line.terms().termsBytes(found(line, hash)), "terms", hash)));
   }
 
   @Command(
@@ -88,9 +88,10 @@ public final class TermsCommand {
       @Option(names = "--out", paramLabel = "FILE", description = "Printed, if not given.")
           @Nullable Path out) {
     return out == null
-        ? node.show(LineApi::termsSheet, TermsPrint::sheet)
+        ? node.show(api -> api.sheets().termsSheet(), TermsPrint::sheet)
         : node.ask(line ->
-            node.wrote(out, SheetFile.write(line.termsSheet()).getBytes(StandardCharsets.UTF_8)));
+            node.wrote(
+                out, SheetFile.write(line.sheets().termsSheet()).getBytes(StandardCharsets.UTF_8)));
   }
 
   @Command(
@@ -99,7 +100,7 @@ public final class TermsCommand {
   int check(@Mixin NodeOptions node, @Parameters(paramLabel = "FILE") Path file) {
     TermsRequest.Sheet sheet = sheet(file, node.bytes(file));
     return node.ask(line -> {
-      SheetApi.Filled filled = line.fillTerms(sheet);
+      SheetApi.Filled filled = line.sheets().fillTerms(sheet);
       node.print(filled, TermsPrint::filled);
       return filled.hash() == null ? ExitCode.REFUSED : ExitCode.DONE;
     });
@@ -311,14 +312,14 @@ public final class TermsCommand {
 
   private static Terms inForce(LineApi line) {
     String hash =
-        line.terms().stream()
+        line.terms().currentTerms().stream()
             .filter(each -> each.state() == TermsState.IN_FORCE)
             .map(TermsViews.Terms::hash)
             .findFirst()
             .orElseThrow(() ->
                 new RefusedException(
                     "no-terms", "No terms are in force: begin with \"terms draft\"."));
-    byte[] bytes = ItemIds.found(line.termsBytes(hash), "terms", hash);
+    byte[] bytes = ItemIds.found(line.terms().termsBytes(hash), "terms", hash);
     if (Terms.decode(bytes) instanceof Decoded.Value<Terms>(Terms terms)
         && terms.hash().hex().equals(hash)) {
       return terms;
@@ -329,13 +330,17 @@ public final class TermsCommand {
 
   /** Terms that are not over, by how their hash begins. */
   public static String find(LineApi line, String hash) {
-    return IdLookup.one(line.terms(), each -> Map.entry(each.hash(), ""), hash, "proposal of terms")
+    return IdLookup.one(
+            line.terms().currentTerms(),
+            each -> Map.entry(each.hash(), ""),
+            hash,
+            "proposal of terms")
         .hash();
   }
 
   /** As {@link #find}, and those that are over too. */
   private static String found(LineApi line, String hash) {
-    return line.endedTerms().stream()
+    return line.terms().endedTerms().stream()
         .map(TermsViews.Terms::hash)
         .filter(each -> each.equals(hash))
         .findFirst()

@@ -1,6 +1,5 @@
 package hotline.cli.traffic;
 
-import hotline.cli.client.LineClient;
 import hotline.cli.command.ExitCode;
 import hotline.cli.command.NodeOptions;
 import hotline.cli.print.Output;
@@ -33,7 +32,7 @@ public final class AlertCommand {
       @Mixin NodeOptions node,
       @Option(names = "--all", description = "Also those that are past, for half an hour.")
           boolean all) {
-    return node.show(line -> line.alerts(all), AlertCommand::print);
+    return node.show(line -> line.alerts().alerts(all), AlertCommand::print);
   }
 
   @Command(
@@ -41,7 +40,8 @@ public final class AlertCommand {
       footer = "hotline alert show --data north 7")
   int show(@Mixin NodeOptions node, @Parameters(paramLabel = "ALERT") long number) {
     return node.ask(line ->
-        line.alert(number)
+        line.alerts()
+            .alert(number)
             .map(one -> {
               node.print(one, AlertCommand::print);
               return ExitCode.DONE;
@@ -70,7 +70,7 @@ public final class AlertCommand {
       @Option(names = "--not", description = "It was none after all.") boolean not,
       @Parameters(arity = "0..1", paramLabel = "ALERT") @Nullable Long number) {
     return number == null
-        ? node.show(LineClient::alertCounts, AlertCommand::print)
+        ? node.show(api -> api.alerts().alertCounts(), AlertCommand::print)
         : node.say(new AlertRequest.Nuisance(number, !not, post, officer));
   }
 

@@ -24,7 +24,7 @@ public final class ConformanceCommand {
       description = "Lists own notices that are flown, or may be; those to be told of first.",
       footer = "hotline conformance list --data north")
   int list(@Mixin NodeOptions node) {
-    return node.show(line -> line.conformance(), ConformanceCommand::print);
+    return node.show(line -> line.ownAircraft().conformance(), ConformanceCommand::print);
   }
 
   @Command(

@@ -23,7 +23,7 @@ public final class FeedCommand {
       description = "Lists the feeds with their health.",
       footer = "hotline feed list --data north")
   int list(@Mixin NodeOptions node) {
-    return node.show(line -> line.feeds(), FeedCommand::print);
+    return node.show(line -> line.traffic().feeds(), FeedCommand::print);
   }
 
   @Command(

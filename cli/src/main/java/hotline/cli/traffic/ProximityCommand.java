@@ -60,7 +60,8 @@ public final class ProximityCommand {
       @Mixin NodeOptions node,
       @Option(names = "--all", description = "Also past warnings that were acknowledged.")
           boolean all) {
-    return node.show(line -> line.proximityWarnings(all), ProximityCommand::printWarnings);
+    return node.show(
+        line -> line.proximity().proximityWarnings(all), ProximityCommand::printWarnings);
   }
 
   @Command(
@@ -91,7 +92,8 @@ public final class ProximityCommand {
       description = "Lists the categories and flights for which the warning is switched off.",
       footer = "hotline proximity exclusions --data north")
   int exclusions(@Mixin NodeOptions node) {
-    return node.show(line -> line.proximityExclusions(), ProximityCommand::printExclusions);
+    return node.show(
+        line -> line.proximity().proximityExclusions(), ProximityCommand::printExclusions);
   }
 
   private static int change(

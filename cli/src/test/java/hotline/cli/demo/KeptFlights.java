@@ -96,7 +96,7 @@ final class KeptFlights {
 
   /** A side's own notices as its node knew them, by entity. */
   private static Map<String, Views.Notice> own(DemoParty side, Instant at) {
-    return side.line().past(at).notices(false).stream()
+    return side.line().past(at).notices().notices(false).stream()
         .filter(Views.Notice::own)
         .collect(Collectors.toMap(Views.Notice::entity, Function.identity()));
   }
@@ -160,7 +160,7 @@ final class KeptFlights {
   private void conflictsAreTheOverlaps(Instant at, AllPairs truth) {
     for (DemoParty side : List.of(north, south)) {
       Set<Pair> known =
-          side.line().past(at).conflicts(false).stream()
+          side.line().past(at).conflicts().conflicts(false).stream()
               .map(each -> pair(side, each))
               .collect(Collectors.toSet());
       assertThat(truth.agreesWith(known)).as("%s at %s", side.party(), at).isTrue();
@@ -193,10 +193,11 @@ final class KeptFlights {
   /** Each remaining flight is locked, or every allowed move of it meets another flight. */
   private void unableIsSaidOnlyWhereNoShiftHelps(
       DemoParty mover, Map<String, Declared> own, Map<String, Declared> others) {
-    List<String> locked = mover.line().locks().stream().map(PlanViews.FlightLock::entity).toList();
+    List<String> locked =
+        mover.line().planner().locks().stream().map(PlanViews.FlightLock::entity).toList();
     assertThat(locked).hasSize(1);
     long earliestUs = ChronoUnit.MICROS.between(Instant.EPOCH, after.plusSeconds(60));
-    for (Views.Conflict conflict : mover.line().past(after).conflicts(false)) {
+    for (Views.Conflict conflict : mover.line().past(after).conflicts().conflicts(false)) {
       assertThat(conflict.state()).isEqualTo(ConflictState.UNABLE);
       assertThat(conflict.unresolvable()).isTrue();
       if (locked.contains(conflict.ownEntity())) {
@@ -221,7 +222,10 @@ final class KeptFlights {
   private void theOpenedVolumeHoldsTheNearPass(Map<String, Declared> ours) {
     for (DemoParty side : List.of(north, south)) {
       CaseViews.Incident incident =
-          side.line().incident(side.line().incidents().getFirst().reference()).orElseThrow();
+          side.line()
+              .incidents()
+              .incident(side.line().incidents().allIncidents().getFirst().reference())
+              .orElseThrow();
       PlainVolume opened =
           incident.exhibits().stream()
               .map(CaseViews.Exhibit::volume)

@@ -47,7 +47,7 @@ final class Openings {
   }
 
   private static Optional<Declared> declared(DemoParty side, Views.Entry entry) {
-    byte[] bytes = side.line().entryBytes(entry.index()).orElseThrow();
+    byte[] bytes = side.line().record().entryBytes(entry.index()).orElseThrow();
     return entry.code().equals("ok")
             && Statements.parse(bytes) instanceof Statement said
             && Body.decode(Kind.NOTICE, said.content())

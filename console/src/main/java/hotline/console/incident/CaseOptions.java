@@ -44,7 +44,7 @@ public final class CaseOptions {
 
   public static List<Option> cases(PageContext page) {
     return Option.of(
-        page.view().cases(),
+        page.view().workingGroup().cases(),
         file -> file.reference(),
         file -> file.reference() + " " + file.title());
   }
@@ -55,7 +55,7 @@ public final class CaseOptions {
   }
 
   public static List<Option> proposedTerms(PageContext page) {
-    return page.view().terms().stream()
+    return page.view().terms().currentTerms().stream()
         .filter(terms -> terms.state() != TermsState.IN_FORCE)
         .map(terms -> new Option(terms.hash(), page.text("terms.number", terms.number())))
         .toList();
@@ -77,7 +77,7 @@ public final class CaseOptions {
   }
 
   public static List<Option> unattached(PageContext page) {
-    return own(page.view().unattached().stream());
+    return own(page.view().incidents().unattached().stream());
   }
 
   private static List<Option> own(Stream<Exhibit> exhibits) {

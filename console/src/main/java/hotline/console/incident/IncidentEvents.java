@@ -36,10 +36,10 @@ public record IncidentEvents(List<Row> rows, int more) {
     incident
         .exhibits()
         .forEach(each -> rows.add(row(page, label(incident.exhibits(), each), each)));
-    page.view().messages(MESSAGES_MAX).stream()
+    page.view().messages().messages(MESSAGES_MAX).stream()
         .filter(message -> near.test(message.signed()))
         .forEach(message -> rows.add(row(page, message)));
-    page.view().notices(true).stream()
+    page.view().notices().notices(true).stream()
         .filter(notice -> near.test(notice.start()))
         .forEach(notice -> rows.add(row(page, notice)));
     Stream.of(incident.agreed(), incident.differing(), incident.findings())

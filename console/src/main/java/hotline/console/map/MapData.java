@@ -6,6 +6,7 @@ import hotline.console.page.PageContext;
 import hotline.console.page.Texts;
 import hotline.node.api.ConflictState;
 import hotline.node.api.Distances;
+import hotline.node.api.IfRecordOpen;
 import hotline.node.api.TermsViews;
 import hotline.node.api.Views;
 import hotline.text.Sentence;
@@ -83,7 +84,8 @@ public record MapData(
 
   public static MapData of(PageContext page) {
     List<Views.Notice> all = page.coming().toList();
-    List<TermsViews.Terms> terms = page.view().terms().stream().limit(1).toList();
+    List<TermsViews.Terms> terms =
+        IfRecordOpen.list(() -> page.view().terms().currentTerms()).stream().limit(1).toList();
     return new MapData(
         page.now(),
         page.past(),

@@ -82,7 +82,10 @@ public record MessageText(PageContext page, Views.Message message) {
   public MessageText lifted() {
     return new MessageText(
         page,
-        page.view().message(Objects.requireNonNull(message.understood().lifts())).orElse(message));
+        page.view()
+            .messages()
+            .message(Objects.requireNonNull(message.understood().lifts()))
+            .orElse(message));
   }
 
   /** Whether it is a STOP or DISTRESS that nobody has lifted. */

@@ -46,7 +46,10 @@ public record ImportPage(@Nullable ImportReview review, @Nullable Sentence failu
     String id = last != null && last.reply().id() != null ? last.reply().id() : page.typed("id");
     try {
       return new ImportPage(
-          id.isEmpty() ? null : page.api().reviewImport(query(id, page::typed, List.of())), null);
+          id.isEmpty()
+              ? null
+              : page.api().imports().reviewImport(query(id, page::typed, List.of())),
+          null);
     } catch (BadInput gone) {
       return new ImportPage(null, gone.sentence());
     }
@@ -96,7 +99,7 @@ public record ImportPage(@Nullable ImportReview review, @Nullable Sentence failu
       return List.of();
     }
     try {
-      NoticePreview preview = page.api().draft(item.declare());
+      NoticePreview preview = page.api().previews().draft(item.declare());
       return Stream.<CharSequence>concat(
               preview.conflicts().stream()
                   .map(each -> Sentence.of("import.meets", each.otherReference())),
@@ -134,20 +137,21 @@ public record ImportPage(@Nullable ImportReview review, @Nullable Sentence failu
             Reply.State.REFUSED,
             read.code(),
             read.sentence(),
-            api.importFile(file).file(),
+            api.imports().importFile(file).file(),
             null));
   }
 
   private static FormResult changeMapping(LineApi api, Pages.Request form) {
     List<String> mapping =
         ImportApi.SETTINGS.stream().map(name -> name + "=" + form.field("map-" + name)).toList();
-    api.reviewImport(query(form.field("id"), form::field, mapping));
+    api.imports().reviewImport(query(form.field("id"), form::field, mapping));
     return FormResult.drafted(Sentence.of("import.was-mapped"));
   }
 
   private static FormAnswer declare(LineApi api, Pages.Request form) {
     Set<String> keys = Set.copyOf(form.form().getOrDefault("ticked", List.of()));
-    ImportReview review = api.reviewImport(query(form.field("id"), form::field, List.of()));
+    ImportReview review =
+        api.imports().reviewImport(query(form.field("id"), form::field, List.of()));
     List<ImportItem> chosen =
         review.items().stream()
             .filter(item -> item.faults().isEmpty() && keys.contains(item.key()))

@@ -41,8 +41,8 @@ public record Move(long feet, long seconds) {
     String page = form.field("do").equals("here") ? PageContext.pageOf(form) : "/notices/" + entity;
     try {
       // Read first: an amendment during the search then makes the result outdated.
-      Views.Notice notice = api.notice(entity).orElse(null);
-      NoticeRequest.Shift shift = api.findShift(entity).orElse(null);
+      Views.Notice notice = api.notices().notice(entity).orElse(null);
+      NoticeRequest.Shift shift = api.planner().findShift(entity).orElse(null);
       if (shift == null || notice == null) {
         return new FormAnswer(
             FormResult.refused("no-shift", Sentence.of("notice.move.none")), page);

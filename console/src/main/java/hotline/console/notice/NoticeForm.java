@@ -170,7 +170,7 @@ public final class NoticeForm {
             Stream.of("where", "levels", "when", "speed")
                 .map(form::field)
                 .allMatch(String::isBlank))
-        .flatMap(api::notice)
+        .flatMap(api.notices()::notice)
         .map(notice -> notice.volumes().stream().map(FieldReader::typed).toList());
   }
 
@@ -300,11 +300,11 @@ public final class NoticeForm {
       try {
         if (enquire) {
           parameters.put("typed", form);
-          FlightCheck result = api.checkFlight(read());
+          FlightCheck result = api.flightChecks().checkFlight(read());
           parameters.put("result", result);
           parameters.put("checked", result.preview());
         } else {
-          parameters.put("checked", api.draft(read()));
+          parameters.put("checked", api.previews().draft(read()));
         }
       } catch (RefusedException refused) {
         parameters.put("refused", refused.reply());

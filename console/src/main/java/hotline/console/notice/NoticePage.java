@@ -22,7 +22,7 @@ public final class NoticePage {
 
   /** Cleared ones too. */
   public static List<Views.Conflict> conflicts(PageContext page, Views.Notice notice) {
-    return page.view().conflicts(true).stream()
+    return page.view().conflicts().conflicts(true).stream()
         .filter(each -> List.of(each.ownEntity(), each.otherEntity()).contains(notice.entity()))
         .toList();
   }
@@ -41,7 +41,7 @@ public final class NoticePage {
   /** The last read-back of each party. */
   public static List<Views.Message> readBacks(PageContext page, Views.Notice notice) {
     Map<String, Views.Message> latest = new LinkedHashMap<>();
-    for (Views.Message each : page.view().messages(MESSAGES_MAX)) {
+    for (Views.Message each : page.view().messages().messages(MESSAGES_MAX)) {
       if (each.understood().readBack() != null && each.notices().contains(notice.reference())) {
         latest.putIfAbsent(each.from(), each);
       }
@@ -61,7 +61,7 @@ public final class NoticePage {
 
   /** How the aircraft of an own flight is known now; its form names this as its version. */
   public static String aircraft(LineApi api, String entity) {
-    return api.aircraft(entity).stream()
+    return api.ownAircraft().aircraft(entity).stream()
         .flatMap(by -> Stream.of(by.callsign(), by.address(), by.squawk(), by.track()))
         .filter(Objects::nonNull)
         .collect(Collectors.joining(" ", "[", "]"));

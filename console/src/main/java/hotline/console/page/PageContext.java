@@ -1,5 +1,6 @@
 package hotline.console.page;
 
+import hotline.node.api.IfRecordOpen;
 import hotline.node.api.LineApi;
 import hotline.node.api.LineView;
 import hotline.node.api.NoticeStatus;
@@ -86,7 +87,8 @@ public record PageContext(
   public Optional<Past.Traffic> traffic() {
     return view instanceof Past then
         ? Optional.ofNullable(then.replay().traffic())
-        : Optional.of(new Past.Traffic(now(), api.tracks(TRACKS_MAX), api.alerts(false)));
+        : Optional.of(
+            new Past.Traffic(now(), api.traffic().tracks(TRACKS_MAX), api.alerts().alerts(false)));
   }
 
   /** The caller. */
@@ -182,18 +184,27 @@ public record PageContext(
    * was said to fly counts until it is.
    */
   public Stream<Views.Notice> coming() {
-    return view.notices(false).stream()
+    return view.notices().notices(false).stream()
         .filter(notice -> notice.state() != NoticeStatus.ACCEPTED || notice.end().isAfter(now()));
   }
 
   /** A list that the current terms have; empty if there are no terms. */
   public <T> List<T> ofTerms(Function<TermsViews.Terms, List<T>> list) {
-    return view.terms().stream().findFirst().map(list).orElse(List.of());
+    return IfRecordOpen.list(() -> view.terms().currentTerms()).stream()
+        .findFirst()
+        .map(list)
+        .orElse(List.of());
+  }
+
+  /** Returns a notice that a message names; empty if it is unknown or the record is closed. */
+  public Optional<Views.Notice> findNotice(String entity) {
+    return IfRecordOpen.find(() -> view.notices().notice(entity));
   }
 
   /** Conflicts that are not over. */
   public Stream<Views.Conflict> conflicts() {
-    return view.conflicts(false).stream().filter(one -> one.overlapEnd().isAfter(now()));
+    return view.conflicts().conflicts(false).stream()
+        .filter(one -> one.overlapEnd().isAfter(now()));
   }
 
   /** A typed value: from a refused form, or from the address. */
@@ -219,7 +230,9 @@ public record PageContext(
 
   /** The posts of this party. */
   public List<Views.Watch> ownPosts() {
-    return api.watch().stream().filter(post -> post.party().equals(line.party())).toList();
+    return api.watches().watch().stream()
+        .filter(post -> post.party().equals(line.party()))
+        .toList();
   }
 
   /**

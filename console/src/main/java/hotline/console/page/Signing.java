@@ -1,5 +1,6 @@
 package hotline.console.page;
 
+import hotline.node.api.IfRecordOpen;
 import hotline.node.api.KeyApi;
 import hotline.node.api.KeyRequest;
 import hotline.node.api.LineApi;
@@ -33,7 +34,7 @@ public final class Signing {
     this.known =
         kept.isEmpty()
             ? Optional.empty()
-            : page.api().keys().stream()
+            : IfRecordOpen.list(() -> page.api().partyKeys().keys()).stream()
                 .filter(each -> each.own() && each.key().equals(hex))
                 .findFirst();
   }
@@ -62,7 +63,9 @@ public final class Signing {
       return inState("none");
     }
     if (known.isEmpty()) {
-      boolean waits = page.api().keyRequests().stream().anyMatch(each -> each.key().equals(hex));
+      boolean waits =
+          IfRecordOpen.list(() -> page.api().partyKeys().keyRequests()).stream()
+              .anyMatch(each -> each.key().equals(hex));
       return inState(waits ? "asked" : "unknown");
     }
     KeyApi.Key key = known.get();
@@ -82,7 +85,7 @@ public final class Signing {
   /** Whether a key of this officer counts, wherever it is. */
   public boolean enrolled() {
     String officer = page.visitor().officer();
-    return page.api().keys().stream()
+    return IfRecordOpen.list(() -> page.api().partyKeys().keys()).stream()
         .anyMatch(each -> each.own() && each.counts() && Objects.equals(each.officer(), officer));
   }
 
@@ -95,7 +98,8 @@ public final class Signing {
     }
     String key = request.field("key");
     String hex = toHex(key);
-    boolean known = api.keys().stream().anyMatch(each -> each.own() && each.key().equals(hex));
+    boolean known =
+        api.partyKeys().keys().stream().anyMatch(each -> each.own() && each.key().equals(hex));
     Reply said =
         known ? Reply.ok(Sentence.of("signing.known")) : api.say(new KeyRequest.Ask(officer, hex));
     return new FormAnswer(FormResult.of(said), PAGE, said.done() ? Map.of(KEPT, key) : Map.of());

@@ -13,7 +13,7 @@ public record EntryRange(long from, long size, List<Views.Entry> entries) {
     String typed = page.request().parameter("from");
     long wanted = typed.matches("[0-9]{1,15}") ? Long.parseLong(typed) : size - ROWS;
     long from = Math.clamp(wanted, 0, Math.max(0, size - 1));
-    return new EntryRange(from, size, page.api().entries(from, ROWS).reversed());
+    return new EntryRange(from, size, page.api().record().entries(from, ROWS).reversed());
   }
 
   public long earlier() {

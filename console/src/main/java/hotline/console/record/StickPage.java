@@ -27,6 +27,7 @@ public final class StickPage {
     return part.equals(name)
         ? Optional.empty()
         : page.api()
+            .stick()
             .stickFile(Integer.parseInt(part))
             .map(bytes -> new PageLookup.Download("application/octet-stream", bytes));
   }
@@ -37,7 +38,7 @@ public final class StickPage {
       return FormResult.refused("file-missing", Sentence.of("stick.choose"));
     }
     try {
-      StickImport taken = api.bringStick(file);
+      StickImport taken = api.stick().bringStick(file);
       return taken.count(StickOutcome.REFUSED) > 0
           ? FormResult.refused("some-refused", summary(taken))
           : FormResult.of(Reply.ok(summary(taken)));

@@ -51,8 +51,8 @@ public record TermsForm(
 
   public static TermsForm of(PageContext page) {
     Pages.Request request = page.request();
-    var filled = request.form().isEmpty() ? null : page.api().fillTerms(read(request));
-    return new TermsForm(request, page.api().termsSheet(), filled);
+    var filled = request.form().isEmpty() ? null : page.api().sheets().fillTerms(read(request));
+    return new TermsForm(request, page.api().sheets().termsSheet(), filled);
   }
 
   /** The request that the form sends. */

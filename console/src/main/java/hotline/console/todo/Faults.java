@@ -2,6 +2,7 @@ package hotline.console.todo;
 
 import hotline.console.page.Html;
 import hotline.console.page.PageContext;
+import hotline.node.api.RecordUnavailableException;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -24,6 +25,9 @@ final class Faults {
       PageContext page, String part, Function<PageContext, List<TodoItem>> source) {
     try {
       return source.apply(page);
+    } catch (RecordUnavailableException closed) {
+      // The item "urgent-only" reports this.
+      return List.of();
     } catch (RuntimeException fault) {
       log(part, fault);
       return List.of(

@@ -41,7 +41,7 @@ final class FlightItems {
 
   static List<TodoItem> alerts(PageContext page) {
     List<TodoItem> items = new ArrayList<>();
-    List<TrafficViews.Alert> alerts = page.api().alerts(false);
+    List<TrafficViews.Alert> alerts = page.api().alerts().alerts(false);
     Duration behind = alerts.isEmpty() ? Duration.ZERO : trafficBehind(page);
     List<TrafficViews.Alert> advised =
         alerts.stream()
@@ -96,7 +96,7 @@ final class FlightItems {
   }
 
   static Duration trafficBehind(PageContext page) {
-    Instant at = Objects.requireNonNullElse(page.api().sky().at(), page.now());
+    Instant at = Objects.requireNonNullElse(page.api().traffic().sky().at(), page.now());
     Duration behind = Duration.between(at, page.now());
     return behind.abs().compareTo(LIVE_WITHIN) > 0 ? behind : Duration.ZERO;
   }

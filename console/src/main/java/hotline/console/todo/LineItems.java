@@ -70,7 +70,7 @@ public final class LineItems {
       line.urgentOnly();
     } else {
       page.line().parties().forEach(line::status);
-      page.api().offers().stream().filter(PageContext::isOpen).forEach(line::offer);
+      page.api().status().offers().stream().filter(PageContext::isOpen).forEach(line::offer);
       line.record();
       if (!page.observer()) {
         line.readiness();
@@ -182,7 +182,7 @@ public final class LineItems {
   }
 
   private String latestSuspension(Views.PartyStatus party) {
-    return page.api().channelWords().stream()
+    return page.api().channel().channelWords().stream()
         .filter(word ->
             word.party().equals(party.party())
                 && word.counts()
@@ -265,7 +265,7 @@ public final class LineItems {
 
   /** A party without a receiver is told once; then "Nothing to do" says what is not watched. */
   private void feeds() {
-    List<TrafficViews.Feed> feeds = page.api().feeds();
+    List<TrafficViews.Feed> feeds = page.api().traffic().feeds();
     Html body = link(page.text("todo.no-feed.why"), "/traffic", "todo.show");
     if (feeds.isEmpty()) {
       untilAccepted(

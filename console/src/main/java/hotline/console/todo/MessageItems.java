@@ -20,7 +20,7 @@ final class MessageItems {
   private MessageItems() {}
 
   static List<TodoItem> of(PageContext page) {
-    List<Views.Message> open = page.api().openMessages();
+    List<Views.Message> open = page.api().messages().openMessages();
     return open.stream()
         .filter(message -> !isOldCheck(page, message))
         .filter(

@@ -22,7 +22,7 @@ final class ProximityItems {
   private ProximityItems() {}
 
   static List<TodoItem> of(PageContext page) {
-    List<Warning> warnings = page.api().proximityWarnings(false);
+    List<Warning> warnings = page.api().proximity().proximityWarnings(false);
     Duration behind = warnings.isEmpty() ? Duration.ZERO : FlightItems.trafficBehind(page);
     return warnings.stream().map(each -> item(page, each, behind)).toList();
   }

@@ -56,7 +56,7 @@ public final class ProximityText {
 
   /** Returns the warnings for the traffic page, the past ones last. */
   public static List<Warning> listed(PageContext page) {
-    return page.api().proximityWarnings(true).stream()
+    return page.api().proximity().proximityWarnings(true).stream()
         .sorted(Comparator.comparing(each -> each.state() == AlertState.PAST))
         .limit(WARNINGS_MAX)
         .toList();

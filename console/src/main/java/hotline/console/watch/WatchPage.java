@@ -74,7 +74,7 @@ public final class WatchPage {
   /** The conflicts that the address asks for, in its order. */
   public static List<Views.Conflict> conflicts(PageContext page) {
     Stream<Views.Conflict> all =
-        withOver(page) ? page.view().conflicts(true).stream() : page.conflicts();
+        withOver(page) ? page.view().conflicts().conflicts(true).stream() : page.conflicts();
     String word = page.text("message.kind.conflict").plain();
     return TableOrder.of(page)
         .conflicts(
@@ -91,7 +91,8 @@ public final class WatchPage {
 
   /** The notices that the address asks for, in its order. */
   public static List<Views.Notice> notices(PageContext page) {
-    Stream<Views.Notice> all = withOver(page) ? page.view().notices(true).stream() : page.coming();
+    Stream<Views.Notice> all =
+        withOver(page) ? page.view().notices().notices(true).stream() : page.coming();
     return TableOrder.of(page)
         .notices(
             all.filter(each ->
@@ -118,7 +119,7 @@ public final class WatchPage {
 
   /** The messages that the page of messages puts on a screen for the first time. */
   public static List<String> shown(PageContext page) {
-    return page.view().messages(MESSAGES_MAX).stream()
+    return page.view().messages().messages(MESSAGES_MAX).stream()
         .filter(message -> !message.own() && message.delivery().displayed() == null)
         .map(Views.Message::id)
         .toList();

@@ -119,7 +119,11 @@ final class FullDiskHost {
     PeerEndpoints.PeerReply answer = node.peers().post(PeerEndpoints.Call.URGENT, stop.bytes());
     PeerEndpoints.PeerReply again = node.peers().post(PeerEndpoints.Call.URGENT, stop.bytes());
     String alarm =
-        node.api().message(stop.id().toString()).map(it -> it.alarm().name()).orElse("MISSED");
+        node.api()
+            .messages()
+            .message(stop.id().toString())
+            .map(it -> it.alarm().name())
+            .orElse("MISSED");
     System.out.println(
         answer.status() + " " + again.status() + " " + alarm + " " + PeerAnswers.code(answer));
   }

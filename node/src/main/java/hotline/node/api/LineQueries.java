@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** The parts of {@link LineView} and {@link Past}. One service implements each. */
+/** The features of {@link LineView} and {@link Past}. One service implements each. */
 public interface LineQueries {
   interface Notices {
     /** Notices not ended, soonest first; with {@code all} the ended ones too. */
@@ -42,7 +42,7 @@ public interface LineQueries {
   interface AllTerms {
     /** Terms: those in force first, then proposals. */
     @Query(value = "/terms", shows = "The terms in force, then proposals")
-    List<TermsViews.Terms> terms();
+    List<TermsViews.Terms> currentTerms();
 
     @Query(
         value = "/terms/ended",
@@ -116,7 +116,7 @@ public interface LineQueries {
 
   interface Incidents {
     @Query(value = "/incidents", shows = "Incidents, newest first")
-    List<CaseViews.IncidentLine> incidents();
+    List<CaseViews.IncidentLine> allIncidents();
 
     @Query(value = "/incidents/{id}", shows = "One incident, by id or reference")
     Optional<CaseViews.Incident> incident(String id);

@@ -1,18 +1,35 @@
 package hotline.node.api;
 
-/** The queries that work both for now and for a past instant. */
-public interface LineView
-    extends LineQueries.Notices,
-        LineQueries.Conflicts,
-        LineQueries.Messages,
-        LineQueries.Offers,
-        LineQueries.AllTerms,
-        LineQueries.RulesInForce,
-        LineQueries.Channel,
-        LineQueries.OutsideNotices,
-        LineQueries.Watches,
-        LineQueries.Breaches,
-        LineQueries.Counts,
-        LineQueries.Incidents,
-        LineQueries.Cases,
-        LineQueries.Outsiders {}
+/**
+ * The features whose queries work both for the present and for a past instant. Each method returns
+ * the queries of one feature.
+ */
+public interface LineView {
+  LineQueries.Notices notices();
+
+  LineQueries.Conflicts conflicts();
+
+  LineQueries.Messages messages();
+
+  LineQueries.Offers status();
+
+  LineQueries.AllTerms terms();
+
+  LineQueries.RulesInForce rulesVersion();
+
+  LineQueries.Channel channel();
+
+  LineQueries.OutsideNotices outsideNotices();
+
+  LineQueries.Watches watches();
+
+  LineQueries.Breaches claims();
+
+  LineQueries.Counts counts();
+
+  LineQueries.Incidents incidents();
+
+  LineQueries.Cases workingGroup();
+
+  LineQueries.Outsiders outsiders();
+}

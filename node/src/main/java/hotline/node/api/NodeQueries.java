@@ -128,7 +128,7 @@ public interface NodeQueries {
 
     /**
      * Why only STOP, DISTRESS, WARNING and line checks work now, for want of the record; empty: all
-     * does. All other views are empty then, and say nothing of the line.
+     * does. Features that need the record throw {@link RecordUnavailableException} then.
      */
     default Optional<Sentence> urgentOnly() {
       return Optional.empty();

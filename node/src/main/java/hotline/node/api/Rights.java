@@ -107,7 +107,9 @@ public final class Rights {
 
   /** An unknown item may belong to a case, so it needs the stricter right. */
   private static boolean mayBeInCase(String name, LineApi line) {
-    return line.filed(name).filter(file -> file.sort() != FileSort.CASE).isEmpty();
+    return IfRecordOpen.find(() -> line.incidents().filed(name))
+        .filter(file -> file.sort() != FileSort.CASE)
+        .isEmpty();
   }
 
   /** A watch is handed over by who has it, or by a supervisor in that officer's place. */
@@ -117,7 +119,7 @@ public final class Rights {
       return true;
     }
     String own = line.line().party();
-    return line.watch().stream()
+    return line.watches().watch().stream()
         .anyMatch(each ->
             each.party().equals(own) && each.post().equals(post) && officer.equals(each.officer()));
   }

@@ -1,11 +1,11 @@
 package hotline.node.service;
 
 import hotline.node.api.LineQueries;
+import hotline.node.api.Past;
 import hotline.node.api.Past.Replay;
 import hotline.node.api.Views;
 import hotline.node.base.Micros;
 import hotline.node.service.common.ServiceContext;
-import hotline.node.service.status.StatusService;
 import hotline.node.service.traffic.TrafficRecorder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,20 +18,20 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The line as a whole at an instant that is past. */
-final class PastService implements LineQueries.Moment {
+/** The line as this node knew it at a past instant. */
+final class PastService implements Past {
   /** How many entries without a time of arrival are skipped in the search for an event. */
   private static final int SKIPPED_MAX = 1_000;
 
   private final ServiceContext context;
-  private final StatusService statuses;
+  private final RecordServices services;
   private final Instant at;
   private final TrafficRecorder recorder;
 
   PastService(
-      ServiceContext context, Instant at, StatusService statuses, TrafficRecorder recorder) {
+      ServiceContext context, Instant at, RecordServices services, TrafficRecorder recorder) {
     this.context = context;
-    this.statuses = statuses;
+    this.services = services;
     this.at = at;
     this.recorder = recorder;
   }
@@ -48,7 +48,7 @@ final class PastService implements LineQueries.Moment {
 
   @Override
   public List<Views.PartyStatus> parties() {
-    return statuses.parties(_ -> Optional.empty());
+    return services.statuses.parties(_ -> Optional.empty());
   }
 
   @Override
@@ -59,6 +59,76 @@ final class PastService implements LineQueries.Moment {
         wholeSecond(eventsAround(before).floor(before)),
         wholeSecond(eventsAround(at).higher(at)),
         recorder.at(at).orElse(null));
+  }
+
+  @Override
+  public LineQueries.Notices notices() {
+    return services.notices;
+  }
+
+  @Override
+  public LineQueries.Conflicts conflicts() {
+    return services.conflicts;
+  }
+
+  @Override
+  public LineQueries.Messages messages() {
+    return services.messageViews;
+  }
+
+  @Override
+  public LineQueries.Offers status() {
+    return services.statuses;
+  }
+
+  @Override
+  public LineQueries.AllTerms terms() {
+    return services.terms;
+  }
+
+  @Override
+  public LineQueries.RulesInForce rulesVersion() {
+    return services.rules;
+  }
+
+  @Override
+  public LineQueries.Channel channel() {
+    return services.channel;
+  }
+
+  @Override
+  public LineQueries.OutsideNotices outsideNotices() {
+    return services.outside;
+  }
+
+  @Override
+  public LineQueries.Watches watches() {
+    return services.watches;
+  }
+
+  @Override
+  public LineQueries.Breaches claims() {
+    return services.breaches;
+  }
+
+  @Override
+  public LineQueries.Counts counts() {
+    return services.statistics;
+  }
+
+  @Override
+  public LineQueries.Incidents incidents() {
+    return services.incidents;
+  }
+
+  @Override
+  public LineQueries.Cases workingGroup() {
+    return services.cases;
+  }
+
+  @Override
+  public LineQueries.Outsiders outsiders() {
+    return services.thirdParties;
   }
 
   private NavigableSet<Instant> eventsAround(Instant instant) {

@@ -1,7 +1,5 @@
 package hotline.node.service;
 
-import hotline.node.api.LineView;
-import hotline.node.base.Composite;
 import hotline.node.details.ConflictBook;
 import hotline.node.details.DetailExchange;
 import hotline.node.record.PastStates;
@@ -27,9 +25,6 @@ import hotline.node.service.status.ChannelHistory;
 import hotline.node.service.status.StatusService;
 import hotline.node.service.terms.RulesService;
 import hotline.node.service.terms.TermsService;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
 
 /** The services that read the record: as it is now, or as it was at an instant. */
 final class RecordServices {
@@ -75,30 +70,5 @@ final class RecordServices {
     record = new RecordService(context);
     channel = new ChannelHistory(context, record);
     outside = new OutsideViews(context);
-  }
-
-  /** Implements {@code api} by these services and some more. */
-  <T extends LineView> T as(Class<T> api, Object... more) {
-    List<Object> all = new ArrayList<>(List.of(more));
-    Collections.addAll(
-        all,
-        notices,
-        breaches,
-        incidents,
-        incidentService,
-        cases,
-        thirdParties,
-        statistics,
-        bundles,
-        messageViews,
-        conflicts,
-        statuses,
-        terms,
-        rules,
-        watches,
-        record,
-        channel,
-        outside);
-    return Composite.of(api, all);
   }
 }

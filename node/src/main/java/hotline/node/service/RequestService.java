@@ -7,9 +7,7 @@ import hotline.node.api.CaseRequest;
 import hotline.node.api.FileRequest;
 import hotline.node.api.IncidentRequest;
 import hotline.node.api.KeyRequest;
-import hotline.node.api.LineApi;
 import hotline.node.api.MessageRequest;
-import hotline.node.api.NodeQueries;
 import hotline.node.api.NoticeRequest;
 import hotline.node.api.Operation;
 import hotline.node.api.Past;
@@ -54,25 +52,33 @@ import java.io.UncheckedIOException;
 import java.security.SecureRandom;
 import java.time.Instant;
 
-/** Assembles the services into the node's API, and hands each request to its service. */
-public final class RequestService implements NodeQueries.Calls, Closeable {
+/**
+ * Creates the services of an open record, and dispatches each request to its service. {@link
+ * NodeApi} hands out their queries.
+ */
+public final class RequestService implements Closeable {
   private final ServiceContext context;
-  private final RecordServices services;
-  private final LineApi api;
-  private final PlanningService planning;
-  private final PlanService planner;
   private final MessageService messages;
-  private final KeyService keys;
-  private final PhraseReviews reviews;
   private final DetailExchange details;
   private final NoticeFollowUp effects;
   private final PastStates history;
-  private final TrafficService traffic;
-  private final ConformanceService conformance;
-  private final AlertService alerts;
-  private final ProximityService proximity;
   private final TrafficRecorder recorder;
   private final PostMonitor posts;
+
+  final RecordServices services;
+  final LineService line;
+  final PlanningService planning;
+  final PlanService planner;
+  final FlightCheckService flightChecks;
+  final SheetService sheets;
+  final ImportService imports;
+  final KeyService keys;
+  final PhraseReviews reviews;
+  final TrafficService traffic;
+  final ConformanceService conformance;
+  final AlertService alerts;
+  final ProximityService proximity;
+  final StickService stick;
 
   public RequestService(
       ServiceContext context,
@@ -131,7 +137,7 @@ public final class RequestService implements NodeQueries.Calls, Closeable {
             context.warnings(),
             context.clock(),
             context.threads());
-    var line =
+    line =
         new LineService(
             context,
             peerClocks,
@@ -141,28 +147,15 @@ public final class RequestService implements NodeQueries.Calls, Closeable {
             services.outside,
             keys,
             services.watches);
-    api =
-        services.as(
-            LineApi.class,
-            this,
-            line,
-            planning,
-            planner,
-            new FlightCheckService(context, line, planning, planner.advisor()),
-            new SheetService(context),
-            keys,
-            new ImportService(context, () -> services.notices.notices(false)),
-            reviews,
-            this.traffic,
-            this.conformance,
-            this.alerts,
-            this.proximity,
-            stick);
+    flightChecks = new FlightCheckService(context, line, planning, planner.advisor());
+    sheets = new SheetService(context);
+    imports = new ImportService(context, () -> services.notices.notices(false));
+    this.stick = stick;
   }
 
-  /** The whole API. */
-  public LineApi api() {
-    return api;
+  /** Starts recording tracks and alerts for replays. */
+  public void start() {
+    recorder.start(traffic, alerts);
   }
 
   /** A newcomer joins by signing terms; {@code TermsService} refuses all other guests. */
@@ -172,8 +165,7 @@ public final class RequestService implements NodeQueries.Calls, Closeable {
             && decide.verb() == TermsRequest.Verb.SIGN);
   }
 
-  @Override
-  public Reply say(Request request) {
+  Reply say(Request request) {
     if (!context.speaks() && !guestMay(request)) {
       return OwnKey.notAParty(context.keyring(), context.party());
     }
@@ -201,23 +193,17 @@ public final class RequestService implements NodeQueries.Calls, Closeable {
     };
   }
 
-  @Override
-  public Past past(Instant at) {
+  Past past(Instant at) {
     Instant now = context.clock().instant();
     Instant then = at.isAfter(now) ? now : at;
     try {
       ServiceContext past = context.at(then, history);
       var book = effects.book().asItWas(effects.journal().at(then));
       var views = new RecordServices(past, details, book, history);
-      return views.as(Past.class, new PastService(past, then, views.statuses, recorder));
+      return new PastService(past, then, views, recorder);
     } catch (IOException failed) {
       throw new UncheckedIOException("what was known then cannot be read", failed);
     }
-  }
-
-  @Override
-  public long awaitChange(long seen, long atMostMs) throws InterruptedException {
-    return context.changes().await(seen, atMostMs);
   }
 
   @Override

@@ -96,7 +96,7 @@ final class ApiRoutes {
 
   private WebResponse bundle(String incident) {
     try {
-      BundleFile bundle = line.exportIncident(incident);
+      BundleFile bundle = line.bundles().exportIncident(incident);
       String name = bundle.name().replaceAll("[^A-Za-z0-9._-]", "_");
       return WebResponse.of(200, ARCHIVE, bundle.bytes())
           .with("Content-Disposition", "attachment; filename=\"" + name + "\"");
@@ -107,7 +107,7 @@ final class ApiRoutes {
 
   private WebResponse findShift(String notice) {
     try {
-      return WebResponse.json(200, new FoundShift(line.findShift(notice).orElse(null)));
+      return WebResponse.json(200, new FoundShift(line.planner().findShift(notice).orElse(null)));
     } catch (RefusedException unknown) {
       int status =
           switch (unknown.code()) {

@@ -1,5 +1,6 @@
 package hotline.node.web;
 
+import hotline.node.api.IfRecordOpen;
 import hotline.node.api.LineApi;
 import hotline.node.api.Pages;
 import hotline.node.api.TermsViews;
@@ -163,7 +164,7 @@ final class Events {
         return Optional.empty();
       }
       lookedNs = nowNs;
-      TermsViews.Outside now = line.outside();
+      TermsViews.Outside now = line.outsideNotices().outside();
       boolean same = now.outside().equals(last.outside()) && now.again().equals(last.again());
       last = now;
       return same ? Optional.empty() : Optional.of(now);
@@ -174,7 +175,8 @@ final class Events {
     long next = from;
     List<Views.Entry> some;
     do {
-      some = line.entries(next, BATCH);
+      long first = next;
+      some = IfRecordOpen.list(() -> line.record().entries(first, BATCH));
       for (Views.Entry entry : some) {
         emit(
             sink,

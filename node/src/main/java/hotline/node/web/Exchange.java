@@ -1,5 +1,6 @@
 package hotline.node.web;
 
+import hotline.node.api.RecordUnavailableException;
 import hotline.node.api.RefusedException;
 import io.helidon.http.HeaderNames;
 import io.helidon.http.HeaderValues;
@@ -46,6 +47,8 @@ final class Exchange {
       return work.apply(request);
     } catch (Problem.ProblemException refused) {
       return Optional.of(WebResponse.problem(refused.problem()));
+    } catch (RecordUnavailableException closed) {
+      return Optional.of(WebResponse.problem(Problem.of(503, "urgent-only", closed.getMessage())));
     } catch (RefusedException refused) {
       return Optional.of(WebResponse.problem(Problem.refused(refused.reply())));
     } catch (RuntimeException failed) {

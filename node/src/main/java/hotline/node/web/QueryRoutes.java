@@ -1,5 +1,6 @@
 package hotline.node.web;
 
+import hotline.node.api.Features;
 import hotline.node.api.LineApi;
 import hotline.node.api.LineView;
 import hotline.node.api.Query;
@@ -20,6 +21,9 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A route for each {@link Query} of {@link LineApi}: made from the method, which it calls. */
@@ -33,28 +37,53 @@ final class QueryRoutes {
 
   /** Those that name their whole path come first. */
   static List<Route> of(LineApi line) {
-    return Arrays.stream(LineApi.class.getMethods())
-        .filter(each -> each.isAnnotationPresent(Query.class))
-        .map(each -> route(each, line).guarded(line, each.getAnnotation(Query.class).urgent()))
+    Stream<Route> ofFeatures =
+        Features.accessors(LineApi.class).stream()
+            .flatMap(accessor -> routes(accessor.getReturnType(), line, feature(accessor)));
+    return Stream.concat(routes(LineApi.class, line, view -> view), ofFeatures)
         .sorted(
             Comparator.<Route, Boolean>comparing(each -> each.template().contains("{"))
                 .thenComparing(Route::template))
         .toList();
   }
 
-  private static Route route(Method method, LineApi line) {
+  /** Returns a function that asks the present line, or a past one, for a feature. */
+  private static Function<LineView, Object> feature(Method accessor) {
+    Method ofPast =
+        Features.accessors(LineView.class).stream()
+            .filter(each -> each.getName().equals(accessor.getName()))
+            .findAny()
+            .orElse(accessor);
+    return view -> value(view instanceof LineApi ? accessor : ofPast, view, new Object[0]);
+  }
+
+  private static Stream<Route> routes(
+      Class<?> queries, LineApi line, Function<LineView, Object> feature) {
+    return Arrays.stream(queries.getMethods())
+        .filter(each -> each.isAnnotationPresent(Query.class))
+        .map(each ->
+            route(each, line, feature).guarded(line, each.getAnnotation(Query.class).urgent()));
+  }
+
+  private static Route route(Method method, LineApi line, Function<LineView, Object> feature) {
     Query look = method.getAnnotation(Query.class);
     if (method.getParameterCount() == 1
         && (look.bytesMax() > 0 || method.getParameterTypes()[0].isRecord())) {
-      return withBody(method, look, line);
+      return withBody(method, look, () -> feature.apply(line));
     }
-    boolean hadPast = method.getDeclaringClass().isAssignableFrom(LineView.class);
+    boolean hadPast =
+        Features.accessors(LineView.class).stream()
+            .anyMatch(each -> each.getReturnType() == method.getDeclaringClass());
     List<Parameter> query = new ArrayList<>();
     for (var each : method.getParameters()) {
       QueryParameter asked = each.getAnnotation(QueryParameter.class);
       if ((asked == null) != look.value().contains("{" + each.getName() + "}")) {
         throw new IllegalStateException(
-            "Name " + each.getName() + " in the path of " + method + ", or mark it @Asked");
+            "Name "
+                + each.getName()
+                + " in the path of "
+                + method
+                + ", or mark it @QueryParameter");
       }
       if (asked != null) {
         String type = each.getType() == boolean.class ? "boolean" : "integer";
@@ -72,12 +101,13 @@ final class QueryRoutes {
         new Body.Nothing(),
         answer(look, method.getGenericReturnType()),
         call -> {
-          Object view = hadPast ? call.instant("at").<Object>map(line::past).orElse(line) : line;
-          return outgoing(look, value(method, view, arguments(method, call)));
+          LineView view =
+              hadPast ? call.instant("at").<LineView>map(line::past).orElse(line) : line;
+          return outgoing(look, value(method, feature.apply(view), arguments(method, call)));
         });
   }
 
-  private static Route withBody(Method method, Query look, LineApi line) {
+  private static Route withBody(Method method, Query look, Supplier<Object> feature) {
     Body body =
         look.bytesMax() > 0
             ? new Body.Bytes(OCTETS, look.bytesMax())
@@ -88,7 +118,7 @@ final class QueryRoutes {
               body instanceof Body.Json json
                   ? call.json(json.type())
                   : call.bytes(OCTETS, look.bytesMax());
-          return outgoing(look, value(method, line, new Object[] {given}));
+          return outgoing(look, value(method, feature.get(), new Object[] {given}));
         };
     Produces answer = answer(look, method.getGenericReturnType());
     return new Route("POST", look.value(), look.shows(), List.of(), body, answer, handler);

@@ -106,7 +106,8 @@ final class RequestRoutes {
 
   /** A notice can be named by its entity or by its reference. */
   private static boolean isSameNotice(LineApi line, String one, String other) {
-    Optional<String> entity = line.notice(one).map(Views.Notice::entity);
-    return entity.isPresent() && entity.equals(line.notice(other).map(Views.Notice::entity));
+    Optional<String> entity = line.notices().notice(one).map(Views.Notice::entity);
+    return entity.isPresent()
+        && entity.equals(line.notices().notice(other).map(Views.Notice::entity));
   }
 }

@@ -1,6 +1,7 @@
 package hotline.node.web;
 
 import hotline.node.api.LineApi;
+import hotline.node.api.RecordUnavailableException;
 import hotline.node.api.Reply;
 import hotline.node.api.TypedInput;
 import hotline.node.api.Visitor;
@@ -198,8 +199,8 @@ record Route(
   }
 
   /**
-   * This route, refused while the node is without its record: an empty list would be read as "there
-   * is none".
+   * Returns this route, refused while the record is closed. Some features stay available then for
+   * the pages, but their results would be incomplete.
    *
    * @param urgent whether it works all the same, except for the past
    */
@@ -208,7 +209,7 @@ record Route(
         call -> {
           var why = line.urgentOnly();
           if (why.isPresent() && (!urgent || call.request().parameter("at").isPresent())) {
-            throw Problem.refusal(503, "urgent-only", why.get().toString());
+            throw new RecordUnavailableException(why.get());
           }
           return handler.handle(call);
         };

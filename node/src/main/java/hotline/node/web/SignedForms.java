@@ -1,6 +1,6 @@
 package hotline.node.web;
 
-import hotline.node.api.KeyApi;
+import hotline.node.api.IfRecordOpen;
 import hotline.node.api.LineApi;
 import hotline.node.api.Visitor;
 import hotline.node.officer.SignedAction;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * even if a step is lost or repeated.
  */
 final class SignedForms {
-  private final KeyApi line;
+  private final LineApi line;
 
   SignedForms(LineApi line) {
     this.line = line;
@@ -89,7 +89,7 @@ final class SignedForms {
       return null;
     }
     String hex = HexFormat.of().formatHex(bytes(typed));
-    return line.keys().stream()
+    return IfRecordOpen.list(() -> line.partyKeys().keys()).stream()
         .filter(each -> each.own() && each.counts() && each.recorded())
         .filter(each -> officer.equals(each.officer()) && each.key().equals(hex))
         .findFirst()

@@ -44,7 +44,8 @@ final class Agreeing {
     Waiting.until(
         () -> host.api().line().record().size() > 0, "the line is founded", PATIENCE, both);
     var _ = TwoNodes.expectDone(host.api().say(new TermsRequest.Propose(terms.encode())));
-    Waiting.until(() -> !other.api().terms().isEmpty(), "the proposal", PATIENCE, both);
+    Waiting.until(
+        () -> !other.api().terms().currentTerms().isEmpty(), "the proposal", PATIENCE, both);
     var _ =
         TwoNodes.expectDone(
             other
@@ -58,6 +59,7 @@ final class Agreeing {
   }
 
   private static boolean isInForce(Node node) {
-    return node.api().terms().stream().anyMatch(each -> each.state() == TermsState.IN_FORCE);
+    return node.api().terms().currentTerms().stream()
+        .anyMatch(each -> each.state() == TermsState.IN_FORCE);
   }
 }

@@ -70,12 +70,12 @@ class AlertTest {
 
   private static Optional<TrafficViews.Alert> alert(
       TwoNodes line, Predicate<TrafficViews.Alert> wanted) {
-    return line.north().alerts(true).stream().filter(wanted).findFirst();
+    return line.north().alerts().alerts(true).stream().filter(wanted).findFirst();
   }
 
   private static void play(TwoNodes line) {
     expectDone(line.north().say(new TrafficRequest.RunFeed("near", true)));
-    line.until(() -> !line.north().alerts(false).isEmpty(), "the alert");
+    line.until(() -> !line.north().alerts().alerts(false).isEmpty(), "the alert");
   }
 
   @Test
@@ -83,7 +83,7 @@ class AlertTest {
     try (TwoNodes line = line(AlertConfig.STANDARD, 240)) {
       expectDone(line.north().say(line.circle("46.25 N 7 E", "20 NM", 30_500, 1)));
       play(line);
-      TrafficViews.Alert raised = line.north().alerts(false).getFirst();
+      TrafficViews.Alert raised = line.north().alerts().alerts(false).getFirst();
       long number = raised.number();
       assertThat(number).isEqualTo(1);
       assertThat(raised.life().alarm()).isEqualTo(AlertAlarm.UNACCEPTED);
@@ -95,8 +95,9 @@ class AlertTest {
       assertThat(line.north().say(new AlertRequest.Warn(number, "duty", "")).code())
           .isEqualTo("alert-warned");
       line.until(
-          () -> line.south().alarms().stream().anyMatch(each -> each.id().equals(id)), "alarm");
-      Views.Message heard = line.south().message(id).orElseThrow();
+          () -> line.south().messages().alarms().stream().anyMatch(each -> each.id().equals(id)),
+          "alarm");
+      Views.Message heard = line.south().messages().message(id).orElseThrow();
       assertThat(heard.kind()).isEqualTo(MessageKind.WARNING);
       assertThat(heard.alarm()).isEqualTo(MessageAlarm.UNACCEPTED);
       assertThat(heard.text())
@@ -116,7 +117,7 @@ class AlertTest {
       // accepted a prediction, and is asked once more.
       line.until(
           () ->
-              line.north().alert(number).orElseThrow().life().stream()
+              line.north().alerts().alert(number).orElseThrow().life().stream()
                   .anyMatch(each -> each.words().toString().equals("separation lost")),
           "the loss is in the book");
       expectDone(line.north().say(new AlertRequest.Accept(List.of(number), "duty", "Ann North")));
@@ -125,22 +126,22 @@ class AlertTest {
       line.until(() -> alert(line, each -> each.state() == AlertState.PAST).isPresent(), "past");
       expectDone(line.north().say(new AlertRequest.Nuisance(number, true, "duty", "Ann North")));
       assertThat(
-              line.north().alert(number).orElseThrow().life().stream()
+              line.north().alerts().alert(number).orElseThrow().life().stream()
                   .map(each -> each.words().toString()))
           .contains("separation lost", "accepted by Ann North", "past")
           .anyMatch(each -> each.startsWith("WARNING accepted by "));
       assertThat(line.north().say(new AlertRequest.Accept(List.of(9L), "duty", "")).code())
           .isEqualTo("alert-unknown");
-      line.until(() -> line.north().alertCounts().nuisance() == 1, "counted");
+      line.until(() -> line.north().alerts().alertCounts().nuisance() == 1, "counted");
       line.stop(NORTH);
       var _ = line.start(NORTH);
       stepsFromEventToEventLeadToTheAlert(line);
-      AlertViews.Counts counts = line.north().alertCounts();
+      AlertViews.Counts counts = line.north().alerts().alertCounts();
       assertThat(List.of(counts.raised(), counts.lost(), counts.nuisance()))
           .containsExactly(1L, 1L, 1L);
       assertThat(counts.lastHour()).isEqualTo(1);
       play(line);
-      assertThat(line.north().alerts(false).getFirst().number()).isEqualTo(2);
+      assertThat(line.north().alerts().alerts(false).getFirst().number()).isEqualTo(2);
     }
   }
 
@@ -150,8 +151,9 @@ class AlertTest {
     try (TwoNodes line = line(AlertConfig.STANDARD, 80, "0,000001,FAR,40,7,30000,466,0,0\n")) {
       play(line);
       line.until(
-          () -> line.north().sky().lost() == 3, "all are lost, so only their ids order them");
-      assertThat(line.north().tracks(2))
+          () -> line.north().traffic().sky().lost() == 3,
+          "all are lost, so only their ids order them");
+      assertThat(line.north().traffic().tracks(2))
           .extracting(TrafficViews.Track::id)
           .containsExactly("00000a", "00000b");
     }
@@ -185,12 +187,12 @@ class AlertTest {
   private static void anAdvisedClimbIntoTheNoticeIsNotClean(TwoNodes line, long number) {
     line.until(
         () ->
-            line.north().alert(number).orElseThrow().advice().stream()
+            line.north().alerts().alert(number).orElseThrow().advice().stream()
                 .anyMatch(each ->
                     each.words().toString().startsWith("CLIMB TO FL31")
                         && !each.notices().isEmpty()),
         "the notice above is seen");
-    AlertViews.Detail detail = line.north().alert(number).orElseThrow();
+    AlertViews.Detail detail = line.north().alerts().alert(number).orElseThrow();
     assertThat(detail.advice().getLast().onlyHelps()).isFalse();
     assertThat(detail.approach()).isNotNull();
     assertThat(detail.firstPlace()).contains("from Zurich");
@@ -201,11 +203,11 @@ class AlertTest {
     try (TwoNodes line = line(AlertConfig.STANDARD, 100)) {
       play(line);
       line.until(() -> alert(line, each -> each.state() == AlertState.PAST).isPresent(), "past");
-      TrafficViews.Alert past = line.north().alerts(false).getFirst();
+      TrafficViews.Alert past = line.north().alerts().alerts(false).getFirst();
       assertThat(past.life().alarm()).isEqualTo(AlertAlarm.RETURNED);
       expectDone(line.north().say(new AlertRequest.Accept(List.of(past.number()), "duty", "")));
-      assertThat(line.north().alerts(false)).isEmpty();
-      assertThat(line.south().alarms()).isEmpty();
+      assertThat(line.north().alerts().alerts(false)).isEmpty();
+      assertThat(line.south().messages().alarms()).isEmpty();
     }
   }
 
@@ -213,11 +215,12 @@ class AlertTest {
   void byItselfItWarnsOnce() throws IOException {
     try (TwoNodes line = line(new AlertConfig(Warn.AUTOMATIC, true), 240)) {
       play(line);
-      line.until(() -> !line.south().alarms().isEmpty(), "the other side's alarm");
-      assertThat(line.south().alarms().getFirst().text()).contains("NORTH1", "SOUTH1");
+      line.until(() -> !line.south().messages().alarms().isEmpty(), "the other side's alarm");
+      assertThat(line.south().messages().alarms().getFirst().text()).contains("NORTH1", "SOUTH1");
       line.until(() -> alert(line, each -> each.state() == AlertState.PAST).isPresent(), "past");
-      assertThat(line.south().messages(10)).hasSize(1);
-      assertThat(line.north().alerts(true).getFirst().life().warnedBy()).contains("by itself");
+      assertThat(line.south().messages().messages(10)).hasSize(1);
+      assertThat(line.north().alerts().alerts(true).getFirst().life().warnedBy())
+          .contains("by itself");
     }
   }
 }

@@ -45,7 +45,9 @@ class ArrangementTest {
   }
 
   private static Optional<TermsViews.Terms> first(LineApi api, String state) {
-    return api.terms().stream().filter(each -> each.state().name().equals(state)).findFirst();
+    return api.terms().currentTerms().stream()
+        .filter(each -> each.state().name().equals(state))
+        .findFirst();
   }
 
   /** The clocks pass the time that was agreed: nobody does anything, and the terms are in force. */
@@ -57,8 +59,9 @@ class ArrangementTest {
       String hash = later.hash().hex();
       expectDone(line.north().say(new TermsRequest.Propose(later.encode())));
       line.until(() -> first(line.south(), "PROPOSED").isPresent(), "south sees them");
-      TermsViews.TermsDiff diff = line.south().termsDiff(hash).orElseThrow();
-      assertThat(Merkle.plain(line.south().termsBytes(hash).orElseThrow()).hex()).isEqualTo(hash);
+      TermsViews.TermsDiff diff = line.south().terms().termsDiff(hash).orElseThrow();
+      assertThat(Merkle.plain(line.south().terms().termsBytes(hash).orElseThrow()).hex())
+          .isEqualTo(hash);
       assertThat(diff.against()).isEqualTo(line.terms().hash().hex());
       assertThat(diff.changes())
           .extracting(change -> change.what().toString())
@@ -75,7 +78,7 @@ class ArrangementTest {
         line.until(
             () -> first(api, "IN_FORCE").orElseThrow().hash().equals(hash), "their time has come");
       }
-      assertThat(line.north().terms()).hasSize(1);
+      assertThat(line.north().terms().currentTerms()).hasSize(1);
     }
   }
 
@@ -91,8 +94,8 @@ class ArrangementTest {
               .say(
                   new TermsRequest.Decide(
                       hash, TermsRequest.Verb.REFUSE, "Nobody speaks it.", "languages")));
-      line.until(() -> line.north().endedTerms().size() == 1, "north sees the veto");
-      TermsViews.Terms vetoed = line.north().endedTerms().getFirst();
+      line.until(() -> line.north().terms().endedTerms().size() == 1, "north sees the veto");
+      TermsViews.Terms vetoed = line.north().terms().endedTerms().getFirst();
       assertThat(vetoed.state()).isEqualTo(TermsState.REFUSED);
       assertThat(vetoed.proposedBy()).isEqualTo(NORTH);
       assertThat(Objects.requireNonNull(vetoed.end()).scope()).isEqualTo("languages");
@@ -105,8 +108,9 @@ class ArrangementTest {
               .say(
                   new TermsRequest.Decide(
                       other.hash().hex(), TermsRequest.Verb.WITHDRAW, "Too soon.")));
-      line.until(() -> line.south().endedTerms().size() == 2, "south sees it taken back");
-      assertThat(line.south().endedTerms().getFirst().state()).isEqualTo(TermsState.WITHDRAWN);
+      line.until(() -> line.south().terms().endedTerms().size() == 2, "south sees it taken back");
+      assertThat(line.south().terms().endedTerms().getFirst().state())
+          .isEqualTo(TermsState.WITHDRAWN);
       assertThat(first(line.south(), "PROPOSED")).isEmpty();
     }
   }
@@ -116,14 +120,14 @@ class ArrangementTest {
     try (TwoNodes line = new TwoNodes(folder).start().agree()) {
       LineApi north = line.north();
       LineApi south = line.south();
-      assertThat(north.contradictions()).isEmpty();
+      assertThat(north.channel().contradictions()).isEmpty();
       // From a minute ago, of which it had said otherwise: only that is a contradiction.
       String past =
           line.clock.instant().minusSeconds(60).truncatedTo(ChronoUnit.SECONDS).toString();
       expectDone(
           north.say(new StatusRequest.State(PartyState.SUSPENDED, past, null, "Near pass.", WEST)));
-      line.until(() -> south.channelWords().size() == 3, "south hears of the part");
-      assertThat(south.channelWords())
+      line.until(() -> south.channel().channelWords().size() == 3, "south hears of the part");
+      assertThat(south.channel().channelWords())
           .filteredOn(each -> each.scope().equals(WEST))
           .singleElement()
           .satisfies(each -> {
@@ -131,28 +135,28 @@ class ArrangementTest {
             assertThat(each.party()).isEqualTo(NORTH);
             assertThat(each.contradicts()).hasSize(1);
           });
-      assertThat(north.contradictions())
+      assertThat(north.channel().contradictions())
           .singleElement()
           .satisfies(each -> assertThat(each.earlier().state()).isEqualTo(PartyState.IN_FORCE));
 
       String offered = id(south.say(new StatusRequest.Offer(null, "As before.", 600, null, WEST)));
-      line.until(() -> north.offers().size() == 1, "north sees the offer");
+      line.until(() -> north.status().offers().size() == 1, "north sees the offer");
       Views.Condition.Rule rule =
           new Views.Condition.Rule(
               "transit", "west", "22:00-06:00", "10000 ft STD", "20000 ft STD");
       Views.Condition nights = new Views.Condition("Nights, high.", List.of(rule));
       String counter =
           id(north.say(new StatusRequest.Offer(nights, "By night.", 600, offered, WEST)));
-      line.until(() -> south.offers().size() == 2, "south sees the counter-offer");
-      Views.Offer seen = south.offers().getFirst();
+      line.until(() -> south.status().offers().size() == 2, "south sees the counter-offer");
+      Views.Offer seen = south.status().offers().getFirst();
       assertThat(seen.counters()).isEqualTo(offered);
       assertThat(seen.scope()).isEqualTo(WEST);
       assertThat(seen.condition()).isEqualTo(nights);
       expectDone(south.say(new StatusRequest.Decide(counter, StatusRequest.Verb.ACCEPT, "")));
       line.until(
-          () -> north.offers().stream().noneMatch(each -> each.state() == OfferState.OPEN),
+          () -> north.status().offers().stream().noneMatch(each -> each.state() == OfferState.OPEN),
           "one is accepted, the other overtaken");
-      assertThat(north.offers())
+      assertThat(north.status().offers())
           .extracting(Views.Offer::state)
           .containsExactly(OfferState.ACCEPTED, OfferState.OVERTAKEN);
       Views.Condition wrong =
@@ -168,25 +172,29 @@ class ArrangementTest {
     try (TwoNodes line = new TwoNodes(folder).start().agree()) {
       LineApi north = line.north();
       LineApi south = line.south();
-      assertThat(north.reconciliation()).isEmpty();
+      assertThat(north.channel().reconciliation()).isEmpty();
       String suspended =
           id(north.say(new StatusRequest.State(PartyState.SUSPENDED, null, null, "Near pass.")));
-      line.until(() -> south.reconciliation().isPresent(), "south sees the suspension");
-      assertThat(south.reconciliation().orElseThrow().restoredAt()).isNull();
+      line.until(() -> south.channel().reconciliation().isPresent(), "south sees the suspension");
+      assertThat(south.channel().reconciliation().orElseThrow().restoredAt()).isNull();
       Instant now = line.clock.instant().truncatedTo(ChronoUnit.SECONDS);
       String claim =
           id(
               south.say(
                   new IncidentRequest.Claim(
                       null, "It was ours.", now.toString(), now.toString(), null, null)));
-      line.until(() -> north.unattached().size() == 1, "north sees the claim");
+      line.until(() -> north.incidents().unattached().size() == 1, "north sees the claim");
       String restored =
           id(north.say(new StatusRequest.State(PartyState.IN_FORCE, null, null, "Again.")));
       for (LineApi api : List.of(north, south)) {
         line.until(
-            () -> api.reconciliation().filter(each -> each.restoredAt() != null).isPresent(),
+            () ->
+                api.channel()
+                    .reconciliation()
+                    .filter(each -> each.restoredAt() != null)
+                    .isPresent(),
             "the channel is restored");
-        TermsViews.Reconciliation meanwhile = api.reconciliation().orElseThrow();
+        TermsViews.Reconciliation meanwhile = api.channel().reconciliation().orElseThrow();
         assertThat(meanwhile.suspendedBy()).isEqualTo(NORTH);
         assertThat(meanwhile.entries()).extracting(Views.Entry::id).contains(claim);
         assertThat(meanwhile.entries())
@@ -213,6 +221,7 @@ class ArrangementTest {
       line.until(
           () ->
               south
+                  .channel()
                   .reconciliation()
                   .filter(each -> each.restoredAt() != null && each.scope().equals(part))
                   .isPresent(),
@@ -227,13 +236,13 @@ class ArrangementTest {
     try (TwoNodes line = new TwoNodes(folder).start().agree()) {
       Reply declared = line.north().say(line.circle("47.0 N 8.0 E", "5 NM", 10_000, 10));
       expectDone(declared);
-      String entity = line.north().notices(false).getFirst().entity();
-      line.until(() -> line.south().notice(entity).isPresent(), "south sees the notice");
+      String entity = line.north().notices().notices(false).getFirst().entity();
+      line.until(() -> line.south().notices().notice(entity).isPresent(), "south sees the notice");
       expectDone(
           line.south().say(new StatusRequest.State(PartyState.SUSPENDED, null, null, "No more.")));
       for (LineApi api : List.of(line.north(), line.south())) {
-        line.until(() -> !api.outside().outside().isEmpty(), "it is outside");
-        TermsViews.OutsideNotice told = api.outside().outside().getFirst();
+        line.until(() -> !api.outsideNotices().outside().outside().isEmpty(), "it is outside");
+        TermsViews.OutsideNotice told = api.outsideNotices().outside().outside().getFirst();
         assertThat(told.entity()).isEqualTo(entity);
         assertThat(told.own()).isEqualTo(api.line().party().equals(NORTH));
         assertThat(told.reasons()).extracting(TermsViews.OutsideReason::party).containsOnly(SOUTH);
@@ -245,9 +254,9 @@ class ArrangementTest {
       expectDone(
           line.south().say(new StatusRequest.State(PartyState.IN_FORCE, null, null, "Again.")));
       for (LineApi api : List.of(line.north(), line.south())) {
-        line.until(() -> !api.outside().again().isEmpty(), "it is inside again");
-        assertThat(api.outside().outside()).isEmpty();
-        assertThat(api.outside().again().getFirst().entity()).isEqualTo(entity);
+        line.until(() -> !api.outsideNotices().outside().again().isEmpty(), "it is inside again");
+        assertThat(api.outsideNotices().outside().outside()).isEmpty();
+        assertThat(api.outsideNotices().outside().again().getFirst().entity()).isEqualTo(entity);
         assertThat(api.line().troubles()).isEmpty();
       }
     }
@@ -268,8 +277,8 @@ class ArrangementTest {
                       line.circle("47.3 N 8.4 E", "1 NM", 30_000, 10).volumes(),
                       null,
                       List.of("rescue"))));
-      line.until(() -> line.south().notices(false).size() == 2, "south sees both");
-      for (Views.Notice each : line.south().notices(false)) {
+      line.until(() -> line.south().notices().notices(false).size() == 2, "south sees both");
+      for (Views.Notice each : line.south().notices().notices(false)) {
         Reply said = line.south().say(relay(each.reference()));
         assertThat(said.code()).isEqualTo(each.release().isEmpty() ? "not-released" : "ok");
       }

@@ -128,7 +128,7 @@ class BadStatementsTest {
       assertThat(StatementBatch.first(good.reversed())).hasSize(1);
       assertThat(PeerAnswers.code(post(line, good.subList(1, 9)))).isEqualTo("not-placed");
       assertThat(promised(line, bad)).isEqualTo(good.get(49).bytes());
-      assertThat(line.north().message(good.get(50).id().toString())).isEmpty();
+      assertThat(line.north().messages().message(good.get(50).id().toString())).isEmpty();
       assertThat(promised(line, good)).isEqualTo(good.getLast().bytes());
       assertThat(promised(line, good)).as("replayed").isEqualTo(good.getLast().bytes());
     }
@@ -142,7 +142,7 @@ class BadStatementsTest {
   private static byte[] promised(TwoNodes line, List<Statement> batch) {
     if (Document.parse(post(line, batch).body()).then(signed -> Promise.decode(signed.payload()))
         instanceof Decoded.Value<Promise>(Promise promise)) {
-      byte[] entry = line.north().entryBytes(promise.index()).orElseThrow();
+      byte[] entry = line.north().record().entryBytes(promise.index()).orElseThrow();
       assertThat(promise.leaf()).isEqualTo(Merkle.leaf(entry));
       return entry;
     }

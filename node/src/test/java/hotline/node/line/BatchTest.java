@@ -42,7 +42,7 @@ class BatchTest {
       open.complete(true);
       for (Future<String> each : queued) {
         String id = each.get();
-        line.until(() -> line.north().message(id).isPresent(), "it is recorded");
+        line.until(() -> line.north().messages().message(id).isPresent(), "it is recorded");
       }
       assertThat(sizes).isNotEmpty();
       assertThat(line.data(TwoNodes.SOUTH).resolve("evidence")).doesNotExist();

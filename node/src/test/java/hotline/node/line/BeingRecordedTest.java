@@ -62,7 +62,7 @@ class BeingRecordedTest {
     for (String stop : stops) {
       Optional<Views.Message> seen;
       do {
-        seen = node.message(stop);
+        seen = node.messages().message(stop);
       } while (seen.isPresent()
           && seen.get().index() == null
           && !Thread.currentThread().isInterrupted());

@@ -44,7 +44,8 @@ class BrokenPromiseTest {
                   .map(Views.Trouble::code)
                   .anyMatch("broken-promise"::equals),
           "the lie is found");
-      line.until(() -> line.north().message(id).isPresent(), "and what was said has its place");
+      line.until(
+          () -> line.north().messages().message(id).isPresent(), "and what was said has its place");
 
       Accused.proves(line, TwoNodes.SOUTH, "broken-promise", "north has promised place 0");
       Path kept = Accused.folder(line, TwoNodes.SOUTH, "broken-promise");

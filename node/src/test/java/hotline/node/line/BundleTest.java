@@ -58,7 +58,7 @@ class BundleTest {
         Objects.requireNonNull(
             expectDone(line.north().say(line.circle("47.0 N 8.0 E", "5 NM", 10_000, 30))).id());
     assertThat(notice).isNotEmpty();
-    String entity = line.north().notices(false).getFirst().entity();
+    String entity = line.north().notices().notices(false).getFirst().entity();
     String track = HexFormat.of().formatHex(Merkle.plain(TRACK).bytes());
     String incident =
         Objects.requireNonNull(
@@ -93,9 +93,10 @@ class BundleTest {
                     line.north()
                         .say(new FileRequest.Fact(incident, "Both were airborne.", List.of())))
                 .id());
-    line.until(() -> line.south().incident(incident).isPresent(), "south sees it");
+    line.until(() -> line.south().incidents().incident(incident).isPresent(), "south sees it");
     line.until(
-        () -> line.south().incident(incident).orElseThrow().differing().size() == 1, "the fact");
+        () -> line.south().incidents().incident(incident).orElseThrow().differing().size() == 1,
+        "the fact");
     expectDone(line.south().say(new IncidentRequest.Account(incident, "We kept our heading.")));
     expectDone(
         line.south()
@@ -104,7 +105,8 @@ class BundleTest {
     expectDone(line.south().say(new FileRequest.Due(incident, NORTH, "The tape", in(-5))));
     expectDone(line.south().say(new FileRequest.Close(incident, "", null)));
     line.until(
-        () -> !line.north().incident(incident).orElseThrow().closings().by().isEmpty(), "closing");
+        () -> !line.north().incidents().incident(incident).orElseThrow().closings().by().isEmpty(),
+        "closing");
     expectDone(line.north().say(new FileRequest.Close(incident, "All is said.", null)));
     line.until(
         () ->
@@ -116,13 +118,13 @@ class BundleTest {
                         && report.contains("Closed since "))
                 .isPresent(),
         "a bundle of everything");
-    return line.north().exportIncident(incident).bytes();
+    return line.north().bundles().exportIncident(incident).bytes();
   }
 
   /** The bundle of an incident, once it can be exported. */
   static Optional<byte[]> exported(LineApi api, String incident) {
     try {
-      return Optional.of(api.exportIncident(incident).bytes());
+      return Optional.of(api.bundles().exportIncident(incident).bytes());
     } catch (RefusedException notYet) {
       return Optional.empty();
     } catch (java.io.IOException failed) {

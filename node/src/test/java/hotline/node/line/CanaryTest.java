@@ -124,7 +124,9 @@ class CanaryTest {
     JsonNode _ = south.post("/line/v1/terms/" + terms + "/sign", Map.of());
     line.until(() -> south.has("/line/v1/terms", "IN_FORCE"), "terms in force at south");
     line.until(
-        () -> north.api().terms().stream().anyMatch(each -> each.state() == TermsState.IN_FORCE),
+        () ->
+            north.api().terms().currentTerms().stream()
+                .anyMatch(each -> each.state() == TermsState.IN_FORCE),
         "terms in force at north");
     StatusRequest.State ready = new StatusRequest.State(PartyState.IN_FORCE, null, null, "ready");
     expectDone(north.api().say(ready));
@@ -169,7 +171,7 @@ class CanaryTest {
     for (NoticeRequest.Declare each : List.of(meeting, away)) {
       expectDone(north.api().say(each));
       String entity =
-          north.api().notices(true).stream()
+          north.api().notices().notices(true).stream()
               .filter(notice -> Objects.equals(notice.label(), each.label()))
               .findFirst()
               .orElseThrow()
@@ -183,7 +185,7 @@ class CanaryTest {
     // It may ask for more, within the terms: by a planning enquiry.
     String own = south.json("/line/v1/conflicts").get(0).get("ownEntity").asString();
     JsonNode _ = south.post("/line/v1/notices/" + own + "/find-shift", Map.of());
-    assertThat(north.api().disclosures(100))
+    assertThat(north.api().disclosures().disclosures(100))
         .filteredOn(each -> each.direction() == DisclosureDirection.GIVEN)
         .hasSizeGreaterThanOrEqualTo(2)
         .allSatisfy(each -> assertThat(each.opened()).isEqualTo(1));

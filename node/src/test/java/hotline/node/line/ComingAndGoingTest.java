@@ -38,7 +38,9 @@ class ComingAndGoingTest {
     Reply said = expectDone(line.api(from).say(message("WARNING", "From " + from)));
     for (String party : to) {
       line.until(
-          () -> line.api(party).messages(50).stream().anyMatch(each -> each.id().equals(said.id())),
+          () ->
+              line.api(party).messages().messages(50).stream()
+                  .anyMatch(each -> each.id().equals(said.id())),
           party + " is warned by " + from);
     }
     line.until(() -> confirmed(line.api(from)), "all of " + from + " is confirmed");
@@ -64,7 +66,10 @@ class ComingAndGoingTest {
 
   private static Terms inForce(TwoNodes line) {
     return Terms.decode(
-            line.north().termsBytes(line.north().terms().getFirst().hash()).orElseThrow())
+            line.north()
+                .terms()
+                .termsBytes(line.north().terms().currentTerms().getFirst().hash())
+                .orElseThrow())
         .toOptional()
         .orElseThrow();
   }
@@ -73,13 +78,15 @@ class ComingAndGoingTest {
     String hash = next.hash().hex();
     expectDone(line.north().say(new TermsRequest.Propose(next.encode())));
     for (String party : signers) {
-      line.until(() -> line.api(party).termsBytes(hash).isPresent(), party + " sees the proposal");
+      line.until(
+          () -> line.api(party).terms().termsBytes(hash).isPresent(), party + " sees the proposal");
       expectDone(line.api(party).say(new TermsRequest.Decide(hash, TermsRequest.Verb.SIGN, "")));
     }
     line.until(
         () ->
             signers.stream()
-                .allMatch(party -> line.api(party).terms().getFirst().hash().equals(hash)),
+                .allMatch(
+                    party -> line.api(party).terms().currentTerms().getFirst().hash().equals(hash)),
         "terms in force");
   }
 
@@ -90,7 +97,7 @@ class ComingAndGoingTest {
       line.start().agree();
       line.visit(EAST);
       line.start(EAST);
-      line.until(() -> !line.api(EAST).terms().isEmpty(), "east follows");
+      line.until(() -> !line.api(EAST).terms().currentTerms().isEmpty(), "east follows");
 
       agree(
           line,
@@ -140,16 +147,23 @@ class ComingAndGoingTest {
           List.of(SOUTH, EAST));
       String stop = String.valueOf(expectDone(line.south().say(message("STOP", null))).id());
       line.until(
-          () -> line.north().message(stop).map(each -> each.delivery().recorded()).isPresent(),
+          () ->
+              line.north()
+                  .messages()
+                  .message(stop)
+                  .map(each -> each.delivery().recorded())
+                  .isPresent(),
           "recorded");
       expectDone(line.north().say(new MessageRequest.Accept(stop, "duty", "Ann")));
       agree(line, Membership.without(inForce(line).next().build(), SOUTH), List.of(EAST, SOUTH));
       assertThat(line.north().line().parties())
           .extracting(Views.PartyStatus::party)
           .doesNotContain(SOUTH);
-      assertThat(line.north().openMessages()).extracting(Views.Message::id).containsExactly(stop);
+      assertThat(line.north().messages().openMessages())
+          .extracting(Views.Message::id)
+          .containsExactly(stop);
       line.skipMinutes(13 * 60);
-      assertThat(line.north().openMessages()).isEmpty();
+      assertThat(line.north().messages().openMessages()).isEmpty();
     }
   }
 

@@ -32,16 +32,18 @@ class ConflictsTest {
 
   /** North declares first, so that South is to move; both are in the record at both. */
   private static void declareTwo(TwoNodes line, int inMinutes) {
-    int before = line.north().notices(false).size();
+    int before = line.north().notices().notices(false).size();
     expectDone(line.north().say(line.circle(HERE, "5 NM", FEET - 1_000, inMinutes)));
-    line.until(() -> line.south().notices(false).size() == before + 1, "south sees the first");
+    line.until(
+        () -> line.south().notices().notices(false).size() == before + 1, "south sees the first");
     expectDone(line.south().say(line.circle(NEARBY, "5 NM", FEET, inMinutes)));
-    line.until(() -> line.north().notices(false).size() == before + 2, "north sees the second");
-    line.until(() -> line.south().notices(false).size() == before + 2, "south sees both");
+    line.until(
+        () -> line.north().notices().notices(false).size() == before + 2, "north sees the second");
+    line.until(() -> line.south().notices().notices(false).size() == before + 2, "south sees both");
   }
 
   static Optional<Views.Conflict> only(LineApi api, String certainty) {
-    List<Views.Conflict> open = api.conflicts(false);
+    List<Views.Conflict> open = api.conflicts().conflicts(false);
     return open.size() == 1 && open.getFirst().certainty().name().equals(certainty)
         ? Optional.of(open.getFirst())
         : Optional.empty();
@@ -60,7 +62,9 @@ class ConflictsTest {
   }
 
   private static long conflictMessages(LineApi api) {
-    return api.messages(1_000).stream().filter(each -> each.kind() == MessageKind.CONFLICT).count();
+    return api.messages().messages(1_000).stream()
+        .filter(each -> each.kind() == MessageKind.CONFLICT)
+        .count();
   }
 
   @Test
@@ -80,20 +84,21 @@ class ConflictsTest {
       assertThat(north.toBeAnsweredHere()).isFalse();
       assertThat(conflictMessages(line.north())).isEqualTo(1);
 
-      NoticeRequest.Shift found = line.south().findShift(south.ownEntity()).orElseThrow();
+      NoticeRequest.Shift found = line.south().planner().findShift(south.ownEntity()).orElseThrow();
       assertThat(found.verticalFeet()).isEqualTo(2_000L);
       String message = Objects.requireNonNull(south.messageId());
       expectDone(
           line.south()
               .say(new NoticeRequest.Shift(found.entity(), found.verticalFeet(), null, message)));
       for (LineApi api : List.of(line.north(), line.south())) {
-        line.until(() -> api.conflicts(false).isEmpty(), "cleared");
-        assertThat(api.conflicts(true))
+        line.until(() -> api.conflicts().conflicts(false).isEmpty(), "cleared");
+        assertThat(api.conflicts().conflicts(true))
             .singleElement()
             .satisfies(each -> assertThat(each.state()).isEqualTo(ConflictState.CLEARED));
         line.until(
             () ->
-                api.message(message)
+                api.messages()
+                    .message(message)
                     .filter(each -> "WILCO".equals(each.delivery().answer()))
                     .isPresent(),
             "WILCO");
@@ -134,11 +139,11 @@ class ConflictsTest {
       Views.Conflict possible = only(line.south(), "POSSIBLE").orElseThrow();
       assertThat(possible.place()).isNull();
       assertThat(line.notice(line.south(), possible.otherEntity()).volumes()).isEmpty();
-      assertThatThrownBy(() -> line.south().findShift(possible.ownEntity()))
+      assertThatThrownBy(() -> line.south().planner().findShift(possible.ownEntity()))
           .isInstanceOf(RefusedException.class);
       line.cut.clear();
       line.until(() -> only(line.south(), "EXACT").isPresent(), "told in the end");
-      assertThat(line.south().findShift(possible.ownEntity())).isPresent();
+      assertThat(line.south().planner().findShift(possible.ownEntity())).isPresent();
     }
   }
 
@@ -148,7 +153,7 @@ class ConflictsTest {
       declareTwo(line, 30);
       Views.Conflict before = exact(line);
       Views.Notice own = line.notice(line.south(), before.ownEntity());
-      int disclosures = line.south().disclosures(1_000).size();
+      int disclosures = line.south().disclosures().disclosures(1_000).size();
       line.stop(SOUTH);
       line.stop(NORTH);
       line.cut.put(NORTH + " DETAILS", true);
@@ -158,7 +163,7 @@ class ConflictsTest {
       assertThat(after).isEqualTo(before);
       assertThat(line.notice(line.south(), before.ownEntity()).volumes()).isEqualTo(own.volumes());
       assertThat(line.notice(line.south(), before.ownEntity()).label()).isEqualTo(own.label());
-      assertThat(line.south().disclosures(1_000)).hasSize(disclosures);
+      assertThat(line.south().disclosures().disclosures(1_000)).hasSize(disclosures);
       // Something later in the record, so that a second message would be there as well.
       expectDone(line.north().say(MessageRequest.Send.toAll(MessageKind.TEXT, "after", "en")));
       assertThat(conflictMessages(line.north())).isEqualTo(1);
@@ -180,7 +185,7 @@ class ConflictsTest {
       line.until(() -> line.notice(line.south(), entity).version() == 2, "the first came through");
       assertThat(line.notice(line.south(), entity).volumes().getFirst().band().floor())
           .isEqualTo(FEET + 2_000L);
-      line.until(() -> line.north().conflicts(false).isEmpty(), "opened as committed");
+      line.until(() -> line.north().conflicts().conflicts(false).isEmpty(), "opened as committed");
     }
   }
 
@@ -188,8 +193,8 @@ class ConflictsTest {
   void shiftsBeyondTheTermsAreRefused() throws Exception {
     try (TwoNodes line = new TwoNodes(folder).start().agree()) {
       expectDone(line.south().say(line.circle(HERE, "5 NM", FEET, 30)));
-      line.until(() -> line.south().notices(false).size() == 1, "declared");
-      String entity = line.south().notices(false).getFirst().entity();
+      line.until(() -> line.south().notices().notices(false).size() == 1, "declared");
+      String entity = line.south().notices().notices(false).getFirst().entity();
       List<NoticeRequest.Shift> wrong =
           List.of(
               new NoticeRequest.Shift(entity, 300L, null, null),

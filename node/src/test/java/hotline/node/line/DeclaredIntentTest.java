@@ -91,8 +91,8 @@ class DeclaredIntentTest {
 
   private static void isForeseen(TwoNodes line) {
     expectDone(line.north().say(new TrafficRequest.RunFeed("climb", true)));
-    line.until(() -> !line.north().alerts(true).isEmpty(), "the alert");
-    assertThat(line.north().alerts(true).getFirst().cause()).isEqualTo(AlertCause.INTENT);
+    line.until(() -> !line.north().alerts().alerts(true).isEmpty(), "the alert");
+    assertThat(line.north().alerts().alerts(true).getFirst().cause()).isEqualTo(AlertCause.INTENT);
   }
 
   @Test
@@ -108,7 +108,7 @@ class DeclaredIntentTest {
     try (TwoNodes line = line()) {
       LineApi north = line.north();
       expectDone(north.say(line.circle("46.1 N 7 E", "5 NM", 30_000, 1)));
-      line.until(() -> line.south().notices(false).size() == 1, "south sees it");
+      line.until(() -> line.south().notices().notices(false).size() == 1, "south sees it");
       expectDone(line.south().say(climb(line)));
       line.until(() -> ConflictsTest.only(north, "EXACT").isPresent(), "it is opened");
       isForeseen(line);

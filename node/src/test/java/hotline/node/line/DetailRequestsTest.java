@@ -52,8 +52,8 @@ class DetailRequestsTest {
     volumes.addAll(line.circle("47.5 N 8.0 E", "3 NM", 10_000, 30).volumes());
     expectDone(
         line.north().say(new NoticeRequest.Declare(null, "transit", "SECRET", volumes, null)));
-    line.until(() -> line.south().notices(false).size() == 1, "south sees it");
-    return line.south().notices(false).getFirst();
+    line.until(() -> line.south().notices().notices(false).size() == 1, "south sees it");
+    return line.south().notices().notices(false).getFirst();
   }
 
   private static Extents around(double lat, double lng, Instant start) {
@@ -96,7 +96,7 @@ class DetailRequestsTest {
       assertThat(sham.withheld())
           .extracting(DetailAnswer.Kept::code)
           .containsExactly("no-standing");
-      assertThat(line.north().disclosures(100))
+      assertThat(line.north().disclosures().disclosures(100))
           .extracting(each -> each.direction() + " " + each.opened() + " " + each.withheld())
           .containsExactly("GIVEN 0 1", "GIVEN 0 1", "GIVEN 0 1", "GIVEN 1 0");
       String told =
@@ -145,10 +145,10 @@ class DetailRequestsTest {
         flipped[at] ^= 1;
         assertThat(south.post(flipped).status()).isIn(403, 422);
       }
-      assertThat(line.north().disclosures(100)).isEmpty();
+      assertThat(line.north().disclosures().disclosures(100)).isEmpty();
       assertThat(south.post(once).status()).isEqualTo(200);
       assertThat(code(south.post(once))).isEqualTo("409 replayed");
-      assertThat(line.north().disclosures(100)).hasSize(1);
+      assertThat(line.north().disclosures().disclosures(100)).hasSize(1);
     }
   }
 
@@ -168,7 +168,7 @@ class DetailRequestsTest {
       assertThat(
               south.post(new DetailRequest(new OnBehalfOf.Own(wanted), List.of(wanted))).status())
           .isEqualTo(200);
-      assertThat(line.north().disclosures(100)).hasSize(PER_MINUTE + 1);
+      assertThat(line.north().disclosures().disclosures(100)).hasSize(PER_MINUTE + 1);
     }
   }
 
@@ -187,13 +187,13 @@ class DetailRequestsTest {
                     PER_MINUTE))
             .build();
     expectDone(line.north().say(new TermsRequest.Propose(next.encode())));
-    line.until(() -> line.south().terms().size() == 2, "south sees the proposal");
+    line.until(() -> line.south().terms().currentTerms().size() == 2, "south sees the proposal");
     expectDone(
         line.south().say(new TermsRequest.Decide(next.hash().hex(), TermsRequest.Verb.SIGN, "")));
     line.until(
         () ->
-            Objects.requireNonNull(line.north().terms().getFirst()).number() == 2
-                && line.south().terms().getFirst().number() == 2,
+            Objects.requireNonNull(line.north().terms().currentTerms().getFirst()).number() == 2
+                && line.south().terms().currentTerms().getFirst().number() == 2,
         "in force");
   }
 }

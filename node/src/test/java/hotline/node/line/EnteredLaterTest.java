@@ -42,7 +42,7 @@ class EnteredLaterTest {
   }
 
   private static Views.Message message(LineApi api, Reply said) {
-    return api.message(Objects.requireNonNull(said.id())).orElseThrow();
+    return api.messages().message(Objects.requireNonNull(said.id())).orElseThrow();
   }
 
   private Instant minutesAgo(TwoNodes line, int minutes) {
@@ -59,7 +59,7 @@ class EnteredLaterTest {
       for (Reply each : List.of(old, fresh, words)) {
         String id = Objects.requireNonNull(each.id());
         line.until(
-            () -> line.north().message(id).filter(it -> it.index() != null).isPresent(),
+            () -> line.north().messages().message(id).filter(it -> it.index() != null).isPresent(),
             "north has it in the record");
       }
       for (LineApi each : List.of(line.north(), line.south())) {
@@ -74,7 +74,9 @@ class EnteredLaterTest {
       assertThat(message(line.north(), old).late()).isTrue();
       assertThat(message(line.north(), old).alarm()).isEqualTo(MessageAlarm.NONE);
       assertThat(message(line.north(), fresh).late()).isFalse();
-      assertThat(line.north().alarms()).extracting(Views.Message::id).containsExactly(fresh.id());
+      assertThat(line.north().messages().alarms())
+          .extracting(Views.Message::id)
+          .containsExactly(fresh.id());
     }
   }
 

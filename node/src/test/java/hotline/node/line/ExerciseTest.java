@@ -54,7 +54,7 @@ class ExerciseTest {
   }
 
   private static Views.Message message(LineApi at, String id) {
-    return at.message(id).orElseThrow();
+    return at.messages().message(id).orElseThrow();
   }
 
   /** Signed by the trainee's node, and in the record of both. */
@@ -79,7 +79,8 @@ class ExerciseTest {
     }
     assertThat(line.peers(TwoNodes.NORTH).post(Call.STATEMENTS, said.bytes()).status())
         .isEqualTo(200);
-    line.until(() -> line.south().prove(said.id().toString()).isPresent(), "in both records");
+    line.until(
+        () -> line.south().record().prove(said.id().toString()).isPresent(), "in both records");
     return said;
   }
 
@@ -101,14 +102,14 @@ class ExerciseTest {
       }
       line.stop(TwoNodes.NORTH);
       line.start(TwoNodes.NORTH);
-      assertThat(line.north().alarms())
+      assertThat(line.north().messages().alarms())
           .extracting(Views.Message::alarm)
           .containsExactly(MessageAlarm.UNACCEPTED);
 
       TwoNodes.expectDone(line.north().say(new MessageRequest.Accept(stop, "duty", "Lt Smith")));
       TwoNodes.expectDone(
           line.north().say(new MessageRequest.Answer(stop, AnswerWord.UNABLE, null)));
-      assertThat(line.north().alarms()).isEmpty();
+      assertThat(line.north().messages().alarms()).isEmpty();
       line.until(() -> message(line.south(), stop).delivery().answered() != null, "answered");
       assertThat(message(line.south(), stop).delivery().acceptedBy()).contains("Lt Smith");
       assertThat(message(line.south(), stop).delivery().answer()).isEqualTo("UNABLE");
@@ -130,7 +131,7 @@ class ExerciseTest {
           drill(line, Lane.ROUTINE, 0, null, new ChainBody.Begin(List.of(), Optional.empty()));
       Statement _ = drill(line, Lane.ROUTINE, 1, begin.id(), new WatchBody.Take("duty", "Trainee"));
       for (LineApi each : List.of(line.north(), line.south())) {
-        assertThat(each.watch())
+        assertThat(each.watches().watch())
             .filteredOn(watch -> watch.party().equals(TwoNodes.NORTH))
             .extracting(Views.Watch::officer)
             .containsExactly("Anna");

@@ -168,7 +168,8 @@ class FalseAnswersTest {
       for (int i = 1; i <= lies.size(); i++) {
         expectDone(line.north().say(line.circle("47.0 N 8.0 E", "5 NM", 9_000, i * SLOT_MINUTES)));
       }
-      line.until(() -> line.south().notices(false).size() == lies.size(), "south sees all");
+      line.until(
+          () -> line.south().notices().notices(false).size() == lies.size(), "south sees all");
       int slot = 0;
       for (Map.Entry<String, Lie> lie : lies.entrySet()) {
         slot++;
@@ -178,15 +179,16 @@ class FalseAnswersTest {
         expectDone(
             line.south().say(line.circle("47.0 N 8.0 E", "5 NM", 9_000, slot * SLOT_MINUTES)));
         line.until(
-            () -> told.get() > 0 && line.south().conflicts(false).size() == pairs, lie.getKey());
-        assertThat(line.south().conflicts(false))
+            () -> told.get() > 0 && line.south().conflicts().conflicts(false).size() == pairs,
+            lie.getKey());
+        assertThat(line.south().conflicts().conflicts(false))
             .as(lie.getKey())
             .allSatisfy(each -> assertThat(each.certainty()).isEqualTo(Certainty.POSSIBLE));
       }
       line.northLies(honest -> honest);
       line.until(
           () ->
-              line.south().conflicts(false).stream()
+              line.south().conflicts().conflicts(false).stream()
                       .filter(each -> each.certainty() == Certainty.EXACT)
                       .count()
                   == lies.size(),
@@ -204,7 +206,7 @@ class FalseAnswersTest {
               (question, truth) -> ok(signed(truth, north, invented(NORTH, question.bytes()))),
               new AtomicInteger()));
       expectDone(line.north().say(line.circle("47.0 N 8.0 E", "5 NM", 9_000, 30)));
-      line.until(() -> line.south().notices(false).size() == 1, "south sees it");
+      line.until(() -> line.south().notices().notices(false).size() == 1, "south sees it");
       expectDone(line.south().say(line.circle("47.0 N 8.0 E", "5 NM", 9_000, 30)));
       line.until(
           () ->
@@ -214,7 +216,7 @@ class FalseAnswersTest {
           "a trouble for people");
       Views.Conflict possible = ConflictsTest.only(line.south(), "POSSIBLE").orElseThrow();
       assertThat(line.notice(line.south(), possible.otherEntity()).volumes()).isEmpty();
-      assertThat(line.south().disclosures(10))
+      assertThat(line.south().disclosures().disclosures(10))
           .extracting(Views.Disclosure::direction)
           .contains(DisclosureDirection.RECEIVED);
       line.until(() -> Accused.isKept(line, TwoNodes.SOUTH, "false-details"), "an accusation");

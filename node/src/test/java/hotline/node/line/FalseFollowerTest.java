@@ -74,7 +74,7 @@ class FalseFollowerTest {
 
   private static void meet(ThreeNodes line) {
     var _ = expectDone(line.api(EAST).say(circle()));
-    line.until(() -> line.api(SOUTH).notices(false).size() == 1, "south sees it");
+    line.until(() -> line.api(SOUTH).notices().notices(false).size() == 1, "south sees it");
     var _ = expectDone(line.api(SOUTH).say(circle()));
   }
 

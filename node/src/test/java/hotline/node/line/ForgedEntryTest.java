@@ -80,7 +80,8 @@ class ForgedEntryTest {
       line.until(
           () ->
               settled(line)
-                  && line.north().keys().stream().anyMatch(each -> each.revoked() != null),
+                  && line.north().partyKeys().keys().stream()
+                      .anyMatch(each -> each.revoked() != null),
           "the revocation is confirmed");
       line.cut.put("south ADD_CHECKPOINT", true);
       Path lies = folder.resolve("lies");
@@ -105,14 +106,16 @@ class ForgedEntryTest {
       var answer = OneMoreEntry.shownToSouth(line, folder.resolve("lies"), sent(line), forged);
 
       assertThat(answer.status()).isEqualTo(403);
-      assertThat(south.openMessages()).extracting(Views.Message::id).containsExactly(stop);
-      assertThat(south.message(stop).orElseThrow().index()).isNull();
+      assertThat(south.messages().openMessages())
+          .extracting(Views.Message::id)
+          .containsExactly(stop);
+      assertThat(south.messages().message(stop).orElseThrow().index()).isNull();
       line.skipMinutes(10);
       assertThat(south.line().troubles())
           .extracting(Views.Trouble::code)
           .contains("unheard-" + stop);
       TwoNodes.expectDone(south.say(new MessageRequest.Lift(stop)));
-      assertThat(south.message(stop).orElseThrow().understood().lifted()).isNotNull();
+      assertThat(south.messages().message(stop).orElseThrow().understood().lifted()).isNotNull();
     }
   }
 

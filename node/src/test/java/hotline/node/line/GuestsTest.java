@@ -68,9 +68,11 @@ class GuestsTest {
             .build();
     expectDone(line.north().say(new TermsRequest.Propose(next.encode())));
     String hash = next.hash().hex();
-    line.until(() -> line.south().termsBytes(hash).isPresent(), "south sees the proposal");
+    line.until(() -> line.south().terms().termsBytes(hash).isPresent(), "south sees the proposal");
     expectDone(line.south().say(new TermsRequest.Decide(hash, TermsRequest.Verb.SIGN, "")));
-    line.until(() -> line.north().terms().getFirst().hash().equals(hash), "terms 2 in force");
+    line.until(
+        () -> line.north().terms().currentTerms().getFirst().hash().equals(hash),
+        "terms 2 in force");
   }
 
   @Test
@@ -79,7 +81,7 @@ class GuestsTest {
       line.visit(WATCHER);
       line.visit(SEAL);
       LineApi watcher = line.start(WATCHER).api();
-      line.until(() -> !watcher.terms().isEmpty(), "the observer follows");
+      line.until(() -> !watcher.terms().currentTerms().isEmpty(), "the observer follows");
       assertThat(trouble(watcher).sentence()).contains("no terms in force name it");
       nameGuests(line);
       Reply notice = expectDone(line.north().say(line.circle("47 N 8 E", "5 NM", 10_000, 30)));
@@ -92,17 +94,18 @@ class GuestsTest {
       line.until(
           () -> watcher.line().record().size() == line.north().line().record().size(),
           "the observer has all");
-      assertThat(watcher.notices(false)).hasSize(1);
-      assertThat(watcher.messages(10)).hasSize(1);
-      assertThat(watcher.incidents()).hasSize(1);
-      assertThat(watcher.guests()).isEqualTo(line.south().guests());
+      assertThat(watcher.notices().notices(false)).hasSize(1);
+      assertThat(watcher.messages().messages(10)).hasSize(1);
+      assertThat(watcher.incidents().allIncidents()).hasSize(1);
+      assertThat(watcher.outsiders().guests()).isEqualTo(line.south().outsiders().guests());
       line.until(
           () -> watcher.line().record().confirmedSize() > notice.index(),
           "the parties' cosignatures confirm, not the observer's own");
-      line.until(() -> watcher.prove(String.valueOf(notice.id())).isPresent(), "it proves it");
+      line.until(
+          () -> watcher.record().prove(String.valueOf(notice.id())).isPresent(), "it proves it");
       assertThat(trouble(watcher).sentence()).contains("the observer watcher", "does not speak");
       everyWordIsRefused(watcher);
-      assertThat(line.north().entries(0, 1_000))
+      assertThat(line.north().record().entries(0, 1_000))
           .noneMatch(entry -> String.valueOf(entry).contains("party=" + WATCHER));
       assertThat(watcher.line().outbox().waiting()).isZero();
     } finally {
@@ -201,7 +204,7 @@ class GuestsTest {
   }
 
   private static long cosigned(LineApi api) {
-    return api.guests().stream()
+    return api.outsiders().guests().stream()
         .filter(each -> each.role() == GuestRole.WITNESS)
         .map(CaseViews.Guest::cosigned)
         .mapToLong(each -> each == null ? -1 : each)

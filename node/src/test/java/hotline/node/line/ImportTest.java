@@ -66,8 +66,11 @@ class ImportTest {
   }
 
   private static List<ImportItem> items(byte[] bytes, String... mapping) {
-    String id = line.south().importFile(bytes).file();
-    return line.south().reviewImport(new ImportQuery(id, List.of(mapping), null, null)).items();
+    String id = line.south().imports().importFile(bytes).file();
+    return line.south()
+        .imports()
+        .reviewImport(new ImportQuery(id, List.of(mapping), null, null))
+        .items();
   }
 
   /** Each volume in one line. */
@@ -301,13 +304,13 @@ class ImportTest {
 
     String replacing = notams.replace("W0003/90 NOTAMN", "W0004/90 NOTAMR W0003/90");
     expectDone(line.south().say(requireNonNull(items(replacing).get(2).declare())));
-    line.until(() -> line.south().notices(false).getFirst().version() == 2, "amended");
+    line.until(() -> line.south().notices().notices(false).getFirst().version() == 2, "amended");
 
     List<ImportItem> cancelling =
         items(replacing + "W0005/90 NOTAMC W0004/90\nA) LSAS B) 9001011000");
     assertThat(cancelling.get(2).faults().toString()).contains("line 19 replaces or cancels");
     expectDone(line.south().say(requireNonNull(cancelling.get(3).end())));
-    line.until(() -> line.south().notices(false).isEmpty(), "ended");
+    line.until(() -> line.south().notices().notices(false).isEmpty(), "ended");
   }
 
   @ParameterizedTest
@@ -372,15 +375,17 @@ class ImportTest {
   void theLastItemOfANationalFileIsFound() {
     String id =
         line.south()
+            .imports()
             .importFile(
                 (FEATURE.repeat(19_999) + FEATURE.replace("FL120", "FL125")).getBytes(UTF_8))
             .file();
-    assertThat(line.south().reviewImport(new ImportQuery(id, null, null, 51)).next())
+    assertThat(line.south().imports().reviewImport(new ImportQuery(id, null, null, 51)).next())
         .isEqualTo(101);
-    assertThat(line.south().reviewImport(new ImportQuery(id, null, "fl125", null)).items())
+    assertThat(
+            line.south().imports().reviewImport(new ImportQuery(id, null, "fl125", null)).items())
         .extracting(ImportItem::number)
         .containsExactly(20_000);
-    assertThat(line.south().reviewImport(new ImportQuery(id, null, "#7", null)).items())
+    assertThat(line.south().imports().reviewImport(new ImportQuery(id, null, "#7", null)).items())
         .extracting(ImportItem::number)
         .containsExactly(7);
   }

@@ -134,7 +134,7 @@ final class KillableHost {
           .isEmpty();
       assertThat(missing)
           .as("waiting, and shown to people")
-          .allMatch(id -> node.api().message(id).isPresent());
+          .allMatch(id -> node.api().messages().message(id).isPresent());
       assertThat(recorded).doesNotHaveDuplicates();
     }
   }
@@ -142,9 +142,9 @@ final class KillableHost {
   /** The ids of all entries that a node has, in order. */
   static List<String> recorded(Node node) {
     List<String> ids = new ArrayList<>();
-    for (List<Views.Entry> page = node.api().entries(0, 1000);
+    for (List<Views.Entry> page = node.api().record().entries(0, 1000);
         !page.isEmpty();
-        page = node.api().entries(ids.size(), 1000)) {
+        page = node.api().record().entries(ids.size(), 1000)) {
       page.forEach(each -> ids.add(each.id()));
     }
     return ids;

@@ -29,7 +29,7 @@ class LiftTest {
   }
 
   private static List<String> open(LineApi node) {
-    return node.openMessages().stream().map(Views.Message::id).toList();
+    return node.messages().openMessages().stream().map(Views.Message::id).toList();
   }
 
   @Test
@@ -65,7 +65,7 @@ class LiftTest {
       for (LineApi node : List.of(line.north(), line.south())) {
         line.until(() -> !open(node).contains(lift), "accepted");
         assertThat(open(node)).containsExactlyInAnyOrder(other, forged);
-        assertThat(node.message(stop).orElseThrow().understood().lifted()).isNotNull();
+        assertThat(node.messages().message(stop).orElseThrow().understood().lifted()).isNotNull();
       }
     }
   }
@@ -80,14 +80,17 @@ class LiftTest {
       line.until(() -> open(south).contains(stop) && open(east).contains(stop), "both have it");
       expectDone(south.say(new MessageRequest.Answer(stop, AnswerWord.WILCO, null)));
       expectDone(east.say(new MessageRequest.Accept(stop, "duty", "Eve")));
-      line.until(() -> north.message(stop).orElseThrow().delivery().accepted() != null, "accepted");
+      line.until(
+          () -> north.messages().message(stop).orElseThrow().delivery().accepted() != null,
+          "accepted");
 
       String text = "LIFTED: for South. [" + stop + "]";
       var toSouth =
           new MessageRequest.Send(
               MessageKind.WARNING, List.of("south"), text, null, null, null, null, List.of(), null);
       String partial = Objects.requireNonNull(expectDone(north.say(toSouth)).id());
-      line.until(() -> east.message(partial).isPresent(), "East has read it in the record");
+      line.until(
+          () -> east.messages().message(partial).isPresent(), "East has read it in the record");
       assertThat(open(east)).containsExactly(stop);
 
       expectDone(north.say(new MessageRequest.Lift(stop)));

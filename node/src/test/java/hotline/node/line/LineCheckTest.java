@@ -36,7 +36,7 @@ class LineCheckTest {
                       line.north()
                           .say(MessageRequest.Send.toAll(MessageKind.LINE_CHECK, null, null)))
                   .id());
-      line.until(() -> line.south().message(check).isPresent(), "it is there");
+      line.until(() -> line.south().messages().message(check).isPresent(), "it is there");
       assertThat(isMissed(line.north(), TwoNodes.SOUTH)).as("sent is not proven").isTrue();
       TwoNodes.expectDone(
           line.south().say(new MessageRequest.Answer(check, AnswerWord.ROGER, null)));

@@ -48,9 +48,10 @@ class LostFolderTest {
       line.start(TwoNodes.SOUTH);
       TwoNodes.expectDone(line.north().say(new RecordRequest.Sequencer(true)));
       String again = id(TwoNodes.expectDone(text(line.south(), "said again")));
-      line.until(() -> line.north().message(again).isPresent(), "in a new chain");
+      line.until(() -> line.north().messages().message(again).isPresent(), "in a new chain");
 
-      List<String> ids = line.north().entries(0, 1000).stream().map(Views.Entry::id).toList();
+      List<String> ids =
+          line.north().record().entries(0, 1000).stream().map(Views.Entry::id).toList();
       assertThat(ids).doesNotHaveDuplicates().contains(recorded, again).doesNotContain(waited);
       assertThat(chainsOf(line.north(), TwoNodes.SOUTH))
           .as("each chain without a gap, each number once")
@@ -63,8 +64,9 @@ class LostFolderTest {
   /** By chain, how many statements; fails if a number is there twice, or left out. */
   private static Map<Chain, Integer> chainsOf(LineApi api, String party) {
     Map<Chain, Set<Long>> numbers = new HashMap<>();
-    for (Views.Entry each : api.entries(0, 1000)) {
-      Statement said = (Statement) Statements.parse(api.entryBytes(each.index()).orElseThrow());
+    for (Views.Entry each : api.record().entries(0, 1000)) {
+      Statement said =
+          (Statement) Statements.parse(api.record().entryBytes(each.index()).orElseThrow());
       Header header = said.header();
       if (header.chain().party().equals(party) && header.chain().lane() == Lane.ROUTINE) {
         assertThat(
@@ -87,7 +89,7 @@ class LostFolderTest {
   void aPartyComesBackWithItsRootKeyAlone() throws Exception {
     try (TwoNodes line = new TwoNodes(folder).onRatis().start().agree()) {
       String before = id(TwoNodes.expectDone(text(line.south(), "before the fire")));
-      line.until(() -> line.north().message(before).isPresent(), "recorded");
+      line.until(() -> line.north().messages().message(before).isPresent(), "recorded");
       Path south = line.data(TwoNodes.SOUTH);
       Path stick = folder.resolve("stick");
       var lost = PartyKeys.open(south.resolve("keys"), line.random).node().publicKey();
@@ -102,7 +104,8 @@ class LostFolderTest {
       byte[] genesis = Files.readAllBytes(line.data(TwoNodes.NORTH).resolve(LineFolder.GENESIS));
       var _ = again.join(genesis, line.own(TwoNodes.SOUTH));
       line.start(TwoNodes.SOUTH);
-      line.until(() -> line.south().message(before).isPresent(), "the record is fetched");
+      line.until(
+          () -> line.south().messages().message(before).isPresent(), "the record is fetched");
       assertThat(line.south().line().troubles())
           .extracting(Views.Trouble::code)
           .contains("own-key-unknown");
@@ -127,10 +130,13 @@ class LostFolderTest {
                             .bytes())));
       }
       line.until(
-          () -> line.south().keys().stream().anyMatch(each -> each.enrolled() != null), "enrolled");
+          () -> line.south().partyKeys().keys().stream().anyMatch(each -> each.enrolled() != null),
+          "enrolled");
       String after = id(TwoNodes.expectDone(text(line.south(), "after the fire")));
-      line.until(() -> line.north().message(after).isPresent(), "heard");
-      assertThat(line.north().message(before)).as("what was said before stands").isPresent();
+      line.until(() -> line.north().messages().message(after).isPresent(), "heard");
+      assertThat(line.north().messages().message(before))
+          .as("what was said before stands")
+          .isPresent();
     }
   }
 

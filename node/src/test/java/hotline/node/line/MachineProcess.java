@@ -58,7 +58,7 @@ final class MachineProcess {
     return switch (words[0]) {
       case "stop" ->
           "DONE " + desk.api().say(MessageRequest.Send.toAll(MessageKind.STOP, null, null)).id();
-      case "sees" -> "DONE " + desk.api().message(words[1]).isPresent();
+      case "sees" -> "DONE " + desk.api().messages().message(words[1]).isPresent();
       default -> answer(config, words);
     };
   }

@@ -51,12 +51,12 @@ class MinimaTest {
   }
 
   private static void declare(TwoNodes line, LineApi api, NoticeRequest.Declare request) {
-    int count = api.notices(false).size() + 1;
+    int count = api.notices().notices(false).size() + 1;
     expectDone(api.say(request));
     line.until(
         () ->
-            line.north().notices(false).size() == count
-                && line.south().notices(false).size() == count,
+            line.north().notices().notices(false).size() == count
+                && line.south().notices().notices(false).size() == count,
         "both have the notice");
   }
 
@@ -78,7 +78,7 @@ class MinimaTest {
       declare(line, line.north(), block(HERE, "FL250", "FL300"));
       declare(line, line.north(), block(HERE, "FL100", "FL200"));
       NoticeRequest.Declare above = block(HERE, "FL200", "FL240");
-      assertThat(line.south().draft(above).conflicts())
+      assertThat(line.south().previews().draft(above).conflicts())
           .extracting(Views.Conflict::certainty)
           .containsExactly(Certainty.POSSIBLE);
       declare(line, line.south(), above);
@@ -87,7 +87,7 @@ class MinimaTest {
       line.cut.clear();
       untilBoth(line, "EXACT");
       for (LineApi api : List.of(line.north(), line.south())) {
-        Views.Conflict conflict = api.conflicts(false).getFirst();
+        Views.Conflict conflict = api.conflicts().conflicts(false).getFirst();
         assertThat(conflict.toMove()).isEqualTo(SOUTH);
         assertThat(conflict.overlapBand().floor()).isEqualTo(19_500);
         assertThat(conflict.overlapBand().ceiling()).isEqualTo(20_500);
@@ -104,8 +104,8 @@ class MinimaTest {
       declare(line, line.south(), block("47.425 N 8.0 E", "FL100", "FL200"));
       line.until(() -> only(line.north(), "POSSIBLE").isPresent(), "the extents cannot tell");
       line.cut.clear();
-      line.until(() -> line.north().conflicts(false).isEmpty(), "clear in north");
-      line.until(() -> line.south().conflicts(false).isEmpty(), "clear in south");
+      line.until(() -> line.north().conflicts().conflicts(false).isEmpty(), "clear in north");
+      line.until(() -> line.south().conflicts().conflicts(false).isEmpty(), "clear in south");
 
       declare(line, line.south(), block("46.6335 N 8.0 E", "FL100", "FL200"));
       untilBoth(line, "EXACT");
@@ -113,13 +113,13 @@ class MinimaTest {
       SeparationTerms sixMiles = new SeparationTerms(6 * 1_852_000, 1_000, 0, 0, 0, 3_000);
       Terms next = line.terms().next().set(SeparationTerms.CLAUSE, sixMiles).build();
       expectDone(line.north().say(new TermsRequest.Propose(next.encode())));
-      line.until(() -> line.south().terms().size() == 2, "south sees the proposal");
+      line.until(() -> line.south().terms().currentTerms().size() == 2, "south sees the proposal");
       expectDone(
           line.south().say(new TermsRequest.Decide(next.hash().hex(), TermsRequest.Verb.SIGN, "")));
       for (LineApi api : List.of(line.north(), line.south())) {
         line.until(
             () ->
-                api.conflicts(false).stream()
+                api.conflicts().conflicts(false).stream()
                     .map(Views.Conflict::certainty)
                     .toList()
                     .equals(List.of(Certainty.EXACT, Certainty.EXACT)),
@@ -146,7 +146,7 @@ class MinimaTest {
       declare(line, line.north(), block(HERE, "FL100", "FL200"));
       declare(line, line.south(), block(HERE, "FL205", "FL240"));
       untilBoth(line, "POSSIBLE");
-      Views.Conflict pair = line.north().conflicts(false).getFirst();
+      Views.Conflict pair = line.north().conflicts().conflicts(false).getFirst();
       line.stop(NORTH);
       try (NodeDatabase database =
           NodeDatabase.open(
@@ -179,7 +179,7 @@ class MinimaTest {
   }
 
   private static List<String> senders(LineApi api) {
-    return api.messages(100).stream()
+    return api.messages().messages(100).stream()
         .filter(each -> each.kind() == MessageKind.CONFLICT)
         .map(Views.Message::from)
         .toList();

@@ -102,7 +102,7 @@ class OfficerSignedTest {
   private static void untilRecorded(TwoNodes line, int stops) {
     line.until(
         () ->
-            line.north().entries(0, 1_000).stream()
+            line.north().record().entries(0, 1_000).stream()
                     .filter(each -> each.kind().equals("STOP"))
                     .count()
                 == stops,
@@ -110,13 +110,13 @@ class OfficerSignedTest {
   }
 
   private static SignedBy by(LineApi node, String id) {
-    Views.Message message = node.message(id).orElseThrow();
+    Views.Message message = node.messages().message(id).orElseThrow();
     assertThat(message.alarm()).isEqualTo(MessageAlarm.UNACCEPTED);
     return message.by();
   }
 
   private static boolean is(LineApi node, SigningKey key, boolean counts) {
-    return node.keys().stream()
+    return node.partyKeys().keys().stream()
         .filter(each -> each.id().equals(key.publicKey().id().toString()))
         .anyMatch(each -> each.recorded() && each.counts() == counts && named(each));
   }
@@ -146,7 +146,7 @@ class OfficerSignedTest {
       line.until(
           () -> by(line.north(), late).equals(new SignedBy(null, "officer-revoked")), "told");
       untilRecorded(line, 3);
-      assertThat(line.north().entries(0, 1_000))
+      assertThat(line.north().record().entries(0, 1_000))
           .filteredOn(each -> each.kind().equals("STOP"))
           .allMatch(each -> each.code().equals("ok"))
           .extracting(each -> each.by().code())

@@ -32,7 +32,7 @@ record OneMoreEntry(PeerEndpoints honest, Path record) implements PeerEndpoints 
     Genesis genesis = new LineFolder(line.data(TwoNodes.NORTH)).genesis().orElseThrow();
     long size = line.south().line().record().size();
     for (long index = 0; index < size; index++) {
-      long _ = log.append(line.north().entryBytes(index).orElseThrow());
+      long _ = log.append(line.north().record().entryBytes(index).orElseThrow());
     }
     for (Statement entry : entries) {
       long _ = log.append(entry.bytes());

@@ -37,20 +37,22 @@ class OverdueTest {
       line.until(() -> isTold(line.south()), "the officer is told");
       line.cut.clear();
       String sent = Objects.requireNonNull(text.id());
-      line.until(() -> line.north().message(sent).isPresent(), "what was said after it is there");
+      line.until(
+          () -> line.north().messages().message(sent).isPresent(),
+          "what was said after it is there");
       line.until(() -> line.south().line().outbox().waiting() == 0, "nothing waits");
       List<String> kinds =
-          line.north().entries(0, 1000).stream()
+          line.north().record().entries(0, 1000).stream()
               .filter(each -> each.party().equals(TwoNodes.SOUTH))
               .map(Views.Entry::kind)
               .toList();
       assertThat(kinds).contains("WITHDRAW").doesNotContain("NOTICE");
-      assertThat(line.north().notices(true)).isEmpty();
+      assertThat(line.north().notices().notices(true)).isEmpty();
 
       Reply again = line.south().say(line.circle("47.0 N 8.0 E", "5 NM", 10_000, 60));
       assertThat(again.done()).as(again.sentence().toString()).isTrue();
       line.until(() -> !isTold(line.south()), "it is over");
-      line.until(() -> line.north().notices(false).size() == 1, "declared again");
+      line.until(() -> line.north().notices().notices(false).size() == 1, "declared again");
     }
   }
 
@@ -60,7 +62,7 @@ class OverdueTest {
     try (TwoNodes line = new TwoNodes(folder).start().agree()) {
       StatusRequest.Offer again = new StatusRequest.Offer(null, "As before.", 600);
       String offer = Objects.requireNonNull(TwoNodes.expectDone(line.north().say(again)).id());
-      line.until(() -> line.south().offers().size() == 1, "south sees the offer");
+      line.until(() -> line.south().status().offers().size() == 1, "south sees the offer");
       line.cut.put(TwoNodes.NORTH, true);
       assertThat(
               line.south()
@@ -77,7 +79,7 @@ class OverdueTest {
       assertThat(line.south().line().troubles().stream().filter(OverdueTest::isOfAcceptance))
           .allMatch(each -> each.sentence().toString().contains("The offer has been withdrawn."));
       String other = Objects.requireNonNull(TwoNodes.expectDone(line.north().say(again)).id());
-      line.until(() -> line.south().offers().size() == 2, "south sees the other offer");
+      line.until(() -> line.south().status().offers().size() == 2, "south sees the other offer");
       TwoNodes.expectDone(
           line.south().say(new StatusRequest.Decide(other, StatusRequest.Verb.ACCEPT, "")));
       line.until(

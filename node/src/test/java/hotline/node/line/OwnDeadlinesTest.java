@@ -25,7 +25,7 @@ class OwnDeadlinesTest {
   @TempDir Path folder;
 
   private static List<String> saidByNorth(TwoNodes line) {
-    return line.south().entries(0, 1000).stream()
+    return line.south().record().entries(0, 1000).stream()
         .filter(each -> each.party().equals(NORTH))
         .map(Views.Entry::kind)
         .toList();
@@ -41,7 +41,7 @@ class OwnDeadlinesTest {
       String lapses =
           line.clock.instant().plusSeconds(600).truncatedTo(ChronoUnit.SECONDS).toString();
       expectDone(line.north().say(new TermsRequest.Propose(next.encode(), lapses)));
-      line.until(() -> line.south().offers().size() == 1, "south sees the offer");
+      line.until(() -> line.south().status().offers().size() == 1, "south sees the offer");
       assertThat(saidByNorth(line)).doesNotContain("OFFER-WITHDRAW", "TERMS-WITHDRAW");
       line.skipMinutes(11);
       line.until(
@@ -52,8 +52,8 @@ class OwnDeadlinesTest {
                   .say(new StatusRequest.Decide(offer, StatusRequest.Verb.ACCEPT, ""))
                   .code())
           .isEqualTo("offer-ended");
-      assertThat(line.south().offers().getFirst().state()).isEqualTo(OfferState.LAPSED);
-      assertThat(line.south().endedTerms().getFirst().state()).isEqualTo(TermsState.LAPSED);
+      assertThat(line.south().status().offers().getFirst().state()).isEqualTo(OfferState.LAPSED);
+      assertThat(line.south().terms().endedTerms().getFirst().state()).isEqualTo(TermsState.LAPSED);
     }
   }
 
@@ -67,7 +67,7 @@ class OwnDeadlinesTest {
           line.clock.instant().plus(Duration.ofHours(1)).truncatedTo(ChronoUnit.SECONDS).toString();
       expectDone(
           line.north().say(new StatusRequest.State(PartyState.IN_FORCE, later, null, "Again.")));
-      line.until(() -> line.south().channelWords().size() >= 2, "south sees both");
+      line.until(() -> line.south().channel().channelWords().size() >= 2, "south sees both");
       assertThat(line.south().say(line.circle("47.0 N 8.0 E", "5 NM", 10_000, 60)).code())
           .isEqualTo("suspended");
       line.skipMinutes(61);

@@ -152,7 +152,7 @@ class OwnTrafficTest {
         expectDone(
             north.say(
                 new NoticeRequest.ChangeState(
-                    north.notices(false).getFirst().entity(), NoticeStatus.ACTIVATED)));
+                    north.notices().notices(false).getFirst().entity(), NoticeStatus.ACTIVATED)));
         expectDone(north.say(new TrafficRequest.RunFeed("own", true)));
         line.until(() -> both.getCount() == 0, "both are told where it is");
       } finally {
@@ -193,18 +193,18 @@ class OwnTrafficTest {
   }
 
   private static ConformanceViews.Flight flight(TwoNodes line) {
-    return line.north().conformance().getFirst();
+    return line.north().ownAircraft().conformance().getFirst();
   }
 
   private static String fly(TwoNodes line) {
     expectDone(line.north().say(line.circle("47 N 8 E", "1 NM", 30_000, 0)));
-    line.until(() -> !line.south().notices(false).isEmpty(), "south has the notice");
-    String entity = line.north().notices(false).getFirst().entity();
+    line.until(() -> !line.south().notices().notices(false).isEmpty(), "south has the notice");
+    String entity = line.north().notices().notices(false).getFirst().entity();
     expectDone(line.north().say(new NoticeRequest.ChangeState(entity, NoticeStatus.ACTIVATED)));
     expectDone(line.north().say(new TrafficRequest.RunFeed("own", true)));
     line.until(
         () ->
-            !line.north().conformance().isEmpty()
+            !line.north().ownAircraft().conformance().isEmpty()
                 && flight(line).state() == ConformanceState.OUTSIDE,
         "it is outside");
     return entity;
@@ -250,7 +250,7 @@ class OwnTrafficTest {
       assertThat(flight.outsideMm()).isPositive();
       assertThat(flight.words()).contains("It is outside by");
       nothingOfItWentOut(line);
-      assertThat(line.south().conformance()).isEmpty();
+      assertThat(line.south().ownAircraft().conformance()).isEmpty();
       assertThat(
               line.south()
                   .say(new NoticeRequest.ChangeState(entity, NoticeStatus.ACTIVATED))

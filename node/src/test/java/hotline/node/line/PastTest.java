@@ -50,34 +50,38 @@ class PastTest {
     static Shown of(LineView view, List<Views.PartyStatus> parties) {
       return new Shown(
           parties.stream().map(Shown::unheard).toList(),
-          view.notices(true),
-          view.conflicts(false),
-          view.messages(1_000),
-          view.offers(),
-          view.terms(),
-          view.channelWords(),
-          view.watch(),
+          view.notices().notices(true),
+          view.conflicts().conflicts(false),
+          view.messages().messages(1_000),
+          view.status().offers(),
+          view.terms().currentTerms(),
+          view.channel().channelWords(),
+          view.watches().watch(),
           quarrel(view));
     }
 
     /** What the parties quarrel over, whole. */
     private static List<Object> quarrel(LineView view) {
       return List.of(
-          view.breaches(),
-          view.statistics(),
-          view.incidents(),
-          view.incidents().stream().map(each -> view.incident(each.reference())).toList(),
-          view.unattached(),
-          view.cases(),
-          view.cases().stream().map(each -> view.caseOf(each.reference())).toList(),
-          view.handedOff(),
-          view.thirdParties(),
-          view.guests(),
-          view.relays(100),
-          view.endedTerms(),
-          view.contradictions(),
-          view.reconciliation(),
-          view.outside());
+          view.claims().breaches(),
+          view.counts().statistics(),
+          view.incidents().allIncidents(),
+          view.incidents().allIncidents().stream()
+              .map(each -> view.incidents().incident(each.reference()))
+              .toList(),
+          view.incidents().unattached(),
+          view.workingGroup().cases(),
+          view.workingGroup().cases().stream()
+              .map(each -> view.workingGroup().caseOf(each.reference()))
+              .toList(),
+          view.workingGroup().handedOff(),
+          view.outsiders().thirdParties(),
+          view.outsiders().guests(),
+          view.outsiders().relays(100),
+          view.terms().endedTerms(),
+          view.channel().contradictions(),
+          view.channel().reconciliation(),
+          view.outsideNotices().outside());
     }
 
     private static Views.PartyStatus unheard(Views.PartyStatus each) {
@@ -126,7 +130,7 @@ class PastTest {
       moments.add(quiet(line, north, "terms"));
       expectDone(north.say(new WatchRequest.Take("duty", "Lt Smith")));
       expectDone(north.say(line.circle("47.0 N 8.0 E", "5 NM", 10_000, 30)));
-      line.until(() -> line.south().notices(false).size() == 1, "south sees it");
+      line.until(() -> line.south().notices().notices(false).size() == 1, "south sees it");
       expectDone(line.south().say(line.circle("47.02 N 8.03 E", "5 NM", 10_000, 30)));
       line.until(() -> ConflictsTest.only(north, "EXACT").isPresent(), "a conflict");
       line.until(
@@ -137,7 +141,8 @@ class PastTest {
           "south is asked to move");
       moments.add(quiet(line, north, "a conflict"));
       Views.Conflict conflict = ConflictsTest.only(line.south(), "EXACT").orElseThrow();
-      NoticeRequest.Shift shift = line.south().findShift(conflict.ownEntity()).orElseThrow();
+      NoticeRequest.Shift shift =
+          line.south().planner().findShift(conflict.ownEntity()).orElseThrow();
       expectDone(
           line.south()
               .say(
@@ -146,13 +151,13 @@ class PastTest {
                       shift.verticalFeet(),
                       shift.seconds(),
                       Objects.requireNonNull(conflict.messageId()))));
-      line.until(() -> north.conflicts(false).isEmpty(), "cleared");
+      line.until(() -> north.conflicts().conflicts(false).isEmpty(), "cleared");
       moments.add(quiet(line, north, "a shift"));
       String stop =
           Objects.requireNonNull(
               expectDone(line.south().say(MessageRequest.Send.toAll(MessageKind.STOP, null, null)))
                   .id());
-      line.until(() -> north.message(stop).isPresent(), "STOP at north");
+      line.until(() -> north.messages().message(stop).isPresent(), "STOP at north");
       moments.add(quiet(line, north, "STOP"));
       expectDone(north.say(new MessageRequest.Accept(stop, "duty", "Lt Smith")));
       expectDone(
@@ -180,8 +185,9 @@ class PastTest {
       line.start(NORTH);
       for (Moment each : moments) {
         var past = line.north().past(each.at());
-        assertThat(past.conflicts(false).size()).isEqualTo(each.shown().conflicts().size());
-        assertThat(past.notices(true).stream().map(it -> it.state().name()).toList())
+        assertThat(past.conflicts().conflicts(false).size())
+            .isEqualTo(each.shown().conflicts().size());
+        assertThat(past.notices().notices(true).stream().map(it -> it.state().name()).toList())
             .as(each.what())
             .isEqualTo(each.shown().notices().stream().map(it -> it.state().name()).toList());
       }
@@ -206,9 +212,9 @@ class PastTest {
                   new BreachRequest.Claim(
                       SOUTH, 16, null, null, "1200Z", "1210Z", null, null, null, null, "Across.")));
       moments.add(quiet(line, north, "a claim"));
-      line.until(() -> !south.breaches().isEmpty(), "south sees the claim");
+      line.until(() -> !south.claims().breaches().isEmpty(), "south sees the claim");
       expectDone(south.say(new BreachRequest.Answer(breach, BreachWord.DISPUTES, null, "No.")));
-      line.until(() -> !north.breaches().getFirst().answers().isEmpty(), "the answer");
+      line.until(() -> !north.claims().breaches().getFirst().answers().isEmpty(), "the answer");
       expectDone(north.say(new BreachRequest.FollowUp(breach, BreachStep.NARROWED, "Once.")));
       moments.add(quiet(line, north, "an answer"));
       String incident =
@@ -219,20 +225,30 @@ class PastTest {
       String fact = id(north.say(new FileRequest.Fact(incident, "Both flew.", List.of())));
       moments.add(quiet(line, north, "an incident"));
       line.until(
-          () -> south.incident(incident).filter(each -> !each.differing().isEmpty()).isPresent(),
+          () ->
+              south
+                  .incidents()
+                  .incident(incident)
+                  .filter(each -> !each.differing().isEmpty())
+                  .isPresent(),
           "south sees the fact");
       expectDone(south.say(new IncidentRequest.Account(incident, "We kept away.")));
       expectDone(south.say(new FileRequest.Veto(fact, "the wording", "One flew.", null)));
       expectDone(south.say(new FileRequest.Due(incident, NORTH, "The tape.", "2300Z")));
       line.until(
-          () -> north.incident(incident).filter(each -> !each.dues().isEmpty()).isPresent(),
+          () ->
+              north
+                  .incidents()
+                  .incident(incident)
+                  .filter(each -> !each.dues().isEmpty())
+                  .isPresent(),
           "north sees it");
       moments.add(quiet(line, north, "a veto"));
       String file =
           id(north.say(new CaseRequest.Open("Rules", List.of("The line"), List.of(), "chair")));
       String proposal =
           id(north.say(new CaseRequest.Propose(file, "6 NM for all.", null, null, "chair")));
-      line.until(() -> south.caseOf(file).isPresent(), "south sees the case");
+      line.until(() -> south.workingGroup().caseOf(file).isPresent(), "south sees the case");
       expectDone(south.say(new CaseRequest.Position(file, 1, "As it is.", "envoy")));
       line.until(
           () -> south.say(new FileRequest.Veto(proposal, "all", "No.", "envoy")).done(),

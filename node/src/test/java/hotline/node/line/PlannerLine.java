@@ -42,14 +42,14 @@ final class PlannerLine {
 
   /** Declares a flight, waits until both nodes have it, and returns its entity. */
   String declare(LineApi party, NoticeRequest.Declare flight) {
-    int before = party.notices(false).size();
+    int before = party.notices().notices(false).size();
     expectDone(party.say(flight));
     line.until(
         () ->
-            line.north().notices(false).size() > before
-                && line.south().notices(false).size() > before,
+            line.north().notices().notices(false).size() > before
+                && line.south().notices().notices(false).size() > before,
         "both nodes have the flight");
-    return party.notices(false).stream()
+    return party.notices().notices(false).stream()
         .filter(each -> each.own() && String.valueOf(flight.label()).equals(each.label()))
         .findFirst()
         .orElseThrow()
@@ -61,13 +61,13 @@ final class PlannerLine {
     for (LineApi party : List.of(line.north(), line.south())) {
       line.until(
           () -> {
-            List<Views.Conflict> open = party.conflicts(false);
+            List<Views.Conflict> open = party.conflicts().conflicts(false);
             return open.size() == count
                 && open.stream()
                     .allMatch(each ->
                         each.certainty() == Certainty.EXACT
                             && each.messageId() != null
-                            && party.message(each.messageId()).isPresent());
+                            && party.messages().message(each.messageId()).isPresent());
           },
           count + " conflicts");
     }
@@ -79,8 +79,10 @@ final class PlannerLine {
   }
 
   Plan finished(LineApi party) {
-    line.until(() -> !party.plan().orElseThrow().state().inProgress(), "the planner has finished");
-    return party.plan().orElseThrow();
+    line.until(
+        () -> !party.planner().plan().orElseThrow().state().inProgress(),
+        "the planner has finished");
+    return party.planner().plan().orElseThrow();
   }
 
   /** Applies moves of a plan, and returns the plan afterwards. */

@@ -50,21 +50,27 @@ class PlannerTest {
       NoticeRequest.Declare entered = on.block("S", WEST, 180, 220, 60, 120);
       String flight = on.declare(line.south(), entered);
       on.awaitConflicts(1);
-      String call = Objects.requireNonNull(line.south().conflicts(false).getFirst().messageId());
+      String call =
+          Objects.requireNonNull(line.south().conflicts().conflicts(false).getFirst().messageId());
 
       // FL200-240 would touch the other block, and FL210-250 is beyond the limit.
-      assertThat(line.south().findShift(flight)).isEmpty();
+      assertThat(line.south().planner().findShift(flight)).isEmpty();
       assertThat(reasons(on.plan(line.south(), false))).containsExactly(RemainingReason.LIMITS);
       Plan wider = on.plan(line.south(), true);
       assertThat(wider.moves())
           .extracting(PlannedMove::verticalFeet, PlannedMove::seconds, PlannedMove::resolves)
           .containsExactly(
-              tuple(3_000L, 0L, List.of(line.south().conflicts(false).getFirst().reference())));
+              tuple(
+                  3_000L,
+                  0L,
+                  List.of(line.south().conflicts().conflicts(false).getFirst().reference())));
       assertThat(line.notice(line.south(), flight).version()).isEqualTo(1);
       assertThat(on.apply(line.south(), wider).moves()).allMatch(PlannedMove::applied);
       on.awaitConflicts(0);
       line.until(
-          () -> "WILCO".equals(line.north().message(call).orElseThrow().delivery().answer()),
+          () ->
+              "WILCO"
+                  .equals(line.north().messages().message(call).orElseThrow().delivery().answer()),
           "WILCO");
       assertThat(line.south().say(new PlanRequest.Apply(wider.id(), null)).code())
           .isEqualTo("no-moves");
@@ -73,8 +79,10 @@ class PlannerTest {
       line.untilSouthKeepsAll();
       line.stop(SOUTH);
       LineApi south = line.start(SOUTH).api();
-      line.until(() -> south.notice(flight).filter(n -> n.version() == 2).isPresent(), "restarted");
-      assertThat(south.locks())
+      line.until(
+          () -> south.notices().notice(flight).filter(n -> n.version() == 2).isPresent(),
+          "restarted");
+      assertThat(south.planner().locks())
           .extracting(FlightLock::entity, FlightLock::level, FlightLock::time)
           .containsExactly(tuple(flight, false, true));
       assertThat(south.say(new NoticeRequest.Shift(flight, null, 60L, null)).code())
@@ -99,13 +107,13 @@ class PlannerTest {
       String first = on.declare(north, on.block("N1", WEST, 200, 210, 60, 120));
       String above = on.declare(north, on.block("N2", WEST, 230, 240, 60, 120));
       on.awaitConflicts(1);
-      NoticeRequest.Shift down = north.findShift(first).orElseThrow();
+      NoticeRequest.Shift down = north.planner().findShift(first).orElseThrow();
       assertThat(down.verticalFeet()).isEqualTo(-2_000L);
 
       // The level that was found is taken before the officer moves the flight.
       on.declare(line.south(), on.block("S2", WEST, 150, 180, 60, 120));
       assertThat(north.say(down).code()).isEqualTo("move-conflicts");
-      assertThat(north.findShift(first)).isEmpty();
+      assertThat(north.planner().findShift(first)).isEmpty();
 
       Plan plan = on.plan(north, false);
       assertThat(plan.moves())
@@ -117,7 +125,7 @@ class PlannerTest {
       assertThat(north.say(new PlanRequest.Apply(plan.id(), List.of("N-NOSUCH"))).code())
           .isEqualTo("move-unknown");
       assertThat(north.say(new PlanRequest.Apply("P-0", null)).code()).isEqualTo("plan-unknown");
-      assertThat(north.notices(false)).allMatch(each -> each.version() == 1);
+      assertThat(north.notices().notices(false)).allMatch(each -> each.version() == 1);
 
       assertThat(on.apply(north, plan, above).moves()).filteredOn(PlannedMove::applied).hasSize(1);
       assertThat(line.notice(north, first).version()).isEqualTo(1);
@@ -173,7 +181,7 @@ class PlannerTest {
       expectDone(south.say(new PlanRequest.Lock(flight, false, true)));
       assertThat(reasons(on.plan(south, false))).containsExactly(RemainingReason.LOCKED);
       assertThatExceptionOfType(RefusedException.class)
-          .isThrownBy(() -> south.findShift(flight))
+          .isThrownBy(() -> south.planner().findShift(flight))
           .withMessageContaining("leave no free move");
 
       expectDone(south.say(new PlanRequest.Lock(flight, false, false)));
@@ -201,9 +209,11 @@ class PlannerTest {
 
       expectDone(south.say(new PlanRequest.Unable(on.plan(south, false).id())));
       line.until(
-          () -> north.conflicts(false).stream().allMatch(each -> each.counterMessageId() != null),
+          () ->
+              north.conflicts().conflicts(false).stream()
+                  .allMatch(each -> each.counterMessageId() != null),
           "north is asked to move instead");
-      assertThat(north.conflicts(false))
+      assertThat(north.conflicts().conflicts(false))
           .extracting(
               Conflict::state, Conflict::toMove, Conflict::offeredHere, Conflict::unresolvable)
           .containsOnly(tuple(ConflictState.UNABLE, SOUTH, true, false));
@@ -211,10 +221,11 @@ class PlannerTest {
       Plan plan = on.apply(north, on.plan(north, false));
       assertThat(plan.moves()).extracting(PlannedMove::entity).containsExactly(earlier);
       on.awaitConflicts(1);
-      assertThat(south.conflicts(false)).noneMatch(Conflict::unresolvable);
+      assertThat(south.conflicts().conflicts(false)).noneMatch(Conflict::unresolvable);
       expectDone(north.say(new PlanRequest.Unable(plan.id())));
       for (LineApi party : List.of(north, south)) {
-        line.until(() -> party.conflicts(false).getFirst().unresolvable(), "unresolvable");
+        line.until(
+            () -> party.conflicts().conflicts(false).getFirst().unresolvable(), "unresolvable");
       }
     }
   }
@@ -236,7 +247,7 @@ class PlannerTest {
           .isEqualTo("move-conflicts");
       expectDone(line.south().say(new NoticeRequest.Shift(south, 2_000L, null, null)));
       on.awaitConflicts(1);
-      assertThat(line.north().conflicts(false).getFirst().ownEntity()).isEqualTo(north);
+      assertThat(line.north().conflicts().conflicts(false).getFirst().ownEntity()).isEqualTo(north);
     }
   }
 
@@ -263,8 +274,10 @@ class PlannerTest {
       on.awaitConflicts(2);
 
       expectDone(south.say(new PlanRequest.Resolve(false)));
-      line.until(() -> south.plan().orElseThrow().state() == PlanState.WAITING, "waiting");
-      assertThat(south.plan().orElseThrow().summary()).contains("Waiting for north", "of 2");
+      line.until(
+          () -> south.planner().plan().orElseThrow().state() == PlanState.WAITING, "waiting");
+      assertThat(south.planner().plan().orElseThrow().summary())
+          .contains("Waiting for north", "of 2");
       // The conflict search competes for the same enquiries, so a minute passes at each refusal.
       line.northLies(honest ->
           new PeerEndpoints() {
@@ -282,7 +295,7 @@ class PlannerTest {
               return honest.file(log, path);
             }
           });
-      line.until(() -> south.plan().orElseThrow().state() == PlanState.READY, "planned");
+      line.until(() -> south.planner().plan().orElseThrow().state() == PlanState.READY, "planned");
 
       // Planning again and applying need no further answer.
       line.cut.put(NORTH + " DETAILS", true);

@@ -33,7 +33,7 @@ class PlanningTest {
           () -> open(line.south()).filter(Views.Conflict::toBeAnsweredHere).isPresent(),
           "south is asked to move");
 
-      NoticeRequest.Shift found = line.south().findShift(south.ownEntity()).orElseThrow();
+      NoticeRequest.Shift found = line.south().planner().findShift(south.ownEntity()).orElseThrow();
       String message = open(line.south()).orElseThrow().messageId();
       Reply said =
           line.south()
@@ -45,10 +45,10 @@ class PlanningTest {
           () -> open(line.north()).isEmpty() && open(line.south()).isEmpty(), "clear at both");
       line.until(
           () ->
-              line.north().conflicts(true).stream()
+              line.north().conflicts().conflicts(true).stream()
                   .anyMatch(c -> c.state() == ConflictState.CLEARED),
           "shown as cleared");
-      assertThat(line.north().disclosures(100))
+      assertThat(line.north().disclosures().disclosures(100))
           .extracting(Views.Disclosure::direction)
           .contains(DisclosureDirection.RECEIVED, DisclosureDirection.GIVEN);
     }
@@ -59,7 +59,7 @@ class PlanningTest {
   void whatCrossesAnAgreedLineIsSaidAtBothEnds() throws Exception {
     try (TwoNodes line = new TwoNodes(folder).start().agree()) {
       NoticeRequest.Declare over = line.circle("47.0 N 9.9 E", "5 NM", 10_000, 20);
-      assertThat(line.north().draft(over))
+      assertThat(line.north().previews().draft(over))
           .isInstanceOfSatisfying(
               NoticePreview.class,
               draft ->
@@ -70,20 +70,23 @@ class PlanningTest {
                         assertThat(one.exact() && one.late()).isTrue();
                         assertThat(one.words()).startsWith("crosses the river: 30 min notice");
                       }));
-      assertThat(line.north().notices(false)).isEmpty();
+      assertThat(line.north().notices().notices(false)).isEmpty();
       Reply said = TwoNodes.expectDone(line.north().say(over));
       assertThat(said.sentence())
           .contains("The flight crosses the river: 30 min notice", ": late.");
-      line.until(() -> !line.south().notices(false).isEmpty(), "south sees it");
-      assertThat(line.north().notices(false).getFirst().crossings().getFirst().exact()).isTrue();
-      Crossing there = line.south().notices(false).getFirst().crossings().getFirst();
+      line.until(() -> !line.south().notices().notices(false).isEmpty(), "south sees it");
+      assertThat(line.north().notices().notices(false).getFirst().crossings().getFirst().exact())
+          .isTrue();
+      Crossing there = line.south().notices().notices(false).getFirst().crossings().getFirst();
       assertThat(there.exact()).isFalse();
       assertThat(there.words()).startsWith("may cross the river: 30 min notice is asked, 1");
       line.until(
-          () -> line.south().statistics().weeks().stream().anyMatch(w -> w.lateCrossings() == 1),
+          () ->
+              line.south().counts().statistics().weeks().stream()
+                  .anyMatch(w -> w.lateCrossings() == 1),
           "it is counted");
       NoticeRequest.Declare beside = line.circle("47.0 N 9.0 E", "5 NM", 10_000, 20);
-      assertThat(line.north().draft(beside))
+      assertThat(line.north().previews().draft(beside))
           .isInstanceOfSatisfying(
               NoticePreview.class, draft -> assertThat(draft.crossings()).isEmpty());
     }
@@ -94,11 +97,11 @@ class PlanningTest {
   void aDraftShowsWhatTheDeclaredNoticeWillBe() throws Exception {
     try (TwoNodes line = new TwoNodes(folder).start().agree()) {
       TwoNodes.expectDone(line.south().say(line.circle("47.0 N 8.0 E", "5 NM", 10_000, 20)));
-      line.until(() -> line.north().notices(false).size() == 1, "north sees the first");
+      line.until(() -> line.north().notices().notices(false).size() == 1, "north sees the first");
       NoticeRequest.Declare typed = line.circle("47.0 N 8.05 E", "5 NM", 11_000, 22);
-      NoticePreview draft = line.north().draft(typed);
-      assertThat(line.north().notices(false)).hasSize(1);
-      assertThat(line.north().disclosures(10)).isEmpty();
+      NoticePreview draft = line.north().previews().draft(typed);
+      assertThat(line.north().notices().notices(false)).hasSize(1);
+      assertThat(line.north().disclosures().disclosures(10)).isEmpty();
       assertThat(draft.conflicts())
           .singleElement()
           .satisfies(one -> {
@@ -111,9 +114,12 @@ class PlanningTest {
 
       line.cut.put("north DETAILS", true);
       TwoNodes.expectDone(line.north().say(typed));
-      line.until(() -> line.south().notices(false).size() == 2, "south sees it");
+      line.until(() -> line.south().notices().notices(false).size() == 2, "south sees it");
       Views.Notice shown =
-          line.south().notices(false).stream().filter(one -> !one.own()).findFirst().orElseThrow();
+          line.south().notices().notices(false).stream()
+              .filter(one -> !one.own())
+              .findFirst()
+              .orElseThrow();
       Views.Notice seen = draft.seen();
       assertThat(seen.own()).isFalse();
       assertThat(seen.label()).isNull();
@@ -132,7 +138,7 @@ class PlanningTest {
       NoticeRequest.Declare amended =
           new NoticeRequest.Declare(
               open.ownEntity(), typed.category(), typed.label(), typed.volumes(), null);
-      NoticePreview again = line.north().draft(amended);
+      NoticePreview again = line.north().previews().draft(amended);
       assertThat(again.seen().version()).isEqualTo(2);
       assertThat(again.conflicts())
           .singleElement()
@@ -171,7 +177,7 @@ class PlanningTest {
         assertThat(said.done()).isFalse();
         assertThat(said.sentence()).isNotBlank();
       }
-      assertThat(line.north().notices(true)).isEmpty();
+      assertThat(line.north().notices().notices(true)).isEmpty();
     }
   }
 
@@ -180,6 +186,6 @@ class PlanningTest {
   }
 
   private static Optional<Views.Conflict> open(LineApi api) {
-    return api.conflicts(false).stream().findFirst();
+    return api.conflicts().conflicts(false).stream().findFirst();
   }
 }

@@ -93,8 +93,12 @@ class ProximityTest {
 
   private static Warning await(TwoNodes line, Predicate<Warning> wanted) {
     line.until(
-        () -> line.north().proximityWarnings(false).stream().anyMatch(wanted), "north is warned");
-    return line.north().proximityWarnings(false).stream().filter(wanted).findFirst().orElseThrow();
+        () -> line.north().proximity().proximityWarnings(false).stream().anyMatch(wanted),
+        "north is warned");
+    return line.north().proximity().proximityWarnings(false).stream()
+        .filter(wanted)
+        .findFirst()
+        .orElseThrow();
   }
 
   private static Reply change(
@@ -108,8 +112,8 @@ class ProximityTest {
   }
 
   private static String entity(TwoNodes line, String party) {
-    line.until(() -> line.north().notices(false).size() == 2, "north has both notices");
-    return line.north().notices(false).stream()
+    line.until(() -> line.north().notices().notices(false).size() == 2, "north has both notices");
+    return line.north().notices().notices(false).stream()
         .filter(each -> each.party().equals(party))
         .map(Views.Notice::entity)
         .findFirst()
@@ -152,14 +156,14 @@ class ProximityTest {
       Warning foreign = await(line, each -> !each.own());
       assertThat(foreign.party()).isEqualTo(SOUTH);
       assertThat(foreign.aircraft().getFirst().exact()).isFalse();
-      assertThat(line.north().proximityWarnings(true)).hasSize(1);
-      assertThat(line.north().proximityExclusions())
+      assertThat(line.north().proximity().proximityWarnings(true)).hasSize(1);
+      assertThat(line.north().proximity().proximityExclusions())
           .extracting(ProximityViews.Exclusion::category)
           .containsExactly("transit");
       expectDone(change(line, null, entity(line, SOUTH), false));
       expectDone(change(line, "transit", null, true));
       assertThat(await(line, Warning::own).alarm()).isEqualTo(AlertAlarm.UNACCEPTED);
-      assertThat(line.north().proximityWarnings(true)).hasSize(1);
+      assertThat(line.north().proximity().proximityWarnings(true)).hasSize(1);
     }
   }
 
@@ -183,14 +187,15 @@ class ProximityTest {
   }
 
   private static void checkGeometricHeight(TwoNodes line) {
-    line.until(() -> !line.north().alerts(false).isEmpty(), "the loss of separation is found");
-    TrafficViews.Alert alert = line.north().alerts(false).getFirst();
+    line.until(
+        () -> !line.north().alerts().alerts(false).isEmpty(), "the loss of separation is found");
+    TrafficViews.Alert alert = line.north().alerts().alerts(false).getFirst();
     assertThat(alert.heights()).isEqualTo(AlertHeights.MIXED);
-    var warning = line.north().alert(alert.number()).orElseThrow().warning();
+    var warning = line.north().alerts().alert(alert.number()).orElseThrow().warning();
     assertThat(warning).isNotNull();
     assertThat(warning.text()).contains("margin of 3000 ft", "geometric height 31000 ft");
     assertThat(warning.floor() + " " + warning.ceiling()).isEqualTo("FL279 FL341");
-    var flight = line.north().conformance().getFirst();
+    var flight = line.north().ownAircraft().conformance().getFirst();
     assertThat(flight.state()).isEqualTo(ConformanceState.NO_HEIGHT);
     assertThat(flight.datumsDiffer()).isTrue();
     assertThat(flight.words()).contains("inside horizontally", "margin");
@@ -202,12 +207,12 @@ class ProximityTest {
     assertThat(change(line, "transitt", null, false).code()).isEqualTo("category-unknown");
     assertThat(change(line, null, "N-NONE0", false).done()).isFalse();
     expectDone(change(line, "training", null, false));
-    assertThat(line.north().proximityWarnings(true)).hasSize(1);
+    assertThat(line.north().proximity().proximityWarnings(true)).hasSize(1);
     expectDone(change(line, "training", null, true));
     expectDone(change(line, null, ours, false));
-    assertThat(line.north().proximityWarnings(true)).isEmpty();
+    assertThat(line.north().proximity().proximityWarnings(true)).isEmpty();
     expectDone(change(line, "transit", null, false));
     assertThat(change(line, null, ours, true).sentence()).contains("stays off");
-    assertThat(line.north().proximityWarnings(true)).isEmpty();
+    assertThat(line.north().proximity().proximityWarnings(true)).isEmpty();
   }
 }

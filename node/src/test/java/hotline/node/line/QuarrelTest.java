@@ -81,7 +81,9 @@ class QuarrelTest {
   }
 
   private static Incident incident(LineApi api, String name) {
-    return api.incident(name).orElseThrow(() -> new AssertionError("no incident " + name));
+    return api.incidents()
+        .incident(name)
+        .orElseThrow(() -> new AssertionError("no incident " + name));
   }
 
   private static Exhibit exhibit(LineApi api, String incident, String id) {
@@ -122,7 +124,7 @@ class QuarrelTest {
   void anIncidentIsClosedByBothAndReopenedByEither() throws Exception {
     try (TwoNodes line = new TwoNodes(folder).start().agree()) {
       String opened = id(line.north().say(opening("They came close.", List.of())));
-      line.until(() -> line.south().incident(opened).isPresent(), "south sees it");
+      line.until(() -> line.south().incidents().incident(opened).isPresent(), "south sees it");
       String reference = incident(line.north(), opened).reference();
       expectDone(line.north().say(new FileRequest.Close(reference, "All is said.", null)));
       line.until(
@@ -130,7 +132,7 @@ class QuarrelTest {
       expectDone(line.south().say(new FileRequest.Close(opened, "", null)));
       for (LineApi api : List.of(line.north(), line.south())) {
         line.until(() -> incident(api, opened).closings().closed(), "it is closed");
-        assertThat(api.incidents().getFirst().closed()).isTrue();
+        assertThat(api.incidents().allIncidents().getFirst().closed()).isTrue();
       }
       assertThat(line.north().say(new IncidentRequest.Account(opened, "More.")).code())
           .isEqualTo("file-closed");
@@ -169,14 +171,19 @@ class QuarrelTest {
       LineApi north = line.north();
       LineApi south = line.south();
       expectDone(north.say(line.circle(HERE, "5 NM", 10_000, 10)));
-      Views.Notice notice = north.notices(false).getFirst();
+      Views.Notice notice = north.notices().notices(false).getFirst();
       String opened = id(north.say(opening("They came close.", List.of(notice.reference()))));
       String name = incident(north, opened).reference();
       String volume = id(north.say(volume(name, notice.reference())));
       String sealed = track(name, north);
       String fact = id(north.say(new FileRequest.Fact(name, "Both flew.", List.of(volume))));
       line.until(
-          () -> south.incident(name).filter(each -> each.differing().size() == 1).isPresent(),
+          () ->
+              south
+                  .incidents()
+                  .incident(name)
+                  .filter(each -> each.differing().size() == 1)
+                  .isPresent(),
           "south sees the incident");
       Instant before = line.clock.instant();
 
@@ -239,7 +246,7 @@ class QuarrelTest {
   }
 
   private static Incident incident(Past past, String name) {
-    return past.incident(name).orElseThrow();
+    return past.incidents().incident(name).orElseThrow();
   }
 
   @Test
@@ -261,13 +268,14 @@ class QuarrelTest {
       assertThat(exhibit(north, name, handed).holds()).isEqualTo(DisclosureCheck.HOLDS);
       Path kept = line.data(NORTH).resolve("sealed").resolve(Merkle.plain(TRACK).hex());
       assertThat(kept).hasBinaryContent(TRACK);
-      assertThat(north.keptSealed(sealed)).hasValue(TRACK);
-      assertThat(north.keptSealed(handed)).hasValue(TRACK);
-      assertThat(north.keptSealed(name)).isEmpty();
+      assertThat(north.sealedFiles().keptSealed(sealed)).hasValue(TRACK);
+      assertThat(north.sealedFiles().keptSealed(handed)).hasValue(TRACK);
+      assertThat(north.sealedFiles().keptSealed(name)).isEmpty();
       assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(kept)))
           .isEqualTo("rw-------");
       Files.writeString(kept, "TIME,LAT,LNG\n");
-      assertThatThrownBy(() -> north.keptSealed(sealed)).isInstanceOf(IOException.class);
+      assertThatThrownBy(() -> north.sealedFiles().keptSealed(sealed))
+          .isInstanceOf(IOException.class);
     }
   }
 
@@ -280,14 +288,15 @@ class QuarrelTest {
       String wide = id(north.say(claim("They will jam us.", null)));
       String narrow = id(north.say(claim("They will jam channel 5.", wide)));
       String name = id(north.say(opening("It came so.", List.of())));
-      line.until(() -> south.incident(name).isPresent(), "south sees the incident");
+      line.until(() -> south.incidents().incident(name).isPresent(), "south sees the incident");
       assertThat(south.say(new IncidentRequest.Attach(name, narrow)).code()).isEqualTo("not-yours");
-      assertThat(north.unattached())
+      assertThat(north.incidents().unattached())
           .extracting(Exhibit::state)
           .containsExactly(ExhibitState.STANDS, ExhibitState.NARROWED);
-      assertThat(north.filed(narrow)).contains(new CaseViews.Filed(FileSort.NONE, null));
+      assertThat(north.incidents().filed(narrow))
+          .contains(new CaseViews.Filed(FileSort.NONE, null));
       expectDone(north.say(new IncidentRequest.Attach(name, narrow)));
-      assertThat(north.filed(narrow))
+      assertThat(north.incidents().filed(narrow))
           .contains(new CaseViews.Filed(FileSort.INCIDENT, incident(north, name).reference()));
       assertThat(exhibit(north, name, narrow).sort()).isEqualTo(ExhibitSort.CLAIM);
       assertThat(north.say(new IncidentRequest.Account("I-22222", "x")).code())
@@ -304,11 +313,11 @@ class QuarrelTest {
     try (TwoNodes line = new TwoNodes(folder).start().agree()) {
       LineApi north = line.north();
       expectDone(line.south().say(line.circle(HERE, "5 NM", 10_000, 10)));
-      line.until(() -> north.notices(false).size() == 1, "north sees the notice");
-      Views.Notice notice = north.notices(false).getFirst();
+      line.until(() -> north.notices().notices(false).size() == 1, "north sees the notice");
+      Views.Notice notice = north.notices().notices(false).getFirst();
       String name = id(north.say(opening("They came close.", List.of())));
       String declared =
-          line.south().entries(0, 1_000).stream()
+          line.south().record().entries(0, 1_000).stream()
               .filter(each -> each.kind().equals("NOTICE"))
               .findFirst()
               .orElseThrow()
@@ -318,7 +327,12 @@ class QuarrelTest {
       LineApi south = line.start(SOUTH).api();
       line.until(() -> incident(north, name).exhibits().size() == 2, "north sees the disclosure");
       line.until(
-          () -> south.incident(name).filter(each -> each.exhibits().size() == 2).isPresent(),
+          () ->
+              south
+                  .incidents()
+                  .incident(name)
+                  .filter(each -> each.exhibits().size() == 2)
+                  .isPresent(),
           "south sees it too");
       for (LineApi api : List.of(north, south)) {
         Exhibit shown = exhibit(api, name, forged);

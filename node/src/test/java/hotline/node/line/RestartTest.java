@@ -44,9 +44,10 @@ class RestartTest {
       line.stop(TwoNodes.SOUTH);
       line.start(TwoNodes.SOUTH);
       assertThat(line.south().line().outbox().waiting()).isPositive();
-      assertThat(line.south().message(recorded)).isPresent();
+      assertThat(line.south().messages().message(recorded)).isPresent();
       line.start(TwoNodes.NORTH);
-      line.until(() -> line.north().message(waiting).isPresent(), "sent after both restarts");
+      line.until(
+          () -> line.north().messages().message(waiting).isPresent(), "sent after both restarts");
       line.until(() -> line.south().line().outbox().waiting() == 0, "settled in south");
       assertThat(ids(line.north())).doesNotHaveDuplicates().contains(recorded, waiting);
       assertThat(say(line.north(), "after")).isNotBlank();
@@ -58,7 +59,7 @@ class RestartTest {
     try (TwoNodes line = new TwoNodes(folder).onRatis().start().agree()) {
       line.cut.put(TwoNodes.SOUTH, true);
       String id = say(line.north(), "nobody brings it");
-      line.until(() -> line.south().message(id).isPresent(), "fetched by south");
+      line.until(() -> line.south().messages().message(id).isPresent(), "fetched by south");
       line.until(
           () ->
               line.south().line().record().size() == line.north().line().record().size()
@@ -157,7 +158,7 @@ class RestartTest {
       delete(south.resolve("witness"));
       Files.move(witness, south.resolve("witness"));
       line.start(TwoNodes.SOUTH);
-      line.until(() -> line.south().message(later).isPresent(), "caught up");
+      line.until(() -> line.south().messages().message(later).isPresent(), "caught up");
       String again = say(line.south(), "after the restore");
       confirmed(line);
       assertThat(ids(line.north())).contains(later, again).doesNotHaveDuplicates();
@@ -218,7 +219,7 @@ class RestartTest {
 
   private static List<String> ids(LineApi api) {
     List<String> ids = new ArrayList<>();
-    api.entries(0, 1000).forEach(each -> ids.add(each.id()));
+    api.record().entries(0, 1000).forEach(each -> ids.add(each.id()));
     return ids;
   }
 

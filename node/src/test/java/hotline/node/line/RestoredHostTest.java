@@ -50,7 +50,7 @@ class RestoredHostTest {
     assertThat(line.north().say(new RecordRequest.Sequencer(true)))
         .returns("sequencer-failed", Reply::code)
         .satisfies(said -> assertThat(said.sentence()).contains("second history"));
-    assertThat(line.south().message(later)).isPresent();
+    assertThat(line.south().messages().message(later)).isPresent();
     assertThat(line.data(TwoNodes.SOUTH).resolve("evidence")).doesNotExist();
   }
 
@@ -65,9 +65,10 @@ class RestoredHostTest {
     }
     line.start(TwoNodes.NORTH);
     line.start(TwoNodes.SOUTH);
-    assertThat(line.north().message(later)).isPresent();
+    assertThat(line.north().messages().message(later)).isPresent();
     String next = Objects.requireNonNull(say("on the copy").id());
-    line.until(() -> line.south().message(next).isPresent(), "south has what comes next");
+    line.until(
+        () -> line.south().messages().message(next).isPresent(), "south has what comes next");
     confirmed();
     assertThat(sentence(line.north(), "record-lost")).isEmpty();
     assertThat(line.data(TwoNodes.SOUTH).resolve("evidence")).doesNotExist();
@@ -78,7 +79,7 @@ class RestoredHostTest {
         Files.move(line.data(TwoNodes.NORTH).resolve("order"), folder.resolve("old-order"));
       }
       line.start(TwoNodes.NORTH);
-      assertThat(line.north().message(next)).isPresent();
+      assertThat(line.north().messages().message(next)).isPresent();
     }
   }
 
@@ -95,7 +96,7 @@ class RestoredHostTest {
     assertThat(waits.state()).isEqualTo(Reply.State.QUEUED);
     line.start(TwoNodes.SOUTH);
     String id = Objects.requireNonNull(waits.id());
-    line.until(() -> line.south().message(id).isPresent(), "goes on with south there");
+    line.until(() -> line.south().messages().message(id).isPresent(), "goes on with south there");
     assertThat(line.north().line().record().sequencer()).isEqualTo(SequencerState.RUNNING);
     assertThat(sentence(line.north(), "asking-the-others")).isEmpty();
   }
@@ -108,7 +109,7 @@ class RestoredHostTest {
     TwoNodes.expectDone(line.north().say(new RecordRequest.Sequencer(true)));
     String id = Objects.requireNonNull(say("alone").id());
     line.until(() -> line.north().line().outbox().waiting() == 0, "ordered");
-    assertThat(line.north().message(id)).isPresent();
+    assertThat(line.north().messages().message(id)).isPresent();
     assertThat(sentence(line.north(), "asking-the-others")).isEmpty();
   }
 
@@ -148,7 +149,7 @@ class RestoredHostTest {
         () -> sentence(line.north(), "cosigning-south").contains("holds 1000 entries"),
         "it is said");
     assertThat(line.north().line().record().sequencer()).isEqualTo(SequencerState.RUNNING);
-    assertThat(line.north().message(id)).isPresent();
+    assertThat(line.north().messages().message(id)).isPresent();
     line.southLies(honest -> honest);
     String _ = Objects.requireNonNull(say("and on").id());
     confirmed();
@@ -163,7 +164,7 @@ class RestoredHostTest {
     copy(north, backup);
     line.start(TwoNodes.NORTH);
     String later = Objects.requireNonNull(say("after the backup").id());
-    line.until(() -> line.south().message(later).isPresent(), "it is at south");
+    line.until(() -> line.south().messages().message(later).isPresent(), "it is at south");
     confirmed();
     line.stop(TwoNodes.NORTH);
     line.stop(TwoNodes.SOUTH);

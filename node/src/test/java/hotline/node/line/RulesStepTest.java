@@ -22,7 +22,7 @@ class RulesStepTest {
   @Test
   void theNodesSayWhatTheyKnowOnceAndTheParticipantsSignTheStep() throws Exception {
     try (TwoNodes line = new TwoNodes(folder, RulesVersion.ONE).start().agree()) {
-      TermsViews.Rules before = line.north().rules();
+      TermsViews.Rules before = line.north().rulesVersion().rules();
       assertThat(before.inForce()).isEqualTo(1);
       assertThat(before.ready()).isFalse();
       assertThat(line.north().say(new TermsRequest.ProposeRules()).sentence())
@@ -30,22 +30,25 @@ class RulesStepTest {
 
       line.skipMinutes(3);
       wakeBoth(line);
-      line.until(() -> line.north().rules().ready(), "both have said that they know rules 2");
+      line.until(
+          () -> line.north().rulesVersion().rules().ready(),
+          "both have said that they know rules 2");
       assertThat(said(line.north())).as("refused by rules 1, each party once").hasSize(2);
 
       Reply proposed = expectDone(line.north().say(new TermsRequest.ProposeRules()));
-      line.until(() -> line.south().rules().proposed() != null, "south sees the proposal");
-      String hash = line.south().rules().proposed();
+      line.until(
+          () -> line.south().rulesVersion().rules().proposed() != null, "south sees the proposal");
+      String hash = line.south().rulesVersion().rules().proposed();
       expectDone(line.south().say(new TermsRequest.Decide(hash, TermsRequest.Verb.SIGN, "")));
-      line.until(() -> line.north().rules().inForce() == 2, "rules 2 at north");
+      line.until(() -> line.north().rulesVersion().rules().inForce() == 2, "rules 2 at north");
       line.untilSouthKeepsAll();
       assertThat(proposed.index()).isNotNull();
 
       line.stop(SOUTH);
       line.stop(NORTH);
       line.start();
-      assertThat(line.north().rules().inForce()).isEqualTo(2);
-      assertThat(line.south().rules().inForce()).isEqualTo(2);
+      assertThat(line.north().rulesVersion().rules().inForce()).isEqualTo(2);
+      assertThat(line.south().rulesVersion().rules().inForce()).isEqualTo(2);
       assertThat(said(line.south())).hasSize(2);
     }
   }
@@ -56,7 +59,7 @@ class RulesStepTest {
   }
 
   private static List<String> said(LineApi api) {
-    return api.entries(0, 1_000).stream()
+    return api.record().entries(0, 1_000).stream()
         .filter(each -> each.kind().equals("RULES-KNOWN"))
         .map(each -> each.party() + " " + each.code())
         .toList();

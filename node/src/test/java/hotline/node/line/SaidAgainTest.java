@@ -61,8 +61,9 @@ class SaidAgainTest {
   private static Views.Message at(TwoNodes line, LineApi api, Reply said) {
     String id = Objects.requireNonNull(said.id());
     line.until(
-        () -> api.message(id).filter(it -> it.index() != null).isPresent(), "it is in the record");
-    return api.message(id).orElseThrow();
+        () -> api.messages().message(id).filter(it -> it.index() != null).isPresent(),
+        "it is in the record");
+    return api.messages().message(id).orElseThrow();
   }
 
   @Test
@@ -73,7 +74,7 @@ class SaidAgainTest {
       Reply translation = expectDone(line.north().say(text("en", "We leave.", id)));
       for (LineApi each : List.of(line.north(), line.south())) {
         assertThat(at(line, each, translation).understood().translates()).isEqualTo(id);
-        assertThat(each.message(id).orElseThrow().understood().translations())
+        assertThat(each.messages().message(id).orElseThrow().understood().translations())
             .extracting(Understood.Translated::party, Understood.Translated::text)
             .containsExactly(tuple("north", "We leave."));
       }
@@ -96,8 +97,8 @@ class SaidAgainTest {
               .say(
                   new NoticeRequest.Declare(
                       null, "transit", null, List.of(volume), null, List.of())));
-      line.until(() -> !line.south().notices(false).isEmpty(), "south has the notice");
-      String notice = line.south().notices(false).getFirst().entity();
+      line.until(() -> !line.south().notices().notices(false).isEmpty(), "south has the notice");
+      String notice = line.south().notices().notices(false).getFirst().entity();
 
       for (MessageRequest.Send wrong :
           List.of(
@@ -134,7 +135,7 @@ class SaidAgainTest {
       assertThat(codes(line.south())).doesNotContain("unheard-" + id);
       line.skipMinutes(5);
       assertThat(codes(line.south())).contains("unheard-" + id);
-      line.until(() -> !line.north().alarms().isEmpty(), "north alarms");
+      line.until(() -> !line.north().messages().alarms().isEmpty(), "north alarms");
       expectDone(line.north().say(new MessageRequest.Accept(id, "duty", "Anna")));
       line.until(() -> !codes(line.south()).contains("unheard-" + id), "south is told");
     }

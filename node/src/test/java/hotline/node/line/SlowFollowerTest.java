@@ -31,7 +31,7 @@ class SlowFollowerTest {
         var _ =
             expectDone(
                 line.api(NORTH).say(MessageRequest.Send.toAll(MessageKind.TEXT, "Hello.", "en")));
-        line.until(() -> !line.api(SOUTH).messages(10).isEmpty(), "south has it");
+        line.until(() -> !line.api(SOUTH).messages().messages(10).isEmpty(), "south has it");
       } finally {
         over.countDown();
       }

@@ -84,13 +84,13 @@ class SnapshotStartTest {
       southAnswers(line, PeerEndpoints.PeerReply.cose(200, new byte[Hash.LENGTH]));
       line.start(NORTH);
       waits(line);
-      assertThat(line.north().message(said.getFirst())).isPresent();
+      assertThat(line.north().messages().message(said.getFirst())).isPresent();
 
       String stop =
           Objects.requireNonNull(
               line.south().say(MessageRequest.Send.toAll(MessageKind.STOP, "stop", "en")).id());
       line.until(() -> line.north().line().unacceptedAlarms() == 1, "the STOP sounds");
-      assertThat(line.north().prove(stop)).isEmpty();
+      assertThat(line.north().record().prove(stop)).isEmpty();
 
       line.southLies(honest -> honest);
       goesOn(line);
@@ -143,7 +143,8 @@ class SnapshotStartTest {
           "south has read its record again");
       line.start(NORTH);
       goesOn(line);
-      assertThat(line.south().message(said.getFirst()).orElseThrow().toString()).contains("climb");
+      assertThat(line.south().messages().message(said.getFirst()).orElseThrow().toString())
+          .contains("climb");
     }
   }
 
@@ -162,7 +163,9 @@ class SnapshotStartTest {
       PeerEndpoints.PeerReply _ = line.peers(NORTH).post(PeerEndpoints.Call.STATEMENTS, old);
       goesOn(line);
       assertThat(ids).hasBinaryContent(whole);
-      assertThat(line.north().entries(0, 100)).extracting(Views.Entry::id).doesNotHaveDuplicates();
+      assertThat(line.north().record().entries(0, 100))
+          .extracting(Views.Entry::id)
+          .doesNotHaveDuplicates();
     }
   }
 
@@ -229,7 +232,7 @@ class SnapshotStartTest {
     said.add(
         Objects.requireNonNull(
             line.north().say(MessageRequest.Send.toAll(MessageKind.TEXT, text, "en")).id()));
-    line.until(() -> line.north().prove(said.getLast()).isPresent(), "published");
+    line.until(() -> line.north().record().prove(said.getLast()).isPresent(), "published");
     long size = line.north().line().record().size();
     line.until(() -> line.north().line().record().confirmedSize() >= size, "cosigned by south");
   }
@@ -253,8 +256,9 @@ class SnapshotStartTest {
   private void goesOn(TwoNodes line) {
     orders(line);
     say(line, "after");
-    assertThat(said).allMatch(id -> line.north().prove(id).isPresent());
-    assertThat(line.north().message(said.getFirst()).orElseThrow().toString()).contains("climb");
+    assertThat(said).allMatch(id -> line.north().record().prove(id).isPresent());
+    assertThat(line.north().messages().message(said.getFirst()).orElseThrow().toString())
+        .contains("climb");
     line.until(
         () -> line.north().line().troubles().stream().noneMatch(each -> each.code().equals(WAITS)),
         "no warning");

@@ -47,22 +47,22 @@ class StickTest {
   }
 
   private static byte[] stick(LineApi api) {
-    return api.stickFile(1).orElseThrow();
+    return api.stick().stickFile(1).orElseThrow();
   }
 
   private static StickImport taken(LineApi api, byte[] file) {
-    return api.bringStick(file);
+    return api.stick().bringStick(file);
   }
 
   private static Views.Message message(LineApi api, Reply said) {
-    return api.message(Objects.requireNonNull(said.id())).orElseThrow();
+    return api.messages().message(Objects.requireNonNull(said.id())).orElseThrow();
   }
 
   private static void allConfirmed(TwoNodes line) {
     line.until(
         () ->
-            line.north().stickWaiting().statements() == 0
-                && line.south().stickWaiting().statements() == 0,
+            line.north().stick().stickWaiting().statements() == 0
+                && line.south().stick().stickWaiting().statements() == 0,
         "each has what the other said");
   }
 
@@ -73,16 +73,19 @@ class StickTest {
       cut(line);
       Reply stop = expectDone(line.south().say(STOP));
       Reply words = text(line.south(), "Carried.");
-      assertThat(line.south().stickWaiting()).isEqualTo(new StickApi.Carried(2, 1));
+      assertThat(line.south().stick().stickWaiting()).isEqualTo(new StickApi.Carried(2, 1));
 
       StickImport first = taken(line.north(), stick(line.south()));
       assertThat(first.from()).isEqualTo(SOUTH);
       assertThat(first.items())
           .extracting(each -> each.kind() + " " + each.became() + " " + each.line())
           .containsExactly("STOP TAKEN 6", "TEXT TAKEN 7");
-      assertThat(line.north().alarms()).extracting(Views.Message::id).containsExactly(stop.id());
+      assertThat(line.north().messages().alarms())
+          .extracting(Views.Message::id)
+          .containsExactly(stop.id());
       assertThat(message(line.north(), stop).way()).isEqualTo(MessageWay.STICK);
-      line.until(() -> line.north().message(id(words)).isPresent(), "the host has recorded it");
+      line.until(
+          () -> line.north().messages().message(id(words)).isPresent(), "the host has recorded it");
       assertThat(message(line.north(), words).way()).isEqualTo(MessageWay.STICK);
       assertThat(taken(line.north(), stick(line.south())).items())
           .allMatch(each -> each.became() == StickOutcome.KNOWN);
@@ -95,14 +98,14 @@ class StickTest {
       line.cut.clear();
       allConfirmed(line);
       for (LineApi each : List.of(line.north(), line.south())) {
-        assertThat(each.entries(0, 1_000))
+        assertThat(each.record().entries(0, 1_000))
             .filteredOn(entry -> entry.id().equals(id(stop)) || entry.id().equals(id(words)))
             .hasSize(2)
             .allMatch(entry -> entry.verdict() == EntryVerdict.ACCEPTED);
       }
       assertThat(message(line.north(), stop).way()).isEqualTo(MessageWay.STICK);
       assertThat(message(line.south(), stop).way()).isNotEqualTo(MessageWay.STICK);
-      assertThat(line.north().broughtByStick(10)).allMatch(each -> each.index() != null);
+      assertThat(line.north().stick().broughtByStick(10)).allMatch(each -> each.index() != null);
     }
   }
 
@@ -120,19 +123,19 @@ class StickTest {
       assertThat(taken(line.south(), file).items())
           .extracting(each -> each.kind() + " " + each.became())
           .containsExactly("TEXT KEPT");
-      assertThat(line.south().broughtByStick(10))
+      assertThat(line.south().stick().broughtByStick(10))
           .extracting(each -> each.text() + " " + each.index())
           .containsExactly("From the host. null");
       line.stop(SOUTH);
       line.start(SOUTH);
-      assertThat(line.south().broughtByStick(10)).hasSize(1);
+      assertThat(line.south().stick().broughtByStick(10)).hasSize(1);
       line.cut.clear();
-      line.until(() -> line.south().message(id(words)).isPresent(), "the record came");
+      line.until(() -> line.south().messages().message(id(words)).isPresent(), "the record came");
       assertThat(message(line.south(), words).way()).isEqualTo(MessageWay.STICK);
-      assertThat(line.south().messages(100))
+      assertThat(line.south().messages().messages(100))
           .filteredOn(each -> each.id().equals(id(words)))
           .hasSize(1);
-      assertThat(line.south().broughtByStick(10)).allMatch(each -> each.index() != null);
+      assertThat(line.south().stick().broughtByStick(10)).allMatch(each -> each.index() != null);
     }
   }
 
@@ -146,16 +149,18 @@ class StickTest {
       for (int bit = 0; bit < file.length * 8; bit++) {
         byte[] changed = file.clone();
         changed[bit / 8] ^= (byte) (1 << bit % 8);
-        assertThatThrownBy(() -> line.north().bringStick(changed))
+        assertThatThrownBy(() -> line.north().stick().bringStick(changed))
             .as("bit %d", bit)
             .isInstanceOf(RefusedException.class);
       }
-      assertThatThrownBy(() -> line.north().bringStick(new byte[StickFile.BYTES_MAX + 1]))
+      assertThatThrownBy(() -> line.north().stick().bringStick(new byte[StickFile.BYTES_MAX + 1]))
           .isInstanceOf(RefusedException.class);
-      assertThat(line.north().alarms()).isEmpty();
-      assertThat(line.north().broughtByStick(10)).isEmpty();
+      assertThat(line.north().messages().alarms()).isEmpty();
+      assertThat(line.north().stick().broughtByStick(10)).isEmpty();
       assertThat(taken(line.north(), file).count(StickOutcome.TAKEN)).isEqualTo(1);
-      assertThat(line.north().alarms()).extracting(Views.Message::id).containsExactly(id(stop));
+      assertThat(line.north().messages().alarms())
+          .extracting(Views.Message::id)
+          .containsExactly(id(stop));
     }
   }
 
@@ -177,14 +182,14 @@ class StickTest {
       assertThat(taken(line.north(), with(honest, forged)).items())
           .extracting(each -> each.became() + " " + each.code())
           .containsExactly("REFUSED signature", "REFUSED signature");
-      assertThat(line.north().alarms()).isEmpty();
+      assertThat(line.north().messages().alarms()).isEmpty();
       List<StatementId> ids = honest.statements().stream().map(Statement::id).toList();
       List<Statement> both = new ArrayList<>(forged.subList(0, 1));
       both.addAll(honest.statements());
       assertThat(taken(line.north(), with(honest, both)).items())
           .extracting(each -> each.became().name())
           .containsExactly("REFUSED", "TAKEN", "TAKEN");
-      assertThat(line.north().broughtByStick(10))
+      assertThat(line.north().stick().broughtByStick(10))
           .extracting(StickApi.Arrived::id)
           .containsExactlyInAnyOrderElementsOf(ids.stream().map(StatementId::toString).toList());
     }
@@ -201,11 +206,11 @@ class StickTest {
       String foreign =
           new String(file, StandardCharsets.US_ASCII)
               .replaceFirst("line [0-9a-f]{64}", "line " + "ab".repeat(32));
-      assertThatThrownBy(() -> line.north().bringStick(again(foreign)))
+      assertThatThrownBy(() -> line.north().stick().bringStick(again(foreign)))
           .isInstanceOfSatisfying(
               RefusedException.class, no -> assertThat(no.code()).isEqualTo("wrong-line"));
-      assertThat(line.south().broughtByStick(10)).isEmpty();
-      assertThat(line.north().broughtByStick(10)).isEmpty();
+      assertThat(line.south().stick().broughtByStick(10)).isEmpty();
+      assertThat(line.north().stick().broughtByStick(10)).isEmpty();
     }
   }
 

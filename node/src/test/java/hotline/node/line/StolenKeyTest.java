@@ -120,7 +120,9 @@ class StolenKeyTest {
   }
 
   private static Optional<KeyApi.Key> known(LineApi api, PublicKey key) {
-    return api.keys().stream().filter(each -> each.id().equals(key.id().toString())).findFirst();
+    return api.partyKeys().keys().stream()
+        .filter(each -> each.id().equals(key.id().toString()))
+        .findFirst();
   }
 
   private static KeyApi.Key key(LineApi api, PublicKey key) {
@@ -179,8 +181,10 @@ class StolenKeyTest {
     restartWithNewKey();
     assertThat(key(line.south(), next).used()).isTrue();
     Reply after = TwoNodes.expectDone(text(line.south(), "said with the new key"));
-    line.until(() -> line.north().message(Objects.requireNonNull(after.id())).isPresent(), "heard");
-    assertThat(line.north().message(Objects.requireNonNull(before.id())))
+    line.until(
+        () -> line.north().messages().message(Objects.requireNonNull(after.id())).isPresent(),
+        "heard");
+    assertThat(line.north().messages().message(Objects.requireNonNull(before.id())))
         .as("what was said before stands")
         .isPresent();
     line.until(
@@ -213,7 +217,8 @@ class StolenKeyTest {
         .isEqualTo("key-revoked");
     restartWithNewKey();
     String stop = Objects.requireNonNull(TwoNodes.expectDone(line.south().say(STOP)).id());
-    line.until(() -> line.north().message(stop).isPresent(), "an alarm, by the new key alone");
+    line.until(
+        () -> line.north().messages().message(stop).isPresent(), "an alarm, by the new key alone");
 
     line.stop(TwoNodes.NORTH);
     line.start(TwoNodes.NORTH);
@@ -222,7 +227,8 @@ class StolenKeyTest {
         .isFalse();
     TwoNodes.expectDone(line.north().say(new RecordRequest.Sequencer(true)));
     line.until(
-        () -> line.north().message(stop).filter(each -> each.index() != null).isPresent(),
+        () ->
+            line.north().messages().message(stop).filter(each -> each.index() != null).isPresent(),
         "recorded when the record goes on");
     assertThat(key(line.north(), stolen.publicKey()).revoked()).isNotNull();
   }
@@ -294,7 +300,7 @@ class StolenKeyTest {
     restartWithNewKey();
     TwoNodes.expectDone(line.north().say(new RecordRequest.Sequencer(true)));
     line.until(
-        () -> line.north().message(Objects.requireNonNull(waits.id())).isPresent(),
+        () -> line.north().messages().message(Objects.requireNonNull(waits.id())).isPresent(),
         "the old key counts until it is revoked");
     TwoNodes.expectDone(text(line.south(), "the new one speaks"));
     TwoNodes.expectDone(

@@ -57,7 +57,7 @@ class StolenRootTest {
       String id = stolen.publicKey().id().toString();
       line.until(
           () ->
-              line.north().keys().stream()
+              line.north().partyKeys().keys().stream()
                   .anyMatch(each -> each.id().equals(id) && each.revoked() != null),
           "the old root key is revoked in the record");
       Statement thief = word(line, stolen, new KeyBody.Revoke(next.publicKey(), ""));
@@ -80,11 +80,11 @@ class StolenRootTest {
   }
 
   private static boolean isKnown(LineApi api, String hash) {
-    return api.terms().stream().anyMatch(each -> each.hash().equals(hash));
+    return api.terms().currentTerms().stream().anyMatch(each -> each.hash().equals(hash));
   }
 
   private static boolean isInForce(LineApi api, String hash) {
-    return api.terms().stream()
+    return api.terms().currentTerms().stream()
         .anyMatch(each -> each.hash().equals(hash) && each.state() == TermsState.IN_FORCE);
   }
 

@@ -28,6 +28,7 @@ class ThinThreadTest {
       line.until(
           () ->
               line.south()
+                  .messages()
                   .message(id)
                   .filter(each -> each.delivery().delivered() != null)
                   .isPresent(),
@@ -35,8 +36,8 @@ class ThinThreadTest {
       Views.RecordState north = line.north().line().record();
       line.until(
           () -> line.south().line().record().size() >= north.size(), "south as far as north");
-      assertThat(line.north().prove(id)).isPresent();
-      assertThat(line.south().prove(id)).isPresent();
+      assertThat(line.north().record().prove(id)).isPresent();
+      assertThat(line.south().record().prove(id)).isPresent();
     }
   }
 }

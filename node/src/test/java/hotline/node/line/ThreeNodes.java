@@ -193,7 +193,7 @@ final class ThreeNodes implements AutoCloseable {
     until(() -> api(NORTH).line().record().size() >= 1, "the line is founded");
     var _ = TwoNodes.expectDone(api(NORTH).say(new TermsRequest.Propose(first.encode())));
     for (String party : List.of(SOUTH, EAST)) {
-      until(() -> !api(party).terms().isEmpty(), party + " sees the proposal");
+      until(() -> !api(party).terms().currentTerms().isEmpty(), party + " sees the proposal");
       var _ =
           TwoNodes.expectDone(
               api(party)
@@ -209,7 +209,8 @@ final class ThreeNodes implements AutoCloseable {
   }
 
   private static boolean isInForce(LineApi api) {
-    return api.terms().stream().anyMatch(each -> each.state() == TermsState.IN_FORCE);
+    return api.terms().currentTerms().stream()
+        .anyMatch(each -> each.state() == TermsState.IN_FORCE);
   }
 
   /** Waits for something that has to come; the only limit is patience. */

@@ -92,7 +92,7 @@ class TwoHistoriesTest {
     long held = line.south().line().record().confirmedSize();
     try (LogStore other = LogStore.open(lies)) {
       for (long index = 0; index < held + 3; index++) {
-        byte[] entry = line.north().entryBytes(Math.min(index, held - 1)).orElseThrow();
+        byte[] entry = line.north().record().entryBytes(Math.min(index, held - 1)).orElseThrow();
         long _ = other.append(index == 2 ? new byte[] {1} : entry);
       }
       long _ = other.sync();
@@ -129,7 +129,7 @@ class TwoHistoriesTest {
         TwoNodes.expectDone(
                 line.north().say(MessageRequest.Send.toAll(MessageKind.TEXT, "again", "en")))
             .id();
-    line.until(() -> line.south().message(id).isPresent(), "it follows again");
+    line.until(() -> line.south().messages().message(id).isPresent(), "it follows again");
   }
 
   private record Rewrites(PeerEndpoints honest, TileSource tiles) implements PeerEndpoints {
@@ -174,7 +174,7 @@ class TwoHistoriesTest {
   private Hash rootAt(long size) throws IOException {
     Frontier tree = Frontier.EMPTY;
     for (long index = 0; index < size; index++) {
-      tree = tree.append(Merkle.leaf(line.north().entryBytes(index).orElseThrow()));
+      tree = tree.append(Merkle.leaf(line.north().record().entryBytes(index).orElseThrow()));
     }
     return tree.root();
   }

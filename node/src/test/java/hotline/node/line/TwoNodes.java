@@ -290,7 +290,7 @@ final class TwoNodes implements AutoCloseable {
   TwoNodes agree(Terms terms) throws IOException {
     until(() -> north().line().record().size() >= 1, "the line is founded");
     expectDone(north().say(new TermsRequest.Propose(terms.encode())));
-    until(() -> !south().terms().isEmpty(), "south sees the proposal");
+    until(() -> !south().terms().currentTerms().isEmpty(), "south sees the proposal");
     expectDone(
         south().say(new TermsRequest.Decide(terms.hash().hex(), TermsRequest.Verb.SIGN, "")));
     until(() -> inForce(north()) && inForce(south()), "terms in force");
@@ -335,7 +335,8 @@ final class TwoNodes implements AutoCloseable {
   }
 
   private static boolean inForce(LineApi api) {
-    return api.terms().stream().anyMatch(each -> each.state() == TermsState.IN_FORCE);
+    return api.terms().currentTerms().stream()
+        .anyMatch(each -> each.state() == TermsState.IN_FORCE);
   }
 
   static Reply expectDone(Reply said) {
@@ -370,7 +371,9 @@ final class TwoNodes implements AutoCloseable {
   }
 
   Views.Notice notice(LineApi api, String entity) {
-    return api.notice(entity).orElseThrow(() -> new AssertionError("no notice " + entity));
+    return api.notices()
+        .notice(entity)
+        .orElseThrow(() -> new AssertionError("no notice " + entity));
   }
 
   /** A follower starts with what it has cosigned, which can be less than it has shown. */

@@ -144,14 +144,14 @@ class UrgentAloneTest {
       LineApi south = line.start(TwoNodes.SOUTH).api();
 
       assertThat(south.urgentOnly()).isPresent();
-      assertThat(south.openMessages())
+      assertThat(south.messages().openMessages())
           .extracting(Views.Message::id)
           .containsExactlyInAnyOrder(own, byRecord);
       TwoNodes.expectDone(south.say(new MessageRequest.Lift(own)));
       line.until(
-          () -> line.north().message(own).orElseThrow().understood().lifted() != null,
+          () -> line.north().messages().message(own).orElseThrow().understood().lifted() != null,
           "North knows that it is lifted");
-      assertThat(south.openMessages())
+      assertThat(south.messages().openMessages())
           .extracting(Views.Message::id)
           .contains(byRecord)
           .doesNotContain(own);
@@ -159,7 +159,7 @@ class UrgentAloneTest {
   }
 
   private static List<String> stops(LineApi at) {
-    return at.entries(0, 1000).stream()
+    return at.record().entries(0, 1000).stream()
         .filter(each -> each.kind().equals("STOP"))
         .map(Views.Entry::id)
         .toList();
@@ -186,9 +186,9 @@ class UrgentAloneTest {
     line.until(() -> isAnswered(damaged, out), "its answer comes back");
     String in = stop(whole);
     line.until(() -> damaged.line().unacceptedAlarms() == 1, "one sounds here");
-    assertThat(damaged.message(in).orElseThrow().by()).isEqualTo(SignedBy.NODE);
+    assertThat(damaged.messages().message(in).orElseThrow().by()).isEqualTo(SignedBy.NODE);
     answer(damaged, in);
-    assertThat(damaged.alarms()).isEmpty();
+    assertThat(damaged.messages().alarms()).isEmpty();
     line.until(() -> isAnswered(whole, in), "answered from here");
 
     line.stop(party);
@@ -200,7 +200,7 @@ class UrgentAloneTest {
     delete(backup);
     LineApi again = line.start(party).api();
     assertThat(again.urgentOnly()).isEmpty();
-    assertThat(again.alarms()).isEmpty();
+    assertThat(again.messages().alarms()).isEmpty();
     // A host that still compares copies would rightly stop at the next forged checkpoint.
     line.until(
         () -> line.north().line().record().sequencer() == SequencerState.RUNNING, "the host runs");
@@ -213,7 +213,7 @@ class UrgentAloneTest {
   }
 
   private static boolean isAnswered(LineApi at, String message) {
-    return at.message(message).orElseThrow().delivery().answered() != null;
+    return at.messages().message(message).orElseThrow().delivery().answered() != null;
   }
 
   /** In which no loop waits longer than a moment for its next round. */
@@ -279,7 +279,8 @@ class UrgentAloneTest {
       line.start(TwoNodes.SOUTH);
       String stop = stop(line.north());
       line.until(() -> line.south().line().unacceptedAlarms() == 1, "it sounds");
-      assertThat(line.south().message(stop).orElseThrow().by()).isEqualTo(SignedBy.UNVERIFIED);
+      assertThat(line.south().messages().message(stop).orElseThrow().by())
+          .isEqualTo(SignedBy.UNVERIFIED);
       TwoNodes.expectDone(line.south().say(new MessageRequest.Accept(stop, "duty", "Lt Smith")));
       assertThat(line.south().line().unacceptedAlarms()).isZero();
     }

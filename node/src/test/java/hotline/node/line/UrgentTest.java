@@ -57,7 +57,7 @@ class UrgentTest {
       line.until(() -> hasIndex(line.north(), id) && hasIndex(line.south(), id), "recorded");
       line.until(() -> line.south().line().outbox().waiting() == 0, "nothing waits in south");
       assertThat(
-              line.north().entries(0, 1000).stream()
+              line.north().record().entries(0, 1000).stream()
                   .filter(each -> each.kind().equals("STOP"))
                   .toList())
           .hasSize(1);
@@ -170,7 +170,7 @@ class UrgentTest {
   }
 
   private static Optional<Views.Message> message(LineApi api, String id) {
-    return api.message(id);
+    return api.messages().message(id);
   }
 
   private static boolean hasIndex(LineApi api, String id) {

@@ -46,7 +46,7 @@ class WorkingGroupTest {
   }
 
   private static CaseViews.Case file(LineApi api, String name) {
-    return api.caseOf(name).orElseThrow(() -> new AssertionError("no case " + name));
+    return api.workingGroup().caseOf(name).orElseThrow(() -> new AssertionError("no case " + name));
   }
 
   private static CaseRequest.Propose proposal(String name, String words, @Nullable String narrows) {
@@ -63,17 +63,23 @@ class WorkingGroupTest {
               north.say(
                   new CaseRequest.Open("Night", List.of("Lights", "Hours"), List.of(), "chair")));
       String name = file(north, opened).reference();
-      assertThat(north.cases())
+      assertThat(north.workingGroup().cases())
           .singleElement()
           .satisfies(each -> assertThat(each.reference()).isEqualTo(name));
       String wide = id(north.say(proposal(name, "No flights at night.", null)));
       line.until(
-          () -> south.caseOf(name).filter(each -> each.differing().size() == 1).isPresent(),
+          () ->
+              south
+                  .workingGroup()
+                  .caseOf(name)
+                  .filter(each -> each.differing().size() == 1)
+                  .isPresent(),
           "south sees the proposal");
       for (String inside : List.of(opened, name, wide)) {
-        assertThat(south.filed(inside)).contains(new CaseViews.Filed(FileSort.CASE, name));
+        assertThat(south.incidents().filed(inside))
+            .contains(new CaseViews.Filed(FileSort.CASE, name));
       }
-      assertThat(south.filed("00".repeat(32))).isEmpty();
+      assertThat(south.incidents().filed("00".repeat(32))).isEmpty();
       assertThat(south.say(new FileRequest.Agree(wide, null, null)).code())
           .isEqualTo("seat-missing");
       expectDone(south.say(new CaseRequest.Position(name, 2, "Ten to six.", "envoy")));
@@ -134,10 +140,10 @@ class WorkingGroupTest {
                       null,
                       List.of(),
                       null)));
-      line.until(() -> south.message(message).isPresent(), "south has the message");
+      line.until(() -> south.messages().message(message).isPresent(), "south has the message");
       expectDone(south.say(new CaseRequest.HandOff(message, null, "Not for the watch.")));
-      line.until(() -> north.handedOff().size() == 1, "north sees where it went");
-      assertThat(north.handedOff().getFirst().message()).isEqualTo(message);
+      line.until(() -> north.workingGroup().handedOff().size() == 1, "north sees where it went");
+      assertThat(north.workingGroup().handedOff().getFirst().message()).isEqualTo(message);
 
       expectDone(south.say(new ThirdPartyRequest.Reach("rescue", false, "Lines are down.")));
       assertThat(south.say(new ThirdPartyRequest.Reach("nobody", true, "")).code())
@@ -146,9 +152,9 @@ class WorkingGroupTest {
           south.say(
               new ThirdPartyRequest.Relay(
                   message, null, "rescue", RelayState.COULD_NOT, "No answer.")));
-      line.until(() -> north.relays(10).size() == 1, "north sees how far it came");
-      assertThat(north.relays(10).getFirst().state()).isEqualTo(RelayState.COULD_NOT);
-      assertThat(north.thirdParties())
+      line.until(() -> north.outsiders().relays(10).size() == 1, "north sees how far it came");
+      assertThat(north.outsiders().relays(10).getFirst().state()).isEqualTo(RelayState.COULD_NOT);
+      assertThat(north.outsiders().thirdParties())
           .singleElement()
           .satisfies(rescue ->
               assertThat(rescue.reach())
@@ -163,19 +169,20 @@ class WorkingGroupTest {
       LineApi north = line.north();
       LineApi south = line.south();
       expectDone(south.say(line.circle("47.0 N 8.0 E", "5 NM", 10_000, 10)));
-      line.until(() -> north.notices(false).size() == 1, "north sees the notice");
-      String notice = north.notices(false).getFirst().reference();
+      line.until(() -> north.notices().notices(false).size() == 1, "north sees the notice");
+      String notice = north.notices().notices(false).getFirst().reference();
       assertThat(north.say(breach(5, notice)).code()).isEqualTo("not-understood");
       String claimed = id(north.say(breach(null, notice)));
-      line.until(() -> south.breaches().size() == 1, "south sees the claim");
-      assertThat(south.breaches().getFirst().mayAnswer()).isTrue();
+      line.until(() -> south.claims().breaches().size() == 1, "south sees the claim");
+      assertThat(south.claims().breaches().getFirst().mayAnswer()).isTrue();
       assertThat(north.say(answer(claimed, "ACCEPTS", null)).code()).isEqualTo("breach-of-another");
       assertThat(south.say(answer(claimed, "NEEDS_TIME", null)).code()).isEqualTo("not-understood");
       expectDone(south.say(answer(claimed, "NEEDS_TIME", in(120))));
       expectDone(south.say(answer(claimed, "DISPUTES", null)));
       expectDone(north.say(new BreachRequest.FollowUp(claimed, BreachStep.WITHDRAWN, "Wrong.")));
-      line.until(() -> south.breaches().getFirst().state() == BreachState.WITHDRAWN, "withdrawn");
-      CaseViews.Breach seen = north.breaches().getFirst();
+      line.until(
+          () -> south.claims().breaches().getFirst().state() == BreachState.WITHDRAWN, "withdrawn");
+      CaseViews.Breach seen = north.claims().breaches().getFirst();
       assertThat(seen.notice()).isEqualTo(notice);
       assertThat(seen.answers())
           .extracting(CaseViews.BreachAnswer::word)
@@ -188,8 +195,9 @@ class WorkingGroupTest {
 
   private static void bothCountTheSame(TwoNodes line) {
     line.until(
-        () -> line.north().statistics().equals(line.south().statistics()), "both count the same");
-    CaseViews.Statistics counted = line.north().statistics();
+        () -> line.north().counts().statistics().equals(line.south().counts().statistics()),
+        "both count the same");
+    CaseViews.Statistics counted = line.north().counts().statistics();
     assertThat(sum(counted, CaseViews.WeekCount::notices)).isEqualTo(1);
     assertThat(sum(counted, CaseViews.WeekCount::breachesClaimed)).isEqualTo(1);
     assertThat(sum(counted, CaseViews.WeekCount::breachesDisputed)).isEqualTo(1);

@@ -174,10 +174,13 @@ record Declarations(Site site, Flight flight) {
   private NoticeRequest.Declare imported(LineApi node, String text) {
     // A node retains only its last few files, so each is reviewed before the next is read.
     synchronized (Declarations.class) {
-      String file = node.importFile(text.getBytes(UTF_8)).file();
+      String file = node.imports().importFile(text.getBytes(UTF_8)).file();
       List<String> mapping = List.of("category-default=" + CATEGORY);
       ImportItem item =
-          node.reviewImport(new ImportQuery(file, mapping, null, null)).items().getFirst();
+          node.imports()
+              .reviewImport(new ImportQuery(file, mapping, null, null))
+              .items()
+              .getFirst();
       NoticeRequest.Declare read =
           requireNonNull(item.declare(), () -> item.faults() + " in " + text);
       return declare(requireNonNull(read.volumes()));

@@ -65,8 +65,10 @@ record Parties(Map<String, Node> nodes) {
   }
 
   private Plan awaitPlan(String party) {
-    until("the planner has finished", () -> !api(party).plan().orElseThrow().state().inProgress());
-    return api(party).plan().orElseThrow();
+    until(
+        "the planner has finished",
+        () -> !api(party).planner().plan().orElseThrow().state().inProgress());
+    return api(party).planner().plan().orElseThrow();
   }
 
   static Reply expectDone(Reply reply, Request request) {
@@ -101,20 +103,20 @@ record Parties(Map<String, Node> nodes) {
   }
 
   private Optional<Views.Conflict> conflictOf(String party, String entity) {
-    return api(party).conflicts(false).stream()
+    return api(party).conflicts().conflicts(false).stream()
         .filter(conflict -> conflict.ownEntity().equals(entity))
         .findFirst();
   }
 
   private boolean allConflictsAreExact(String party) {
-    return api(party).conflicts(false).stream()
+    return api(party).conflicts().conflicts(false).stream()
         .allMatch(conflict -> conflict.certainty() == Certainty.EXACT);
   }
 
   /** Returns the id of each of a party's live notices, by label. */
   Map<String, String> entities(String party) {
     Map<String, String> entities = new HashMap<>();
-    for (Views.Notice notice : api(party).notices(false)) {
+    for (Views.Notice notice : api(party).notices().notices(false)) {
       if (notice.own()) {
         entities.put(requireNonNull(notice.label()), notice.entity());
       }

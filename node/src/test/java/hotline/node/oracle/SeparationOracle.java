@@ -98,7 +98,7 @@ public final class SeparationOracle {
   /** Checks a flight, declares the free alternative if there is one, and returns what will fly. */
   private Flight checkAndDeclare(
       Flight typed, NoticeRequest.Declare request, List<Flight> earlier) {
-    FlightCheck check = parties.api(typed.party()).checkFlight(request);
+    FlightCheck check = parties.api(typed.party()).flightChecks().checkFlight(request);
     FlightCheck.FreeAlternative offer = check.alternative();
     Flight chosen =
         offer == null ? typed : typed.moved(Point.ORIGIN, offer.verticalFeet(), offer.seconds());
@@ -129,7 +129,7 @@ public final class SeparationOracle {
     for (Flight flight : flights) {
       Optional<NoticeRequest.Shift> offered =
           before.hasConflict(flight)
-              ? parties.api(flight.party()).findShift(entityOf(flight))
+              ? parties.api(flight.party()).planner().findShift(entityOf(flight))
               : Optional.empty();
       if (offered.isPresent()) {
         NoticeRequest.Shift shift = offered.get();
@@ -206,7 +206,7 @@ public final class SeparationOracle {
 
   /** Moves the oracle's flights as the party's plan reports, and checks the result. */
   private Snapshot readMoves(String party, String stage, Snapshot before) {
-    for (PlannedMove move : parties.api(party).plan().orElseThrow().moves()) {
+    for (PlannedMove move : parties.api(party).planner().plan().orElseThrow().moves()) {
       if (move.applied()) {
         move(move.entity(), move.verticalFeet(), move.seconds());
       }
@@ -226,7 +226,7 @@ public final class SeparationOracle {
     parties.awaitComparisons();
     Set<List<String>> shown = new HashSet<>();
     for (String party : Parties.NAMES) {
-      for (Views.Conflict conflict : parties.api(party).conflicts(false)) {
+      for (Views.Conflict conflict : parties.api(party).conflicts().conflicts(false)) {
         shown.add(List.of(labelOf(conflict.ownEntity()), labelOf(conflict.otherEntity())));
       }
     }

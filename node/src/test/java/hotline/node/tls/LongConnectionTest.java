@@ -66,6 +66,7 @@ class LongConnectionTest {
       line.until(
           () ->
               line.api(party)
+                  .messages()
                   .message(id)
                   .filter(each -> each.delivery().delivered() != null)
                   .isPresent(),

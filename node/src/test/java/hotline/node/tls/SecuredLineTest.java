@@ -76,15 +76,16 @@ class SecuredLineTest {
     for (String party : List.of(NORTH, SOUTH)) {
       line.until(
           () ->
-              line.api(party).conflicts(false).stream()
+              line.api(party).conflicts().conflicts(false).stream()
                   .anyMatch(each -> each.certainty() == Certainty.EXACT),
           "details are opened to " + party);
     }
     Reply stop = done(line.api(SOUTH).say(STOP));
-    line.until(() -> !line.api(NORTH).alarms().isEmpty(), "the STOP alarms at north");
+    line.until(() -> !line.api(NORTH).messages().alarms().isEmpty(), "the STOP alarms at north");
     String id = Optional.ofNullable(stop.id()).orElseThrow();
     line.until(
-        () -> line.api(NORTH).prove(id).isPresent() && confirmed(NORTH) && confirmed(SOUTH),
+        () ->
+            line.api(NORTH).record().prove(id).isPresent() && confirmed(NORTH) && confirmed(SOUTH),
         "all is confirmed by both");
     for (String party : List.of(NORTH, SOUTH)) {
       assertThat(line.api(party).line().troubles()).isEmpty();
@@ -106,7 +107,7 @@ class SecuredLineTest {
   }
 
   private boolean isAlarm(String party, String id) {
-    return line.api(party).alarms().stream()
+    return line.api(party).messages().alarms().stream()
         .anyMatch(each -> each.id().equals(id) && each.alarm() == MessageAlarm.UNACCEPTED);
   }
 
@@ -129,7 +130,7 @@ class SecuredLineTest {
     line.until(() -> line.says(NORTH, "tls-south", "not issued by"), "north tells the change");
     var _ = new LineFolder(line.data(NORTH)).add(line.export(SOUTH));
     line.until(() -> line.isQuiet(NORTH, "tls-south"), "north takes the new file");
-    line.until(() -> !line.api(SOUTH).alarms().isEmpty(), "what waited has come");
+    line.until(() -> !line.api(SOUTH).messages().alarms().isEmpty(), "what waited has come");
     assertThat(waits.done()).isTrue();
     // By the connection that it still has, or by a new one.
     line.until(() -> !isLetIn(thief), "the stolen key opens nothing any more");

@@ -174,11 +174,13 @@ final class SecuredPair implements AutoCloseable {
                     "zrh", "Zurich", new Position(47_458_000_000L, 8_548_000_000L))));
     untilFounded();
     done(api(NORTH).say(new TermsRequest.Propose(terms.encode())));
-    until(() -> !api(SOUTH).terms().isEmpty(), "south sees the proposal");
+    until(() -> !api(SOUTH).terms().currentTerms().isEmpty(), "south sees the proposal");
     done(api(SOUTH).say(new TermsRequest.Decide(terms.hash().hex(), TermsRequest.Verb.SIGN, "")));
     for (String party : List.of(NORTH, SOUTH)) {
       until(
-          () -> api(party).terms().stream().anyMatch(each -> each.state() == TermsState.IN_FORCE),
+          () ->
+              api(party).terms().currentTerms().stream()
+                  .anyMatch(each -> each.state() == TermsState.IN_FORCE),
           "terms in force at " + party);
       done(api(party).say(new StatusRequest.State(PartyState.IN_FORCE, null, null, "ready")));
     }

@@ -47,8 +47,8 @@ class SecuredWitnessTest {
   }
 
   private static void nameIt(SecuredPair line) throws Exception {
-    String now = line.api(NORTH).terms().getFirst().hash();
-    Terms terms = Terms.decode(line.api(NORTH).termsBytes(now).orElseThrow()).orElseThrow();
+    String now = line.api(NORTH).terms().currentTerms().getFirst().hash();
+    Terms terms = Terms.decode(line.api(NORTH).terms().termsBytes(now).orElseThrow()).orElseThrow();
     Terms next =
         terms
             .next()
@@ -58,13 +58,16 @@ class SecuredWitnessTest {
             .build();
     String hash = next.hash().hex();
     done(line.api(NORTH).say(new TermsRequest.Propose(next.encode())));
-    line.until(() -> line.api(SOUTH).termsBytes(hash).isPresent(), "south sees the proposal");
+    line.until(
+        () -> line.api(SOUTH).terms().termsBytes(hash).isPresent(), "south sees the proposal");
     done(line.api(SOUTH).say(new TermsRequest.Decide(hash, TermsRequest.Verb.SIGN, "")));
-    line.until(() -> line.api(SOUTH).terms().getFirst().hash().equals(hash), "terms 2 in force");
+    line.until(
+        () -> line.api(SOUTH).terms().currentTerms().getFirst().hash().equals(hash),
+        "terms 2 in force");
   }
 
   private static long cosigned(LineApi api) {
-    return api.guests().stream()
+    return api.outsiders().guests().stream()
         .map(CaseViews.Guest::cosigned)
         .filter(Objects::nonNull)
         .mapToLong(Long::longValue)

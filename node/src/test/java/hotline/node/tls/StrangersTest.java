@@ -152,7 +152,9 @@ class StrangersTest {
       told("does not speak TLS at all");
     }
     line.start(SOUTH);
-    line.until(() -> !line.api(SOUTH).alarms().isEmpty(), "the STOP has waited for the right one");
+    line.until(
+        () -> !line.api(SOUTH).messages().alarms().isEmpty(),
+        "the STOP has waited for the right one");
     line.until(() -> line.isQuiet(NORTH, "tls-south"), "and the trouble is over");
   }
 
@@ -179,7 +181,7 @@ class StrangersTest {
       assertThat(heard.await(20, TimeUnit.SECONDS)).isTrue();
     }
     line.start(SOUTH);
-    line.until(() -> !line.api(SOUTH).alarms().isEmpty(), "the STOP is there");
+    line.until(() -> !line.api(SOUTH).messages().alarms().isEmpty(), "the STOP is there");
   }
 
   @Test

@@ -2,6 +2,7 @@ package hotline.node.web;
 
 import hotline.node.api.BundleFile;
 import hotline.node.api.CaseViews;
+import hotline.node.api.Features;
 import hotline.node.api.FileSort;
 import hotline.node.api.KeyApi;
 import hotline.node.api.LineApi;
@@ -12,6 +13,7 @@ import hotline.testkit.Chance;
 import hotline.text.Sentence;
 import java.lang.reflect.AnnotatedParameterizedType;
 import java.lang.reflect.AnnotatedType;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Proxy;
@@ -58,14 +60,24 @@ final class AnyLine {
   }
 
   LineApi api() {
-    return (LineApi)
-        Proxy.newProxyInstance(
-            LineApi.class.getClassLoader(),
-            new Class<?>[] {LineApi.class},
-            (_, method, arguments) -> answer(method, arguments));
+    return proxy(LineApi.class, (_, method, arguments) -> answer(method, arguments));
+  }
+
+  private static <T> T proxy(Class<T> type, InvocationHandler handler) {
+    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+  }
+
+  private @Nullable Object answerOfPast(Method method) {
+    if (Features.isAccessor(method)) {
+      return proxy(method.getReturnType(), (_, query, _) -> answerOfPast(query));
+    }
+    return method.getName().equals("entries") ? 7L : value(method.getAnnotatedReturnType());
   }
 
   private synchronized @Nullable Object answer(Method method, Object @Nullable [] arguments) {
+    if (Features.isAccessor(method)) {
+      return proxy(method.getReturnType(), (_, query, values) -> answer(query, values));
+    }
     if (method.getName().equals("awaitChange")) {
       return change++;
     }
@@ -92,11 +104,7 @@ final class AnyLine {
     }
 
     if (method.getReturnType() == Past.class) {
-      return Proxy.newProxyInstance(
-          Past.class.getClassLoader(),
-          new Class<?>[] {Past.class},
-          (_, inner, _) ->
-              inner.getName().equals("entries") ? 7L : value(inner.getAnnotatedReturnType()));
+      return proxy(Past.class, (_, inner, _) -> answerOfPast(inner));
     }
     return value(method.getAnnotatedReturnType());
   }

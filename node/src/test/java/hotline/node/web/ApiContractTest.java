@@ -7,6 +7,7 @@ import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaLocation;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.dialect.Dialects;
+import hotline.node.api.Features;
 import hotline.node.api.LineApi;
 import hotline.node.api.Reply;
 import hotline.testkit.Chance;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -257,7 +259,11 @@ class ApiContractTest {
       }
       reached.addAll(List.of("awaitChange", "urgentOnly", "fields"));
       Set<String> all =
-          List.of(LineApi.class.getMethods()).stream()
+          Stream.concat(
+                  Stream.of(LineApi.class),
+                  Features.accessors(LineApi.class).stream().map(Method::getReturnType))
+              .flatMap(type -> Stream.of(type.getMethods()))
+              .filter(method -> !Features.isAccessor(method))
               .map(Method::getName)
               .collect(Collectors.toSet());
       assertThat(reached).containsExactlyInAnyOrderElementsOf(all);

@@ -177,7 +177,7 @@ public final class Checks {
 
   /** Each answer is shown once. */
   private void answers(Machine machine) {
-    for (Views.Message message : machine.api().messages(30)) {
+    for (Views.Message message : machine.api().messages().messages(30)) {
       List<Views.PartyAnswer> answers = message.answers();
       if (Set.copyOf(answers).size() < answers.size()) {
         world.violated(machine.party() + " shows one answer twice");

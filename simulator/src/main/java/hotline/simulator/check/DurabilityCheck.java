@@ -155,7 +155,7 @@ final class DurabilityCheck {
       return;
     }
     for (StatementId id : kept.getOrDefault(machine.party(), Set.of())) {
-      if (machine.api().message(id.toString()).isEmpty()) {
+      if (machine.api().messages().message(id.toString()).isEmpty()) {
         violated.accept(machine.party() + " has lost an urgent message that it had on disk");
       }
     }

@@ -59,11 +59,11 @@ final class Histories {
   /** Compares the entries that are new here. */
   void lookAtEntries(Machine machine) {
     Seen of = seen(machine);
-    Optional<byte[]> entry = machine.api().entryBytes(of.size);
+    Optional<byte[]> entry = machine.api().record().entryBytes(of.size);
     while (entry.isPresent()) {
       compare(machine.party(), of.size, entry.get());
       of.size++;
-      entry = machine.api().entryBytes(of.size);
+      entry = machine.api().record().entryBytes(of.size);
     }
   }
 

@@ -75,7 +75,7 @@ final class InnerSigned {
       if (statement.flatMap(Statement::officer).isEmpty()) {
         continue;
       }
-      for (Views.Entry entry : machine.api().entries(index, 1)) {
+      for (Views.Entry entry : machine.api().record().entries(index, 1)) {
         Optional<String> wrong = wrong(entry, statement.get(), index);
         if (wrong.isPresent()) {
           violated.accept("entry " + index + wrong.get() + ", at " + machine.party());

@@ -91,7 +91,9 @@ final class RevocationCheck {
   private Optional<KeyApi.Key> shown(Machine machine) {
     PublicKey stolen = key;
     String digits = stolen == null ? "" : HexFormat.of().formatHex(stolen.encoded());
-    return machine.api().keys().stream().filter(each -> each.key().equals(digits)).findFirst();
+    return machine.api().partyKeys().keys().stream()
+        .filter(each -> each.key().equals(digits))
+        .findFirst();
   }
 
   private boolean hasHeard(Machine machine) {
@@ -127,7 +129,7 @@ final class RevocationCheck {
   }
 
   private static boolean counts(Machine machine, long index) {
-    return machine.api().entries(index, 1).stream()
+    return machine.api().record().entries(index, 1).stream()
         .anyMatch(each -> each.verdict() == EntryVerdict.ACCEPTED);
   }
 }

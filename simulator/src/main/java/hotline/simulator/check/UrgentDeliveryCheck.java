@@ -67,7 +67,7 @@ final class UrgentDeliveryCheck {
       if (cleanNs == Long.MAX_VALUE || nowNs - cleanNs < BOUND.toNanos()) {
         continue;
       }
-      Optional<Views.Message> arrived = each.to().api().message(each.id());
+      Optional<Views.Message> arrived = each.to().api().messages().message(each.id());
       if (arrived.isEmpty()) {
         violated.accept(
             each.to().party()

@@ -247,6 +247,7 @@ final class LyingHost extends Liar {
     private byte[] again(long size) throws IOException {
       return machine
           .api()
+          .record()
           .entryBytes(draws.below((int) size))
           .orElseThrow(() -> new IOException("unread"));
     }

@@ -126,7 +126,7 @@ final class LyingParty extends Liar {
   private void repeat() {
     long size = machine.api().line().record().size();
     Optional<byte[]> old =
-        size == 0 ? Optional.empty() : machine.api().entryBytes(draws.below((int) size));
+        size == 0 ? Optional.empty() : machine.api().record().entryBytes(draws.below((int) size));
     if (old.isPresent() && Statements.parse(old.get()) instanceof Statement statement) {
       told(Fault.REPEATED);
       everywhere(statement);

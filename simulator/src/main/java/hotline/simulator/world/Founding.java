@@ -101,7 +101,9 @@ public final class Founding {
     done(host.say(new TermsRequest.Propose(terms.encode())));
     until(
         "proposed",
-        () -> world.machines().stream().noneMatch(each -> each.api().terms().isEmpty()));
+        () ->
+            world.machines().stream()
+                .noneMatch(each -> each.api().terms().currentTerms().isEmpty()));
     for (Machine each : world.machines()) {
       if (!each.party().equals(world.host())) {
         done(
@@ -168,7 +170,8 @@ public final class Founding {
   }
 
   private static boolean inForce(Machine machine) {
-    return machine.api().terms().stream().anyMatch(each -> each.state() == TermsState.IN_FORCE);
+    return machine.api().terms().currentTerms().stream()
+        .anyMatch(each -> each.state() == TermsState.IN_FORCE);
   }
 
   private static boolean nothingWaits(Machine machine) {

@@ -45,7 +45,7 @@ public final class IncidentViews implements LineQueries.Incidents {
   }
 
   @Override
-  public List<CaseViews.IncidentLine> incidents() {
+  public List<CaseViews.IncidentLine> allIncidents() {
     return context.read(state -> state.incidents().all()).reversed().stream()
         .flatMap(each -> file(each.id()).stream())
         .map(this::line)

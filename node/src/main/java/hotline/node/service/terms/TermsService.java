@@ -46,7 +46,7 @@ public final class TermsService implements LineQueries.AllTerms {
   }
 
   @Override
-  public List<TermsViews.Terms> terms() {
+  public List<TermsViews.Terms> currentTerms() {
     long nowUs = Micros.of(context.view().instant());
     return context.read(state -> {
       List<TermsViews.Terms> all = new ArrayList<>();

@@ -2,8 +2,9 @@ package hotline.node.service.traffic;
 
 import hotline.line.terms.Retention;
 import hotline.line.terms.TermsDefaults;
-import hotline.node.api.LineApi;
+import hotline.node.api.AlertApi;
 import hotline.node.api.Past;
+import hotline.node.api.TrafficApi;
 import hotline.node.base.Loop;
 import hotline.node.service.common.ServiceContext;
 import hotline.node.store.NodeDatabase;
@@ -42,15 +43,15 @@ public final class TrafficRecorder implements Closeable {
   }
 
   /** Starts, unless this node has no feed and never had one. */
-  public void start(LineApi live) {
-    if (!live.feeds().isEmpty() || Files.exists(file)) {
-      Loop started = context.threads().writer(WARNING, Duration.ZERO, () -> round(live));
+  public void start(TrafficApi traffic, AlertApi alerts) {
+    if (!traffic.feeds().isEmpty() || Files.exists(file)) {
+      Loop started = context.threads().writer(WARNING, Duration.ZERO, () -> round(traffic, alerts));
       loop = started;
       started.start();
     }
   }
 
-  private Duration round(LineApi live) {
+  private Duration round(TrafficApi traffic, AlertApi alerts) {
     try {
       TrafficHistory open = history;
       if (open == null) {
@@ -63,8 +64,8 @@ public final class TrafficRecorder implements Closeable {
         context.warnings().raise(WARNING, Sentence.of("replay.disk-full"));
         return Duration.ofMinutes(1);
       }
-      if (!live.feeds().isEmpty()) {
-        open.keep(context.clock().instant(), live.alerts(false), live::tracks);
+      if (!traffic.feeds().isEmpty()) {
+        open.keep(context.clock().instant(), alerts.alerts(false), traffic::tracks);
       }
       // Tracks take at most half of the room that the disk has for them.
       if (open.trim(keptFrom(), (Files.size(file) + freeBytes) / 2)) {

@@ -1,0 +1,37 @@
+package hotline.node.peer;
+
+import java.time.Instant;
+
+/**
+ * Forwards each call of another node to the current endpoints. The node switches them when it opens
+ * or closes its record, while the servers that hold this object keep running.
+ *
+ * <p>This class is thread-safe.
+ */
+public final class SwitchedEndpoints implements PeerEndpoints {
+  private volatile PeerEndpoints current;
+
+  public SwitchedEndpoints(PeerEndpoints initial) {
+    current = initial;
+  }
+
+  /** Sends all later calls to {@code next}. Calls in progress finish where they began. */
+  public void switchTo(PeerEndpoints next) {
+    current = next;
+  }
+
+  @Override
+  public void clock(String party, Instant theirs) {
+    current.clock(party, theirs);
+  }
+
+  @Override
+  public PeerReply post(Call call, byte[] body) {
+    return current.post(call, body);
+  }
+
+  @Override
+  public PeerReply file(Log log, String path) {
+    return current.file(log, path);
+  }
+}

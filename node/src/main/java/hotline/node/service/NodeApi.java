@@ -1,0 +1,246 @@
+package hotline.node.service;
+
+import hotline.node.api.AlertApi;
+import hotline.node.api.ConformanceApi;
+import hotline.node.api.FieldReader;
+import hotline.node.api.ImportApi;
+import hotline.node.api.KeyApi;
+import hotline.node.api.LineApi;
+import hotline.node.api.LineQueries;
+import hotline.node.api.NodeQueries;
+import hotline.node.api.Past;
+import hotline.node.api.PlanApi;
+import hotline.node.api.ProximityApi;
+import hotline.node.api.RecordUnavailableException;
+import hotline.node.api.Reply;
+import hotline.node.api.Request;
+import hotline.node.api.ReviewApi;
+import hotline.node.api.SheetApi;
+import hotline.node.api.StickApi;
+import hotline.node.api.TrafficApi;
+import hotline.node.api.Views;
+import hotline.text.Sentence;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The node's implementation of {@link LineApi}. One instance serves for the life of the node, while
+ * the services behind it are replaced whenever the record is closed or opened.
+ *
+ * <p>This class is thread-safe.
+ */
+public final class NodeApi implements LineApi {
+  private final Supplier<@Nullable RequestService> whole;
+  private final Supplier<UrgentOnlyService> urgentOnly;
+
+  /**
+   * Creates the API over the current services.
+   *
+   * @param whole returns the services of the open record, or null while it is closed
+   * @param urgentOnly returns the services that are used while it is closed
+   */
+  public NodeApi(Supplier<@Nullable RequestService> whole, Supplier<UrgentOnlyService> urgentOnly) {
+    this.whole = whole;
+    this.urgentOnly = urgentOnly;
+  }
+
+  private RequestService open() {
+    RequestService current = whole.get();
+    if (current == null) {
+      throw new RecordUnavailableException(urgentOnly.get().reason());
+    }
+    return current;
+  }
+
+  private LineService summary() {
+    RequestService current = whole.get();
+    return current == null ? urgentOnly.get().line : current.line;
+  }
+
+  @Override
+  public Reply say(Request request) {
+    RequestService current = whole.get();
+    return current == null ? urgentOnly.get().say(request) : current.say(request);
+  }
+
+  @Override
+  public Optional<Sentence> urgentOnly() {
+    return whole.get() == null ? Optional.of(urgentOnly.get().reason()) : Optional.empty();
+  }
+
+  @Override
+  public Past past(Instant at) {
+    return open().past(at);
+  }
+
+  @Override
+  public long awaitChange(long seen, long atMostMs) throws InterruptedException {
+    // The node has one change counter, whether the record is open or not.
+    return urgentOnly.get().changes().await(seen, atMostMs);
+  }
+
+  @Override
+  public Views.Line line() {
+    return summary().line();
+  }
+
+  @Override
+  public FieldReader fields() {
+    return summary().fields();
+  }
+
+  @Override
+  public LineQueries.Notices notices() {
+    return open().services.notices;
+  }
+
+  @Override
+  public LineQueries.Conflicts conflicts() {
+    return open().services.conflicts;
+  }
+
+  @Override
+  public NodeQueries.Alarms messages() {
+    RequestService current = whole.get();
+    return current == null ? urgentOnly.get().views : current.services.messageViews;
+  }
+
+  @Override
+  public LineQueries.Offers status() {
+    return open().services.statuses;
+  }
+
+  @Override
+  public LineQueries.AllTerms terms() {
+    return open().services.terms;
+  }
+
+  @Override
+  public LineQueries.RulesInForce rulesVersion() {
+    return open().services.rules;
+  }
+
+  @Override
+  public LineQueries.Channel channel() {
+    return open().services.channel;
+  }
+
+  @Override
+  public LineQueries.OutsideNotices outsideNotices() {
+    RequestService current = whole.get();
+    return current == null ? urgentOnly.get().outside : current.services.outside;
+  }
+
+  @Override
+  public LineQueries.Watches watches() {
+    RequestService current = whole.get();
+    return current == null ? urgentOnly.get() : current.services.watches;
+  }
+
+  @Override
+  public LineQueries.Breaches claims() {
+    return open().services.breaches;
+  }
+
+  @Override
+  public LineQueries.Counts counts() {
+    return open().services.statistics;
+  }
+
+  @Override
+  public LineQueries.Incidents incidents() {
+    return open().services.incidents;
+  }
+
+  @Override
+  public LineQueries.Cases workingGroup() {
+    return open().services.cases;
+  }
+
+  @Override
+  public LineQueries.Outsiders outsiders() {
+    return open().services.thirdParties;
+  }
+
+  @Override
+  public NodeQueries.Planning previews() {
+    return open().planning;
+  }
+
+  @Override
+  public NodeQueries.FlightChecks flightChecks() {
+    return open().flightChecks;
+  }
+
+  @Override
+  public NodeQueries.Entries record() {
+    return open().services.record;
+  }
+
+  @Override
+  public NodeQueries.Disclosures disclosures() {
+    return open().services.conflicts;
+  }
+
+  @Override
+  public NodeQueries.SealedBytes sealedFiles() {
+    return open().services.incidentService;
+  }
+
+  @Override
+  public NodeQueries.Bundles bundles() {
+    return open().services.bundles;
+  }
+
+  @Override
+  public PlanApi planner() {
+    return open().planner;
+  }
+
+  @Override
+  public SheetApi sheets() {
+    return open().sheets;
+  }
+
+  @Override
+  public ImportApi imports() {
+    return open().imports;
+  }
+
+  @Override
+  public KeyApi partyKeys() {
+    return open().keys;
+  }
+
+  @Override
+  public ReviewApi phrases() {
+    return open().reviews;
+  }
+
+  @Override
+  public TrafficApi traffic() {
+    return open().traffic;
+  }
+
+  @Override
+  public ConformanceApi ownAircraft() {
+    return open().conformance;
+  }
+
+  @Override
+  public AlertApi alerts() {
+    return open().alerts;
+  }
+
+  @Override
+  public ProximityApi proximity() {
+    return open().proximity;
+  }
+
+  @Override
+  public StickApi stick() {
+    return open().stick;
+  }
+}
