@@ -164,7 +164,7 @@ public final class Network {
     @Override
     public PeerReply post(String party, Call call, byte[] body) throws IOException {
       Machine to = world.machine(party);
-      String what = link(from.party(), party) + " " + call.path();
+      String what = Network.link(from.party(), party) + " " + call.path();
       Seed.Draws draws = world.seed().of(what);
       String overtakes = call + party;
       if (onTheWay.getOrDefault(overtakes, 0L) > world.agenda().nowNs()) {
@@ -256,7 +256,7 @@ public final class Network {
     private void travel(Machine to, String what, Seed.Draws draws) throws IOException {
       stillUp();
       world.agenda().pass(Duration.ofNanos(draws.between(20, LATENCY_US_MAX) * 1_000));
-      if (cutSinceNs.containsKey(link(from.party(), to.party()))) {
+      if (cutSinceNs.containsKey(Network.link(from.party(), to.party()))) {
         throw new IOException("no way");
       }
       if (draws.happens(lost)) {
@@ -269,7 +269,7 @@ public final class Network {
     @Override
     public PeerReply file(String party, Log log, String path, int bytesMax) throws IOException {
       Machine to = world.machine(party);
-      String what = link(from.party(), party) + " file";
+      String what = Network.link(from.party(), party) + " file";
       travel(to, what, world.seed().of(what));
       PeerReply answer = inside(to, endpoints -> endpoints.file(log, path));
       stillUp();
