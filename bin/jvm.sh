@@ -20,11 +20,15 @@ node_flags='-XX:+ExitOnOutOfMemoryError -XX:MaxTenuringThreshold=1 -XX:G1Periodi
 # Only on Linux can the JVM give back the C library's free memory.
 [ ! -d /proc/self ] || node_flags="$node_flags -XX:TrimNativeHeapInterval=60000"
 
+# JDK 25 stores machine code in the start cache and uses it without checking the processor
+# (JDK-8388703). After a move to an older processor, every start could end with SIGILL.
+cache_flags='-XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching'
+
 # make_start_cache JAVA JAR CACHE
 # The JVM learns what to load. Without the cache everything works, but starts more slowly.
 make_start_cache() {
   # shellcheck disable=SC2086 # a list of words
-  if "$1" $jvm_flags -XX:AOTCacheOutput="$3.$$" -jar "$2" rehearse && [ -f "$3.$$" ]; then
+  if "$1" $jvm_flags $cache_flags -XX:AOTCacheOutput="$3.$$" -jar "$2" rehearse && [ -f "$3.$$" ]; then
     mv -f "$3.$$" "$3"
   else
     rm -f "$3.$$" "$3.$$.config"
@@ -43,7 +47,8 @@ exec_hotline() {
     *) kind=-XX:TieredStopAtLevel=1 ;;
   esac
   set -- -jar "$jar" "$@"
-  [ ! -f "$cache" ] || set -- -XX:AOTCache="$cache" '-Xlog:aot*=off' '-Xlog:cds*=off' "$@"
+  # shellcheck disable=SC2086 # a list of words
+  [ ! -f "$cache" ] || set -- $cache_flags -XX:AOTCache="$cache" '-Xlog:aot*=off' '-Xlog:cds*=off' "$@"
   # shellcheck disable=SC2086 # lists of words
   exec "$java" $kind $jvm_flags ${HOTLINE_JAVA_OPTIONS:-} "$@"
 }

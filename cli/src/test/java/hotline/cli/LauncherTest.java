@@ -26,7 +26,7 @@ class LauncherTest {
       """
       #!/bin/sh
       for word; do
-        case $word in -XX:AOTCacheOutput=*) : >"${word#*=}"; exit 0 ;; esac
+        case $word in -XX:AOTCacheOutput=*) echo "$*" >"${word#*=}"; exit 0 ;; esac
       done
       printf '%s ' "${LC_ALL:-}"
       printf '<%s>' "$@"
@@ -136,6 +136,18 @@ class LauncherTest {
     Files.setLastModifiedTime(source, FileTime.from(Instant.now().plusSeconds(1)));
     assertThat(launch(checkout, hotline, "up").err()).contains("building");
     assertThat(builds()).isEqualTo(2);
+  }
+
+  /** The JDK would run cached machine code on a processor that lacks its instructions. */
+  @Test
+  void startCacheIsMadeAndUsedWithoutMachineCode() throws Exception {
+    assertThat(launch(checkout, checkout.resolve("hotline"), "up").out())
+        .contains("<-XX:+UnlockDiagnosticVMOptions><-XX:-AOTAdapterCaching><-XX:AOTCache=");
+    try (var caches = Files.newDirectoryStream(checkout.resolve("cli/target"), "*.aot")) {
+      assertThat(caches.iterator().next())
+          .content()
+          .contains("-XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching");
+    }
   }
 
   @Test
