@@ -136,7 +136,7 @@ make_deb() {
   rm -r "${home:?}/share"
   ln -s /var/cache/hotline "$home/cache"
   install -Dt "$root/usr/bin" "$debian/hotline"
-  install -Dm644 -t "$root/lib/systemd/system" "$share/hotline.service"
+  install -Dm644 -t "$root/usr/lib/systemd/system" "$share/hotline.service"
   install -Dm644 -t "$root/etc/hotline" "$share/hotline.env"
   install -Dm644 "$share/hotline.bash" "$root/usr/share/bash-completion/completions/hotline"
   install -m644 "$debian/copyright" "$root/usr/share/doc/hotline"
@@ -148,7 +148,7 @@ make_deb() {
   sed "s/@VERSION@/$3/; s/@COMMIT@/$commit/; s/@ARCH@/$arch/; s/@KIB@/$kib/" \
     "$debian/control" >"$root/DEBIAN/control"
   echo /etc/hotline/hotline.env >"$root/DEBIAN/conffiles"
-  (cd "$root" && find lib usr -type f | sort | xargs -d '\n' md5sum >DEBIAN/md5sums)
+  (cd "$root" && find usr -type f | sort | xargs -d '\n' md5sum >DEBIAN/md5sums)
   find "$root" -exec touch -h -d "$timestamp" {} +
   dpkg-deb --root-owner-group -Zgzip -z6 --build "$root" "$4" >/dev/null
 }
