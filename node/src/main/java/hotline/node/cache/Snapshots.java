@@ -60,6 +60,16 @@ public final class Snapshots {
     cache.write(name(size), root(size), state);
   }
 
+  /** Returns the marker for the check of a loaded snapshot, which holds a second state. */
+  public CrashMarker checkMarker() {
+    return new CrashMarker(cache, "check");
+  }
+
+  /** Returns the marker for encoding and writing the snapshot of this size. */
+  public CrashMarker writeMarker(long size) {
+    return new CrashMarker(cache, name(size));
+  }
+
   /** Deletes the snapshot that this size pushes out of the newest. */
   public void thin(long size) throws IOException {
     long old = size - (long) NEWEST_KEPT * cache.interval();

@@ -6,6 +6,7 @@ import hotline.line.Outcome;
 import hotline.line.VerifiedSignature;
 import hotline.line.snapshot.StateCodec;
 import hotline.node.cache.CacheFolder;
+import hotline.node.cache.CrashMarker;
 import hotline.node.cache.IdIndex;
 import hotline.node.cache.Snapshots;
 import hotline.record.statement.Basis;
@@ -74,6 +75,14 @@ final class RecordFold {
 
   /** The state that a start begins with. Its digest is taken of the objects, not of the file. */
   Optional<ComputedState> resume(long size) throws IOException {
+    CrashMarker check = snapshots.checkMarker();
+    if (check.isSet()) {
+      LOG.warn(
+          "the node ended while it was checking a snapshot, so this start reads the whole record;"
+              + " if it ran out of memory, increase the heap");
+      check.clear();
+      return Optional.empty();
+    }
     Optional<ComputedState> state = snapshot(0, size);
     state.ifPresent(each -> trust.loaded(new StateTrust.Loaded(each.size(), each.digest())));
     return state;
@@ -165,14 +174,31 @@ final class RecordFold {
       snapshots.thin(state.size());
       ids.save();
       if (snapshots.isKept(state.size())) {
-        Optional<byte[]> bytes = StateCodec.encode(state, Snapshots.BYTES_MAX);
-        snapshots.write(state.size(), bytes.orElse(new byte[0]));
-        if (bytes.isEmpty()) {
-          LOG.warn("the state is too large for a snapshot, so a start is slow: give more heap");
-        }
+        writeSnapshot(state);
       }
     } catch (IOException | RuntimeException | OutOfMemoryError failed) {
       LOG.atError().setCause(failed).log("cache/ cannot be written; the next start takes longer");
+    }
+  }
+
+  private void writeSnapshot(ComputedState state) throws IOException {
+    CrashMarker marker = snapshots.writeMarker(state.size());
+    if (marker.isSet()) {
+      LOG.warn(
+          "the node once ended while it was writing the snapshot of {} entries, so it is skipped;"
+              + " if it ran out of memory, increase the heap",
+          state.size());
+      return;
+    }
+    marker.set();
+    try {
+      Optional<byte[]> bytes = StateCodec.encode(state, Snapshots.BYTES_MAX);
+      snapshots.write(state.size(), bytes.orElse(new byte[0]));
+      if (bytes.isEmpty()) {
+        LOG.warn("the state is too large for a snapshot, so a start is slow: give more heap");
+      }
+    } finally {
+      marker.clear();
     }
   }
 }

@@ -5,6 +5,7 @@ import hotline.line.snapshot.StateCodec;
 import hotline.node.base.Loop;
 import hotline.node.base.Threads;
 import hotline.node.base.Warnings;
+import hotline.node.cache.CrashMarker;
 import hotline.node.cache.Snapshots;
 import hotline.record.statement.StatementId;
 import hotline.text.Sentence;
@@ -31,18 +32,21 @@ final class SnapshotCheck implements Closeable {
   private final StateTrust trust;
   private final Warnings warnings;
   private final Loop loop;
+  private final CrashMarker marker;
   private ComputedState state;
 
   SnapshotCheck(LocalRecord record, Warnings warnings, Threads threads) {
     this.record = record;
     this.trust = record.trust();
     this.warnings = warnings;
+    this.marker = record.folding().snapshots.checkMarker();
     state = new ComputedState(record.line());
     loop = threads.writer("check the snapshot", Duration.ZERO, this::round);
   }
 
   void start() {
     if (trust.unchecked().isPresent()) {
+      marker.set();
       loop.start();
     }
   }
@@ -74,11 +78,13 @@ final class SnapshotCheck implements Closeable {
       }
       if (state.size() == loaded.size()) {
         require(state.digest().equals(loaded.digest()), "the loaded state");
+        marker.clear();
         trust.checked();
         LOG.atInfo().addKeyValue("entries", loaded.size()).log("the snapshot fits the record");
       }
     } catch (RuntimeException | OutOfMemoryError differs) {
-      // Also without room for two states: to read the record again needs only one.
+      // Reading the record again needs room for one state only. Under the launcher, a lack of
+      // memory ends the JVM instead, and the marker has the same effect at the next start.
       state = new ComputedState(record.line());
       trust.doubt(differs.toString());
     }
@@ -121,6 +127,7 @@ final class SnapshotCheck implements Closeable {
   @Override
   public void close() {
     loop.close();
+    marker.clear();
     warnings.over(TROUBLE);
   }
 }

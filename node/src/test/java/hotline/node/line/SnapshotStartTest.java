@@ -30,7 +30,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
@@ -110,6 +112,50 @@ class SnapshotStartTest {
       checking = true;
       goesOn(line);
       assertThat(torn).hasBinaryContent(whole);
+    }
+  }
+
+  /** A JVM that runs out of memory ends at once, and leaves its cache as it is at that moment. */
+  @Test
+  void startAfterACrashDuringTheCheckUsesNoSnapshot() throws IOException {
+    try (TwoNodes line = withStoppedHost()) {
+      southAnswers(line, PeerEndpoints.PeerReply.empty(404));
+      line.start(NORTH);
+      waits(line);
+      Map<Path, byte[]> atCrash = new HashMap<>();
+      try (var files = Files.newDirectoryStream(line.data(NORTH).resolve("cache"))) {
+        for (Path file : files) {
+          atCrash.put(file, Files.readAllBytes(file));
+        }
+      }
+      line.stop(NORTH);
+      // After an orderly stop, the snapshot is used again.
+      line.start(NORTH);
+      waits(line);
+      line.stop(NORTH);
+
+      for (var file : atCrash.entrySet()) {
+        Files.write(file.getKey(), file.getValue());
+      }
+      line.start(NORTH);
+      goesOn(line);
+    }
+  }
+
+  @Test
+  void snapshotWhoseWriteEndedTheProcessIsNotWrittenAgain() throws IOException {
+    try (TwoNodes line = withStoppedHost()) {
+      Path data = line.data(NORTH);
+      cache(line, NORTH).discard();
+      LineId id = new LineFolder(data).genesis().orElseThrow().lineId();
+      try (LocalRecord record = LocalRecord.open(data, id, line.clock, cache(line, NORTH))) {
+        Snapshots snapshots = new Snapshots(cache(line, NORTH), record.entries(), record.outcomes());
+        snapshots.writeMarker(INTERVAL).set();
+        record.fold(record.outcomes().size(), true);
+        assertThat(snapshots.read(INTERVAL)).isEmpty();
+        assertThat(snapshots.read(2 * INTERVAL)).isPresent();
+        assertThat(snapshots.writeMarker(2 * INTERVAL).isSet()).isFalse();
+      }
     }
   }
 

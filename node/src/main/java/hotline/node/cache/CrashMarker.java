@@ -1,0 +1,45 @@
+package hotline.node.cache;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A file in the cache that exists while optional, memory-intensive work is in progress.
+ *
+ * <p>The launcher ends the JVM when it runs out of memory, so such work cannot rely on catching
+ * {@link OutOfMemoryError}. A marker that is left over tells the next start not to repeat the work,
+ * which would end the process again. Failures to write or delete a marker are only logged.
+ */
+public final class CrashMarker {
+  private static final Logger LOG = LoggerFactory.getLogger(CrashMarker.class);
+
+  private final CacheFolder cache;
+  private final String name;
+
+  CrashMarker(CacheFolder cache, String work) {
+    this.cache = cache;
+    this.name = "unfinished-" + work;
+  }
+
+  public boolean isSet() {
+    return Files.exists(cache.path(name));
+  }
+
+  public void set() {
+    try {
+      cache.replace(name, false);
+    } catch (IOException failed) {
+      LOG.atWarn().setCause(failed).log("cannot write cache/{}", name);
+    }
+  }
+
+  public void clear() {
+    try {
+      Files.deleteIfExists(cache.path(name));
+    } catch (IOException failed) {
+      LOG.atWarn().setCause(failed).log("cannot delete cache/{}", name);
+    }
+  }
+}
