@@ -30,7 +30,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
@@ -84,13 +86,13 @@ class SnapshotStartTest {
       southAnswers(line, PeerEndpoints.PeerReply.cose(200, new byte[Hash.LENGTH]));
       line.start(NORTH);
       waits(line);
-      assertThat(line.north().message(said.getFirst())).isPresent();
+      assertThat(line.north().messages().message(said.getFirst())).isPresent();
 
       String stop =
           Objects.requireNonNull(
               line.south().say(MessageRequest.Send.toAll(MessageKind.STOP, "stop", "en")).id());
       line.until(() -> line.north().line().unacceptedAlarms() == 1, "the STOP sounds");
-      assertThat(line.north().prove(stop)).isEmpty();
+      assertThat(line.north().record().prove(stop)).isEmpty();
 
       line.southLies(honest -> honest);
       goesOn(line);
@@ -110,6 +112,50 @@ class SnapshotStartTest {
       checking = true;
       goesOn(line);
       assertThat(torn).hasBinaryContent(whole);
+    }
+  }
+
+  /** A JVM that runs out of memory ends at once, and leaves its cache as it is at that moment. */
+  @Test
+  void startAfterACrashDuringTheCheckUsesNoSnapshot() throws IOException {
+    try (TwoNodes line = withStoppedHost()) {
+      southAnswers(line, PeerEndpoints.PeerReply.empty(404));
+      line.start(NORTH);
+      waits(line);
+      Map<Path, byte[]> atCrash = new HashMap<>();
+      try (var files = Files.newDirectoryStream(line.data(NORTH).resolve("cache"))) {
+        for (Path file : files) {
+          atCrash.put(file, Files.readAllBytes(file));
+        }
+      }
+      line.stop(NORTH);
+      // After an orderly stop, the snapshot is used again.
+      line.start(NORTH);
+      waits(line);
+      line.stop(NORTH);
+
+      for (var file : atCrash.entrySet()) {
+        Files.write(file.getKey(), file.getValue());
+      }
+      line.start(NORTH);
+      goesOn(line);
+    }
+  }
+
+  @Test
+  void snapshotWhoseWriteEndedTheProcessIsNotWrittenAgain() throws IOException {
+    try (TwoNodes line = withStoppedHost()) {
+      Path data = line.data(NORTH);
+      cache(line, NORTH).discard();
+      LineId id = new LineFolder(data).genesis().orElseThrow().lineId();
+      try (LocalRecord record = LocalRecord.open(data, id, line.clock, cache(line, NORTH))) {
+        Snapshots snapshots = new Snapshots(cache(line, NORTH), record.entries(), record.outcomes());
+        snapshots.writeMarker(INTERVAL).set();
+        record.fold(record.outcomes().size(), true);
+        assertThat(snapshots.read(INTERVAL)).isEmpty();
+        assertThat(snapshots.read(2 * INTERVAL)).isPresent();
+        assertThat(snapshots.writeMarker(2 * INTERVAL).isSet()).isFalse();
+      }
     }
   }
 
@@ -143,7 +189,8 @@ class SnapshotStartTest {
           "south has read its record again");
       line.start(NORTH);
       goesOn(line);
-      assertThat(line.south().message(said.getFirst()).orElseThrow().toString()).contains("climb");
+      assertThat(line.south().messages().message(said.getFirst()).orElseThrow().toString())
+          .contains("climb");
     }
   }
 
@@ -162,7 +209,9 @@ class SnapshotStartTest {
       PeerEndpoints.PeerReply _ = line.peers(NORTH).post(PeerEndpoints.Call.STATEMENTS, old);
       goesOn(line);
       assertThat(ids).hasBinaryContent(whole);
-      assertThat(line.north().entries(0, 100)).extracting(Views.Entry::id).doesNotHaveDuplicates();
+      assertThat(line.north().record().entries(0, 100))
+          .extracting(Views.Entry::id)
+          .doesNotHaveDuplicates();
     }
   }
 
@@ -229,7 +278,7 @@ class SnapshotStartTest {
     said.add(
         Objects.requireNonNull(
             line.north().say(MessageRequest.Send.toAll(MessageKind.TEXT, text, "en")).id()));
-    line.until(() -> line.north().prove(said.getLast()).isPresent(), "published");
+    line.until(() -> line.north().record().prove(said.getLast()).isPresent(), "published");
     long size = line.north().line().record().size();
     line.until(() -> line.north().line().record().confirmedSize() >= size, "cosigned by south");
   }
@@ -253,8 +302,9 @@ class SnapshotStartTest {
   private void goesOn(TwoNodes line) {
     orders(line);
     say(line, "after");
-    assertThat(said).allMatch(id -> line.north().prove(id).isPresent());
-    assertThat(line.north().message(said.getFirst()).orElseThrow().toString()).contains("climb");
+    assertThat(said).allMatch(id -> line.north().record().prove(id).isPresent());
+    assertThat(line.north().messages().message(said.getFirst()).orElseThrow().toString())
+        .contains("climb");
     line.until(
         () -> line.north().line().troubles().stream().noneMatch(each -> each.code().equals(WAITS)),
         "no warning");
