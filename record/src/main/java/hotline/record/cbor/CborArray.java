@@ -8,13 +8,13 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A list of values. */
+/** An immutable CBOR array. */
 public final class CborArray implements CborValue {
   private final List<CborValue> items;
   private final int depth;
 
   /**
-   * The list of these values.
+   * Creates an array of the given values.
    *
    * @throws IllegalArgumentException if it would be deeper than {@link CborValue#DEPTH_MAX}
    */
@@ -23,12 +23,12 @@ public final class CborArray implements CborValue {
     this.depth = Depth.above(this.items);
   }
 
-  /** The list of these values. */
+  /** Returns an array of the given values. */
   public static CborArray of(CborValue... items) {
     return new CborArray(Arrays.asList(items));
   }
 
-  /** Converts each element, in order. */
+  /** Returns an array of the converted elements, in iteration order. */
   public static <T> CborArray of(
       Collection<T> elements, Function<? super T, ? extends CborValue> each) {
     List<CborValue> items = new ArrayList<>(elements.size());
@@ -38,17 +38,17 @@ public final class CborArray implements CborValue {
     return new CborArray(items);
   }
 
-  /** Starts a list whose items are of several kinds. */
+  /** Returns a builder, which is convenient for items of different types. */
   public static Builder builder() {
     return new Builder();
   }
 
-  /** The items; not to be changed. */
+  /** Returns the items as an unmodifiable list. */
   public List<CborValue> items() {
     return items;
   }
 
-  /** How many there are. */
+  /** Returns the number of items. */
   public int size() {
     return items.size();
   }
@@ -73,23 +73,23 @@ public final class CborArray implements CborValue {
     return items.toString();
   }
 
-  /** Collects items in their order. */
+  /** Builds an array from items in the order in which they are added. */
   public static final class Builder {
     private final List<CborValue> items = new ArrayList<>();
 
     private Builder() {}
 
-    /** Adds a whole number. */
+    /** Adds an integer. */
     public Builder add(long value) {
       return add(CborValue.of(value));
     }
 
-    /** Adds a copy of these bytes. */
+    /** Adds a byte string, copying the array. */
     public Builder add(byte[] value) {
       return add(CborValue.of(value));
     }
 
-    /** Adds a text. */
+    /** Adds a text string. */
     public Builder add(String value) {
       return add(CborValue.of(value));
     }
@@ -100,12 +100,12 @@ public final class CborArray implements CborValue {
       return this;
     }
 
-    /** Adds the converted value, or null. */
+    /** Adds the encoded value if it is present, and CBOR null otherwise. */
     public <T> Builder addOrNull(Optional<T> value, Function<? super T, ? extends CborValue> form) {
       return add(value.<CborValue>map(form).orElse(CborNull.NULL));
     }
 
-    /** The list. */
+    /** Returns an array of the items added so far. */
     public CborArray build() {
       return new CborArray(items);
     }

@@ -1,6 +1,6 @@
 package hotline.record.cbor;
 
-/** True or false. */
+/** A CBOR boolean. */
 public enum CborBool implements CborValue {
   FALSE,
   TRUE

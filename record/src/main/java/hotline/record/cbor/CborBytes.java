@@ -4,26 +4,26 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
-/** A string of bytes. */
+/** An immutable CBOR byte string. */
 public final class CborBytes implements CborValue {
   private final byte[] bytes;
 
-  /** A copy of these bytes. */
+  /** Creates a byte string from a copy of the array. */
   public CborBytes(byte[] bytes) {
     this.bytes = bytes.clone();
   }
 
-  /** A fresh array of them. */
+  /** Returns a copy of the bytes. */
   public byte[] bytes() {
     return bytes.clone();
   }
 
-  /** How many there are. */
+  /** Returns the number of bytes. */
   public int length() {
     return bytes.length;
   }
 
-  /** The array itself, for the writer; not to be changed. */
+  /** Returns the internal array, to save the writer a copy. The caller must not modify it. */
   byte[] shared() {
     return bytes;
   }
@@ -38,7 +38,7 @@ public final class CborBytes implements CborValue {
     return Arrays.hashCode(bytes);
   }
 
-  /** As RFC 8949 §8 writes it: {@code h'00ff'}. */
+  /** Returns the diagnostic notation of RFC 8949 §8, such as {@code h'00ff'}. */
   @Override
   public String toString() {
     return "h'" + HexFormat.of().formatHex(bytes) + "'";

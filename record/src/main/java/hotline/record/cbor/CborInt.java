@@ -1,8 +1,8 @@
 package hotline.record.cbor;
 
 /**
- * A whole number of 64 bits.
+ * A CBOR integer that fits into 64 bits.
  *
- * @param value from −2⁶³ to 2⁶³ − 1; CBOR's larger ones have no place in a line
+ * @param value from −2⁶³ to 2⁶³ − 1; the larger integers of CBOR are not supported
  */
 public record CborInt(long value) implements CborValue {}

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A map from whole numbers to values, in the order of its bytes. */
+/** An immutable CBOR map with integer keys, which are held in the order of their encodings. */
 public final class CborMap implements CborValue {
   private final long[] keys;
   private final List<CborValue> values;
@@ -19,43 +19,43 @@ public final class CborMap implements CborValue {
     this.depth = Depth.above(values);
   }
 
-  /** The map without entries. */
+  /** Returns an empty map. */
   public static CborMap empty() {
     return builder().build();
   }
 
-  /** Starts a map. */
+  /** Returns a builder for a map. */
   public static Builder builder() {
     return new Builder();
   }
 
-  /** The map with these keys, which are in order, and their values. */
+  /** Creates a map from keys that are already in canonical order, and their values. */
   static CborMap ordered(long[] keys, List<CborValue> values) {
     return new CborMap(keys, List.copyOf(values));
   }
 
-  /** The value under a key, if there is one. */
+  /** Returns the value of a key, or empty if the key is absent. */
   public Optional<CborValue> get(long key) {
     int at = indexOf(key);
     return at < 0 ? Optional.empty() : Optional.of(values.get(at));
   }
 
-  /** How many entries there are. */
+  /** Returns the number of entries. */
   public int size() {
     return keys.length;
   }
 
-  /** A fresh array of the keys, in their order. */
+  /** Returns a copy of the keys, in canonical order. */
   public long[] keys() {
     return keys.clone();
   }
 
-  /** The values, in the order of the keys; not to be changed. */
+  /** Returns the values as an unmodifiable list, in the order of their keys. */
   public List<CborValue> values() {
     return values;
   }
 
-  /** Where a key stands, or −1. Maps are small: their writers are people's statements. */
+  /** Returns the index of a key, or −1. A linear search suffices, because the maps are small. */
   int indexOf(long key) {
     for (int i = 0; i < keys.length; i++) {
       if (keys[i] == key) {
@@ -91,7 +91,7 @@ public final class CborMap implements CborValue {
     return text.append('}').toString();
   }
 
-  /** The order of encoded keys: 0, 1, 2 … then −1, −2, −3 … (RFC 8949 §4.2.1). */
+  /** Compares keys by their encodings: 0, 1, 2 … and then −1, −2, −3 … (RFC 8949 §4.2.1). */
   static int compareKeys(long left, long right) {
     if ((left < 0) != (right < 0)) {
       return left < 0 ? 1 : -1;
@@ -99,32 +99,32 @@ public final class CborMap implements CborValue {
     return left < 0 ? Long.compare(right, left) : Long.compare(left, right);
   }
 
-  /** Collects entries, in any order. */
+  /** Builds a map from entries that may be added in any order. */
   public static final class Builder {
     private final List<Long> keys = new ArrayList<>();
     private final List<CborValue> values = new ArrayList<>();
 
     private Builder() {}
 
-    /** Puts a whole number. */
+    /** Adds an entry with an integer value. */
     public Builder put(long key, long value) {
       return put(key, CborValue.of(value));
     }
 
-    /** Puts a copy of these bytes. */
+    /** Adds an entry with a byte string value, copying the array. */
     public Builder put(long key, byte[] value) {
       return put(key, CborValue.of(value));
     }
 
-    /** Puts a text. */
+    /** Adds an entry with a text value. */
     public Builder put(long key, String value) {
       return put(key, CborValue.of(value));
     }
 
     /**
-     * Puts a value.
+     * Adds an entry.
      *
-     * @throws IllegalArgumentException if the key has one
+     * @throws IllegalArgumentException if the key is already present
      */
     public Builder put(long key, CborValue value) {
       int at = keys.size();
@@ -132,20 +132,20 @@ public final class CborMap implements CborValue {
         at--;
       }
       if (at > 0 && keys.get(at - 1) == key) {
-        throw new IllegalArgumentException("key " + key + " is put twice");
+        throw new IllegalArgumentException("key " + key + " is already present");
       }
       keys.add(at, key);
       values.add(at, value);
       return this;
     }
 
-    /** Puts the converted value, or null. */
+    /** Adds an entry with the encoded value if it is present, and with CBOR null otherwise. */
     public <T> Builder putOrNull(
         long key, Optional<T> value, Function<? super T, ? extends CborValue> form) {
       return put(key, value.<CborValue>map(form).orElse(CborNull.NULL));
     }
 
-    /** The map. */
+    /** Returns a map of the entries added so far. */
     public CborMap build() {
       return ordered(keys.stream().mapToLong(Long::longValue).toArray(), values);
     }

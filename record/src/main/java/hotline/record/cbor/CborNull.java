@@ -1,6 +1,6 @@
 package hotline.record.cbor;
 
-/** Nothing, said explicitly. */
+/** The CBOR null value. */
 public enum CborNull implements CborValue {
   NULL
 }

@@ -8,12 +8,12 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Reads one canonical value from hostile bytes, or names the first fault.
+ * Decodes one canonical CBOR value from untrusted bytes, or reports the first error.
  *
- * <p>A value that was read writes back to the same bytes. Refused are floats, tags, {@code
- * undefined}, indefinite lengths, heads that are not the shortest, keys that are unsorted, repeated
- * or not whole numbers, numbers beyond 64 bits, bad UTF-8, more depth than {@link
- * CborValue#DEPTH_MAX}, and bytes after the value.
+ * <p>Every value that is accepted encodes back to the same bytes. The reader rejects floats, tags,
+ * {@code undefined}, indefinite lengths, heads that are not in their shortest form, keys that are
+ * unsorted, repeated or not integers, integers beyond 64 bits, invalid UTF-8, nesting deeper than
+ * {@link CborValue#DEPTH_MAX}, and trailing bytes.
  */
 public final class CborReader {
   private final byte[] in;
@@ -23,11 +23,14 @@ public final class CborReader {
     this.in = in;
   }
 
-  /** The value that these bytes are. A count or length is believed only as far as bytes follow. */
+  /**
+   * Decodes a value. Every count and length is checked against the remaining input before memory is
+   * allocated for it.
+   */
   public static Decoded<CborValue> read(byte[] bytes, int bytesMax) {
     if (bytes.length > bytesMax) {
       return new Decoded.Fault<>(
-          bytes.length + " bytes are more than the " + bytesMax + " allowed");
+          bytes.length + "the input has " + bytes.length + " bytes, more than the " + bytesMax + " allowed");
     }
     CborReader reader = new CborReader(bytes);
     return ReadFault.boundary(() -> {
@@ -63,12 +66,12 @@ public final class CborReader {
       case Head.TRUE -> CborBool.TRUE;
       case Head.NULL -> CborNull.NULL;
       case 25, 26, 27 -> throw fault(start, "a float is not allowed");
-      case Head.INDEFINITE -> throw fault(start, "a break stands without a beginning");
-      default -> throw fault(start, "only false, true and null are allowed of simple values");
+      case Head.INDEFINITE -> throw fault(start, "a break occurs outside an indefinite-length item");
+      default -> throw fault(start, "the only simple values allowed are false, true and null");
     };
   }
 
-  /** The argument of a head as an unsigned number, refused unless in its shortest form. */
+  /** Reads the argument of a head as an unsigned number, and requires its shortest form. */
   private long argument(int start, int info) {
     if (info <= Head.SMALL_MAX) {
       return info;
@@ -141,12 +144,12 @@ public final class CborReader {
     return true;
   }
 
-  /** A count that the bytes left can hold, before anything is allocated for it. */
+  /** Checks the depth, and that the remaining bytes can hold {@code count} items. */
   private int count(int start, long count, int bytesEach, int depth) {
     require(
         depth <= CborValue.DEPTH_MAX,
         start,
-        "more than " + CborValue.DEPTH_MAX + " arrays or maps are inside one another");
+        "arrays or maps are nested more than " + CborValue.DEPTH_MAX + " deep");
     require(
         count >= 0 && count <= (in.length - at) / bytesEach,
         start,

@@ -1,22 +1,22 @@
 package hotline.record.cbor;
 
 /**
- * A text, as its author typed it.
+ * A CBOR text string.
  *
- * <p>It is not normalised: two texts that look alike may differ, and both keep their bytes, since a
- * signature stands over them. {@link Field#text} limits a field's characters; the page shows them
- * without harm (bidi controls, look-alikes).
+ * <p>The text is not normalised, because a signature covers its exact bytes, so two texts that look
+ * alike may differ. {@link Field#text} restricts the characters of a field. It is the display's job
+ * to render bidirectional controls and look-alike characters safely.
  *
- * @param value any Unicode text without half a surrogate pair
+ * @param value any Unicode text without an unpaired surrogate
  */
 public record CborText(String value) implements CborValue {
   public CborText {
     int at = 0;
     while (at < value.length()) {
-      // A whole pair is one code point, above the surrogates.
+      // A valid pair yields one code point above the surrogate range.
       int point = value.codePointAt(at);
       if (point >= Character.MIN_SURROGATE && point <= Character.MAX_SURROGATE) {
-        throw new IllegalArgumentException("half a surrogate pair has no UTF-8");
+        throw new IllegalArgumentException("an unpaired surrogate cannot be encoded as UTF-8");
       }
       at += Character.charCount(point);
     }

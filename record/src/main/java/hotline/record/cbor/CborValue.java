@@ -1,41 +1,42 @@
 package hotline.record.cbor;
 
-/** An immutable CBOR value. Values are equal when their canonical bytes are. */
+/** An immutable CBOR value. Two values are equal if their canonical encodings are equal. */
 public sealed interface CborValue
     permits CborInt, CborBytes, CborText, CborArray, CborMap, CborBool, CborNull {
-  /** How many arrays or maps may be inside one another. */
+  /** The maximum nesting depth of arrays and maps. */
   int DEPTH_MAX = 8;
 
-  /** A whole number. */
+  /** Returns an integer value. */
   static CborInt of(long value) {
     return new CborInt(value);
   }
 
-  /** A copy of these bytes. */
+  /** Returns a byte string, copying the array. */
   static CborBytes of(byte[] value) {
     return new CborBytes(value);
   }
 
   /**
-   * A text.
+   * Returns a text string.
    *
-   * @throws IllegalArgumentException if it holds half a surrogate pair, which UTF-8 cannot carry
+   * @throws IllegalArgumentException if the text has an unpaired surrogate, which UTF-8 cannot
+   *     encode
    */
   static CborText of(String value) {
     return new CborText(value);
   }
 
-  /** True or false. */
+  /** Returns a boolean value. */
   static CborBool of(boolean value) {
     return value ? CborBool.TRUE : CborBool.FALSE;
   }
 
-  /** The levels of nested arrays and maps; 0 for a simple value. */
+  /** Returns the nesting depth of arrays and maps, which is 0 for any other value. */
   default int depth() {
     return 0;
   }
 
-  /** The canonical encoding. */
+  /** Returns the canonical encoding of this value. */
   default byte[] encode() {
     CborWriter writer = new CborWriter();
     writer.write(this);

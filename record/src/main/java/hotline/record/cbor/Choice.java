@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * One of several records that can stand in the same place, see {@link Codec#oneOf}.
+ * One alternative of a tagged union; see {@link Codec#oneOf}.
  *
- * @param number with which its array begins
+ * @param number the tag, which is the first item of the alternative's array
  */
 public record Choice<T>(int number, Class<T> type, RecordCodec<T> codec) {
   static <T> T read(Field field, List<Choice<? extends T>> choices) {
@@ -28,7 +28,7 @@ public record Choice<T>(int number, Class<T> type, RecordCodec<T> codec) {
         return choice.write(value);
       }
     }
-    throw new IllegalArgumentException("no choice is a " + value.getClass());
+    throw new IllegalArgumentException("no alternative matches " + value.getClass() + value.getClass());
   }
 
   private T read(Field field) {

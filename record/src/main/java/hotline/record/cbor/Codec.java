@@ -7,53 +7,54 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Reads, writes and documents one type of value.
+ * Decodes, encodes and documents one type of value.
  *
- * @param reader refuses an invalid value, see {@link Field}
- * @param writer gives the canonical encoding of a value; {@code reader} takes it back
- * @param form as the documents write it behind a name: {@code ? ≤ 1000} for a text or null
+ * @param reader decodes a value, and rejects an invalid one; see {@link Field}
+ * @param writer produces the canonical encoding, which {@code reader} accepts
+ * @param form the notation that follows a name in the format's documentation, such as {@code ? ≤
+ *     1000} for a text that may be null
  */
 public record Codec<T>(
     Function<Field, T> reader, Function<? super T, ? extends CborValue> writer, String form) {
-  /** True or false. */
+  /** The codec of a boolean. */
   public static final Codec<Boolean> BOOL = new Codec<>(Field::bool, CborValue::of, "");
 
-  /** See {@link Field#name}. */
+  /** The codec of a name, as defined by {@link Field#name}. */
   public static final Codec<String> NAME = new Codec<>(Field::name, CborValue::of, "");
 
-  /** A value that needs no words in the documents. */
+  /** Creates a codec that has no notation in the format's documentation. */
   public Codec(Function<Field, T> reader, Function<? super T, ? extends CborValue> writer) {
     this(reader, writer, "");
   }
 
-  /** See {@link Field#integer}. */
+  /** Returns a codec for an integer within inclusive bounds. */
   public static Codec<Long> integer(long least, long most) {
     return new Codec<>(field -> field.integer(least, most), CborValue::of);
   }
 
-  /** See {@link Field#small}. */
+  /** Returns a codec for a 32-bit integer within inclusive bounds. */
   public static Codec<Integer> small(int least, int most) {
     return new Codec<>(field -> field.small(least, most), CborValue::of);
   }
 
-  /** See {@link Field#bytes(int)}. */
+  /** Returns a codec for a byte string of a fixed length. */
   public static Codec<byte[]> bytes(int length) {
     return new Codec<>(field -> field.bytes(length), CborValue::of);
   }
 
-  /** See {@link Field#bytes(int, int)}. */
+  /** Returns a codec for a byte string whose length is within inclusive bounds. */
   public static Codec<byte[]> bytes(int lengthMin, int lengthMax) {
     return new Codec<>(field -> field.bytes(lengthMin, lengthMax), CborValue::of, " ≤" + lengthMax);
   }
 
-  /** See {@link Field#text}. */
+  /** Returns a codec for a text, with the restrictions of {@link Field#text}. */
   public static Codec<String> text(int charactersMax) {
     return new Codec<>(field -> field.text(charactersMax), CborValue::of, " ≤" + charactersMax);
   }
 
   /**
-   * One of several records, each an array that begins with a number of its own; the record's keys
-   * follow from 1.
+   * Returns a codec for a tagged union of records. Each is encoded as an array that begins with its
+   * tag, followed by the record's keys from 1.
    */
   public static <T> Codec<T> oneOf(List<Choice<? extends T>> choices) {
     return new Codec<>(
@@ -62,22 +63,28 @@ public record Codec<T>(
         choices.stream().map(Choice::form).collect(Collectors.joining(" or ", " ", "")));
   }
 
-  /** Reads a hostile value. */
+  /** Decodes an untrusted value. */
   public T read(Field field) {
     return reader.apply(field);
   }
 
-  /** The canonical encoding. */
+  /** Returns the canonical encoding of a value. */
   public CborValue write(T value) {
     return writer.apply(value);
   }
 
-  /** The same value as another type; {@code to} may refuse it, see {@link Field#decode}. */
+  /**
+   * Returns a codec for another type with the same encoding. The conversion {@code to} may reject a
+   * value as described at {@link Field#decode}.
+   */
   public <U> Codec<U> as(Function<T, U> to, Function<U, T> from) {
     return new Codec<>(field -> to.apply(read(field)), from.andThen(writer), form);
   }
 
-  /** Refuses values that fail the test; {@code needed} describes a valid value. */
+  /**
+   * Returns a codec that also rejects values that fail a test. The error contains {@code needed},
+   * which describes a valid value.
+   */
   public Codec<T> where(Predicate<T> holds, String needed) {
     return new Codec<>(
         field -> {
@@ -89,7 +96,7 @@ public record Codec<T>(
         form);
   }
 
-  /** The value, or null for none. */
+  /** Returns a codec that encodes an empty optional as CBOR null. */
   public Codec<Optional<T>> nullable() {
     return new Codec<>(
         field -> field.nullable(reader),
@@ -97,7 +104,7 @@ public record Codec<T>(
         "?" + form);
   }
 
-  /** An array of such values, at least and at most so many. */
+  /** Returns a codec for an array of these values, whose size is within inclusive bounds. */
   public Codec<List<T>> list(int sizeMin, int sizeMax) {
     return new Codec<>(
         field -> field.list(sizeMin, sizeMax, reader),
@@ -105,7 +112,7 @@ public record Codec<T>(
         " " + sizeMin + ".." + sizeMax + "×" + form.strip());
   }
 
-  /** The same codec with another form in the documents. */
+  /** Returns a copy of this codec with another notation in the format's documentation. */
   public Codec<T> documentedAs(String other) {
     return new Codec<>(reader, writer, other);
   }

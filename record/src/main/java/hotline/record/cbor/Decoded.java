@@ -3,19 +3,19 @@ package hotline.record.cbor;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** The result of reading hostile input: a value, or the reason why there is none. */
+/** The result of decoding untrusted input: either a value or an error. */
 public sealed interface Decoded<T> {
-  /** The input was well formed. */
+  /** The result for well-formed input. */
   record Value<T>(T value) implements Decoded<T> {}
 
   /**
-   * The input was malformed.
+   * The result for malformed input.
    *
-   * @param sentence the place and the fault, for the sender's engineer
+   * @param sentence the location and cause of the error, written for the sender's engineer
    */
   record Fault<T>(String sentence) implements Decoded<T> {}
 
-  /** Applies {@code next} to the value; a failure is passed on. */
+  /** Applies {@code next} to the value, or propagates the error. */
   default <R> Decoded<R> then(Function<? super T, Decoded<R>> next) {
     return switch (this) {
       case Value<T>(T value) -> next.apply(value);
@@ -23,20 +23,20 @@ public sealed interface Decoded<T> {
     };
   }
 
-  /** The value, if there is one. */
+  /** Returns the value, or empty if decoding failed. */
   default Optional<T> toOptional() {
     return this instanceof Value<T>(T value) ? Optional.of(value) : Optional.empty();
   }
 
-  /** The sentence, if there is no value. */
+  /** Returns the error message, or empty if decoding succeeded. */
   default Optional<String> fault() {
     return this instanceof Fault<T>(String sentence) ? Optional.of(sentence) : Optional.empty();
   }
 
   /**
-   * The value; only for input that this program wrote itself.
+   * Returns the value. Use this only for input that this program wrote itself.
    *
-   * @throws IllegalStateException with the sentence, if there is none
+   * @throws IllegalStateException with the error message, if decoding failed
    */
   default T orElseThrow() {
     return switch (this) {

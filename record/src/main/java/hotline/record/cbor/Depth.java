@@ -2,11 +2,11 @@ package hotline.record.cbor;
 
 import java.util.List;
 
-/** Keeps values from being deeper than they can be read back. */
+/** Enforces the nesting limit on construction, so that every value can be decoded again. */
 final class Depth {
   private Depth() {}
 
-  /** The depth of an array or map over these values. */
+  /** Returns the depth of an array or map that contains the given values. */
   static int above(List<? extends CborValue> inside) {
     int depth = 1;
     for (CborValue value : inside) {
@@ -14,7 +14,7 @@ final class Depth {
     }
     if (depth > CborValue.DEPTH_MAX) {
       throw new IllegalArgumentException(
-          "at most " + CborValue.DEPTH_MAX + " arrays or maps may be inside one another");
+          "arrays or maps may be nested at most " + CborValue.DEPTH_MAX + " deep");
     }
     return depth;
   }

@@ -6,16 +6,14 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * A hostile value with its path, and accessors that check type and bounds.
- *
+ * An untrusted value and its path, with accessors that check its type and bounds.
  * <pre>{@code
  * Decoded<Head> head =
  *     Field.decode(value, field -> field.tuple(2, at ->
  *         new Head(at.name(0), at.integer(1, 0, 1000))));
  * }</pre>
- *
- * <p>The first thing that is wrong ends the reading inside {@link #decode}, which returns it as a
- * {@link Decoded.Fault}; no accessor ever returns a value out of its bounds.
+ * <p>The first error aborts the decoding, and {@link #decode} returns it as a {@link
+ * Decoded.Fault}. An accessor therefore never returns a value outside its bounds.
  */
 public final class Field {
   private final String path;
@@ -27,8 +25,8 @@ public final class Field {
   }
 
   /**
-   * Reads a value. An {@link IllegalArgumentException} of {@code reading} is a fault too, so that a
-   * record's own constructor may be the one place where a rule stands.
+   * Decodes a value. An {@link IllegalArgumentException} from {@code reading} also becomes an
+   * error, so a rule needs to be checked only in the record's constructor.
    */
   public static <T> Decoded<T> decode(CborValue value, Function<Field, T> reading) {
     return ReadFault.boundary(() -> new Field("", value).read(reading));
@@ -38,7 +36,7 @@ public final class Field {
     return value;
   }
 
-  /** A whole number from {@code least} to {@code most}, both included. */
+  /** Reads an integer from {@code least} to {@code most}, both inclusive. */
   public long integer(long least, long most) {
     if (value instanceof CborInt(long number) && number >= least && number <= most) {
       return number;
@@ -46,12 +44,12 @@ public final class Field {
     throw refused("a whole number from " + least + " to " + most);
   }
 
-  /** A whole number of 32 bits or fewer, from {@code least} to {@code most}, both included. */
+  /** Reads a 32-bit integer from {@code least} to {@code most}, both inclusive. */
   public int small(int least, int most) {
     return Math.toIntExact(integer(least, most));
   }
 
-  /** True or false. */
+  /** Reads a boolean. */
   public boolean bool() {
     return switch (value) {
       case CborBool bool -> bool == CborBool.TRUE;
@@ -60,12 +58,12 @@ public final class Field {
     };
   }
 
-  /** Exactly so many bytes. */
+  /** Reads a byte string of exactly the given length. */
   public byte[] bytes(int length) {
     return bytes(length, length);
   }
 
-  /** Bytes with a length within these bounds. */
+  /** Reads a byte string whose length is within inclusive bounds. */
   public byte[] bytes(int lengthMin, int lengthMax) {
     if (value instanceof CborBytes bytes
         && bytes.length() >= lengthMin
@@ -79,9 +77,9 @@ public final class Field {
   }
 
   /**
-   * A text of at most so many characters (Unicode code points), without control characters other
-   * than newline. Everything else is kept as it is, bidi controls too: the signature stands over
-   * it, and the page shows it inert.
+   * Reads a text of at most {@code charactersMax} code points, with no control character other than
+   * newline. All other characters, including bidirectional controls, are preserved because the
+   * signature covers them; the display must neutralise them.
    */
   public String text(int charactersMax) {
     if (value instanceof CborText(String text)
@@ -92,7 +90,7 @@ public final class Field {
     throw refused("a text of at most " + charactersMax + " characters, without control characters");
   }
 
-  /** A name of a party, node, post, zone or category: {@code [a-z][a-z0-9-]{0,30}}. */
+  /** Reads the name of a party, node, post, zone or category: {@code [a-z][a-z0-9-]{0,30}}. */
   public String name() {
     if (value instanceof CborText(String text) && Names.isName(text)) {
       return text;
@@ -100,12 +98,12 @@ public final class Field {
     throw refused("a name of 1 to 31 of a–z, 0–9 and -, beginning with a letter");
   }
 
-  /** Empty if the value is null; otherwise the result of {@code reading}. */
+  /** Returns empty if the value is null, and otherwise the result of {@code reading}. */
   public <T> Optional<T> nullable(Function<Field, T> reading) {
     return value == CborNull.NULL ? Optional.empty() : Optional.of(read(reading));
   }
 
-  /** A map, each of whose keys {@code reading} must ask for. */
+  /** Reads a map. A key that {@code reading} does not read is an error. */
   public <T> T map(Function<Fields, T> reading) {
     if (value instanceof CborMap map) {
       return new Fields(path, map).readAll(reading);
@@ -113,7 +111,7 @@ public final class Field {
     throw refused("a map");
   }
 
-  /** An array of so many values of different kinds, each of which {@code reading} must ask for. */
+  /** Reads an array of a fixed size. An item that {@code reading} does not read is an error. */
   public <T> T tuple(int size, Function<Fields, T> reading) {
     if (value instanceof CborArray array && array.size() == size) {
       return new Fields(path, array).readAll(reading);
@@ -121,10 +119,7 @@ public final class Field {
     throw refused("an array of " + size);
   }
 
-  /**
-   * An array of at least and at most so many values, each with a meaning of its own; the last ones
-   * may be missing.
-   */
+  /** Reads an array like {@link #tuple(int, Function)}, except that its last items are optional. */
   public <T> T tuple(int sizeMin, int sizeMax, Function<Fields, T> reading) {
     if (value instanceof CborArray array && array.size() >= sizeMin && array.size() <= sizeMax) {
       return new Fields(path, array).readAll(reading);
@@ -132,7 +127,7 @@ public final class Field {
     throw refused("an array of " + sizeMin + " to " + sizeMax);
   }
 
-  /** An array of like values, at least and at most so many, in their order. */
+  /** Reads an array of values of one type, whose size is within inclusive bounds. */
   public <T> List<T> list(int sizeMin, int sizeMax, Function<Field, T> each) {
     if (value instanceof CborArray array && array.size() >= sizeMin && array.size() <= sizeMax) {
       List<T> read = new ArrayList<>(array.size());
@@ -144,7 +139,7 @@ public final class Field {
     throw refused("an array of " + sizeMin + " to " + sizeMax);
   }
 
-  /** Refuses the value unless {@code holds}; {@code needed} describes a valid value. */
+  /** Rejects the value unless {@code holds} is true; {@code needed} describes a valid value. */
   public void require(boolean holds, String needed) {
     if (!holds) {
       throw refused(needed);
@@ -164,7 +159,7 @@ public final class Field {
   }
 
   ReadFault refused(String needed) {
-    return new ReadFault(where() + "needed is " + needed);
+    return new ReadFault(where() + "expected " + needed);
   }
 
   private String where() {

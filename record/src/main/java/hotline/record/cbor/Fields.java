@@ -5,10 +5,10 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The values of a hostile map by their keys, or of an array by their places from 0.
+ * The values of an untrusted map by key, or of an untrusted array by index.
  *
- * <p>Every key has to be asked for: one that was not is unknown, and refused. A key that is missing
- * is refused; an optional value is null in a line's formats, see {@link #nullable}.
+ * <p>Every key must be read. A key that was not read is rejected as unknown, and so is a missing
+ * key. The formats of a line encode an absent value as null; see {@link #nullable}.
  */
 public final class Fields {
   private final String path;
@@ -33,12 +33,12 @@ public final class Fields {
     }
   }
 
-  /** Reads a map; see {@link Field#decode}. */
+  /** Decodes a map as described at {@link Field#decode}. */
   public static <T> Decoded<T> decode(CborMap map, Function<Fields, T> reading) {
     return Field.decode(map, field -> field.map(reading));
   }
 
-  /** The value under a key. */
+  /** Returns the value of a key, and rejects the input if the key is missing. */
   public Field at(long key) {
     for (int i = 0; i < keys.length; i++) {
       if (keys[i] == key) {
@@ -49,7 +49,7 @@ public final class Fields {
     throw new ReadFault("key " + path + key + " is missing");
   }
 
-  /** Whether there is a value under a key. */
+  /** Returns whether a key is present. */
   public boolean has(long key) {
     for (long each : keys) {
       if (each == key) {
@@ -59,57 +59,57 @@ public final class Fields {
     return false;
   }
 
-  /** See {@link Field#integer}. */
+  /** Reads the value of a key with {@link Field#integer}. */
   public long integer(long key, long least, long most) {
     return at(key).integer(least, most);
   }
 
-  /** See {@link Field#small}. */
+  /** Reads the value of a key with {@link Field#small}. */
   public int small(long key, int least, int most) {
     return at(key).small(least, most);
   }
 
-  /** See {@link Field#bool}. */
+  /** Reads the value of a key with {@link Field#bool}. */
   public boolean bool(long key) {
     return at(key).bool();
   }
 
-  /** See {@link Field#bytes(int)}. */
+  /** Reads the value of a key with {@link Field#bytes(int)}. */
   public byte[] bytes(long key, int length) {
     return at(key).bytes(length);
   }
 
-  /** See {@link Field#bytes(int, int)}. */
+  /** Reads the value of a key with {@link Field#bytes(int, int)}. */
   public byte[] bytes(long key, int lengthMin, int lengthMax) {
     return at(key).bytes(lengthMin, lengthMax);
   }
 
-  /** See {@link Field#text}. */
+  /** Reads the value of a key with {@link Field#text}. */
   public String text(long key, int charactersMax) {
     return at(key).text(charactersMax);
   }
 
-  /** See {@link Field#name}. */
+  /** Reads the value of a key with {@link Field#name}. */
   public String name(long key) {
     return at(key).name();
   }
 
-  /** See {@link Field#nullable}. */
+  /** Reads the value of a key with {@link Field#nullable}. */
   public <T> Optional<T> nullable(long key, Function<Field, T> reading) {
     return at(key).nullable(reading);
   }
 
-  /** See {@link Field#list}. */
+  /** Reads the value of a key with {@link Field#list}. */
   public <T> List<T> list(long key, int sizeMin, int sizeMax, Function<Field, T> each) {
     return at(key).list(sizeMin, sizeMax, each);
   }
 
-  /** See {@link Field#map}. */
+  /** Reads the value of a key with {@link Field#map}. */
   public <T> T map(long key, Function<Fields, T> reading) {
     return at(key).map(reading);
   }
 
-  /** See {@link Field#tuple}. */
+  /** Reads the value of a key with {@link Field#tuple}. */
   public <T> T tuple(long key, int size, Function<Fields, T> reading) {
     return at(key).tuple(size, reading);
   }

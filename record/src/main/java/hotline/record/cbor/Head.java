@@ -1,6 +1,6 @@
 package hotline.record.cbor;
 
-/** The numbers in the first byte of an item (RFC 8949 §3). */
+/** The major types and special values in the first byte of an item (RFC 8949 §3). */
 final class Head {
   static final int UNSIGNED = 0;
   static final int NEGATIVE = 1;
@@ -14,14 +14,16 @@ final class Head {
   static final int TRUE = 21;
   static final int NULL = 22;
 
-  /** Up to here an argument stands in the first byte itself; 24 to 27 announce 1, 2, 4, 8 more. */
+  /**
+   * The largest argument that fits in the first byte. 24 to 27 announce 1, 2, 4 or 8 more bytes.
+   */
   static final int SMALL_MAX = 23;
 
   static final int INDEFINITE = 31;
 
   private Head() {}
 
-  /** The bytes after the first that the shortest form of an argument takes: 0, 1, 2, 4 or 8. */
+  /** Returns how many bytes follow the first in an argument's shortest form: 0, 1, 2, 4 or 8. */
   static int width(long unsigned) {
     if (unsigned >= 0 && unsigned <= SMALL_MAX) {
       return 0;

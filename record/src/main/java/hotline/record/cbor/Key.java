@@ -5,22 +5,22 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /**
- * One part of a record of type {@code T}, and the key or keys under which it stands in a map.
+ * One component of a record of type {@code T}, and the map key or keys under which it is encoded.
  *
- * @param form as the documents write it: {@code 4 reason ≤ 500}
- * @param optional whether the key can be left out
+ * @param form its notation in the format's documentation, such as {@code 4 reason ≤ 500}
+ * @param optional whether the key may be omitted
  */
 public record Key<T, V>(
     Function<Fields, V> reader,
     BiConsumer<T, CborMap.Builder> writer,
     String form,
     boolean optional) {
-  /** A part that is always written. */
+  /** Creates a component that is always encoded. */
   public Key(Function<Fields, V> reader, BiConsumer<T, CborMap.Builder> writer, String form) {
     this(reader, writer, form, false);
   }
 
-  /** A value that is always there. */
+  /** Returns a required component with the given key. */
   public static <T, V> Key<T, V> key(int key, String name, Codec<V> codec, Function<T, V> part) {
     return new Key<>(
         at -> at.at(key).read(codec::read),
@@ -29,8 +29,8 @@ public record Key<T, V>(
   }
 
   /**
-   * A value whose key is left out if there is none: a key that was added later, so that contents
-   * without it keep their bytes.
+   * Returns an optional component, whose key is omitted if there is no value. Use this for a key
+   * that is added to a released format, so that existing contents encode to the same bytes.
    */
   public static <T, V> Key<T, Optional<V>> addedKey(
       int key, String name, Codec<V> codec, Function<T, Optional<V>> part) {
@@ -41,7 +41,6 @@ public record Key<T, V>(
         true);
   }
 
-  /** Reads the part. */
   V in(Fields at) {
     return reader.apply(at);
   }

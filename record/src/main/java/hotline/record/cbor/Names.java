@@ -1,13 +1,13 @@
 package hotline.record.cbor;
 
-/** The names that parties, nodes, posts, zones and categories may have. */
+/** Validates the names of parties, nodes, posts, zones and categories. */
 public final class Names {
-  /** The longest name, in characters. */
+  /** The maximum length of a name, in characters. */
   public static final int LENGTH_MAX = 31;
 
   private Names() {}
 
-  /** Whether a text is a name: {@code [a-z][a-z0-9-]{0,30}}. */
+  /** Returns whether a text is a valid name: {@code [a-z][a-z0-9-]{0,30}}. */
   public static boolean isName(String text) {
     if (text.isEmpty() || text.length() > LENGTH_MAX || !isLetter(text.charAt(0))) {
       return false;

@@ -3,7 +3,10 @@ package hotline.record.cbor;
 import java.io.Serial;
 import java.util.function.Supplier;
 
-/** Carries the first fault up to the one boundary; never leaves the package. */
+/**
+ * Aborts decoding at the first error. {@link #boundary} converts it into a result, so it never
+ * escapes from this package.
+ */
 final class ReadFault extends RuntimeException {
   @Serial private static final long serialVersionUID = 1;
 
@@ -18,7 +21,7 @@ final class ReadFault extends RuntimeException {
     return sentence;
   }
 
-  /** Runs a reading; its first refusal becomes a value. */
+  /** Runs a decoder, and returns its value or its first error. */
   static <T> Decoded<T> boundary(Supplier<T> reading) {
     try {
       return new Decoded.Value<>(reading.get());

@@ -7,9 +7,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * How a record stands in content: its keys, and the constructor that takes their values in the same
- * order.
- *
+ * The encoding of a record: its keys, and the constructor that takes their values in the same order.
  * <pre>{@code
  * static final RecordCodec<Head> CODEC =
  *     RecordCodec.of(
@@ -27,17 +25,17 @@ public final class RecordCodec<T> {
     this.keys = keys;
   }
 
-  /** Reads the values of a hostile map. */
+  /** Decodes the record from the values of an untrusted map. */
   public T in(Fields at) {
     return reader.apply(at);
   }
 
-  /** Reads a hostile map; a key that is missing, unknown or out of its bounds is a fault. */
+  /** Decodes an untrusted map. A key that is missing, unknown or out of bounds is an error. */
   public Decoded<T> decode(CborMap map) {
     return Fields.decode(map, reader);
   }
 
-  /** The canonical encoding. */
+  /** Returns the canonical encoding of a record. */
   public CborMap encode(T value) {
     CborMap.Builder map = CborMap.builder();
     keys.forEach(key -> key.writer().accept(value, map));
@@ -48,18 +46,19 @@ public final class RecordCodec<T> {
     return keys.size();
   }
 
-  /** As the documents write it: {@code 1 name; 2 size? ≤ 1000}. */
+  /** Returns the notation of the format's documentation, such as {@code 1 name; 2 size? ≤ 1000}. */
   public String form() {
     return keys.stream().map(Key::form).collect(Collectors.joining("; "));
   }
 
-  /** The record as a map inside other content. */
+  /** Returns a codec that nests the record in other content as a map. */
   public Codec<T> inMap() {
     return new Codec<>(field -> field.map(reader), this::encode, " {" + form() + "}");
   }
 
   /**
-   * The record as an array: its keys are 0, 1, 2 … without a gap. Only the last may be optional.
+   * Returns a codec that nests the record as an array. Its keys must be consecutive from 0, and
+   * only the last may be optional.
    */
   public Codec<T> inArray() {
     int size = keys.size();
@@ -71,40 +70,40 @@ public final class RecordCodec<T> {
         " " + itemForms());
   }
 
-  /** The forms of the parts, without the numbers of their keys. */
+  /** Returns the notations of the components, without their key numbers. */
   List<String> itemForms() {
     return keys.stream().map(key -> key.form().split(" ", 2)[1]).toList();
   }
 
-  /** A record without parts. */
+  /** Returns the codec of a record without components. */
   public static <T> RecordCodec<T> of(Supplier<T> make) {
     return new RecordCodec<>(_ -> make.get(), List.of());
   }
 
-  /** A record of 1 part. */
+  /** Returns the codec of a record with 1 component. */
   public static <T, A> RecordCodec<T> of(Key<T, A> a, Function<A, T> make) {
     return new RecordCodec<>(at -> make.apply(a.in(at)), List.of(a));
   }
 
-  /** A record of 2 parts. */
+  /** Returns the codec of a record with 2 components. */
   public static <T, A, B> RecordCodec<T> of(Key<T, A> a, Key<T, B> b, BiFunction<A, B, T> make) {
     return new RecordCodec<>(at -> make.apply(a.in(at), b.in(at)), List.of(a, b));
   }
 
-  /** A record of 3 parts. */
+  /** Returns the codec of a record with 3 components. */
   public static <T, A, B, C> RecordCodec<T> of(
       Key<T, A> a, Key<T, B> b, Key<T, C> c, Make3<A, B, C, T> make) {
     return new RecordCodec<>(at -> make.apply(a.in(at), b.in(at), c.in(at)), List.of(a, b, c));
   }
 
-  /** A record of 4 parts. */
+  /** Returns the codec of a record with 4 components. */
   public static <T, A, B, C, D> RecordCodec<T> of(
       Key<T, A> a, Key<T, B> b, Key<T, C> c, Key<T, D> d, Make4<A, B, C, D, T> make) {
     return new RecordCodec<>(
         at -> make.apply(a.in(at), b.in(at), c.in(at), d.in(at)), List.of(a, b, c, d));
   }
 
-  /** A record of 5 parts. */
+  /** Returns the codec of a record with 5 components. */
   public static <T, A, B, C, D, E> RecordCodec<T> of(
       Key<T, A> a,
       Key<T, B> b,
@@ -116,7 +115,7 @@ public final class RecordCodec<T> {
         at -> make.apply(a.in(at), b.in(at), c.in(at), d.in(at), e.in(at)), List.of(a, b, c, d, e));
   }
 
-  /** A record of 6 parts. */
+  /** Returns the codec of a record with 6 components. */
   public static <T, A, B, C, D, E, F> RecordCodec<T> of(
       Key<T, A> a,
       Key<T, B> b,
@@ -130,7 +129,7 @@ public final class RecordCodec<T> {
         List.of(a, b, c, d, e, f));
   }
 
-  /** A record of 7 parts. */
+  /** Returns the codec of a record with 7 components. */
   public static <T, A, B, C, D, E, F, G> RecordCodec<T> of(
       Key<T, A> a,
       Key<T, B> b,
@@ -145,7 +144,7 @@ public final class RecordCodec<T> {
         List.of(a, b, c, d, e, f, g));
   }
 
-  /** A record of 8 parts. */
+  /** Returns the codec of a record with 8 components. */
   public static <T, A, B, C, D, E, F, G, H> RecordCodec<T> of(
       Key<T, A> a,
       Key<T, B> b,
@@ -163,7 +162,7 @@ public final class RecordCodec<T> {
         List.of(a, b, c, d, e, f, g, h));
   }
 
-  /** A record of 9 parts. */
+  /** Returns the codec of a record with 9 components. */
   public static <T, A, B, C, D, E, F, G, H, I> RecordCodec<T> of(
       Key<T, A> a,
       Key<T, B> b,
@@ -183,7 +182,7 @@ public final class RecordCodec<T> {
         List.of(a, b, c, d, e, f, g, h, i));
   }
 
-  /** A record of 10 parts. */
+  /** Returns the codec of a record with 10 components. */
   public static <T, A, B, C, D, E, F, G, H, I, J> RecordCodec<T> of(
       Key<T, A> a,
       Key<T, B> b,
@@ -204,42 +203,42 @@ public final class RecordCodec<T> {
         List.of(a, b, c, d, e, f, g, h, i, j));
   }
 
-  /** A constructor of 3 parts. */
+  /** The constructor of a record with 3 components. */
   public interface Make3<A, B, C, T> {
     T apply(A a, B b, C c);
   }
 
-  /** A constructor of 4 parts. */
+  /** The constructor of a record with 4 components. */
   public interface Make4<A, B, C, D, T> {
     T apply(A a, B b, C c, D d);
   }
 
-  /** A constructor of 5 parts. */
+  /** The constructor of a record with 5 components. */
   public interface Make5<A, B, C, D, E, T> {
     T apply(A a, B b, C c, D d, E e);
   }
 
-  /** A constructor of 6 parts. */
+  /** The constructor of a record with 6 components. */
   public interface Make6<A, B, C, D, E, F, T> {
     T apply(A a, B b, C c, D d, E e, F f);
   }
 
-  /** A constructor of 7 parts. */
+  /** The constructor of a record with 7 components. */
   public interface Make7<A, B, C, D, E, F, G, T> {
     T apply(A a, B b, C c, D d, E e, F f, G g);
   }
 
-  /** A constructor of 8 parts. */
+  /** The constructor of a record with 8 components. */
   public interface Make8<A, B, C, D, E, F, G, H, T> {
     T apply(A a, B b, C c, D d, E e, F f, G g, H h);
   }
 
-  /** A constructor of 9 parts. */
+  /** The constructor of a record with 9 components. */
   public interface Make9<A, B, C, D, E, F, G, H, I, T> {
     T apply(A a, B b, C c, D d, E e, F f, G g, H h, I i);
   }
 
-  /** A constructor of 10 parts. */
+  /** The constructor of a record with 10 components. */
   public interface Make10<A, B, C, D, E, F, G, H, I, J, T> {
     T apply(A a, B b, C c, D d, E e, F f, G g, H h, I i, J j);
   }

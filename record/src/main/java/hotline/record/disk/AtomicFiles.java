@@ -8,29 +8,30 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Writes whole files so that a crash at any moment leaves each as it was or as it becomes.
+ * Writes files atomically and durably: after a crash at any moment, each file has either its old or
+ * its new contents.
  *
- * <p>The order: bytes under a temporary name; force them; rename; force the folders. Temporary
- * names live in one folder of their own, so that cleaning up after a crash looks nowhere else. A
- * step that failed is never tried again on the same file (after a failed fsync a second one may lie
- * about the first); the whole batch is, with new files.
+ * <p>A file is written under a temporary name, synced and renamed, and then its directory is
+ * synced. All temporary files are in one staging directory, so recovery has only one place to
+ * clean. A failed step is never retried on the same file, because a second fsync may report success
+ * although the first lost data. The caller must instead repeat the whole batch.
  *
- * <p>Not safe for use by many threads: the owner of the folder has one writer.
+ * <p>This class is not thread-safe.
  */
 public final class AtomicFiles {
-  /** Where files are until they are whole. */
+  /** The directory that holds files until they are complete. */
   static final String STAGING = ".staging";
 
   private static final int SETTLED_MAX = 4096;
 
   private final Disk disk;
 
-  /** Folders whose own names are known to be durable; forgotten when there are many. */
+  /** Caches the directories whose own entries are known to be durable. Cleared when it is full. */
   private final Set<String> settled = new HashSet<>();
 
   private long next;
 
-  /** Files on this disk. */
+  /** Creates a writer for the given disk. */
   public AtomicFiles(Disk disk) {
     this.disk = disk;
   }
@@ -43,12 +44,12 @@ public final class AtomicFiles {
     }
   }
 
-  /** An empty batch; nothing of it is seen before {@link Batch#commit}. */
+  /** Starts a batch, whose files remain invisible until {@link Batch#commit}. */
   public Batch batch() {
     return new Batch();
   }
 
-  /** Writes one file durably. */
+  /** Creates or replaces one file, atomically and durably. */
   public void replace(String path, byte[] bytes) throws IOException {
     try (Batch batch = batch()) {
       batch.stage(path, bytes);
@@ -61,14 +62,14 @@ public final class AtomicFiles {
     return slash < 0 ? "" : path.substring(0, slash);
   }
 
-  /** Files that become visible and durable together with one {@link #commit}. */
+  /** A group of files that one {@link #commit} makes visible and durable. */
   public final class Batch implements AutoCloseable {
     private final List<String> staged = new ArrayList<>();
     private final List<String> paths = new ArrayList<>();
 
     private Batch() {}
 
-    /** Writes a file that is not yet seen under its name. */
+    /** Writes a file under a temporary name. */
     public void stage(String path, byte[] bytes) throws IOException {
       String temporary = STAGING + "/" + next++;
       staged.add(temporary);
@@ -77,8 +78,8 @@ public final class AtomicFiles {
     }
 
     /**
-     * Makes all files durable, then visible, then their names durable. When it returns, no crash
-     * undoes any of it; when it throws, each file is as it was or as it becomes.
+     * Syncs all files, renames them, and syncs their directories. Once this method returns, the
+     * files survive any crash. If it throws, each file has either its old or its new contents.
      */
     public void commit() throws IOException {
       if (staged.isEmpty()) {
@@ -101,7 +102,7 @@ public final class AtomicFiles {
       settled.addAll(created);
     }
 
-    /** Creates the folder and those above it, and notes whose list of names that changes. */
+    /** Creates a directory and its ancestors, and collects the directories that must be synced. */
     private void prepare(String folder, Set<String> created, Set<String> changed)
         throws IOException {
       if (folder.isEmpty() || settled.contains(folder) || created.contains(folder)) {
@@ -110,7 +111,8 @@ public final class AtomicFiles {
       prepare(parent(folder), created, changed);
       disk.createDirectory(folder);
       created.add(folder);
-      // Also if it was there: an earlier attempt may have made it and failed before forcing this.
+      // Sync the parent even if the directory exists, since an earlier attempt may have failed
+      // after creating it.
       changed.add(parent(folder));
     }
 
@@ -121,7 +123,7 @@ public final class AtomicFiles {
         try {
           disk.delete(temporary);
         } catch (IOException left) {
-          // Cleaned at the next start; it takes space but is never read.
+          // The file is never read, and is removed at the next start.
         }
       }
     }

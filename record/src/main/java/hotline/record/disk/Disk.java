@@ -5,44 +5,44 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The few operations on a folder that crash safety depends on.
+ * The file operations on which crash safety depends, confined to one root directory.
  *
- * <p>Paths are relative, with {@code /} between names; the folder itself is the empty path. They
- * are our own: a name from outside is parsed before it comes here. A crash may undo whatever was
- * not forced, and may leave any part of it.
+ * <p>Paths are relative and separated by {@code /}; the empty path is the root. Paths are trusted,
+ * so a name from outside must be validated first. A crash may undo any part of what has not been
+ * forced.
  */
 public interface Disk {
   /**
-   * The first {@code bytesMax + 1} bytes of a file at most, so that one too long is seen as such
-   * without being read; nothing if there is no such file.
+   * Reads at most {@code bytesMax + 1} bytes of a file, so that the caller can detect an oversized
+   * file without loading it. Returns empty if the file does not exist.
    */
   Optional<byte[]> read(String path, int bytesMax) throws IOException;
 
   /** Creates or replaces a file. Neither its bytes nor its name are durable yet. */
   void write(String path, byte[] bytes) throws IOException;
 
-  /** Makes the bytes of files durable, in any order; not their names. */
+  /** Makes the contents of files durable, in any order, but not their directory entries. */
   void force(List<String> paths) throws IOException;
 
-  /** Makes durable which names stand directly in folders, in any order. */
+  /** Makes the entries of directories durable, in any order. */
   void forceDirectories(List<String> paths) throws IOException;
 
   /** Renames a file atomically, replacing any file with the new name. */
   void rename(String from, String to) throws IOException;
 
-  /** Creates a folder whose parent exists; one that is there already is fine. */
+  /** Creates a directory whose parent exists. Does nothing if it already exists. */
   void createDirectory(String path) throws IOException;
 
-  /** Removes a file or an empty folder; one that is gone already is fine. */
+  /** Removes a file or an empty directory. Does nothing if it does not exist. */
   void delete(String path) throws IOException;
 
-  /** The names directly in a folder, sorted; none if it does not exist. */
+  /** Returns the sorted names in a directory, or an empty list if it does not exist. */
   List<String> list(String path) throws IOException;
 
   /**
-   * Keeps every other process, and every other user in this one, from locking the same name.
+   * Acquires an exclusive lock on a path, against other processes and other callers in this one.
    *
-   * @throws IOException if someone else has it
+   * @throws IOException if the lock is already held
    */
   Lock lock(String path) throws IOException;
 

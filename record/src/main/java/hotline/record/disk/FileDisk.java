@@ -29,22 +29,22 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 
-/** A folder of a POSIX file system. Thread-safe. */
+/** A {@link Disk} backed by a directory of a POSIX file system. This class is thread-safe. */
 public final class FileDisk implements Disk {
   private static final int FORCED_AT_ONCE = 16;
 
-  /** Platform threads: a virtual thread blocks its carrier during a sync. */
+  /** Syncs run on platform threads, because a virtual thread would block its carrier. */
   private static final ExecutorService SYNC_THREADS =
       Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("sync").factory());
 
   private final Path root;
 
-  /** The disk below {@code root}; touches nothing yet. */
+  /** Creates a disk rooted at {@code root}, without accessing the file system. */
   public FileDisk(Path root) {
     this.root = root;
   }
 
-  /** The disk below {@code root}, which is created if it is missing. */
+  /** Returns a disk rooted at {@code root}, creating the directory if necessary. */
   public static FileDisk create(Path root) throws IOException {
     return new FileDisk(Files.createDirectories(root));
   }
@@ -109,10 +109,10 @@ public final class FileDisk implements Disk {
         forced.get();
       }
     } catch (ExecutionException failed) {
-      throw new IOException("a file could not be made durable", failed.getCause());
+      throw new IOException("cannot sync a file to disk", failed.getCause());
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
-      throw new InterruptedIOException("stopped while files were made durable");
+      throw new InterruptedIOException("interrupted while syncing files to disk");
     }
   }
 
@@ -167,7 +167,7 @@ public final class FileDisk implements Disk {
     throw new IOException(at(path) + " is locked by another user of this folder");
   }
 
-  /** The folder's own path. */
+  /** Returns the path of the root directory. */
   @Override
   public String toString() {
     return root.toString();

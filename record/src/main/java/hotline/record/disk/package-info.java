@@ -1,9 +1,9 @@
 /**
- * Files that survive a crash. One narrow port, its real implementation, and the one order of steps
- * by which a file of ours comes into being.
+ * Crash-safe files: a narrow interface to the disk, its implementation, and an atomic writer.
  *
- * <p>Whole files enter and leave; nothing is ever changed in place. What must never happen: a name
- * that shows half a file, or a promise made before the disk has the bytes <em>and</em> the names.
+ * <p>Files are written whole and never modified in place. A name must never refer to an incomplete
+ * file, and nothing may be acknowledged until both the contents <em>and</em> the directory entries
+ * are durable.
  */
 @NullMarked
 package hotline.record.disk;

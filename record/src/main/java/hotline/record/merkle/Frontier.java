@@ -6,30 +6,31 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The right edge of a tree: its size and the roots of its complete subtrees, largest first. Enough
- * to go on appending and to know the root, in at most 63 hashes. Immutable; fit for a snapshot.
+ * The right edge of a Merkle tree: its size and the roots of its complete subtrees, largest first.
+ * These at most 63 hashes suffice to append leaves and to compute the root. A frontier is
+ * immutable, and can be stored in a snapshot.
  *
  * @param size the number of leaves, not negative
- * @param peaks one hash for each bit set in the size, the highest bit's first
+ * @param peaks one hash for each bit that is set in the size, beginning with the highest bit
  */
 public record Frontier(long size, List<Hash> peaks) {
-  /** The edge of the tree without leaves. */
+  /** The frontier of the empty tree. */
   public static final Frontier EMPTY = new Frontier(0, List.of());
 
-  /** Refuses a list of peaks that does not fit the size. */
+  /** Rejects a number of peaks that does not match the size. */
   public Frontier {
     if (size < 0 || peaks.size() != Long.bitCount(size)) {
-      throw new IllegalArgumentException("a frontier has one peak for each bit of its size");
+      throw new IllegalArgumentException("a frontier must have one peak for each bit that is set in its size");
     }
     peaks = List.copyOf(peaks);
   }
 
-  /** The edge of the tree's first {@code size} leaves. */
+  /** Returns the frontier of a tree's first {@code size} leaves. */
   public static <X extends Exception> Frontier of(HashSource<X> source, long size) throws X {
     return new Frontier(size, peaks(source, 0, size));
   }
 
-  /** The edge after one more leaf. */
+  /** Returns the frontier after appending a leaf. */
   public Frontier append(Hash leaf) {
     int merged = Long.numberOfTrailingZeros(~size);
     Hash hash = leaf;
@@ -41,19 +42,19 @@ public record Frontier(long size, List<Hash> peaks) {
     return new Frontier(Math.incrementExact(size), next);
   }
 
-  /** The root over all leaves. */
+  /** Returns the root hash of the tree. */
   public Hash root() {
     return peaks.isEmpty() ? Merkle.EMPTY_ROOT : join(peaks);
   }
 
-  /** The one canonical form: the size in eight bytes, most significant first, then the peaks. */
+  /** Returns the canonical encoding: the size as eight big-endian bytes, followed by the peaks. */
   public byte[] bytes() {
     ByteBuffer out = ByteBuffer.allocate(Long.BYTES + peaks.size() * Hash.LENGTH).putLong(size);
     peaks.forEach(peak -> out.put(peak.shared()));
     return out.array();
   }
 
-  /** The frontier in its canonical form, or nothing if the bytes are not exactly that. */
+  /** Parses the canonical encoding, or returns empty if the bytes are anything else. */
   public static Optional<Frontier> parse(byte[] bytes) {
     if (bytes.length < Long.BYTES) {
       return Optional.empty();
@@ -70,7 +71,10 @@ public record Frontier(long size, List<Hash> peaks) {
     return Optional.of(new Frontier(size, peaks));
   }
 
-  /** The roots of the complete subtrees that make up a range some split produced, left to right. */
+  /**
+   * Returns the roots of the complete subtrees that cover a range, from left to right. The range
+   * must be one that the recursive split of RFC 6962 produces.
+   */
   static <X extends Exception> List<Hash> peaks(HashSource<X> source, long begin, long end)
       throws X {
     List<Hash> peaks = new ArrayList<>();
@@ -83,7 +87,7 @@ public record Frontier(long size, List<Hash> peaks) {
     return peaks;
   }
 
-  /** Joins complete subtrees of falling size from the right. */
+  /** Hashes complete subtrees of decreasing size into one root, starting from the right. */
   static Hash join(List<Hash> peaks) {
     Hash hash = peaks.getLast();
     for (int i = peaks.size() - 2; i >= 0; i--) {

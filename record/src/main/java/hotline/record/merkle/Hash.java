@@ -5,7 +5,7 @@ import java.util.Base64;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
-/** A SHA-256 value: 32 bytes that never change. Equal when all bytes are. */
+/** An immutable SHA-256 hash, compared by value. */
 public final class Hash {
   /** The length of a hash in bytes. */
   public static final int LENGTH = 32;
@@ -17,16 +17,16 @@ public final class Hash {
   }
 
   /**
-   * The hash with these 32 bytes.
+   * Returns a hash with a copy of the given bytes.
    *
-   * @throws IllegalArgumentException if there are not exactly 32
+   * @throws IllegalArgumentException if the array does not have exactly 32 bytes
    */
   public static Hash of(byte[] bytes) {
     return of(bytes, 0, bytes.length);
   }
 
   /**
-   * The hash whose 32 bytes stand at {@code offset}.
+   * Returns a hash with a copy of the 32 bytes at {@code offset}.
    *
    * @throws IllegalArgumentException if {@code length} is not 32
    */
@@ -37,32 +37,32 @@ public final class Hash {
     return new Hash(Arrays.copyOfRange(bytes, offset, offset + length));
   }
 
-  /** The hash over an array that nobody else holds. */
+  /** Wraps an array without copying it. The caller must not retain the array. */
   static Hash owning(byte[] bytes) {
     return new Hash(bytes);
   }
 
-  /** A copy of the 32 bytes. */
+  /** Returns a copy of the 32 bytes. */
   public byte[] bytes() {
     return bytes.clone();
   }
 
-  /** Puts the 32 bytes at {@code offset} of {@code target}. */
+  /** Copies the 32 bytes into {@code target} at {@code offset}. */
   public void copyTo(byte[] target, int offset) {
     System.arraycopy(bytes, 0, target, offset, LENGTH);
   }
 
-  /** The bytes themselves, for hashing without a copy; not to be changed. */
+  /** Returns the internal array, to save a copy when hashing. The caller must not modify it. */
   byte[] shared() {
     return bytes;
   }
 
-  /** The 64 lower-case hexadecimal digits. */
+  /** Returns the hash as 64 lower-case hexadecimal digits. */
   public String hex() {
     return HexFormat.of().formatHex(bytes);
   }
 
-  /** The standard, padded base64 form, as checkpoints and proofs write it. */
+  /** Returns the hash in standard, padded Base64, as used in checkpoints and proofs. */
   public String base64() {
     return Base64.getEncoder().encodeToString(bytes);
   }

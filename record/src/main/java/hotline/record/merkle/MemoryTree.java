@@ -3,21 +3,24 @@ package hotline.record.merkle;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A tree held whole in memory: two hashes an entry. For small trees and for tests. */
+/**
+ * A Merkle tree held entirely in memory, at about two hashes for each leaf. It is intended for
+ * small trees and for tests, and is not thread-safe.
+ */
 public final class MemoryTree implements HashSource<RuntimeException> {
   private final List<List<Hash>> heights = new ArrayList<>();
 
-  /** An empty tree. */
+  /** Creates an empty tree. */
   public MemoryTree() {
     heights.add(new ArrayList<>());
   }
 
-  /** The number of leaves. */
+  /** Returns the number of leaves. */
   public long size() {
     return heights.getFirst().size();
   }
 
-  /** Adds a leaf by its hash and gives its index. */
+  /** Appends a leaf hash, and returns its index. */
   public long append(Hash leaf) {
     Hash hash = leaf;
     int height = 0;
@@ -34,7 +37,7 @@ public final class MemoryTree implements HashSource<RuntimeException> {
     return size() - 1;
   }
 
-  /** The root over all leaves. */
+  /** Returns the root hash of the tree. */
   public Hash root() {
     return MerkleProofs.root(this, size());
   }

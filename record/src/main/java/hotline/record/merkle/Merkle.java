@@ -5,10 +5,10 @@ import java.security.NoSuchAlgorithmException;
 
 /** The two hash functions of RFC 6962 §2.1: one for leaves, one for inner nodes. */
 public final class Merkle {
-  /** Never fed: a copy of it is cheaper than looking for the algorithm each time. */
+  /** A prototype that is only cloned, which is cheaper than looking up the algorithm each time. */
   private static final MessageDigest FRESH = first();
 
-  /** The root of the empty tree: SHA-256 of nothing. */
+  /** The root of the empty tree, which is the SHA-256 hash of empty input. */
   public static final Hash EMPTY_ROOT = Hash.owning(sha256().digest());
 
   private static final byte LEAF = 0;
@@ -16,12 +16,12 @@ public final class Merkle {
 
   private Merkle() {}
 
-  /** SHA-256 of a zero byte and the data. */
+  /** Returns the leaf hash: SHA-256 of the byte 0x00 followed by the data. */
   public static Hash leaf(byte[] data) {
     return leaf(data, 0, data.length);
   }
 
-  /** The leaf hash of {@code length} bytes of {@code data} from {@code offset} on. */
+  /** Returns the leaf hash of {@code length} bytes of {@code data}, starting at {@code offset}. */
   public static Hash leaf(byte[] data, int offset, int length) {
     MessageDigest digest = sha256();
     digest.update(LEAF);
@@ -29,7 +29,7 @@ public final class Merkle {
     return Hash.owning(digest.digest());
   }
 
-  /** SHA-256 of a one byte and the two children, left one first. */
+  /** Returns the hash of an inner node: SHA-256 of the byte 0x01 followed by both children. */
   public static Hash node(Hash left, Hash right) {
     MessageDigest digest = sha256();
     digest.update(NODE);
@@ -38,7 +38,7 @@ public final class Merkle {
     return Hash.owning(digest.digest());
   }
 
-  /** SHA-256 of the data as it is, with no prefix. */
+  /** Returns the SHA-256 hash of the data, without a prefix. */
   public static Hash plain(byte[] data) {
     return Hash.owning(sha256().digest(data));
   }
@@ -47,7 +47,7 @@ public final class Merkle {
     try {
       return (MessageDigest) FRESH.clone();
     } catch (CloneNotSupportedException impossible) {
-      throw new IllegalStateException("the JDK's SHA-256 can be cloned", impossible);
+      throw new IllegalStateException("the JDK's SHA-256 digest cannot be cloned", impossible);
     }
   }
 
@@ -55,7 +55,7 @@ public final class Merkle {
     try {
       return MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException("every Java has SHA-256", impossible);
+      throw new IllegalStateException("the JDK does not provide SHA-256", impossible);
     }
   }
 }

@@ -5,25 +5,25 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Roots and proofs of RFC 6962 §2.1: made from a {@link HashSource}, checked with nothing but
- * hashes.
+ * Computes and verifies the roots and proofs of RFC 6962 §2.1. Computing needs a {@link
+ * HashSource}; verifying needs only the hashes in the proof.
  *
- * <p>The checks are total: whatever the numbers and however long the list, the answer is yes or no.
- * A proof with a hash too many or too few fails.
+ * <p>The verification methods never throw, whatever their arguments. A proof with an extra or a
+ * missing hash is rejected.
  */
 public final class MerkleProofs {
-  /** No proof of any tree with fewer than 2⁶³ leaves is longer, inclusion or consistency. */
+  /** The maximum length of an inclusion or consistency proof, for fewer than 2⁶³ leaves. */
   public static final int LENGTH_MAX = 63;
 
   private MerkleProofs() {}
 
   /**
-   * The root of the tree's first {@code size} leaves.
+   * Returns the root of the tree's first {@code size} leaves.
    *
    * @throws IllegalArgumentException if the size is negative
    */
   public static <X extends Exception> Hash root(HashSource<X> source, long size) throws X {
-    require(size >= 0, "a size is not negative");
+    require(size >= 0, "the size must not be negative");
     if (size == 0) {
       return Merkle.EMPTY_ROOT;
     }
@@ -31,14 +31,14 @@ public final class MerkleProofs {
   }
 
   /**
-   * The inclusion proof of leaf {@code index} in the tree's first {@code size} leaves, the leaf's
-   * sibling first.
+   * Returns the inclusion proof of leaf {@code index} in the tree's first {@code size} leaves. The
+   * proof begins with the leaf's sibling.
    *
    * @throws IllegalArgumentException unless 0 ≤ index &lt; size
    */
   public static <X extends Exception> List<Hash> inclusion(
       HashSource<X> source, long index, long size) throws X {
-    require(0 <= index && index < size, "an included leaf lies inside the tree");
+    require(0 <= index && index < size, "the index must be inside the tree");
     List<Hash> downwards = new ArrayList<>();
     long begin = 0;
     long end = size;
@@ -56,14 +56,14 @@ public final class MerkleProofs {
   }
 
   /**
-   * The proof that the tree's first {@code oldSize} leaves are a prefix of its first {@code
-   * newSize}. Empty when the sizes are equal or the old one is zero.
+   * Returns the proof that the tree's first {@code oldSize} leaves are a prefix of its first {@code
+   * newSize} leaves. The proof is empty if the sizes are equal or the old size is zero.
    *
    * @throws IllegalArgumentException unless 0 ≤ oldSize ≤ newSize
    */
   public static <X extends Exception> List<Hash> consistency(
       HashSource<X> source, long oldSize, long newSize) throws X {
-    require(0 <= oldSize && oldSize <= newSize, "the old tree is not the larger one");
+    require(0 <= oldSize && oldSize <= newSize, "the old size must be between 0 and the new size");
     if (oldSize == 0 || oldSize == newSize) {
       return List.of();
     }
@@ -86,7 +86,7 @@ public final class MerkleProofs {
     return List.copyOf(downwards.reversed());
   }
 
-  /** Whether {@code proof} leads from the leaf at {@code index} to the root of {@code size}. */
+  /** Returns whether {@code proof} shows that the leaf is at {@code index} in the given tree. */
   public static boolean verifyInclusion(
       Hash leaf, long index, long size, List<Hash> proof, Hash root) {
     if (index < 0 || index >= size) {
@@ -97,9 +97,8 @@ public final class MerkleProofs {
   }
 
   /**
-   * Whether {@code proof} shows that the tree of {@code oldSize} leaves and {@code oldRoot} is a
-   * prefix of the tree of {@code newSize} leaves and {@code newRoot}. From the empty tree nothing
-   * need be shown, and its only root is that of no leaves.
+   * Returns whether {@code proof} shows that the old tree is a prefix of the new tree. If the old
+   * tree is empty, the proof must be empty and the old root must be {@link Merkle#EMPTY_ROOT}.
    */
   public static boolean verifyConsistency(
       long oldSize, Hash oldRoot, long newSize, Hash newRoot, List<Hash> proof) {
@@ -118,10 +117,11 @@ public final class MerkleProofs {
   }
 
   /*
-   * RFC 9162 §2.1.4.2, told by position: the proof begins at the largest complete subtree that ends
-   * where the old tree ends (the old root itself if the old tree is one). Going up, a node that is a
-   * right child takes its sibling from the left into both roots; a left child takes it from the
-   * right into the new root only; a node without a sibling rises alone.
+   * Implements RFC 9162 §2.1.4.2 in terms of node positions. The proof begins with the largest
+   * complete subtree that ends where the old tree ends, which is the old root itself if the old
+   * tree is complete. On the way up, a right child combines with its left sibling in both roots, a
+   * left child combines with its right sibling in the new root only, and a node without a sibling
+   * is promoted unchanged.
    */
   private static boolean joins(
       long oldSize, Hash oldRoot, long newSize, Hash newRoot, List<Hash> proof) {
@@ -175,13 +175,13 @@ public final class MerkleProofs {
     return next == proof.size() ? hash : null;
   }
 
-  /** The root over leaves {@code begin} to {@code end}, a range that some split produced. */
+  /** Returns the root of a range of leaves that the recursive split of RFC 6962 produces. */
   private static <X extends Exception> Hash range(HashSource<X> source, long begin, long end)
       throws X {
     return Frontier.join(Frontier.peaks(source, begin, end));
   }
 
-  /** The largest power of two below {@code count}, which is at least 2. */
+  /** Returns the largest power of two below {@code count}; {@code count} must be at least 2. */
   private static long split(long count) {
     return Long.highestOneBit(count - 1);
   }

@@ -1,9 +1,8 @@
 /**
- * The arithmetic of an RFC 6962 Merkle tree over SHA-256: hashes, the right edge, proofs and their
- * checks.
+ * An RFC 6962 Merkle tree over SHA-256: hashes, frontiers, and inclusion and consistency proofs.
  *
- * <p>Leaf data and hashes enter; roots, proofs and verdicts leave. Nothing here reads a file, keeps
- * time or trusts a proof: a check is total and says no to whatever is not exactly right.
+ * <p>This package uses no files and no clock. Proofs are untrusted: verification never throws, and
+ * accepts only a proof that is exactly right.
  */
 @NullMarked
 package hotline.record.merkle;

@@ -8,53 +8,54 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * A log's origin, size and root.
+ * A checkpoint: the origin, size and root hash of a log.
  *
- * @param origin the log's name, which is also its key's name
- * @param size the number of entries, not negative; with zero the root is that of the empty tree
+ * @param origin the log's name, which is also the name of its key
+ * @param size the number of entries, not negative; if zero, the root is that of the empty tree
  * @param root the RFC 6962 root
- * @param extensions further lines, none empty; we write none, because not all cosigners sign them
+ * @param extensions additional non-empty lines; Hotline writes none, because not all cosigners sign
+ *     them
  */
 public record Checkpoint(String origin, long size, Hash root, List<String> extensions) {
-  /** The code of the one refusal that concerns the tree and not the form. */
+  /** The error code for a well-formed checkpoint of size 0 whose root is wrong. */
   public static final String EMPTY_ROOT = "checkpoint.empty-root";
 
-  /** Refuses values that the format cannot hold. */
+  /** Rejects values that the format cannot represent. */
   public Checkpoint {
     if (origin.isEmpty() || origin.indexOf('\n') >= 0 || size < 0) {
-      throw new IllegalArgumentException("a checkpoint has an origin and a size from 0 on");
+      throw new IllegalArgumentException("a checkpoint needs a one-line origin and a size that is not negative");
     }
     if (size == 0 && !root.equals(Merkle.EMPTY_ROOT)) {
-      throw new IllegalArgumentException("the empty tree has another root");
+      throw new IllegalArgumentException("a checkpoint of size 0 must have the root of the empty tree");
     }
     if (extensions.stream().anyMatch(line -> line.isEmpty() || line.indexOf('\n') >= 0)) {
-      throw new IllegalArgumentException("an extension line is not empty and one line");
+      throw new IllegalArgumentException("an extension must be a single non-empty line");
     }
     extensions = List.copyOf(extensions);
   }
 
-  /** A checkpoint without extension lines. */
+  /** Creates a checkpoint without extension lines. */
   public Checkpoint(String origin, long size, Hash root) {
     this(origin, size, root, List.of());
   }
 
   /**
-   * The checkpoint that a note of our own, or one that was checked before, carries.
+   * Returns the checkpoint in a note that this node wrote or has already validated.
    *
-   * @throws IllegalArgumentException if it carries none
+   * @throws IllegalArgumentException if the note does not contain a checkpoint
    */
   public static Checkpoint of(Note note) {
     return parse(note.text()).orThrow();
   }
 
-  /** Reads the text of a note. */
+  /** Parses a checkpoint from the text of a note. */
   public static Parsed<Checkpoint> parse(String text) {
     if (!text.endsWith("\n")) {
-      return malformed("a checkpoint ends in a newline");
+      return malformed("a checkpoint must end in a newline");
     }
     List<String> lines = Arrays.asList(text.substring(0, text.length() - 1).split("\n", -1));
     if (lines.size() < 3 || lines.stream().anyMatch(String::isEmpty)) {
-      return malformed("a checkpoint has three lines or more, none of them empty");
+      return malformed("a checkpoint must have at least three lines, none of them empty");
     }
     OptionalLong size = Strict.decimal(lines.get(1));
     if (size.isEmpty()) {
@@ -65,14 +66,14 @@ public record Checkpoint(String origin, long size, Hash root, List<String> exten
       return malformed("the root is not the exact base64 of 32 bytes");
     }
     if (size.getAsLong() == 0 && !root.get().equals(Merkle.EMPTY_ROOT)) {
-      return Parsed.refused(EMPTY_ROOT, "the checkpoint of size 0 has not the empty tree's root");
+      return Parsed.refused(EMPTY_ROOT, "the checkpoint has size 0, but not the root of the empty tree");
     }
     return Parsed.good(
         new Checkpoint(
             lines.getFirst(), size.getAsLong(), root.get(), lines.subList(3, lines.size())));
   }
 
-  /** The text to sign: three lines, and the extension lines if there are any. */
+  /** Returns the text to sign: three lines, followed by any extension lines. */
   public String text() {
     StringBuilder out = new StringBuilder();
     out.append(origin).append('\n').append(size).append('\n').append(root.base64()).append('\n');

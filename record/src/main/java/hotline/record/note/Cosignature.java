@@ -9,11 +9,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * At this time, this was the largest consistent tree its signer had seen (C2SP tlog-cosignature).
+ * A cosigner's timestamped assertion that a checkpoint is the largest consistent tree that it has
+ * seen (C2SP tlog-cosignature).
  *
  * @param cosigner the name of the cosigner's key
- * @param unixSeconds the cosigner's own clock, not negative; evidence, never checked here
- * @param line the line as it stands in the note
+ * @param unixSeconds the time by the cosigner's clock, not negative; it is evidence, and is not
+ *     checked here
+ * @param line the signature line as it appears in the note
  */
 public record Cosignature(String cosigner, long unixSeconds, NoteSignature line) {
   private static final List<Integer> BLOB_BYTES =
@@ -21,12 +23,12 @@ public record Cosignature(String cosigner, long unixSeconds, NoteSignature line)
           Long.BYTES + Algorithm.ED25519.signatureBytes(),
           Long.BYTES + Algorithm.ML_DSA_44.signatureBytes());
 
-  /** Names that an ML-DSA-44 cosigner signs have their length in one byte. */
+  /** The limit on names that ML-DSA-44 cosigners sign, whose length is encoded in one byte. */
   private static final int NAME_BYTES_MAX = 255;
 
   /**
-   * Reads a line, without checking whether it holds; nothing unless it has the exact length of
-   * either algorithm and a time below 2⁶³ s.
+   * Parses a signature line without verifying it. Returns empty unless the line has the exact
+   * length of a supported algorithm and a time below 2⁶³ seconds.
    */
   public static Optional<Cosignature> parse(NoteSignature line) {
     byte[] blob = line.blob();
@@ -39,20 +41,20 @@ public record Cosignature(String cosigner, long unixSeconds, NoteSignature line)
         : Optional.of(new Cosignature(line.name(), unixSeconds, line));
   }
 
-  /** The signature without its time. */
+  /** Returns the signature without its timestamp. */
   byte[] raw() {
     byte[] blob = line.blob();
     return Arrays.copyOfRange(blob, Long.BYTES, blob.length);
   }
 
-  /** The message that an Ed25519 cosigner signs. */
+  /** Returns the message that an Ed25519 cosigner signs. */
   static byte[] message(long unixSeconds, String text) {
     return ("cosignature/v1\ntime " + unixSeconds + "\n" + text).getBytes(StandardCharsets.UTF_8);
   }
 
   /**
-   * The message that an ML-DSA-44 cosigner signs: with its name, without extension lines. Empty if
-   * the origin is too long.
+   * Returns the message that an ML-DSA-44 cosigner signs, which includes the cosigner's name and
+   * omits extension lines. Returns empty if the origin is too long.
    */
   static Optional<byte[]> message(String cosigner, long unixSeconds, Checkpoint checkpoint) {
     if (!isShort(checkpoint.origin())) {
@@ -61,7 +63,7 @@ public record Cosignature(String cosigner, long unixSeconds, NoteSignature line)
     byte[] name = cosigner.getBytes(StandardCharsets.UTF_8);
     byte[] origin = checkpoint.origin().getBytes(StandardCharsets.UTF_8);
     byte[] label = "subtree/v1\n\0".getBytes(StandardCharsets.US_ASCII);
-    long start = 0; // of the whole tree
+    long start = 0; // The subtree is the whole tree.
     return Optional.of(
         ByteBuffer.allocate(
                 label.length + 2 + name.length + origin.length + 3 * Long.BYTES + Hash.LENGTH)
@@ -77,7 +79,7 @@ public record Cosignature(String cosigner, long unixSeconds, NoteSignature line)
             .array());
   }
 
-  /** Whether an ML-DSA-44 cosigner can sign this name. */
+  /** Returns whether a name is short enough for an ML-DSA-44 cosigner to sign. */
   static boolean isShort(String name) {
     return name.getBytes(StandardCharsets.UTF_8).length <= NAME_BYTES_MAX;
   }

@@ -8,23 +8,23 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A signed note: a text and lines that sign it. Parsing checks the form alone; {@link #verify} says
- * who signed. Every line is kept as it was, also those of unknown keys.
+ * A signed note: a text followed by signature lines. Parsing checks only the syntax; {@link
+ * #verify} determines who signed. All lines are preserved, including those of unknown keys.
  *
- * @param text ends in a newline; valid UTF-8 without control characters
+ * @param text valid UTF-8 without control characters, ending in a newline
  * @param signatures at most {@link #SIGNATURES_MAX}, in the note's order
  */
 public record Note(String text, List<NoteSignature> signatures) {
-  /** No note is longer, in bytes: the text, and room for a hundred post-quantum lines. */
+  /** The maximum size of a note in bytes, which leaves room for 100 post-quantum signatures. */
   public static final int NOTE_BYTES_MAX = 512 * 1024;
 
-  /** No text is longer, in bytes. */
+  /** The maximum size of a note's text in bytes. */
   public static final int TEXT_BYTES_MAX = 64 * 1024;
 
-  /** The most signature lines, as in Go's reader. C2SP asks for at least 16. */
+  /** The maximum number of signature lines, as in Go's reader. C2SP requires at least 16. */
   public static final int SIGNATURES_MAX = 100;
 
-  /** Refuses a text that no note can have and too many lines. */
+  /** Rejects an invalid text, or too many signatures. */
   public Note {
     Optional<String> wrong = flaw(text);
     if (wrong.isPresent() || signatures.size() > SIGNATURES_MAX) {
@@ -33,12 +33,12 @@ public record Note(String text, List<NoteSignature> signatures) {
     signatures = List.copyOf(signatures);
   }
 
-  /** A text that nobody has signed yet. */
+  /** Returns a note without signatures. */
   public static Note of(String text) {
     return new Note(text, List.of());
   }
 
-  /** Reads a note with at least one signature line. */
+  /** Parses a note, which must have at least one signature line. */
   public static Parsed<Note> parse(byte[] bytes) {
     if (bytes.length > NOTE_BYTES_MAX) {
       return refused("the note is longer than " + NOTE_BYTES_MAX + " bytes");
@@ -81,11 +81,11 @@ public record Note(String text, List<NoteSignature> signatures) {
   }
 
   /**
-   * Says which of the known keys signed the note.
+   * Determines which of the known keys signed the note.
    *
-   * <p>Lines of other keys are passed over. A known key whose line is wrong or stands there twice
-   * makes the whole note worthless, whatever else is right (Go's reader lets a corrupt duplicate
-   * pass, the C2SP text does not).
+   * <p>Lines of unknown keys are ignored. If a known key's signature is invalid or occurs twice,
+   * the whole note is rejected. This follows the C2SP specification; Go's reader accepts a corrupt
+   * duplicate.
    *
    * @return the known keys that signed, in the order of their lines; at least one
    */
@@ -101,7 +101,7 @@ public record Note(String text, List<NoteSignature> signatures) {
         }
         if (!key.verifies(text, line)) {
           return Parsed.refused(
-              "note.bad-signature", "the signature of " + key.name() + " does not hold");
+              "note.bad-signature", "the signature of " + key.name() + " is invalid");
         }
         signers.add(key);
       }
@@ -111,18 +111,18 @@ public record Note(String text, List<NoteSignature> signatures) {
         : good(List.copyOf(signers));
   }
 
-  /** The line of this key, if there is one; says nothing about whether it holds. */
+  /** Returns the signature line of a key, if there is one, without verifying it. */
   public Optional<NoteSignature> lineOf(VerifierKey key) {
     return signatures.stream().filter(key::signed).findFirst();
   }
 
-  /** This note with only the signature lines that are named like its origin. */
+  /** Returns this note with only the signature lines whose name equals its origin. */
   public Note byLog() {
     String origin = text.substring(0, text.indexOf('\n'));
     return new Note(text, signatures.stream().filter(line -> line.name().equals(origin)).toList());
   }
 
-  /** The same note with one more line at its end. */
+  /** Returns this note with a signature line appended. */
   public Note with(NoteSignature line) {
     List<NoteSignature> lines = new ArrayList<>(signatures);
     lines.add(line);
@@ -130,13 +130,13 @@ public record Note(String text, List<NoteSignature> signatures) {
   }
 
   /**
-   * The note's bytes; those it was parsed from, if it was.
+   * Returns the encoded note. For a parsed note these are the bytes that it was parsed from.
    *
-   * @throws IllegalStateException if nobody has signed: that is no note yet
+   * @throws IllegalStateException if the note has no signature
    */
   public byte[] bytes() {
     if (signatures.isEmpty()) {
-      throw new IllegalStateException("a note without signatures has no bytes");
+      throw new IllegalStateException("cannot encode a note without signatures");
     }
     StringBuilder out = new StringBuilder(text).append('\n');
     signatures.forEach(signature -> out.append(signature.line()));
@@ -152,7 +152,7 @@ public record Note(String text, List<NoteSignature> signatures) {
       return Optional.of("the text does not end in a newline");
     }
     return text.chars().anyMatch(c -> c < 0x20 && c != '\n')
-        ? Optional.of("the note holds a control character")
+        ? Optional.of("the note contains a control character")
         : Optional.empty();
   }
 
