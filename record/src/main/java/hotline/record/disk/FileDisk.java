@@ -161,7 +161,7 @@ public final class FileDisk implements Disk {
         return channel::close;
       }
     } catch (OverlappingFileLockException here) {
-      // The same process holds it: refused like any other.
+      // This process already holds the lock, which is reported like any other holder.
     }
     channel.close();
     throw new IOException(at(path) + " is locked by another user of this folder");
