@@ -6,30 +6,30 @@ import java.util.Base64;
 import java.util.Optional;
 
 /**
- * One signature line of a note, of a known or an unknown key.
+ * One signature line of a note. The key need not be known.
  *
- * @param name the key's name as the line gives it
- * @param base64 key id (four bytes) and signature, in the one base64 form
+ * @param name the name of the key, as given in the line
+ * @param base64 the four-byte key ID followed by the signature, in canonical Base64
  */
 public record NoteSignature(String name, String base64) {
   private static final String DASH = "— ";
   private static final int KEY_ID_BYTES = 4;
 
-  /** Refuses a name no key can have and base64 that is not exact or too short. */
+  /** Rejects an invalid key name, and Base64 that is not canonical or is too short. */
   public NoteSignature {
     if (!isWellFormed(name, base64)) {
-      throw new IllegalArgumentException("no signature line: '" + name + " " + base64 + "'");
+      throw new IllegalArgumentException("invalid signature line: '" + name + " " + base64 + "'");
     }
   }
 
-  /** The line of the key with this name and id over {@code blob}. */
+  /** Returns the line for a signature made with the given key. */
   static NoteSignature of(VerifierKey key, byte[] blob) {
     byte[] whole =
         ByteBuffer.allocate(KEY_ID_BYTES + blob.length).putInt(key.id()).put(blob).array();
     return new NoteSignature(key.name(), Base64.getEncoder().encodeToString(whole));
   }
 
-  /** Reads a line without its newline. */
+  /** Parses a line without its newline, or returns empty if it is malformed. */
   static Optional<NoteSignature> parse(String line) {
     if (!line.startsWith(DASH)) {
       return Optional.empty();
@@ -45,18 +45,18 @@ public record NoteSignature(String name, String base64) {
         : Optional.empty();
   }
 
-  /** The first four bytes, which name the key together with {@link #name()}. */
+  /** Returns the key ID, which identifies the key together with {@link #name()}. */
   public int keyId() {
     return ByteBuffer.wrap(decoded()).getInt();
   }
 
-  /** The bytes after the key id: 64 for Ed25519, preceded by a time for a cosigner. */
+  /** Returns the bytes after the key ID: the signature, preceded by a time for a cosigner. */
   public byte[] blob() {
     byte[] whole = decoded();
     return Arrays.copyOfRange(whole, KEY_ID_BYTES, whole.length);
   }
 
-  /** The line as it stands in a note, with its newline. */
+  /** Returns the line as it appears in a note, including its newline. */
   public String line() {
     return DASH + name + " " + base64 + "\n";
   }

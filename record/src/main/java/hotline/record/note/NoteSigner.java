@@ -5,9 +5,10 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /**
- * A key that writes signature lines: of a log (type 01) or of a cosigner (type 04).
+ * Signs notes, either as a log (key type 01) or as a cosigner (key type 04).
  *
- * <p>One key pair, one type, one role: the bytes that a cosigner of type 04 signs do not name it.
+ * <p>Use each key pair for only one type and one name, because the message that a type 04 cosigner
+ * signs does not include its name.
  */
 public final class NoteSigner {
   private final VerifierKey verifier;
@@ -18,12 +19,12 @@ public final class NoteSigner {
     this.key = key;
   }
 
-  /** Signs the checkpoints of the log whose origin is {@code name}. */
+  /** Returns a signer for the checkpoints of the log whose origin is {@code name}. */
   public static NoteSigner log(String name, Signer key) {
     return of(name, VerifierKey.Type.SIGNATURE, key);
   }
 
-  /** Cosigns the checkpoints of any log as {@code name}. */
+  /** Returns a signer that cosigns the checkpoints of any log as {@code name}. */
   public static NoteSigner cosigner(String name, Signer key) {
     return of(name, VerifierKey.Type.COSIGNATURE, key);
   }
@@ -32,7 +33,7 @@ public final class NoteSigner {
     return new NoteSigner(new VerifierKey(name, type, key.publicKey()), key);
   }
 
-  /** The key that verifies this signer's lines. */
+  /** Returns the key that verifies this signer's lines. */
   public VerifierKey verifierKey() {
     return verifier;
   }
@@ -54,20 +55,21 @@ public final class NoteSigner {
    */
   public Note sign(Checkpoint checkpoint) {
     if (!checkpoint.origin().equals(verifier.name())) {
-      throw new IllegalArgumentException("a log signs only checkpoints of its own origin");
+      throw new IllegalArgumentException("a log can sign only checkpoints with its own origin");
     }
     return Note.of(checkpoint.text()).with(sign(checkpoint.text()));
   }
 
   /**
-   * Cosigns a checkpoint's text at a time, in seconds since 1970, not negative.
+   * Cosigns the text of a checkpoint.
    *
-   * @throws IllegalStateException if this is a log's key
+   * @param unixSeconds the time of the cosignature, not negative
+   * @throws IllegalStateException if this signer is a log, not a cosigner
    */
   public NoteSignature cosign(String text, long unixSeconds) {
     require(VerifierKey.Type.COSIGNATURE);
     if (unixSeconds < 0) {
-      throw new IllegalArgumentException("a cosignature's time is not before 1970");
+      throw new IllegalArgumentException("the time of a cosignature must not be before 1970");
     }
     byte[] signature = key.sign(Cosignature.message(unixSeconds, text));
     return NoteSignature.of(

@@ -4,38 +4,39 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The result of reading hostile input: a value, or the reason why there is none.
+ * The result of parsing untrusted input: either a value or a refusal.
  *
- * @param <T> the value's type
+ * @param <T> the type of the value
  */
 public sealed interface Parsed<T> {
-  /** The bytes were exactly right. */
+  /** The result for valid input. */
   record Good<T>(T value) implements Parsed<T> {}
 
   /**
-   * The bytes were refused.
+   * The result for invalid input.
    *
-   * @param code stable, for programs: {@code note.…}, {@code checkpoint.…}, {@code proof.…}
-   * @param sentence for people: what is wrong
+   * @param code a stable code for programs, beginning with {@code note.}, {@code checkpoint.},
+   *     {@code proof.} or a similar prefix
+   * @param sentence a description of the error for people
    */
   record Refused<T>(String code, String sentence) implements Parsed<T> {
-    /** The same refusal, of another type. */
+    /** Returns this refusal as a result of another type. */
     public <U> Parsed<U> as() {
       return new Refused<>(code, sentence);
     }
   }
 
-  /** A value. */
+  /** Returns a successful result. */
   static <T> Parsed<T> good(T value) {
     return new Good<>(value);
   }
 
-  /** A refusal. */
+  /** Returns a refusal with the given code and description. */
   static <T> Parsed<T> refused(String code, String sentence) {
     return new Refused<>(code, sentence);
   }
 
-  /** The value, or nothing. */
+  /** Returns the value, or empty if the input was refused. */
   default Optional<T> asOptional() {
     return switch (this) {
       case Good<T> good -> Optional.of(good.value());
@@ -43,7 +44,7 @@ public sealed interface Parsed<T> {
     };
   }
 
-  /** Applies {@code next} to the value; a failure is passed on. */
+  /** Applies {@code next} to the value, or propagates the refusal. */
   default <U> Parsed<U> then(Function<T, Parsed<U>> next) {
     return switch (this) {
       case Good<T> good -> next.apply(good.value());
@@ -52,9 +53,9 @@ public sealed interface Parsed<T> {
   }
 
   /**
-   * The value of bytes that are our own, such as settings or constants.
+   * Returns the value. Use this only for trusted input, such as settings or constants.
    *
-   * @throws IllegalArgumentException with the refusal's sentence
+   * @throws IllegalArgumentException if the input was refused
    */
   default T orThrow() {
     return switch (this) {

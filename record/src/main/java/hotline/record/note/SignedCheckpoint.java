@@ -4,21 +4,21 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A checkpoint that its log has signed, with every line it came with.
+ * A checkpoint that its log has signed, together with all signature lines that came with it.
  *
- * @param checkpoint the note's content
+ * @param checkpoint the content of the note
  * @param note the note, verbatim
  */
 public record SignedCheckpoint(Checkpoint checkpoint, Note note) {
   /**
-   * Reads a note as a checkpoint of the log with this key: the key's name is the origin, its
-   * signature holds, and no other line of it is wrong.
+   * Parses and verifies a checkpoint. The name of the log's key must be the checkpoint's origin,
+   * and the note must have exactly one line of that key, with a valid signature.
    */
   public static Parsed<SignedCheckpoint> open(byte[] bytes, VerifierKey log) {
     return Note.parse(bytes).then(note -> open(note, log));
   }
 
-  /** As {@link #open(byte[], VerifierKey)}, for a note that is parsed already. */
+  /** Verifies a parsed note in the same way as {@link #open(byte[], VerifierKey)}. */
   public static Parsed<SignedCheckpoint> open(Note note, VerifierKey log) {
     return note.verify(List.of(log))
         .then(_ -> Checkpoint.parse(note.text()))
@@ -30,7 +30,10 @@ public record SignedCheckpoint(Checkpoint checkpoint, Note note) {
                     "the checkpoint is of another log than the key that signed it"));
   }
 
-  /** The cosignatures of these keys that hold; a wrong or repeated line of one refuses them all. */
+  /**
+   * Returns the valid cosignatures by the given keys. If one of those keys has an invalid or
+   * repeated line, the whole note is refused.
+   */
   public Parsed<List<Cosignature>> cosignatures(List<VerifierKey> cosigners) {
     List<Cosignature> held = new ArrayList<>();
     Parsed<List<VerifierKey>> verified = note.verify(cosigners);

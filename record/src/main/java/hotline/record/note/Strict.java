@@ -9,13 +9,13 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Parsers that accept only canonical spellings. Java's base64 decoder also accepts missing padding
- * and spare bits.
+ * Parsers that accept only canonical encodings. The JDK's Base64 decoder, by contrast, also accepts
+ * missing padding and nonzero spare bits.
  */
 public final class Strict {
   private Strict() {}
 
-  /** The bytes behind standard, padded base64; nothing if it encodes back to other characters. */
+  /** Decodes standard, padded Base64, or returns empty if the text is not canonical. */
   public static Optional<byte[]> base64(String text) {
     byte[] bytes;
     try {
@@ -28,12 +28,12 @@ public final class Strict {
         : Optional.empty();
   }
 
-  /** The hash behind 44 characters of base64. */
+  /** Decodes a hash from 44 characters of canonical Base64, or returns empty. */
   public static Optional<Hash> hash(String text) {
     return base64(text).filter(bytes -> bytes.length == Hash.LENGTH).map(Hash::of);
   }
 
-  /** A whole number from 0 to 2⁶³ − 1 in ASCII digits: no sign, no leading zero. */
+  /** Parses an integer from 0 to 2⁶³ − 1 in ASCII digits, without a sign or leading zeros. */
   public static OptionalLong decimal(String text) {
     if (text.isEmpty() || text.length() > 19 || (text.length() > 1 && text.charAt(0) == '0')) {
       return OptionalLong.empty();
@@ -49,7 +49,7 @@ public final class Strict {
     return OptionalLong.of(value);
   }
 
-  /** The text behind valid UTF-8; nothing for overlong forms, surrogates and the like. */
+  /** Decodes UTF-8, or returns empty if it is invalid, such as an overlong form or a surrogate. */
   public static Optional<String> utf8(byte[] bytes) {
     try {
       return Optional.of(

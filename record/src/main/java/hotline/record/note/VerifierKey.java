@@ -14,30 +14,30 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The name, type and public key of a signer. Written {@code name+keyid+base64}, the "vkey" of C2SP
- * signed-note.
+ * The name, type and public key of a signer. Its text form is {@code name+keyid+base64}, the "vkey"
+ * of C2SP signed-note.
  *
- * @param name not empty, without spaces or plus signs; of an ML-DSA-44 key at most 255 bytes
- * @param type what its lines assert
- * @param key an Ed25519 key; of a cosigner also an ML-DSA-44 key
+ * @param name not empty, and without spaces or plus signs; at most 255 bytes for an ML-DSA-44 key
+ * @param type what a signature by this key asserts
+ * @param key an Ed25519 key or, for a cosigner only, an ML-DSA-44 key
  */
 public record VerifierKey(String name, Type type, PublicKey key) {
-  /** No vkey is longer, in characters. */
+  /** The maximum length of a vkey, in characters. */
   public static final int LENGTH_MAX = 4096;
 
-  /** The byte before a cosigner's ML-DSA-44 key in a vkey. */
+  /** The type byte of a cosigner's ML-DSA-44 key in a vkey. */
   private static final int ML_DSA_44_CODE = 6;
 
   /** The meaning of a signature line. A key pair serves only one type. */
   public enum Type {
-    /** Ed25519 over the note's text: the log itself. */
+    /** The log's own Ed25519 signature over the note's text. */
     SIGNATURE(1),
-    /** A cosigner: that this was the largest consistent tree it had seen at that time. */
+    /** A cosigner's assertion that this was the largest consistent tree that it had seen. */
     COSIGNATURE(4);
 
     private final int code;
 
-    /** The byte before an Ed25519 key of this kind in a vkey. */
+    /** Creates a type whose Ed25519 keys are preceded by the byte {@code code} in a vkey. */
     Type(int code) {
       this.code = code;
     }
@@ -49,10 +49,10 @@ public record VerifierKey(String name, Type type, PublicKey key) {
     }
   }
 
-  /** Refuses a name no note may carry. */
+  /** Rejects an invalid name, and an algorithm that the type does not allow. */
   public VerifierKey {
     if (!isName(name)) {
-      throw new IllegalArgumentException("no key can have the name '" + name + "'");
+      throw new IllegalArgumentException("invalid key name '" + name + "'");
     }
     boolean postQuantum = key.algorithm() == Algorithm.ML_DSA_44;
     if (postQuantum ? type != Type.COSIGNATURE : key.algorithm() != Algorithm.ED25519) {
@@ -64,7 +64,7 @@ public record VerifierKey(String name, Type type, PublicKey key) {
     }
   }
 
-  /** Reads a vkey; refuses a key id that does not belong to the name and key. */
+  /** Parses a vkey, and checks that its key ID matches its name and key. */
   public static Parsed<VerifierKey> parse(String vkey) {
     int afterName = vkey.indexOf('+');
     int afterId = vkey.indexOf('+', afterName + 1);
@@ -91,7 +91,7 @@ public record VerifierKey(String name, Type type, PublicKey key) {
     Optional<PublicKey> key =
         PublicKey.enrol(algorithm, Arrays.copyOfRange(typed, 1, typed.length));
     if (key.isEmpty()) {
-      return refused("the public key of the vkey is no canonical Ed25519 key");
+      return refused("the public key of the vkey is not a canonical Ed25519 key");
     }
     VerifierKey read = new VerifierKey(name, type.get(), key.get());
     return HexFormat.of().toHexDigits(read.id()).equals(id)
@@ -99,12 +99,12 @@ public record VerifierKey(String name, Type type, PublicKey key) {
         : refused("the key id of the vkey does not belong to its name and key");
   }
 
-  /** The keys with this name. A log's key has the log's origin as its name. */
+  /** Returns those of the keys that have the given name. A log's key is named after its origin. */
   public static List<VerifierKey> named(String name, VerifierKey... keys) {
     return Stream.of(keys).filter(key -> key.name().equals(name)).toList();
   }
 
-  /** The first four bytes of SHA-256 over name, newline, type and public key. */
+  /** Returns the key ID: the first four bytes of SHA-256 of name, newline, type and public key. */
   public int id() {
     ByteArrayOutputStream preimage = new ByteArrayOutputStream();
     preimage.writeBytes(name.getBytes(StandardCharsets.UTF_8));
@@ -113,7 +113,7 @@ public record VerifierKey(String name, Type type, PublicKey key) {
     return ByteBuffer.wrap(Merkle.plain(preimage.toByteArray()).bytes()).getInt();
   }
 
-  /** Whether the line, found under this text, is by this key and right. */
+  /** Returns whether the line is a valid signature of the text by this key. */
   public boolean verifies(String text, NoteSignature line) {
     if (!signed(line)) {
       return false;
@@ -130,7 +130,7 @@ public record VerifierKey(String name, Type type, PublicKey key) {
     };
   }
 
-  /** The message that this cosigner signs at a time; empty if it cannot sign this text. */
+  /** Returns the message that this cosigner signs, or empty if it cannot sign this text. */
   private Optional<byte[]> cosigned(String text, long unixSeconds) {
     return key.algorithm() == Algorithm.ML_DSA_44
         ? Checkpoint.parse(text)
@@ -139,12 +139,12 @@ public record VerifierKey(String name, Type type, PublicKey key) {
         : Optional.of(Cosignature.message(unixSeconds, text));
   }
 
-  /** Whether the line says that it is by this key. */
+  /** Returns whether the line claims to be by this key. The signature is not verified. */
   public boolean signed(NoteSignature line) {
     return line.keyId() == id() && line.name().equals(name);
   }
 
-  /** The vkey. */
+  /** Returns the vkey. */
   @Override
   public String toString() {
     return name
@@ -154,7 +154,7 @@ public record VerifierKey(String name, Type type, PublicKey key) {
         + Base64.getEncoder().encodeToString(typedKey());
   }
 
-  /** Whether a key may have this name: not empty, no Unicode space, no plus, no control. */
+  /** Returns whether a name is not empty, and has no whitespace, plus sign or control character. */
   static boolean isName(String name) {
     return !name.isEmpty()
         && name.codePoints()

@@ -1,10 +1,9 @@
 /**
- * C2SP signed notes, checkpoints and cosignatures: text that names its signers.
+ * C2SP signed notes, checkpoints and cosignatures.
  *
- * <p>Bytes from anyone enter; a value or a {@link hotline.record.note.Parsed.Refused refusal}
- * leaves, never an exception. An accepted note has one form only: decoding and encoding give the
- * same bytes, so that no two parties read one note differently. A note that carries a known key's
- * line twice, or once wrongly, is no note.
+ * <p>Parsing untrusted bytes returns a value or a {@link hotline.record.note.Parsed.Refused
+ * refusal}, and never throws. An accepted note has exactly one encoding, so no two parties can read
+ * it differently. A note is rejected if a known key's line is invalid or repeated.
  */
 @NullMarked
 package hotline.record.note;

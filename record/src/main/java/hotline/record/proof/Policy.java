@@ -18,19 +18,19 @@ import java.util.Set;
 /**
  * The logs and witnesses whose signatures make a checkpoint valid (C2SP tlog-policy).
  *
- * @param logs any of these may have signed; different keys
- * @param witnesses in the order of the file; different names and keys
- * @param groups of witnesses and of groups before them
- * @param quorum the name of a witness or group, or {@link #NONE}
+ * @param logs the logs that may sign, each with a distinct key
+ * @param witnesses the witnesses in the order of the file, each with a distinct name and key
+ * @param groups the groups, whose members are witnesses and earlier groups
+ * @param quorum the name of the witness or group that must cosign, or {@link #NONE}
  */
 public record Policy(List<Log> logs, List<Witness> witnesses, List<Group> groups, String quorum) {
-  /** The quorum that asks for no cosignature. */
+  /** The quorum that requires no cosignature. */
   public static final String NONE = "none";
 
-  /** No policy has more logs, witnesses or groups of each. C2SP asks for at least 32. */
+  /** The maximum number of logs, of witnesses and of groups. C2SP requires at least 32. */
   public static final int MEMBERS_MAX = 256;
 
-  /** Refuses values that the format cannot hold. */
+  /** Rejects values that the format cannot represent. */
   public Policy {
     logs = List.copyOf(logs);
     witnesses = List.copyOf(witnesses);
@@ -42,24 +42,24 @@ public record Policy(List<Log> logs, List<Witness> witnesses, List<Group> groups
   }
 
   /**
-   * A log.
+   * A log that the policy trusts.
    *
-   * @param url where it is read, if the file says so; not used for checking
+   * @param url where the log can be read, if the file gives it; not used for verification
    */
   public record Log(VerifierKey key, Optional<String> url) {}
 
   /**
-   * A witness.
+   * A witness that the policy trusts.
    *
-   * @param name its name in this file only
-   * @param url where it takes checkpoints, if the file says so; not used for checking
+   * @param name a name that is local to this policy
+   * @param url where it accepts checkpoints, if the file gives it; not used for verification
    */
   public record Witness(String name, VerifierKey key, Optional<String> url) {}
 
   /**
-   * At least {@code threshold} of the members.
+   * A group that is satisfied when at least {@code threshold} of its members are.
    *
-   * @param members names defined before; no name is a member twice in the whole file
+   * @param members names that were defined earlier; a name may be a member only once in a policy
    */
   public record Group(String name, int threshold, List<String> members) {
     public Group {
@@ -80,12 +80,12 @@ public record Policy(List<Log> logs, List<Witness> witnesses, List<Group> groups
     }
   }
 
-  /** Reads a policy file; {@link PolicyParser} is stricter than C2SP. */
+  /** Parses a policy file. {@link PolicyParser} lists where this is stricter than C2SP. */
   public static Parsed<Policy> parse(byte[] file) {
     return PolicyParser.parse(file);
   }
 
-  /** Log and witnesses of which {@code threshold} must have cosigned; without URLs. */
+  /** Returns a policy without URLs, under which {@code threshold} of the witnesses must cosign. */
   public static Policy of(VerifierKey log, Map<String, VerifierKey> witnesses, int threshold) {
     List<Witness> all = new ArrayList<>();
     witnesses.forEach((name, key) -> all.add(new Witness(name, key, Optional.empty())));
@@ -98,8 +98,8 @@ public record Policy(List<Log> logs, List<Witness> witnesses, List<Group> groups
   }
 
   /**
-   * Judges a checkpoint: one of the logs has signed it, under its own name; no known key's line is
-   * wrong or repeated; the quorum has cosigned.
+   * Verifies a checkpoint against this policy. One of the logs must have signed it under its own
+   * name, no known key's line may be invalid or repeated, and the quorum must have cosigned.
    */
   public Parsed<Approved> approve(Note note) {
     List<VerifierKey> known = new ArrayList<>(logs.stream().map(Log::key).toList());
@@ -137,7 +137,7 @@ public record Policy(List<Log> logs, List<Witness> witnesses, List<Group> groups
             "the quorum '" + quorum + "' is not met; cosigned by " + found.keySet());
   }
 
-  /** Whether the quorum is met when these witnesses, by their names here, have cosigned. */
+  /** Returns whether the quorum is met if the witnesses with the given names have cosigned. */
   public boolean isMet(Set<String> cosigned) {
     if (quorum.equals(NONE)) {
       return true;
@@ -148,7 +148,7 @@ public record Policy(List<Log> logs, List<Witness> witnesses, List<Group> groups
         witnessed.add(witness.name());
       }
     }
-    // A group names only earlier lines, so one pass settles all.
+    // A group refers only to earlier definitions, so one pass is enough.
     for (Group group : groups) {
       if (group.members().stream().filter(witnessed::contains).count() >= group.threshold()) {
         witnessed.add(group.name());
@@ -157,7 +157,7 @@ public record Policy(List<Log> logs, List<Witness> witnesses, List<Group> groups
     return witnessed.contains(quorum);
   }
 
-  /** The file: one line each, a newline after every one. */
+  /** Returns the text of the policy file, with every line ending in a newline. */
   @Override
   public String toString() {
     StringBuilder out = new StringBuilder();
@@ -179,7 +179,7 @@ public record Policy(List<Log> logs, List<Witness> witnesses, List<Group> groups
     return out.append("quorum ").append(quorum).append('\n').toString();
   }
 
-  /** The bytes of {@link #toString}. */
+  /** Returns the policy file in UTF-8. */
   public byte[] bytes() {
     return toString().getBytes(StandardCharsets.UTF_8);
   }

@@ -11,9 +11,9 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads policy files. Stricter than C2SP, it refuses invalid UTF-8, files over 256 KiB, key types
- * other than 01 (logs) and 04 or 06 (witnesses), and one key in both roles. It also refuses unknown
- * lines, which may demand more signatures.
+ * Parses policy files. It is stricter than C2SP: it rejects invalid UTF-8, files over 256 KiB, key
+ * types other than 01 (logs) and 04 or 06 (witnesses), and one key in both roles. It also rejects
+ * unknown lines, because they might require more signatures.
  */
 final class PolicyParser {
   private static final int FILE_BYTES_MAX = 256 * 1024;
@@ -45,13 +45,13 @@ final class PolicyParser {
   }
 
   private Parsed<Policy> finish(int lines) {
-    // Every line was checked with all before it: only the quorum is left to check.
+    // Each line was already checked against those before it, so only the quorum can be missing.
     return quorum == null
         ? refused(lines, "there is no quorum line")
         : Parsed.good(new Policy(logs, witnesses, groups, quorum));
   }
 
-  /** Reads one line and returns its fault, if any. */
+  /** Parses one line, and returns an error message if it is invalid. */
   private Optional<String> line(String line) {
     if (line.chars().anyMatch(c -> (c < ' ' && c != '\t') || c == 0x7f)) {
       return Optional.of("there is a control character");

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** The checks of a policy beyond its syntax. */
+/** Validates a policy beyond its syntax. */
 final class PolicyRules {
   private PolicyRules() {}
 
-  /** The first rule that is broken, as a sentence. */
+  /** Returns a description of the first violated rule, or empty if the policy is valid. */
   static Optional<String> check(
       List<Policy.Log> logs,
       List<Policy.Witness> witnesses,
@@ -25,14 +25,14 @@ final class PolicyRules {
     Set<PublicKey> keys = new HashSet<>();
     for (Policy.Log log : logs) {
       if (log.key().type() != VerifierKey.Type.SIGNATURE || !keys.add(log.key().key())) {
-        return Optional.of("a log has a key of type 01 that stands nowhere else in the policy");
+        return Optional.of("each log needs a key of type 01 that occurs nowhere else in the policy");
       }
     }
     Set<String> names = new HashSet<>(Set.of(Policy.NONE));
     for (Policy.Witness witness : witnesses) {
       if (witness.key().type() != VerifierKey.Type.COSIGNATURE || !keys.add(witness.key().key())) {
         return Optional.of(
-            "a witness has a key of type 04 or 06 that stands nowhere else in the policy");
+            "each witness needs a key of type 04 or 06 that occurs nowhere else in the policy");
       }
       if (!isWord(witness.name()) || !names.add(witness.name())) {
         return Optional.of("'" + witness.name() + "' is no new name");
@@ -62,10 +62,10 @@ final class PolicyRules {
     boolean bad =
         logs.stream().anyMatch(log -> log.url().isPresent() && !isWord(log.url().get()))
             || witnesses.stream().anyMatch(w -> w.url().isPresent() && !isWord(w.url().get()));
-    return bad ? Optional.of("a URL holds no space and no control character") : Optional.empty();
+    return bad ? Optional.of("a URL must not contain a space or a control character") : Optional.empty();
   }
 
-  /** One item of a line: not empty, no space, no control character; not the start of a comment. */
+  /** Returns whether a token is not empty, and has no space or control character. */
   private static boolean isWord(String word) {
     return !word.isEmpty() && word.chars().noneMatch(c -> c <= ' ' || c == 0x7f);
   }

@@ -16,51 +16,51 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * An offline proof of inclusion, {@code c2sp.org/tlog-proof@v1}; kept in files with the extension
- * {@code .tlog-proof}.
+ * An inclusion proof that can be verified offline, in the format {@code c2sp.org/tlog-proof@v1}.
+ * Its files have the extension {@code .tlog-proof}.
  *
- * @param extra the base64 of opaque bytes, or empty; signed by nobody, not to be believed
+ * @param extra optional application data in Base64; it is unsigned, and must not be trusted
  * @param index the entry's index in the log
- * @param path the inclusion proof, the leaf's sibling first
+ * @param path the inclusion proof, beginning with the leaf's sibling
  * @param note the signed checkpoint with its cosignatures, verbatim
  */
 public record TlogProof(Optional<String> extra, long index, List<Hash> path, Note note) {
-  /** No proof is longer, in bytes. */
+  /** The maximum size of a proof, in bytes. */
   public static final int BYTES_MAX = Note.NOTE_BYTES_MAX + 128 * 1024;
 
-  /** No extra is longer, in characters of base64. */
+  /** The maximum length of the extra data, in characters of Base64. */
   public static final int EXTRA_MAX = 96 * 1024;
 
   private static final String FIRST_LINE = "c2sp.org/tlog-proof@v1";
   private static final String EXTRA = "extra ";
   private static final String INDEX = "index ";
 
-  /** Two lines before the index, the index, the path, the empty line. */
+  /** Allows for the format line, the extra data, the index, the path and the empty line. */
   private static final int HEAD_LINES_MAX = MerkleProofs.LENGTH_MAX + 4;
 
-  /** Refuses values that the format cannot hold. */
+  /** Rejects values that the format cannot represent. */
   public TlogProof {
     if (index < 0 || path.size() > MerkleProofs.LENGTH_MAX) {
-      throw new IllegalArgumentException("an index from 0 on and at most 63 hashes");
+      throw new IllegalArgumentException("a proof needs an index that is not negative, and at most 63 hashes");
     }
     if (extra.isPresent() && !isExtra(extra.get())) {
-      throw new IllegalArgumentException("the extra is exact base64 and not too long");
+      throw new IllegalArgumentException("the extra data is not canonical Base64, or is too long");
     }
     path = List.copyOf(path);
   }
 
-  /** A proof without extra. */
+  /** Returns a proof without extra data. */
   public static TlogProof of(long index, List<Hash> path, Note note) {
     return new TlogProof(Optional.empty(), index, path, note);
   }
 
-  /** The same proof with opaque bytes for an application. */
+  /** Returns a copy of this proof with the given application data. */
   public TlogProof withExtra(byte[] opaque) {
     return new TlogProof(
         Optional.of(Base64.getEncoder().encodeToString(opaque)), index, path, note);
   }
 
-  /** Reads a proof; says nothing yet about whether it holds. */
+  /** Parses a proof without verifying it. */
   public static Parsed<TlogProof> parse(byte[] bytes) {
     if (bytes.length > BYTES_MAX) {
       return refused("the proof is longer than " + BYTES_MAX + " bytes");
@@ -119,7 +119,7 @@ public record TlogProof(Optional<String> extra, long index, List<Hash> path, Not
     return Parsed.good(new Head(extra, index.getAsLong(), path));
   }
 
-  /** The bytes of the file. */
+  /** Returns the contents of the proof's file. */
   public byte[] bytes() {
     StringBuilder head = new StringBuilder(FIRST_LINE).append('\n');
     extra.ifPresent(base64 -> head.append(EXTRA).append(base64).append('\n'));
@@ -132,14 +132,14 @@ public record TlogProof(Optional<String> extra, long index, List<Hash> path, Not
   }
 
   /**
-   * Checks that a log of the policy has {@code entry} at this index, under a checkpoint that the
-   * policy's quorum has seen. The times of the cosignatures are told, not judged.
+   * Verifies that a log of the policy contains {@code entry} at this index, under a checkpoint that
+   * the policy's quorum has cosigned. The times of the cosignatures are returned, but not checked.
    */
   public Parsed<Policy.Approved> verify(byte[] entry, Policy policy) {
     return verify(Merkle.leaf(entry), policy);
   }
 
-  /** As {@link #verify(byte[], Policy)}, for an entry of which only the leaf hash is at hand. */
+  /** Verifies an entry by its leaf hash, in the same way as {@link #verify(byte[], Policy)}. */
   public Parsed<Policy.Approved> verify(Hash leaf, Policy policy) {
     return policy
         .approve(note)

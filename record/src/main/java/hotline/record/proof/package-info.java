@@ -1,9 +1,9 @@
 /**
- * Proofs that a stranger can check with no line, no node and no network: C2SP tlog-proof files, and
- * the policy that says whose signatures are enough.
+ * Proofs that a third party can verify without a node or a network: C2SP tlog-proof files, and the
+ * policy that defines whose signatures are sufficient.
  *
- * <p>Bytes enter; a verdict leaves. A proof says that an entry stands in a log at an index and who
- * has seen the log so; it never says that the entry's claim is true.
+ * <p>A proof shows that a log contains an entry at an index, and who has witnessed that log. It
+ * does not show that what the entry claims is true.
  */
 @NullMarked
 package hotline.record.proof;

@@ -3,7 +3,7 @@ package hotline.record.signature;
 import com.google.crypto.tink.subtle.Ed25519Sign;
 import java.security.GeneralSecurityException;
 
-/** One library's way to check signatures of one algorithm. Thread-safe. */
+/** One library's implementation of one signature algorithm. Engines are thread-safe. */
 abstract class Engine {
   private final String name;
 
@@ -11,32 +11,32 @@ abstract class Engine {
     this.name = name;
   }
 
-  /** One key, ready for checking. */
+  /** A verifier for one public key. */
   @FunctionalInterface
   interface Verification {
-    /** Whether these 64 bytes are a signature over the message. Never throws for any bytes. */
+    /** Returns whether the signature is valid for the message. It never throws for any input. */
     boolean holds(byte[] message, byte[] signature);
   }
 
-  /** One secret, ready for signing. */
+  /** A signer for one private key. */
   @FunctionalInterface
   interface Signing {
     byte[] sign(byte[] message) throws GeneralSecurityException;
   }
 
-  /** Its name in reports. */
+  /** Returns the engine's name, as shown in reports. */
   final String name() {
     return name;
   }
 
   /**
-   * The key in the form that the library is fast with.
+   * Converts a key into the library's own form, so that it can be used repeatedly.
    *
-   * @throws IllegalStateException if the library refuses a key that was enrolled
+   * @throws IllegalStateException if the library rejects a key that was enrolled
    */
   abstract Verification prepare(PublicKey key);
 
-  /** Signing with an Ed25519 secret. Signatures do not depend on the engine (RFC 8032 §5.1.6). */
+  /** Returns an Ed25519 signer. Every engine produces the same signatures (RFC 8032 §5.1.6). */
   Signing signing(byte[] seed) throws GeneralSecurityException {
     return new Ed25519Sign(seed)::sign;
   }

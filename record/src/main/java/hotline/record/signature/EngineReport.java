@@ -1,23 +1,23 @@
 package hotline.record.signature;
 
 /**
- * The result of testing one signature engine at the start; for the log.
+ * The result of a signature engine's self-test.
  *
- * @param algorithm the algorithm that it checked
- * @param engine its name: {@code accp}, {@code conscrypt}, {@code tink} or {@code jdk}
- * @param standing whether it is used
- * @param why a sentence for the administrator
+ * @param algorithm the algorithm that was tested
+ * @param engine the engine's name: {@code accp}, {@code conscrypt}, {@code tink} or {@code jdk}
+ * @param standing whether the engine is used
+ * @param why an explanation for the administrator
  */
 public record EngineReport(Algorithm algorithm, String engine, Standing standing, String why) {
   /** The result of the test. */
   public enum Standing {
     /** The fastest engine that gives every expected verdict. */
     USED,
-    /** A faster one is used; this one was not tried. */
+    /** The engine was not tested, because a faster one is used. */
     SPARE,
-    /** The engine gives an unexpected verdict, and would split the line. */
+    /** The engine gives an unexpected verdict, so nodes would disagree about a signature. */
     REFUSED,
-    /** This machine does not have it. */
+    /** The engine is not available on this machine. */
     ABSENT
   }
 }

@@ -11,18 +11,19 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The engines that check signatures, tried at start.
+ * Selects the library that verifies signatures.
  *
- * <p>Fastest first; the first that gives every kept verdict is used, for as long as the process
- * lives. Which one is used changes the speed only, so two machines may differ in it.
+ * <p>The candidates are tested in order of speed. The first that gives the expected verdict on
+ * every test vector is used for the life of the process. The choice affects only speed, so two
+ * machines may choose differently.
  */
 public final class Engines {
   private Engines() {}
 
   /**
-   * The test results of all engines, fastest first within an algorithm. The first call runs the
-   * tests. A node logs them at its start, and stops if an algorithm has no engine {@link
-   * Standing#USED}.
+   * Returns the test results of the engines for statements, fastest first within each algorithm.
+   * The first call runs the tests. If no engine of an algorithm is {@link Standing#USED}, every
+   * verification with that algorithm throws an exception.
    */
   public static List<EngineReport> report() {
     return Stream.of(ForEd25519.CHOICE, ForEs256.CHOICE)
@@ -30,7 +31,7 @@ public final class Engines {
         .toList();
   }
 
-  /** The engine in use. */
+  /** Returns the selected engine, or throws if no engine passed its test. */
   static Engine used(Algorithm algorithm) {
     Choice choice =
         switch (algorithm) {
@@ -44,7 +45,7 @@ public final class Engines {
     return choice.engine();
   }
 
-  /** Every engine that a build can have, fastest first. */
+  /** Returns all engines that a build may contain, fastest first. */
   static List<Candidate> candidates(Algorithm algorithm) {
     Candidate accp =
         candidate(
@@ -59,7 +60,7 @@ public final class Engines {
     };
   }
 
-  /** Takes the first candidate that gives every kept verdict; the ones after it are not loaded. */
+  /** Selects the first candidate that passes all test vectors. Later candidates are not loaded. */
   static Choice choose(Algorithm algorithm, List<Candidate> candidates) {
     List<EngineReport> reports = new ArrayList<>();
     Engine used = null;
@@ -92,7 +93,7 @@ public final class Engines {
     return new Choice(used, List.copyOf(reports));
   }
 
-  /** The reason to refuse an engine: a wrong verdict or an exception on a test vector. */
+  /** Returns why an engine is unusable: a wrong verdict, or an exception on a test vector. */
   private static Optional<String> fault(Algorithm algorithm, Engine engine) {
     try {
       return KeptVerdicts.firstDifference(algorithm, engine)
@@ -102,7 +103,7 @@ public final class Engines {
     }
   }
 
-  /** Linked by name: its jar may be absent. */
+  /** Returns a candidate that is loaded by class name, because its jar may be absent. */
   private static Candidate candidate(String name, String className, Algorithm algorithm) {
     return new Candidate(
         name,
@@ -125,29 +126,29 @@ public final class Engines {
     return provider;
   }
 
-  /** An engine that may not be there. */
+  /** An engine that may not be available. */
   record Candidate(String name, Loader loader) {}
 
-  /** Makes an engine. */
+  /** Creates an engine. */
   @FunctionalInterface
   interface Loader {
     Engine load() throws ReflectiveOperationException, GeneralSecurityException;
   }
 
-  /** The result of the tests at the start. */
+  /** The selected engine, if any, and the test results of all candidates. */
   record Choice(@Nullable Engine engine, List<EngineReport> reports) {}
 
-  /** Tried when the first key of its algorithm is used. */
+  /** Selects the Ed25519 engine lazily, when the first such key is used. */
   private static final class ForEd25519 {
     static final Choice CHOICE = choose(Algorithm.ED25519, candidates(Algorithm.ED25519));
   }
 
-  /** Tried when the first key of its algorithm is used. */
+  /** Selects the ES256 engine lazily, when the first such key is used. */
   private static final class ForEs256 {
     static final Choice CHOICE = choose(Algorithm.ES256, candidates(Algorithm.ES256));
   }
 
-  /** Tried when the first key of its algorithm is used. */
+  /** Selects the ML-DSA-44 engine lazily, when the first such key is used. */
   private static final class ForMlDsa44 {
     static final Choice CHOICE = choose(Algorithm.ML_DSA_44, candidates(Algorithm.ML_DSA_44));
   }

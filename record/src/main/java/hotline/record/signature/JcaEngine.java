@@ -19,11 +19,12 @@ import java.util.Arrays;
 import java.util.HexFormat;
 
 /**
- * A security provider of the Java platform as an engine.
+ * An engine that uses a JCA security provider.
  *
- * <p>Keys come from the platform's own factory, with which the kept verdicts were tried. The key
- * object is kept; the {@code Signature} object is made for each check: it holds state, and keeping
- * one a thread gains 3 % (measured), less than it costs where threads are virtual.
+ * <p>Keys are created by the platform's own key factory, as they are for the test vectors. The key
+ * object is cached, but a {@code Signature} is stateful and is created for each verification.
+ * Caching one for each thread would gain only 3 %, which is less than it costs with virtual
+ * threads.
  */
 final class JcaEngine extends Engine {
   private static final byte[] X509_ED25519 = HexFormat.of().parseHex("302a300506032b6570032100");
@@ -38,7 +39,7 @@ final class JcaEngine extends Engine {
   private final String signatureName;
 
   /**
-   * The engine of this provider.
+   * Creates an engine for one algorithm of a provider.
    *
    * @throws GeneralSecurityException if the provider lacks the algorithm, or cannot start
    */
@@ -108,7 +109,7 @@ final class JcaEngine extends Engine {
     }
   }
 
-  /** 1 ≤ r < n and 1 ≤ s ≤ n/2: of the two signatures (r, s) and (r, n − s) only one is lawful. */
+  /** Requires 1 ≤ r &lt; n and 1 ≤ s ≤ n/2, so that only one of (r, s) and (r, n − s) is valid. */
   private static boolean isLowAndInRange(byte[] signature) {
     BigInteger r = new BigInteger(1, signature, 0, 32);
     BigInteger s = new BigInteger(1, signature, 32, 32);
@@ -118,12 +119,12 @@ final class JcaEngine extends Engine {
         && s.compareTo(HALF_ORDER) <= 0;
   }
 
-  /** The form that providers read. */
+  /** Converts a signature to the DER encoding that providers expect. */
   private static byte[] der(byte[] signature) {
     try {
       return EllipticCurves.ecdsaIeee2Der(signature);
     } catch (GeneralSecurityException impossible) {
-      throw new IllegalStateException("64 bytes are r and s", impossible);
+      throw new IllegalStateException("cannot convert a 64-byte signature to DER", impossible);
     }
   }
 
@@ -136,7 +137,7 @@ final class JcaEngine extends Engine {
     return KeyFactory.getInstance(factory).generatePublic(spec);
   }
 
-  /** The coordinates of an uncompressed point that was enrolled. */
+  /** Returns the coordinates of an uncompressed point, which enrolment has validated. */
   private static ECPoint point(byte[] uncompressed) {
     return new ECPoint(
         new BigInteger(1, uncompressed, 1, 32), new BigInteger(1, uncompressed, 33, 32));

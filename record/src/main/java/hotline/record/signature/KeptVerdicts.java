@@ -11,11 +11,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The signatures whose verdicts every node must give, one a line in a resource that is made from
- * the project's vectors: {@code algorithm key message signature verdict name}.
+ * The test vectors on which every signature engine must agree. They are read from a resource that
+ * is generated from the project's vectors, with one on each line: {@code algorithm key message
+ * signature verdict name}.
  */
 final class KeptVerdicts {
-  /** Where they are kept. */
+  /** The name of the resource that holds the vectors. */
   static final String RESOURCE = "kept-verdicts.txt";
 
   private KeptVerdicts() {}
@@ -44,17 +45,17 @@ final class KeptVerdicts {
 
   /** The verdict on a signature. */
   enum Verdict {
-    /** The key is enrolled, the signature holds. */
+    /** The key can be enrolled, and the signature is valid. */
     HOLDS,
-    /** The key is enrolled, the signature does not hold. */
+    /** The key can be enrolled, but the signature is invalid. */
     FAILS,
     /** The key cannot be enrolled. */
     NO_KEY
   }
 
-  /** The name of the first kept signature on which enrol-then-verify differs with this engine. */
+  /** Returns the name of the first vector on which the engine gives an unexpected verdict. */
   static Optional<String> firstDifference(Algorithm algorithm, Engine engine) {
-    // Many signatures are by one key, and to enrol it takes longer than to verify.
+    // Many vectors share a key, and enrolling a key takes longer than verifying a signature.
     Map<String, Optional<Engine.Verification>> keys = new HashMap<>();
     return all().stream()
         .filter(kept -> kept.algorithm() == algorithm)
@@ -65,7 +66,7 @@ final class KeptVerdicts {
         .findFirst();
   }
 
-  /** The verdict of this engine on this machine. */
+  /** Returns the engine's verdict on a vector. */
   static Verdict verdict(Engine engine, Kept kept) {
     return verdict(enrol(engine, kept), kept);
   }
@@ -80,12 +81,12 @@ final class KeptVerdicts {
         .orElse(Verdict.NO_KEY);
   }
 
-  /** All of them, in the order of the resource. */
+  /** Returns all vectors, in the order of the resource. */
   static List<Kept> all() {
     return text().lines().map(KeptVerdicts::parse).toList();
   }
 
-  /** The resource as it is. */
+  /** Returns the text of the resource. */
   static String text() {
     try (InputStream in = KeptVerdicts.class.getResourceAsStream(RESOURCE)) {
       if (in == null) {

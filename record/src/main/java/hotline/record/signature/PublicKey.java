@@ -12,17 +12,18 @@ import org.bouncycastle.math.ec.rfc8032.Ed25519;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A public key that has been enrolled: canonical, on its curve and, for Ed25519, torsion-free.
+ * A public key that has been validated ("enrolled"): it is canonical, on its curve and, for
+ * Ed25519, torsion-free.
  *
- * <p>There is no instance that was not enrolled; this makes the verdict of every good engine the
- * same. Thread-safe.
+ * <p>Every instance has passed this validation, which is what makes all correct engines agree on
+ * its signatures. This class is thread-safe.
  */
 public final class PublicKey {
   private final Algorithm algorithm;
   private final byte[] bytes;
   private final KeyId id;
 
-  /** The engine's form of the key, made at the first check. A race only makes it twice. */
+  /** The engine's form of the key, created on first use. A race merely creates it twice. */
   private transient volatile Engine.@Nullable Verification prepared;
 
   private PublicKey(Algorithm algorithm, byte[] bytes) {
@@ -32,9 +33,10 @@ public final class PublicKey {
   }
 
   /**
-   * The key with these raw bytes, if it may be enrolled.
+   * Validates a raw key, and returns empty if it is not acceptable.
    *
-   * @param bytes 32 bytes of RFC 8032, 65 of an uncompressed SEC 1 point, or 1,312 of FIPS 204
+   * @param bytes the 32 bytes of RFC 8032, an uncompressed SEC 1 point of 65 bytes, or the 1,312
+   *     bytes of FIPS 204
    */
   public static Optional<PublicKey> enrol(Algorithm algorithm, byte[] bytes) {
     byte[] own = bytes.clone();
@@ -43,12 +45,12 @@ public final class PublicKey {
             && switch (algorithm) {
               case ED25519 -> Ed25519.validatePublicKeyFull(own, 0);
               case ES256 -> isOnP256(own);
-              case ML_DSA_44 -> true; // every 1,312 bytes are a key (FIPS 204, pkDecode)
+              case ML_DSA_44 -> true; // Any 1,312 bytes are a key (FIPS 204, pkDecode).
             };
     return sound ? Optional.of(new PublicKey(algorithm, own)) : Optional.empty();
   }
 
-  /** The key whose {@link #encoded} form this is, if it is one and may be enrolled. */
+  /** Decodes and validates the {@link #encoded} form, and returns empty if it is not acceptable. */
   public static Optional<PublicKey> decode(byte[] encoded) {
     return encoded.length == 0
         ? Optional.empty()
@@ -60,17 +62,17 @@ public final class PublicKey {
     return algorithm;
   }
 
-  /** A fresh array of its raw bytes. */
+  /** Returns a copy of the raw key. */
   public byte[] bytes() {
     return bytes.clone();
   }
 
-  /** Its short name. */
+  /** Returns the short identifier of this key. */
   public KeyId id() {
     return id;
   }
 
-  /** The canonical encoding: the algorithm's byte, then the raw key. */
+  /** Returns the canonical encoding: the algorithm's byte, followed by the raw key. */
   public byte[] encoded() {
     byte[] encoded = new byte[1 + bytes.length];
     encoded[0] = (byte) algorithm.code();
@@ -79,9 +81,10 @@ public final class PublicKey {
   }
 
   /**
-   * Whether this key signed the message. Total: bytes that are no signature are just not one.
+   * Returns whether the signature is valid for this key and message. A malformed signature is
+   * simply invalid.
    *
-   * @throws IllegalStateException if this machine has no engine that gives the kept verdicts
+   * @throws IllegalStateException if no engine on this machine passes the test vectors
    */
   public boolean verifies(byte[] message, byte[] signature) {
     Engine.Verification ready = prepared;
@@ -104,13 +107,13 @@ public final class PublicKey {
     return id.hashCode();
   }
 
-  /** The algorithm and the key id. */
+  /** Returns the algorithm and the key ID. */
   @Override
   public String toString() {
     return algorithm + " " + id;
   }
 
-  /** P-256 has cofactor 1: a point on the curve, within the field, is a good key. */
+  /** Validates a P-256 key. The cofactor is 1, so any point on the curve is acceptable. */
   private static boolean isOnP256(byte[] point) {
     try {
       var _ = EllipticCurves.pointDecode(CurveType.NIST_P256, PointFormatType.UNCOMPRESSED, point);
@@ -124,7 +127,7 @@ public final class PublicKey {
     try {
       return MessageDigest.getInstance("SHA-256").digest(input);
     } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException("every Java platform has SHA-256", impossible);
+      throw new IllegalStateException("the JDK does not provide SHA-256", impossible);
     }
   }
 }

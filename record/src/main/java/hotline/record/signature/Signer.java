@@ -1,14 +1,14 @@
 package hotline.record.signature;
 
-/** Something that can sign with one key: a key in memory, or a hardware module that keeps it. */
+/** Signs with one private key, which may be in memory or in a hardware module. */
 public interface Signer {
-  /** The key that its signatures hold for. */
+  /** Returns the public key that verifies this signer's signatures. */
   PublicKey publicKey();
 
   /**
-   * A signature over the message: 64 bytes, for ES256 r‖s with low S.
+   * Returns the 64-byte signature of a message. For ES256 it is r‖s with low S.
    *
-   * @throws IllegalStateException if the key cannot be used now
+   * @throws IllegalStateException if the key is currently unavailable
    */
   byte[] sign(byte[] message);
 }

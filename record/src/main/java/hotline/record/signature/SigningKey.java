@@ -5,9 +5,9 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 
-/** An Ed25519 key in memory. Thread-safe; never shows its secret in text. */
+/** An Ed25519 private key in memory. It is thread-safe, and never prints its secret. */
 public final class SigningKey implements Signer {
-  /** Bytes of the secret (RFC 8032 §5.1.5). */
+  /** The length of the secret seed, in bytes (RFC 8032 §5.1.5). */
   public static final int SEED_BYTES = 32;
 
   private static final byte[] PROBE = "hotline: this key works".getBytes(StandardCharsets.US_ASCII);
@@ -22,16 +22,16 @@ public final class SigningKey implements Signer {
       byte[] point = Ed25519Sign.KeyPair.newKeyPairFromSeed(seed).getPublicKey();
       publicKey = PublicKey.enrol(Algorithm.ED25519, point).orElseThrow();
       signing = Engines.used(Algorithm.ED25519).signing(seed);
-      // A key that cannot be used shows itself here, not at the first STOP.
+      // Detect an unusable key now, rather than when the first STOP is signed.
       if (!publicKey.verifies(PROBE, signing.sign(PROBE))) {
-        throw new IllegalStateException("a signature by the new key does not hold");
+        throw new IllegalStateException("the new key produced an invalid signature");
       }
     } catch (GeneralSecurityException broken) {
       throw new IllegalStateException("the signature engine refused a good key", broken);
     }
   }
 
-  /** A new key. */
+  /** Generates a new key. */
   public static SigningKey generate(SecureRandom random) {
     byte[] seed = new byte[SEED_BYTES];
     random.nextBytes(seed);
@@ -39,9 +39,9 @@ public final class SigningKey implements Signer {
   }
 
   /**
-   * The key with this secret.
+   * Returns the key with the given secret seed.
    *
-   * @throws IllegalArgumentException if it has not 32 bytes
+   * @throws IllegalArgumentException if the seed does not have 32 bytes
    */
   public static SigningKey fromSeed(byte[] seed) {
     if (seed.length != SEED_BYTES) {
@@ -50,7 +50,7 @@ public final class SigningKey implements Signer {
     return new SigningKey(seed.clone());
   }
 
-  /** A fresh array of the secret, for the file that keeps it. */
+  /** Returns a copy of the secret seed, so that it can be saved. */
   public byte[] seed() {
     return seed.clone();
   }
@@ -69,7 +69,7 @@ public final class SigningKey implements Signer {
     }
   }
 
-  /** The public key's name; nothing of the secret. */
+  /** Returns a description of the public key, which reveals nothing of the secret. */
   @Override
   public String toString() {
     return "signing key of " + publicKey;

@@ -3,7 +3,7 @@ package hotline.record.signature;
 import com.google.crypto.tink.subtle.Ed25519Verify;
 import java.security.GeneralSecurityException;
 
-/** Ed25519 in pure Java: on every machine, four times slower than machine code. */
+/** Ed25519 in pure Java. It works on every machine, but is four times slower than native code. */
 final class TinkEngine extends Engine {
   TinkEngine() {
     super("tink");

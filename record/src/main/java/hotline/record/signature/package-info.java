@@ -1,7 +1,7 @@
 /**
- * Keys and signature checks that give the same verdict on every machine. Unsound keys are refused.
- * An engine that fails one test vector is never used. BouncyCastle never verifies an Ed25519
- * signature, because it uses the cofactor.
+ * Keys and signature verification that give the same verdict on every machine. Invalid keys are
+ * rejected, and an engine that fails a test vector is never used. BouncyCastle is not used to
+ * verify Ed25519 signatures, because its verification multiplies by the cofactor.
  */
 @NullMarked
 package hotline.record.signature;

@@ -3,9 +3,9 @@ package hotline.record.statement;
 import hotline.record.merkle.Hash;
 
 /**
- * The record that the signer had verified when it signed.
+ * The prefix of the record that a signer had verified when it signed.
  *
- * @param size entries, from 0
+ * @param size the number of entries, not negative
  * @param root the log's root at that size
  */
 public record Basis(long size, Hash root) {

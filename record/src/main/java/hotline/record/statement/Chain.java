@@ -4,12 +4,12 @@ import hotline.record.cbor.Names;
 import java.util.Comparator;
 
 /**
- * A row of statements with numbers of their own.
+ * Identifies a sequence of consecutively numbered statements.
  *
- * @param party who speaks
- * @param node which of its nodes; {@code root} stands for the party's root key
- * @param incarnation which life of that node's outbox
- * @param lane which way
+ * @param party the party that signs them
+ * @param node the node that signs them, or {@code root} for the party's root key
+ * @param incarnation a random value that the node chooses when it begins a new sequence
+ * @param lane whether the statements are routine or urgent
  */
 public record Chain(String party, String node, Incarnation incarnation, Lane lane)
     implements Comparable<Chain> {
@@ -24,7 +24,7 @@ public record Chain(String party, String node, Incarnation incarnation, Lane lan
     requireName("node", node);
   }
 
-  /** By party, node, incarnation, lane. */
+  /** Compares chains by party, node, incarnation and lane, in that order. */
   @Override
   public int compareTo(Chain other) {
     return ORDER.compare(this, other);

@@ -12,40 +12,40 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The head of every chain of a line; {@link ChainRules} needs nothing else from the record.
+ * The head of every chain of a line, which is all that {@link ChainRules} needs from the record.
  *
- * <p>It grows with the incarnations of nodes, at most {@value #INCARNATIONS_MAX} of a node in each
- * lane, and not with the record. Owned by one thread at a time.
+ * <p>Its size depends on the number of incarnations, at most {@value #INCARNATIONS_MAX} for each
+ * node and lane, and not on the length of the record. This class is not thread-safe.
  */
 public final class ChainHeads {
-  /** How many chains one node may begin in one lane: each costs every party memory for ever. */
+  /** The limit on one node's chains in one lane. Each chain uses memory at every party. */
   public static final int INCARNATIONS_MAX = 1_024;
 
   private final NavigableMap<Chain, RoutineHead> routine = new TreeMap<>();
   private final NavigableMap<Chain, UrgentChain> urgent = new TreeMap<>();
 
-  /** No chain has begun. */
+  /** Creates an instance without any chains. */
   public ChainHeads() {}
 
-  /** The routine chains by who they belong to; a view that cannot be changed. */
+  /** Returns an unmodifiable view of the heads of all routine chains. */
   public SortedMap<Chain, RoutineHead> routine() {
     return Collections.unmodifiableSortedMap(routine);
   }
 
-  /** Where a routine chain stands, if it has begun. */
+  /** Returns the head of a routine chain, or empty if the chain has not begun. */
   public Optional<RoutineHead> routine(Chain chain) {
     return Optional.ofNullable(routine.get(chain));
   }
 
-  /** The highest number an urgent chain has used, if it has used one. */
+  /** Returns the highest sequence number that an urgent chain has used, if any. */
   public Optional<Long> urgentHighest(Chain chain) {
     return Optional.ofNullable(urgent.get(chain)).map(UrgentChain::highest);
   }
 
   /**
-   * Notes that a statement was ordered.
+   * Advances a chain by a statement that was ordered.
    *
-   * @throws IllegalStateException if {@link ChainRules#check} does not admit it
+   * @throws IllegalStateException if {@link ChainRules#check} does not admit the statement
    */
   public void admit(Claim claim) {
     if (!(ChainRules.check(this, claim) instanceof ChainVerdict.Admitted)) {
@@ -76,12 +76,12 @@ public final class ChainHeads {
     return Optional.ofNullable(urgent.get(chain));
   }
 
-  /** Whether the node may begin no further chain in this lane. */
+  /** Returns whether the chain's node has reached its limit of chains in this lane. */
   boolean isFull(Chain chain) {
     return begun(chain.party(), chain.node(), chain.lane()) >= INCARNATIONS_MAX;
   }
 
-  /** How many chains a node has begun in a lane, without those forgotten. */
+  /** Returns how many chains a node has begun in a lane, not counting forgotten ones. */
   public int begun(String party, String node, Lane lane) {
     NavigableMap<Chain, ?> all = lane == Lane.ROUTINE ? routine : urgent;
     Chain first = new Chain(party, node, new Incarnation(0, 0), lane);
@@ -89,7 +89,7 @@ public final class ChainHeads {
     return all.subMap(first, true, last, true).size();
   }
 
-  /** All of it, for a snapshot; the same heads give the same bytes. */
+  /** Encodes all heads deterministically, for a snapshot. */
   public CborArray toCbor() {
     return CborArray.of(
         CborArray.of(
@@ -109,7 +109,7 @@ public final class ChainHeads {
             entry -> chain(entry.getKey()).add(entry.getValue().toCbor()).build()));
   }
 
-  /** The heads of a snapshot. */
+  /** Decodes the heads that {@link #toCbor} encoded. */
   public static Decoded<ChainHeads> of(CborValue snapshot) {
     return Field.decode(
         snapshot,
@@ -137,7 +137,7 @@ public final class ChainHeads {
                   StatementId.of(at.bytes(5, StatementId.BYTES)),
                   at.nullable(6, id -> StatementId.of(id.bytes(StatementId.BYTES))).orElse(null),
                   at.integer(7, 0, Header.TIME_US_MAX));
-          field.require(routine.put(chain, head) == null, "a chain that stands there once");
+          field.require(routine.put(chain, head) == null, "a chain that occurs only once");
           return chain;
         });
   }
@@ -148,7 +148,7 @@ public final class ChainHeads {
         at -> {
           Chain chain = chain(at, Lane.URGENT);
           UrgentChain used = at.tuple(3, 2, UrgentChain::read);
-          field.require(urgent.put(chain, used) == null, "a chain that stands there once");
+          field.require(urgent.put(chain, used) == null, "a chain that occurs only once");
           return chain;
         });
   }

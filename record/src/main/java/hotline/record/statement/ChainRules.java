@@ -16,31 +16,31 @@ import hotline.record.statement.ChainVerdict.WrongPrevious;
 import java.util.Objects;
 
 /**
- * Decides whether a statement fits its chain. The host, the followers and offline checks all use
+ * Decides whether a statement fits its chain. The host, the followers and offline verifiers all use
  * these rules.
  *
- * <p><b>Routine.</b> Number 0 is a BEGIN without previous, and no other number is. Each later one
- * has the next number, links to the one before, and is signed no earlier.
+ * <p><b>Routine.</b> Number 0, and only number 0, is a BEGIN, and has no previous statement. Each
+ * later statement has the next number, links to its predecessor, and is signed no earlier than it.
  *
- * <p><b>WITHDRAW.</b> A node that has signed O with number n, and does not see it ordered, may sign
- * one WITHDRAW with number n, the same previous, and O's id in its content. Whichever is ordered
- * first counts; the other is then refused, lawfully ({@link Withdrawn} or {@link TooLate}), and
- * proves nothing against the node. Number n + 1 links to O in both cases, so the node can go on
- * signing before it knows which one counts. A BEGIN cannot be withdrawn (a chain that is not wanted
- * is left alone), nor can a WITHDRAW; a second WITHDRAW, or one that names another statement than
- * the holder of the number, is a second use of the number.
+ * <p><b>WITHDRAW.</b> A node that has signed a statement O with number n, and does not see it
+ * ordered, may sign one WITHDRAW with number n, the same predecessor, and O's ID in its content.
+ * Whichever is ordered first takes effect. The other is then refused ({@link Withdrawn} or {@link
+ * TooLate}), which is not evidence against the node. Number n + 1 links to O in both cases, so the
+ * node can continue signing before it knows the result. Neither a BEGIN nor a WITHDRAW can be
+ * withdrawn; an unwanted chain is simply abandoned. A second WITHDRAW, or one that names a
+ * statement other than the holder of the number, counts as a double use of the number.
  *
- * <p><b>Urgent.</b> Each number once, in any order, with gaps. There is no BEGIN and no WITHDRAW,
- * and previous is ignored.
+ * <p><b>Urgent.</b> Each number may be used once, in any order and with gaps. There is no BEGIN and
+ * no WITHDRAW, and the link to a previous statement is ignored.
  *
- * <p>A new incarnation closes no other: statements of the old one may still be under way.
+ * <p>A new incarnation does not close earlier ones, whose statements may still be in transit.
  *
  * <p>The signature, the line and the signer's rights are checked elsewhere.
  */
 public final class ChainRules {
   private ChainRules() {}
 
-  /** The verdict on a statement after the entries so far. Changes nothing. */
+  /** Returns the verdict on a statement, given the entries so far. It does not modify the heads. */
   public static ChainVerdict check(ChainHeads heads, Claim claim) {
     return switch (claim.header().chain().lane()) {
       case ROUTINE -> checkRoutine(heads, claim);
@@ -49,14 +49,13 @@ public final class ChainRules {
   }
 
   /**
-   * The verdict on a statement whose number another one, or itself, holds in the record: {@link
+   * Returns the verdict on a statement whose number is already used in the record: {@link
    * Duplicate}, {@link Withdrawn}, {@link TooLate} or {@link DoubleUsed}.
    *
-   * <p>Two statements that are {@link DoubleUsed} in one order are so in the other. With a
-   * signature that holds on each, they prove to any stranger that their node contradicted itself.
+   * <p>The verdict {@link DoubleUsed} is symmetric. If both signatures are valid, the two
+   * statements prove to any third party that their node contradicted itself.
    *
-   * @throws IllegalArgumentException unless both claim the same number in the same chain of one
-   *     line
+   * @throws IllegalArgumentException unless both have the same line, chain and number
    */
   public static ChainVerdict compare(Claim ordered, Claim later) {
     Header first = ordered.header();
@@ -64,7 +63,7 @@ public final class ChainRules {
     if (!first.line().equals(second.line())
         || !first.chain().equals(second.chain())
         || first.sequence() != second.sequence()) {
-      throw new IllegalArgumentException("two statements with different numbers");
+      throw new IllegalArgumentException("the statements do not have the same line, chain and number");
     }
     if (ordered.id().equals(later.id())) {
       return new Duplicate();
@@ -75,7 +74,7 @@ public final class ChainRules {
     return isLawful(later, ordered) ? new TooLate(ordered.id()) : new DoubleUsed(ordered.id());
   }
 
-  /** Whether the first may stand for the second. */
+  /** Returns whether the first statement is a valid withdrawal of the second. */
   private static boolean isLawful(Claim withdraw, Claim original) {
     return withdraw.header().chain().lane() == Lane.ROUTINE
         && withdraw.header().sequence() > 0
@@ -126,7 +125,7 @@ public final class ChainRules {
     return heads.isFull(claim.header().chain()) ? new ChainsFull() : new Admitted();
   }
 
-  /** As {@link #compare}, with the head's data about the statement that has the number. */
+  /** Decides like {@link #compare}, using what the head records about the number's holder. */
   private static ChainVerdict checkUsed(RoutineHead head, Claim claim) {
     Header header = claim.header();
     if (header.sequence() < head.sequence()) {

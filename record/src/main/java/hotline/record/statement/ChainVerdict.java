@@ -3,14 +3,14 @@ package hotline.record.statement;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether a statement has its place in its chain. Everything but {@link Admitted} is refused: not
- * recorded, and using no number up.
+ * The result of checking a statement against its chain. Any verdict other than {@link Admitted} is
+ * a refusal: the statement is not recorded, and does not consume a number.
  */
 public sealed interface ChainVerdict {
-  /** The code of the verdict; stable. */
+  /** Returns the stable code of this verdict. */
   String code();
 
-  /** The explanation and advice for a person. */
+  /** Returns an explanation and advice for the user. */
   String sentence();
 
   /** The statement fits its chain. */
@@ -40,10 +40,10 @@ public sealed interface ChainVerdict {
   }
 
   /**
-   * The number was used too long ago to know the statement. Find it in the record and call {@link
-   * ChainRules#compare}.
+   * The number was used too long ago for the head to identify the statement. The caller can find
+   * that statement in the record and call {@link ChainRules#compare}.
    *
-   * @param sequence the number
+   * @param sequence the sequence number
    */
   record Used(long sequence) implements ChainVerdict {
     @Override
@@ -96,9 +96,9 @@ public sealed interface ChainVerdict {
   }
 
   /**
-   * The WITHDRAW came after the original was ordered. It is allowed and has no effect.
+   * The WITHDRAW arrived after the original was ordered. This is allowed, and has no effect.
    *
-   * @param counts the statement that counts
+   * @param counts the original statement, which remains in effect
    */
   record TooLate(StatementId counts) implements ChainVerdict {
     @Override
@@ -114,9 +114,9 @@ public sealed interface ChainVerdict {
   }
 
   /**
-   * The ones before it are missing.
+   * Earlier statements of the chain are missing.
    *
-   * @param expected the number that is next
+   * @param expected the next sequence number
    */
   record Gap(long expected) implements ChainVerdict {
     @Override
@@ -151,7 +151,7 @@ public sealed interface ChainVerdict {
     }
   }
 
-  /** A routine chain begins with a BEGIN, with number 0. */
+  /** The routine chain has not been opened by a BEGIN with number 0. */
   record NotBegun() implements ChainVerdict {
     @Override
     public String code() {
@@ -164,7 +164,7 @@ public sealed interface ChainVerdict {
     }
   }
 
-  /** A BEGIN that stands inside a chain. */
+  /** A BEGIN has a number other than 0. */
   record BegunAgain() implements ChainVerdict {
     @Override
     public String code() {

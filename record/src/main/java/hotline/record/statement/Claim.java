@@ -5,17 +5,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * A statement's position in its chain, as {@link ChainRules} checks it.
  *
- * @param id its name
+ * @param id the statement's ID
  * @param header the statement's header
- * @param withdraws the statement it takes the place of, if it is a WITHDRAW that names one
+ * @param withdraws the statement that it replaces, if it is a WITHDRAW that names one
  */
 public record Claim(StatementId id, Header header, @Nullable StatementId withdraws) {
-  /** The key of a WITHDRAW's content that names the statement it takes the place of. */
+  /** The key under which a WITHDRAW's content names the statement that it replaces. */
   public static final long WITHDRAWN_KEY = 1;
 
   public Claim {
     if (withdraws != null && header.kind() != Header.WITHDRAW) {
-      throw new IllegalArgumentException("only a WITHDRAW withdraws");
+      throw new IllegalArgumentException("only a WITHDRAW can name a withdrawn statement");
     }
   }
 
