@@ -25,8 +25,9 @@ import org.jspecify.annotations.Nullable;
  * protected = { 1: algorithm, 4: key id, label: header }
  * </pre>
  *
- * <p>Algorithm and key id are under the signature; nothing is outside it. The label tells the type
- * of the signed content, so that no envelope can pass for one of another sort.
+ * <p>The signature covers the algorithm and the key ID, and there are no unprotected headers. The
+ * label identifies the type of the signed content, so that an envelope of one type cannot be
+ * mistaken for another.
  */
 public final class CoseSign1 {
   private static final int TAG_18 = 0xd2;
@@ -55,13 +56,13 @@ public final class CoseSign1 {
     this.signature = signature;
   }
 
-  /** Signs a payload that goes inside the envelope. */
+  /** Signs a payload and includes it in the envelope. */
   public static CoseSign1 sign(
       Signer signer, long label, CborValue header, byte[] externalAad, byte[] payload) {
     return sign(signer, label, header, externalAad, payload.clone(), true);
   }
 
-  /** Signs a payload that the reader knows from elsewhere. */
+  /** Signs a payload without including it. The verifier must obtain the payload separately. */
   public static CoseSign1 signDetached(
       Signer signer, long label, CborValue header, byte[] externalAad, byte[] payload) {
     return sign(signer, label, header, externalAad, payload, false);
@@ -87,7 +88,7 @@ public final class CoseSign1 {
         key.algorithm(), key.id(), header, protectedBytes, inside ? payload : null, signature);
   }
 
-  /** Reads an envelope of one sort. Its signature is not checked here. */
+  /** Parses an envelope with the given label. The signature is not verified. */
   public static Decoded<CoseSign1> parse(byte[] bytes, long label, int bytesMax) {
     if (bytes.length > bytesMax) {
       return new Decoded.Fault<>(
@@ -105,13 +106,14 @@ public final class CoseSign1 {
                 : new Decoded.Fault<>("it is not in its one form"));
   }
 
-  /** The four parts of the array, before the protected one is opened. */
+  /** The elements of the COSE array, with the protected header still encoded. */
   private record Parts(CborBytes protectedBytes, Optional<CborBytes> payload, CborBytes signature) {
     static Parts read(Field field) {
       return field.tuple(
           4,
           at -> {
-            // No key is asked for, so any key is unknown: the unprotected header has to be empty.
+            // The unprotected header must be empty. No key is read, so any key is rejected as
+            // unknown.
             at.map(1, _ -> Optional.empty());
             return new Parts(
                 CborValue.of(at.bytes(0, 0, Integer.MAX_VALUE)),
@@ -146,40 +148,50 @@ public final class CoseSign1 {
     return algorithm;
   }
 
-  /** The name of the key that is said to have signed. */
+  /** Returns the ID of the key that the envelope claims as its signer. */
   public KeyId keyId() {
     return keyId;
   }
 
-  /** The protected header under the label. */
+  /** Returns the value that the protected header holds under the label. */
   public CborValue header() {
     return header;
   }
 
-  /** A fresh array of the payload, if it is inside. */
+  /** Returns a copy of the payload, or empty if it is detached. */
   public Optional<byte[]> payload() {
     return payload == null ? Optional.empty() : Optional.of(payload.clone());
   }
 
-  /** A fresh array of the 64 bytes of the signature. */
+  /** Returns a copy of the 64-byte signature. */
   public byte[] signature() {
     return signature.clone();
   }
 
-  /** The signed bytes when the payload is attached (RFC 9052 §4.4). */
+  /**
+   * Returns the bytes that the signature covers (RFC 9052 §4.4).
+   *
+   * @throws IllegalStateException if the payload is detached
+   */
   public byte[] signedBytes(byte[] externalAad) {
     if (payload == null) {
-      throw new IllegalStateException("the payload is not inside");
+      throw new IllegalStateException("the envelope has a detached payload");
     }
     return signedBytes(protectedBytes, externalAad, payload);
   }
 
-  /** Whether the key is the one named, and signed this with the payload inside. */
+  /**
+   * Returns whether the envelope names this key and has its valid signature over the attached
+   * payload.
+   */
   public boolean signedBy(PublicKey key, byte[] externalAad) {
     return payload != null && holds(key, externalAad, payload);
   }
 
-  /** Whether the key is the one named, and signed this over a payload known from elsewhere. */
+  /**
+   * Returns whether the envelope names this key and has its valid signature over the given detached
+   * payload.
+   */
   public boolean signedDetachedBy(PublicKey key, byte[] externalAad, byte[] detached) {
     return payload == null && holds(key, externalAad, detached);
   }
@@ -188,17 +200,17 @@ public final class CoseSign1 {
     return isNamed(key) && key.verifies(signedBytes(protectedBytes, externalAad, over), signature);
   }
 
-  /** Whether the envelope names this key. */
+  /** Returns whether the envelope's algorithm and key ID are those of the given key. */
   boolean isNamed(PublicKey key) {
     return key.algorithm() == algorithm && key.id().equals(keyId);
   }
 
-  /** The signature itself, for a check without a copy; not to be changed. */
+  /** Returns the signature without copying it. The caller must not modify the array. */
   byte[] sharedSignature() {
     return signature;
   }
 
-  /** The canonical encoding. */
+  /** Returns the canonical encoding. */
   public byte[] bytes() {
     CborArray.Builder array = CborArray.builder().add(protectedBytes).add(CborMap.empty());
     byte[] untagged =

@@ -11,15 +11,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * The signed header of a statement.
  *
- * @param line the line it belongs to, and to no other
- * @param chain who said it, and in which row
+ * @param line the only line on which the statement is valid
+ * @param chain the chain that the statement belongs to, which identifies its party and node
  * @param sequence its number in the chain, from 0 to 2⁵³ − 1
- * @param previous the statement before it in its chain; null at the beginning
- * @param basis the record the signer had verified; null if none, and in the urgent lane
- * @param terms SHA-256 of the terms in force for the signer; null if none, and in the urgent lane
- * @param mode whether it is meant
- * @param kind the number of its kind; the level above knows what they mean
- * @param timeUs when it was signed by the signer's clock, µs since 1970 UTC, up to the year 9999
+ * @param previous the preceding statement in the chain; null for the first
+ * @param basis the prefix of the record that the signer had verified; null if none, and in the
+ *     urgent lane
+ * @param terms the SHA-256 hash of the terms in force for the signer; null if none, and in the
+ *     urgent lane
+ * @param mode whether the statement is live, an exercise or a test
+ * @param kind the code of the statement's kind; kinds other than BEGIN and WITHDRAW are defined by
+ *     the application
+ * @param timeUs the time of signing by the signer's clock, in µs since 1970 UTC, up to the year
+ *     9999
  */
 public record Header(
     LineId line,
@@ -37,21 +41,21 @@ public record Header(
   /** The kind that opens a chain. */
   public static final int BEGIN = 1;
 
-  /** The kind that takes the place of a statement that has not been ordered. */
+  /** The kind that replaces a statement that has not been ordered yet. */
   public static final int WITHDRAW = 2;
 
-  /** The largest sequence number; a double still holds it exactly. */
+  /** The largest sequence number, chosen so that a double represents it exactly. */
   public static final long SEQUENCE_MAX = (1L << 53) - 1;
 
-  /** 9999-12-31T23:59:59.999999Z. Sums of two times stay far from overflow. */
+  /** The latest valid time, 9999-12-31T23:59:59.999999Z. The sum of two times cannot overflow. */
   public static final long TIME_US_MAX = 253_402_300_799_999_999L;
 
   private static final int FIELDS = 13;
 
   public Header {
-    require(sequence >= 0 && sequence <= SEQUENCE_MAX, "a sequence is from 0 to 2^53 - 1");
-    require(kind >= 0, "a kind is a number from 0");
-    require(timeUs >= 0 && timeUs <= TIME_US_MAX, "a time is from 1970 to 9999");
+    require(sequence >= 0 && sequence <= SEQUENCE_MAX, "sequence must be from 0 to 2^53 - 1");
+    require(kind >= 0, "kind must not be negative");
+    require(timeUs >= 0 && timeUs <= TIME_US_MAX, "timeUs must be in the years 1970 to 9999");
     require(
         chain.lane() == Lane.ROUTINE || (basis == null && terms == null),
         "an urgent statement has neither basis nor terms");

@@ -3,13 +3,14 @@ package hotline.record.statement;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** Which of a node's two ways a statement goes. */
+/** The delivery class of a statement, which determines how it is routed and ordered. */
 public enum Lane {
   /**
-   * Alarms, line checks and their replies. They are sent at once, directly and through the host.
+   * Alarms, line checks and their replies. They are sent immediately, both directly and through the
+   * host.
    */
   URGENT(0),
-  /** Everything else: in order, through the host. */
+  /** All other statements. They are sent in order, through the host. */
   ROUTINE(1);
 
   private final int code;
@@ -18,12 +19,12 @@ public enum Lane {
     this.code = code;
   }
 
-  /** The number in the encoding. */
+  /** Returns the number that represents this lane in an encoded header. */
   public int code() {
     return code;
   }
 
-  /** The lane with this number. */
+  /** Returns the lane with the given code, or empty if there is none. */
   public static Optional<Lane> ofCode(long code) {
     return Arrays.stream(values()).filter(each -> each.code == code).findFirst();
   }

@@ -3,29 +3,29 @@ package hotline.record.statement;
 import hotline.record.merkle.Hash;
 
 /**
- * The name of a line that cannot be taken by another: SHA-256 of its genesis.
+ * The unique identifier of a line: the SHA-256 hash of its genesis.
  *
  * @param hash the 32 bytes
  */
 public record LineId(Hash hash) {
-  /** Bytes of a line id. */
+  /** The length of a line ID, in bytes. */
   public static final int BYTES = Hash.LENGTH;
 
   /**
-   * The id with these 32 bytes.
+   * Returns the ID with the given bytes.
    *
-   * @throws IllegalArgumentException if there are not exactly 32
+   * @throws IllegalArgumentException if there are not exactly 32 bytes
    */
   public static LineId of(byte[] bytes) {
     return new LineId(Hash.of(bytes));
   }
 
-  /** A fresh array of the 32 bytes. */
+  /** Returns the 32 bytes in a new array. */
   public byte[] bytes() {
     return hash.bytes();
   }
 
-  /** Sixty-four hexadecimal digits. */
+  /** Returns the ID as 64 hexadecimal digits. */
   @Override
   public String toString() {
     return hash.hex();

@@ -1,18 +1,19 @@
 package hotline.record.statement;
 
 /**
- * Bytes that are no statement. They are not recorded and use nothing up.
+ * The result of parsing bytes that are not a valid statement. Such bytes are not recorded and do
+ * not consume a sequence number.
  *
- * @param code {@link #TOO_LARGE}, {@link #FORMAT_UNKNOWN} or {@link #MALFORMED}; stable
- * @param sentence what is wrong, for the sender's engineer
+ * @param code a stable code: {@link #TOO_LARGE}, {@link #FORMAT_UNKNOWN} or {@link #MALFORMED}
+ * @param sentence a description of the error for the sender's engineer
  */
 public record Malformed(String code, String sentence) implements Parsed {
-  /** More bytes than a statement may have. */
+  /** The input exceeds the maximum size of a statement. */
   public static final String TOO_LARGE = "too-large";
 
-  /** A version of the format that this program does not know: it may be the newer one. */
+  /** The input has a format version that this program does not support, possibly a newer one. */
   public static final String FORMAT_UNKNOWN = "format-unknown";
 
-  /** Any other bytes that are not a canonical statement. */
+  /** The input is not a canonical statement for any other reason. */
   public static final String MALFORMED = "malformed";
 }

@@ -3,7 +3,7 @@ package hotline.record.statement;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** Whether a statement is meant. */
+/** Distinguishes statements about real operations from exercises and tests. */
 public enum Mode {
   /** Real operations. */
   LIVE(0),
@@ -18,12 +18,12 @@ public enum Mode {
     this.code = code;
   }
 
-  /** The number in the encoding. */
+  /** Returns the number that represents this mode in an encoded header. */
   public int code() {
     return code;
   }
 
-  /** The mode with this number. */
+  /** Returns the mode with the given code, or empty if there is none. */
   public static Optional<Mode> ofCode(long code) {
     return Arrays.stream(values()).filter(each -> each.code == code).findFirst();
   }

@@ -14,12 +14,12 @@ import hotline.record.signature.PublicKey;
 import hotline.record.signature.Signer;
 
 /**
- * A person's signature inside a node's statement, over kind, mode, content, line, a nonce and a
- * time. Kind and mode are signed because an empty STOP, an empty DISTRESS and the STOP of an
- * exercise have the same content.
+ * An officer's personal signature, embedded in a node's statement. It covers the kind, mode,
+ * content and line of the statement, a nonce and a time. Kind and mode are included because an
+ * empty STOP, an empty DISTRESS and the STOP of an exercise all have the same content.
  */
 public final class Officer {
-  /** Bytes of the nonce. */
+  /** The length of the nonce, in bytes. */
   public static final int NONCE_BYTES = 16;
 
   private static final long LABEL = -70002;
@@ -40,8 +40,8 @@ public final class Officer {
   /**
    * The part of a statement that an officer signs.
    *
-   * @param kind the number of its kind, as in the header of the statement
-   * @param mode whether it is meant, likewise
+   * @param kind the kind, as in the statement's header
+   * @param mode the mode, as in the statement's header
    */
   public record Act(int kind, Mode mode, CborMap content) {
     private byte[] digest() {
@@ -53,14 +53,14 @@ public final class Officer {
   }
 
   /**
-   * Signs as an officer.
+   * Signs an act with an officer's key.
    *
-   * @param nonce 16 bytes by chance, so that the same words twice are two acts
-   * @param timeUs µs since 1970 UTC
+   * @param nonce 16 random bytes, which distinguish two acts with the same content
+   * @param timeUs the time of signing, in µs since 1970 UTC
    */
   public static Officer sign(Signer signer, LineId line, byte[] nonce, long timeUs, Act act) {
     if (nonce.length != NONCE_BYTES || timeUs < 0 || timeUs > Header.TIME_US_MAX) {
-      throw new IllegalArgumentException("a nonce has 16 bytes, a time is from 1970 to 9999");
+      throw new IllegalArgumentException("the nonce must have 16 bytes, and the time must be in the years 1970 to 9999");
     }
     CborArray header = CborArray.builder().add(line.bytes()).add(nonce).add(timeUs).build();
     return new Officer(
@@ -70,7 +70,7 @@ public final class Officer {
         timeUs);
   }
 
-  /** Reads an officer's signature. It is not checked here. */
+  /** Parses an officer's signature without verifying it. */
   public static Decoded<Officer> parse(byte[] bytes) {
     return CoseSign1.parse(bytes, LABEL, Statement.BYTES_MAX)
         .then(envelope -> Field.decode(envelope.header(), header -> read(envelope, header)));
@@ -88,17 +88,17 @@ public final class Officer {
                 at.integer(2, 0, Header.TIME_US_MAX)));
   }
 
-  /** The line it was signed for. */
+  /** Returns the line for which the officer signed. */
   public LineId line() {
     return line;
   }
 
-  /** A fresh array of the 16 bytes of the nonce. */
+  /** Returns a copy of the 16-byte nonce. */
   public byte[] nonce() {
     return nonce.bytes();
   }
 
-  /** When, by the officer's device: µs since 1970 UTC. */
+  /** Returns the time of signing by the clock of the officer's device, in µs since 1970 UTC. */
   public long timeUs() {
     return timeUs;
   }
@@ -107,17 +107,20 @@ public final class Officer {
     return envelope.algorithm();
   }
 
-  /** The name of the key that is said to have signed. */
+  /** Returns the ID of the key that claims to have made this signature. */
   public KeyId keyId() {
     return envelope.keyId();
   }
 
-  /** The canonical encoding. */
+  /** Returns the canonical encoding. */
   public byte[] bytes() {
     return envelope.bytes();
   }
 
-  /** Whether this key signed this for this line. */
+  /**
+   * Returns whether this is a valid signature by the given key over the given act, for {@link
+   * #line()}.
+   */
   public boolean signedBy(PublicKey key, Act act) {
     return envelope.signedDetachedBy(key, aad(line), act.digest());
   }

@@ -3,17 +3,18 @@ package hotline.record.statement;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a routine chain stands.
+ * The most recently ordered statement of a routine chain, against which the next one is checked.
  *
- * @param sequence the number of its last statement
- * @param id the statement that was ordered with that number
- * @param link the id that the next statement must name: the last one's, or the one it withdrew
- * @param before the previous id of the last statement; null at number 0
- * @param timeUs when the last one was signed; the next may not be earlier
+ * @param sequence the sequence number of the last statement
+ * @param id the ID of the statement that was ordered with that number
+ * @param link the ID that the next statement must give as its predecessor: that of the last
+ *     statement, or of the statement that it withdrew
+ * @param before the predecessor of the last statement; null at sequence number 0
+ * @param timeUs when the last statement was signed; the next must not be earlier
  */
 public record RoutineHead(
     long sequence, StatementId id, StatementId link, @Nullable StatementId before, long timeUs) {
-  /** The head after a statement that has its place. */
+  /** Returns the head of the chain once the given statement has been ordered. */
   static RoutineHead after(Claim claim) {
     Header header = claim.header();
     StatementId withdraws = claim.withdraws();
@@ -25,7 +26,7 @@ public record RoutineHead(
         header.timeUs());
   }
 
-  /** Whether a WITHDRAW stands at the head. */
+  /** Returns whether the last statement is a WITHDRAW. */
   boolean isWithdrawal() {
     return !link.equals(id);
   }

@@ -13,13 +13,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that a party said, in bytes that never change; the leaf of the log is exactly these.
+ * An immutable, signed message of a party. Its encoding is stored unchanged as an entry of the log.
  *
- * <p>A statement that was parsed is canonical. It is not thereby signed by anyone: ask {@link
- * #signedBy} with a key of the terms in force.
+ * <p>Parsing guarantees that a statement is canonical, but does not verify its signature. To do
+ * that, call {@link #signedBy} with a key from the terms in force.
  */
 public final class Statement implements Parsed {
-  /** The largest statement; larger things go by hash. */
+  /** The maximum size of a statement, in bytes. Larger data is referenced by its hash. */
   public static final int BYTES_MAX = 16_384;
 
   private static final String CONTEXT = "hotline/1";
@@ -47,17 +47,17 @@ public final class Statement implements Parsed {
     return header;
   }
 
-  /** The content; the kind defines its keys. */
+  /** Returns the content, whose keys depend on the statement's kind. */
   public CborMap content() {
     return content;
   }
 
-  /** The part of a statement that an officer signs. */
+  /** Returns the part of this statement that an officer signs. */
   public Officer.Act act() {
     return new Officer.Act(header.kind(), header.mode(), content);
   }
 
-  /** The officer's own signature, if one is inside. */
+  /** Returns the embedded signature of an officer, if there is one. */
   public Optional<Officer> officer() {
     return Optional.ofNullable(officer);
   }
@@ -66,22 +66,22 @@ public final class Statement implements Parsed {
     return id;
   }
 
-  /** A fresh array of its bytes: the leaf of the log. */
+  /** Returns a copy of the encoded statement, as it is stored in the log. */
   public byte[] bytes() {
     return bytes.clone();
   }
 
-  /** Whether these are its bytes. */
+  /** Returns whether the given bytes equal this statement's encoding. */
   public boolean consistsOf(byte[] others) {
     return Arrays.equals(bytes, others);
   }
 
-  /** How many bytes it has. */
+  /** Returns the size of the encoding, in bytes. */
   public int size() {
     return bytes.length;
   }
 
-  /** A fresh array of the 64 bytes of its signature. */
+  /** Returns a copy of the 64-byte signature. */
   public byte[] signature() {
     return envelope.signature();
   }
@@ -90,17 +90,17 @@ public final class Statement implements Parsed {
     return envelope.algorithm();
   }
 
-  /** The name of the key that is said to have signed; find it among the terms' keys. */
+  /** Returns the ID of the claimed signing key, to be looked up among the keys in the terms. */
   public KeyId keyId() {
     return envelope.keyId();
   }
 
-  /** Whether this key is the one named, and signed exactly this. */
+  /** Returns whether the statement names this key and has a valid signature by it. */
   public boolean signedBy(PublicKey key) {
     return envelope.isNamed(key) && key.verifies(signedBytes, envelope.sharedSignature());
   }
 
-  /** A statement's position in its chain, as {@link ChainRules} checks it. */
+  /** Returns this statement's position in its chain, for checking by {@link ChainRules}. */
   public Claim claim() {
     Optional<StatementId> withdraws = content.get(Claim.WITHDRAWN_KEY).flatMap(Statement::asId);
     return new Claim(id, header, header.kind() == Header.WITHDRAW ? withdraws.orElse(null) : null);
@@ -112,7 +112,7 @@ public final class Statement implements Parsed {
         : Optional.empty();
   }
 
-  /** The external data under the node's signature. */
+  /** Returns the additional authenticated data that the node's signature covers. */
   static byte[] aad(LineId line) {
     return aad(CONTEXT, line);
   }
@@ -134,7 +134,10 @@ public final class Statement implements Parsed {
         .formatted(chain.party(), chain.node(), chain.lane(), header.sequence(), id);
   }
 
-  /** The external data under a signature. The context prevents reuse for another purpose. */
+  /**
+   * Returns the additional authenticated data for a signature. The context prevents the signature
+   * from being reused for another purpose.
+   */
   static byte[] aad(String context, LineId line) {
     byte[] prefix = context.getBytes(StandardCharsets.US_ASCII);
     byte[] aad = Arrays.copyOf(prefix, prefix.length + LineId.BYTES);

@@ -9,30 +9,30 @@ import java.util.Arrays;
  * @param hash the 32 bytes
  */
 public record StatementId(Hash hash) implements Comparable<StatementId> {
-  /** Bytes of a statement id. */
+  /** The length of a statement ID, in bytes. */
   public static final int BYTES = Hash.LENGTH;
 
   /**
-   * The id with these 32 bytes.
+   * Returns the ID with the given bytes.
    *
-   * @throws IllegalArgumentException if there are not exactly 32
+   * @throws IllegalArgumentException if there are not exactly 32 bytes
    */
   public static StatementId of(byte[] bytes) {
     return new StatementId(Hash.of(bytes));
   }
 
-  /** A fresh array of the 32 bytes. */
+  /** Returns the 32 bytes in a new array. */
   public byte[] bytes() {
     return hash.bytes();
   }
 
-  /** Orders as the bytes do, unsigned. */
+  /** Compares the bytes lexicographically, as unsigned values. */
   @Override
   public int compareTo(StatementId other) {
     return Arrays.compareUnsigned(bytes(), other.bytes());
   }
 
-  /** Sixty-four hexadecimal digits. */
+  /** Returns the ID as 64 hexadecimal digits. */
   @Override
   public String toString() {
     return hash.hex();

@@ -12,18 +12,20 @@ import hotline.record.signature.Signer;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** How statements are made, and read from bytes that anyone may have sent. */
+/** Signs statements, and parses them from untrusted input. */
 public final class Statements {
   private static final long LABEL = -70001;
 
   private Statements() {}
 
-  /** Signs a statement of a node alone. */
+  /** Signs a statement that carries no officer's signature. */
   public static Statement sign(Signer signer, Header header, CborMap content) {
     return signed(signer, header, content, null);
   }
 
-  /** Signs a statement around an officer's signature over the same content, if there is one. */
+  /**
+   * Signs a statement and embeds the officer's signature over the same content, if one is given.
+   */
   public static Statement sign(
       Signer signer, Header header, CborMap content, @Nullable Officer officer) {
     if (officer != null && !officer.line().equals(header.line())) {
@@ -50,7 +52,7 @@ public final class Statements {
     return new Statement(header, content, officer, envelope, bytes);
   }
 
-  /** Reads hostile bytes. The signature is not checked here. */
+  /** Parses a statement from untrusted input. The signature is not verified. */
   public static Parsed parse(byte[] bytes) {
     if (bytes.length > Statement.BYTES_MAX) {
       return new Malformed(
@@ -113,7 +115,7 @@ public final class Statements {
     return new Malformed(Malformed.MALFORMED, part + ": " + sentence);
   }
 
-  /** The two parts of the payload. */
+  /** The payload of a statement: its content and the encoded signature of an officer, if any. */
   private record Payload(CborMap content, Optional<CborBytes> officer) {
     static Payload read(Field field) {
       return field.tuple(

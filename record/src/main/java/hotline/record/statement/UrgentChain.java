@@ -12,18 +12,21 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The numbers an urgent chain has used. They come in any order and with gaps, since each statement
- * goes by two ways; an honest node leaves few.
+ * Tracks the sequence numbers that an urgent chain has used. They can arrive in any order and with
+ * gaps, because each statement travels by two routes; an honest node leaves few gaps.
  *
- * <p>Used numbers are kept for ever, as runs. Ids are kept of the latest {@value #RECENT_MAX}. When
- * a chain has more than {@value #RUNS_MAX} runs, the two lowest are joined: the unrecorded numbers
- * between them can no longer be used. A new urgent statement is not refused for lack of room.
+ * <p>Used numbers are retained permanently, as runs of consecutive numbers. Statement IDs are
+ * retained only for the latest {@value #RECENT_MAX}. When a chain has more than {@value #RUNS_MAX}
+ * runs, the two lowest are merged, and the unrecorded numbers between them can no longer be used. A
+ * new urgent statement is thus never refused for lack of space.
+ *
+ * <p>This class is not thread-safe.
  */
 final class UrgentChain {
   static final int RUNS_MAX = 1_024;
   static final int RECENT_MAX = 1_024;
 
-  /** First number of a run to its last; runs neither overlap nor touch. */
+  /** Maps the first number of each run to its last. Runs neither overlap nor touch. */
   private final NavigableMap<Long, Long> runs = new TreeMap<>();
 
   private final NavigableMap<Long, StatementId> recent = new TreeMap<>();
@@ -36,12 +39,12 @@ final class UrgentChain {
     return run != null && run.getValue() >= sequence;
   }
 
-  /** The statement that used a number, if it is still known. */
+  /** Returns the ID of the statement that used the sequence number, if it is still retained. */
   Optional<StatementId> usedBy(long sequence) {
     return Optional.ofNullable(recent.get(sequence));
   }
 
-  /** The highest number used. */
+  /** Returns the highest sequence number used. */
   long highest() {
     return runs.lastEntry().getValue();
   }

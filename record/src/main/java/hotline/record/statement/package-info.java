@@ -1,7 +1,7 @@
 /**
- * Signed, numbered and chained statements. Hostile bytes enter; a canonical statement, or a code
- * with a sentence, leaves. The caller decides which key may sign for a party. A signed statement is
- * never changed.
+ * Signed, numbered and chained statements. Parsing untrusted bytes yields either a canonical
+ * statement or an error code with a description. The caller decides which keys may sign for a
+ * party. A signed statement is immutable.
  */
 @NullMarked
 package hotline.record.statement;

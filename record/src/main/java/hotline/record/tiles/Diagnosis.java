@@ -14,12 +14,13 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says which file is wrong when two do not agree, and where in it: every hash is computed again
- * from the file below it, and the file whose correction makes the root right is the wrong one.
+ * Identifies the damaged file, and the position in it, when two files of a log disagree. Each hash
+ * is recomputed from the level below; the damaged file is the one whose correction restores the
+ * expected root.
  */
 final class Diagnosis {
   private static final String REMEDY =
-      "; take the file from another party's copy of the log, which holds the same bytes";
+      "; restore the file from another party's copy of the log, which holds the same bytes";
 
   private static final Comparator<TilePath> LEVEL_ORDER = Comparator.comparingInt(TilePath::level);
 
@@ -29,7 +30,7 @@ final class Diagnosis {
     this.source = source;
   }
 
-  /** A full tile does not hash to the hash above it. */
+  /** Diagnoses a full tile whose root differs from its hash in the level above. */
   LogDamage tile(TilePath path, List<Hash> hashes, Hash above) throws IOException {
     List<Hash> corrected = corrected(path, hashes);
     if (Tiles.root(corrected).equals(above)) {
@@ -39,7 +40,7 @@ final class Diagnosis {
         path, 0, path.width(), path + " does not hash to its place in the level above" + REMEDY);
   }
 
-  /** The partial tiles do not hash to the checkpoint's root. */
+  /** Diagnoses partial tiles that do not hash to the checkpoint's root. */
   LogDamage edge(Checkpoint checkpoint, Map<TilePath, List<Hash>> edge) throws IOException {
     Map<TilePath, List<Hash>> corrected = new TreeMap<>(LEVEL_ORDER);
     for (Map.Entry<TilePath, List<Hash>> tile : edge.entrySet()) {
@@ -79,7 +80,10 @@ final class Diagnosis {
     throw new IllegalStateException("no edge at level " + level);
   }
 
-  /** The hashes of a tile as the files below have them; its own where those cannot be read. */
+  /**
+   * Recomputes a tile's hashes from the level below. A hash is left unchanged if its source cannot
+   * be read.
+   */
   private List<Hash> corrected(TilePath path, List<Hash> hashes) throws IOException {
     List<Hash> corrected = new ArrayList<>(hashes);
     if (path.level() == 0) {
@@ -133,7 +137,7 @@ final class Diagnosis {
         path, first, last + 1, "hash " + first + " of " + path + " is not the " + below + REMEDY);
   }
 
-  /** An entry does not hash to its leaf, which is known to be right. */
+  /** Reports an entry that does not match its already verified leaf hash. */
   static LogDamage entry(TilePath bundle, int at) {
     long entry = bundle.firstEntry() + at;
     String leaf = TilePath.hashes(0, bundle.index(), bundle.width()).toString();
@@ -149,7 +153,7 @@ final class Diagnosis {
         bundle,
         bundle.width() - 1,
         bundle.width(),
-        bundle + " goes on after its last entry" + REMEDY);
+        bundle + " has extra bytes after its last entry" + REMEDY);
   }
 
   static LogDamage missing(TilePath path) {

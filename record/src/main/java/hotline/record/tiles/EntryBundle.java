@@ -6,18 +6,20 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The bytes of up to 256 entries in a row: each with its length in two bytes before it. */
+/**
+ * Encodes and decodes bundles: up to 256 consecutive entries, each preceded by a two-byte length.
+ */
 public final class EntryBundle {
-  /** No entry is longer, in bytes; larger things go into the log by their hash. */
+  /** The maximum size of an entry, in bytes. Larger data is logged by its hash. */
   public static final int ENTRY_BYTES_MAX = 0xffff;
 
-  /** No bundle is longer, in bytes. */
+  /** The maximum size of a bundle, in bytes. */
   public static final int BYTES_MAX = TilePath.FULL * (2 + ENTRY_BYTES_MAX);
 
   private EntryBundle() {}
 
   /**
-   * The bundle of these entries.
+   * Encodes the entries as a bundle.
    *
    * @throws IllegalArgumentException if an entry is too long or there are more than 256
    */
@@ -37,7 +39,7 @@ public final class EntryBundle {
     return out.toByteArray();
   }
 
-  /** The entries of a bundle with exactly {@code count} of them and nothing after. */
+  /** Decodes a bundle, or returns empty unless it consists of exactly {@code count} entries. */
   public static Optional<List<byte[]>> decode(byte[] bundle, int count) {
     Reader reader = new Reader(bundle);
     List<byte[]> entries = new ArrayList<>();
@@ -51,7 +53,7 @@ public final class EntryBundle {
     return reader.atEnd() ? Optional.of(entries) : Optional.empty();
   }
 
-  /** Reads a bundle one entry at a time, so that damage is met where it is. */
+  /** Reads a bundle one entry at a time, so that damage can be attributed to a specific entry. */
   static final class Reader {
     private final byte[] bundle;
     private int at;
@@ -60,7 +62,7 @@ public final class EntryBundle {
       this.bundle = bundle;
     }
 
-    /** The next entry; null if the remaining bytes hold none. */
+    /** Returns the next entry, or null if the remaining bytes do not hold a complete one. */
     byte @Nullable [] next() {
       if (bundle.length - at < 2) {
         return null;

@@ -1,6 +1,6 @@
 package hotline.record.tiles;
 
-/** A file of a log does not match the checkpoint. */
+/** Thrown when a file of a log does not match the checkpoint. */
 public final class LogDamage extends LogException {
   private static final long serialVersionUID = 1L;
 
@@ -15,17 +15,17 @@ public final class LogDamage extends LogException {
     this.endEntry = endEntry;
   }
 
-  /** The file that is wrong, relative to the log's folder. */
+  /** Returns the path of the damaged file, relative to the log's directory. */
   public String file() {
     return file;
   }
 
-  /** The first entry that can no longer be proved by this file. */
+  /** Returns the index of the first entry affected by the damage. */
   public long firstEntry() {
     return firstEntry;
   }
 
-  /** The entry after the last that is concerned; {@code firstEntry + 1} if it is one alone. */
+  /** Returns the index after the last entry affected by the damage. */
   public long endEntry() {
     return endEntry;
   }

@@ -2,7 +2,7 @@ package hotline.record.tiles;
 
 import java.io.IOException;
 
-/** A log could not be opened, grown or read. The sentence says what to do. */
+/** Thrown when a log cannot be opened, appended to or read. The message says what to do. */
 public sealed class LogException extends IOException permits LogDamage {
   private static final long serialVersionUID = 1L;
 
@@ -13,7 +13,7 @@ public sealed class LogException extends IOException permits LogDamage {
     this.code = code;
   }
 
-  /** Stable, for programs: {@code log.…}. */
+  /** Returns a stable error code, which begins with {@code log.}. */
   public String code() {
     return code;
   }

@@ -18,30 +18,31 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * A party's own log on disk: one writer, any number of readers.
+ * Stores a party's own copy of the log on disk, for one writer and any number of readers.
  *
- * <p>An entry goes three steps. {@link #append}: in memory, seen by every reader at once. {@link
- * #sync}: durable, in tiles and bundles. {@link #publish}: covered by a signed checkpoint, which
- * others see, and which alone is kept over a restart. Durable entries beyond the checkpoint are let
- * go at the next start; the caller's write-ahead log feeds them again.
+ * <p>An entry passes through three stages. {@link #append} adds it in memory, where readers see it
+ * immediately. {@link #sync} makes it durable in tiles and bundles. {@link #publish} covers it with
+ * a signed checkpoint, which others can see. Only published entries survive a restart: durable
+ * entries beyond the checkpoint are discarded, and the caller must replay them from its write-ahead
+ * log.
  *
- * <p>{@code append}, {@code sync} and {@code publish} may be called from different threads;
- * appending goes on while a sync waits for the disk. A failed {@code sync} or {@code publish}
- * changes nothing a reader sees and may be called again.
+ * <p>{@code append}, {@code sync} and {@code publish} may be called from different threads, and
+ * appending continues while a sync waits for the disk. A failed {@code sync} or {@code publish} has
+ * no effect on readers and may be retried.
  */
 public final class LogStore implements AutoCloseable {
-  /** Entries that may wait for a sync. */
+  /** The maximum number of entries that are appended but not yet synced. */
   public static final long UNSYNCED_ENTRIES_MAX = 1 << 20;
 
-  /** Bytes of entries that may wait for a sync. */
+  /** The maximum total size, in bytes, of entries that are appended but not yet synced. */
   public static final long UNSYNCED_BYTES_MAX = 128L << 20;
 
-  /** No call of {@link #entries} gives more. */
+  /** The maximum number of entries that one call of {@link #entries} returns. */
   public static final int ENTRIES_MAX = 1024;
 
   private static final String LOCK = ".lock";
 
-  /** How many full tiles back to look for partial ones that an earlier process left. */
+  /** How many full tiles to search backwards for partial tiles left by an earlier process. */
   private static final int PRUNE_LOOKBACK = 64;
 
   private final Disk disk;
@@ -50,7 +51,7 @@ public final class LogStore implements AutoCloseable {
   private final Tail tail;
   private final TileReader reader;
 
-  /** Held while files are written; never while only memory is touched. */
+  /** Held while files are written. Operations that touch only memory do not take it. */
   private final Object writing = new Object();
 
   /** The last checkpoint that was published; written under {@link #writing}. */
@@ -64,7 +65,7 @@ public final class LogStore implements AutoCloseable {
   /** Held while partial tiles are removed; guards {@link #pruned}. */
   private final Object pruning = new Object();
 
-  /** The size up to which full tiles have no partial ones beside them any more. */
+  /** The log size up to which superseded partial tiles have been removed. */
   private long pruned;
 
   private LogStore(
@@ -80,16 +81,16 @@ public final class LogStore implements AutoCloseable {
     this.pruned = Math.max(0, checkpoint.size() - PRUNE_LOOKBACK * TilePath.FULL);
   }
 
-  /** Opens the log in a folder, which is created if it is missing. */
+  /** Opens the log in the given directory, creating the directory if necessary. */
   public static LogStore open(Path folder) throws IOException {
     return open(FileDisk.create(folder));
   }
 
   /**
-   * Opens a log at its published checkpoint. Costs a few files, however large the log.
+   * Opens a log at its published checkpoint. Only a few files are read, however large the log is.
    *
-   * @throws LogDamage if the files do not give the checkpoint's root, naming the file
-   * @throws LogException if the checkpoint is none ({@code log.checkpoint})
+   * @throws LogDamage if the files do not hash to the checkpoint's root
+   * @throws LogException if the checkpoint file is malformed ({@code log.checkpoint})
    */
   public static LogStore open(Disk disk) throws IOException {
     Disk.Lock lock = disk.lock(LOCK);
@@ -129,10 +130,10 @@ public final class LogStore implements AutoCloseable {
   }
 
   /**
-   * Adds an entry at the end and gives its index. It is not durable before {@link #sync}.
+   * Appends an entry and returns its index. The entry is not durable until {@link #sync}.
    *
-   * @param entry at most 65,535 bytes; the log keeps the array, which must not change any more
-   * @throws LogException if too much waits for a sync already ({@code log.unsynced})
+   * @param entry at most 65,535 bytes; the array is not copied and must not be modified afterwards
+   * @throws LogException if too much data is already waiting to be synced ({@code log.unsynced})
    */
   public long append(byte[] entry) throws LogException {
     if (entry.length > EntryBundle.ENTRY_BYTES_MAX) {
@@ -141,16 +142,16 @@ public final class LogStore implements AutoCloseable {
     if (size() - syncedSize() >= UNSYNCED_ENTRIES_MAX
         || tail.unsyncedBytes() + entry.length > UNSYNCED_BYTES_MAX) {
       throw new LogException(
-          "log.unsynced", "too many entries wait for the disk; sync, then append again");
+          "log.unsynced", "too many entries are waiting to be written to disk; sync, then append again");
     }
     return tail.append(entry);
   }
 
   /**
-   * Makes every entry appended so far durable and gives the size that is. Costs a handful of fsyncs
-   * and only the tiles that changed.
+   * Makes all appended entries durable and returns the durable size of the log. Only the tiles that
+   * changed are written, with a few fsyncs.
    *
-   * @throws IOException if the disk failed or is full; nothing is lost, call again
+   * @throws IOException if the disk failed or is full; nothing is lost, and the call may be retried
    */
   public long sync() throws IOException {
     synchronized (writing) {
@@ -185,12 +186,12 @@ public final class LogStore implements AutoCloseable {
   }
 
   /**
-   * Shows a signed checkpoint to the world: from now on {@code checkpoint} holds these bytes, also
-   * after a crash. The signatures are the caller's matter; size and root are checked.
+   * Publishes a signed checkpoint by durably replacing the file {@code checkpoint}. This method
+   * checks the size and root; verifying the signatures is the caller's responsibility.
    *
-   * @throws LogException if it is malformed, of another origin, smaller than the published one,
-   *     beyond the durable size, or has another root ({@code log.checkpoint-refused})
-   * @throws IOException if the disk failed or is full; call again
+   * @throws LogException if the checkpoint is malformed, has a different origin or root, is smaller
+   *     than the published one, or exceeds the durable size ({@code log.checkpoint-refused})
+   * @throws IOException if the disk failed or is full; the call may be retried
    */
   public void publish(byte[] signedCheckpoint) throws IOException {
     Parsed<Note> note = Note.parse(signedCheckpoint);
@@ -227,12 +228,12 @@ public final class LogStore implements AutoCloseable {
   }
 
   /**
-   * Removes the partial tiles and bundles of those that have become full under the published
-   * checkpoint. It needs none of them, and readers of an older one find the same hashes at the
-   * beginning of the full tile. To be called now and then, away from the path of new entries: it
-   * only saves room (removing can wait for the disk longer than writing does).
+   * Removes partial tiles and bundles that full ones have superseded under the published
+   * checkpoint. Readers of an older checkpoint find the same hashes at the beginning of the full
+   * tile. Pruning only saves space, and deleting can be slower than writing, so call this
+   * periodically and away from the path that appends entries.
    *
-   * @throws IOException if the disk failed; nothing is lost, call again
+   * @throws IOException if the disk failed; nothing is lost, and the call may be retried
    */
   public void prune() throws IOException {
     synchronized (pruning) {
@@ -251,7 +252,10 @@ public final class LogStore implements AutoCloseable {
     }
   }
 
-  /** Not forced: a file that reappears after a crash is harmless. */
+  /**
+   * Deletes a directory and its files without an fsync. A file that reappears after a crash is
+   * harmless.
+   */
   private void remove(String folder) throws IOException {
     List<String> names = disk.list(folder);
     for (String name : names) {
@@ -266,32 +270,32 @@ public final class LogStore implements AutoCloseable {
     return new LogException("log.checkpoint-refused", sentence);
   }
 
-  /** The number of entries, those not yet durable included. */
+  /** Returns the number of entries, including those that are not yet durable. */
   public long size() {
     return tail.frontier().size();
   }
 
-  /** The number of entries that no crash of the machine takes away. */
+  /** Returns the number of entries that have been synced to disk. */
   public long syncedSize() {
     return tail.synced();
   }
 
-  /** The number of entries under the published checkpoint; zero if there is none. */
+  /** Returns the size of the published checkpoint, or zero if there is none. */
   public long publishedSize() {
     return checkpoint.size();
   }
 
-  /** The published checkpoint with its signatures. */
+  /** Returns the published checkpoint with its signatures. */
   public Optional<Note> published() {
     return published;
   }
 
-  /** The right edge of all entries, for a snapshot. */
+  /** Returns the right edge of the Merkle tree over all entries, for use in a snapshot. */
   public Frontier frontier() {
     return tail.frontier();
   }
 
-  /** The root of the first {@code size} entries. */
+  /** Returns the root hash of the first {@code size} entries. */
   public Hash rootAt(long size) throws IOException {
     Frontier now = tail.frontier();
     return size == now.size()
@@ -299,12 +303,12 @@ public final class LogStore implements AutoCloseable {
         : MerkleProofs.root(reader, Objects.checkIndex(size, now.size() + 1));
   }
 
-  /** The leaf hash of an entry. */
+  /** Returns the leaf hash of an entry. */
   public Hash leafHash(long index) throws IOException {
     return reader.hash(0, Objects.checkIndex(index, size()));
   }
 
-  /** The bytes of an entry; a fresh copy. */
+  /** Returns a copy of the entry at the given index. */
   public byte[] entry(long index) throws IOException {
     Objects.checkIndex(index, size());
     Optional<byte[]> here = tail.entry(index);
@@ -316,7 +320,10 @@ public final class LogStore implements AutoCloseable {
             .clone();
   }
 
-  /** Up to {@code max} entries in a row, at most {@link #ENTRIES_MAX}; fewer at the end. */
+  /**
+   * Returns up to {@code max} consecutive entries, limited by {@link #ENTRIES_MAX} and by the end
+   * of the log.
+   */
   public List<byte[]> entries(long from, int max) throws IOException {
     long end = Math.min(Math.min(size() - from, max), ENTRIES_MAX) + from;
     List<byte[]> entries = new ArrayList<>();
@@ -326,12 +333,18 @@ public final class LogStore implements AutoCloseable {
     return entries;
   }
 
-  /** The proof that entry {@code index} is in the first {@code size} entries. */
+  /**
+   * Returns the proof that entry {@code index} is included in the tree of the first {@code size}
+   * entries.
+   */
   public List<Hash> inclusion(long index, long size) throws IOException {
     return MerkleProofs.inclusion(reader, index, Objects.checkIndex(size, size() + 1));
   }
 
-  /** The proof that the first {@code oldSize} entries begin the first {@code newSize}. */
+  /**
+   * Returns the proof that the tree of {@code oldSize} entries is a prefix of the tree of {@code
+   * newSize} entries.
+   */
   public List<Hash> consistency(long oldSize, long newSize) throws IOException {
     return MerkleProofs.consistency(reader, oldSize, Objects.checkIndex(newSize, size() + 1));
   }
@@ -343,8 +356,8 @@ public final class LogStore implements AutoCloseable {
   }
 
   /**
-   * Waits for a write that is under way, and releases the folder. No file changes afterwards: it
-   * may have another writer. Entries that were not synced are lost.
+   * Waits for any write in progress and releases the directory's lock. No file is changed
+   * afterwards, so another writer may take over. Entries that were not synced are lost.
    */
   @Override
   public void close() throws IOException {

@@ -8,30 +8,30 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Checks a whole log: the checkpoint's signature, every tile and every entry. Trusts only the log's
- * key, and shares only hashing and file names with the writer. Does not check the statements inside
- * the entries.
+ * Verifies an entire log: the checkpoint's signature, every tile and every entry. It trusts only
+ * the log's key, and shares only hashing and file names with the writer. It does not check the
+ * statements inside the entries.
  */
 public final class LogVerifier {
   /** Receives each entry after it has been checked, in order. */
   @FunctionalInterface
   public interface EntryConsumer {
-    /** Entry {@code index} has these bytes. */
+    /** Receives the verified entry at the given index. */
     void accept(long index, byte[] entry);
   }
 
   /** The result of the check. */
   public sealed interface Verdict {
-    /** Every file that the checkpoint needs is there and right. */
+    /** Every file that the checkpoint requires is present and intact. */
     record Whole(SignedCheckpoint checkpoint) implements Verdict {}
 
     /**
-     * The first thing that is wrong; entries from there on were not looked at.
+     * The first damage that was found. Later entries were not checked.
      *
-     * @param file the file that is wrong
-     * @param firstEntry the first entry concerned
-     * @param endEntry the entry after the last one concerned
-     * @param sentence what is wrong and what to do
+     * @param file the damaged file
+     * @param firstEntry the index of the first affected entry
+     * @param endEntry the index after the last affected entry
+     * @param sentence a description of the damage and its remedy
      */
     record Damaged(String file, long firstEntry, long endEntry, String sentence)
         implements Verdict {}
@@ -40,16 +40,16 @@ public final class LogVerifier {
   private final TileSource source;
   private final VerifierKey log;
 
-  /** Checks the files of {@code source} as those of the log with this key. */
+  /** Creates a verifier for the files in {@code source}, given the log's key. */
   public LogVerifier(TileSource source, VerifierKey log) {
     this.source = source;
     this.log = log;
   }
 
   /**
-   * Reads everything once. The consumer is called from this thread.
+   * Reads and verifies the entire log, calling the consumer on the calling thread.
    *
-   * @throws IOException if the source cannot be read; that says nothing about the log
+   * @throws IOException if the source cannot be read, which does not imply that the log is damaged
    */
   public Verdict verify(EntryConsumer consumer) throws IOException {
     Optional<Parsed<SignedCheckpoint>> opened = source.checkpoint(log);

@@ -9,14 +9,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The end of a log in memory: on each level the hashes of the tiles that are not yet on disk whole,
- * and the entries of the bundles that are not. Everything before it is on disk, durable.
+ * Holds the end of a log in memory: the hashes and entries of all tiles and bundles that have not
+ * yet been written to disk as full ones. Everything before the tail is durable.
  *
- * <p>Every method is held for microseconds under the one lock of this object; nothing here reads or
- * writes a file.
+ * <p>This class is thread-safe. Its synchronized methods perform no I/O, so the lock is held only
+ * briefly.
  */
 final class Tail {
-  /** The hashes of one level from {@code first} on. */
+  /** The hashes of one level, starting at index {@code first}. */
   private static final class Row {
     private long first;
     private final List<Hash> hashes = new ArrayList<>();
@@ -40,7 +40,7 @@ final class Tail {
   private long synced;
   private long unsyncedBytes;
 
-  /** The end of a log that is durable up to the size of {@code log}. */
+  /** Creates the tail of the given log, all of whose entries are durable. */
   Tail(VerifiedLog log) throws IOException {
     frontier = log.frontier();
     synced = log.size();
@@ -90,14 +90,14 @@ final class Tail {
         : Optional.of(row.hashes.get((int) (index - row.first)));
   }
 
-  /** The entry, if it is one of those kept here; the very array that was appended. */
+  /** Returns the entry, without copying it, if it is still held in memory. */
   synchronized Optional<byte[]> entry(long index) {
     return index < firstEntry
         ? Optional.empty()
         : Optional.of(entries.get((int) (index - firstEntry)));
   }
 
-  /** The tiles and bundles that are on disk neither whole nor at their present width. */
+  /** Returns the tiles and bundles that are new or have grown since the last sync. */
   synchronized Unsynced unsynced() {
     List<Unsynced.Tile> tiles = new ArrayList<>();
     long size = frontier.size();
@@ -126,8 +126,8 @@ final class Tail {
   }
 
   /**
-   * The partial tiles and the bundle of an earlier size, as far as the full ones that replace them
-   * are not on disk yet.
+   * Returns the partial tiles and bundle for an earlier log size, except those that a full one on
+   * disk has already superseded.
    */
   synchronized Unsynced partials(long size) {
     List<Unsynced.Tile> tiles = new ArrayList<>();
@@ -148,7 +148,7 @@ final class Tail {
     return new Unsynced(size, 0, tiles, bundles);
   }
 
-  /** Marks everything as durable and releases the full tiles. */
+  /** Marks the given data as durable and releases the full tiles from memory. */
   synchronized void synced(Unsynced done) {
     synced = done.size();
     unsyncedBytes -= done.bytes();
@@ -163,8 +163,8 @@ final class Tail {
   /**
    * The data that a sync has to write.
    *
-   * @param size the log's size when it is written
-   * @param bytes of the entries that were not durable before
+   * @param size the size of the log that this data covers
+   * @param bytes the total size of the entries that were not yet durable
    */
   record Unsynced(long size, long bytes, List<Tile> tiles, List<Bundle> bundles) {
     record Tile(TilePath path, List<Hash> hashes) {}

@@ -6,17 +6,17 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * The name of a tile of hashes or of a bundle of entries, as C2SP tlog-tiles writes it.
+ * The path of a hash tile or an entry bundle, as specified by C2SP tlog-tiles.
  *
- * @param level 0 to 7 for hashes, {@link #ENTRIES} for a bundle of entries
- * @param index which one at its level, from 0 on
- * @param width how many hashes or entries: 256 if full, 1 to 255 if partial
+ * @param level 0 to 7 for a hash tile, or {@link #ENTRIES} for a bundle
+ * @param index the zero-based position within the level
+ * @param width the number of hashes or entries: 256 if full, 1 to 255 if partial
  */
 public record TilePath(int level, long index, int width) {
   /** The level of a bundle of entries. */
   public static final int ENTRIES = -1;
 
-  /** Hashes in a full tile, entries in a full bundle. */
+  /** The number of hashes in a full tile, and of entries in a full bundle. */
   public static final int FULL = 256;
 
   /** The height of a tile: 2⁸ hashes. */
@@ -28,29 +28,30 @@ public record TilePath(int level, long index, int width) {
   private static final int LENGTH_MAX = 64;
   private static final long INDEX_MAX = Long.MAX_VALUE >> HEIGHT;
 
-  /** Refuses numbers that no log has. */
+  /** Rejects a level, index or width that is out of range. */
   public TilePath {
     if (level < ENTRIES || level > LEVEL_MAX || width < 1 || width > FULL) {
-      throw new IllegalArgumentException("no tile of level " + level + " and width " + width);
+      throw new IllegalArgumentException("invalid tile: level " + level + " and width " + width);
     }
     if (index < 0 || index > INDEX_MAX) {
-      throw new IllegalArgumentException("no tile has the index " + index);
+      throw new IllegalArgumentException("tile index out of range: " + index);
     }
   }
 
-  /** A tile of hashes. */
+  /** Returns the path of a hash tile. */
   static TilePath hashes(int level, long index, int width) {
     return new TilePath(level, index, width);
   }
 
-  /** A bundle of entries. */
+  /** Returns the path of an entry bundle. */
   static TilePath entries(long index, int width) {
     return new TilePath(ENTRIES, index, width);
   }
 
   /**
-   * Reads a path that a stranger asks for. There is one spelling of each name: no other leading
-   * zero, no dot, no empty part, nothing that could leave the folder.
+   * Parses an untrusted path, or returns empty if it is not canonical. Extra leading zeros, dot
+   * segments and empty segments are rejected, so an accepted path cannot escape the log's
+   * directory.
    */
   public static Optional<TilePath> parse(String path) {
     if (path.length() > LENGTH_MAX || !path.startsWith("tile/")) {
@@ -82,7 +83,7 @@ public record TilePath(int level, long index, int width) {
     return read.toString().equals(path) ? Optional.of(read) : Optional.empty();
   }
 
-  /** The digits of a number in groups, without the leading zeros that fill the groups. */
+  /** Joins the three-digit groups of an index and strips the leading zeros. */
   private static String digits(String groups) {
     String all = groups.replace("/", "").replace("x", "");
     int zeros = 0;
@@ -92,32 +93,32 @@ public record TilePath(int level, long index, int width) {
     return all.substring(zeros);
   }
 
-  /** Whether this names entries and not hashes. */
+  /** Returns whether this is the path of an entry bundle rather than a hash tile. */
   public boolean isEntries() {
     return level == ENTRIES;
   }
 
-  /** Whether this is no partial one, so that its bytes never change. */
+  /** Returns whether the tile or bundle is full, and will therefore never grow. */
   public boolean isFull() {
     return width == FULL;
   }
 
-  /** The full one that this partial one grows into; a full one itself. */
+  /** Returns the path of the full tile or bundle with the same level and index. */
   public TilePath full() {
     return new TilePath(level, index, FULL);
   }
 
-  /** The folder in which the partial ones of this name stand. */
+  /** Returns the directory that holds the partial versions of this tile or bundle. */
   String partialFolder() {
     return full() + ".p";
   }
 
-  /** The first log entry that lies under this tile. */
+  /** Returns the index of the first log entry that this tile covers. */
   long firstEntry() {
     return index << (HEIGHT * (Math.max(level, 0) + 1));
   }
 
-  /** The name, relative to the log's folder or prefix. */
+  /** Returns the path, relative to the log's directory or URL prefix. */
   @Override
   public String toString() {
     StringBuilder number = new StringBuilder();

@@ -12,16 +12,17 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads tiles and bundles and believes none of them: a full tile must hash to its place in the tile
- * above, up to hashes that are known already (the anchor); an entry must hash to its leaf.
+ * Reads tiles and bundles from an untrusted source and verifies them. A full tile must match its
+ * hash in the level above, recursively up to the trusted hashes of the {@link Anchor}. An entry
+ * must match its leaf hash.
  *
- * <p>Thread-safe. Memory: two bounded caches.
+ * <p>This class is thread-safe. Its memory use is limited to two bounded caches.
  */
 final class TileReader implements HashSource<IOException> {
-  /** The hashes that need no reading: the right edge under a checked root. */
+  /** Supplies trusted hashes: the right edge of a tree whose root has been verified. */
   @FunctionalInterface
   interface Anchor {
-    /** Hash {@code index} of a level, if it is one of them. */
+    /** Returns the hash at the given level and index, if the anchor holds it. */
     Optional<Hash> hash(int level, long index);
   }
 
@@ -35,7 +36,9 @@ final class TileReader implements HashSource<IOException> {
   private final WeightedCache<byte[]> tiles = new WeightedCache<>(TILE_CACHE_BYTES);
   private final WeightedCache<List<byte[]>> bundles = new WeightedCache<>(BUNDLE_CACHE_BYTES);
 
-  /** The node of each height that was asked for last: roots of near sizes share most of theirs. */
+  /**
+   * Caches the last node requested at each height, because trees of similar size share most nodes.
+   */
   private final AtomicReferenceArray<@Nullable Computed> computed =
       new AtomicReferenceArray<>(Long.SIZE);
 
@@ -59,7 +62,7 @@ final class TileReader implements HashSource<IOException> {
     return hash;
   }
 
-  /** Hashes in a row that stand in one tile. */
+  /** Returns {@code count} consecutive hashes, which must all lie in one tile. */
   private List<Hash> hashes(int level, long first, int count) throws IOException {
     List<Hash> hashes = new ArrayList<>(count);
     boolean known = anchor.hash(level, first).isPresent();
@@ -71,7 +74,7 @@ final class TileReader implements HashSource<IOException> {
     return hashes;
   }
 
-  /** Hash {@code index} of a level. */
+  /** Returns the verified hash at the given level and index. */
   Hash hash(int level, long index) throws IOException {
     Optional<Hash> known = anchor.hash(level, index);
     return known.isPresent()
@@ -79,7 +82,7 @@ final class TileReader implements HashSource<IOException> {
         : Tiles.hash(tile(level, index / TilePath.FULL), (int) (index % TilePath.FULL));
   }
 
-  /** A full tile, checked against the hash above it. */
+  /** Returns a full tile, verified against its hash in the level above. */
   private byte[] tile(int level, long index) throws IOException {
     TilePath path = TilePath.hashes(level, index, TilePath.FULL);
     byte[] cached = tiles.get(path);
@@ -95,7 +98,7 @@ final class TileReader implements HashSource<IOException> {
     return read;
   }
 
-  /** The first {@code width} entries of a bundle, each checked against its leaf. */
+  /** Returns the first {@code width} entries of a bundle, each verified against its leaf hash. */
   List<byte[]> bundle(long index, int width) throws IOException {
     TilePath path = TilePath.entries(index, width);
     List<byte[]> cached = bundles.get(path);
@@ -116,12 +119,12 @@ final class TileReader implements HashSource<IOException> {
     return entries;
   }
 
-  /** A bundle that was written a moment ago and need not be read again. */
+  /** Caches a bundle that has just been written. */
   void remember(TilePath path, List<byte[]> entries, long bytes) {
     bundles.put(path, entries, bytes);
   }
 
-  /** A full tile of hashes that was written a moment ago and need not be read again. */
+  /** Caches a full hash tile that has just been written. */
   void remember(TilePath path, byte[] tile) {
     tiles.put(path, tile, tile.length);
   }
@@ -144,8 +147,8 @@ final class TileReader implements HashSource<IOException> {
   }
 
   /**
-   * The bytes of a tile of hashes, with nothing checked but their number. Where a partial tile is
-   * gone, the full one that replaced it begins with the same hashes.
+   * Reads a hash tile and checks only its length. If a partial tile has been pruned, its hashes are
+   * read from the beginning of the full tile.
    */
   static byte[] read(TileSource source, TilePath path) throws IOException {
     int length = path.width() * Hash.LENGTH;

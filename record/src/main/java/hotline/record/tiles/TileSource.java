@@ -9,26 +9,29 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Where the files of a log are read: a folder, or an HTTP prefix of another party. */
+/** Provides the files of a log, from a directory or from another party's URL prefix. */
 @FunctionalInterface
 public interface TileSource {
   /** The name of the signed checkpoint beside the tiles. */
   String CHECKPOINT = "checkpoint";
 
   /**
-   * The first {@code bytesMax + 1} bytes of a file at most, so that one too long is seen as such
-   * without being read; nothing if there is no such file.
+   * Reads at most {@code bytesMax + 1} bytes of a file, so that an oversized file is detected
+   * without being read in full. Returns empty if the file does not exist.
    *
    * @param path {@link #CHECKPOINT} or the text of a {@link TilePath}
    */
   Optional<byte[]> read(String path, int bytesMax) throws IOException;
 
-  /** The log's checkpoint, verified with this key; empty if the log has none. */
+  /**
+   * Reads the log's checkpoint and verifies it with the given key, or returns empty if there is
+   * none.
+   */
   default Optional<Parsed<SignedCheckpoint>> checkpoint(VerifierKey log) throws IOException {
     return read(CHECKPOINT, Note.NOTE_BYTES_MAX).map(bytes -> SignedCheckpoint.open(bytes, log));
   }
 
-  /** The log in a folder. */
+  /** Returns a source that reads from the given directory. */
   static TileSource directory(Path folder) {
     return new FileDisk(folder)::read;
   }

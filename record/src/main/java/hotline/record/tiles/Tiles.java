@@ -5,16 +5,16 @@ import hotline.record.merkle.Merkle;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The shape of a log's tiles: which there are for a size, and the little trees inside them. */
+/** Computes which tiles a log of a given size has, and the subtrees within a tile. */
 final class Tiles {
   private Tiles() {}
 
-  /** How many hashes level {@code level} has in a log of this size. */
+  /** Returns the number of hashes at the given level in a log of the given size. */
   static long hashes(long size, int level) {
     return size >>> (TilePath.HEIGHT * level);
   }
 
-  /** The partial tiles of hashes of a log of this size, lowest level first; none empty. */
+  /** Returns the non-empty partial hash tiles of a log of the given size, lowest level first. */
   static List<TilePath> edge(long size) {
     List<TilePath> edge = new ArrayList<>();
     for (int level = 0; level <= TilePath.LEVEL_MAX; level++) {
@@ -27,12 +27,12 @@ final class Tiles {
     return edge;
   }
 
-  /** Hash {@code at} of a tile. */
+  /** Returns the hash at the given position in an encoded tile. */
   static Hash hash(byte[] tile, int at) {
     return Hash.of(tile, at * Hash.LENGTH, Hash.LENGTH);
   }
 
-  /** All hashes of a tile. */
+  /** Decodes all hashes of a tile. */
   static List<Hash> hashes(byte[] tile) {
     List<Hash> hashes = new ArrayList<>(tile.length / Hash.LENGTH);
     for (int at = 0; at < tile.length / Hash.LENGTH; at++) {
@@ -41,7 +41,7 @@ final class Tiles {
     return hashes;
   }
 
-  /** The bytes of a tile with these hashes. */
+  /** Encodes the hashes as a tile. */
   static byte[] bytes(List<Hash> hashes) {
     byte[] tile = new byte[hashes.size() * Hash.LENGTH];
     for (int at = 0; at < hashes.size(); at++) {
@@ -50,7 +50,7 @@ final class Tiles {
     return tile;
   }
 
-  /** The root over a power of two of hashes. */
+  /** Returns the Merkle root of the hashes, whose number must be a power of two. */
   static Hash root(List<Hash> hashes) {
     List<Hash> row = hashes;
     while (row.size() > 1) {

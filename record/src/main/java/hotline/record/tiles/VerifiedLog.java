@@ -14,11 +14,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Reads any copy of a log under one checkpoint, and checks every returned hash and entry against
- * its root. The caller checks the checkpoint's signature. Thread-safe; reads only the needed tiles.
+ * Reads an untrusted copy of a log, and verifies every returned hash and entry against one
+ * checkpoint's root. The caller must verify the checkpoint's signature. Only the tiles that are
+ * needed are read.
  *
- * <p>A mismatch is thrown as {@link LogDamage}; that a source cannot be read, as another {@link
- * IOException}.
+ * <p>A mismatch is thrown as {@link LogDamage}, and a failure to read the source as a different
+ * {@link IOException}. This class is thread-safe.
  */
 public final class VerifiedLog {
   private final Checkpoint checkpoint;
@@ -36,9 +37,10 @@ public final class VerifiedLog {
   }
 
   /**
-   * Reads the right edge and checks that it gives the root.
+   * Opens a log by reading the right edge of its tree and verifying it against the checkpoint's
+   * root.
    *
-   * @throws LogDamage if it does not, naming the file that is wrong
+   * @throws LogDamage if they do not match
    */
   public static VerifiedLog open(TileSource source, Checkpoint checkpoint) throws IOException {
     Map<TilePath, List<Hash>> tiles = new LinkedHashMap<>();
@@ -55,39 +57,39 @@ public final class VerifiedLog {
     return log;
   }
 
-  /** The checkpoint under which this log is read. */
+  /** Returns the checkpoint against which this log is verified. */
   public Checkpoint checkpoint() {
     return checkpoint;
   }
 
-  /** The number of entries. */
+  /** Returns the number of entries. */
   public long size() {
     return checkpoint.size();
   }
 
-  /** The right edge, from which one can go on appending. */
+  /** Returns the right edge of the Merkle tree, from which appending can continue. */
   public Frontier frontier() {
     return frontier;
   }
 
-  /** The root of the first {@code size} entries. */
+  /** Returns the root hash of the first {@code size} entries. */
   public Hash rootAt(long size) throws IOException {
     return MerkleProofs.root(reader, Objects.checkIndex(size, size() + 1));
   }
 
-  /** The leaf hash of an entry. */
+  /** Returns the leaf hash of an entry. */
   public Hash leafHash(long index) throws IOException {
     return reader.hash(0, Objects.checkIndex(index, size()));
   }
 
-  /** The bytes of an entry; a fresh copy. */
+  /** Returns a copy of the entry at the given index. */
   public byte[] entry(long index) throws IOException {
     return bundleOf(index).get((int) (index % TilePath.FULL)).clone();
   }
 
   /**
-   * Entries in a row, from {@code from} on: at most {@code max} and at most to the end of the
-   * bundle that {@code from} stands in; none at the end of the log.
+   * Returns up to {@code max} consecutive entries, starting at {@code from} and ending no later
+   * than the bundle that contains it. The list is empty at the end of the log.
    */
   public List<byte[]> entries(long from, int max) throws IOException {
     if (from == size()) {
@@ -100,23 +102,31 @@ public final class VerifiedLog {
         .toList();
   }
 
-  /** The proof that entry {@code index} is in the first {@code size} entries. */
+  /**
+   * Returns the proof that entry {@code index} is included in the tree of the first {@code size}
+   * entries.
+   */
   public List<Hash> inclusion(long index, long size) throws IOException {
     return MerkleProofs.inclusion(reader, index, Objects.checkIndex(size, size() + 1));
   }
 
-  /** The proof that the first {@code oldSize} entries begin the first {@code newSize}. */
+  /**
+   * Returns the proof that the tree of {@code oldSize} entries is a prefix of the tree of {@code
+   * newSize} entries.
+   */
   public List<Hash> consistency(long oldSize, long newSize) throws IOException {
     return MerkleProofs.consistency(reader, oldSize, Objects.checkIndex(newSize, size() + 1));
   }
 
-  /** The hashes of a level's partial tile; empty where there is none. */
+  /** Returns the hashes of the level's partial tile, or an empty list if it has none. */
   List<Hash> edge(int level) {
     Map.Entry<Long, List<Hash>> row = edge.get(level);
     return row == null ? List.of() : row.getValue();
   }
 
-  /** The entries of the partial bundle at the end; empty if the last bundle is full. */
+  /**
+   * Returns the entries of the final partial bundle, or an empty list if the last bundle is full.
+   */
   List<byte[]> lastEntries() throws IOException {
     int width = (int) (size() % TilePath.FULL);
     return width == 0 ? new ArrayList<>() : reader.bundle(size() / TilePath.FULL, width);

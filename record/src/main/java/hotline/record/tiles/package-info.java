@@ -1,12 +1,11 @@
 /**
- * A C2SP tlog-tiles log as files: their names, their content, writing them so that no crash tears
- * the log, and reading anyone's log with nothing taken on trust.
+ * Stores a log as C2SP tlog-tiles files, writes them in a crash-safe manner, and reads untrusted
+ * copies.
  *
- * <p>Entries and signed checkpoints enter; entries, roots and proofs leave. {@link
- * hotline.record.tiles.LogStore} is a party's own copy with its one writer; {@link
- * hotline.record.tiles.VerifiedLog} reads any copy under a checkpoint; {@link
- * hotline.record.tiles.LogVerifier} checks a whole one. What must never happen: bytes given out
- * that do not hash to the root they were asked under.
+ * <p>{@link hotline.record.tiles.LogStore} is a party's own copy, with a single writer. {@link
+ * hotline.record.tiles.VerifiedLog} reads any copy against a checkpoint, and {@link
+ * hotline.record.tiles.LogVerifier} checks an entire log. None of them may ever return data that
+ * does not hash to the root for which it was requested.
  */
 @NullMarked
 package hotline.record.tiles;
