@@ -16,17 +16,18 @@ import org.locationtech.jts.geom.CoordinateArrays;
 import org.locationtech.jts.geom.GeometryFactory;
 
 /**
- * Outlines around paths: the convex hull of the path, with a regular polygon of {@value #SIDES}
- * sides rolled around it, two of them along the path. A hull of more than 16 corners is coarsened
- * until it has no more, so an outline has at most 32. It is wider than the hull and its buffer by
- * 1.96 % of the radius at the corners, and 0.1 % where corners were merged.
+ * Computes an outline that contains a path and a buffer around it. The outline is the Minkowski sum
+ * of the path's convex hull and a regular polygon of {@value #SIDES} sides, two of which are
+ * parallel to the path. The hull is simplified to at most 16 corners, so the outline has at most
+ * 32. It exceeds the exact buffer by 1.96 % of the radius at the corners, and by 0.1 % where
+ * corners were merged.
  *
- * <p>Worked in the plane that keeps distance and direction from the path's middle. With K = 1/R²
- * the most that the ellipsoid curves, and everything within ρ of the middle: no length is smaller
- * in the plane, and none grows by more than ρ²K/6 of itself (taken as ρ²K/5); a geodesic of length
- * L strays from its straight line by at most ρKL²/12 (taken as ρKL²/8), once for the path inside
- * and once for the outline's own side. The outline is drawn that much wider, plus {@link #SLACK_M}
- * for rounding.
+ * <p>The computation uses an azimuthal equidistant projection about the centre of the path. Let K =
+ * 1/R² be the ellipsoid's maximum curvature, and let all points lie within ρ of the centre. The
+ * projection shortens no length, and stretches none by more than a fraction ρ²K/6 (taken as ρ²K/5).
+ * A geodesic of length L deviates from its straight line by at most ρKL²/12 (taken as ρKL²/8),
+ * which applies once to the path and once to the outline's side. The outline is widened by these
+ * amounts, plus {@link #SLACK_M} for rounding.
  */
 final class Around {
   private static final int SIDES = 16;
@@ -38,7 +39,7 @@ final class Around {
   private static final double SLACK_M = 0.003;
   private static final double CURVATURE = 1 / (Ellipsoid.RADIUS_LEAST_M * Ellipsoid.RADIUS_LEAST_M);
 
-  /** Sides whose directions differ by less are drawn as one (radians). */
+  /** Sides whose directions differ by less than this angle, in radians, are merged. */
   private static final double SAME_DIRECTION = 1e-9;
 
   private static final GeometryFactory PLANE = new GeometryFactory();
@@ -99,7 +100,10 @@ final class Around {
     return new Outline(rolled(corners, widerM).stream().map(this::round).toList());
   }
 
-  /** The corners of the path's convex hull, counterclockwise, the first one again at the end. */
+  /**
+   * Returns the corners of the path's convex hull, counterclockwise, with the first repeated at the
+   * end.
+   */
   private Coordinate[] hull() {
     Coordinate[] hull = new ConvexHull(path, PLANE).getConvexHull().getCoordinates();
     if (hull.length > 3 && !Orientation.isCCW(hull)) {
@@ -108,7 +112,10 @@ final class Around {
     return hull;
   }
 
-  /** The hull's corners without those nearer than {@code coarseM} to the one kept before. */
+  /**
+   * Returns the hull's corners, omitting those within {@code coarseM} of the previous or first
+   * retained corner.
+   */
   private static List<Coordinate> thinned(Coordinate[] hull, double coarseM) {
     List<Coordinate> kept = new ArrayList<>();
     for (Coordinate corner : hull) {
@@ -122,8 +129,8 @@ final class Around {
   }
 
   /**
-   * The Minkowski sum of a convex polygon (or a line, or a point) and the regular polygon whose
-   * sides are {@code widerM} from its centre: the sides of both, in the order of their directions.
+   * Returns the Minkowski sum of a convex polygon (or segment, or point) and the regular polygon
+   * with inradius {@code widerM}. It is built by joining the sides of both in order of direction.
    */
   private List<Coordinate> rolled(List<Coordinate> corners, double widerM) {
     List<Coordinate> roller = roller(widerM);
@@ -143,13 +150,16 @@ final class Around {
       before = direction;
       at = new Coordinate(at.x + side.x, at.y + side.y);
     }
-    // How far a sum reaches in a direction is the sum of how far its parts reach.
+    // The extent of a Minkowski sum in any direction is the sum of the extents of its operands.
     double east = most(corners, p -> p.x) + most(roller, p -> p.x) - most(ring, p -> p.x);
     double north = most(corners, p -> p.y) + most(roller, p -> p.y) - most(ring, p -> p.y);
     return ring.stream().map(p -> new Coordinate(p.x + east, p.y + north)).toList();
   }
 
-  /** The regular polygon, counterclockwise, two of its sides along the line from first to last. */
+  /**
+   * Returns the regular polygon, counterclockwise, with two sides parallel to the line between the
+   * path's ends.
+   */
   private List<Coordinate> roller(double widerM) {
     Coordinate first = path[0];
     Coordinate last = path[path.length - 1];

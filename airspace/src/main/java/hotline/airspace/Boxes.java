@@ -1,12 +1,13 @@
 package hotline.airspace;
 
 /**
- * A few boxes in space, time and height, column by column, so that the values that a query reads
- * first lie side by side in memory. Space is that of the unit sphere: x, y and z, least and most,
- * as floats rounded outward (1 m on the ground; boxes only spare work, the cells decide).
+ * A fixed-size array of bounding boxes in space, time and height. Each field has its own array, so
+ * that the values that a query tests first are contiguous in memory. Spatial bounds are the minimum
+ * and maximum x, y and z on the unit sphere, as floats rounded outward (1 m on the ground). Boxes
+ * only prune the search; the cells determine the result.
  */
 final class Boxes {
-  /** Floats for a box in space. */
+  /** The number of floats in the spatial bounds of one box. */
   static final int SPACE = 6;
 
   private final long[] startsLeast;
@@ -24,8 +25,8 @@ final class Boxes {
   }
 
   /**
-   * Whether something in the box may be asked for; of a single item, whether only its cells may
-   * differ.
+   * Returns whether the box may contain a match for the probe. For the box of a single item, only
+   * the cells then remain to be compared.
    */
   boolean mayHold(int at, Probe probe) {
     return startsLeast[at] < probe.beforeUs
@@ -39,7 +40,7 @@ final class Boxes {
     return startsLeast[at];
   }
 
-  /** Makes the box that of one item. */
+  /** Sets the box to the bounds of one item. */
   void set(int at, Shelf.Item item) {
     startsLeast[at] = item.times().startUs();
     endsMost[at] = item.times().endUs();
@@ -49,7 +50,7 @@ final class Boxes {
     item.space().copyTo(space, SPACE * at);
   }
 
-  /** Makes the box one that holds nothing. */
+  /** Makes the box empty. */
   void clear(int at) {
     startsLeast[at] = Long.MAX_VALUE;
     endsMost[at] = Long.MIN_VALUE;
@@ -61,7 +62,7 @@ final class Boxes {
     }
   }
 
-  /** Makes the box hold all that another holds. */
+  /** Expands the box to contain a box of {@code other}. */
   void include(int at, Boxes other, int place) {
     startsLeast[at] = Math.min(startsLeast[at], other.startsLeast[place]);
     endsMost[at] = Math.max(endsMost[at], other.endsMost[place]);
@@ -75,7 +76,7 @@ final class Boxes {
     }
   }
 
-  /** Makes the box hold the first {@code count} of others. */
+  /** Sets the box to the bounds of the first {@code count} boxes of {@code others}. */
   void enclose(int at, Boxes others, int count) {
     clear(at);
     for (int i = 0; i < count; i++) {
@@ -83,7 +84,7 @@ final class Boxes {
     }
   }
 
-  /** Copies boxes, also to a later or earlier place among themselves. */
+  /** Copies a range of boxes. Source and destination may overlap. */
   static void move(Boxes from, int at, Boxes to, int place, int length) {
     System.arraycopy(from.startsLeast, at, to.startsLeast, place, length);
     System.arraycopy(from.endsMost, at, to.endsMost, place, length);

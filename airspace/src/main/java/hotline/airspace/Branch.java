@@ -4,8 +4,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An inner node of a shelf's tree: its children, the box of each, and where on the curve each
- * begins.
+ * An inner node of a {@link Shelf}'s tree. It stores the bounding box and the sort key of each
+ * child.
  */
 final class Branch extends Shelf.Node {
   static final int CHILDREN_MAX = 32;
@@ -13,7 +13,10 @@ final class Branch extends Shelf.Node {
   private final int lengthBits;
   private final Shelf.@Nullable Node[] children = new Shelf.Node[CHILDREN_MAX];
 
-  /** No item of a child is before its mark, none of the child before it is at it or after. */
+  /**
+   * Separator keys: a child's items sort at or after its mark, and the previous child's items
+   * before it.
+   */
   private final Shelf.@Nullable Mark[] marks = new Shelf.Mark[CHILDREN_MAX];
 
   private final Boxes boxes = new Boxes(CHILDREN_MAX);
@@ -44,7 +47,7 @@ final class Branch extends Shelf.Node {
 
   private static <T> T there(@Nullable T part) {
     if (part == null) {
-      throw new IllegalStateException("a branch has no child where it counts one");
+      throw new IllegalStateException("a branch is missing one of its children");
     }
     return part;
   }
@@ -125,7 +128,10 @@ final class Branch extends Shelf.Node {
     return true;
   }
 
-  /** Moves all of {@code right} into {@code left} if both are nearly empty together. */
+  /**
+   * Moves the contents of {@code right} into {@code left} if together they fill at most half a
+   * node, and returns whether it did.
+   */
   private static boolean join(Shelf.Node left, Shelf.Node right) {
     return switch (left) {
       case Leaf leaf -> {
@@ -166,7 +172,10 @@ final class Branch extends Shelf.Node {
     into.enclose(at, boxes, count);
   }
 
-  /** The last child whose mark is not after {@code mark}; the first if there is none. */
+  /**
+   * Returns the index of the last child whose mark is not after {@code mark}, or 0 if there is
+   * none.
+   */
   private int search(Shelf.Mark mark) {
     int low = 0;
     int high = count - 1;

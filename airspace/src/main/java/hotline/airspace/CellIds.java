@@ -1,9 +1,10 @@
 package hotline.airspace;
 
 /**
- * The integer arithmetic of S2 cell ids: three bits of cube face, two bits a level along the
- * Hilbert curve, a one, and zeros. Ids are 64 unsigned bits; a cell's descendants are the ids in
- * one range about it. (Source: the layout documented with S2CellId.)
+ * Integer arithmetic on S2 cell IDs, following the layout documented with S2CellId. An ID is an
+ * unsigned 64-bit value: three bits for the cube face, two bits per level along the Hilbert curve,
+ * a one bit, and then zeros. The IDs of a cell's descendants form a contiguous range around its
+ * own.
  */
 final class CellIds {
   static final int LEVELS = 30;
@@ -21,12 +22,12 @@ final class CellIds {
     return LEVELS - Long.numberOfTrailingZeros(id) / 2;
   }
 
-  /** The least id of a descendant. */
+  /** Returns the smallest ID among the cell's descendants. */
   static long first(long id) {
     return id - (Long.lowestOneBit(id) - 1);
   }
 
-  /** The greatest id of a descendant. */
+  /** Returns the largest ID among the cell's descendants. */
   static long last(long id) {
     return id + (Long.lowestOneBit(id) - 1);
   }
@@ -35,7 +36,10 @@ final class CellIds {
     return level(id) == 0;
   }
 
-  /** The cell of {@code level} that holds this one, which is not coarser. */
+  /**
+   * Returns the cell at {@code level} that contains the given cell, which must not be coarser than
+   * that level.
+   */
   static long ancestor(long id, int level) {
     long lowest = 1L << (2 * (LEVELS - level));
     return (id & -lowest) | lowest;
@@ -45,7 +49,10 @@ final class CellIds {
     return ancestor(id, level(id) - 1);
   }
 
-  /** The cell's number among those of its level, in the order of ids: below 6·4^level. */
+  /**
+   * Returns the cell's position among the cells of the given level, in ID order; it is below
+   * 6·4^level.
+   */
   static long ordinal(long id, int level) {
     return id >>> (2 * (LEVELS - level) + 1);
   }

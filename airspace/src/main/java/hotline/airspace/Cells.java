@@ -14,30 +14,35 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
- * A coarse part of the globe: S2 cells of mixed levels, written in the one canonical way.
+ * An immutable, coarse area of the globe, represented as a canonical set of S2 cells of mixed
+ * levels.
  *
- * <p>Canonical: ids in unsigned order, none inside another, no four that make up their parent, none
- * finer than level {@value #LEVEL_MAX} (about 1 km), 1 to {@value #COUNT_MAX} of them. Geodetic
- * latitude and longitude are taken as the sphere's, so that a cell is the same place for everyone
- * who knows S2.
+ * <p>In canonical form there are 1 to {@value #COUNT_MAX} IDs in ascending unsigned order. No cell
+ * lies inside another, no four cells make up their parent, and none is finer than level {@value
+ * #LEVEL_MAX} (about 1 km). Geodetic latitude and longitude are used directly as spherical
+ * coordinates, so a cell denotes the same area in every S2 implementation.
  *
- * <p>The declaring node computes a volume's covering, in doubles; two machines may differ there by
- * a cell, and need not agree. To everyone else the ids are data: {@link #check}, {@link #meets},
- * {@link #contains}, {@link #union} work on integers alone and give the same everywhere.
+ * <p>The declaring node computes a volume's covering in floating point, so two machines may differ
+ * by a cell; they need not agree. All other nodes treat the IDs as data: {@link #check}, {@link
+ * #meets}, {@link #contains} and {@link #union} compare cells with integer arithmetic and give the
+ * same result everywhere.
  */
 public final class Cells {
-  /** The finest level there is: cells of 0.7 to 1.5 km². */
+  /** The finest level allowed, whose cells have an area of 0.7 to 1.5 km². */
   public static final int LEVEL_MAX = 13;
 
-  /** The most cells one value holds. */
+  /** The maximum number of cells in one set. */
   public static final int COUNT_MAX = 512;
 
-  /** The fewest that a covering can be bounded to: one for each face of the cube. */
+  /** The smallest cell limit that a covering accepts: one cell for each face of the cube. */
   public static final int COVERING_LEAST = 6;
 
   private static final double EARTH_RADIUS_MM = 6_371_010_000.0;
 
-  /** The square of a middle so near the centre of the earth that it has no direction. */
+  /**
+   * A centroid whose squared length is below this is too close to the Earth's centre to have a
+   * direction.
+   */
   private static final double NOWHERE = 1e-6;
 
   private final long[] ids;
@@ -46,17 +51,17 @@ public final class Cells {
     this.ids = ids;
   }
 
-  /** These cells; refuses ids that fail {@link #check(long[], int, int)}. */
+  /** Returns the set with the given IDs, which must pass {@link #check(long[], int, int)}. */
   public static Cells of(long... ids) {
     ValueChecks.of(check(ids, LEVEL_MAX, COUNT_MAX));
     return new Cells(ids.clone());
   }
 
   /**
-   * Why these ids are not canonical cells; empty if they are.
+   * Returns the reason why the IDs are not a canonical set of cells, or empty if they are.
    *
-   * @param levelMax the finest level allowed, by the terms; 0 to {@value #LEVEL_MAX}
-   * @param countMax the most cells allowed; 1 to {@value #COUNT_MAX}
+   * @param levelMax the finest level that the terms allow, 0 to {@value #LEVEL_MAX}
+   * @param countMax the maximum number of cells, 1 to {@value #COUNT_MAX}
    */
   public static Optional<String> check(long[] ids, int levelMax, int countMax) {
     requireLimits(levelMax, countMax, 1);
@@ -87,11 +92,11 @@ public final class Cells {
   }
 
   /**
-   * Cells that together hold the whole footprint and at least one metre around it, so that
-   * footprints that intersect always have cells that meet.
+   * Returns cells that cover the footprint and at least one metre around it, so that intersecting
+   * footprints always have intersecting coverings.
    *
-   * @param levelMax the finest level used, 0 to {@value #LEVEL_MAX}
-   * @param countMax the most cells used, {@value #COVERING_LEAST} to {@value #COUNT_MAX}
+   * @param levelMax the finest level to use, 0 to {@value #LEVEL_MAX}
+   * @param countMax the maximum number of cells, {@value #COVERING_LEAST} to {@value #COUNT_MAX}
    */
   public static Cells covering(Footprint footprint, int levelMax, int countMax) {
     return covering(new Region(footprint), levelMax, countMax);
@@ -113,15 +118,15 @@ public final class Cells {
     return normalized(coverer.getCovering(region).cellIds().stream().mapToLong(S2CellId::id));
   }
 
-  /** The cells of both, coarser where they would be more than {@code countMax}. */
+  /** Returns the union of both sets, coarsened if necessary to at most {@code countMax} cells. */
   public Cells union(Cells other, int countMax) {
     return union(List.of(this, other), countMax);
   }
 
   /**
-   * The cells of all, which are at least one; the finest give way to their parents, a level at a
-   * time, while there are more than {@code countMax} ({@value #COVERING_LEAST} to {@value
-   * #COUNT_MAX}).
+   * Returns the union of one or more sets. While it has more than {@code countMax} cells ({@value
+   * #COVERING_LEAST} to {@value #COUNT_MAX}), the cells of the finest level are replaced by their
+   * parents.
    */
   public static Cells union(Collection<Cells> parts, int countMax) {
     requireLimits(LEVEL_MAX, countMax, COVERING_LEAST);
@@ -140,7 +145,8 @@ public final class Cells {
   }
 
   /**
-   * Sorted, without cells that lie inside another, four children made one parent again and again.
+   * Sorts the cells, drops those that lie inside another, and repeatedly replaces four siblings by
+   * their parent.
    */
   static Cells normalized(LongStream cells) {
     long[] sorted =
@@ -168,7 +174,7 @@ public final class Cells {
     return new Cells(Arrays.copyOf(kept, count));
   }
 
-  /** Whether four different cells are the children of one. */
+  /** Returns whether four distinct cells have the same parent. */
   private static boolean areSiblings(long a, long b, long c, long d) {
     if (CellIds.isFace(d)) {
       return false;
@@ -188,7 +194,7 @@ public final class Cells {
     }
   }
 
-  /** Whether the two share a part of the globe that is a cell. */
+  /** Returns whether the two sets overlap. Cells that only share a border do not. */
   public boolean meets(Cells other) {
     int i = 0;
     int j = 0;
@@ -205,8 +211,8 @@ public final class Cells {
   }
 
   /**
-   * Whether the footprint reaches into one of these cells, or to within a metre or so of one: false
-   * only if it is certainly farther off.
+   * Returns whether the footprint intersects one of these cells or comes within about a metre of
+   * one. The result is false only if the footprint is certainly outside.
    */
   public boolean meets(Footprint footprint) {
     return meets(new Region(footprint));
@@ -222,22 +228,25 @@ public final class Cells {
   }
 
   /**
-   * Whether no part of the footprint is seen outside these cells; see {@link UncoveredPlaceSearch}.
-   * A {@link #covering} always holds its own footprint, and none that reaches a kilometre or two
-   * beyond.
+   * Returns true unless {@link UncoveredPlaceSearch} finds a point of the footprint outside these
+   * cells. A {@link #covering} always passes for its own footprint, and fails for one that extends
+   * a kilometre or two beyond it.
    */
   public boolean hold(Footprint footprint) {
     return !new UncoveredPlaceSearch(this, footprint).isSeen();
   }
 
-  /** Whether every cell of {@code other} is one of these or inside one. */
+  /** Returns whether every cell of {@code other} equals or lies inside one of these cells. */
   public boolean contains(Cells other) {
     return Arrays.stream(other.ids).allMatch(this::containsId);
   }
 
-  /** Whether the position lies in one of these cells: the same on every machine. */
+  /**
+   * Returns whether the position lies in one of these cells. The result is the same on every
+   * machine.
+   */
   public boolean contains(Position position) {
-    // The machine's own sine and cosine may differ in the last bit.
+    // Use StrictMath, because Math.sin and Math.cos may differ between machines in the last bit.
     double lat = Math.toRadians(position.latDegrees());
     double lng = Math.toRadians(position.lngDegrees());
     double cosLat = StrictMath.cos(lat);
@@ -262,24 +271,24 @@ public final class Cells {
     return low < ids.length && CellIds.contains(ids[low], id);
   }
 
-  /** How many cells these are. */
+  /** Returns the number of cells. */
   public int count() {
     return ids.length;
   }
 
-  /** The id at a place from 0 in the canonical order. */
+  /** Returns the ID at the given zero-based index in canonical order. */
   public long id(int index) {
     return ids[index];
   }
 
-  /** A copy of the ids in canonical order (unsigned). */
+  /** Returns a copy of the IDs in canonical (unsigned) order. */
   public long[] ids() {
     return ids.clone();
   }
 
   /**
-   * About how far the middles of the two lie apart, by the centres of their cells; cells all around
-   * the globe have the greatest distance from everything.
+   * Returns the approximate distance between the centroids of the two sets. A set that is spread
+   * evenly around the globe has no centroid, and is at the maximum distance from every set.
    */
   public long distanceMm(Cells other) {
     S2Point one = middle();
@@ -296,22 +305,24 @@ public final class Cells {
     return sum.div(ids.length);
   }
 
-  /** The finest level among them. */
+  /** Returns the finest level among these cells. */
   public int levelMax() {
     return Arrays.stream(ids).mapToInt(CellIds::level).max().orElseThrow();
   }
 
-  /** The level of one cell, 0 to 30. */
+  /** Returns the level of a cell, from 0 to 30. */
   public static int level(long cellId) {
     return CellIds.level(cellId);
   }
 
-  /** The short hexadecimal name that S2 tools use for a cell. */
+  /** Returns the short hexadecimal name that S2 tools use for a cell. */
   public static String token(long cellId) {
     return new S2CellId(cellId).toToken();
   }
 
-  /** The four corners of a cell, counterclockwise, for drawing: to 10⁻⁹ degree. */
+  /**
+   * Returns the four corners of a cell for drawing, counterclockwise and rounded to 10⁻⁹ degree.
+   */
   public static List<Position> corners(long cellId) {
     if (!CellIds.isValid(cellId)) {
       throw new IllegalArgumentException("give an S2 cell id; %016x is none".formatted(cellId));
@@ -334,7 +345,7 @@ public final class Cells {
     return Arrays.hashCode(ids);
   }
 
-  /** The cells' tokens. */
+  /** Returns the cells' tokens. */
   @Override
   public String toString() {
     return Arrays.stream(ids).mapToObj(Cells::token).toList().toString();

@@ -9,15 +9,18 @@ import java.util.Optional;
  * @param radiusMm 1 to {@link #RADIUS_MAX_MM}
  */
 public record Circle(Position centre, long radiusMm) implements Footprint {
-  /** 5,000 km: beyond it "distance" and "inside" stop being plain words on an ellipsoid. */
+  /**
+   * The maximum radius, 5,000 km. Beyond it, distance and containment become ambiguous on an
+   * ellipsoid.
+   */
   public static final long RADIUS_MAX_MM = 5_000_000_000L;
 
-  /** Refuses a radius out of range. */
+  /** Rejects a radius that is out of range. */
   public Circle {
     ValueChecks.of(fault(radiusMm));
   }
 
-  /** Why this radius is invalid; empty if it is valid. */
+  /** Returns the reason why the radius is invalid, or empty if it is valid. */
   public static Optional<String> check(long radiusMm) {
     return fault(radiusMm).map(Sentence::toString);
   }

@@ -1,19 +1,19 @@
 package hotline.airspace;
 
 /**
- * Two flights at the instant when they are closest, measured against minima.
+ * The state of two flights at the instant when they are closest, relative to the separation minima.
  *
- * <p>The distances are those of the two positions named, so they are never below the true least;
- * and they are above it by less than {@link #ERROR_BOUND_MM} while below 100 km, and by less than
- * 0.01 % beyond (reasons: {@link PathApproach}).
+ * <p>The distances are measured between the two reported positions, so they are never below the
+ * true minimum. They exceed it by less than {@link #ERROR_BOUND_MM} at short range, and by a small
+ * fraction of the distance beyond that; {@link PathApproach} derives the bounds.
  *
- * @param timeUs UTC, to the nearest microsecond
- * @param horizontalMm over the ground, rounded down
- * @param verticalFeet in whole feet, rounded down; where the datums differ, less the minima's
- *     margin
- * @param positionOfA where the first flight is then
- * @param positionOfB where the second flight is then
- * @param datumsDiffer whether that margin was taken off: to be said wherever the result is shown
+ * @param timeUs the instant in UTC, to the nearest microsecond
+ * @param horizontalMm the distance over the ground, rounded down
+ * @param verticalFeet the vertical distance in feet, rounded down; if the datums differ, it is
+ *     reduced by the datum margin of the minima
+ * @param positionOfA the position of the first flight at that instant
+ * @param positionOfB the position of the second flight at that instant
+ * @param datumsDiffer whether the datum margin was subtracted; this must be shown with the result
  */
 public record ClosestApproach(
     long timeUs,
@@ -25,7 +25,7 @@ public record ClosestApproach(
   /** The largest error of the least horizontal distance while it is below 50 km, in millimetres. */
   public static final long ERROR_BOUND_MM = 200;
 
-  /** Whether both distances are below the minima. */
+  /** Returns whether both distances are below the minima. */
   public boolean inside(Minima minima) {
     return minima.areLost((double) horizontalMm, (double) verticalFeet);
   }

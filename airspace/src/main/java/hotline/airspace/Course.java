@@ -11,11 +11,11 @@ import net.sf.geographiclib.GeodesicLine;
 import net.sf.geographiclib.GeodesicMask;
 
 /**
- * A path's legs cut into pieces of at most {@link #PIECE_MAX_M}, each end a point of the ellipsoid
- * in space (metres from the Earth's centre), so that a flight is a chain of straight lines.
+ * Approximates a flight path by straight lines in Earth-centred coordinates, in metres. Each leg is
+ * divided into pieces of at most {@link #PIECE_MAX_M}, whose ends lie on the ellipsoid.
  */
 final class Course {
-  /** The longest straight line that stands for a part of a leg: 20 km. */
+  /** The maximum length of one straight piece: 20 km. */
   static final double PIECE_MAX_M = 20_000;
 
   private final List<PathPoint> points;
@@ -46,7 +46,7 @@ final class Course {
       PathPoint point = points.get(i);
       if (i > 0) {
         Leg leg = new Leg(points.get(i - 1), point);
-        // A piece takes a microsecond at least, so that times keep rising.
+        // Each piece lasts at least one microsecond, so that times are strictly increasing.
         long pieces =
             Math.min(
                 (long) Math.ceil(leg.lengthM() / PIECE_MAX_M),
@@ -71,7 +71,7 @@ final class Course {
         heights.stream().mapToDouble(Double::doubleValue).toArray());
   }
 
-  /** The number of pieces; piece i runs from knot i to knot i + 1. */
+  /** Returns the number of pieces. Piece i runs from knot i to knot i + 1. */
   int pieces() {
     return timesUs.length - 1;
   }
@@ -80,13 +80,16 @@ final class Course {
     return timesUs[knot];
   }
 
-  /** The piece under way at {@code timeUs}, which lies in the path's times; the later of two. */
+  /**
+   * Returns the piece being flown at {@code timeUs}, which must be within the path's times. At a
+   * knot, the later piece is chosen.
+   */
   int pieceAt(long timeUs) {
     int found = Arrays.binarySearch(timesUs, timeUs);
     return Math.min(found >= 0 ? found : -found - 2, pieces() - 1);
   }
 
-  /** Where the straight line of a piece is at {@code timeUs}. */
+  /** Returns the point on a piece's straight line at {@code timeUs}. */
   Vec placeAt(int piece, long timeUs) {
     Vec from = places[piece];
     return from.plus(places[piece + 1].minus(from).times(part(piece, timeUs)));
@@ -101,7 +104,10 @@ final class Course {
     return (double) (timeUs - timesUs[piece]) / (timesUs[piece + 1] - timesUs[piece]);
   }
 
-  /** Where the flight is at {@code timeUs}, which lies in its times; height to the nearest unit. */
+  /**
+   * Returns the flight's position at {@code timeUs}, which must be within the path's times. The
+   * height is rounded to the nearest unit.
+   */
   PathPoint at(long timeUs) {
     int low = 0;
     int high = points.size() - 2;
@@ -121,7 +127,7 @@ final class Course {
         Math.round(heightFeetAt(pieceAt(timeUs), timeUs) / feetPerUnit));
   }
 
-  /** One leg as it is flown. */
+  /** The geodesic between two consecutive path points, flown at constant speed. */
   private static final class Leg {
     private final PathPoint from;
     private final PathPoint to;

@@ -1,6 +1,9 @@
 package hotline.airspace;
 
-/** The reference of a height, and its whole unit. Datums are never mixed silently. */
+/**
+ * The reference level and integer unit of a height. Heights in different datums are never mixed
+ * implicitly.
+ */
 public enum Datum {
   /** Millimetres above the W84 ellipsoid. */
   W84(0, -2_000_000L, 150_000_000L, false, "W84"),
@@ -25,32 +28,35 @@ public enum Datum {
     this.reference = reference;
   }
 
-  /** Its number in every format; the numbers count from 0 in the order of the constants. */
+  /**
+   * Returns the number that represents this datum in all formats. Codes start at 0 and follow the
+   * order of the constants.
+   */
   public int code() {
     return code;
   }
 
-  /** Whether its unit is the foot; otherwise it is the millimetre. */
+  /** Returns whether heights are in feet rather than millimetres. */
   public boolean isInFeet() {
     return inFeet;
   }
 
-  /** The unit in which people read it: {@code m W84} or {@code ft STD}. */
+  /** Returns the unit in which heights are displayed: {@code m W84} or {@code ft STD}. */
   public String shownUnit() {
     return (inFeet ? "ft " : "m ") + reference;
   }
 
-  /** The lowest height that can be written: 2,000 m below the ellipsoid, or −6,000 ft. */
+  /** Returns the lowest valid height: 2,000 m below the ellipsoid, or −6,000 ft. */
   public long least() {
     return least;
   }
 
-  /** The greatest height that can be written: 150 km, or 500,000 ft. */
+  /** Returns the highest valid height: 150 km, or 500,000 ft. */
   public long most() {
     return most;
   }
 
-  /** The unit as it is printed: {@code mm W84} or {@code ft STD}. */
+  /** Returns the unit in which heights are stored: {@code mm W84} or {@code ft STD}. */
   public String unit() {
     return (inFeet ? "ft " : "mm ") + reference;
   }

@@ -7,20 +7,26 @@ import net.sf.geographiclib.GeodesicMask;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A geodesic between two places less than a quarter turn apart, held as a great circle arc of the
- * unit sphere of normals plus the most that the geodesic strays from it (its sway). Where that is
- * not sharp enough it is cut at the geodesic's own middle: each cut makes the sway four times
- * smaller. So every answer is first asked of plain vectors and only the close ones of the
- * ellipsoid.
+ * A geodesic between two points less than a quarter turn apart. It is approximated by a
+ * great-circle arc on the unit sphere of normals, together with its <em>sway</em>: the maximum
+ * deviation of the geodesic from that arc. Where more precision is needed, the edge is bisected at
+ * the geodesic's midpoint, which divides the sway by four. Most queries thus need only vector
+ * arithmetic, and only close cases need computations on the ellipsoid.
+ *
+ * <p>This class caches its halves and is not thread-safe.
  */
 final class Edge {
-  /** Two edges whose gap comes out at this or less are taken to meet (metres). */
+  /** Two edges whose computed gap is at most this many metres are considered to touch. */
   static final double TOUCH_M = 0.009;
 
-  /** Edges whose sways add up to this or less are not cut further: 0.25 mm, in radians. */
+  /**
+   * Bisection stops when the sways of two edges add up to at most this angle: 0.25 mm, in radians.
+   */
   private static final double SWAY_ENOUGH = 0.00025 / Ellipsoid.RADIUS_MOST_M;
 
-  /** A step along the edge below which the nearest point is found (metres). */
+  /**
+   * The search for the nearest point stops when its step along the edge is below this many metres.
+   */
   private static final double STEP_ENOUGH_M = 0.0001;
 
   private static final int STEPS_MOST = 30;
@@ -49,7 +55,8 @@ final class Edge {
     this.toLng = toLng;
     this.from = from;
     this.to = to;
-    // Twice the cross product of the ends, without its cancellation for near ones.
+    // This is twice the cross product of the ends, in a form that avoids cancellation when they are
+    // close.
     normal = from.minus(to).cross(from.plus(to)).unit();
     ahead = normal.cross(from);
     aheadAtEnd = normal.cross(to);
@@ -72,27 +79,30 @@ final class Edge {
     return to;
   }
 
-  /** The most by which the geodesic strays from the arc, in radians. */
+  /** Returns the maximum deviation of the geodesic from the arc, in radians. */
   double sway() {
     return sway;
   }
 
-  /** The middle of the arc. */
+  /** Returns the midpoint of the arc. */
   Vec middle() {
     return middle;
   }
 
-  /** A chord from {@link #middle} within which the whole geodesic lies. */
+  /**
+   * Returns the radius, as a chord length, of a ball around {@link #middle} that contains the
+   * geodesic.
+   */
   double reach() {
     return reach;
   }
 
-  /** A lower bound of the chord between any point of this geodesic and any of {@code other}'s. */
+  /** Returns a lower bound on the chord distance between this geodesic and {@code other}. */
   private double chordAtLeast(Edge other) {
     return middle.chord(other.middle) - reach - other.reach;
   }
 
-  /** The angle between {@code place} and the nearest point of the arc. */
+  /** Returns the angle between {@code place} and the nearest point of the arc. */
   double arcAngle(Vec place) {
     Vec here = place.minus(from);
     if (here.dot(ahead) >= 0 && place.minus(to).dot(aheadAtEnd) <= 0) {
@@ -101,14 +111,14 @@ final class Edge {
     return Vec.arc(Math.min(from.chord(place), to.chord(place)));
   }
 
-  /** The least angle between an end of one arc and the other arc. */
+  /** Returns the smallest angle between an end of either arc and the other arc. */
   double arcAngleFromEnds(Edge other) {
     return Math.min(
         Math.min(arcAngle(other.from), arcAngle(other.to)),
         Math.min(other.arcAngle(from), other.arcAngle(to)));
   }
 
-  /** Whether the two arcs cross inside both. */
+  /** Returns whether the two arcs cross at a point interior to both. */
   boolean arcCrosses(Edge other) {
     double otherFrom = other.from.minus(from).dot(normal);
     double otherTo = other.to.minus(from).dot(normal);
@@ -120,7 +130,7 @@ final class Edge {
     return thisFrom * thisTo < 0 && otherFrom * thisFrom < 0;
   }
 
-  /** Whether the gap between the two geodesics is at most {@link #TOUCH_M}. */
+  /** Returns whether the gap between the two geodesics is at most {@link #TOUCH_M}. */
   boolean touches(Edge other) {
     double sways = sway + other.sway;
     if (chordAtLeast(other) * Ellipsoid.RADIUS_LEAST_M > TOUCH_M) {
@@ -132,8 +142,8 @@ final class Edge {
     if ((gap - sways) * Ellipsoid.RADIUS_LEAST_M > TOUCH_M) {
       return false;
     }
-    // Arcs that cross with all four ends clear of the other's band still cross when each is bent
-    // inside its band.
+    // If the arcs cross and every end is farther from the other arc than the combined sway, then
+    // the geodesics cross too.
     if ((crosses && ends > sways) || (gap + sways) * Ellipsoid.RADIUS_MOST_M <= TOUCH_M) {
       return true;
     }
@@ -146,8 +156,8 @@ final class Edge {
   }
 
   /**
-   * Whether {@code place} is within {@code limitM} metres of the geodesic, {@code place} in both
-   * forms.
+   * Returns whether a point, given both as a vector and in degrees, is within {@code limitM} metres
+   * of the geodesic.
    */
   boolean within(double limitM, Vec place, double lat, double lng) {
     double near = arcAngle(place);
@@ -158,10 +168,11 @@ final class Edge {
   }
 
   /**
-   * The distance in metres from a place to the geodesic, to 0.1 mm up to 10,000 km. Each step
-   * solves the right spherical triangle between the place, the point reached and the foot of the
-   * perpendicular (Napier: tan x = tan d cos γ); the ellipsoid differs from that by about 1/150 of
-   * the step, so the steps shrink that fast, and the distance, flat at its least, faster still.
+   * Returns the distance in metres from a point to the geodesic, accurate to 0.1 mm up to 10,000
+   * km. Each iteration solves the right spherical triangle formed by the point, the current
+   * estimate and the foot of the perpendicular (Napier: tan x = tan d cos γ). The ellipsoid differs
+   * from the sphere by about 1/150 of the step, so the steps shrink by that factor. The distance
+   * converges even faster, because it is stationary at its minimum.
    */
   double distanceM(double lat, double lng) {
     GeodesicLine course = line();
@@ -188,7 +199,10 @@ final class Edge {
     return least;
   }
 
-  /** Where along the arc, from 0 to 1, the nearest point to {@code place} lies. */
+  /**
+   * Returns the fraction of the arc at which it is nearest to {@code place}. The result is not
+   * clamped.
+   */
   private double guess(Vec place) {
     return Math.atan2(place.dot(ahead), place.dot(from)) / angle;
   }
@@ -208,13 +222,13 @@ final class Edge {
     return known;
   }
 
-  /** The geodesic up to its middle. */
+  /** Returns the first half of the geodesic. */
   Edge first() {
     cut();
     return known(firstHalf);
   }
 
-  /** The geodesic from its middle on. */
+  /** Returns the second half of the geodesic. */
   Edge second() {
     cut();
     return known(secondHalf);
@@ -233,7 +247,7 @@ final class Edge {
 
   private static Edge known(@Nullable Edge edge) {
     if (edge == null) {
-      throw new IllegalStateException("an edge was used before it was cut");
+      throw new IllegalStateException("the edge has not been bisected yet");
     }
     return edge;
   }

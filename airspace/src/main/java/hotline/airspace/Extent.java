@@ -6,10 +6,10 @@ package hotline.airspace;
  */
 public record Extent(Cells cells, HeightBand heights, TimeInterval times) {
   /**
-   * Whether volumes inside the two may overlap: a cell in common, and more than a level and an
-   * instant. Extents that only touch in height or time hold no volumes that overlap.
+   * Returns whether volumes inside the two extents may overlap: the cells, heights and times must
+   * all overlap. Touching in height or time does not count.
    *
-   * @param datumMarginFeet the terms' margin, used where the height datums differ
+   * @param datumMarginFeet the margin from the terms, applied if the height datums differ
    */
   public boolean overlaps(Extent other, long datumMarginFeet) {
     return times.overlaps(other.times)

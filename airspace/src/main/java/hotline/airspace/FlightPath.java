@@ -5,17 +5,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A flight through space and time: between its points it goes along the geodesic at a constant
- * speed over the ground, and climbs at a constant rate. Immutable.
+ * An immutable 4-D trajectory. Between consecutive points, the aircraft follows the geodesic at a
+ * constant ground speed and a constant rate of climb.
  *
- * <p>Linear in latitude and longitude would be another flight, but not by much: over 10 s at 300
- * m/s the two are within 1 m of each other up to 80° of latitude (L² tan φ / 8 R).
+ * <p>Linear interpolation in latitude and longitude would differ only slightly: over 10 s at 300
+ * m/s, the two stay within 1 m of each other up to 80° of latitude (L² tan φ / 8 R).
  */
 public final class FlightPath {
-  /** The most points a path may have. */
+  /** The maximum number of points in a path. */
   public static final int POINTS_MAX = 20_000;
 
-  /** The longest leg, 5,000 km in millimetres: a leg is the shortest line, which must be plain. */
+  /** The maximum length of a leg, 5,000 km in millimetres, which keeps its geodesic unambiguous. */
   public static final long LEG_MAX_MM = 5_000_000_000L;
 
   /** The longest path over the ground, 100,000 km in millimetres. */
@@ -25,7 +25,10 @@ public final class FlightPath {
   private final Datum datum;
   private final Course course;
 
-  /** Refuses a path whose times do not rise strictly, and the other faults of {@link #check}. */
+  /**
+   * Creates a path from points that pass {@link #check}. In particular, their times must be
+   * strictly increasing.
+   */
   public FlightPath(List<PathPoint> points, Datum datum) {
     ValueChecks.of(fault(points, datum));
     this.points = List.copyOf(points);
@@ -33,7 +36,7 @@ public final class FlightPath {
     this.course = Course.along(this.points, datum);
   }
 
-  /** Why these points are no path; empty if they are one. */
+  /** Returns the reason why the points are not a valid path, or empty if they are. */
   public static Optional<String> check(List<PathPoint> points, Datum datum) {
     return fault(points, datum).map(Sentence::toString);
   }
@@ -71,22 +74,25 @@ public final class FlightPath {
     return Optional.empty();
   }
 
-  /** The points in order. */
+  /** Returns the points in time order. */
   public List<PathPoint> points() {
     return points;
   }
 
-  /** The reference of the heights. */
+  /** Returns the datum of the heights. */
   public Datum datum() {
     return datum;
   }
 
-  /** From the first point to the last. */
+  /** Returns the interval from the first point to the last. */
   public TimeInterval times() {
     return new TimeInterval(points.getFirst().timeUs(), points.getLast().timeUs());
   }
 
-  /** Where the flight is at {@code timeUs}, if it lies in {@link #times}, ends included. */
+  /**
+   * Returns the flight's position at {@code timeUs}, or empty if that is before the first point or
+   * after the last.
+   */
   public Optional<PathPoint> at(long timeUs) {
     if (timeUs < points.getFirst().timeUs() || timeUs > points.getLast().timeUs()) {
       return Optional.empty();
@@ -102,7 +108,10 @@ public final class FlightPath {
     };
   }
 
-  /** The same path flown {@code laterUs} later (or earlier, if negative) and so much higher. */
+  /**
+   * Returns this path delayed by {@code laterUs} and raised by {@code higher}, in the datum's unit.
+   * Either may be negative.
+   */
   public FlightPath shifted(long laterUs, long higher) {
     return new FlightPath(
         points.stream()
@@ -112,9 +121,9 @@ public final class FlightPath {
   }
 
   /**
-   * When two flights are closest, measured against minima: the instant in both paths' times at
-   * which the greater of (horizontal distance ÷ horizontal minimum) and (vertical ÷ vertical
-   * minimum) is least; the earliest of several. Nothing if no instant is common.
+   * Returns the closest approach of two flights, or empty if their times do not overlap. This is
+   * the earliest instant that minimises the greater of two ratios: horizontal distance to
+   * horizontal minimum, and vertical distance to vertical minimum.
    */
   public static Optional<ClosestApproach> closestApproach(
       FlightPath a, FlightPath b, Minima minima) {
@@ -122,8 +131,8 @@ public final class FlightPath {
   }
 
   /**
-   * Whether at some common instant the two are nearer than both minima at once: horizontally below
-   * the one and vertically below the other. Exactly at a minimum is not inside.
+   * Returns whether the two flights are, at some instant, closer than both the horizontal and the
+   * vertical minimum. A distance exactly equal to a minimum is not a loss of separation.
    */
   public static boolean insideMinima(FlightPath a, FlightPath b, Minima minima) {
     return PathApproach.closest(a, b, minima).filter(found -> found.inside(minima)).isPresent();
@@ -133,7 +142,7 @@ public final class FlightPath {
     return course;
   }
 
-  /** Equal if points and datum are. */
+  /** Returns whether the other object is a path with the same points and datum. */
   @Override
   public boolean equals(Object o) {
     return o instanceof FlightPath other && points.equals(other.points) && datum == other.datum;

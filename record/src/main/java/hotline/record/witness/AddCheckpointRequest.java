@@ -16,28 +16,28 @@ import java.util.OptionalLong;
 /**
  * The body of {@code POST <prefix>/add-checkpoint}.
  *
- * @param oldSize the size the caller believes the witness has cosigned
- * @param proof that the tree of this size begins the new one; at most 63 hashes
+ * @param oldSize the size of the tree that the caller believes the witness last cosigned
+ * @param proof the consistency proof from that size to the new one; at most 63 hashes
  * @param note the signed checkpoint, verbatim
  */
 public record AddCheckpointRequest(long oldSize, List<Hash> proof, Note note) {
-  /** No body is longer, in bytes. */
+  /** The maximum size of a request body, in bytes. */
   public static final int BYTES_MAX = Note.NOTE_BYTES_MAX + 4096;
 
   private static final String OLD = "old ";
 
-  /** A line is an old size or a hash; both are shorter. */
+  /** The maximum length of a line before the note. Each holds either the old size or a hash. */
   private static final int LINE_MAX = 64;
 
-  /** Refuses values that the format cannot hold. */
+  /** Rejects a negative size, and a proof that is too long. */
   public AddCheckpointRequest {
     if (oldSize < 0 || proof.size() > MerkleProofs.LENGTH_MAX) {
-      throw new IllegalArgumentException("a size from 0 on and at most 63 hashes");
+      throw new IllegalArgumentException("oldSize must not be negative, and the proof must have at most 63 hashes");
     }
     proof = List.copyOf(proof);
   }
 
-  /** Reads a body. Whether the note is a checkpoint, and whose, is seen later. */
+  /** Parses a request body. It does not check that the note is a checkpoint, or who signed it. */
   public static Parsed<AddCheckpointRequest> parse(byte[] body) {
     if (body.length > BYTES_MAX) {
       return refused("the body is longer than " + BYTES_MAX + " bytes");
@@ -77,7 +77,7 @@ public record AddCheckpointRequest(long oldSize, List<Hash> proof, Note note) {
         .then(note -> Parsed.good(new AddCheckpointRequest(oldSize.getAsLong(), proof, note)));
   }
 
-  /** The body. */
+  /** Returns the encoded request body. */
   public byte[] bytes() {
     StringBuilder head = new StringBuilder(OLD).append(oldSize).append('\n');
     proof.forEach(hash -> head.append(hash.base64()).append('\n'));
@@ -87,7 +87,10 @@ public record AddCheckpointRequest(long oldSize, List<Hash> proof, Note note) {
     return out.toByteArray();
   }
 
-  /** The short line that begins at {@code from}, without its newline; nothing if it has no end. */
+  /**
+   * Returns the line that starts at {@code from}, without its newline, or empty if it is
+   * unterminated or too long.
+   */
   private static Optional<String> line(byte[] body, int from) {
     for (int at = from; at < body.length && at - from <= LINE_MAX; at++) {
       if (body[at] == '\n') {

@@ -15,17 +15,20 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Cosigns a checkpoint if, and only if, it continues the last one it cosigned of the same log (C2SP
- * tlog-witness, main of 2026-07-22, read strictly).
+ * Cosigns a checkpoint only if it extends the last checkpoint that this witness cosigned for the
+ * same log. This is a strict implementation of C2SP tlog-witness (main branch of 2026-07-22).
  *
- * <p>One call at a time: comparing, storing and answering are one step. The cosignature is made
- * first, kept with the state, and leaves only after the store says that both are durable.
+ * <p>This class is thread-safe: each request is compared, stored and answered atomically. The
+ * cosignature is stored together with the new state, and is returned only once both are durable.
  */
 public final class Witness {
-  /** The logs a witness knows. A log may have several keys in turn, one for each epoch. */
+  /** The logs that a witness accepts. A log may have several keys, one for each epoch. */
   @FunctionalInterface
   public interface KnownLogs {
-    /** The keys that may sign checkpoints of this origin; empty for an unknown log. */
+    /**
+     * Returns the keys that may sign checkpoints of this origin, or an empty list for an unknown
+     * log.
+     */
     List<VerifierKey> keysOf(String origin);
   }
 
@@ -33,29 +36,32 @@ public final class Witness {
   private final KnownLogs logs;
   private final WitnessStore store;
 
-  /** Cosigns with {@code signer}, a key of type 04 that is used for nothing else. */
+  /**
+   * Creates a witness that cosigns with {@code signer}, a key of type 04 that must have no other
+   * use.
+   */
   public Witness(NoteSigner signer, KnownLogs logs, WitnessStore store) {
     if (signer.verifierKey().type() != VerifierKey.Type.COSIGNATURE) {
-      throw new IllegalArgumentException("a witness signs with a cosigner's key");
+      throw new IllegalArgumentException("a witness requires a cosigner's key");
     }
     this.signer = signer;
     this.logs = logs;
     this.store = store;
   }
 
-  /** The key that others check its cosignatures with. */
+  /** Returns the key that verifies this witness's cosignatures. */
   public VerifierKey verifierKey() {
     return signer.verifierKey();
   }
 
   /**
-   * Answers one {@code add-checkpoint}.
+   * Handles an {@code add-checkpoint} request.
    *
-   * @param body the request's body, at most {@link AddCheckpointRequest#BYTES_MAX} bytes of it
-   * @param unixSeconds the witness's clock; where it was set back, the last cosignature's time
-   *     counts
-   * @throws IOException if its own state cannot be read or made durable: no cosignature has left,
-   *     and the same request may be made again
+   * @param body the request body, at most {@link AddCheckpointRequest#BYTES_MAX} bytes
+   * @param unixSeconds the current time; if it is earlier than the last cosignature, the time of
+   *     that cosignature is used instead
+   * @throws IOException if the witness's state cannot be read or persisted; no cosignature has been
+   *     released, and the request may be retried
    */
   public synchronized WitnessReply addCheckpoint(byte[] body, long unixSeconds) throws IOException {
     return switch (AddCheckpointRequest.parse(body)) {
@@ -65,12 +71,14 @@ public final class Witness {
     };
   }
 
-  /** The stored state of an origin. */
+  /** Returns the stored state for the given origin. */
   public synchronized Optional<WitnessState> state(String origin) throws IOException {
     return store.load(origin);
   }
 
-  /** Is it a checkpoint of a log we know, signed by it? */
+  /**
+   * Checks that the note is a checkpoint signed by a known log, and then checks its consistency.
+   */
   private WitnessReply recognise(AddCheckpointRequest request, long unixSeconds)
       throws IOException {
     Note note = request.note();
@@ -98,7 +106,7 @@ public final class Witness {
     };
   }
 
-  /** The note with only the log's own signature lines. */
+  /** Returns the note with only the log's own signature lines. */
   private static Note signed(Note note, List<VerifierKey> signers) {
     return new Note(
         note.text(),
@@ -128,8 +136,8 @@ public final class Witness {
   }
 
   /**
-   * The time of the stored cosignature; 0 if there is none. A cosignature claims the largest tree
-   * at its time, so times must not go back with the clock.
+   * Returns the time of the stored cosignature, or 0 if there is none. A cosignature asserts the
+   * largest tree seen at its time, so times must not decrease when the clock is set back.
    */
   private long cosignedAt(Optional<WitnessState> held) {
     return held.flatMap(state -> state.note().lineOf(signer.verifierKey()))

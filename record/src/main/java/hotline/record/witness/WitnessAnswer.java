@@ -14,13 +14,13 @@ import java.util.OptionalLong;
 
 /** A witness's reply, as the log interprets it. */
 public sealed interface WitnessAnswer {
-  /** No reply is longer, in bytes. */
+  /** The maximum size of a reply, in bytes. */
   int BYTES_MAX = 64 * 1024;
 
   /**
-   * Cosigned.
+   * The witness cosigned the checkpoint.
    *
-   * @param lines the lines of the keys we know, each checked; at least one
+   * @param lines the verified signature lines of known keys; at least one
    */
   record Cosigned(List<NoteSignature> lines) implements WitnessAnswer {
     public Cosigned {
@@ -29,34 +29,35 @@ public sealed interface WitnessAnswer {
   }
 
   /**
-   * The witness holds another size than we said; ask again from there.
+   * The witness holds a different size from the one in the request. The caller should retry with a
+   * proof from that size.
    *
    * @param size the size of the witness's tree
    */
   record Behind(long size) implements WitnessAnswer {}
 
   /**
-   * Refused for good: asking the same again is of no use.
+   * The witness refused the request, and repeating it will not help.
    *
    * @param status the HTTP status
-   * @param sentence the beginning of the witness's reply, for people; control characters removed
+   * @param sentence the beginning of the witness's reply, without control characters
    */
   record Refused(int status, String sentence) implements WitnessAnswer {}
 
   /**
-   * The witness does not keep to the protocol.
+   * The reply violates the protocol.
    *
-   * @param sentence what was wrong
+   * @param sentence a description of the violation
    */
   record Malformed(String sentence) implements WitnessAnswer {}
 
   /**
-   * Reads a reply to a request that carried {@code note}.
+   * Parses and verifies the reply to a request that carried {@code note}.
    *
    * @param status the HTTP status
-   * @param contentType the HTTP content type, empty if there was none
+   * @param contentType the HTTP content type, or an empty string if there was none
    * @param body at most {@link #BYTES_MAX} bytes
-   * @param cosigners the keys of this witness
+   * @param cosigners the witness's keys
    */
   static WitnessAnswer read(
       int status, String contentType, byte[] body, Note note, List<VerifierKey> cosigners) {
@@ -79,13 +80,14 @@ public sealed interface WitnessAnswer {
     return new Refused(status, readable(body));
   }
 
-  /** Without its parameters, in small letters (RFC 9110 §8.3.1). */
+  /** Returns the media type in lower case and without parameters (RFC 9110 §8.3.1). */
   private static String mediaType(String contentType) {
     return contentType.replaceFirst(";.*", "").strip().toLowerCase(Locale.ROOT);
   }
 
   private static WitnessAnswer cosigned(byte[] body, Note note, List<VerifierKey> cosigners) {
-    // As C2SP suggests: put the lines under the text that was sent, and read the whole as a note.
+    // As C2SP suggests, append the signature lines to the text that was sent, and parse the result
+    // as a note.
     byte[] head = (note.text() + "\n").getBytes(StandardCharsets.UTF_8);
     byte[] whole = Arrays.copyOf(head, head.length + body.length);
     System.arraycopy(body, 0, whole, head.length, body.length);

@@ -11,11 +11,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
- * Witness states as files: {@code <hex SHA-256 of the origin>/checkpoint}, each the cosigned note,
- * as the reading side of C2SP tlog-witness serves it.
+ * Stores the state of a witness in files. Each {@code <hex SHA-256 of the origin>/checkpoint} holds
+ * the cosigned note, in the form in which C2SP tlog-witness serves it to readers.
  *
- * <p>Thread-safe. The folder is locked: a second witness on the same states could cosign two
- * histories.
+ * <p>The directory is locked, because two witnesses that shared it could cosign conflicting
+ * histories. This class is thread-safe.
  */
 public final class WitnessFiles implements WitnessStore, AutoCloseable {
   private final Disk disk;
@@ -31,7 +31,7 @@ public final class WitnessFiles implements WitnessStore, AutoCloseable {
     this.lock = lock;
   }
 
-  /** Opens the states in a folder of their own. */
+  /** Opens and locks the store, which needs a directory of its own. */
   public static WitnessFiles open(Disk disk) throws IOException {
     Disk.Lock lock = disk.lock(".lock");
     AtomicFiles files = new AtomicFiles(disk);
@@ -44,7 +44,7 @@ public final class WitnessFiles implements WitnessStore, AutoCloseable {
     return new WitnessFiles(disk, files, lock);
   }
 
-  /** The file of an origin, relative to the folder. */
+  /** Returns the path of an origin's state file, relative to the directory. */
   public static String path(String origin) {
     return Merkle.plain(origin.getBytes(StandardCharsets.UTF_8)).hex() + "/checkpoint";
   }
@@ -68,7 +68,10 @@ public final class WitnessFiles implements WitnessStore, AutoCloseable {
     };
   }
 
-  /** A witness that has lost its state could cosign a conflicting tree, so it stops. */
+  /**
+   * Returns the error for a damaged state file. The witness must stop, because without its state it
+   * could cosign a conflicting tree.
+   */
   private static IOException damaged(String origin, String why) {
     return new IOException(
         "the witness state "
@@ -92,7 +95,10 @@ public final class WitnessFiles implements WitnessStore, AutoCloseable {
     return true;
   }
 
-  /** Waits for a write that is under way. Nothing is cosigned afterwards. */
+  /**
+   * Waits for any write in progress and releases the lock. Later writes fail, so nothing more is
+   * cosigned.
+   */
   @Override
   public synchronized void close() throws IOException {
     closed = true;

@@ -8,15 +8,15 @@ import java.nio.charset.StandardCharsets;
  *
  * @param status the HTTP status
  * @param contentType the HTTP content type
- * @param body the whole body; ASCII but for the dash of a signature line
+ * @param body the response body, which is ASCII except for the em dash that begins a signature line
  */
 public record WitnessReply(int status, String contentType, String body) {
-  /** The content type of the size in a 409. */
+  /** The content type of a 409 response, whose body is the size that the witness holds. */
   public static final String SIZE_TYPE = "text/x.tlog.size";
 
   private static final String TEXT_TYPE = "text/plain; charset=utf-8";
 
-  /** The body in UTF-8. */
+  /** Returns the body, encoded in UTF-8. */
   public byte[] bytes() {
     return body.getBytes(StandardCharsets.UTF_8);
   }

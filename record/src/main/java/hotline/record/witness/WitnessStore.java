@@ -3,17 +3,18 @@ package hotline.record.witness;
 import java.io.IOException;
 import java.util.Optional;
 
-/** The durable state of a witness, one for each origin. */
+/** Durably stores a witness's state for each origin. */
 public interface WitnessStore {
-  /** The state of an origin, if there is one. */
+  /** Returns the state for the given origin, if there is one. */
   Optional<WitnessState> load(String origin) throws IOException;
 
   /**
-   * Puts {@code next} in the place of the state whose size is {@code expectedSize} (zero: of none).
-   * When it returns true, no crash of the machine undoes it.
+   * Replaces the state with {@code next} if its current size is {@code expectedSize}. A missing
+   * state has size zero. Once this method returns true, the change survives a crash.
    *
-   * @return false if the state there is another; then nothing has changed
-   * @throws IOException if it is not known to be durable; then nothing may be promised
+   * @return false if the stored size differs, in which case nothing has changed
+   * @throws IOException if the new state may not be durable; the caller must then withhold its
+   *     cosignature
    */
   boolean replace(String origin, long expectedSize, WitnessState next) throws IOException;
 }

@@ -1,10 +1,10 @@
 /**
- * The C2SP {@code add-checkpoint} call, both ends of it: a witness that cosigns only a continuation
- * of its last cosigned tree, and a log that asks for it.
+ * Both sides of the C2SP {@code add-checkpoint} call: the witness, which cosigns only extensions of
+ * the tree that it last cosigned, and the log that requests the cosignature.
  *
- * <p>Request and reply bodies enter and leave as bytes; HTTP is the node's. Time is an argument.
- * What must never happen: a cosignature that leaves before its tree is durable, or two for trees of
- * which neither is a prefix of the other.
+ * <p>Requests and replies are passed as bytes, and the time as an argument; the caller provides
+ * HTTP. A witness must never release a cosignature before its tree is durable, nor cosign two trees
+ * of which neither is a prefix of the other.
  */
 @NullMarked
 package hotline.record.witness;
