@@ -13,15 +13,15 @@ import java.util.OptionalLong;
  * @param ceiling in the datum's unit
  */
 public record HeightBand(Datum datum, long floor, long ceiling) {
-  /** The greatest margin that can be asked for where datums differ, in feet. */
+  /** The maximum margin between different datums, in feet. */
   public static final long DATUM_MARGIN_MAX_FEET = 100_000;
 
-  /** Refuses an empty band and heights that no aircraft or missile of this world reaches. */
+  /** Rejects an empty band, and heights outside the datum's range. */
   public HeightBand {
     ValueChecks.of(check(datum, floor, ceiling));
   }
 
-  /** Why these values are no band; empty if they are one. */
+  /** Returns the reason why the values are not a valid band, or empty if they are. */
   public static Optional<String> check(Datum datum, long floor, long ceiling) {
     if (floor < datum.least() || ceiling > datum.most()) {
       return Optional.of(
@@ -37,12 +37,12 @@ public record HeightBand(Datum datum, long floor, long ceiling) {
   }
 
   /**
-   * How this band stands to {@code other}. Bands of one datum compare exactly. Between datums no
-   * conversion exists without the weather, so one band is widened by the margin, up and down, and
-   * the result says so.
+   * Compares this band with {@code other}. Bands in the same datum are compared exactly. Converting
+   * between datums would require weather data, so in that case one band is widened by the margin in
+   * both directions, and the result is flagged.
    *
-   * @param datumMarginFeet 0 to {@value #DATUM_MARGIN_MAX_FEET}; the terms' figure, used only where
-   *     the datums differ
+   * @param datumMarginFeet the margin from the terms, 0 to {@value #DATUM_MARGIN_MAX_FEET}; applied
+   *     only if the datums differ
    */
   public HeightComparison compare(HeightBand other, long datumMarginFeet) {
     requireMargin(datumMarginFeet);
@@ -57,8 +57,9 @@ public record HeightBand(Datum datum, long floor, long ceiling) {
   }
 
   /**
-   * Whether {@code other} lies wholly inside this band, ends included. Between datums this band is
-   * first made smaller by the margin, at both ends: every doubt is no.
+   * Returns whether {@code other} lies entirely inside this band, ends included. If the datums
+   * differ, this band is first narrowed by the margin at both ends, so that doubtful cases return
+   * false.
    *
    * @param datumMarginFeet as for {@link #compare}
    */
@@ -70,11 +71,11 @@ public record HeightBand(Datum datum, long floor, long ceiling) {
   }
 
   /**
-   * By how many feet a height lies outside of this band, rounded up; 0 inside, ends included. In
-   * one datum exact. Between datums the margin decides: a height is outside or inside only if it
-   * stays so when the datums differ by the whole margin. Otherwise the result is unknown.
+   * Returns how many feet a height lies outside this band, rounded up, or 0 if it is inside, ends
+   * included. If the datums differ, the height counts as inside or outside only if it remains so
+   * when shifted by the full margin; otherwise the result is empty.
    *
-   * @param height in the unit of its datum, one that {@link Datum} can write
+   * @param height a valid height in the unit of its {@link Datum}
    * @param datumMarginFeet as for {@link #compare}
    */
   public OptionalLong outsideFeet(Datum of, long height, long datumMarginFeet) {
@@ -98,19 +99,19 @@ public record HeightBand(Datum datum, long floor, long ceiling) {
     }
   }
 
-  /** Whether the two share more than a level; touching does not count. */
+  /** Returns whether the two bands overlap. Touching does not count. */
   public boolean overlaps(HeightBand other, long datumMarginFeet) {
     return compare(other, datumMarginFeet).overlaps();
   }
 
-  /** Whether the two share a level; touching counts. */
+  /** Returns whether the two bands overlap or touch. */
   public boolean meets(HeightBand other, long datumMarginFeet) {
     return compare(other, datumMarginFeet).meets();
   }
 
   /**
-   * The height of {@code other} that a floor of that datum must be below for a band to overlap this
-   * one. Whole units make the rounding exact: a whole number is below x when it is below ⌈x⌉.
+   * Returns the height, in datum {@code other}, that a band's floor must be below to overlap this
+   * band. Rounding up is exact, because an integer is below x if and only if it is below ⌈x⌉.
    */
   long ceilingAs(Datum other, long datumMarginFeet) {
     return other == datum
@@ -120,7 +121,10 @@ public record HeightBand(Datum datum, long floor, long ceiling) {
             other.tenthsOfMm(1));
   }
 
-  /** The height of {@code other} that a ceiling of that datum must be above; see above. */
+  /**
+   * Returns the height, in datum {@code other}, that a band's ceiling must be above to overlap this
+   * band.
+   */
   long floorAs(Datum other, long datumMarginFeet) {
     return other == datum
         ? floor

@@ -1,6 +1,6 @@
 package hotline.airspace;
 
-/** Whether footprints meet; the bound and its reasons are at {@link Footprint#ERROR_BOUND_MM}. */
+/** Intersection tests for footprints. {@link Footprint#ERROR_BOUND_MM} explains their accuracy. */
 final class Intersection {
   private Intersection() {}
 
@@ -42,7 +42,7 @@ final class Intersection {
     return reaches(outline.ring(), circle.centre(), circle.radiusM() + Edge.TOUCH_M);
   }
 
-  /** Whether the ring or its inside is within {@code limitM} of {@code position}. */
+  /** Returns whether the ring or its interior is within {@code limitM} of {@code position}. */
   private static boolean reaches(Ring ring, Position position, double limitM) {
     Vec place = Vec.of(position);
     double apart = place.angle(ring.middle()) - ring.capRadians();
@@ -69,7 +69,7 @@ final class Intersection {
         }
       }
     }
-    // No line meets the other, so one holds all of the other or nothing of it.
+    // The borders do not touch, so one outline contains either all of the other or none of it.
     return sidesA.enclose(ringB.vertex(0)) || sidesB.enclose(ringA.vertex(0));
   }
 }

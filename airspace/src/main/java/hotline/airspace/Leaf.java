@@ -2,7 +2,10 @@ package hotline.airspace;
 
 import org.jspecify.annotations.Nullable;
 
-/** The last level of a shelf's tree: items side by side in arrays, without an object each. */
+/**
+ * A leaf of a {@link Shelf}'s tree. Items are stored in parallel arrays to avoid an object per
+ * item.
+ */
 final class Leaf extends Shelf.Node {
   static final int ITEMS_MAX = 32;
 
@@ -58,7 +61,7 @@ final class Leaf extends Shelf.Node {
     return true;
   }
 
-  /** Takes over all items of the leaf that follows, which fit. */
+  /** Appends all items of the following leaf, which must fit. */
   void absorb(Leaf next) {
     move(next, 0, this, count, next.count);
     count += next.count;
@@ -83,7 +86,7 @@ final class Leaf extends Shelf.Node {
     into.enclose(at, boxes, count);
   }
 
-  /** The place of the first item that is not before {@code mark}. */
+  /** Returns the index of the first item that does not sort before {@code mark}. */
   private int search(Shelf.Mark mark) {
     int low = 0;
     int high = count;

@@ -1,19 +1,20 @@
 package hotline.airspace;
 
 /**
- * The distances that two flights are to keep: one of the two is enough. They lose separation when
- * they are nearer than both at one instant; exactly at a minimum they still have it.
+ * The separation minima between two flights. Maintaining either distance is sufficient: separation
+ * is lost only when the flights are closer than both at the same instant. A distance exactly equal
+ * to a minimum is not a loss.
  *
  * @param horizontalMm above 0, up to 1,000 km
  * @param verticalFeet above 0, up to 2³¹ − 1
- * @param datumMarginFeet the margin taken off a vertical distance between heights of different
- *     datums, 0 to {@link HeightBand#DATUM_MARGIN_MAX_FEET}
+ * @param datumMarginFeet the margin subtracted from the vertical distance between heights in
+ *     different datums, 0 to {@link HeightBand#DATUM_MARGIN_MAX_FEET}
  */
 public record Minima(long horizontalMm, long verticalFeet, long datumMarginFeet) {
   private static final long HORIZONTAL_MAX_MM = 1_000_000_000L;
   private static final long VERTICAL_MAX_FEET = Integer.MAX_VALUE;
 
-  /** Refuses figures out of range. */
+  /** Rejects values that are out of range. */
   public Minima {
     if (horizontalMm < 1 || horizontalMm > HORIZONTAL_MAX_MM) {
       throw new IllegalArgumentException(
@@ -32,22 +33,25 @@ public record Minima(long horizontalMm, long verticalFeet, long datumMarginFeet)
     }
   }
 
-  /** For heights of one datum. */
+  /** Creates minima without a datum margin, for heights in a single datum. */
   public Minima(long horizontalMm, long verticalFeet) {
     this(horizontalMm, verticalFeet, 0);
   }
 
-  /** Whether two that are so far apart at one instant have lost separation. */
+  /** Returns whether two aircraft at the given distances have lost separation. */
   public boolean areLost(double apartMm, double apartFeet) {
     return apartMm < horizontalMm && apartFeet < verticalFeet;
   }
 
-  /** How near that is: the greater share of a minimum, below 1 if separation is lost. */
+  /**
+   * Returns the greater of the two distances as a fraction of its minimum. A value below 1 means
+   * that separation is lost.
+   */
   public double share(double apartMm, double apartFeet) {
     return Math.max(apartMm / horizontalMm, apartFeet / verticalFeet);
   }
 
-  /** The larger of both in each direction. */
+  /** Returns the component-wise maximum of these minima and {@code other}. */
   public Minima larger(Minima other) {
     return new Minima(
         Math.max(horizontalMm, other.horizontalMm),
@@ -55,7 +59,7 @@ public record Minima(long horizontalMm, long verticalFeet, long datumMarginFeet)
         Math.max(datumMarginFeet, other.datumMarginFeet));
   }
 
-  /** These with a margin, as far as minima go. */
+  /** Returns these minima increased by the given distances, capped at the largest valid values. */
   public Minima widened(double metres, double feet) {
     return new Minima(
         Math.min(HORIZONTAL_MAX_MM, horizontalMm + (long) Math.ceil(1000 * metres)),

@@ -4,15 +4,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The least distance from places to the sides of rings that they lie outside of.
+ * Computes the minimum distance from points to outlines that do not contain them.
  *
- * <p>Between geodesics that do not meet the least distance is always taken at an end of one of
- * them: at two inner points the join would be square to both, and on a surface of positive
- * curvature moving both the same way then makes it shorter. So places against sides are enough.
- * Bounds from plain vectors come first; only a side that may still be the nearest is asked exactly.
+ * <p>The minimum distance between two geodesics that do not meet is always attained at an end of
+ * one of them. A shortest connection between two interior points would be perpendicular to both,
+ * and on a surface of positive curvature, moving both points in the same direction would shorten
+ * it. It is therefore sufficient to compare vertices with sides. Cheap vector bounds are applied
+ * first, and the exact distance is computed only for sides that may be the nearest.
  */
 final class Nearest {
-  /** A side that may hold the nearest point, with the least that the distance to it can be. */
+  /** A side that may contain the nearest point, with a lower bound on its distance. */
   private record Candidate(double atLeastM, Position place, Edge edge) {}
 
   private final List<Candidate> candidates = new ArrayList<>();
@@ -20,7 +21,7 @@ final class Nearest {
 
   private Nearest() {}
 
-  /** In metres, between two outlines that share no point. */
+  /** Returns the distance in metres between two disjoint outlines. */
   static double between(Outline a, Outline b) {
     Nearest nearest = new Nearest();
     Sides sidesA = new Sides(a.ring());
@@ -34,7 +35,7 @@ final class Nearest {
     return nearest.exactM();
   }
 
-  /** In metres, from a place outside an outline to it. */
+  /** Returns the distance in metres to an outline from a point outside it. */
   static double between(Position place, Outline outline) {
     Nearest nearest = new Nearest();
     nearest.consider(place, Vec.of(place), new Sides(outline.ring()));

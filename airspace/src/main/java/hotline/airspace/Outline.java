@@ -6,29 +6,29 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The part of the surface inside a closed line of geodesics through the vertices, the line
- * included. Which way round the vertices run says nothing: of the two sides the smaller is meant,
- * and {@link #REACH_MAX_M} makes it plain which that is.
+ * An immutable polygon on the ellipsoid, bounded by the geodesics between its vertices and
+ * including that border. The direction of the vertices is irrelevant: the interior is the smaller
+ * of the two regions, which {@link #REACH_MAX_M} makes unambiguous.
  *
- * <p>Valid: 3 to {@value #VERTICES_MAX} vertices, the last one not the first again; all within
- * 5,000 km of their middle; edges that neither cross nor come nearer than {@link
- * Footprint#ERROR_BOUND_MM} to each other, except that neighbours share their vertex. At those two
- * limits the verdict may differ between machines by that bound, so nothing that all nodes must
- * agree on may hang on it: exact outlines are private to the two nodes that exchange them.
+ * <p>A valid outline has 3 to {@value #VERTICES_MAX} distinct vertices, all within 5,000 km of
+ * their centroid. Its edges neither cross nor come within {@link Footprint#ERROR_BOUND_MM} of each
+ * other, except where neighbours share a vertex. At these two limits, machines may disagree by up
+ * to that bound, so nothing that all nodes must agree on may depend on validity. Exact outlines are
+ * private to the two nodes that exchange them.
  *
- * <p>A class, not a record, because it keeps the vectors that its own validation needed. Immutable.
+ * <p>This is a class rather than a record because it caches the vectors computed during validation.
  */
 public final class Outline implements Footprint {
-  /** The most vertices an outline may have; it also bounds the time that hostile ones can take. */
+  /** The maximum number of vertices. It also bounds the time spent on malicious input. */
   public static final int VERTICES_MAX = 128;
 
-  /** The farthest a vertex may be from the middle of all: 5,000 km. */
+  /** The maximum distance of a vertex from the centroid of all vertices: 5,000 km. */
   public static final double REACH_MAX_M = 5_000_000;
 
   private final List<Position> vertices;
   private final Ring ring;
 
-  /** Refuses an outline that is not valid. */
+  /** Creates an outline from vertices that pass {@link #check}. */
   public Outline(List<Position> vertices) {
     ValueChecks.of(checkCount(vertices));
     this.vertices = List.copyOf(vertices);
@@ -37,15 +37,16 @@ public final class Outline implements Footprint {
   }
 
   /**
-   * An outline that contains every point within {@code radiusMm} of the path; see {@link Around}.
+   * Returns an outline that contains every point within {@code radiusMm} of the path; see {@link
+   * Around}.
    *
-   * @param path one position or more, in order, joined by geodesics
+   * @param path one or more positions, in order, joined by geodesics
    */
   public static Outline around(List<Position> path, long radiusMm) {
     return Around.path(path, radiusMm);
   }
 
-  /** Why these vertices are no outline; empty if they are one. */
+  /** Returns the reason why the vertices are not a valid outline, or empty if they are. */
   public static Optional<String> check(List<Position> vertices) {
     return checkCount(vertices)
         .or(() -> Ring.of(List.copyOf(vertices)).check())
@@ -65,7 +66,7 @@ public final class Outline implements Footprint {
     return Optional.empty();
   }
 
-  /** The vertices in the order given. */
+  /** Returns the vertices in their original order. */
   public List<Position> vertices() {
     return vertices;
   }
@@ -74,7 +75,7 @@ public final class Outline implements Footprint {
     return ring;
   }
 
-  /** Equal if the same vertices were given in the same order. */
+  /** Returns whether the other object is an outline with the same vertices in the same order. */
   @Override
   public boolean equals(Object o) {
     return o instanceof Outline other && vertices.equals(other.vertices);

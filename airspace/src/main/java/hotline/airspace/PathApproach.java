@@ -3,26 +3,29 @@ package hotline.airspace;
 import java.util.Optional;
 
 /**
- * The closest approach of two flights, in closed form for each pair of pieces.
+ * Computes the closest approach of two flights, in closed form for each pair of straight pieces
+ * (see {@link Course}).
  *
- * <p>Over the common time of two pieces the difference of their straight lines is r₀ + r₁ t in
- * space. Nearer than {@link #NEAR_M} it is laid flat along the normal midway between the two, which
- * takes out how deep each line lies under the surface. Then f(t) = max(|r|/D, (z − m)/V, (−z −
- * m)/V), with the height difference z linear in t, is convex: its least value is at an end, where
- * |r| is least, where z = 0, or where |r|/D meets one of the other two, a quadratic. All are tried.
+ * <p>While two pieces overlap in time, their relative position is r = r₀ + r₁ t. Below {@link
+ * #NEAR_M}, r is projected onto the tangent plane midway between them, which removes the depth of
+ * each chord below the surface. With the height difference z linear in t, the minima D and V, and
+ * the datum margin m, the function f(t) = max(|r|/D, (z − m)/V, (−z − m)/V) is convex. Its minimum
+ * is at an end, where |r| is smallest, where z = 0, or where |r|/D equals one of the other terms,
+ * which is a quadratic equation. All these candidates are evaluated.
  *
- * <p>Error of |r| for pieces of up to L = 20 km: their ends are exact; along a piece a line strays
- * from its flight by at most L³/(60 R²) = 3 mm in plan, each; laying flat along a normal up to
- * L/(2R) = 1.6 mrad off the right one shortens by 1.3·10⁻⁶ of the distance and lets 1.6/1000 of the
- * 8 m of depth through, 13 mm. At 50 km that is 85 mm. Choosing between two instants it counts
- * twice, which {@link ClosestApproach#ERROR_BOUND_MM} covers. That a chord is shorter than its arc
- * does not change which instant is least, except by the 1 % between radii of curvature: 1 mm at 50
- * km, 0.1 % of the distance at 10,000 km. The instant so found is judged by the true positions.
+ * <p>For pieces of up to L = 20 km, the error of |r| is bounded as follows. The ends are exact, and
+ * each chord deviates horizontally from its flight by at most L³/(60 R²) = 3 mm. The normal of the
+ * projection is off by up to L/(2R) = 1.6 mrad, which shortens the distance by a fraction 1.3·10⁻⁶
+ * and adds 1.6/1000 of the 8 m of depth, or 13 mm. At 50 km the total is 85 mm. It counts twice
+ * when two instants are compared, which {@link ClosestApproach#ERROR_BOUND_MM} covers. Using chords
+ * instead of arcs affects the choice of instant only through the 1 % variation in the radius of
+ * curvature: by 1 mm at 50 km, and by 0.1 % of the distance at 10,000 km. The reported distances
+ * are computed from the true positions at the chosen instant.
  */
 final class PathApproach {
   private static final double NEAR_M = 500_000;
 
-  /** Keeps a distance that is exactly the minimum from falling under it by rounding. */
+  /** Prevents a distance that exactly equals the minimum from being rounded to below it. */
   private static final double ROUNDING = 1e-3;
 
   private final Course a;
@@ -81,7 +84,7 @@ final class PathApproach {
     Vec start = fromA.minus(fromB);
     Vec change = toA.minus(toB).minus(start);
     double startM = start.norm();
-    // Laying flat shortens such a short distance by less than a thousandth.
+    // The projection shortens a distance this small by less than 0.1 %.
     if (0.999 * (startM - change.norm()) / horizontalM > least) {
       return;
     }
@@ -113,7 +116,9 @@ final class PathApproach {
         datumsDiffer);
   }
 
-  /** Two straight lines at common times; time runs from 0 to 1 over the stretch. */
+  /**
+   * The relative motion of two pieces during their common time, which is scaled to run from 0 to 1.
+   */
   private final class Stretch {
     private final double far;
     private final double closing;
@@ -146,20 +151,21 @@ final class PathApproach {
       crossings(-climb - margin, -climbChange);
     }
 
-    /** Where far + 2 closing t + speed t² = (at + rate t)². */
+    /** Evaluates the times t at which far + 2 closing t + speed t² = (at + rate t)². */
     private void crossings(double at, double rate) {
       double square = speed - rate * rate;
       double half = closing - at * rate;
       double constant = far - at * at;
       double root = Math.sqrt(half * half - square * constant);
-      // The two forms of the solution of a quadratic, so that neither root cancels.
+      // Use both forms of the quadratic formula, so that neither root suffers from cancellation.
       double sum = half >= 0 ? -half - root : -half + root;
       attempt(sum / square);
       attempt(constant / sum);
     }
 
     /**
-     * A time that does not exist (a parallel, no root) is not a number and fails the first test.
+     * Evaluates a candidate time and records it if it is the best so far. A nonexistent solution is
+     * NaN or infinite, and fails the range check.
      */
     private void attempt(double part) {
       if (!(part >= 0 && part <= 1)) {

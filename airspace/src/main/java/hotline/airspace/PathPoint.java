@@ -1,13 +1,13 @@
 package hotline.airspace;
 
 /**
- * Where a flight is at one instant.
+ * The position and height of a flight at one instant.
  *
- * @param timeUs UTC, microseconds since 1970
- * @param height in the unit of its path's datum
+ * @param timeUs UTC, in microseconds since 1970
+ * @param height in the unit of the path's datum
  */
 public record PathPoint(long timeUs, Position position, long height) {
-  /** Refuses an instant outside the years 1970 to 9999. */
+  /** Rejects a time outside the years 1970 to 9999. */
   public PathPoint {
     if (timeUs < 0 || timeUs > TimeInterval.MAX_US) {
       throw new IllegalArgumentException(

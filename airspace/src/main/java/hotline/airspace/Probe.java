@@ -1,6 +1,9 @@
 package hotline.airspace;
 
-/** A query as the shelves of one datum see it; before, after, above and below are strict. */
+/**
+ * A query whose heights are converted to the datum of the shelves being searched. Its time and
+ * height bounds are exclusive.
+ */
 final class Probe {
   private final Space space;
   final long afterUs;

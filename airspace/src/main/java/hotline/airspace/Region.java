@@ -11,16 +11,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A union of figures as S2's covering algorithm asks about it: on the sphere of normals, with every
- * doubt resolved outward. Sides are cut until their sway is below {@link #SWAY_ENOUGH}; each is
- * then an arc with that sway, {@link #PAD} wide at least, which swallows the rounding of S2's chord
- * angles (0.2 m at worst: they square).
+ * Adapts a union of figures to S2's covering algorithm, on the sphere of normals. Every
+ * approximation errs outward. Sides are bisected until their sway is below {@link #SWAY_ENOUGH}.
+ * Each is then treated as an arc widened by its sway and by at least {@link #PAD}, which absorbs
+ * the rounding error of S2's squared chord lengths (at most 0.2 m).
  */
 final class Region implements S2Region {
   /** One metre, in radians. */
   private static final double PAD = 1 / Ellipsoid.RADIUS_LEAST_M;
 
-  /** Ten metres, in radians: far below the finest cell. */
+  /** The sway at which bisection stops: ten metres in radians, far smaller than the finest cell. */
   private static final double SWAY_ENOUGH = 10 / Ellipsoid.RADIUS_LEAST_M;
 
   private final List<Shape> shapes;
@@ -61,7 +61,7 @@ final class Region implements S2Region {
 
   @Override
   public boolean contains(S2Point point) {
-    throw new UnsupportedOperationException("a covering is asked of cells only");
+    throw new UnsupportedOperationException("this region supports only cell queries, not point queries");
   }
 
   @Override
@@ -80,13 +80,15 @@ final class Region implements S2Region {
   private sealed interface Shape {
     S2Point middle();
 
-    /** The radius of a cap about the middle that holds the shape and its pad, in radians. */
+    /**
+     * Returns the radius, in radians, of a cap around the middle that contains the padded shape.
+     */
     double radius();
 
-    /** Certainly holds the cell. */
+    /** Returns true only if the shape certainly contains the cell. */
     boolean contains(S2Cell cell);
 
-    /** Cannot be shown to keep a pad's width off the cell. */
+    /** Returns false only if the padded shape is certainly disjoint from the cell. */
     boolean mayIntersect(S2Cell cell);
   }
 
@@ -176,7 +178,7 @@ final class Region implements S2Region {
         far = Math.max(far, centre.chord(vec(cell.getVertex(i))));
       }
       for (Edge piece : pieces) {
-        // Balls first; a chord is never longer than its angle.
+        // Test the bounding balls first. This is safe because a chord is never longer than its arc.
         if (piece.middle().chord(centre) - piece.reach() - far <= pad
             && cell.getDistanceToEdge(point(piece.from()), point(piece.to())).toAngle().radians()
                 <= piece.sway() + pad) {

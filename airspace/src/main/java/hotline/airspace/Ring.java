@@ -9,7 +9,7 @@ import java.util.Optional;
  * queries need no exact test of a side. Immutable.
  */
 final class Ring {
-  /** {@link Outline#REACH_MAX_M} as an angle, on the safe side. */
+  /** {@link Outline#REACH_MAX_M} as an angle, converted conservatively. */
   private static final double REACH_MAX = Outline.REACH_MAX_M / Ellipsoid.RADIUS_MOST_M;
 
   private final List<Position> vertices;
@@ -47,9 +47,9 @@ final class Ring {
     return new Ring(vertices, vecs, middle, reach);
   }
 
-  /** Why it is no valid outline; empty if it is one. */
+  /** Returns the reason why this ring is not a valid outline, or empty if it is. */
   Optional<Sentence> check() {
-    // A sum of vectors that cancel out has no direction; then reach is not a number.
+    // If the vertices sum to zero, the centroid has no direction and reach is NaN.
     if (!(reach <= REACH_MAX)) {
       return Optional.of(Sentence.of("shape.too-wide"));
     }
@@ -65,7 +65,7 @@ final class Ring {
   }
 
   /**
-   * Whether sides i and j, i before j, have more in common than the vertex that neighbours share.
+   * Returns whether sides i and j, where i &lt; j, touch anywhere other than at a shared vertex.
    */
   private boolean collide(Sides sides, int i, int j) {
     if (j == i + 1) {
@@ -86,7 +86,7 @@ final class Ring {
     return edge.within(Edge.TOUCH_M, vecs[vertex], at.latDegrees(), at.lngDegrees());
   }
 
-  /** The number of vertices, and of sides. */
+  /** Returns the number of vertices, which equals the number of sides. */
   int size() {
     return vecs.length;
   }
@@ -103,28 +103,36 @@ final class Ring {
     return vertex + 1 == vecs.length ? 0 : vertex + 1;
   }
 
-  /** The side that begins at a vertex, made anew. */
+  /** Returns a new edge for the side that starts at the vertex with the same index. */
   Edge edge(int side) {
     int next = after(side);
     return Edge.between(vertices.get(side), vecs[side], vertices.get(next), vecs[next]);
   }
 
-  /** A lower bound of the chord from any point of a side to any of another ring's side. */
+  /**
+   * Returns a lower bound on the chord distance between a side of this ring and a side of another.
+   */
   double chordAtLeast(int side, Ring other, int otherSide) {
     return middles[side].chord(other.middles[otherSide]) - reaches[side] - other.reaches[otherSide];
   }
 
-  /** A lower bound of the chord from {@code place} to any point of a side. */
+  /** Returns a lower bound on the chord distance from {@code place} to a side. */
   double chordAtLeast(int side, Vec place) {
     return middles[side].chord(place) - reaches[side];
   }
 
-  /** The direction about which all vertices lie within 45 degrees. */
+  /**
+   * Returns the direction of the centroid. All vertices of a valid outline lie within 45 degrees of
+   * it.
+   */
   Vec middle() {
     return middle;
   }
 
-  /** The radius in radians of a cap about the middle that holds the whole ring, sway included. */
+  /**
+   * Returns the radius, in radians, of a cap around the centroid that contains the ring, including
+   * the sway of its sides.
+   */
   double capRadians() {
     return reach + Ellipsoid.swayRadians(2 * reach);
   }

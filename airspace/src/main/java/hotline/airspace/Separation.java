@@ -5,19 +5,20 @@ import net.sf.geographiclib.Geodesic;
 import net.sf.geographiclib.GeodesicMask;
 
 /**
- * The smallest distances between two volumes while both are live, in plan and in height, each for
- * itself.
+ * The minimum horizontal and vertical distances between two volumes that overlap in time. The two
+ * distances are computed independently.
  *
- * @param horizontalMm between the footprints, 0 exactly if {@link Footprint#intersects} says so.
- *     Within {@link Footprint#ERROR_BOUND_MM} of the truth up to 10,000 km, and within 1 mm of it
- *     from that bound on; farther off it is never below the truth, but may be above
- * @param heights how the bands stand to each other, with the vertical distance in feet
+ * @param horizontalMm the distance between the footprints; 0 if and only if {@link
+ *     Footprint#intersects} returns true. Up to 10,000 km it is accurate to {@link
+ *     Footprint#ERROR_BOUND_MM}, and to 1 mm for distances above that bound. Beyond 10,000 km it
+ *     may be too large, but is never too small
+ * @param heights the comparison of the height bands, including their distance in feet
  */
 public record Separation(long horizontalMm, HeightComparison heights) {
   /**
-   * The separation of two volumes, or nothing if they are never live at the same time.
+   * Returns the separation of two volumes, or empty if they do not overlap in time.
    *
-   * @param datumMarginFeet the terms' margin, used where the height datums differ
+   * @param datumMarginFeet the margin from the terms, applied if the height datums differ
    */
   public static Optional<Separation> between(Volume a, Volume b, long datumMarginFeet) {
     return a.times().overlaps(b.times())
@@ -28,7 +29,7 @@ public record Separation(long horizontalMm, HeightComparison heights) {
         : Optional.empty();
   }
 
-  /** The least geodesic distance between a point of one footprint and one of the other. */
+  /** Returns the minimum geodesic distance between two footprints. */
   public static long horizontalMm(Footprint a, Footprint b) {
     if (a.intersects(b)) {
       return 0;

@@ -3,30 +3,33 @@ package hotline.airspace;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Extents of one height datum and intervals of about one length, in a tree.
+ * A search tree for extents that have the same height datum and a similar duration.
  *
- * <p>The order is that of the Z curve over (cell about the middle, start ÷ the shelf's length), so
- * that extents near in place and time are neighbours; the tree is a B+ tree over it whose branches
- * also bound each child's extents in space, time and height, as those of an R-tree do. So it stays
- * balanced whatever the order of arrival, and a place that is busy for a year is searched by time
- * as fast as a quiet one by place.
+ * <p>Items are sorted along a Z-order curve over their central cell and their start time, in units
+ * of the shelf's duration, so that extents that are close in space and time are neighbours. The
+ * tree is a B+ tree over that order. As in an R-tree, each branch also stores the bounds of its
+ * children in space, time and height. The tree stays balanced in any insertion order, and prunes by
+ * time as effectively as by location.
+ *
+ * <p>This class is not thread-safe.
  */
 final class Shelf {
   /**
-   * One extent: {@code middle} and start give its place, {@code number} tells it from all others.
+   * An indexed extent. {@code middle} and the start time determine its position on the curve, and
+   * {@code number} identifies it uniquely.
    */
   record Item(int middle, int number, TimeInterval times, HeightBand heights, Space space) {}
 
   /**
-   * How many bits of place count less than the last bit of time: a stretch of the curve then spans
-   * about eight by eight cells, as a query does, while it spans one slot.
+   * The number of spatial bits that are less significant than the lowest time bit. A range of the
+   * curve that spans one time slot then covers about eight by eight cells, as a typical query does.
    */
   private static final int PLACE_BITS = 6;
 
   private final int lengthBits;
   private @Nullable Node root;
 
-  /** A shelf for intervals of about 2^{@code lengthBits} microseconds. */
+  /** Creates a shelf for intervals of about 2^{@code lengthBits} microseconds. */
   Shelf(int lengthBits) {
     this.lengthBits = lengthBits;
   }
@@ -44,7 +47,7 @@ final class Shelf {
   void remove(Item item) {
     Node top = root;
     if (top == null || !top.remove(item)) {
-      throw new IllegalStateException("an item to be removed is not on its shelf");
+      throw new IllegalStateException("cannot remove an item that is not on this shelf");
     }
     while (top instanceof Branch branch && branch.count() == 1) {
       top = branch.onlyChild();
@@ -58,7 +61,7 @@ final class Shelf {
     }
   }
 
-  /** Where on the curve something begins; numbers break ties. */
+  /** A sort key: a position on the Z-order curve, with the item's number to break ties. */
   record Mark(int middle, long slot, int number) {
     static Mark of(Item item, int lengthBits) {
       return new Mark(item.middle, item.times.startUs() >> lengthBits, item.number);
@@ -81,24 +84,28 @@ final class Shelf {
     }
   }
 
-  /** A stretch of the curve. */
+  /** A node of the tree, which covers a contiguous range of the curve. */
   abstract static sealed class Node permits Leaf, Branch {
-    /** How many items or children it has. */
+    /** Returns the number of items or children. */
     abstract int count();
 
-    /** Adds an item; the right half of this node if it had to be split. */
+    /**
+     * Adds an item. Returns the new right sibling if this node had to be split, and otherwise null.
+     */
     abstract @Nullable Node add(Item item);
 
-    /** Removes an item; whether it was there. */
+    /** Removes an item and returns whether it was present. */
     abstract boolean remove(Item item);
 
-    /** Collects the numbers of the items that may be asked for. */
+    /** Collects the numbers of the items that may match the probe. */
     abstract void collect(Probe probe, VolumeIndex.Hits hits);
 
-    /** A mark that none of the items, which are not none, is before. */
+    /**
+     * Returns a lower bound on the sort keys of the items in this node, which must not be empty.
+     */
     abstract Mark mark();
 
-    /** Writes the least box that holds all items. */
+    /** Writes the bounding box of all items into the given slot. */
     abstract void measure(Boxes into, int at);
   }
 }

@@ -3,13 +3,20 @@ package hotline.airspace;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sides of a ring during one question: each made when first looked at closely, with its cuts.
+ * Caches the edges of a ring, and their bisections, for the duration of one query. Each edge is
+ * created when it is first needed. This class is not thread-safe.
  */
 final class Sides {
-  /** Beyond the largest cap and its sway: a point farther off than this is outside. */
+  /**
+   * The cosine of an angle larger than any ring's cap. A point farther than this from the centroid
+   * is outside.
+   */
   private static final double COS_FAR = Math.cos(1.0);
 
-  /** Sides no nearer to their arcs than this (6 µm) are not cut to tell a side from the other. */
+  /**
+   * The sway (6 µm, in radians) below which an edge is not bisected to find which side a point is
+   * on.
+   */
   private static final double SWAY_LEAST = 1e-12;
 
   private final Ring ring;
@@ -33,14 +40,17 @@ final class Sides {
     return edge;
   }
 
-  /** Whether a side comes within {@link Edge#TOUCH_M} of another ring's side. */
+  /** Returns whether a side comes within {@link Edge#TOUCH_M} of a side of another ring. */
   boolean touch(int side, Sides other, int otherSide) {
     double chord = ring.chordAtLeast(side, other.ring, otherSide);
     return chord * Ellipsoid.RADIUS_LEAST_M <= Edge.TOUCH_M
         && edge(side).touches(other.edge(otherSide));
   }
 
-  /** Whether any side comes within {@code limitM} metres of a place given in both forms. */
+  /**
+   * Returns whether any side comes within {@code limitM} metres of a point, given both as a vector
+   * and as a position.
+   */
   boolean anyWithin(double limitM, Vec place, Position position) {
     for (int side = 0; side < ring.size(); side++) {
       double chord = ring.chordAtLeast(side, place);
@@ -53,8 +63,8 @@ final class Sides {
   }
 
   /**
-   * Whether {@code place} is on the inner side of the ring. Right wherever the ring itself is
-   * farther off than rounding; a caller whose place may be nearer asks for that distance first.
+   * Returns whether {@code place} is inside the ring. The result is unreliable for a point within
+   * rounding error of the border, so callers must test the distance to the border separately.
    */
   boolean enclose(Vec place) {
     if (place.dot(ring.middle()) < COS_FAR) {
@@ -75,9 +85,9 @@ final class Sides {
   }
 
   /**
-   * Whether the ray from (x, y) crosses a geodesic an odd number of times. It is cut until the
-   * place is outside the bands of its parts, so that bending the arcs to geodesics moves none
-   * across it.
+   * Returns whether the ray from (x, y) crosses a geodesic an odd number of times. The edge is
+   * bisected until the point is farther from each arc than that arc's sway, so that the arcs give
+   * the same result as the geodesic.
    */
   private static boolean rayCrosses(Plane plane, double x, double y, Edge edge, Vec place) {
     if (edge.sway() > SWAY_LEAST && edge.arcAngle(place) <= edge.sway()) {
@@ -87,7 +97,9 @@ final class Sides {
     return plane.rayCrosses(x, y, edge.from(), edge.to());
   }
 
-  /** The gnomonic plane that touches the sphere of normals at a place: there, arcs are straight. */
+  /**
+   * A gnomonic projection of the sphere of normals, in which great-circle arcs are straight lines.
+   */
   private static final class Plane {
     private final Vec origin;
     private final Vec east;
@@ -109,7 +121,10 @@ final class Sides {
       return place.dot(north) / place.dot(origin);
     }
 
-    /** Whether the ray from (x, y) toward growing x crosses the arc from one place to another. */
+    /**
+     * Returns whether the ray from (x, y) in the positive x direction crosses the arc between two
+     * points.
+     */
     boolean rayCrosses(double x, double y, Vec from, Vec to) {
       double fromY = y(from);
       double toY = y(to);

@@ -4,16 +4,17 @@ import com.google.common.geometry.S2CellId;
 import com.google.common.geometry.S2Point;
 
 /**
- * Boxes around cells on the unit sphere: one around all, then one around each.
+ * The 3-D bounding boxes of a set of cells on the unit sphere: first one box around all cells, then
+ * one for each cell.
  *
- * <p>A cell lies within half its diagonal of its centre, and no S2 cell's diagonal is longer than
- * 2.44 / 2^level (the figure of S2's quadratic projection); a chord is shorter than its angle.
+ * <p>A cell lies within half its diagonal of its centre. In S2's quadratic projection, no diagonal
+ * is longer than 2.44 / 2^level radians, and a chord is shorter than its arc.
  */
 final class Space {
   private static final double HALF_DIAGONAL = 1.23;
   private static final int HALF = Boxes.SPACE / 2;
 
-  /** The level of the cell that stands for the middle: 8 km, about the size of a notice. */
+  /** The level of the cell that represents the centre: about 8 km, the size of a typical notice. */
   private static final int MIDDLE_LEVEL = 10;
 
   private final float[] bounds;
@@ -49,19 +50,19 @@ final class Space {
     System.arraycopy(bounds, 0, space, at, Boxes.SPACE);
   }
 
-  /** The number of a cell about the middle, along the Hilbert curve; near ones are near. */
+  /** Returns the position along the Hilbert curve of the cell at the centre of the overall box. */
   int middle() {
     S2Point middle =
         new S2Point(
             (double) bounds[0] + bounds[HALF],
             (double) bounds[1] + bounds[HALF + 1],
             (double) bounds[2] + bounds[HALF + 2]);
-    // A box around the whole globe has its middle at the centre, in no direction; any will do.
+    // The centre of a box around the whole globe has no direction, so any cell will do.
     long id = middle.norm2() == 0 ? S2CellId.begin(0).id() : S2CellId.fromPoint(middle).id();
     return (int) CellIds.ordinal(id, MIDDLE_LEVEL);
   }
 
-  /** Whether a box shares a point with the box of a cell. */
+  /** Returns whether the given box intersects the box of any cell. */
   boolean reaches(float[] space, int at) {
     if (!overlap(0, space, at)) {
       return false;

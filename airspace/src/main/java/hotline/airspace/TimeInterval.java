@@ -11,15 +11,15 @@ import java.util.Optional;
  * @param endUs after the start, before the year 10000
  */
 public record TimeInterval(long startUs, long endUs) {
-  /** The last instant that can be written: 9999-12-31T23:59:59.999999Z. */
+  /** The latest valid instant: 9999-12-31T23:59:59.999999Z. */
   public static final long MAX_US = 253_402_300_799_999_999L;
 
-  /** Refuses an empty span and one outside the years 1970 to 9999. */
+  /** Rejects an empty interval, and one outside the years 1970 to 9999. */
   public TimeInterval {
     ValueChecks.of(check(startUs, endUs));
   }
 
-  /** Why these times are no interval; empty if they are one. */
+  /** Returns the reason why the times are not a valid interval, or empty if they are. */
   public static Optional<String> check(long startUs, long endUs) {
     if (startUs < 0 || endUs > MAX_US) {
       return Optional.of(
@@ -37,12 +37,12 @@ public record TimeInterval(long startUs, long endUs) {
     return Instant.EPOCH.plus(us, ChronoUnit.MICROS);
   }
 
-  /** Whether the two share more than an instant; touching does not count. */
+  /** Returns whether the two intervals overlap. Touching does not count. */
   public boolean overlaps(TimeInterval other) {
     return startUs < other.endUs && other.startUs < endUs;
   }
 
-  /** Whether the two share an instant; touching counts. */
+  /** Returns whether the two intervals overlap or touch. */
   public boolean meets(TimeInterval other) {
     return startUs <= other.endUs && other.startUs <= endUs;
   }
@@ -53,7 +53,7 @@ public record TimeInterval(long startUs, long endUs) {
         Math.min(startUs, timeUs), Math.min(MAX_US, Math.max(endUs, timeUs + 1)));
   }
 
-  /** The common interval, if they overlap. */
+  /** Returns the intersection of the two intervals, or empty if they do not overlap. */
   public Optional<TimeInterval> common(TimeInterval other) {
     return overlaps(other)
         ? Optional.of(
@@ -62,8 +62,8 @@ public record TimeInterval(long startUs, long endUs) {
   }
 
   /**
-   * This interval made longer by {@code us} (not negative) at each end, within the range of valid
-   * times.
+   * Returns this interval extended at each end by {@code us}, which must not be negative. The
+   * result is clamped to the range of valid times.
    */
   public TimeInterval widenedBy(long us) {
     if (us < 0) {

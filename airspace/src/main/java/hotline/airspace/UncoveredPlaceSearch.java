@@ -5,15 +5,18 @@ import com.google.common.geometry.S2CellId;
 import com.google.common.geometry.S2LatLng;
 
 /**
- * The search for a place of a footprint that lies outside cells that are said to hold it.
+ * Searches for a point of a footprint that lies outside the cells that were declared to cover it.
  *
- * <p>A place that is found convicts the declaring party, so nothing doubtful counts: a place is the
- * centre of a cell, down to level {@value Cells#LEVEL_MAX}, that is outside and whose centre the
- * footprint contains. Centres lie hundreds of metres from any border of those cells, far more than
- * two machines can differ. A sliver that holds no such centre is not found.
+ * <p>Such a point is evidence against the declaring party, so doubtful cases never count. The only
+ * candidates are the centres of uncovered cells, down to level {@value Cells#LEVEL_MAX}. These lie
+ * hundreds of metres from any border of the declared cells, far more than the rounding differences
+ * between machines. A sliver that contains no such centre is not detected.
  */
 final class UncoveredPlaceSearch {
-  /** A bound on the work that a hostile footprint can ask for; beyond it nothing is claimed. */
+  /**
+   * Limits the work that a malicious footprint can cause. Once it is reached, the search reports no
+   * finding.
+   */
   private static final int VISITS_MAX = 20_000;
 
   private final Cells cells;

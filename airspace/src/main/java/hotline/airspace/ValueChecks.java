@@ -4,7 +4,7 @@ import hotline.text.BadInput;
 import hotline.text.Sentence;
 import java.util.Optional;
 
-/** Turns the fault that a {@code check} method found into the exception of a constructor. */
+/** Lets a constructor throw the error that a {@code check} method returned. */
 final class ValueChecks {
   private ValueChecks() {}
 

@@ -1,9 +1,9 @@
 package hotline.airspace;
 
 /**
- * A vector in space, nearly always of length one: the ellipsoid's outward normal at a place, so
- * that geodetic latitude and longitude are its latitude and longitude on a unit sphere. No pole and
- * no antimeridian exist for it.
+ * A 3-D vector. It is usually a unit vector: the ellipsoid's outward normal at a point, whose
+ * spherical coordinates equal the point's geodetic latitude and longitude. This representation has
+ * no singularity at the poles or at the antimeridian.
  */
 record Vec(double x, double y, double z) {
   static Vec of(Position position) {
@@ -41,7 +41,7 @@ record Vec(double x, double y, double z) {
     return Math.sqrt(dot(this));
   }
 
-  /** The same direction with length one; the zero vector has none and gives NaN. */
+  /** Returns the unit vector with the same direction. The zero vector yields NaN components. */
   Vec unit() {
     return times(1 / norm());
   }
@@ -54,7 +54,7 @@ record Vec(double x, double y, double z) {
     return Math.toDegrees(Math.atan2(y, x));
   }
 
-  /** The straight distance to {@code o}: two ends of a chord of the unit sphere. */
+  /** Returns the Euclidean distance to {@code o}, which is a chord length for unit vectors. */
   double chord(Vec o) {
     double dx = x - o.x;
     double dy = y - o.y;
@@ -62,12 +62,12 @@ record Vec(double x, double y, double z) {
     return Math.sqrt(dx * dx + dy * dy + dz * dz);
   }
 
-  /** The angle to {@code o} in radians, exact also for the very near. */
+  /** Returns the angle to {@code o} in radians. It is accurate even for very small angles. */
   double angle(Vec o) {
     return arc(chord(o));
   }
 
-  /** The angle under a chord of the unit sphere. */
+  /** Returns the angle subtended by a chord of the unit sphere. */
   static double arc(double chord) {
     return 2 * Math.asin(Math.min(1, chord / 2));
   }

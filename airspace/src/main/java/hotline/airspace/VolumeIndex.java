@@ -11,31 +11,32 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the extents that overlap a given one, without looking at other places or times.
+ * A spatial and temporal index that finds the extents that overlap a query.
  *
- * <p>Each key has one or several extents. They are shelved by their height datum and by the length
- * of their interval, in steps of eight, so that on one {@link Shelf} all reach about as far in
- * time; there they stand along a curve through place and time, with bounds in both and in height
- * over every stretch of it. A query goes down only where its own bounds reach, and each hit is
- * judged by its cells.
+ * <p>Each key has one or more extents. They are partitioned into {@link Shelf} trees by height
+ * datum and by duration, in factors of eight. A query descends only into nodes whose bounds it
+ * intersects, and then compares the cells of each candidate. The result is the same as calling
+ * {@link Extent#overlaps} on every extent, and is sorted by key.
  *
- * <p>The answer is exact at this coarse level (it is {@link Extent#overlaps} of every pair) and in
- * the order of the keys. Not safe for use by several threads at once: one owner writes, or many
- * read.
+ * <p>JTS's STRtree and S2CellIndex are unsuitable because they are immutable once built or have no
+ * time dimension. Indexing each cell instead of each extent takes twice the memory and three to
+ * four times the work per query.
  *
- * <p>JTS' STRtree and S2CellIndex do not change once built, or know no time. An item for each cell
- * instead of each extent takes twice the memory, and three to four times the work a query.
+ * <p>This class is not thread-safe. Concurrent reads are safe while no thread writes.
  *
- * @param <K> keys with an order that agrees with equals
+ * @param <K> the key type, whose ordering must be consistent with equals
  */
 public final class VolumeIndex<K extends Comparable<? super K>> {
-  /** The most extents of one key. */
+  /** The maximum number of extents for one key. */
   public static final int EXTENTS_MAX = 1_024;
 
-  /** The most extents of all keys together. */
+  /** The maximum total number of extents. */
   public static final int CAPACITY = 1 << 24;
 
-  /** The longest interval of each class but the last, as a power of two of microseconds. */
+  /**
+   * The base-2 logarithm of each shelf's maximum duration in microseconds. The last shelf also
+   * takes all longer intervals.
+   */
   private static final int[] LENGTH_BITS = {28, 31, 34, 37, 40, 43};
 
   /** The extents of one key, and the number each has in {@link #owners}. */
@@ -55,37 +56,39 @@ public final class VolumeIndex<K extends Comparable<? super K>> {
   private final @Nullable Shelf[] shelves = new Shelf[Datum.values().length * LENGTH_BITS.length];
   private final List<@Nullable Entry<K>> owners = new ArrayList<>();
 
-  /** The cells of each numbered extent, at hand without its owner. */
+  /**
+   * The cells of each extent, by number, so that they can be read without a lookup of its entry.
+   */
   private @Nullable Cells[] cells = new Cells[16];
 
   private int[] free = new int[16];
   private int freeCount;
 
-  /** How many keys it holds. */
+  /** Returns the number of keys. */
   public int size() {
     return entries.size();
   }
 
-  /** The keys that it holds, in their order. */
+  /** Returns the keys in ascending order. */
   public List<K> keys() {
     return entries.keySet().stream().sorted().toList();
   }
 
-  /** The extents of a key; none if it is not held. */
+  /** Returns the extents of a key, or an empty list if the key is absent. */
   public List<Extent> extents(K key) {
     Entry<K> entry = entries.get(key);
     return entry == null ? List.of() : entry.extents;
   }
 
-  /** Holds {@code key} with one extent, instead of those it had. */
+  /** Associates {@code key} with one extent, replacing any previous extents. */
   public void put(K key, Extent extent) {
     put(key, List.of(extent));
   }
 
   /**
-   * Holds {@code key} with these extents, instead of those it had.
+   * Associates {@code key} with the given extents, replacing any previous ones.
    *
-   * @param extents 1 to {@value #EXTENTS_MAX}
+   * @param extents 1 to {@value #EXTENTS_MAX} extents
    */
   public void put(K key, List<Extent> extents) {
     if (extents.isEmpty() || extents.size() > EXTENTS_MAX) {
@@ -106,7 +109,7 @@ public final class VolumeIndex<K extends Comparable<? super K>> {
     entries.put(key, entry);
   }
 
-  /** Lets go of {@code key}; whether it was held. */
+  /** Removes {@code key} and returns whether it was present. */
   public boolean remove(K key) {
     Entry<K> entry = entries.remove(key);
     if (entry == null) {
@@ -121,10 +124,10 @@ public final class VolumeIndex<K extends Comparable<? super K>> {
   }
 
   /**
-   * The keys with an extent that overlaps {@code query} in the sense of {@link Extent#overlaps},
-   * each once, in their order.
+   * Returns the distinct keys, in ascending order, that have an extent that overlaps {@code query}
+   * as defined by {@link Extent#overlaps}.
    *
-   * @param datumMarginFeet the terms' margin, used where the height datums differ
+   * @param datumMarginFeet the margin from the terms, applied if the height datums differ
    */
   public List<K> overlapping(Extent query, long datumMarginFeet) {
     Hits hits = hits(query, datumMarginFeet);
@@ -139,8 +142,8 @@ public final class VolumeIndex<K extends Comparable<? super K>> {
   }
 
   /**
-   * One of the keys that {@link #overlapping} would find and that is wanted. Whether a key is
-   * wanted is asked before its cells are looked at, so that the others cost little.
+   * Returns any key that {@link #overlapping} would find and that matches the predicate. The
+   * predicate is tested before the cells are compared, so rejected keys cost little.
    */
   public Optional<K> anyOverlapping(Extent query, long datumMarginFeet, Predicate<K> isWanted) {
     Hits hits = hits(query, datumMarginFeet);
@@ -154,7 +157,7 @@ public final class VolumeIndex<K extends Comparable<? super K>> {
     return Optional.empty();
   }
 
-  /** The candidates for an overlap, before the cells are compared. */
+  /** Returns the candidates for an overlap, whose cells have not been compared yet. */
   private Hits hits(Extent query, long datumMarginFeet) {
     Hits hits = new Hits();
     Space space = Space.of(query.cells());
@@ -170,7 +173,7 @@ public final class VolumeIndex<K extends Comparable<? super K>> {
     return hits;
   }
 
-  /** In order, each once: a key with several extents may have been found several times. */
+  /** Sorts the keys and removes duplicates, which arise when several extents of one key match. */
   private static <K extends Comparable<? super K>> List<K> distinct(List<K> keys) {
     keys.sort(Comparator.naturalOrder());
     List<K> distinct = new ArrayList<>(keys.size());
@@ -236,7 +239,7 @@ public final class VolumeIndex<K extends Comparable<? super K>> {
     return new Shelf.Item(space.middle(), number, extent.times(), extent.heights(), space);
   }
 
-  /** The numbers of the extents that may be asked for. */
+  /** Collects the numbers of the extents that may match a query. */
   static final class Hits {
     private int[] numbers = new int[16];
     private int count;
