@@ -5,21 +5,25 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How one aircraft keeps to its notice while sightings come.
+ * Tracks whether one aircraft conforms to its notice, as sightings arrive.
  *
- * <p>It is outside from when it is farther out than the tolerance, and inside again from when it is
- * in a volume: between the two the earlier verdict stays, so that jitter of less than the tolerance
- * changes nothing. An aircraft that is first seen in between is outside. While nothing can be said
- * of the height it is neither, and how long it has been outside goes on to count until it is seen
- * inside.
+ * <p>The verdict has hysteresis, so that jitter smaller than the tolerance does not change it. An
+ * aircraft becomes outside when it exceeds the tolerance, and inside again when it is within a
+ * volume. An aircraft that is first seen between the two limits is outside. While its height is
+ * unknown it is neither, and its time outside keeps accumulating until it is seen inside.
  *
- * <p>It is leaving when it is inside and would be farther out than the tolerance within {@link
- * #AHEAD_S} if it went straight on, or if it were there still when the last volume ends; told once
- * that has held for {@link #CONFIRM_US} or is nearer than {@link #AT_ONCE_S}, and for {@link
- * #HELD_US} after it held last. Not thread-safe.
+ * <p>An aircraft is leaving if it is inside, but would exceed the tolerance, in space or in time,
+ * within {@link #AHEAD_S} seconds on its present course. This is reported once the prediction has
+ * persisted for {@link #CONFIRM_US}, or immediately if at most {@link #AT_ONCE_S} seconds remain.
+ * It continues to be reported for {@link #HELD_US} after the last such prediction.
+ *
+ * <p>This class is not thread-safe.
  */
 public final class Conformance {
-  /** How far ahead it is moved on straight: beyond that turns and climbs decide. */
+  /**
+   * The look-ahead time, in seconds. Beyond it, turns and climbs make straight-line prediction
+   * unreliable.
+   */
   public static final int AHEAD_S = 60;
 
   private static final int AT_ONCE_S = 10;
@@ -38,39 +42,40 @@ public final class Conformance {
   /** The verdict on an aircraft. */
   public sealed interface Verdict {
     /**
-     * It is in a volume, or was last and is within the tolerance of one.
+     * The aircraft is within a volume, or was inside and is still within the tolerance of one.
      *
-     * @param fit as it is seen now
+     * @param fit the result for the latest sighting
      */
     record Inside(Fit fit) implements Verdict {}
 
     /**
-     * It is inside, and will not be.
+     * The aircraft is inside, but is predicted to leave.
      *
-     * @param inS seconds until it is farther out than the tolerance, 1 to {@link #AHEAD_S}
+     * @param inS seconds until it exceeds the tolerance, 1 to {@link #AHEAD_S}
      */
     record Leaving(Fit fit, int inS) implements Verdict {}
 
     /**
-     * It is outside.
+     * The aircraft is outside its volumes.
      *
-     * @param sinceUs since when
+     * @param sinceUs when it was first found to be outside
      */
     record Outside(Fit.Outside fit, long sinceUs) implements Verdict {}
 
     /**
-     * The verdict depends on its height, which is not known.
+     * The verdict depends on the aircraft's height, which is unknown.
      *
-     * @param outsideSinceUs since when it was outside when it was known last; null: it was inside,
-     *     or never known
+     * @param outsideSinceUs when it went outside, if that was its last known state; null if it was
+     *     inside or its state was never known
      */
     record NoHeight(@Nullable Long outsideSinceUs) implements Verdict {}
   }
 
   /**
-   * Takes a sighting, later than the one before.
+   * Updates the state with a sighting, which must be later than the previous one, and returns the
+   * verdict.
    *
-   * @param volumes of the notice in its newest version, at least one
+   * @param volumes the volumes of the latest version of the notice; at least one
    */
   public Verdict hear(
       Sighting sighting, List<Volume> volumes, Tolerance tolerance, long datumMarginFeet) {
@@ -123,8 +128,9 @@ public final class Conformance {
   }
 
   /**
-   * In how many whole seconds it is farther out than the tolerance if it goes straight on; 0: not
-   * within {@link #AHEAD_S}. A way out and in again within {@link #STEP_S} is passed over.
+   * Returns the number of seconds until the aircraft exceeds the tolerance on its present course,
+   * or 0 if it does not within {@link #AHEAD_S}. An excursion shorter than {@link #STEP_S} may be
+   * missed.
    */
   private static int leavesInS(
       Sighting now, List<Volume> volumes, Tolerance tolerance, long datumMarginFeet) {

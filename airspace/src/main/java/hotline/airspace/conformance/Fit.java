@@ -8,29 +8,33 @@ import java.util.List;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** How one sighting lies to the volumes of a notice. */
+/** The position of one sighting relative to the volumes of a notice. */
 public sealed interface Fit {
   /**
-   * In one of them: in its footprint, its heights and its time, ends included.
+   * The sighting is within the footprint, heights and times of a volume, limits included.
    *
-   * @param datumsDiffer whether the height is of another datum than the volume's, and lies in it by
-   *     the margin of the terms
+   * @param datumsDiffer whether the height is in a different datum from the volume, and is inside
+   *     even allowing for the datum margin
    */
   record Inside(boolean datumsDiffer) implements Fit {}
 
-  /** In the footprint and the time of one, with a height that nothing can be said of. */
+  /**
+   * The sighting is within the footprint and times of a volume, but it is unknown whether it is
+   * within the heights.
+   */
   record NoHeight() implements Fit {}
 
   /**
-   * In none of them. The three are from the volume that is nearest, counted in tolerances, and each
-   * is 0 where it is inside of that one.
+   * The sighting is outside all volumes. The deviations refer to the nearest volume, measured in
+   * multiples of the tolerance; each is 0 if the sighting is inside in that dimension.
    *
-   * @param horizontalMm from its footprint
-   * @param verticalFeet from its band, rounded up; null if nothing can be said of the height
-   * @param timeUs after its end, or before its start if negative
-   * @param datumsDiffer whether the height is of another datum than the band's: the margin of the
-   *     terms was taken off
-   * @param beyond whether any of the three is more than the tolerance
+   * @param horizontalMm the distance from the footprint
+   * @param verticalFeet the distance from the height band, rounded up; null if it cannot be
+   *     determined
+   * @param timeUs the time after the volume's end or, if negative, before its start
+   * @param datumsDiffer whether the height is in a different datum from the band, so that the datum
+   *     margin was subtracted
+   * @param beyond whether any of the three deviations exceeds the tolerance
    */
   record Outside(
       long horizontalMm,
@@ -41,15 +45,16 @@ public sealed interface Fit {
       implements Fit {}
 
   /**
-   * Looks at all volumes.
+   * Compares a sighting with the volumes of a notice.
    *
    * @param volumes at least one
-   * @param datumMarginFeet the terms' margin, used where a height is known only in the other datum
+   * @param datumMarginFeet the margin from the terms, applied if the height is known only in the
+   *     other datum
    */
   static Fit of(
       Sighting sighting, List<Volume> volumes, Tolerance tolerance, long datumMarginFeet) {
     if (volumes.isEmpty()) {
-      throw new IllegalArgumentException("give at least one volume");
+      throw new IllegalArgumentException("volumes must not be empty");
     }
     boolean mayBeInside = false;
     double least = Double.POSITIVE_INFINITY;
@@ -81,15 +86,18 @@ public sealed interface Fit {
     return mayBeInside ? new NoHeight() : nearest;
   }
 
-  /** After its end; before its start if negative; 0 in it, ends included. */
+  /**
+   * Returns the time after the interval's end, a negative time before its start, or 0 within it,
+   * ends included.
+   */
   private static long outsideUs(TimeInterval times, long atUs) {
     return atUs > times.endUs() ? atUs - times.endUs() : Math.min(0, atUs - times.startUs());
   }
 
   /**
-   * How a height lies to a band.
+   * The position of a height relative to a band.
    *
-   * @param feet outside; null if nothing can be said
+   * @param feet the distance outside the band; null if it cannot be determined
    */
   record Vertical(@Nullable Long feet, boolean datumsDiffer) {
     private static final Vertical UNKNOWN = new Vertical(null, false);

@@ -8,12 +8,12 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where an aircraft is at one instant, as far as that is known.
+ * An observation of an aircraft at one instant.
  *
- * @param timeUs UTC, microseconds since 1970
- * @param pressureFt height on 1013.25 hPa; null: not known
- * @param geometricMm height above the W84 ellipsoid; null: not known
- * @param motion how it moves; null: not known, and then nothing is predicted
+ * @param timeUs UTC, in microseconds since 1970
+ * @param pressureFt the pressure altitude on 1013.25 hPa; null if unknown
+ * @param geometricMm the height above the W84 ellipsoid; null if unknown
+ * @param motion its velocity; null if unknown, in which case nothing is predicted
  */
 public record Sighting(
     long timeUs,
@@ -23,7 +23,7 @@ public record Sighting(
     @Nullable Motion motion) {
   private static final long MICROS = 1_000_000;
 
-  /** Takes a height that no datum can write as one that is not known. */
+  /** Treats a height outside its datum's range as unknown. */
   public Sighting {
     pressureFt = known(Datum.STANDARD_PRESSURE, pressureFt);
     geometricMm = known(Datum.W84, geometricMm);
@@ -34,20 +34,20 @@ public record Sighting(
   }
 
   /**
-   * How an aircraft moves.
+   * The velocity of an aircraft.
    *
-   * @param speedMmPerS over ground, not negative
-   * @param trackMillidegrees over ground, clockwise from true north
-   * @param climbFpm vertical rate, feet a minute; it moves both heights
+   * @param speedMmPerS the ground speed, not negative
+   * @param trackMillidegrees the ground track, clockwise from true north
+   * @param climbFpm the vertical rate in feet per minute, which applies to both heights
    */
   public record Motion(long speedMmPerS, long trackMillidegrees, long climbFpm) {
-    /** The fastest that is followed: 3 km/s. */
+    /** The maximum ground speed, in mm/s (3 km/s). */
     public static final long SPEED_MAX = 3_000_000;
 
-    /** The steepest: 600,000 ft/min. */
+    /** The maximum rate of climb or descent, in ft/min. */
     public static final long CLIMB_MAX = 600_000;
 
-    /** Refuses a motion that no aircraft has. */
+    /** Rejects a speed or vertical rate that is out of range. */
     public Motion {
       if (speedMmPerS < 0 || speedMmPerS > SPEED_MAX || Math.abs(climbFpm) > CLIMB_MAX) {
         throw new IllegalArgumentException(
@@ -57,7 +57,7 @@ public record Sighting(
     }
   }
 
-  /** The same so many seconds later, if it goes straight on along a geodesic at its rates. */
+  /** Returns this sighting extrapolated by the given time, along a geodesic at constant rates. */
   Sighting moved(long seconds) {
     if (motion == null) {
       return this;
@@ -71,7 +71,7 @@ public record Sighting(
         motion);
   }
 
-  /** The height in this datum, if it is known. */
+  /** Returns the height in the given datum, if it is known. */
   OptionalLong height(Datum datum) {
     Long known =
         switch (datum) {

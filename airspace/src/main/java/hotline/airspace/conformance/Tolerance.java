@@ -1,20 +1,20 @@
 package hotline.airspace.conformance;
 
 /**
- * How far outside of its volumes an aircraft may be seen before that counts: the error of its
- * navigation and the jitter of its data. At least one of each, so that "how many times" has a
- * meaning.
+ * How far outside its volumes an aircraft may be before it counts as nonconforming. The tolerance
+ * allows for navigation error and jitter in the data. All values are positive, so that a deviation
+ * can be expressed as a multiple of them.
  *
- * @param horizontalMm 1 to 1,000 km
+ * @param horizontalMm 1 mm to 1,000 km
  * @param verticalFeet 1 to 100,000
- * @param timeUs before the first and after the last volume, 1 µs to one day
+ * @param timeUs the time allowed before a volume's start and after its end, 1 µs to one day
  */
 public record Tolerance(long horizontalMm, long verticalFeet, long timeUs) {
   private static final long HORIZONTAL_MAX_MM = 1_000_000_000L;
   private static final long VERTICAL_MAX_FEET = 100_000;
   private static final long TIME_MAX_US = 86_400_000_000L;
 
-  /** Refuses figures out of range. */
+  /** Rejects values that are out of range. */
   public Tolerance {
     if (horizontalMm < 1
         || horizontalMm > HORIZONTAL_MAX_MM
@@ -27,7 +27,10 @@ public record Tolerance(long horizontalMm, long verticalFeet, long timeUs) {
     }
   }
 
-  /** How many tolerances this is, by the worst of the three; above 1 it counts. */
+  /**
+   * Returns the largest of the three deviations as a multiple of its tolerance. A value above 1
+   * exceeds the tolerance.
+   */
   double times(long mm, long feet, long us) {
     return Math.max(
         (double) mm / horizontalMm, Math.max((double) feet / verticalFeet, (double) us / timeUs));

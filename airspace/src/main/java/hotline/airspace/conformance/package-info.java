@@ -1,8 +1,8 @@
 /**
- * Whether an aircraft keeps to the volumes of its notice: sightings and volumes enter, verdicts
- * leave. Heights of two datums are compared by the margin of the terms alone, and the verdict says
- * so; without the data that it takes nothing is ever "inside". No clock, no I/O, no chance; time
- * comes with each call.
+ * Conformance monitoring: checks sightings of an aircraft against the volumes of its notice.
+ * Heights in different datums are compared using only the margin from the terms, and such verdicts
+ * are flagged. An aircraft is never reported as inside if the necessary data is missing. The
+ * package uses no clock, I/O or randomness; the time is passed in with each call.
  */
 @NullMarked
 package hotline.airspace.conformance;

@@ -23,15 +23,19 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads typed places, heights and times for pages, API, command line and files. Every method throws
- * {@link BadInput} for a text that has no meaning, or two.
+ * Parses positions, heights and times that people type into pages, the API, the command line and
+ * files. Its methods throw {@link BadInput} for text that is invalid or ambiguous.
  *
- * @param points the positions that may be typed by name
- * @param datumMarginFeet the terms' margin between datums; with 0, AMSL and AGL are refused
+ * @param points the positions that may be entered by name
+ * @param datumMarginFeet the margin between datums from the terms; if it is 0, AMSL and AGL are
+ *     rejected
  */
 public record InputReader(
     long nowUs, List<Map.Entry<String, Position>> points, long datumMarginFeet) {
-  /** A start that passed while the form was filled in does not move to tomorrow. */
+  /**
+   * A grace period, so that a start time that passed while the form was being filled in is not read
+   * as tomorrow.
+   */
   private static final long JUST_PAST_US = 5 * MINUTE_US;
 
   private static final Pattern CIRCLE =
@@ -39,12 +43,12 @@ public record InputReader(
           "(?:CIRCLE OF |WITHIN |RADIUS )?(.+?) (?:RADIUS (?:OF|AROUND|CENTE?RED (?:ON|AT))|AROUND|ROUND|ВОКРУГ|حول) (.+)");
   private static final Pattern LASTING = Pattern.compile("(?:FOR|НА|لمدة) (.+)");
 
-  /** A reader that knows no terms. */
+  /** Returns a reader without named points or a datum margin. */
   public static InputReader at(long nowUs) {
     return new InputReader(nowUs, List.of(), 0);
   }
 
-  /** Coordinates, the name of a point, or bearing and distance from a point. */
+  /** Parses coordinates, the name of a point, or a bearing and distance from a point. */
   public Position position(String text) {
     String plain = Spelling.value(text);
     try {
@@ -59,7 +63,10 @@ public record InputReader(
     }
   }
 
-  /** {@code 10 NM around Zurich}; empty for a text of another form. */
+  /**
+   * Parses a circle such as {@code 10 NM around Zurich}, or returns empty if the text has another
+   * form.
+   */
   public Optional<Circle> circle(String text) {
     Matcher circle = CIRCLE.matcher(Spelling.value(text));
     return circle.matches()
@@ -76,7 +83,7 @@ public record InputReader(
     return new Circle(position, mm);
   }
 
-  /** A circle, or an outline, which may repeat its first corner at the end. */
+  /** Parses a circle or an outline. An outline may repeat its first corner at the end. */
   public Footprint footprint(List<String> lines, @Nullable String radius) {
     String apart = Objects.requireNonNullElse(radius, "");
     Optional<Circle> circle = lines.size() == 1 ? circle(lines.getFirst()) : Optional.empty();
@@ -108,12 +115,12 @@ public record InputReader(
     return new Outline(corners);
   }
 
-  /** A band that holds every height which floor and ceiling can mean. */
+  /** Parses a floor and a ceiling into a band that contains every height that they could denote. */
   public HeightBand band(String floor, String ceiling) {
     return TypedHeight.band(floor, ceiling, datumMarginFeet);
   }
 
-  /** One end of a band as typed, not widened. */
+  /** Parses a single height without applying the datum margin. */
   public TypedHeight.Height height(String text) {
     VerticalLimit limit = VerticalLimit.read(text);
     Datum datum = limit.datum().orElse(Datum.STANDARD_PRESSURE);
@@ -125,19 +132,25 @@ public record InputReader(
         datum, limit.isSurface() ? datum.least() : limit.in(datum, RoundingMode.HALF_EVEN));
   }
 
-  /** By how much {@link #band} moves this end outwards. */
+  /**
+   * Returns the number of feet by which {@link #band} moves the given floor or ceiling outwards.
+   */
   public long widenedFeet(String height) {
     return TypedHeight.marginFeet(VerticalLimit.read(height), datumMarginFeet);
   }
 
-  /** The start of a flight: a clock time alone is the next one, unless it has only just passed. */
+  /**
+   * Parses the start of a flight. A time without a date is its next occurrence, unless it passed in
+   * the last five minutes.
+   */
   public long startUs(String text) {
     return TypedTime.us(text, nowUs, nowUs - JUST_PAST_US);
   }
 
   /**
-   * An end. {@code for 1 h} and {@code +60} count from the start. A clock time alone is the next
-   * after the start, but one in the hour before the start is taken for a slip and stays there.
+   * Parses an end time. {@code for 1 h} and {@code +60} are relative to the start. A time without a
+   * date is its next occurrence after the start, except that one in the hour before the start is
+   * assumed to be a mistake and is not moved to the next day.
    */
   public long endUs(String text, long startUs) {
     String plain = Spelling.value(text);
@@ -148,14 +161,17 @@ public record InputReader(
   }
 
   /**
-   * Reads the start and the end of a flight. A clock time alone is the next one, unless the flight
-   * would then miss a span that contains the present; see {@link #spanStartUs}.
+   * Parses the start and end of a flight. A start without a date is its next occurrence, unless the
+   * span is already in progress; see {@link #spanStartUs}.
    */
   public TimeInterval interval(String start, String end) {
     return interval(spanStartUs(start, end, startUs(start)), end);
   }
 
-  /** Reads the start and the end of a flight that has begun: a clock time alone is the last one. */
+  /**
+   * Parses the start and end of a flight that has begun. A start without a date is its most recent
+   * occurrence.
+   */
   public TimeInterval pastInterval(String start, String end) {
     return interval(lastUs(start), end);
   }
@@ -184,27 +200,30 @@ public record InputReader(
     return new TimeInterval(startUs, endUs);
   }
 
-  /** A time that may be past or to come: a clock time alone is the nearest one. */
+  /** Parses a past or future time. A time without a date is its nearest occurrence. */
   public long nearestUs(String text) {
     return TypedTime.us(text, nowUs, nowUs - DAY_US / 2 + 1);
   }
 
-  /** When an event began: a clock time alone is the last one, or up to an hour ahead. */
+  /**
+   * Parses the start of an event. A time without a date is its most recent occurrence, or up to an
+   * hour ahead.
+   */
   public long eventUs(String text) {
     return TypedTime.us(text, nowUs, nowUs - DAY_US + HOUR_US);
   }
 
-  /** A time in a field that looks ahead: a clock time alone is the next one. */
+  /** Parses a time. A time without a date is its next occurrence. */
   public long nextUs(String text) {
     return TypedTime.us(text, nowUs, nowUs);
   }
 
-  /** A time in a field that looks back: a clock time alone is the last one. */
+  /** Parses a time. A time without a date is its most recent occurrence. */
   public long lastUs(String text) {
     return TypedTime.us(text, nowUs, nowUs - DAY_US + 1);
   }
 
-  /** Like {@link #nextUs}, and refuses a time that is over. */
+  /** Parses a time like {@link #nextUs}, but rejects one in the past. */
   public long futureUs(String text) {
     long us = nextUs(text);
     if (us < nowUs) {
@@ -213,7 +232,7 @@ public record InputReader(
     return us;
   }
 
-  /** Like {@link #lastUs}, and refuses a time that is still to come. */
+  /** Parses a time like {@link #lastUs}, but rejects one in the future. */
   public long pastUs(String text) {
     long us = lastUs(text);
     if (us > nowUs) {
@@ -222,7 +241,9 @@ public record InputReader(
     return us;
   }
 
-  /** Time, position and height on one line; the time is read like an end. */
+  /**
+   * Parses a line with a time, a position and a height. The time is parsed as by {@link #endUs}.
+   */
   public TypedPathPoint.Point pathPoint(String line, long startUs) {
     return TypedPathPoint.point(line, time -> endUs(time, startUs), this);
   }

@@ -4,14 +4,14 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * A value and the very text it was read from, kept together so that a doubt about the one can be
- * settled by the other.
+ * A parsed value together with its original text, so that the value can later be checked against
+ * what was typed.
  *
- * @param typed 1 to {@value Typed#LENGTH_MAX} characters (UTF-16 units), none of which is invisible
- *     or turns the direction of writing
+ * @param typed 1 to {@value Typed#LENGTH_MAX} UTF-16 units, without invisible or bidirectional
+ *     control characters
  */
 public record Kept<T>(T value, String typed) {
-  /** Refuses a text that {@link #check} finds fault with. */
+  /** Rejects text that fails {@link #check}. */
   public Kept {
     Optional<String> fault = check(typed);
     if (fault.isPresent()) {
@@ -19,14 +19,17 @@ public record Kept<T>(T value, String typed) {
     }
   }
 
-  /** Reads a text with {@code reader} and keeps it beside the value, if it is fit to be kept. */
+  /**
+   * Validates the text, parses it with {@code reader}, and returns the value together with the
+   * text.
+   */
   public static <T> Typed<Kept<T>> read(String typed, Function<String, Typed<T>> reader) {
     return check(typed)
         .<Typed<Kept<T>>>map(Typed.Wrong::new)
         .orElseGet(() -> reader.apply(typed).then(v -> new Typed.Value<>(new Kept<>(v, typed))));
   }
 
-  /** Why a text cannot be kept; empty if it can. */
+  /** Returns the reason why the text cannot be stored, or empty if it can. */
   public static Optional<String> check(String typed) {
     if (typed.isBlank() || typed.length() > Typed.LENGTH_MAX) {
       return Optional.of(
@@ -39,7 +42,7 @@ public record Kept<T>(T value, String typed) {
         .findFirst();
   }
 
-  /** Controls, and formats, among which are all that turn the direction of writing. */
+  /** Returns whether the character is unprintable. This includes all bidirectional controls. */
   private static boolean isUnseen(int c) {
     return switch (Character.getType(c)) {
       case Character.CONTROL,

@@ -4,12 +4,15 @@ import hotline.text.BadInput;
 import java.util.Locale;
 import java.util.Set;
 
-/** Brings the habits of keyboards and word processors into one spelling. */
+/** Normalises the typographic variants that keyboards and word processors produce. */
 final class Spelling {
   private static final String MARKS = "′’‘´`″”“−–—‐‑º˚٫٬،؛";
   private static final String PLAIN = "'''''\"\"\"-----°°.',;";
 
-  /** Marks that come along with copied text. Those that reverse digits are not among them. */
+  /**
+   * Invisible characters that are dropped from pasted text. Overrides that can reverse digits are
+   * deliberately not included.
+   */
   private static final Set<Integer> INVISIBLE =
       Set.of(
           0x61c, 0x200b, 0x200e, 0x200f, 0x202a, 0x202b, 0x202c, 0x2066, 0x2067, 0x2068, 0x2069,
@@ -17,7 +20,7 @@ final class Spelling {
 
   private Spelling() {}
 
-  /** Like {@link #plain}, for one typed value: refuses a text that is too long to be one. */
+  /** Normalises one typed value like {@link #plain}, but rejects text that is too long. */
   static String value(String text) {
     if (text.length() > Typed.LENGTH_MAX) {
       throw new BadInput("input.too-long", Typed.LENGTH_MAX);
@@ -25,7 +28,7 @@ final class Spelling {
     return plain(text);
   }
 
-  /** Capital letters, ASCII digits and marks, single blanks. */
+  /** Converts the text to upper case, ASCII digits and punctuation, and single spaces. */
   static String plain(String text) {
     StringBuilder plain = new StringBuilder();
     for (int i = 0; i < text.length(); i++) {

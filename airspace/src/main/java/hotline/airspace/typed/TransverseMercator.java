@@ -4,11 +4,12 @@ import static hotline.airspace.Ellipsoid.EQUATOR_M;
 import static hotline.airspace.Ellipsoid.FLATTENING;
 
 /**
- * The projection of UTM on W84: scale 0.9996, false easting 500 km, northing 0 at the equator.
+ * The UTM projection on W84: scale 0.9996, false easting 500 km, northing 0 at the equator.
  *
- * <p>Krüger's series in the third flattening n to the sixth order, with the coefficients of C. F.
- * F. Karney, "Transverse Mercator with an accuracy of a few nanometers", J. Geodesy 85 (2011), eqs.
- * 35 and 36: within 5 nm up to 3,900 km from the middle meridian. Here it is used up to 9°.
+ * <p>It uses Krüger's series to the sixth order in the third flattening n, with the coefficients of
+ * C. F. F. Karney, "Transverse Mercator with an accuracy of a few nanometers", J. Geodesy 85
+ * (2011), eqs. 35 and 36. The series is accurate to 5 nm up to 3,900 km from the central meridian;
+ * this project uses it up to 9°.
  */
 final class TransverseMercator {
   private static final double N = FLATTENING / (2 - FLATTENING);
@@ -40,7 +41,9 @@ final class TransverseMercator {
 
   private TransverseMercator() {}
 
-  /** The coefficients themselves: row j starts with n to the power j + 1. */
+  /**
+   * Evaluates the series coefficients. Row j is a polynomial in n that starts at the power j + 1.
+   */
   private static double[] sums(double[][] rows) {
     double[] sums = new double[rows.length];
     for (int j = 0; j < rows.length; j++) {
@@ -53,7 +56,10 @@ final class TransverseMercator {
     return sums;
   }
 
-  /** Easting and northing in metres; the longitude is from the middle meridian, in degrees. */
+  /**
+   * Returns the easting and northing in metres. The arguments are in degrees, with the longitude
+   * relative to the central meridian.
+   */
   static double[] forward(double lat, double lng) {
     double tau = StrictMath.tan(StrictMath.toRadians(lat));
     double lambda = StrictMath.toRadians(lng);
@@ -71,7 +77,10 @@ final class TransverseMercator {
     return new double[] {EAST_M + SCALE * RADIUS_M * x, SCALE * RADIUS_M * y};
   }
 
-  /** Latitude, and longitude from the middle meridian, in degrees; the northing may be negative. */
+  /**
+   * Returns the latitude, and the longitude relative to the central meridian, in degrees. The
+   * northing may be negative.
+   */
   static double[] inverse(double eastM, double northM) {
     double x = (eastM - EAST_M) / (SCALE * RADIUS_M);
     double y = northM / (SCALE * RADIUS_M);
@@ -90,7 +99,7 @@ final class TransverseMercator {
     };
   }
 
-  /** The tangent of the conformal latitude (eqs. 7 to 9). */
+  /** Returns the tangent of the conformal latitude (eqs. 7 to 9). */
   private static double conformal(double tau) {
     double sigma = sigma(tau);
     return tau * StrictMath.hypot(1, sigma) - sigma * StrictMath.hypot(1, tau);
@@ -101,7 +110,10 @@ final class TransverseMercator {
     return StrictMath.sinh(ECCENTRICITY * 0.5 * StrictMath.log((1 + argument) / (1 - argument)));
   }
 
-  /** The other way round by Newton's rule (eqs. 19 to 21): two rounds are enough. */
+  /**
+   * Inverts {@link #conformal(double)} by Newton's method (eqs. 19 to 21). Two iterations normally
+   * suffice.
+   */
   private static double geographic(double conformal) {
     double least = 1 - ECCENTRICITY * ECCENTRICITY;
     double tau = conformal / least;

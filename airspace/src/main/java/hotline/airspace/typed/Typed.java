@@ -11,16 +11,16 @@ import java.util.function.Supplier;
  * @param <T> the type of the value
  */
 public sealed interface Typed<T> {
-  /** No text of these kinds is longer, in characters. */
+  /** The maximum length of a typed value, in characters. */
   int LENGTH_MAX = 200;
 
-  /** It was understood, in one way only. */
+  /** The text was valid and unambiguous. */
   record Value<T>(T value) implements Typed<T> {}
 
   /** The text was not understood; the sentence says what to type instead. */
   record Wrong<T>(String sentence) implements Typed<T> {}
 
-  /** The result of a reader that throws {@link BadInput}. */
+  /** Runs a parser and converts its {@link BadInput}, if any, into a {@link Wrong}. */
   static <T> Typed<T> of(Supplier<T> reader) {
     try {
       return new Value<>(reader.get());
@@ -29,7 +29,7 @@ public sealed interface Typed<T> {
     }
   }
 
-  /** The value, or nothing. */
+  /** Returns the value, or empty if the text was rejected. */
   default Optional<T> asOptional() {
     return switch (this) {
       case Value<T>(T value) -> Optional.of(value);
@@ -37,7 +37,7 @@ public sealed interface Typed<T> {
     };
   }
 
-  /** Goes on with the value; a refusal stays as it is. */
+  /** Applies {@code next} to the value, or propagates the error. */
   default <U> Typed<U> then(Function<T, Typed<U>> next) {
     return switch (this) {
       case Value<T>(T value) -> next.apply(value);
@@ -45,7 +45,7 @@ public sealed interface Typed<T> {
     };
   }
 
-  /** Capital letters, plain blanks and plain marks, so that one pattern reads all habits. */
+  /** Normalises case, spaces, digits and punctuation, so that one pattern matches all variants. */
   static String plain(String text) {
     String cut = text.length() > LENGTH_MAX ? text.substring(0, LENGTH_MAX + 1) : text;
     return Spelling.plain(cut);

@@ -10,9 +10,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Positions by a named point: the name alone, or true bearing and distance in either order: {@code
- * 124° 11.0 NM from ZUE}, {@code 11 NM at 124 from ZUE}. A bearing has three digits, 000 to 360; a
- * magnetic one is refused. The geodesic on the ellipsoid decides.
+ * Parses a position relative to a named point: either the name alone, or a true bearing and a
+ * distance in either order, such as {@code 124° 11.0 NM from ZUE} or {@code 11 NM at 124 from ZUE}.
+ * A bearing has three digits, 000 to 360; magnetic bearings are rejected. The position is computed
+ * along the geodesic on the ellipsoid.
  */
 public final class TypedBearing {
   private static final String BEARING =
@@ -34,15 +35,15 @@ public final class TypedBearing {
 
   private TypedBearing() {}
 
-  /** Whether a text speaks of a distance from something. */
+  /** Returns whether the text appears to give a distance from a point. */
   public static boolean looksLike(String text) {
     return LIKE.matcher(Typed.plain(text)).find();
   }
 
   /**
-   * Reads a position.
+   * Parses a bearing and distance from a named point.
    *
-   * @param points by the names that may be typed, in any case of letters
+   * @param points the known points by name; names are matched case-insensitively
    */
   public static Typed<Position> read(String text, Map<String, Position> points) {
     return Typed.of(() -> position(text, List.copyOf(points.entrySet())));
@@ -69,7 +70,7 @@ public final class TypedBearing {
         .toward(degrees % CIRCLE * 1_000L, mm);
   }
 
-  /** The point of that name, whatever its case and accents. */
+  /** Returns the point with the given name, ignoring case and accents. */
   static Optional<Position> named(String name, List<Map.Entry<String, Position>> points) {
     String wanted = withoutAccents(name);
     List<Position> found =

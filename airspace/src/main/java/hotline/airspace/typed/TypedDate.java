@@ -20,7 +20,10 @@ record TypedDate(LocalDate day, String rest) {
   private static final String DAY = "(?<d>\\d{1,2})";
   private static final String YEAR = "(?<y>\\d{4})";
 
-  /** In 22 NOV 1400 the number is a clock time. Only 20.. may as well be a year. */
+  /**
+   * In "22 NOV 1400" the number is a time of day. Only numbers that begin with 20 could also be a
+   * year.
+   */
   private static final String NO_CLOCK = "(?!(?:[01]\\d|2[1-4])[0-5]\\d(?: ?UTC)?$)";
 
   private static final Pattern EITHER_ORDER = date(DAY + "[-/](?<m>\\d{1,2})[-/]" + YEAR);
@@ -45,7 +48,11 @@ record TypedDate(LocalDate day, String rest) {
     return Pattern.compile("(?<![^ ])" + form + "(?![\\d:])");
   }
 
-  /** Throws {@link DateTimeException} for a day that the calendar does not have. */
+  /**
+   * Finds a date in normalised text.
+   *
+   * @throws DateTimeException if the date does not exist or does not match the given weekday
+   */
   static Optional<TypedDate> find(String plain, LocalDate today) {
     for (Pattern form : FORMS) {
       Matcher date = form.matcher(plain);
@@ -53,7 +60,7 @@ record TypedDate(LocalDate day, String rest) {
         LocalDate day = form.equals(EITHER_ORDER) ? eitherOrder(date) : day(date, today);
         Matcher weekday = WEEKDAY.matcher(date.replaceFirst(" "));
         if (weekday.find() && !day.getDayOfWeek().name().startsWith(weekday.group())) {
-          throw new DateTimeException("another day of the week");
+          throw new DateTimeException("the weekday does not match the date");
         }
         return Optional.of(new TypedDate(day, weekday.replaceFirst("")));
       }
@@ -67,7 +74,10 @@ record TypedDate(LocalDate day, String rest) {
     return Optional.empty();
   }
 
-  /** Without a year, the day within half a year of today. */
+  /**
+   * Returns the matched date. If it has no year, the year that puts it within about six months of
+   * today is used.
+   */
   private static LocalDate day(Matcher date, LocalDate today) {
     int month = month(date.group("m"));
     int year =

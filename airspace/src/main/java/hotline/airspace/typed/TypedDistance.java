@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 
 /** Distances with their unit: {@code 5 NM}, {@code 9,3 km}, {@code 500 m}, {@code 1000 ft}. */
 public final class TypedDistance {
-  /** A nautical mile, mm. */
+  /** One nautical mile, in millimetres. */
   public static final long NAUTICAL_MILE_MM = 1_852_000;
 
   static final BigDecimal FOOT_MM = new BigDecimal("304.8");
@@ -17,7 +17,7 @@ public final class TypedDistance {
 
   private TypedDistance() {}
 
-  /** Like {@link #mm}, with the error as a value. */
+  /** Parses a distance like {@link #mm}, but returns an error instead of throwing it. */
   public static Typed<Long> read(String text) {
     return Typed.of(() -> mm(text));
   }
@@ -31,7 +31,7 @@ public final class TypedDistance {
     return mm.setScale(0, RoundingMode.HALF_EVEN).longValueExact();
   }
 
-  /** Reads a length that is whole in feet, with its sign, or throws {@link BadInput}. */
+  /** Parses a signed length that is a whole number of feet, or throws {@link BadInput}. */
   public static long feet(String text) {
     BigDecimal[] feet = exactMm(text, "input.feet").divideAndRemainder(FOOT_MM);
     if (feet[1].signum() != 0) {
@@ -57,13 +57,16 @@ public final class TypedDistance {
     return TypedNumber.read(form.group(1)).multiply(unitMm);
   }
 
-  /** {@code 4.9 NM}: how far two things are apart, rounded down, because less is worse. */
+  /**
+   * Formats a separation, such as {@code 4.9 NM}. It rounds down, so that the separation is never
+   * overstated.
+   */
   public static String apart(long mm) {
     long tenths = Math.floorDiv(mm * 10, NAUTICAL_MILE_MM);
     return tenths / 10 + "." + tenths % 10 + " NM";
   }
 
-  /** The text that reads back as exactly this. */
+  /** Formats a distance so that it parses back to exactly the same value. */
   public static String write(long mm) {
     return TypedNumber.write(BigDecimal.valueOf(mm, 3)) + " m";
   }

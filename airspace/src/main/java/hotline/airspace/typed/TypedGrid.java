@@ -9,10 +9,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Positions of the military grid (MGRS) on W84, between 80° S and 84° N: {@code 32T MT 49791
- * 60945}. Lettering by NGA.STND.0037; the poles' own grid is not read. A grid reference names a
- * square; the position is its middle, so that with ten digits it is true to 0.71 m, with six to 71
- * m. Fewer than six digits name no position. The library mil.nga:mgrs reads more loosely.
+ * Parses and formats Military Grid Reference System (MGRS) positions on W84, between 80° S and 84°
+ * N, such as {@code 32T MT 49791 60945}. The lettering follows NGA.STND.0037; the polar grids are
+ * not supported. A grid reference denotes a square and is parsed as its centre, so it is accurate
+ * to 0.71 m with ten digits and to 71 m with six. Fewer than six digits are rejected. The library
+ * mil.nga:mgrs is not used, because its parser is more lenient.
  */
 public final class TypedGrid {
   private static final Pattern FORM =
@@ -36,12 +37,14 @@ public final class TypedGrid {
 
   private TypedGrid() {}
 
-  /** Whether a text looks like one, so that its error can speak of the grid. */
+  /**
+   * Returns whether the text resembles a grid reference, so that an error can refer to that format.
+   */
   static boolean looksLike(String plain) {
     return LIKE.matcher(plain).matches() || UTM.matcher(plain).matches();
   }
 
-  /** Reads a position. */
+  /** Parses an MGRS or UTM position. */
   public static Typed<Position> read(String text) {
     return Typed.of(() -> position(Spelling.value(text)));
   }
@@ -74,7 +77,10 @@ public final class TypedGrid {
     return place(zone, band, east, north, inside.get()[2]);
   }
 
-  /** {@code 32T 449791 5260945}. The letter is a band; N and S may also be hemispheres. */
+  /**
+   * Parses a UTM position such as {@code 32T 449791 5260945}. The letter is a latitude band, but N
+   * and S may also denote hemispheres.
+   */
   private static Position utm(Matcher utm) {
     char letter = utm.group(2).charAt(0);
     List<Position> readings = new ArrayList<>();
@@ -97,7 +103,10 @@ public final class TypedGrid {
         .orElseThrow(() -> new BadInput("input.grid-square", utm.group(1) + letter));
   }
 
-  /** Metres east and north within the square, and its size; nothing if the parts differ. */
+  /**
+   * Returns the easting and northing within the 100 km square, and the precision, all in metres.
+   * Returns empty unless the digits form two halves of three to five digits each.
+   */
   private static Optional<int[]> digits(String typed) {
     String[] parts = typed.split(" +", -1);
     String joined = String.join("", parts);
@@ -118,7 +127,10 @@ public final class TypedGrid {
         });
   }
 
-  /** The rows come again every 2,000 km: the band says which time. */
+  /**
+   * Returns the centre of a grid square. Row letters repeat every 2,000 km, so the latitude band
+   * selects the repetition.
+   */
   private static Position place(int zone, char band, long east, long north, int size) {
     boolean south = band < 'N';
     double low = Zones.south(band);
@@ -146,7 +158,9 @@ public final class TypedGrid {
     return lng > half ? lng - 2 * half : lng < -half ? lng + 2 * half : lng;
   }
 
-  /** The square metre that a position lies in; empty beyond 80° S and 84° N. */
+  /**
+   * Formats a position as a grid reference to one metre, or returns empty beyond 80° S and 84° N.
+   */
   public static Optional<String> write(Position position) {
     double lat = position.latNanodegrees() / NANO;
     double lng = position.lngNanodegrees() / NANO;
@@ -172,7 +186,10 @@ public final class TypedGrid {
                 north % SQUARE_M));
   }
 
-  /** The zones and bands, with those that differ in Norway and Svalbard. Degrees. */
+  /**
+   * The bounds of the grid's zones and bands in degrees, including the exceptions for Norway and
+   * Svalbard.
+   */
   private static final class Zones {
     private static final int NORWAY = 'V';
     private static final int SVALBARD = 'X';
@@ -199,7 +216,7 @@ public final class TypedGrid {
       return band == SVALBARD && zone >= 33 && zone <= 37 ? plain - 3 : plain;
     }
 
-    /** 0: there is no such zone. */
+    /** Returns the width of the zone in the given band, or 0 if it does not exist there. */
     static double width(int zone, char band) {
       if (band == NORWAY && (zone == 31 || zone == 32)) {
         return zone == 31 ? 3 : 9;

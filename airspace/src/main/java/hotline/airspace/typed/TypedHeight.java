@@ -8,9 +8,9 @@ import java.math.RoundingMode;
 import java.util.Locale;
 
 /**
- * Heights with their datum: {@code FL310}, {@code 31000 ft STD}, {@code 9450 m W84}. A floor or a
- * ceiling may also be counted from the sea or the ground; the band is then widened until it holds
- * every height that can be meant.
+ * Parses and formats heights with their datum: {@code FL310}, {@code 31000 ft STD}, {@code 9450 m
+ * W84}. A floor or ceiling may also refer to sea level or the ground. The band is then widened to
+ * contain every height that it could denote.
  */
 public final class TypedHeight {
   /** Sea level lies within 107 m of the ellipsoid everywhere. */
@@ -22,7 +22,7 @@ public final class TypedHeight {
   private TypedHeight() {}
 
   /**
-   * A height.
+   * A height in a given datum.
    *
    * @param value in the datum's unit
    */
@@ -44,7 +44,9 @@ public final class TypedHeight {
     return new Height(datum, value);
   }
 
-  /** Reads a band that parties agree on, which must not be wider than it was typed. */
+  /**
+   * Parses a band that needs no datum margin. Use it for agreed bands, which must not be widened.
+   */
   public static HeightBand exactBand(String floor, String ceiling) {
     if (VerticalLimit.read(floor).needsMargin() || VerticalLimit.read(ceiling).needsMargin()) {
       throw new BadInput("input.height-not-exact");
@@ -52,13 +54,15 @@ public final class TypedHeight {
     return band(floor, ceiling, 0);
   }
 
-  /** Whether a height is counted from the ground and lies above it. */
+  /** Returns whether the text gives a positive height above ground level. */
   public static boolean isAboveGround(String text) {
     VerticalLimit limit = VerticalLimit.read(text);
     return limit.reference() == VerticalLimit.Reference.GROUND && limit.mm().signum() > 0;
   }
 
-  /** A height above ground as one above sea level, where the ground is at {@code groundMm}. */
+  /**
+   * Converts a height above ground to one above sea level, given the elevation {@code groundMm}.
+   */
   public static String aboveSea(String aboveGround, long groundMm) {
     long mm = VerticalLimit.read(aboveGround).in(Datum.W84, RoundingMode.CEILING);
     return TypedDistance.write(mm + groundMm) + " AMSL";
@@ -81,7 +85,7 @@ public final class TypedHeight {
     long top = high.plusFeet(marginFeet(high, datumMarginFeet)).in(datum, RoundingMode.CEILING);
     bottom = low.isSurface() ? datum.least() : Math.max(bottom, datum.least());
     top = unlimited ? datum.most() : Math.min(top, datum.most());
-    // Compared as typed, too: the margin must not hide two heights in the wrong order.
+    // Also compare the heights as typed, so that the margin cannot hide a floor above the ceiling.
     boolean ordered = low.isSurface() || unlimited || low.mm().compareTo(high.mm()) < 0;
     if (!ordered
         || bottom >= top
@@ -103,12 +107,12 @@ public final class TypedHeight {
     return datumMarginFeet + GEOID_FEET - ground;
   }
 
-  /** A flight level as people write it: {@code FL090} for 90 hundreds of feet. */
+  /** Formats a flight level, such as {@code FL090} for 9,000 ft. */
   public static String flightLevel(long hundredsOfFeet) {
     return String.format(Locale.ROOT, "FL%03d", hundredsOfFeet);
   }
 
-  /** The text that reads back as exactly this. */
+  /** Formats a height so that it parses back to exactly the same value. */
   public static String write(Datum datum, long value) {
     return TypedNumber.write(BigDecimal.valueOf(value, datum.isInFeet() ? 0 : 3))
         + " "

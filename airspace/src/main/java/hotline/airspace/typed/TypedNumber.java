@@ -6,9 +6,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Numbers with a point or a comma for decimals, and a point, comma, blank or apostrophe between
- * thousands. {@code 10.000} and {@code 1,234} fit both habits and are refused; so is {@code 0,926},
- * which the first release read as 926.
+ * Parses numbers that use a point or comma as the decimal mark, and a point, comma, space or
+ * apostrophe as the thousands separator. {@code 10.000} and {@code 1,234} are ambiguous and are
+ * rejected. So is {@code 0,926}, which the first release read as 926.
  */
 public final class TypedNumber {
   /** Finds a number in a longer text; {@link #read} decides whether it is one. */
@@ -63,7 +63,10 @@ public final class TypedNumber {
     return number.longValueExact();
   }
 
-  /** The shortest text that reads back as this number: 1.234 is written {@code 1.2340}. */
+  /**
+   * Returns the shortest text that parses back to this number. For example, 1.234 is written {@code
+   * 1.2340}.
+   */
   public static String write(BigDecimal number) {
     String text = number.stripTrailingZeros().toPlainString();
     return BOTH.matcher(text.replace("-", "")).matches() ? text + "0" : text;

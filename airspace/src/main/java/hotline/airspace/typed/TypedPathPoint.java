@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A point of a flight's path on one line, time, position and height: {@code 2026-11-22T14:02:00Z
- * 47.5 N 8.33 E FL310}.
+ * Parses and formats a point of a flight path as one line with a time, a position and a height:
+ * {@code 2026-11-22T14:02:00Z 47.5 N 8.33 E FL310}.
  */
 public final class TypedPathPoint {
   private static final Pattern PARTS =
@@ -30,7 +30,7 @@ public final class TypedPathPoint {
   /** A point and the datum of its height. */
   public record Point(PathPoint point, Datum datum) {}
 
-  /** Reads a line; {@code nowUs} as in {@link TypedTime#read}. */
+  /** Parses a line. {@code nowUs} has the same meaning as in {@link TypedTime#read}. */
   public static Typed<Point> read(String line, long nowUs) {
     InputReader input = InputReader.at(nowUs);
     return Typed.of(() -> point(line, input::nearestUs, input));
@@ -47,7 +47,7 @@ public final class TypedPathPoint {
         height.datum());
   }
 
-  /** The line that reads back as exactly this. */
+  /** Formats a point so that it parses back to exactly the same value. */
   public static String write(long timeUs, Position position, Datum datum, long height) {
     return TypedTime.write(timeUs)
         + " "
@@ -56,7 +56,7 @@ public final class TypedPathPoint {
         + TypedHeight.write(datum, height);
   }
 
-  /** The lines that read back as exactly this path; null if there is none. */
+  /** Formats each point of the path as a line, or returns null if the path is null. */
   public static @Nullable List<String> lines(@Nullable FlightPath path) {
     return path == null
         ? null

@@ -14,16 +14,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Positions: degrees, degrees and minutes, or degrees, minutes and seconds, with hemispheres before
- * or after; the compact form of aviation; or the military grid ({@link TypedGrid}).
+ * Parses and formats positions. It accepts decimal degrees, degrees and minutes, or degrees,
+ * minutes and seconds, with the hemisphere before or after the number. It also accepts the compact
+ * aviation form and the military grid ({@link TypedGrid}).
  *
  * <pre>
  *   47.5 N 8.3333 E      N 47 30.0 E 008 20.0      47°30'00"N 008°20'00"E      4730N00820E
  *   32T MT 49791 60945
  * </pre>
  *
- * <p>Without hemispheres the latitude comes first, as in ISO 6709. A fraction may stand on the last
- * part only. Values are rounded to the nearest 10⁻⁹ degree.
+ * <p>Without hemispheres, the latitude comes first, as in ISO 6709. Only the last component may
+ * have a fraction. Values are rounded to the nearest 10⁻⁹ degree.
  */
 public final class TypedPosition {
   private static final String FRACTION = "(?:\\.\\d{1,20})?";
@@ -59,7 +60,10 @@ public final class TypedPosition {
           .map(form -> Pattern.compile(form.replace("#", "[-+]?[\\d.]+")))
           .toList();
 
-  /** Also as Russian AIPs and NOTAMs write hemispheres, and as GDAL writes degrees. */
+  /**
+   * Alternative spellings of hemispheres and degrees, including those of Russian AIPs and NOTAMs,
+   * and of GDAL.
+   */
   private static final Map<Pattern, String> WORDS =
       Map.of(
           Pattern.compile("NORTH|С(?:\\.? ?Ш\\.?)?"), "N",
@@ -68,7 +72,10 @@ public final class TypedPosition {
           Pattern.compile("WEST|З(?:\\.? ?Д\\.?)?"), "W",
           Pattern.compile("DEG|(?<=\\d)D(?= ?\\d\\d?')"), "°");
 
-  /** Kuzey, güney, doğu, batı. Only in pairs: a D alone may mean degrees. */
+  /**
+   * Turkish hemisphere letters (kuzey, güney, doğu, batı). They are recognised only in pairs,
+   * because a single D may mean degrees.
+   */
   private static final Pattern TURKISH = Pattern.compile("\\d[^A-Z]*[KG][ ,;/]*\\d[^A-Z]*[DB]");
 
   private static final Pattern SEPARATOR = Pattern.compile(" ?[,;/] ?| ");
@@ -82,7 +89,7 @@ public final class TypedPosition {
     return Pattern.compile((first + BETWEEN + second + "[ ,;.-]*").replace("#", DIGITS));
   }
 
-  /** Like {@link #position}, with the error as a value. */
+  /** Parses coordinates like {@link #position}, but returns an error instead of throwing it. */
   public static Typed<Position> read(String text) {
     return Typed.of(() -> position(text));
   }
@@ -115,7 +122,7 @@ public final class TypedPosition {
       return text.replace('K', 'N').replace('G', 'S').replace('D', 'E').replace('B', 'W');
     }
     String plain = text;
-    // DEG can also be band and square of the grid.
+    // In a grid reference, DEG is a band and a square, and must not be replaced by a degree sign.
     if (!TypedGrid.looksLike(plain)) {
       for (Map.Entry<Pattern, String> word : WORDS.entrySet()) {
         plain = word.getKey().matcher(plain).replaceAll(word.getValue());
@@ -130,11 +137,14 @@ public final class TypedPosition {
     return plain;
   }
 
-  /** Two signed angles. A comma may separate or be a decimal mark: every split is tried. */
+  /**
+   * Parses two signed angles. A comma may be a separator or a decimal mark, so every possible split
+   * is tried.
+   */
   private static Position signed(String plain) {
     List<Position> readings = new ArrayList<>();
     Matcher separator = SEPARATOR.matcher(plain);
-    // 46,5 alone is half a position.
+    // "46,5" on its own is a single decimal number, not a position.
     while (!plain.matches("[-+]?\\d+,\\d+°?") && separator.find()) {
       Matcher lat = SIGNED.matcher(plain.substring(0, separator.start()));
       Matcher lng = SIGNED.matcher(plain.substring(separator.end()));
@@ -211,7 +221,10 @@ public final class TypedPosition {
     return digits == null ? BigDecimal.ZERO : new BigDecimal(digits);
   }
 
-  /** The text that reads back as exactly this: {@code 47.500000000 N 008.333333333 E}. */
+  /**
+   * Formats a position so that it parses back to exactly the same value: {@code 47.500000000 N
+   * 008.333333333 E}.
+   */
   public static String write(Position position) {
     long lat = position.latNanodegrees();
     long lng = position.lngNanodegrees();
@@ -226,7 +239,10 @@ public final class TypedPosition {
         lng < 0 ? "W" : "E");
   }
 
-  /** For people: {@code 47°30.0'N 008°20.0'E}, rounded to a tenth of a minute (185 m). */
+  /**
+   * Formats a position for display, rounded to a tenth of a minute (185 m): {@code 47°30.0'N
+   * 008°20.0'E}.
+   */
   public static String readable(Position position) {
     return minutes(position.latNanodegrees(), "%02d", "N", "S")
         + " "
