@@ -18,8 +18,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Times, in µs since 1970 UTC: a date with a clock time, a clock time alone, or a distance from
- * now. A time without a zone is UTC. docs/input.md lists the forms.
+ * Parses and formats times, in µs since 1970 UTC. The input is a date with a time of day, a time of
+ * day alone, or an offset from now. A time without a zone is UTC. docs/input.md lists the forms.
  */
 public final class TypedTime {
   private static final Pattern GROUP =
@@ -40,17 +40,19 @@ public final class TypedTime {
 
   private TypedTime() {}
 
-  /** Reads a time; a clock time alone is the one nearest to {@code nowUs}. */
+  /** Parses a time. A time without a date is its occurrence nearest to {@code nowUs}. */
   public static Typed<Long> read(String text, long nowUs) {
     return Typed.of(() -> InputReader.at(nowUs).nearestUs(text));
   }
 
-  /** Reads a time; a clock time alone is the first at or after {@code fromUs}. */
+  /** Parses a time. A time without a date is its first occurrence at or after {@code fromUs}. */
   public static Typed<Long> readFrom(String text, long fromUs) {
     return Typed.of(() -> us(text, fromUs, fromUs));
   }
 
-  /** Reads a time; a clock time alone is the first at or after {@code earliestUs}. */
+  /**
+   * Parses a time. A time without a date is its first occurrence at or after {@code earliestUs}.
+   */
   static long us(String text, long nowUs, long earliestUs) {
     String plain = Spelling.value(text);
     Matcher ahead = AHEAD.matcher(plain);
@@ -77,7 +79,10 @@ public final class TypedTime {
     }
   }
 
-  /** A time of the UTC day in seconds, up to 24:00. Empty for any other text, and for an offset. */
+  /**
+   * Parses a UTC time of day, up to 24:00, into seconds. Returns empty for any other text,
+   * including a time with an offset.
+   */
   public static OptionalInt secondOfDay(String text) {
     try {
       String plain = Spelling.value(text);
@@ -90,7 +95,10 @@ public final class TypedTime {
     }
   }
 
-  /** A bare number after a sign is minutes; +0100 looks like a zone or an hour, and is refused. */
+  /**
+   * Parses a relative time. A bare number after a sign means minutes; +0100 is rejected, because it
+   * could be a zone or an hour.
+   */
   private static long distanceUs(Matcher relative) {
     String signed = relative.group(1);
     return signed == null
@@ -98,7 +106,10 @@ public final class TypedTime {
         : TypedDuration.us(signed.matches("\\d{1,3}") ? signed + " MIN" : signed);
   }
 
-  /** Counted from midnight UTC; an offset can move it into another day. */
+  /**
+   * Parses a time of day into µs since midnight UTC. A zone offset can move the result into another
+   * day.
+   */
   private static long clockUs(String text, boolean dated) {
     Matcher clock = CLOCK.matcher(text);
     // 23.12 alone may be a date.
@@ -152,7 +163,7 @@ public final class TypedTime {
     return digits == null ? 0 : Integer.parseInt(digits);
   }
 
-  /** The text that reads back as exactly this. */
+  /** Formats a time so that it parses back to exactly the same value. */
   public static String write(long us) {
     return Instant.ofEpochSecond(
             Math.floorDiv(us, SECOND_US), Math.floorMod(us, SECOND_US) * 1_000L)

@@ -9,9 +9,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A height as it was typed, before it is brought into a datum.
+ * A height as it was typed, before conversion to a datum.
  *
- * @param mm above the reference, exactly
+ * @param mm the exact height above the reference
  */
 record VerticalLimit(Reference reference, BigDecimal mm) {
   private static final Pattern LEVEL =
@@ -55,7 +55,7 @@ record VerticalLimit(Reference reference, BigDecimal mm) {
         return of(reference, either(form));
       }
     }
-    // A number with two meanings is the graver fault, and is named first.
+    // If the number is ambiguous, report that instead, because it is the more serious error.
     TypedDistance.exactMm(plain, "input.height");
     throw new BadInput("input.height");
   }
@@ -81,7 +81,7 @@ record VerticalLimit(Reference reference, BigDecimal mm) {
     return new VerticalLimit(reference, BigDecimal.ZERO).plusFeet(100 * Long.parseLong(digits));
   }
 
-  /** The datum that holds this height without a margin, if there is one. */
+  /** Returns the datum that represents this height without a margin, if there is one. */
   Optional<Datum> datum() {
     return switch (reference) {
       case PRESSURE -> Optional.of(Datum.STANDARD_PRESSURE);
@@ -103,7 +103,10 @@ record VerticalLimit(Reference reference, BigDecimal mm) {
         reference, mm.add(TypedDistance.FOOT_MM.multiply(BigDecimal.valueOf(feet))));
   }
 
-  /** In the datum's unit: the nearest millimetre, or feet rounded as asked. */
+  /**
+   * Converts the height to the datum's unit: the nearest millimetre, or feet with the given
+   * rounding.
+   */
   long in(Datum datum, RoundingMode feet) {
     return datum.isInFeet()
         ? mm.divide(TypedDistance.FOOT_MM, 0, feet).longValueExact()

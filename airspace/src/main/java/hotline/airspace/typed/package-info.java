@@ -1,7 +1,7 @@
 /**
- * Numbers, places, heights and times as people type them ({@link
- * hotline.airspace.typed.InputReader}). Text enters; canonical values leave, or one sentence that
- * says what to type. A text with two meanings is never read. No clock is read here.
+ * Parsers for numbers, positions, heights and times as people type them; see {@link
+ * hotline.airspace.typed.InputReader}. They return a canonical value, or a message that says what
+ * to type instead. Ambiguous text is always rejected. The package does not read the clock.
  */
 @NullMarked
 package hotline.airspace.typed;

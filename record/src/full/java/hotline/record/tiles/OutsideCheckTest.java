@@ -20,8 +20,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A log of ours, checked whole by a tool that this project did not write: fsck of Tessera, brought
- * by the Go tool chain. It exits 0 when it fails, so its words are the verdict.
+ * Verifies a complete log with an independent tool, Tessera's fsck, which is installed with the Go
+ * toolchain. The tool exits with 0 even on failure, so the tests check its output.
  */
 @LongTest(slice = 10)
 class OutsideCheckTest {
@@ -88,8 +88,8 @@ class OutsideCheckTest {
         new ProcessBuilder(
                 fsck,
                 "--ui=false",
-                // With fewer than there are tiles it may hang on a wrong one: its last worker is
-                // gone.
+                // With fewer workers than tiles, fsck may hang on a damaged tile after its last
+                // worker has exited.
                 "--N=16",
                 "--origin=" + ORIGIN,
                 "--public_key=" + folder.resolve("record.vkey"),
@@ -97,7 +97,7 @@ class OutsideCheckTest {
             .redirectErrorStream(true)
             .redirectOutput(said.toFile())
             .start();
-    assertThat(judge.waitFor(2, TimeUnit.MINUTES)).as("fsck ends").isTrue();
+    assertThat(judge.waitFor(2, TimeUnit.MINUTES)).as("fsck finishes within the timeout").isTrue();
     try (Stream<String> lines = Files.lines(said)) {
       return String.join("\n", lines.toList());
     }

@@ -31,8 +31,8 @@ class CborPropertyTest {
   }
 
   /**
-   * Another implementation reads back what was written. Its own writer is no judge: cbor 1.19 gives
-   * −2³² … −2³¹−1 eight bytes where the standard demands four.
+   * Checks that an independent decoder reads our encoding. Its encoder cannot serve as an oracle,
+   * because cbor 1.19 uses eight bytes for −2³² … −2³¹−1, where the standard requires four.
    */
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
@@ -41,7 +41,10 @@ class CborPropertyTest {
     assertSame(value, new CBORDecoder(value.encode()).next().parse());
   }
 
-  /** One byte of a good encoding changed, put in or taken out: refused, or canonical again. */
+  /**
+   * Changes, inserts or deletes one byte of a valid encoding. The result must be rejected or be
+   * canonical.
+   */
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void whateverIsAcceptedIsInItsOneForm(long seed) {

@@ -130,7 +130,6 @@ class CborReaderTest {
         .hasToString("{10: 1, 100: 1, -1: 1, -2: 1}".replace(": 1", ": CborInt[value=1]"));
   }
 
-  /** Every string of up to three bytes: exactly those of the grammar are accepted. */
   @Test
   void everyStringOfUpToThreeBytes() {
     assertThat(CborReader.read(new byte[0], 3).fault()).isPresent();

@@ -130,7 +130,7 @@ class FieldTest {
     return Field.decode(CborValue.of(value), field -> field.small(5, 6));
   }
 
-  /** Characters are code points: five of these are ten of Java's chars. */
+  /** The length limit counts code points, so a surrogate pair is one character. */
   @Test
   void charactersAreCodePoints() {
     String five = "✈".repeat(2) + "🛩".repeat(3);
@@ -145,7 +145,10 @@ class FieldTest {
     assertThat(Field.decode(CborValue.of(text), field -> field.text(9)).fault()).isPresent();
   }
 
-  /** What they do to a page is the page's to undo; the author's bytes stay. */
+  /**
+   * Unusual characters are preserved as written. Displaying them safely is the page's
+   * responsibility.
+   */
   @ParameterizedTest
   @ValueSource(strings = {"\u202e", "\u2066", "\u200d", "e\u0301", "\ufffe"})
   void whatOnlyLooksOddIsKept(String text) {

@@ -2,11 +2,14 @@ package hotline.record.cbor;
 
 import java.util.BitSet;
 
-/** All lawful strings of one to three bytes, put together from the standard's tables by hand. */
+/**
+ * Enumerates all valid CBOR encodings of one to three bytes, written by hand from the standard's
+ * tables.
+ */
 final class Grammar {
   private Grammar() {}
 
-  /** The strings of so many bytes, each as a number. */
+  /** Returns the valid encodings of the given length, each as a big-endian number. */
   static BitSet strings(int length) {
     BitSet strings = new BitSet();
     switch (length) {

@@ -12,7 +12,9 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** One definition of a record reads, writes, and says what is wrong where. */
+/**
+ * Tests that one codec definition encodes a record, decodes it and reports the location of errors.
+ */
 class RecordCodecTest {
   private record Point(long x, long y) {
     static final RecordCodec<Point> CODEC =

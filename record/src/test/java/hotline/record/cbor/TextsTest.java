@@ -8,7 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** All short texts of the characters at each border, against the JDK's own judgement. */
+/**
+ * Checks all short strings of boundary characters against the JDK's encoder and regular
+ * expressions.
+ */
 class TextsTest {
   private static List<String> upToThree(int... characters) {
     List<String> all = new ArrayList<>(List.of(""));

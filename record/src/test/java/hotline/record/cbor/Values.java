@@ -4,7 +4,7 @@ import hotline.testkit.Chance;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Values by chance, of every kind and up to the depth allowed. */
+/** Generates random CBOR values of every type, up to a given depth. */
 final class Values {
   private static final long[] EDGES = {
     0, 23, 24, 255, 256, 65_535, 65_536, 0xffff_ffffL, 0x1_0000_0000L, Long.MAX_VALUE

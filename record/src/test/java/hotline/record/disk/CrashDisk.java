@@ -12,17 +12,18 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * A disk in memory that keeps no more than it must: after a crash, bytes that were not forced may
- * be gone, cut short or there; names that were not forced may be the old or the new ones, each by
- * itself. Worse than a real file system, on purpose.
+ * An in-memory disk that simulates crashes and gives only the minimum durability guarantees. After
+ * a crash, data that was not forced may be lost, truncated or intact, and each directory entry that
+ * was not forced may independently be old or new. This is deliberately worse than a real file
+ * system.
  */
 public final class CrashDisk implements Disk {
-  /** The machine has stopped here; nothing after this reaches the disk. */
+  /** Thrown once the simulated machine has stopped. No later change reaches the disk. */
   public static final class Stopped extends IOException {
     private static final long serialVersionUID = 1L;
   }
 
-  /** A file by whatever name: what is read now, and what a crash cannot take. */
+  /** The current and the durable content of a file, independent of its name. */
   private static final class Inode {
     private byte[] now = {};
     private byte[] durable = {};
@@ -33,13 +34,13 @@ public final class CrashDisk implements Disk {
     }
   }
 
-  /** How unforced bytes fare in a crash. */
+  /** What happens to unforced data in a crash. */
   public enum Fate {
-    /** Nothing that was not forced is there. */
+    /** All unforced data is lost. */
     LOST,
-    /** Everything is there as if it had been forced. */
+    /** All data survives as if it had been forced. */
     KEPT,
-    /** Each by chance, cut anywhere. */
+    /** Each file is randomly lost, retained, truncated or zeroed. */
     CHANCE
   }
 
@@ -52,36 +53,36 @@ public final class CrashDisk implements Disk {
   private boolean skipFileForce;
   private boolean skipFolderForce;
 
-  /** An empty disk. */
+  /** Creates an empty disk. */
   public CrashDisk() {
     Inode root = new Inode(true);
     now.put("", root);
     durable.put("", root);
   }
 
-  /** Stops the machine after so many more steps that change something. */
+  /** Stops the machine after the given number of further write operations. */
   public void stopAfter(long steps) {
     stepsLeft = steps;
     fullAfter = false;
   }
 
-  /** The one step after so many more fails as on a full disk; the steps after it work again. */
+  /** Makes one write operation fail as on a full disk, after the given number have succeeded. */
   public void failOnceAfter(long steps) {
     stepsLeft = steps;
     fullAfter = true;
   }
 
-  /** Steps that have changed something. */
+  /** Returns the number of write operations attempted so far. */
   public long steps() {
     return steps;
   }
 
-  /** Mutant: forcing a file does nothing. */
+  /** Makes forcing a file a no-op, to check that tests detect a missing fsync. */
   public void skipFileForce(boolean skip) {
     skipFileForce = skip;
   }
 
-  /** Mutant: forcing a folder does nothing. */
+  /** Makes forcing a directory a no-op, to check that tests detect a missing fsync. */
   public void skipFolderForce(boolean skip) {
     skipFolderForce = skip;
   }
@@ -97,14 +98,17 @@ public final class CrashDisk implements Disk {
     }
   }
 
-  /** What a restart finds if the machine stopped now; a seed decides what chance decides. */
+  /**
+   * Returns the disk as it would be after a crash now. Seed 0 loses all unforced data, seed 1
+   * retains it, and other seeds choose randomly.
+   */
   public CrashDisk crash(long seed) {
     return seed == 0
         ? crash(Fate.LOST, 0, -1)
         : seed == 1 ? crash(Fate.KEPT, 0, -1) : crash(Fate.CHANCE, seed, -1);
   }
 
-  /** As {@link #crash(long)}, with every unforced file cut to this many bytes. */
+  /** Returns the disk after a crash that truncates every unforced file to the given length. */
   public CrashDisk crashCut(int length) {
     return crash(Fate.KEPT, 0, length);
   }
@@ -147,12 +151,12 @@ public final class CrashDisk implements Disk {
       case 0 -> inode.durable;
       case 1 -> inode.now;
       case 2 -> Arrays.copyOf(inode.now, (int) chance.between(0, inode.now.length));
-      // The length arrived, the bytes did not.
+      // The file's length was persisted, but its content was not.
       default -> new byte[inode.now.length];
     };
   }
 
-  /** The longest file that is not forced, in bytes; zero if all are. */
+  /** Returns the size in bytes of the largest unforced file, or zero if there is none. */
   public int unforcedBytes() {
     return now.values().stream()
         .filter(inode -> !Arrays.equals(inode.now, inode.durable))

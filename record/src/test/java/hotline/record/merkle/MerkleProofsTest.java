@@ -134,7 +134,7 @@ class MerkleProofsTest {
     }
   }
 
-  /** One place moved, one hash changed: never true, except where it says the same thing. */
+  /** Changing an index, a root or one bit of a proof makes verification fail. */
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void nothingNearAProofHolds(long seed) {

@@ -5,7 +5,10 @@ import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** RFC 6962 §2.1 word for word, recursive and slow: the oracle. Shares nothing with the product. */
+/**
+ * A literal, recursive implementation of RFC 6962 §2.1, used as a test oracle. It shares no tree
+ * logic with the production code.
+ */
 final class NaiveTree {
   private NaiveTree() {}
 

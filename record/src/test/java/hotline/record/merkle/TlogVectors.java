@@ -12,61 +12,59 @@ import java.util.stream.IntStream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The kept values that public Go modules computed for the formats of a log. */
+/** Test vectors for the log formats, computed by public Go modules. */
 public final class TlogVectors {
-  /** The whole file. */
+  /** The parsed content of {@code tlog-vectors.json}. */
   public static final JsonNode ALL = read();
 
   private TlogVectors() {}
 
-  /** Entry {@code index} of every log in the file. */
+  /** Returns the entry that every log in the vectors has at the given index. */
   public static byte[] entry(long index) {
     return ("hotline test entry " + index).getBytes(StandardCharsets.UTF_8);
   }
 
-  /** The first {@code count} entries. */
+  /** Returns the first {@code count} entries. */
   public static List<byte[]> entries(int count) {
     return IntStream.range(0, count).mapToObj(TlogVectors::entry).toList();
   }
 
-  /** The tree over the first {@code count} entries. */
+  /** Returns the tree over the first {@code count} entries. */
   public static MemoryTree tree(int count) {
     MemoryTree tree = new MemoryTree();
     IntStream.range(0, count).forEach(i -> tree.append(Merkle.leaf(entry(i))));
     return tree;
   }
 
-  /** The elements of an array of the file. */
+  /** Returns the elements of the named array in the vectors. */
   public static List<JsonNode> list(String name) {
     return ALL.get(name).valueStream().toList();
   }
 
-  /** A hash in base64. */
+  /** Decodes a Base64 hash. */
   public static Hash hash(JsonNode base64) {
     return Hash.of(base64(base64));
   }
 
-  /** A list of hashes in base64. */
+  /** Decodes an array of Base64 hashes. */
   public static List<Hash> hashes(JsonNode array) {
     return array.valueStream().map(TlogVectors::hash).toList();
   }
 
-  /** Bytes in base64. */
   public static byte[] base64(JsonNode text) {
     return Base64.getDecoder().decode(text.asString());
   }
 
-  /** Bytes in hexadecimal. */
   public static byte[] hex(JsonNode text) {
     return HexFormat.of().parseHex(text.asString());
   }
 
-  /** The seed of one of the file's keys. */
+  /** Returns the seed of the named key. */
   public static byte[] seed(String key) {
     return hex(ALL.get("keys").get(key).get("seed_hex"));
   }
 
-  /** The vkey of one of the file's keys. */
+  /** Returns the verifier key (vkey) of the named key. */
   public static String vkey(String key) {
     return ALL.get("keys").get(key).get("vkey").asString();
   }

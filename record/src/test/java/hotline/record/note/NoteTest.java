@@ -88,7 +88,7 @@ class NoteTest {
     assertThat(longest.verifies(far.text(), line(longest))).isFalse();
   }
 
-  /** Of the right length, and no signature. */
+  /** Returns a line whose signature has the correct length but is invalid. */
   private static NoteSignature line(VerifierKey key) {
     return NoteSignature.of(key, new byte[Long.BYTES + key.key().algorithm().signatureBytes()]);
   }

@@ -24,7 +24,9 @@ class NoteVectorsTest {
 
   private static final VerifierKey PQ1 = postQuantum();
 
-  /** Accepted by every tool that was tried, and refused here on purpose. */
+  /**
+   * Cases that all the reference tools accept, but that this implementation deliberately rejects.
+   */
   private static final Set<String> STRICTER =
       Set.of(
           "valid line given twice",
@@ -96,7 +98,7 @@ class NoteVectorsTest {
         .isEqualTo(known.get("cosignature_v1").get("signed_message").asString());
   }
 
-  /** Made with Go's {@code filippo.io/mldsa}. */
+  /** The vectors were generated with Go's {@code filippo.io/mldsa}. */
   @ParameterizedTest
   @MethodSource("checkpoints")
   void anMlDsaCosignerSignsTheBytesOfTheVectors(JsonNode known) {
@@ -117,7 +119,7 @@ class NoteVectorsTest {
     assertThat(opened.cosignatures(List.of(W1, W2, PQ1)).orThrow())
         .extracting(Cosignature::cosigner, Cosignature::unixSeconds)
         .containsExactly(tuple(PQ1.name(), cosignature.get("timestamp").asLong()));
-    assertThat(opened.cosignatures(List.of(W1, W2)).orThrow()).as("of an unknown key").isEmpty();
+    assertThat(opened.cosignatures(List.of(W1, W2)).orThrow()).as("cosignatures by unknown keys are ignored").isEmpty();
     assertThat(text(opened.note())).endsWith(line);
     Note other = read(checkpoints().get(2).get("signed_checkpoint").asString() + line);
     assertThat(other.verify(List.of(PQ1))).isInstanceOf(Parsed.Refused.class);

@@ -17,11 +17,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * Whatever the bytes: a value that writes back as the same bytes, or a refusal; never an exception.
- * Replays kept inputs in the build; {@code JAZZER_FUZZ=1} searches for new ones.
+ * Checks that each parser, on arbitrary bytes, either rejects them or returns a value that
+ * round-trips, and never throws. The build replays the stored corpus; set {@code JAZZER_FUZZ=1} to
+ * run the fuzzer.
  */
 class HostileBytesFuzzTest {
-  /** Apart, so that nothing of the product is loaded before the fuzzer can watch it. */
+  /** A holder class, so that no production class is loaded before the fuzzer can instrument it. */
   private static final class Known {
     private static final Policy POLICY =
         Policy.parse(TlogVectors.ALL.get("policy_file").asString().getBytes(StandardCharsets.UTF_8))

@@ -209,7 +209,7 @@ class ProofTest {
     assertThat(Policy.parse(bytes("# only\nquorum none\n")).asOptional()).isPresent();
   }
 
-  /** Every set of the seven witnesses against the plain meaning of a nested quorum. */
+  /** Checks a nested quorum against its definition, for every subset of the witnesses. */
   @Test
   void quorumsAreCounted() {
     List<Policy.Group> groups =
@@ -243,7 +243,7 @@ class ProofTest {
       assertThat(policy.isMet(cosigned)).isEqualTo(xs >= 2 && ys >= 1);
     }
     assertThat(policy.isMet(Set.of("xs", "ys", "all")))
-        .as("names of groups sign nothing")
+        .as("group names do not count as cosigners")
         .isFalse();
     assertThatThrownBy(() -> new Policy(List.of(), witnesses, groups, "nobody"))
         .isInstanceOf(IllegalArgumentException.class);

@@ -42,7 +42,7 @@ class EnginesTest {
     assertThat(choice.reports().getFirst().why()).contains("R plus torsion point");
   }
 
-  /** Every single wrong verdict is seen: an engine that lies on one vector only is refused. */
+  /** An engine is refused even if it returns the wrong result for only one test vector. */
   @Test
   void anEngineThatDiffersOnOneVectorIsRefused() {
     for (KeptVerdicts.Kept lie : KeptVerdicts.all()) {
@@ -91,7 +91,7 @@ class EnginesTest {
     assertThat(choice.engine()).isNull();
   }
 
-  /** BouncyCastle as an engine: what must never be used. */
+  /** BouncyCastle's cofactored verifier, which must never be chosen. */
   private static final class Cofactored extends Engine {
     Cofactored() {
       super("bouncycastle");
@@ -108,7 +108,7 @@ class EnginesTest {
     }
   }
 
-  /** Right on all but one. */
+  /** An engine that returns the correct result for all test vectors but one. */
   private static final class LiesOn extends Engine {
     private final Engine honest = new TinkEngine();
     private final KeptVerdicts.Kept lie;
