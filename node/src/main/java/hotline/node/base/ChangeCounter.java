@@ -1,5 +1,9 @@
 package hotline.node.base;
 
+import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
+
 /** A change counter that threads can wait on. Thread-safe. */
 public final class ChangeCounter {
   private long count = 1;
@@ -28,6 +32,30 @@ public final class ChangeCounter {
       leftMs = (deadlineNs - System.nanoTime()) / 1_000_000;
     }
     return count;
+  }
+
+  /**
+   * Waits until a condition holds, and tests it after each change. No lock is held during a test.
+   *
+   * @return false if it does not hold within {@code timeout}, or when this counter is closed
+   */
+  public boolean awaitUntil(BooleanSupplier condition, Duration timeout)
+      throws InterruptedIOException {
+    long deadlineNs = System.nanoTime() + timeout.toNanos();
+    try {
+      for (long seen = count(); !condition.getAsBoolean(); ) {
+        long leftMs = (deadlineNs - System.nanoTime()) / 1_000_000;
+        long now = leftMs > 0 ? await(seen, leftMs) : seen;
+        if (now == seen) {
+          return condition.getAsBoolean();
+        }
+        seen = now;
+      }
+      return true;
+    } catch (InterruptedException stopped) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("interrupted while waiting");
+    }
   }
 
   /** Lets everyone who waits go. */

@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
@@ -137,6 +136,7 @@ final class GroupMachine extends RatisMachine {
 
   @Override
   public void notifyLeaderReady() {
+    super.notifyLeaderReady();
     watch.leading(true);
   }
 
@@ -232,12 +232,8 @@ final class GroupMachine extends RatisMachine {
         throw new IOException("the leader's snapshot ends before its log begins");
       }
       machine.catchUp(mark, way);
-      long deadlineNs = System.nanoTime() + DURABLE_WITHIN.toNanos();
-      while (machine.durable().position().index() < index) {
-        if (System.nanoTime() - deadlineNs > 0) {
-          throw new IOException("the fetched entries cannot be written");
-        }
-        LockSupport.parkNanos(1_000_000);
+      if (!machine.awaitDurable(index, DURABLE_WITHIN)) {
+        throw new IOException("the fetched entries cannot be written");
       }
       long taken = takeSnapshot();
       Mark own = latest();

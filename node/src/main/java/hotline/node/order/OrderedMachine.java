@@ -1,6 +1,7 @@
 package hotline.node.order;
 
 import java.io.IOException;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +25,14 @@ public interface OrderedMachine {
    * need not be applied again. Never above {@link #applied}.
    */
   Mark durable() throws IOException;
+
+  /**
+   * Waits until {@link #durable} has reached {@code index}, and returns whether it has. The default
+   * suits a machine whose entries are durable as soon as they are applied.
+   */
+  default boolean awaitDurable(long index, Duration timeout) throws IOException {
+    return durable().position().index() >= index;
+  }
 
   /**
    * Goes to where {@code mark} was made; entries above it follow. Called before the first entry of

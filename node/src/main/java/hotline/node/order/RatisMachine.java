@@ -1,5 +1,6 @@
 package hotline.node.order;
 
+import hotline.node.base.ChangeCounter;
 import hotline.node.order.OrderedMachine.Mark;
 import hotline.node.order.OrderedMachine.Position;
 import java.io.File;
@@ -45,6 +46,10 @@ class RatisMachine extends BaseStateMachine {
   private static final int WRITER_IDLE_WITHIN_MS = 100;
 
   final OrderedMachine machine;
+
+  /** Changes when this machine becomes ready to lead, and when it fails. */
+  final ChangeCounter readiness = new ChangeCounter();
+
   private final Runnable onBroken;
   private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
 
@@ -229,6 +234,11 @@ class RatisMachine extends BaseStateMachine {
     }
   }
 
+  @Override
+  public void notifyLeaderReady() {
+    readiness.happened();
+  }
+
   private CompletableFuture<Message> failure() {
     return CompletableFuture.failedFuture(
         new IOException("nothing is applied after a failure", broken.get()));
@@ -244,13 +254,15 @@ class RatisMachine extends BaseStateMachine {
     if (!closing && broken.compareAndSet(null, cause)) {
       onBroken.run();
       machine.failed(cause);
+      readiness.happened();
     }
   }
 
   /**
    * Called when all that is committed is applied, and then the log is closed. Ratis 3.3.0 waits for
    * the thread that writes it, which looks once a second whether it is to end. An interrupt ends
-   * its wait for work at once; it must not come while that thread uses the disk.
+   * its wait for work at once; it must not come while that thread uses the disk. Nothing announces
+   * that a thread has become idle, so its state is polled.
    */
   @Override
   public void close() throws IOException {

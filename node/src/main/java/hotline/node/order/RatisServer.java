@@ -158,6 +158,7 @@ final class RatisServer implements AutoRestart.Server {
     server.close();
     // Ratis leaves it open where the server was never started.
     division().ifPresent(RaftServer.Division::close);
+    // This waits only if another thread is closing Ratis, which does not announce the end.
     long sinceNs = System.nanoTime();
     while (isClosing()) {
       if (System.nanoTime() - sinceNs > CLOSED_WITHIN.toNanos()) {

@@ -19,14 +19,20 @@ final class UnappliedEntries {
   private UnappliedEntries() {}
 
   /** Has the thread that applies entries end where it is. Ratis has no public way to do that. */
-  @SuppressWarnings("unchecked") // the type of StateMachineUpdater.stopIndex
   static void leave(RaftServer.Division division) {
     try {
-      Object updater = ((Supplier<?>) field(field(division, "state"), "stateMachineUpdater")).get();
-      ((AtomicReference<Long>) field(updater, "stopIndex")).set(Long.MIN_VALUE);
+      stopIndex(division).set(Long.MIN_VALUE);
     } catch (ReflectiveOperationException | RuntimeException failed) {
       LOG.atWarn().setCause(failed).log("the failed sequencer may not close");
     }
+  }
+
+  /** Returns Ratis's private holder of the index at which it stops applying entries. */
+  @SuppressWarnings("unchecked") // the type of StateMachineUpdater.stopIndex
+  static AtomicReference<Long> stopIndex(RaftServer.Division division)
+      throws ReflectiveOperationException {
+    Object updater = ((Supplier<?>) field(field(division, "state"), "stateMachineUpdater")).get();
+    return (AtomicReference<Long>) field(updater, "stopIndex");
   }
 
   private static Object field(Object of, String name) throws ReflectiveOperationException {

@@ -1,5 +1,6 @@
 package hotline.node.record;
 
+import hotline.node.base.ChangeCounter;
 import hotline.node.order.OrderedMachine;
 import hotline.record.merkle.Frontier;
 import hotline.record.merkle.Hash;
@@ -12,6 +13,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -41,6 +43,8 @@ public final class RecordMachine implements OrderedMachine {
 
   private final AtomicReference<Mark> durable =
       new AtomicReference<>(new Mark(Position.NONE, new byte[0]));
+
+  private final ChangeCounter publications = new ChangeCounter();
 
   /**
    * Applies to {@code record}, whose logs lie in {@code data}.
@@ -138,6 +142,11 @@ public final class RecordMachine implements OrderedMachine {
     return Optional.ofNullable(durable.get()).orElseThrow();
   }
 
+  @Override
+  public boolean awaitDurable(long index, Duration timeout) throws IOException {
+    return publications.awaitUntil(() -> durable().position().index() >= index, timeout);
+  }
+
   /**
    * Where the record stands with all that is applied, to be made durable; nothing while entries of
    * before a restart are still to come, or the state is not confirmed.
@@ -156,6 +165,7 @@ public final class RecordMachine implements OrderedMachine {
   /** Both logs are published up to this edge. */
   void published(Pending what) {
     durable.set(what.mark());
+    publications.happened();
   }
 
   /** The content of the sequencer's snapshot when the logs have these frontiers. */

@@ -1,0 +1,43 @@
+package hotline.node.order;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.Objects;
+import org.apache.ratis.server.RaftServer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Fails when an upgrade of Ratis removes or changes the private fields that the class relies on.
+ */
+class UnappliedEntriesTest {
+  @TempDir Path folder;
+
+  @Test
+  void leaveSetsTheStopIndexOfRatis() throws Exception {
+    try (RatisSequencer sequencer = RatisSequencer.of(folder, new ListMachine())) {
+      sequencer.start();
+      RaftServer.Division division = division(sequencer);
+      assertThat(UnappliedEntries.stopIndex(division).get()).isNull();
+      UnappliedEntries.leave(division);
+      assertThat(UnappliedEntries.stopIndex(division).get()).isEqualTo(Long.MIN_VALUE);
+    }
+  }
+
+  @Test
+  void ratisSetsTheSameFieldToItsLastIndexWhenItCloses() throws Exception {
+    try (RatisSequencer sequencer = RatisSequencer.of(folder, new ListMachine())) {
+      sequencer.start();
+      byte[] _ = sequencer.submit(new byte[] {1}, null).join();
+      RaftServer.Division division = division(sequencer);
+      long committed = division.getRaftLog().getLastCommittedIndex();
+      sequencer.stop();
+      assertThat(UnappliedEntries.stopIndex(division).get()).isGreaterThanOrEqualTo(committed);
+    }
+  }
+
+  private static RaftServer.Division division(RatisSequencer sequencer) {
+    return Objects.requireNonNull(sequencer.server()).division().orElseThrow();
+  }
+}
