@@ -10,8 +10,11 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +54,13 @@ public final class FramedFile implements Closeable {
   private List<Ticket> waiting = new ArrayList<>();
 
   private boolean writing;
+
+  /**
+   * The threads that wait for the writer, each with its ticket, if it has one. They are woken
+   * singly: waking all after each write would cost more than the signatures of a busy outbox.
+   * Guarded by this.
+   */
+  private final Map<Thread, @Nullable Ticket> parked = new LinkedHashMap<>();
 
   /** The durable length; only the writer changes it, as all below. */
   private volatile long end;
@@ -188,18 +198,21 @@ public final class FramedFile implements Closeable {
    * @return false if another thread's write has taken that long
    */
   public boolean awaitDurable(Ticket ticket, Duration most) throws IOException {
-    List<Ticket> mine;
-    synchronized (this) {
-      if (!awaitOthers(ticket, most)) {
-        return false;
-      }
-      refuseIfLost(ticket);
-      if (ticket.durable) {
-        return true;
-      }
-      writing = true;
-      mine = takeWaiting();
+    Turn turn = awaitTurn(ticket, most);
+    if (turn == Turn.TIMED_OUT) {
+      return false;
     }
+    if (turn == Turn.WRITE) {
+      writeWaiting();
+    }
+    synchronized (this) {
+      refuseIfLost(ticket);
+    }
+    return true;
+  }
+
+  private void writeWaiting() {
+    List<Ticket> mine = takeWaiting();
     IOException failure = new IOException("writing was broken off");
     try {
       prepare();
@@ -210,10 +223,6 @@ public final class FramedFile implements Closeable {
     } finally {
       endWriting(mine, failure);
     }
-    synchronized (this) {
-      refuseIfLost(ticket);
-    }
-    return true;
   }
 
   /** Whether it is long, and twice as long as when it was last written anew. */
@@ -237,11 +246,8 @@ public final class FramedFile implements Closeable {
   }
 
   private void replaceAll(Object guard, Supplier<List<byte[]>> live) throws IOException {
-    synchronized (this) {
-      if (!awaitOthers(null, PATIENCE)) {
-        throw new IOException("the disk hangs");
-      }
-      writing = true;
+    if (awaitTurn(null, PATIENCE) == Turn.TIMED_OUT) {
+      throw new IOException("the disk hangs");
     }
     List<Ticket> mine = List.of();
     boolean done = false;
@@ -274,7 +280,7 @@ public final class FramedFile implements Closeable {
   private synchronized void putBack(List<Ticket> mine) {
     writing = false;
     waiting.addAll(0, mine);
-    notifyAll();
+    wakeWaiters();
   }
 
   private synchronized void endWriting(List<Ticket> mine, @Nullable IOException failure) {
@@ -286,7 +292,7 @@ public final class FramedFile implements Closeable {
       waiting.forEach(each -> settle(each, failure));
       waiting.clear();
     }
-    notifyAll();
+    wakeWaiters();
   }
 
   private static void settle(Ticket ticket, @Nullable IOException failure) {
@@ -295,22 +301,60 @@ public final class FramedFile implements Closeable {
     ticket.bytes = null;
   }
 
-  /** Whether, within that time, nobody else writes any more or the ticket is settled. */
-  private synchronized boolean awaitOthers(@Nullable Ticket ticket, Duration most)
-      throws IOException {
+  /** How a wait for the writer ended. */
+  private enum Turn {
+    /** Another thread has written the ticket, or lost it. */
+    SETTLED,
+    /** The caller is the writer now. */
+    WRITE,
+    TIMED_OUT
+  }
+
+  /** Waits until the ticket, if any, is settled or nobody else writes. */
+  private Turn awaitTurn(@Nullable Ticket ticket, Duration most) throws IOException {
     long deadlineNs = System.nanoTime() + most.toNanos();
-    try {
-      while (writing && (ticket == null || (!ticket.durable && ticket.failure == null))) {
-        long leftMs = (deadlineNs - System.nanoTime()) / 1_000_000;
-        if (leftMs <= 0) {
-          return false;
+    Thread self = Thread.currentThread();
+    while (true) {
+      long leftNs = deadlineNs - System.nanoTime();
+      synchronized (this) {
+        parked.remove(self);
+        if (isSettled(ticket)) {
+          return Turn.SETTLED;
         }
-        wait(leftMs);
+        if (!writing) {
+          writing = true;
+          return Turn.WRITE;
+        }
+        if (leftNs <= 0) {
+          return Turn.TIMED_OUT;
+        }
+        if (self.isInterrupted()) {
+          throw new IOException("interrupted while waiting for the disk");
+        }
+        parked.put(self, ticket);
       }
-      return true;
-    } catch (InterruptedException stopped) {
-      Thread.currentThread().interrupt();
-      throw new IOException("interrupted while waiting for the disk", stopped);
+      LockSupport.parkNanos(this, leftNs);
+    }
+  }
+
+  private static boolean isSettled(@Nullable Ticket ticket) {
+    return ticket != null && (ticket.durable || ticket.failure != null);
+  }
+
+  /**
+   * Wakes the threads whose tickets are settled, and one other. That one becomes the writer, unless
+   * another thread has written meanwhile, which then calls this method again.
+   */
+  private synchronized void wakeWaiters() {
+    boolean successor = false;
+    for (var each = parked.entrySet().iterator(); each.hasNext(); ) {
+      Map.Entry<Thread, @Nullable Ticket> waiter = each.next();
+      boolean settled = isSettled(waiter.getValue());
+      if (settled || !successor) {
+        successor |= !settled;
+        LockSupport.unpark(waiter.getKey());
+        each.remove();
+      }
     }
   }
 
