@@ -148,6 +148,10 @@ public record ImportPage(@Nullable ImportReview review, @Nullable Sentence failu
     return FormResult.drafted(Sentence.of("import.was-mapped"));
   }
 
+  private static Request request(ImportItem item) {
+    return Objects.<Request>requireNonNull(item.end() == null ? item.declare() : item.end());
+  }
+
   private static FormAnswer declare(LineApi api, Pages.Request form) {
     Set<String> keys = Set.copyOf(form.form().getOrDefault("ticked", List.of()));
     ImportReview review =
@@ -162,10 +166,10 @@ public record ImportPage(@Nullable ImportReview review, @Nullable Sentence failu
     }
     List<Sentence> refusals = new ArrayList<>();
     boolean queued = false;
-    for (ImportItem item : chosen) {
-      Reply reply =
-          api.say(
-              Objects.<Request>requireNonNull(item.end() == null ? item.declare() : item.end()));
+    List<Reply> replies = api.submitAll(chosen.stream().map(ImportPage::request).toList());
+    for (int i = 0; i < chosen.size(); i++) {
+      ImportItem item = chosen.get(i);
+      Reply reply = replies.get(i);
       queued |= reply.state() == Reply.State.QUEUED;
       if (!reply.done()) {
         refusals.add(Sentence.of("import.item-refused", item.number(), reply.sentence()));

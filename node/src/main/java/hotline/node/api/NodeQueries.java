@@ -127,6 +127,15 @@ public interface NodeQueries {
     Reply say(Request request);
 
     /**
+     * Executes requests in order, and returns one reply for each. A node does not wait for the
+     * outcome of one new notice before it signs the next. The replies for such notices omit the
+     * remarks that a preview shows, such as the lines crossed.
+     */
+    default List<Reply> submitAll(List<Request> requests) {
+      return requests.stream().map(this::say).toList();
+    }
+
+    /**
      * Why only STOP, DISTRESS, WARNING and line checks work now, for want of the record; empty: all
      * does. Features that need the record throw {@link RecordUnavailableException} then.
      */

@@ -21,6 +21,7 @@ import hotline.node.api.TrafficApi;
 import hotline.node.api.Views;
 import hotline.text.Sentence;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -63,6 +64,12 @@ public final class NodeApi implements LineApi {
   public Reply say(Request request) {
     RequestService current = whole.get();
     return current == null ? urgentOnly.get().say(request) : current.say(request);
+  }
+
+  @Override
+  public List<Reply> submitAll(List<Request> requests) {
+    RequestService current = whole.get();
+    return current == null ? LineApi.super.submitAll(requests) : current.submitAll(requests);
   }
 
   @Override

@@ -36,6 +36,7 @@ import hotline.node.service.message.MessageService;
 import hotline.node.service.message.PeerClocks;
 import hotline.node.service.message.PhraseReviews;
 import hotline.node.service.message.PostMonitor;
+import hotline.node.service.notice.BulkDeclaration;
 import hotline.node.service.notice.NoticeFollowUp;
 import hotline.node.service.notice.PlanningService;
 import hotline.node.service.plan.PlanService;
@@ -51,6 +52,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.security.SecureRandom;
 import java.time.Instant;
+import java.util.List;
 
 /**
  * Creates the services of an open record, and dispatches each request to its service. {@link
@@ -163,6 +165,13 @@ public final class RequestService implements Closeable {
     return request.getClass().getAnnotation(Operation.class).guests()
         || (request instanceof TermsRequest.Decide decide
             && decide.verb() == TermsRequest.Verb.SIGN);
+  }
+
+  List<Reply> submitAll(List<Request> requests) {
+    return context.speaks()
+        ? new BulkDeclaration(context.statements(), planning, services.notices)
+            .execute(requests, this::say)
+        : requests.stream().map(this::say).toList();
   }
 
   Reply say(Request request) {

@@ -26,6 +26,7 @@ import hotline.record.statement.StatementId;
 import hotline.text.Sentence;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -42,6 +43,9 @@ public final class StatementService {
 
   /** How long a caller waits for the record before the reply says QUEUED. */
   private static final Duration WAIT_MAX = Duration.ofSeconds(3);
+
+  /** How long {@link #awaitAll} waits for all its statements together. */
+  private static final Duration WAIT_FOR_ALL_MAX = Duration.ofSeconds(20);
 
   /** A way that is closed is given this long to open. */
   private static final Duration TRY_FOR = Duration.ofMillis(400);
@@ -131,7 +135,26 @@ public final class StatementService {
     return away.isPresent() ? away.get() : to.apply(root.signAside(body));
   }
 
+  /**
+   * Signs and stores a routine statement. The caller passes the reply's id to {@link #awaitAll}.
+   */
+  public Reply enqueue(Body body) {
+    return say(
+        node, _ -> body, id -> Reply.queued(id.toString(), true, Sentence.of("reply.queued")));
+  }
+
+  /** Waits for the outcomes of several statements, and returns their replies in the same order. */
+  public List<Reply> awaitAll(List<StatementId> ids) {
+    long sinceNs = threads.nanoTime();
+    return ids.stream().map(id -> await(id, sinceNs, WAIT_FOR_ALL_MAX)).toList();
+  }
+
   private Reply say(ChainSigner signer, LongFunction<Body> body) {
+    return say(signer, body, id -> await(id, threads.nanoTime(), WAIT_MAX));
+  }
+
+  private Reply say(
+      ChainSigner signer, LongFunction<Body> body, Function<StatementId, Reply> reply) {
     Optional<Reply> silenced = own.silenced().filter(_ -> signer != root || !own.isRevoked());
     if (silenced.isPresent()) {
       return silenced.get();
@@ -145,7 +168,7 @@ public final class StatementService {
       Statement statement = signer == node ? byNode(body) : signer.say(body, standpoint());
       sender.wake();
       changes.happened();
-      return bySigners(await(statement.id()), statement);
+      return bySigners(reply.apply(statement.id()), statement);
     } catch (InnerSigning.WrongSignature wrong) {
       return Reply.refused(Refusals.OFFICER_SIGNATURE.code(), wrong.sentence());
     } catch (IOException failed) {
@@ -282,8 +305,8 @@ public final class StatementService {
   }
 
   /** Waits until the statement's fate is known, a little. */
-  private Reply await(StatementId id) {
-    long deadlineNs = threads.nanoTime() + threads.patience(WAIT_MAX).toNanos();
+  private Reply await(StatementId id, long sinceNs, Duration timeout) {
+    long deadlineNs = sinceNs + threads.patience(timeout).toNanos();
     try {
       while (true) {
         Optional<Reply> fate = fate(id);
@@ -291,7 +314,7 @@ public final class StatementService {
         if (fate.isPresent()) {
           return fate.get();
         }
-        boolean tried = leftMs < WAIT_MAX.minus(TRY_FOR).toMillis();
+        boolean tried = leftMs < timeout.minus(TRY_FOR).toMillis();
         if (leftMs <= 0 || (tried && !sender.trouble().isEmpty())) {
           return queued(id);
         }

@@ -79,13 +79,21 @@ public final class PlanningService implements NodeQueries.Planning {
     }
     String entity = request.entity();
     return entity == null
-        ? declare(new NoticeRef(freshEntity(), 1), request, terms.get())
+        ? declareNew(request, notices::say)
         : amend(entity, request.version(), now -> replace(now, request, terms.get()));
+  }
+
+  /** Validates a new notice, stores its volumes, and passes its body to {@code submit}. */
+  Reply declareNew(NoticeRequest.Declare request, Function<NoticeBody, Reply> submit) {
+    return context
+        .terms()
+        .map(terms -> declare(new NoticeRef(freshEntity(), 1), request, terms, submit))
+        .orElseGet(() -> StatementService.refused(Refusals.NO_TERMS));
   }
 
   /** A request without a version cannot be found outdated; its reply says what it replaced. */
   private Reply replace(Notice now, NoticeRequest.Declare request, Terms terms) {
-    Reply reply = declare(next(now), request, terms);
+    Reply reply = declare(next(now), request, terms, notices::say);
     return request.version() == null && now.version() > 1
         ? noting(reply, Sentence.of("notice.replaced", now.version()))
         : reply;
@@ -137,7 +145,11 @@ public final class PlanningService implements NodeQueries.Planning {
                 && declared.entity().equals(entity));
   }
 
-  private Reply declare(NoticeRef ref, NoticeRequest.Declare request, Terms terms) {
+  private Reply declare(
+      NoticeRef ref,
+      NoticeRequest.Declare request,
+      Terms terms,
+      Function<NoticeBody, Reply> submit) {
     try {
       VolumeParser.Flight flight = VolumeParser.read(request, context.input(), terms);
       Optional<Reply> over = over(flight.volumes(), request);
@@ -154,7 +166,7 @@ public final class PlanningService implements NodeQueries.Planning {
               request.answers(),
               release(request.release()),
               terms,
-              notices::say);
+              submit);
       return request.route() == null ? reply : noting(reply, flight.readBack());
     } catch (BadInput typed) {
       return Reply.refused(VolumeParser.code(typed), typed.sentence());

@@ -1,0 +1,77 @@
+package hotline.node.service.notice;
+
+import hotline.line.body.NoticeBody;
+import hotline.line.rule.Refusals;
+import hotline.node.api.NoticeRequest;
+import hotline.node.api.Reply;
+import hotline.node.api.Request;
+import hotline.node.service.common.ServiceContext;
+import hotline.node.service.common.StatementService;
+import hotline.record.statement.StatementId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * Executes a list of requests, such as the items of an import. New notices are all signed before
+ * any outcome is awaited, so they share the round trips to the host. Any other request may depend
+ * on those before it, and is executed alone once their outcomes are known.
+ *
+ * <p>An instance serves one list, on one thread.
+ */
+public final class BulkDeclaration {
+  /** A notice that is signed, and the index of its reply. */
+  private record Pending(int index, StatementId id, NoticeBody body) {}
+
+  private final StatementService statements;
+  private final PlanningService planning;
+  private final NoticeService notices;
+  private final List<Reply> replies = new ArrayList<>();
+  private final List<Pending> pending = new ArrayList<>();
+
+  public BulkDeclaration(
+      StatementService statements, PlanningService planning, NoticeService notices) {
+    this.statements = statements;
+    this.planning = planning;
+    this.notices = notices;
+  }
+
+  /**
+   * Returns one reply for each request, in the same order.
+   *
+   * @param alone executes a request that is not a new notice
+   */
+  public List<Reply> execute(List<Request> requests, Function<Request, Reply> alone) {
+    for (Request each : requests) {
+      if (each instanceof NoticeRequest.Declare notice
+          && notice.entity() == null
+          && notice.answers() == null) {
+        replies.add(planning.declareNew(notice, this::enqueue));
+      } else {
+        awaitPending();
+        replies.add(alone.apply(each));
+      }
+    }
+    awaitPending();
+    return List.copyOf(replies);
+  }
+
+  private Reply enqueue(NoticeBody body) {
+    Reply reply = statements.enqueue(body);
+    String id = reply.id();
+    if (reply.done() && id != null) {
+      pending.add(new Pending(replies.size(), ServiceContext.id(id).orElseThrow(), body));
+    }
+    return reply;
+  }
+
+  private void awaitPending() {
+    List<Reply> outcomes = statements.awaitAll(pending.stream().map(Pending::id).toList());
+    for (int i = 0; i < outcomes.size(); i++) {
+      Pending notice = pending.get(i);
+      boolean stale = outcomes.get(i).code().equals(Refusals.STALE.code());
+      replies.set(notice.index(), stale ? notices.say(notice.body()) : outcomes.get(i));
+    }
+    pending.clear();
+  }
+}
