@@ -131,7 +131,25 @@ final class NodeWriter implements Writers.Writer, Submitter {
 
   @Override
   public int submitBatch(List<Statement> batch) {
-    int count = host.submitBatch(batch);
+    return release(batch, host.submitBatch(batch));
+  }
+
+  @Override
+  public boolean supportsPipelining() {
+    return host.supportsPipelining();
+  }
+
+  @Override
+  public int submitNextBatch(List<Statement> batch) {
+    return release(batch, host.submitNextBatch(batch));
+  }
+
+  @Override
+  public int bytesInFlightMax() {
+    return host.bytesInFlightMax();
+  }
+
+  private int release(List<Statement> batch, int count) {
     batch.subList(0, count).forEach(this::release);
     return count;
   }

@@ -110,7 +110,14 @@ public final class HostMachine implements Closeable {
       host.start();
       StatementIntake intake =
           new StatementIntake(
-              record, keyring, host.sequencer(), config.party(), config.node(), keys.log(), clock);
+              record,
+              keyring,
+              host.sequencer(),
+              config.party(),
+              config.node(),
+              keys.log(),
+              clock,
+              Threads.real());
       StatementCalls statements = new StatementCalls(intake, host);
       PeerServer server =
           PeerServer.start(
@@ -121,7 +128,9 @@ public final class HostMachine implements Closeable {
                       Call.STATEMENTS,
                       JoinService.elsewhere(statements, keyring),
                       Call.BATCH,
-                      statements::batch),
+                      statements::batch,
+                      Call.NEXT_BATCH,
+                      statements::nextBatch),
                   PeerHandlers.published(data)),
               new PeerGate());
       opened.keep(server::close);

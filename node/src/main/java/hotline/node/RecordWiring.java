@@ -180,7 +180,8 @@ final class RecordWiring implements Closeable {
           config.party(),
           config.node(),
           keys.log(),
-          world.clock());
+          world.clock(),
+          world.threads());
     }
     Follower following =
         opened.keep(

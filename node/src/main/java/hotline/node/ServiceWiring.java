@@ -157,6 +157,7 @@ final class ServiceWiring implements Closeable {
       StatementCalls statements = new StatementCalls(intake, context.host().orElseThrow());
       calls.put(Call.STATEMENTS, JoinService.before(statements, context));
       calls.put(Call.BATCH, statements::batch);
+      calls.put(Call.NEXT_BATCH, statements::nextBatch);
     }
     context
         .follower()

@@ -22,6 +22,14 @@ public interface Threads {
     return loop(name, round);
   }
 
+  /**
+   * Creates a loop that makes one of several concurrent calls to a peer. The simulator delays its
+   * rounds at random, so that the calls overtake each other.
+   */
+  default Loop caller(String name, Loop.Round round) {
+    return loop(name, round);
+  }
+
   /** Nanoseconds since some instant; never goes back, whatever the clock does. */
   long nanoTime();
 

@@ -9,6 +9,7 @@ import hotline.record.statement.StatementId;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -17,7 +18,21 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Submits the outbox, oldest first, until each statement is recorded or refused. One thread. */
+/**
+ * Submits the outbox, oldest first, until each statement is recorded or refused.
+ *
+ * <p>Several batches of one chain can be in flight, if the host has confirmed that it supports
+ * pipelining. Each of them continues the one before, and together they stay within the link's
+ * budget for routine data, so that they do not delay urgent messages. After any failure the sender
+ * waits for all calls to end, and resumes with the oldest statement that has no promise.
+ *
+ * <p>A refusal is final, and can end a chain. The sender therefore accepts one only for the oldest
+ * statement, submitted alone while no earlier one was in flight. A batch that overtakes another
+ * merely gets no promise.
+ *
+ * <p>This class is thread-safe. One loop makes all decisions, and each call runs on a {@link
+ * HostCaller}.
+ */
 public final class Sender implements Closeable {
   private static final Logger LOG = LoggerFactory.getLogger(Sender.class);
   private static final Duration FIRST_WAIT = Duration.ofMillis(100);
@@ -28,6 +43,9 @@ public final class Sender implements Closeable {
 
   /** After a batch fails, statements go singly for this long: an older host takes no batches. */
   private static final Duration SINGLY_FOR = Duration.ofSeconds(5);
+
+  /** How long to wait before probing again a host that has not confirmed pipelining. */
+  private static final Duration PROBE_AGAIN_AFTER = Duration.ofMinutes(1);
 
   private final Outbox outbox;
   private final Submitter submitter;
@@ -40,10 +58,26 @@ public final class Sender implements Closeable {
 
   private final Threads threads;
   private final Loop loop;
+  private final List<HostCaller> callers = new ArrayList<>();
   private volatile String trouble = "";
 
-  /** When batches are tried again; used by the loop alone. */
+  /** The batches in flight. This and all fields below are used by the loop alone. */
+  private final SendWindow window = new SendWindow();
+
+  /** Whether the host has confirmed pipelining since the last failure. */
+  private boolean pipelining;
+
+  /** Whether a call has failed, so that nothing is sent until all others have ended. */
+  private boolean draining;
+
+  /** Whether the host was not reached, so that the next attempt is delayed. */
+  private boolean unreached;
+
+  /** When batches are tried again. */
   private long batchesFromNs;
+
+  private long probeFromNs;
+  private boolean probing;
 
   /**
    * Not started.
@@ -63,11 +97,16 @@ public final class Sender implements Closeable {
     this.refused = refused;
     this.threads = threads;
     this.batchesFromNs = threads.nanoTime();
-    this.loop = threads.loop("sender", this::sendNext);
+    this.probeFromNs = batchesFromNs;
+    this.loop = threads.loop("sender", this::round);
+    for (int number = 1; number <= StatementBatch.IN_FLIGHT_MAX; number++) {
+      callers.add(new HostCaller(threads, "sender call " + number, loop::wake));
+    }
   }
 
   /** Begins to send. */
   public void start() {
+    callers.forEach(HostCaller::start);
     loop.start();
   }
 
@@ -96,40 +135,139 @@ public final class Sender implements Closeable {
     return promisedNs.containsKey(id);
   }
 
-  /** Sends all that can be sent; how long to wait then. */
-  private Duration sendNext() {
+  /** Handles the calls that have ended, starts those that are due, and returns how long to wait. */
+  private Duration round() {
     outbox.tidy();
-    while (!loop.isClosed()) {
-      try {
-        int most = threads.nanoTime() - batchesFromNs < 0 ? 1 : StatementBatch.STATEMENTS_MAX;
-        List<Statement> next = StatementBatch.first(outbox.next(this::isFreshlyPromised, most));
-        if (next.isEmpty()) {
-          trouble = "";
-          return WAIT_MAX;
-        }
-        if (next.size() == 1) {
-          settle(next.getFirst(), submitter.submit(next.getFirst().bytes()));
-        } else if (!sendBatch(next)) {
-          continue;
-        }
-        backoff.succeeded();
-        trouble = "";
-      } catch (IOException unreached) {
-        trouble = String.valueOf(unreached.getMessage());
+    callers.forEach(HostCaller::collect);
+    if (draining) {
+      if (!window.isEmpty() || probing) {
+        return WAIT_MAX;
+      }
+      draining = false;
+      pipelining = false;
+      if (unreached) {
+        unreached = false;
         return backoff.failed();
       }
     }
-    return Duration.ZERO;
+    try {
+      if (window.isEmpty()) {
+        sendOldest();
+      }
+      return window.isEmpty() ? WAIT_MAX : sendFollowing();
+    } catch (IOException unwritten) {
+      trouble = String.valueOf(unwritten.getMessage());
+      return backoff.failed();
+    }
   }
 
-  /** Whether any statement got a place. */
-  private boolean sendBatch(List<Statement> batch) {
-    int placed = submitter.submitBatch(batch);
-    batch.subList(0, placed).forEach(this::promised);
-    if (placed == 0) {
-      batchesFromNs = threads.nanoTime() + SINGLY_FOR.toNanos();
+  /** Sends the oldest statements without a promise, by the calls that every host supports. */
+  private void sendOldest() throws IOException {
+    List<Statement> batch = nextBatch(submitter.bytesInFlightMax());
+    if (batch.isEmpty()) {
+      trouble = "";
+      return;
     }
-    return placed > 0;
+    SendWindow.Flight flight = window.add(batch, threads.nanoTime());
+    if (batch.size() == 1) {
+      idleCaller()
+          .call(
+              () -> submitter.submit(batch.getFirst().bytes()),
+              answer -> answered(flight, answer),
+              why -> failed(flight, why));
+      return;
+    }
+    idleCaller()
+        .call(
+            () -> submitter.submitBatch(batch),
+            placed -> {
+              if (placed == 0) {
+                batchesFromNs = threads.nanoTime() + SINGLY_FOR.toNanos();
+              }
+              placed(flight, placed);
+            },
+            why -> failed(flight, why));
+  }
+
+  /** Sends further batches behind those in flight, and returns how long to wait. */
+  private Duration sendFollowing() throws IOException {
+    while (!isSingly()
+        && (pipelining || isProbeDue())
+        && callers.stream().anyMatch(HostCaller::isIdle)) {
+      Duration early = window.untilPartialBatch(threads.nanoTime());
+      int unsent = outbox.size() - window.statements() - promisedNs.size();
+      if (early.isPositive() && unsent < StatementBatch.STATEMENTS_MAX) {
+        return unsent > 0 ? early : WAIT_MAX;
+      }
+      int room = submitter.bytesInFlightMax() - window.bytes();
+      List<Statement> batch = nextBatch(room);
+      if (batch.isEmpty() || !window.isContinuedBy(batch) || StatementBatch.bytes(batch) > room) {
+        break;
+      }
+      if (pipelining) {
+        SendWindow.Flight flight = window.add(batch, threads.nanoTime());
+        idleCaller()
+            .call(
+                () -> submitter.submitNextBatch(batch),
+                placed -> placed(flight, placed),
+                why -> failed(flight, why));
+      } else {
+        probing = true;
+        idleCaller().call(submitter::supportsPipelining, this::probed, _ -> probed(false));
+      }
+    }
+    return WAIT_MAX;
+  }
+
+  private boolean isSingly() {
+    return threads.nanoTime() - batchesFromNs < 0;
+  }
+
+  private boolean isProbeDue() {
+    return !probing && threads.nanoTime() - probeFromNs >= 0;
+  }
+
+  private HostCaller idleCaller() {
+    return callers.stream().filter(HostCaller::isIdle).findFirst().orElseThrow();
+  }
+
+  /** Returns the oldest statements that have no promise and are not in flight. */
+  private List<Statement> nextBatch(int bytesMax) throws IOException {
+    long nowNs = threads.nanoTime();
+    return StatementBatch.first(
+        outbox.next(
+            id -> window.contains(id) || isFreshlyPromised(id, nowNs),
+            isSingly() ? 1 : StatementBatch.STATEMENTS_MAX),
+        bytesMax);
+  }
+
+  private void probed(boolean supported) {
+    probing = false;
+    pipelining = supported;
+    if (!supported) {
+      probeFromNs = threads.nanoTime() + PROBE_AGAIN_AFTER.toNanos();
+    }
+  }
+
+  /** Handles a call that has given a place to the first {@code count} of its statements. */
+  private void placed(SendWindow.Flight flight, int count) {
+    window.remove(flight, count > 0, threads.nanoTime());
+    draining |= count < flight.batch().size();
+    flight.batch().subList(0, count).forEach(this::promised);
+    if (count > 0) {
+      reached();
+    }
+  }
+
+  private void reached() {
+    backoff.succeeded();
+    trouble = "";
+  }
+
+  private void failed(SendWindow.Flight flight, String why) {
+    placed(flight, 0);
+    unreached = true;
+    trouble = why;
   }
 
   private void promised(Statement statement) {
@@ -145,27 +283,35 @@ public final class Sender implements Closeable {
     }
   }
 
-  private void settle(Statement statement, Submitter.Submission answer) throws IOException {
-    switch (answer) {
-      case Submitter.Submission.Placed _ -> promised(statement);
-      case Submitter.Submission.Rejected no -> {
-        LOG.atWarn()
-            .addKeyValue("id", statement.id())
-            .addKeyValue("code", no.code())
-            .log("a statement was refused admission: {}", no.sentence());
-        boolean _ = outbox.settle(statement.id());
-        refused.accept(statement, no);
-      }
+  private void answered(SendWindow.Flight flight, Submitter.Submission answer) {
+    if (!(answer instanceof Submitter.Submission.Rejected no)) {
+      placed(flight, 1);
+      return;
     }
+    Statement statement = flight.batch().getFirst();
+    LOG.atWarn()
+        .addKeyValue("id", statement.id())
+        .addKeyValue("code", no.code())
+        .log("a statement was refused admission: {}", no.sentence());
+    try {
+      boolean _ = outbox.settle(statement.id());
+    } catch (IOException unwritten) {
+      failed(flight, String.valueOf(unwritten.getMessage()));
+      return;
+    }
+    placed(flight, 0);
+    reached();
+    refused.accept(statement, no);
   }
 
-  private boolean isFreshlyPromised(StatementId id) {
+  private boolean isFreshlyPromised(StatementId id, long nowNs) {
     Long since = promisedNs.get(id);
-    return since != null && threads.nanoTime() - since < PROMISED_MAX.toNanos();
+    return since != null && nowNs - since < PROMISED_MAX.toNanos();
   }
 
   @Override
   public void close() {
     loop.close();
+    callers.forEach(HostCaller::close);
   }
 }

@@ -24,6 +24,25 @@ public interface Submitter {
     return 0;
   }
 
+  /** Returns how many bytes may be in flight to the host without delaying an urgent message. */
+  default int bytesInFlightMax() {
+    return Integer.MAX_VALUE;
+  }
+
+  /** Asks the host whether it supports {@link #submitNextBatch}; false if that is not known. */
+  default boolean supportsPipelining() {
+    return false;
+  }
+
+  /**
+   * Submits a batch that continues a call still in flight. The host orders it after that call.
+   *
+   * @return how many statements, from the first on, are known to have a place
+   */
+  default int submitNextBatch(List<Statement> batch) {
+    return 0;
+  }
+
   /** The sequencer's answer. */
   sealed interface Submission {
     /** It has this place; durable at the host. */

@@ -155,7 +155,7 @@ public final class HttpPeerTransport implements PeerTransport {
   private static Duration answerWithin(Call call) {
     return switch (call) {
       case URGENT, TELEMETRY -> Duration.ofSeconds(2);
-      case STATEMENTS, BATCH, DIRECT, DETAILS -> Duration.ofSeconds(5);
+      case STATEMENTS, BATCH, NEXT_BATCH, DIRECT, DETAILS -> Duration.ofSeconds(5);
       // A mirror may have to fetch and check many entries before it cosigns.
       case ADD_CHECKPOINT -> Duration.ofSeconds(20);
     };
@@ -164,7 +164,7 @@ public final class HttpPeerTransport implements PeerTransport {
   private static String mediaType(Call call) {
     return switch (call) {
       case STATEMENTS, URGENT, DIRECT, DETAILS, TELEMETRY -> "application/cose";
-      case BATCH -> "application/cbor";
+      case BATCH, NEXT_BATCH -> "application/cbor";
       case ADD_CHECKPOINT -> "text/plain; charset=utf-8";
     };
   }

@@ -40,7 +40,9 @@ public interface PeerEndpoints {
     /** Where an aircraft is that does not fly as declared. */
     TELEMETRY("telemetry", 1_024),
     /** A {@link StatementBatch}; answered with one promise. */
-    BATCH("batch", StatementBatch.BYTES_MAX);
+    BATCH("batch", StatementBatch.BYTES_MAX),
+    /** A batch that continues a call still in flight. An empty body probes for support. */
+    NEXT_BATCH("next-batch", StatementBatch.BYTES_MAX);
 
     private final String path;
     private final int bodyMax;

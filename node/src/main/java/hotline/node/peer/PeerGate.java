@@ -60,7 +60,7 @@ public final class PeerGate {
   static int aSecond(Call call) {
     return switch (call) {
       // As many writes as a line is made for, from one party alone.
-      case STATEMENTS, BATCH -> 2_000;
+      case STATEMENTS, BATCH, NEXT_BATCH -> 2_000;
       // Twice the 600 a minute that each of ten parties may sign, all brought by one.
       case URGENT -> 200;
       // Written by officers; the receiver also limits the new statements of each party.
@@ -107,7 +107,7 @@ public final class PeerGate {
     return switch (call) {
       case STATEMENTS, URGENT, DIRECT, ADD_CHECKPOINT, TELEMETRY -> Optional.empty();
       // Statements count alike, in a batch or not.
-      case BATCH ->
+      case BATCH, NEXT_BATCH ->
           Objects.requireNonNull(rates.get(Call.STATEMENTS))
                   .takeAll(party, StatementBatch.split(body).size())
               ? Optional.empty()

@@ -21,6 +21,10 @@ import java.util.List;
  */
 public final class StatementBatch {
   public static final int STATEMENTS_MAX = 128;
+
+  /** The most calls that a node has in flight to a host that supports pipelining. */
+  public static final int IN_FLIGHT_MAX = 4;
+
   static final int BYTES_MAX = 65_536;
 
   /** The longest CBOR head of the array, or of a statement in it. */
@@ -30,11 +34,19 @@ public final class StatementBatch {
 
   /** The longest beginning of {@code statements} that is a batch. */
   public static List<Statement> first(List<Statement> statements) {
+    return first(statements, BYTES_MAX);
+  }
+
+  /**
+   * Returns the longest beginning of {@code statements} that is a batch of at most {@code bytesMax}
+   * bytes. The first statement is included whatever its size.
+   */
+  public static List<Statement> first(List<Statement> statements, int bytesMax) {
     List<Statement> batch = new ArrayList<>();
     int bytes = HEAD_BYTES;
     for (Statement next : statements) {
       bytes += HEAD_BYTES + next.size();
-      if (bytes > BYTES_MAX
+      if ((bytes > Math.min(bytesMax, BYTES_MAX) && !batch.isEmpty())
           || batch.size() == STATEMENTS_MAX
           || !(batch.isEmpty() || follows(batch.getLast(), next))) {
         break;
@@ -44,7 +56,13 @@ public final class StatementBatch {
     return batch;
   }
 
-  private static boolean follows(Statement before, Statement next) {
+  /** Returns an upper bound of the encoded size of a batch. */
+  public static int bytes(List<Statement> batch) {
+    return HEAD_BYTES + batch.stream().mapToInt(each -> HEAD_BYTES + each.size()).sum();
+  }
+
+  /** Returns whether {@code next} links to {@code before} in the same chain. */
+  public static boolean follows(Statement before, Statement next) {
     return before.id().equals(next.header().previous())
         && before.header().chain().equals(next.header().chain());
   }

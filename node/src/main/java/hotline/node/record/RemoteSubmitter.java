@@ -57,10 +57,34 @@ public final class RemoteSubmitter implements Submitter {
 
   @Override
   public int submitBatch(List<Statement> batch) {
+    return post(PeerEndpoints.Call.BATCH, batch);
+  }
+
+  @Override
+  public int submitNextBatch(List<Statement> batch) {
+    return post(PeerEndpoints.Call.NEXT_BATCH, batch);
+  }
+
+  @Override
+  public boolean supportsPipelining() {
+    try {
+      return transport.post(keys.host(), PeerEndpoints.Call.NEXT_BATCH, new byte[0]).status()
+          == 204;
+    } catch (IOException unknown) {
+      return false;
+    }
+  }
+
+  @Override
+  public int bytesInFlightMax() {
+    return transport.link(keys.host()).bulkBytes();
+  }
+
+  private int post(PeerEndpoints.Call call, List<Statement> batch) {
     List<Hash> leaves = batch.stream().map(each -> Merkle.leaf(each.bytes())).toList();
     try {
       PeerEndpoints.PeerReply answer =
-          transport.post(keys.host(), PeerEndpoints.Call.BATCH, StatementBatch.encode(batch));
+          transport.post(keys.host(), call, StatementBatch.encode(batch));
       return answer.status() == 200 ? leaves.indexOf(check(leaves, answer.body()).leaf()) + 1 : 0;
     } catch (IOException unknown) {
       // The single call that follows reports the reason.

@@ -62,11 +62,23 @@ public final class StatementCalls implements Function<byte[], PeerReply> {
 
   /** Answers a batch with one promise: for the last statement before any that got no place. */
   public PeerReply batch(byte[] body) {
+    return batch(body, false);
+  }
+
+  /**
+   * Answers like {@link #batch}, but first waits for the call that this batch continues. An empty
+   * body is a probe for support, and is answered with 204.
+   */
+  public PeerReply nextBatch(byte[] body) {
+    return body.length == 0 ? PeerReply.empty(204) : batch(body, true);
+  }
+
+  private PeerReply batch(byte[] body, boolean pipelined) {
     List<Statement> batch = StatementBatch.decode(body);
     if (batch.isEmpty()) {
       return refused("malformed", "Send an array of statements, each linked to the one before.");
     }
-    List<RecordMachine.Placement.Placed> places = intake.orderBatch(batch);
+    List<RecordMachine.Placement.Placed> places = intake.orderBatch(batch, pipelined);
     if (places.isEmpty()) {
       return PeerAnswers.problem(503, "not-placed", "Send the first statement alone.");
     }

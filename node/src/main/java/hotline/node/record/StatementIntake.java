@@ -6,7 +6,9 @@ import hotline.line.disclosure.DocumentType;
 import hotline.line.disclosure.Nonce;
 import hotline.line.disclosure.Promise;
 import hotline.line.rule.Refusals;
+import hotline.node.base.ChangeCounter;
 import hotline.node.base.Micros;
+import hotline.node.base.Threads;
 import hotline.node.order.NotOrdered;
 import hotline.node.order.Sequencer;
 import hotline.node.outbox.Submitter;
@@ -17,6 +19,7 @@ import hotline.record.signature.Signer;
 import hotline.record.statement.LineId;
 import hotline.record.statement.Malformed;
 import hotline.record.statement.Statement;
+import hotline.record.statement.StatementId;
 import hotline.record.statement.Statements;
 import java.io.IOException;
 import java.time.Duration;
@@ -30,7 +33,6 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * Takes statements at the host. Signatures are checked in the caller's thread, before the
@@ -38,6 +40,9 @@ import java.util.concurrent.locks.LockSupport;
  */
 public final class StatementIntake implements Submitter {
   private static final Duration APPLIED_WITHIN = Duration.ofSeconds(2);
+
+  /** How long a pipelined batch waits for the one before it; less than the caller's timeout. */
+  private static final Duration PREVIOUS_WITHIN = Duration.ofSeconds(3);
 
   /** Signature checks leave one core to the urgent lane. */
   private final Semaphore cores =
@@ -51,6 +56,9 @@ public final class StatementIntake implements Submitter {
   private final String node;
   private final Signer log;
   private final InstantSource clock;
+  private final Threads threads;
+  private final BatchOrder batches;
+  private final ChangeCounter recorded = new ChangeCounter();
 
   /** Hands in to {@code sequencer}; promises are signed with {@code log}. */
   public StatementIntake(
@@ -60,7 +68,8 @@ public final class StatementIntake implements Submitter {
       String party,
       String node,
       Signer log,
-      InstantSource clock) {
+      InstantSource clock,
+      Threads threads) {
     this.line = record.line();
     this.record = record;
     this.keys = keys;
@@ -69,6 +78,10 @@ public final class StatementIntake implements Submitter {
     this.node = node;
     this.log = log;
     this.clock = clock;
+    this.threads = threads;
+    this.batches =
+        new BatchOrder(id -> record.indexOf(id).isPresent(), threads.patience(PREVIOUS_WITHIN));
+    record.onRecorded(_ -> recorded.happened());
   }
 
   /**
@@ -100,7 +113,12 @@ public final class StatementIntake implements Submitter {
 
   /** The same, with the leaf at its place, if it got that place now. */
   public CompletableFuture<RecordMachine.Placement> order(Statement statement) {
-    return order(check(statement));
+    Checked checked = checkUntilRefused(List.of(statement)).getFirst();
+    CompletableFuture<RecordMachine.Placement> answer = order(checked);
+    if (checked instanceof Checked.Fresh) {
+      batches.submitted(statement.id(), answer);
+    }
+    return answer;
   }
 
   private CompletableFuture<RecordMachine.Placement> order(Checked checked) {
@@ -118,11 +136,10 @@ public final class StatementIntake implements Submitter {
     record Fresh(CheckedEntry entry) implements Checked {}
   }
 
-  private Checked check(Statement statement) {
-    byte[] bytes = statement.bytes();
+  /** Checks a statement, which the record has at index {@code before} or not at all. */
+  private Checked check(Statement statement, OptionalLong before) {
     // The very bytes that are recorded need no key any more: it may have been replaced since.
-    OptionalLong before = record.indexOf(statement.id());
-    if (before.isPresent() && isEntry(before.getAsLong(), bytes)) {
+    if (before.isPresent() && isEntry(before.getAsLong(), statement.bytes())) {
       return placed(before.getAsLong());
     }
     if (!statement.header().line().equals(line)) {
@@ -145,13 +162,8 @@ public final class StatementIntake implements Submitter {
           : refused(
               "unknown-key", "No key in force for this party and node has the name it gives.");
     }
-    cores.acquireUninterruptibly();
-    try {
-      if (!statement.signedBy(key.get())) {
-        return refused("bad-signature", "The signature does not hold.");
-      }
-    } finally {
-      cores.release();
+    if (!statement.signedBy(key.get())) {
+      return refused("bad-signature", "The signature does not hold.");
     }
     if (before.isPresent()) {
       return placed(before.getAsLong());
@@ -160,11 +172,19 @@ public final class StatementIntake implements Submitter {
         new CheckedEntry(statement, new VerifiedSignature(statement.id(), key.get())));
   }
 
-  /** Orders a batch with shared syncs. Returns the places up to the first statement without one. */
-  List<RecordMachine.Placement.Placed> orderBatch(List<Statement> batch) {
+  /**
+   * Orders a batch with shared syncs. Returns the places up to the first statement without one.
+   *
+   * @param pipelined whether to wait for the statement that the batch links to
+   */
+  List<RecordMachine.Placement.Placed> orderBatch(List<Statement> batch, boolean pipelined) {
     List<CompletableFuture<RecordMachine.Placement>> answers = new ArrayList<>();
     // All checks come first: the log syncs whenever its queue is empty.
-    for (Checked each : checkUntilRefused(sequencer.isLeading() ? batch : List.of())) {
+    List<Checked> checked = checkUntilRefused(sequencer.isLeading() ? batch : List.of());
+    if (checked.isEmpty() || (pipelined && !awaitTurn(checked.getFirst()))) {
+      return List.of();
+    }
+    for (Checked each : checked) {
       // Only the leading machine keeps the order of its submissions.
       if (!sequencer.isLeading()) {
         break;
@@ -176,6 +196,7 @@ public final class StatementIntake implements Submitter {
       answers.add(answer);
     }
     if (!answers.isEmpty()) {
+      batches.submitted(batch.get(answers.size() - 1).id(), answers.getLast());
       // Waiting for the last wakes this thread once, and not for each.
       var _ = awaitPlace(answers.getLast());
     }
@@ -186,16 +207,37 @@ public final class StatementIntake implements Submitter {
         .toList();
   }
 
-  private List<Checked> checkUntilRefused(List<Statement> batch) {
-    List<Checked> passed = new ArrayList<>();
-    for (Statement each : batch) {
-      Checked checked = check(each);
-      if (checked instanceof Checked.Answered known && awaitPlace(known.answer()).isEmpty()) {
-        break;
-      }
-      passed.add(checked);
+  private boolean awaitTurn(Checked first) {
+    if (!(first instanceof Checked.Fresh(CheckedEntry entry))) {
+      return true;
     }
-    return passed;
+    StatementId previous = entry.statement().header().previous();
+    return previous == null
+        || batches.awaitTurn(entry.statement().header().chain().party(), previous);
+  }
+
+  /**
+   * Checks statements up to and including the first that is refused. Each lock is taken once for
+   * the whole list, because both are fair: concurrent batches would otherwise switch threads with
+   * each other, and with the sequencer, at every statement.
+   */
+  private List<Checked> checkUntilRefused(List<Statement> batch) {
+    List<OptionalLong> indexes =
+        record.read(_ -> batch.stream().map(each -> record.indexOf(each.id())).toList());
+    List<Checked> results = new ArrayList<>();
+    cores.acquireUninterruptibly();
+    try {
+      for (int i = 0; i < batch.size(); i++) {
+        Checked checked = check(batch.get(i), indexes.get(i));
+        results.add(checked);
+        if (checked instanceof Checked.Answered known && awaitPlace(known.answer()).isEmpty()) {
+          break;
+        }
+      }
+    } finally {
+      cores.release();
+    }
+    return results;
   }
 
   private static Optional<RecordMachine.Placement.Placed> awaitPlace(
@@ -211,7 +253,17 @@ public final class StatementIntake implements Submitter {
 
   @Override
   public int submitBatch(List<Statement> batch) {
-    return orderBatch(batch).size();
+    return orderBatch(batch, false).size();
+  }
+
+  @Override
+  public boolean supportsPipelining() {
+    return true;
+  }
+
+  @Override
+  public int submitNextBatch(List<Statement> batch) {
+    return orderBatch(batch, true).size();
   }
 
   private boolean isEntry(long index, byte[] bytes) {
@@ -246,12 +298,8 @@ public final class StatementIntake implements Submitter {
 
   /** Where another machine of the group gave the place, this one may have to follow first. */
   private Hash leaf(long index) throws IOException {
-    long deadlineNs = System.nanoTime() + APPLIED_WITHIN.toNanos();
-    while (record.size() <= index) {
-      if (System.nanoTime() - deadlineNs > 0) {
-        throw new IOException("this machine has not come that far; send it again");
-      }
-      LockSupport.parkNanos(1_000_000);
+    if (!recorded.awaitUntil(() -> record.size() > index, threads.patience(APPLIED_WITHIN))) {
+      throw new IOException("this machine has not come that far; send it again");
     }
     return record.entries().leafHash(index);
   }

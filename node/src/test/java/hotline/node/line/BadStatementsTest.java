@@ -34,6 +34,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -131,6 +132,36 @@ class BadStatementsTest {
       assertThat(line.north().messages().message(good.get(50).id().toString())).isEmpty();
       assertThat(promised(line, good)).isEqualTo(good.getLast().bytes());
       assertThat(promised(line, good)).as("replayed").isEqualTo(good.getLast().bytes());
+    }
+  }
+
+  @Test
+  void pipelinedBatchesAreOrderedByTheirChainAndNotByTheirArrival() throws IOException {
+    try (TwoNodes line = new TwoNodes(folder).onRatis().start().agree()) {
+      Signer key = PartyKeys.open(line.data(TwoNodes.SOUTH).resolve("keys"), random).node();
+      LineId id = LineId.of(HexFormat.of().parseHex(line.north().line().lineId()));
+      List<Statement> all = new ArrayList<>(List.of(sign(key, id, chain, 0, null, BEGIN)));
+      for (int i = 1; i < 40; i++) {
+        all.add(sign(key, id, chain, i, all.getLast().id(), TEXT));
+      }
+      PeerEndpoints host = line.peers(TwoNodes.NORTH);
+      assertThat(host.post(PeerEndpoints.Call.NEXT_BATCH, new byte[0]).status()).isEqualTo(204);
+      assertThat(host.post(PeerEndpoints.Call.NEXT_BATCH, new byte[1]).status()).isEqualTo(422);
+
+      List<CompletableFuture<Integer>> statuses = new ArrayList<>();
+      for (int from = 30; from > 0; from -= 10) {
+        byte[] body = StatementBatch.encode(all.subList(from, from + 10));
+        CompletableFuture<Integer> status = new CompletableFuture<>();
+        Thread caller =
+            Thread.ofPlatform()
+                .start(
+                    () -> status.complete(host.post(PeerEndpoints.Call.NEXT_BATCH, body).status()));
+        line.until(() -> caller.getState() == Thread.State.TIMED_WAITING, "the batch waits");
+        statuses.add(status);
+      }
+      assertThat(promised(line, all.subList(0, 10))).isEqualTo(all.get(9).bytes());
+      assertThat(statuses).map(CompletableFuture::join).containsOnly(200);
+      assertThat(line.north().messages().message(all.getLast().id().toString())).isPresent();
     }
   }
 

@@ -56,7 +56,7 @@ class BatchTest {
     @Override
     public PeerReply post(Call call, byte[] body) {
       boolean _ = open.join();
-      if (call != Call.BATCH) {
+      if (call != Call.BATCH && call != Call.NEXT_BATCH) {
         return host.post(call, body);
       }
       sizes.add(StatementBatch.split(body).size());

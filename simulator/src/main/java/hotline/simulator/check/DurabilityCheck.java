@@ -71,7 +71,7 @@ final class DurabilityCheck {
   /** A node was told this. */
   void answered(Machine to, Call call, byte[] body, PeerReply answer) {
     switch (call) {
-      case STATEMENTS, BATCH -> {
+      case STATEMENTS, BATCH, NEXT_BATCH -> {
         if (answer.status() == 200) {
           promise(answer.body());
         }

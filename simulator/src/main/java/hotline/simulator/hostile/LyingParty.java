@@ -163,7 +163,7 @@ final class LyingParty extends Liar {
       return switch (call) {
         case ADD_CHECKPOINT -> lies(80) ? withheld() : node.post(call, body);
         case DETAILS -> details(node.post(call, body));
-        case STATEMENTS, BATCH, URGENT, DIRECT, TELEMETRY -> node.post(call, body);
+        case STATEMENTS, BATCH, NEXT_BATCH, URGENT, DIRECT, TELEMETRY -> node.post(call, body);
       };
     }
 

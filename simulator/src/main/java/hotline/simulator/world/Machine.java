@@ -210,7 +210,7 @@ public final class Machine implements AutoCloseable {
         errand.get().run();
         errand = Optional.empty();
       }
-      SimPace pace = new SimPace(world.agenda(), this, run);
+      SimPace pace = new SimPace(world.agenda(), this, run, world.seed().of(party + " calls"));
       PeerTransport transport = world.network().from(this);
       node =
           Node.start(

@@ -3,23 +3,37 @@ package hotline.simulator.world;
 import hotline.node.base.Loop;
 import hotline.node.base.Threads;
 import java.time.Duration;
+import java.util.function.Supplier;
 
 /** The loops of one run of a node, as events of the agenda. */
 final class SimPace implements Threads {
+  private static final int CALL_DELAY_MS_MAX = 100;
+
   private final EventQueue agenda;
   private final Machine machine;
   private final int run;
+  private final Seed.Draws delays;
 
   /** The threads of {@code machine} while it is in its run of that number. */
-  SimPace(EventQueue agenda, Machine machine, int run) {
+  SimPace(EventQueue agenda, Machine machine, int run, Seed.Draws delays) {
     this.agenda = agenda;
     this.machine = machine;
     this.run = run;
+    this.delays = delays;
   }
 
   @Override
   public Loop loop(String name, Duration gather, Loop.Round round) {
-    return new Turns(machine.party() + ": " + name, gather, round);
+    return new Turns(machine.party() + ": " + name, () -> gather, round);
+  }
+
+  /** A call takes no time here. A delay before it stands for its time in flight. */
+  @Override
+  public Loop caller(String name, Loop.Round round) {
+    return new Turns(
+        machine.party() + ": " + name,
+        () -> Duration.ofMillis(delays.happens(500) ? delays.below(CALL_DELAY_MS_MAX) : 0),
+        round);
   }
 
   @Override
@@ -43,7 +57,7 @@ final class SimPace implements Threads {
     private static final Duration WAKING = Duration.ofNanos(50_000);
 
     private final String name;
-    private final Duration gather;
+    private final Supplier<Duration> gather;
     private final Round round;
     private boolean started;
     private boolean closed;
@@ -55,7 +69,7 @@ final class SimPace implements Threads {
 
     private long dueNs = Long.MAX_VALUE;
 
-    Turns(String name, Duration gather, Round round) {
+    Turns(String name, Supplier<Duration> gather, Round round) {
       this.name = name;
       this.gather = gather;
       this.round = round;
@@ -64,15 +78,15 @@ final class SimPace implements Threads {
     @Override
     public void start() {
       started = true;
-      next(gather.plus(WAKING));
+      next(gather.get().plus(WAKING));
     }
 
     @Override
     public void wake() {
       woken = true;
-      long soonNs = agenda.nowNs() + gather.plus(WAKING).toNanos();
-      if (started && !closed && !inRound && soonNs < dueNs) {
-        next(gather.plus(WAKING));
+      Duration soon = gather.get().plus(WAKING);
+      if (started && !closed && !inRound && agenda.nowNs() + soon.toNanos() < dueNs) {
+        next(soon);
       }
     }
 
@@ -95,7 +109,7 @@ final class SimPace implements Threads {
             inRound = false;
             if (!closed) {
               Duration rest = woken || pause.compareTo(WAKING) < 0 ? WAKING : pause;
-              next(gather.plus(rest));
+              next(gather.get().plus(rest));
             }
           });
     }

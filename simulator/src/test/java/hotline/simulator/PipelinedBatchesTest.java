@@ -1,0 +1,48 @@
+package hotline.simulator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hotline.node.api.MessageKind;
+import hotline.node.api.MessageRequest;
+import hotline.node.api.Request;
+import hotline.node.peer.PeerEndpoints.Call;
+import hotline.simulator.world.Founding;
+import hotline.simulator.world.Seed;
+import hotline.simulator.world.World;
+import hotline.testkit.GateTest;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+
+/** Simulated nodes use the pipelined calls, and the simulator lets them overtake each other. */
+@GateTest
+class PipelinedBatchesTest {
+  @Test
+  void burstIsRecordedWholeAlthoughBatchesAreOvertaken() {
+    try (World world = new World(new Seed(0), 2)) {
+      new Founding(world).found();
+      List<Integer> statuses = new ArrayList<>();
+      world
+          .network()
+          .observe((_, _, call, _, answer) -> {
+            if (call == Call.NEXT_BATCH) {
+              statuses.add(answer.status());
+            }
+          });
+      List<String> ids = new ArrayList<>();
+      for (int i = 0; i < 150; i++) {
+        Request text = MessageRequest.Send.toAll(MessageKind.TEXT, "text " + i, "en");
+        ids.add(Objects.requireNonNull(world.machine("south").api().say(text).id()));
+        boolean _ = world.run(Duration.ofMillis(10), () -> false, _ -> {});
+      }
+      boolean _ = world.run(Duration.ofSeconds(5), () -> false, _ -> {});
+
+      assertThat(statuses).as("probed, placed and overtaken").contains(204, 200, 503);
+      assertThat(ids)
+          .allMatch(each -> world.machine("north").api().messages().message(each).isPresent());
+      assertThat(world.violations()).isEmpty();
+    }
+  }
+}
