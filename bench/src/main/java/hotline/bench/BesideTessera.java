@@ -7,7 +7,8 @@ import java.nio.file.Path;
 
 /**
  * Tessera and a Hotline host in turn, on one disk, over loopback HTTP. The writers are another
- * process, and each waits for its entry's place. Nobody reads either log meanwhile.
+ * process, and each waits for its entry's place. Nobody reads either log meanwhile. Each row also
+ * gives the CPU time that the server and the writers use for one entry.
  */
 public final class BesideTessera {
   private static final int FEW = 64;
@@ -15,42 +16,66 @@ public final class BesideTessera {
 
   private BesideTessera() {}
 
-  /** {@code BesideTessera [FOLDER that keeps tessera's programs [SECONDS a row]]}. */
+  /**
+   * {@code BesideTessera [FOLDER that keeps tessera's programs [SECONDS a row [ROWS]]]}. ROWS is
+   * {@code all}, {@code goal} for tessera's load program and one node, or {@code node} for one node
+   * without tessera, which suits a profiler.
+   */
   public static void main(String[] args) throws IOException, InterruptedException {
+    String rows = args.length > 2 ? args[2] : "all";
+    if (!rows.matches("all|goal|node")) {
+      throw new IllegalArgumentException("ROWS must be all, goal or node, not " + rows);
+    }
+    boolean all = rows.equals("all");
+    int seconds = args.length > 1 ? Integer.parseInt(args[1]) : 12;
     Path folder = Files.createTempDirectory("hotline-tessera");
     Path programs = args.length > 0 ? Path.of(args[0]) : folder.resolve("programs");
-    int seconds = args.length > 1 ? Integer.parseInt(args[1]) : 12;
     try {
       System.out.printf("disk: %,d syncs a second%n", Load.fsyncs(folder.resolve("sync")));
-      System.out.printf("%-30s %8s %10s %9s %9s%n", "", "writers", "entries/s", "p50 ms", "p99 ms");
-      double hammered;
-      double posted;
-      try (Tessera log = new Tessera(programs, folder.resolve("tessera"))) {
-        row(Writers.Way.TESSERA, FEW, seconds, log.port, folder);
-        posted = row(Writers.Way.TESSERA, MANY, seconds, log.port, folder);
-        hammered = log.hammer(MANY, seconds / 2);
-        System.out.printf("%-30s %8d %,10.0f%n", "tessera, its own hammer", MANY, hammered);
-      }
-      double ours = hotline(folder, seconds);
       System.out.printf(
-          "Hotline in 8 chains / tessera at %d writers: %.2f with hammer, %.2f with these writers%n",
-          MANY, ours / hammered, ours / posted);
-      System.out.println("Tessera waits up to 1 s for 256 entries, so 64 writers do not load it.");
+          "%-30s %8s %10s %9s %9s %10s %10s%n",
+          "", "writers", "entries/s", "p50 ms", "p99 ms", "server us", "writers us");
+      if (rows.equals("node")) {
+        double _ = hotline(folder, seconds, false);
+        return;
+      }
+      double hammered = tessera(programs, folder, seconds, all);
+      System.out.printf(
+          "Hotline as a node sends / tessera's hammer, %d writers: %.2f (goal 0.6)%n",
+          MANY, hotline(folder, seconds, all) / hammered);
     } finally {
       Load.delete(folder);
     }
   }
 
-  /** Statements a second with many writers. */
-  private static double hotline(Path folder, int seconds) throws IOException {
+  /** Returns the entries a second under tessera's own load program. */
+  private static double tessera(Path programs, Path folder, int seconds, boolean all)
+      throws IOException, InterruptedException {
+    try (Tessera log = new Tessera(programs, folder.resolve("tessera"))) {
+      if (all) {
+        // Tessera waits up to 1 s for 256 entries, so 64 writers do not load it.
+        row(Writers.Way.TESSERA, FEW, seconds, log.port, folder, log.process());
+      }
+      row(Writers.Way.TESSERA, MANY, seconds, log.port, folder, log.process());
+      double hammered = log.hammer(MANY, seconds / 2);
+      System.out.printf("%-30s %8d %,10.0f%n", "tessera, its own hammer", MANY, hammered);
+      return hammered;
+    }
+  }
+
+  /** Returns the statements a second of one node with many writers. */
+  private static double hotline(Path folder, int seconds, boolean all) throws IOException {
     try (LoopbackLine line = LoopbackLine.open(folder, false)) {
       int port = line.northAddress().getPort();
       Path data = folder.resolve(LoopbackLine.NORTH);
+      ProcessHandle self = ProcessHandle.current();
       // Longer: the host's code is compiled meanwhile.
-      double many = row(Writers.Way.BATCHED, MANY, 5 * seconds, port, data);
-      row(Writers.Way.NODE, MANY, seconds, port, data);
-      row(Writers.Way.NODE, FEW, seconds, port, data);
-      row(Writers.Way.SINGLE, FEW, seconds, port, data);
+      double many = row(Writers.Way.NODE, MANY, 5 * seconds, port, data, self);
+      if (all) {
+        row(Writers.Way.NODE, FEW, seconds, port, data, self);
+        row(Writers.Way.BATCHED, MANY, seconds, port, data, self);
+        row(Writers.Way.SINGLE, FEW, seconds, port, data, self);
+      }
       LineApi host = line.north().api();
       byte[] last = host.record().entryBytes(host.line().record().size() - 1).orElseThrow();
       System.out.printf("bytes: %d an entry, %d a statement%n", Writers.ENTRY_BYTES, last.length);
@@ -58,7 +83,8 @@ public final class BesideTessera {
     }
   }
 
-  private static double row(Writers.Way way, int count, int seconds, int port, Path data)
+  private static double row(
+      Writers.Way way, int count, int seconds, int port, Path data, ProcessHandle server)
       throws IOException {
     String name =
         switch (way) {
@@ -67,11 +93,11 @@ public final class BesideTessera {
           case BATCHED -> "Hotline, 8 chains in batches";
           case NODE -> "Hotline, as a node sends";
         };
-    try (Writers writers = new Writers(way, count, seconds, port, data)) {
+    try (Writers writers = new Writers(way, count, seconds, port, data, server)) {
       Writers.Result got = writers.result();
       System.out.printf(
-          "%-30s %8d %,10.0f %9.1f %9.1f%n",
-          name, count, got.perSecond(), got.p50Ms(), got.p99Ms());
+          "%-30s %8d %,10.0f %9.1f %9.1f %10.0f %10.0f%n",
+          name, count, got.perSecond(), got.p50Ms(), got.p99Ms(), got.serverUs(), got.writersUs());
       return got.perSecond();
     }
   }

@@ -91,6 +91,14 @@ final class LoopbackLine implements AutoCloseable {
     return new LoopbackLine(folder, followers, false, Optional.empty(), TrafficConfig.NONE);
   }
 
+  /** Opens a line of North and South that another process runs on these ports; nobody is up. */
+  static LoopbackLine beside(Path folder, boolean tls, int northPort, int southPort)
+      throws IOException {
+    LoopbackLine line = new LoopbackLine(folder, 1, tls, Optional.empty(), TrafficConfig.NONE);
+    line.ports.putAll(Map.of(NORTH, northPort, SOUTH, southPort));
+    return line;
+  }
+
   /** Founds one in {@code folder} and agrees the terms; with {@code follower} South stays up. */
   static LoopbackLine open(Path folder, boolean follower) throws IOException {
     LoopbackLine line = open(folder, 1, false);

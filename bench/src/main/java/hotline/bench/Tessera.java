@@ -87,6 +87,10 @@ final class Tessera implements AutoCloseable {
     }
   }
 
+  ProcessHandle process() {
+    return server.toHandle();
+  }
+
   private long nextSize() {
     long before = size();
     LoopbackLine.await(() -> size() > before);

@@ -1,92 +1,94 @@
 package hotline.bench;
 
-import hotline.node.api.AnswerWord;
-import hotline.node.api.LineApi;
 import hotline.node.api.MessageKind;
 import hotline.node.api.MessageRequest;
-import hotline.node.api.Views;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * From the call that sends a WARNING at North to its alarm at South, and to the answer of that
- * call; node to node over loopback: on a quiet line, and while 64 writers of another process
- * saturate the record, in clear; and on a quiet line over mutual TLS.
+ * Measures the time from the call that sends a WARNING at North to its alarm at South, and to the
+ * answer of that call. The nodes are separate processes on loopback. The rows are a quiet line, in
+ * clear and over mutual TLS, and a line whose record 64 writers of a third process saturate.
  */
 public final class Urgent {
-  private static final int WARM_UP = 50;
-  private static final int WRITERS = 64;
+  /** The messages that are not measured, while both nodes compile their code. */
+  private static final int WARM_UP = 250;
 
-  /** After this many statements the writers' code is compiled, more or less. */
-  private static final int COMPILED_AFTER = 5_000;
+  private static final int WRITERS = 64;
 
   /** A node takes 600 urgent statements a minute of each party, and no more. */
   private static final long PAUSE_NS = 105_000_000;
 
-  private static final long PATIENCE_NS = 10_000_000_000L;
-
   private Urgent() {}
 
-  /** {@code Urgent [MESSAGES a row]}. */
+  /** {@code Urgent [MESSAGES a row [all|goal]]}; {@code goal} is the row with batches alone. */
   public static void main(String[] args) throws IOException, InterruptedException {
     int count = args.length == 0 ? 400 : Integer.parseInt(args[0]);
+    String rows = args.length > 1 ? args[1] : "all";
+    if (!rows.matches("all|goal")) {
+      throw new IllegalArgumentException("The rows must be all or goal, not " + rows);
+    }
     Path folder = Files.createTempDirectory("hotline-urgent");
     try {
       System.out.printf(
           "%-34s %19s %19s %14s%n",
           "WARNING, ms", "alarm p50, p99", "answer p50, p99", "beside it, /s");
-      for (boolean tls : new boolean[] {false, true}) {
-        String way = tls ? "TLS 1.3" : "HTTP";
-        try (LoopbackLine line = LoopbackLine.open(folder.resolve("line-" + tls), 1, tls)) {
-          print(way + ", quiet", messages(line, count), 0);
-          if (!tls) {
-            // Over TLS a party may hand in no more than its share; on this machine anybody may.
-            saturated(line, Writers.Way.NODE, "HTTP, saturated by batches", count);
-            saturated(line, Writers.Way.SINGLE, "HTTP, saturated by single calls", count);
-          }
+      Path clear = folder.resolve("clear");
+      try (LoopbackLine line = LoopbackLine.open(clear, 1, false);
+          AlarmedNode south = new AlarmedNode(line, clear, false)) {
+        if (rows.equals("all")) {
+          row("HTTP, quiet", line, south, count);
         }
+        // Over TLS a party may hand in no more than its share; on this machine anybody may.
+        saturated("HTTP, saturated by batches", line, south, count, Writers.Way.NODE);
+        if (rows.equals("goal")) {
+          return;
+        }
+        saturated("HTTP, saturated by single calls", line, south, count, Writers.Way.SINGLE);
+      }
+      Path secured = folder.resolve("tls");
+      try (LoopbackLine line = LoopbackLine.open(secured, 1, true);
+          AlarmedNode south = new AlarmedNode(line, secured, true)) {
+        row("TLS 1.3, quiet", line, south, count);
       }
     } finally {
       Load.delete(folder);
     }
   }
 
-  private static void print(String what, Times times, long beside) {
-    System.out.printf(
-        "%-34s %9.2f %9.2f %9.2f %9.2f %,14d%n",
-        what,
-        times.alarm().p50Ms(),
-        times.alarm().p99Ms(),
-        times.answer().p50Ms(),
-        times.answer().p99Ms(),
-        beside);
-  }
-
-  private static void saturated(LoopbackLine line, Writers.Way writers, String name, int count)
+  private static void saturated(
+      String name, LoopbackLine line, AlarmedNode south, int count, Writers.Way writers)
       throws IOException, InterruptedException {
     try (Writers _ =
         new Writers(
             writers,
             WRITERS,
-            60 + count,
+            WARM_UP + count,
             line.northAddress().getPort(),
-            line.northFolder().resolveSibling(""))) {
-      long first = size(line);
-      LoopbackLine.await(() -> size(line) > first + COMPILED_AFTER);
-      long before = size(line);
-      long beganNs = System.nanoTime();
-      Times times = messages(line, count);
-      long tookNs = System.nanoTime() - beganNs;
-      long placed = size(line) - before;
-      print(name, times, placed * 1_000_000_000L / tookNs);
+            line.northFolder().resolveSibling(""),
+            ProcessHandle.current())) {
+      row(name, line, south, count);
     }
+  }
+
+  private static void row(String name, LoopbackLine line, AlarmedNode south, int count)
+      throws InterruptedException {
+    Times _ = messages(line, south, WARM_UP);
+    long before = size(line);
+    long beganNs = System.nanoTime();
+    Times times = messages(line, south, count);
+    System.out.printf(
+        "%-34s %9.2f %9.2f %9.2f %9.2f %,14d%n",
+        name,
+        times.alarm().p50Ms(),
+        times.alarm().p99Ms(),
+        times.answer().p50Ms(),
+        times.answer().p99Ms(),
+        (size(line) - before) * 1_000_000_000L / (System.nanoTime() - beganNs));
   }
 
   private static long size(LoopbackLine line) {
@@ -99,44 +101,20 @@ public final class Urgent {
    */
   private record Times(Percentiles alarm, Percentiles answer) {}
 
-  private static Times messages(LoopbackLine line, int count) throws InterruptedException {
-    LineApi north = line.north().api();
-    LineApi south = line.node(LoopbackLine.SOUTH).api();
-    long[] alarmNs = new long[WARM_UP + count];
-    long[] answerNs = new long[WARM_UP + count];
-    try (ExecutorService officer = Executors.newSingleThreadExecutor()) {
-      for (int i = 0; i < alarmNs.length; i++) {
-        long beganNs = System.nanoTime();
-        var answered = CompletableFuture.supplyAsync(() -> warn(north) - beganNs, officer);
-        String id = awaitAlarm(south, beganNs);
-        alarmNs[i] = System.nanoTime() - beganNs;
-        answerNs[i] = answered.join();
-        LoopbackLine.require(south.say(new MessageRequest.Answer(id, AnswerWord.WILCO, null)));
-        LockSupport.parkNanos(PAUSE_NS);
-      }
+  private static Times messages(LoopbackLine line, AlarmedNode south, int count)
+      throws InterruptedException {
+    long[] alarmNs = new long[count];
+    long[] answerNs = new long[count];
+    for (int i = 0; i < count; i++) {
+      Instant began = Instant.now();
+      LoopbackLine.require(
+          line.north()
+              .api()
+              .say(MessageRequest.Send.toAll(MessageKind.WARNING, "Look out.", "en")));
+      answerNs[i] = Duration.between(began, Instant.now()).toNanos();
+      alarmNs[i] = Duration.between(began, south.awaitAlarm()).toNanos();
+      LockSupport.parkNanos(PAUSE_NS);
     }
-    return new Times(
-        new Percentiles(Arrays.copyOfRange(alarmNs, WARM_UP, alarmNs.length)),
-        new Percentiles(Arrays.copyOfRange(answerNs, WARM_UP, answerNs.length)));
-  }
-
-  /** Sends a WARNING; when the answer came. */
-  private static long warn(LineApi north) {
-    LoopbackLine.require(
-        north.say(MessageRequest.Send.toAll(MessageKind.WARNING, "Look out.", "en")));
-    return System.nanoTime();
-  }
-
-  /** Looks after each change, as a screen does; the id of the message that alarms. */
-  private static String awaitAlarm(LineApi south, long beganNs) throws InterruptedException {
-    long seen = 0;
-    while (System.nanoTime() - beganNs < PATIENCE_NS) {
-      seen = south.awaitChange(seen, 100);
-      List<Views.Message> alarms = south.messages().alarms();
-      if (!alarms.isEmpty()) {
-        return alarms.getFirst().id();
-      }
-    }
-    throw new IllegalStateException("a WARNING did not come within 10 s");
+    return new Times(new Percentiles(alarmNs), new Percentiles(answerNs));
   }
 }

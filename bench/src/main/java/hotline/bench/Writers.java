@@ -17,6 +17,7 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
@@ -47,7 +48,7 @@ final class Writers implements AutoCloseable {
     SINGLE,
     /** To a host: {@link #BATCH} writers share a chain, a connection and each request. */
     BATCHED,
-    /** To a host as a node sends: all writers share one chain, outbox and connection. */
+    /** To a host as a node sends: all writers share one chain and outbox. */
     NODE
   }
 
@@ -56,8 +57,10 @@ final class Writers implements AutoCloseable {
    *
    * @param port on loopback
    * @param data the data folder of the party that signs
+   * @param server the process that listens on {@code port}, whose CPU time is measured
    */
-  Writers(Way way, int count, int seconds, int port, Path data) throws IOException {
+  Writers(Way way, int count, int seconds, int port, Path data, ProcessHandle server)
+      throws IOException {
     process =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -72,12 +75,17 @@ final class Writers implements AutoCloseable {
                 "" + count,
                 "" + seconds,
                 "" + port,
-                data.toString())
+                data.toString(),
+                "" + server.pid())
             .redirectError(ProcessBuilder.Redirect.INHERIT)
             .start();
   }
 
-  record Result(double perSecond, double p50Ms, double p99Ms) {}
+  /**
+   * @param serverUs the server's CPU time for one entry
+   * @param writersUs the writers' CPU time for one entry
+   */
+  record Result(double perSecond, double p50Ms, double p99Ms, double serverUs, double writersUs) {}
 
   /** Waits until the writers have ended. */
   Result result() throws IOException {
@@ -86,10 +94,10 @@ final class Writers implements AutoCloseable {
       throw new IOException("The writers failed. Their error is on standard error.");
     }
     double[] all = Stream.of(line.split(" ", -1)).mapToDouble(Double::parseDouble).toArray();
-    return new Result(all[0], all[1], all[2]);
+    return new Result(all[0], all[1], all[2], all[3], all[4]);
   }
 
-  /** The process: {@code Writers WAY COUNT SECONDS PORT DATA}. */
+  /** The process: {@code Writers WAY COUNT SECONDS PORT DATA SERVER_PID}. */
   public static void main(String[] args) throws Exception {
     int count = Integer.parseInt(args[1]);
     long thirdNs = TimeUnit.SECONDS.toNanos(Integer.parseInt(args[2])) / 3;
@@ -99,18 +107,39 @@ final class Writers implements AutoCloseable {
         writers(way, count / entries, Integer.parseInt(args[3]), Path.of(args[4]));
     long fromNs = System.nanoTime() + 2 * thirdNs;
     LongStream.Builder all = LongStream.builder();
+    ProcessHandle server = ProcessHandle.of(Long.parseLong(args[5])).orElseThrow();
+    long serverNs;
+    long ownNs;
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      for (Future<LongStream> times :
+      List<Future<LongStream>> running =
           writers.stream()
               .map(each -> threads.submit(() -> times(each, fromNs, fromNs + thirdNs)))
-              .toList()) {
+              .toList();
+      TimeUnit.NANOSECONDS.sleep(fromNs - System.nanoTime());
+      serverNs = -cpuNs(server);
+      ownNs = -cpuNs(ProcessHandle.current());
+      TimeUnit.NANOSECONDS.sleep(fromNs + thirdNs - System.nanoTime());
+      serverNs += cpuNs(server);
+      ownNs += cpuNs(ProcessHandle.current());
+      for (Future<LongStream> times : running) {
         times.get().forEach(all);
       }
     }
     long[] timesNs = all.build().toArray();
     Percentiles times = new Percentiles(timesNs);
-    double perSecond = 1e9 * entries * timesNs.length / thirdNs;
-    System.out.println(perSecond + " " + times.p50Ms() + " " + times.p99Ms());
+    double written = (double) entries * timesNs.length;
+    System.out.printf(
+        Locale.ROOT,
+        "%f %f %f %f %f%n",
+        1e9 * written / thirdNs,
+        times.p50Ms(),
+        times.p99Ms(),
+        serverNs / 1e3 / written,
+        ownNs / 1e3 / written);
+  }
+
+  private static long cpuNs(ProcessHandle process) {
+    return process.info().totalCpuDuration().orElseThrow().toNanos();
   }
 
   private static List<Writer> writers(Way way, int count, int port, Path data) throws IOException {

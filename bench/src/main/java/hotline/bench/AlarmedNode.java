@@ -1,0 +1,104 @@
+package hotline.bench;
+
+import hotline.node.api.AnswerWord;
+import hotline.node.api.LineApi;
+import hotline.node.api.MessageRequest;
+import hotline.node.api.Views;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * South's node in a process of its own, with the JVM options of this one. It watches its alarms as
+ * a screen does, reports the time at which each appears, and answers it.
+ */
+final class AlarmedNode implements AutoCloseable {
+  private static final String READY = "ready";
+  private static final String ALARM = "alarm ";
+
+  private final Process process;
+  private final BlockingQueue<String> reports = new LinkedBlockingQueue<>();
+
+  /** Moves South out of this process, and returns when it is up again. */
+  AlarmedNode(LoopbackLine line, Path folder, boolean tls)
+      throws IOException, InterruptedException {
+    line.stop(LoopbackLine.SOUTH);
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
+    command.addAll(
+        List.of(
+            "-cp",
+            System.getProperty("java.class.path"),
+            AlarmedNode.class.getName(),
+            folder.toString(),
+            "" + tls,
+            "" + line.northAddress().getPort(),
+            "" + line.address(LoopbackLine.SOUTH).getPort()));
+    process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+    Thread _ =
+        Thread.ofPlatform()
+            .daemon()
+            .start(() ->
+                process
+                    .inputReader()
+                    .lines()
+                    .filter(each -> each.equals(READY) || each.startsWith(ALARM))
+                    .forEach(reports::add));
+    String _ = nextReport();
+  }
+
+  /** Waits for the next alarm, and returns when it appeared by the machine's clock. */
+  Instant awaitAlarm() throws InterruptedException {
+    return Instant.parse(nextReport().substring(ALARM.length()));
+  }
+
+  private String nextReport() throws InterruptedException {
+    String report = reports.poll(60, TimeUnit.SECONDS);
+    if (report == null) {
+      close();
+      throw new IllegalStateException("South has reported nothing for 60 s");
+    }
+    return report;
+  }
+
+  /** The process: {@code AlarmedNode FOLDER TLS NORTH_PORT SOUTH_PORT}. It ends with its parent. */
+  public static void main(String[] args) throws IOException, InterruptedException {
+    ProcessHandle parent = ProcessHandle.current().parent().orElseThrow();
+    var _ = parent.onExit().thenRun(() -> Runtime.getRuntime().halt(1));
+    LoopbackLine line =
+        LoopbackLine.beside(
+            Path.of(args[0]),
+            Boolean.parseBoolean(args[1]),
+            Integer.parseInt(args[2]),
+            Integer.parseInt(args[3]));
+    line.start(LoopbackLine.SOUTH);
+    LineApi south = line.node(LoopbackLine.SOUTH).api();
+    System.out.println(READY);
+    Set<String> answered = new HashSet<>();
+    long seen = 0;
+    while (true) {
+      seen = south.awaitChange(seen, 100);
+      for (Views.Message alarm : south.messages().alarms()) {
+        if (answered.add(alarm.id())) {
+          System.out.println(ALARM + Instant.now());
+          LoopbackLine.require(
+              south.say(new MessageRequest.Answer(alarm.id(), AnswerWord.WILCO, null)));
+        }
+      }
+    }
+  }
+
+  @Override
+  public void close() {
+    process.destroyForcibly().onExit().join();
+  }
+}
