@@ -18,6 +18,8 @@ import hotline.node.keys.PartyKeys;
 import hotline.node.tls.TlsIdentity;
 import hotline.record.signature.PublicKey;
 import hotline.record.statement.LineId;
+import hotline.testkit.link.Link;
+import hotline.testkit.link.Relay;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -50,6 +52,10 @@ final class LoopbackLine implements AutoCloseable {
   private final boolean tls;
   private final List<String> parties;
   private final Map<String, Integer> ports = new TreeMap<>();
+
+  /** The relay through which the others call a party; empty if they call it directly. */
+  private final Map<String, Relay> relays = new TreeMap<>();
+
   private final SecureRandom random = new SecureRandom();
   private final Map<String, Node> nodes = new LinkedHashMap<>();
   private final LineId line;
@@ -117,6 +123,22 @@ final class LoopbackLine implements AutoCloseable {
   static LoopbackLine open(Path folder, Function<LineApi, Pages> pages, TrafficConfig traffic)
       throws IOException {
     return agree(new LoopbackLine(folder, 1, false, Optional.of(pages), traffic));
+  }
+
+  /** Founds a line of North and South whose calls pass through {@code link}, over mutual TLS. */
+  static LoopbackLine open(Path folder, Link link) throws IOException {
+    LoopbackLine line = new LoopbackLine(folder, 1, true, Optional.empty(), TrafficConfig.NONE);
+    line.relays.put(NORTH, link.relay(SOUTH, NORTH, line.address(NORTH).getPort()));
+    line.relays.put(SOUTH, link.relay(NORTH, SOUTH, line.address(SOUTH).getPort()));
+    return agree(line);
+  }
+
+  Relay relayTo(String party) {
+    return Optional.ofNullable(relays.get(party)).orElseThrow();
+  }
+
+  private URI calledAt(String party) {
+    return relays.containsKey(party) ? relayTo(party).address() : address(party);
   }
 
   private static LoopbackLine agree(LoopbackLine line) throws IOException {
@@ -200,7 +222,7 @@ final class LoopbackLine implements AutoCloseable {
 
   private NodeConfig config(String party) {
     Map<String, List<URI>> peers = new TreeMap<>();
-    others(party).forEach(other -> peers.put(other, List.of(address(other))));
+    others(party).forEach(other -> peers.put(other, List.of(calledAt(other))));
     int port = Optional.ofNullable(ports.get(party)).orElseThrow();
     return NodeConfigFile.of(party)
         .with(tls ? "peer-listen" : "listen", "127.0.0.1:" + port)

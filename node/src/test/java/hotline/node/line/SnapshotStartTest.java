@@ -149,7 +149,8 @@ class SnapshotStartTest {
       cache(line, NORTH).discard();
       LineId id = new LineFolder(data).genesis().orElseThrow().lineId();
       try (LocalRecord record = LocalRecord.open(data, id, line.clock, cache(line, NORTH))) {
-        Snapshots snapshots = new Snapshots(cache(line, NORTH), record.entries(), record.outcomes());
+        Snapshots snapshots =
+            new Snapshots(cache(line, NORTH), record.entries(), record.outcomes());
         snapshots.writeMarker(INTERVAL).set();
         record.fold(record.outcomes().size(), true);
         assertThat(snapshots.read(INTERVAL)).isEmpty();

@@ -1,0 +1,176 @@
+package hotline.bench;
+
+import static hotline.bench.LoopbackLine.NORTH;
+import static hotline.bench.LoopbackLine.SOUTH;
+
+import hotline.node.api.LineApi;
+import hotline.node.api.MessageKind;
+import hotline.node.api.MessageRequest;
+import hotline.node.api.PartyState;
+import hotline.node.api.Request;
+import hotline.node.api.StatusRequest;
+import hotline.node.api.TermsState;
+import hotline.node.api.Views;
+import hotline.node.peer.PeerEndpoints;
+import hotline.testkit.link.Link;
+import hotline.testkit.link.Relay;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Two new nodes on a simulated link, for {@link Links}. North hosts. Times are in seconds, and
+ * infinite if the awaited event did not occur.
+ */
+final class LinkedPair implements AutoCloseable {
+  static final List<String> PARTIES = List.of(NORTH, SOUTH);
+
+  private static final double TIMEOUT_S = 45;
+  private static final long POLL_NS = 2_000_000;
+  private static final int ENTRIES_PER_BUNDLE = 256;
+
+  final Link link = new Link();
+  private final Path folder = Files.createTempDirectory("hotline-links");
+  private final LoopbackLine line = LoopbackLine.open(folder, link);
+  private final ExecutorService callers = Executors.newVirtualThreadPerTaskExecutor();
+
+  /** The codes of all warnings that either node showed while this class was waiting. */
+  final Set<String> warningsSeen = ConcurrentHashMap.newKeySet();
+
+  LinkedPair() throws IOException {
+    for (String party : PARTIES) {
+      LoopbackLine.await(() ->
+          api(party).terms().currentTerms().stream()
+              .anyMatch(terms -> terms.state() == TermsState.IN_FORCE));
+      submit(party, new StatusRequest.State(PartyState.IN_FORCE, null, null, "")).join();
+    }
+    // The first STOP in each direction loads the classes that handle it.
+    for (String party : PARTIES) {
+      double _ = stop(party);
+    }
+    LoopbackLine.await(this::isSettled);
+    warningsSeen.clear();
+  }
+
+  static String other(String party) {
+    return party.equals(NORTH) ? SOUTH : NORTH;
+  }
+
+  LineApi api(String party) {
+    return line.node(party).api();
+  }
+
+  Relay relayTo(String party) {
+    return line.relayTo(party);
+  }
+
+  /** Submits a request in the background. The result fails if the request is refused. */
+  CompletableFuture<Void> submit(String party, Request request) {
+    return CompletableFuture.runAsync(() -> LoopbackLine.require(api(party).say(request)), callers);
+  }
+
+  /** Sends a STOP without text, and returns the time until its alarm at the other party. */
+  double stop(String from) {
+    return secondsUntil(sendStop(from));
+  }
+
+  /** Sends a STOP without text, and returns the test for its alarm at the other party. */
+  BooleanSupplier sendStop(String from) {
+    LineApi receiver = api(other(from));
+    int before = receiver.messages().alarms().size();
+    var _ = submit(from, MessageRequest.Send.toAll(MessageKind.STOP, null, null));
+    return () -> receiver.messages().alarms().size() > before;
+  }
+
+  /** Cuts the link, and lets North record 300 short texts that South has to fetch afterwards. */
+  void buildBacklog() {
+    link.setDown(true);
+    long target = size(NORTH) + 300;
+    for (long i = size(NORTH); i < target; i++) {
+      String text = "Patrol " + i + " will enter the east zone at FL310 in ten minutes.";
+      var _ = submit(NORTH, MessageRequest.Send.toAll(MessageKind.TEXT, text, "en"));
+    }
+    LoopbackLine.await(() -> size(NORTH) >= target);
+    link.cutConnections();
+  }
+
+  long size(String party) {
+    return api(party).line().record().size();
+  }
+
+  /** Returns the size of South's copy of the entries, which must be settled, as stored in tiles. */
+  long entryBytes() {
+    long bytes = 0;
+    long size = size(SOUTH);
+    for (long first = 0; first < size; first += ENTRIES_PER_BUNDLE) {
+      String partial = size - first < ENTRIES_PER_BUNDLE ? ".p/" + (size - first) : "";
+      String path = "tile/entries/%03d%s".formatted(first / ENTRIES_PER_BUNDLE, partial);
+      bytes += line.node(SOUTH).peers().file(PeerEndpoints.Log.RECORD, path).body().length;
+    }
+    return bytes;
+  }
+
+  /** Returns whether both nodes have the same confirmed record and empty outboxes. */
+  boolean isSettled() {
+    Views.Line north = api(NORTH).line();
+    Views.Line south = api(SOUTH).line();
+    return north.outbox().waiting() + south.outbox().waiting() == 0
+        && north.record().root().equals(south.record().root())
+        && north.record().confirmedSize() == north.record().size()
+        && south.record().confirmedSize() == south.record().size();
+  }
+
+  boolean reportsPeerDead(String party) {
+    return api(party).line().troubles().stream()
+        .anyMatch(warning -> warning.code().startsWith("not-reachable-"));
+  }
+
+  boolean anyPeerWasReportedDead() {
+    return warningsSeen.stream().anyMatch(code -> code.startsWith("not-reachable-"));
+  }
+
+  double secondsUntil(BooleanSupplier condition) {
+    return secondsUntil(condition, TIMEOUT_S);
+  }
+
+  /** Lets time pass, and collects warnings meanwhile. */
+  void observe(double seconds) {
+    double _ = secondsUntil(() -> false, seconds);
+  }
+
+  private double secondsUntil(BooleanSupplier condition, double timeoutS) {
+    long startNs = System.nanoTime();
+    for (int round = 1; secondsSince(startNs) < timeoutS; round++) {
+      if (condition.getAsBoolean()) {
+        return secondsSince(startNs);
+      }
+      if (round % 50 == 0) {
+        for (String party : PARTIES) {
+          api(party).line().troubles().forEach(warning -> warningsSeen.add(warning.code()));
+        }
+      }
+      LockSupport.parkNanos(POLL_NS);
+    }
+    return Double.POSITIVE_INFINITY;
+  }
+
+  static double secondsSince(long startNs) {
+    return (System.nanoTime() - startNs) / 1e9;
+  }
+
+  @Override
+  public void close() throws IOException {
+    link.close();
+    line.close();
+    callers.shutdownNow();
+    Load.delete(folder);
+  }
+}

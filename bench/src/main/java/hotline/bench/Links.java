@@ -1,0 +1,265 @@
+package hotline.bench;
+
+import static hotline.bench.LinkedPair.PARTIES;
+import static hotline.bench.LoopbackLine.NORTH;
+import static hotline.bench.LoopbackLine.SOUTH;
+
+import hotline.node.api.NoticeRequest;
+import hotline.node.api.Request;
+import hotline.testkit.link.Relay;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Measures two new nodes with mutual TLS on slow, interrupted and one-way links, and prints a table
+ * of the results and their goals.
+ *
+ * <p>Both nodes run in this process. The link is a {@link hotline.testkit.link.Link}, which does
+ * not count packet headers. A STOP has no text, and is timed from the request to the alarm at the
+ * other party. Where a row sends several, it shows the slowest.
+ */
+public final class Links {
+  private static final Duration SHORT_ROUND_TRIP = Duration.ofMillis(100);
+
+  /** The groups of rows that can be selected. */
+  private enum Scenario {
+    OPEN,
+    CUT,
+    SLOW,
+    CATCH_UP,
+    NAT,
+    NOTICES,
+    IDLE;
+
+    String argument() {
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+  }
+
+  private final List<String> rows = new ArrayList<>();
+
+  private Links() {}
+
+  /**
+   * {@code Links [open|cut|slow|catch-up|nat|notices|idle]...}; all by default, which takes about
+   * five minutes.
+   */
+  public static void main(String[] args) {
+    List<String> known = Arrays.stream(Scenario.values()).map(Scenario::argument).toList();
+    List<String> chosen = args.length == 0 ? known : List.of(args);
+    if (!known.containsAll(chosen)) {
+      System.out.println("Unknown scenario. Choose from: " + String.join(" ", known));
+      System.exit(2);
+    }
+    System.out.println("| link | measure | result | goal | |\n|---|---|---|---|---|");
+    // The idle line takes the longest and needs no processor, so it runs beside the others.
+    CompletableFuture<List<String>> idle =
+        CompletableFuture.supplyAsync(
+            () -> chosen.contains("idle") ? run(Scenario.IDLE) : List.of(),
+            Thread.ofPlatform()::start);
+    for (Scenario scenario : Scenario.values()) {
+      if (scenario != Scenario.IDLE && chosen.contains(scenario.argument())) {
+        run(scenario).forEach(System.out::println);
+      }
+    }
+    idle.join().forEach(System.out::println);
+  }
+
+  private static List<String> run(Scenario scenario) {
+    Links table = new Links();
+    try (LinkedPair pair = new LinkedPair()) {
+      switch (scenario) {
+        case OPEN -> table.openConnection(pair);
+        case CUT -> table.cutConnections(pair);
+        case SLOW -> table.slowLink(pair);
+        case CATCH_UP -> table.catchUp(pair);
+        case NAT -> table.oneWay(pair);
+        case NOTICES -> table.notices(pair);
+        case IDLE -> table.idle(pair);
+      }
+    } catch (IOException | RuntimeException failed) {
+      table.row(scenario.argument(), "failed", failed.toString(), "", false);
+    }
+    return table.rows;
+  }
+
+  private void openConnection(LinkedPair pair) {
+    for (long roundTripMs : new long[] {600, 2_000}) {
+      pair.link.setRoundTrip(Duration.ofMillis(roundTripMs));
+      double slowest = 0;
+      for (String party : List.of(NORTH, SOUTH, NORTH, SOUTH)) {
+        slowest = Math.max(slowest, pair.stop(party));
+        // The next STOP follows while receipts and cosignatures are still in flight.
+        pair.observe(roundTripMs / 1e3);
+      }
+      time(roundTrip(roundTripMs), "STOP, connection open", slowest, roundTripMs / 2e3 + 0.05);
+    }
+  }
+
+  private void cutConnections(LinkedPair pair) {
+    for (long roundTripMs : new long[] {1_200, 2_000}) {
+      pair.link.setRoundTrip(Duration.ofMillis(roundTripMs));
+      pair.link.cutConnections();
+      double stop = stopBothWays(pair);
+      pair.observe(15 - stop);
+      time(roundTrip(roundTripMs), "STOP, all connections cut", stop, 4 * roundTripMs / 1e3 + 1);
+    }
+    boolean alarm = pair.anyPeerWasReportedDead();
+    row("both of these", "false NOT REACHABLE", alarm ? "yes" : "none", "none", !alarm);
+
+    pair.link.setDown(true);
+    List<BooleanSupplier> alarms = PARTIES.stream().map(pair::sendStop).toList();
+    pair.observe(5);
+    pair.link.cutConnections();
+    pair.link.setDown(false);
+    double stop = pair.secondsUntil(() -> alarms.stream().allMatch(BooleanSupplier::getAsBoolean));
+    time(roundTrip(2_000), "STOP sent in an outage, from the link's return", stop, 9);
+  }
+
+  private static double stopBothWays(LinkedPair pair) {
+    List<BooleanSupplier> alarms = PARTIES.stream().map(pair::sendStop).toList();
+    return pair.secondsUntil(() -> alarms.stream().allMatch(BooleanSupplier::getAsBoolean));
+  }
+
+  private void slowLink(LinkedPair pair) {
+    String link = "9.6 kbit/s";
+    pair.link.setRoundTrip(SHORT_ROUND_TRIP);
+    pair.link.setBitsPerSecond(9_600);
+    time(link, "STOP, connection open", stopBothWays(pair), 2);
+    pair.observe(3);
+    pair.link.cutConnections();
+    time(link, "STOP, new connection", stopBothWays(pair), 15);
+
+    pair.buildBacklog();
+    pair.link.setDown(false);
+    time(link + ", catching up", "STOP, new connection", stopBothWays(pair), 15);
+    double slowest = 0;
+    for (int i = 0; i < 3; i++) {
+      pair.observe(7);
+      slowest = Math.max(slowest, stopBothWays(pair));
+    }
+    time(link + ", catching up", "STOP, connection open", slowest, 2);
+  }
+
+  /** The share counts the bytes of the entries alone, and the time includes reconnecting. */
+  private void catchUp(LinkedPair pair) {
+    int bitsPerSecond = 64_000;
+    long bytesBefore = pair.entryBytes();
+    pair.buildBacklog();
+    long target = pair.size(NORTH);
+    pair.link.setRoundTrip(SHORT_ROUND_TRIP);
+    pair.link.setBitsPerSecond(bitsPerSecond);
+    pair.link.setDown(false);
+    double seconds = pair.secondsUntil(() -> pair.size(SOUTH) >= target);
+    pair.link.setBitsPerSecond(0);
+    LoopbackLine.await(pair::isSettled);
+    long bytes = pair.entryBytes() - bytesBefore;
+    double percent = 100 * 8 * bytes / seconds / bitsPerSecond;
+    String measure =
+        String.format(
+            Locale.ROOT, "catching up 300 entries (%d KB), share of the rate", bytes / 1_000);
+    row(
+        "64 kbit/s",
+        measure,
+        String.format(Locale.ROOT, "%.0f %%", percent),
+        "70 %",
+        percent >= 70);
+    boolean shown = pair.warningsSeen.contains("catching-up");
+    row("64 kbit/s", "progress is shown", shown ? "yes" : "no", "yes", shown);
+  }
+
+  private void oneWay(LinkedPair pair) throws IOException {
+    pair.link.setRoundTrip(SHORT_ROUND_TRIP);
+    oneWay(pair, SOUTH, Relay.Policy.DROP, "the host's connections are dropped");
+    try (LinkedPair second = new LinkedPair()) {
+      second.link.setRoundTrip(SHORT_ROUND_TRIP);
+      oneWay(second, NORTH, Relay.Policy.REFUSE, "the follower's connections are refused");
+    }
+  }
+
+  private void oneWay(LinkedPair pair, String unreachable, Relay.Policy policy, String link)
+      throws IOException {
+    pair.relayTo(unreachable).setPolicy(policy);
+    pair.link.cutConnections();
+    double first = stopBothWays(pair);
+    row(link, "first STOP after the change", seconds(first), "arrives", Double.isFinite(first));
+    double settled = pair.secondsUntil(pair::isSettled);
+    row(link, "then confirmed by both", seconds(settled), "yes", Double.isFinite(settled));
+    pair.observe(Math.max(1, 15 - first - settled));
+    time(link, "later STOP", stopBothWays(pair), SHORT_ROUND_TRIP.toMillis() / 2e3 + 0.05);
+    boolean alarm = pair.anyPeerWasReportedDead();
+    row(link, "false NOT REACHABLE", alarm ? "yes" : "none", "none", !alarm);
+  }
+
+  /** The follower declares the notices as an import does; each must be in the host's record. */
+  private void notices(LinkedPair pair) {
+    pair.link.setRoundTrip(Duration.ofMillis(600));
+    Instant start = Instant.now().truncatedTo(ChronoUnit.MINUTES).plus(1, ChronoUnit.HOURS);
+    long startNs = System.nanoTime();
+    List<Request> requests = new ArrayList<>();
+    for (int i = 0; i < 100; i++) {
+      NoticeRequest.Volume volume =
+          new NoticeRequest.Volume(
+              List.of(String.format(Locale.ROOT, "%d.0 N %d.0 E", 42 + i / 10, 2 + i % 10)),
+              "3 NM",
+              "FL100",
+              "FL120",
+              start.toString(),
+              start.plus(1, ChronoUnit.HOURS).toString(),
+              null);
+      requests.add(new NoticeRequest.Declare(null, "transit", "F" + i, List.of(volume), null));
+    }
+    pair.api(SOUTH).submitAll(requests).forEach(LoopbackLine::require);
+    double rest = pair.secondsUntil(() -> pair.api(SOUTH).line().outbox().waiting() == 0);
+    double all = Double.isFinite(rest) ? LinkedPair.secondsSince(startNs) : rest;
+    time(roundTrip(600), "100 notices declared by the follower", all, 10);
+  }
+
+  private void idle(LinkedPair pair) {
+    pair.observe(10);
+    long before = pair.link.bytes();
+    pair.observe(120);
+    double kilobytes = (pair.link.bytes() - before) / 2e3;
+    row(
+        "idle",
+        "traffic a minute",
+        String.format(Locale.ROOT, "%.1f KB", kilobytes),
+        "15 KB",
+        kilobytes <= 15);
+    pair.link.setDown(true);
+    double reported = pair.secondsUntil(() -> PARTIES.stream().allMatch(pair::reportsPeerDead));
+    time("idle", "dead peer reported", reported, 15);
+  }
+
+  private void time(String link, String measure, double seconds, double goalSeconds) {
+    row(link, measure, seconds(seconds), seconds(goalSeconds), seconds <= goalSeconds);
+  }
+
+  private void row(String link, String measure, String result, String goal, boolean met) {
+    rows.add(
+        String.format(
+            Locale.ROOT,
+            "| %s | %s | %s | %s | %s |",
+            link,
+            measure,
+            result,
+            goal,
+            met ? "" : "MISSED"));
+  }
+
+  private static String roundTrip(long milliseconds) {
+    return String.format(Locale.ROOT, "round trip %.1f s", milliseconds / 1e3);
+  }
+
+  private static String seconds(double seconds) {
+    return Double.isFinite(seconds) ? String.format(Locale.ROOT, "%.2f s", seconds) : "timed out";
+  }
+}
