@@ -13,7 +13,7 @@ import hotline.node.api.TermsState;
 import hotline.node.api.Views;
 import hotline.node.peer.PeerEndpoints;
 import hotline.testkit.link.Link;
-import hotline.testkit.link.Relay;
+import hotline.testkit.link.TcpRelay;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,7 +68,7 @@ final class LinkedPair implements AutoCloseable {
     return line.node(party).api();
   }
 
-  Relay relayTo(String party) {
+  TcpRelay relayTo(String party) {
     return line.relayTo(party);
   }
 

@@ -6,7 +6,7 @@ import static hotline.bench.LoopbackLine.SOUTH;
 
 import hotline.node.api.NoticeRequest;
 import hotline.node.api.Request;
-import hotline.testkit.link.Relay;
+import hotline.testkit.link.TcpRelay;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -178,14 +178,14 @@ public final class Links {
 
   private void oneWay(LinkedPair pair) throws IOException {
     pair.link.setRoundTrip(SHORT_ROUND_TRIP);
-    oneWay(pair, SOUTH, Relay.Policy.DROP, "the host's connections are dropped");
+    oneWay(pair, SOUTH, TcpRelay.Policy.DROP, "the host's connections are dropped");
     try (LinkedPair second = new LinkedPair()) {
       second.link.setRoundTrip(SHORT_ROUND_TRIP);
-      oneWay(second, NORTH, Relay.Policy.REFUSE, "the follower's connections are refused");
+      oneWay(second, NORTH, TcpRelay.Policy.REFUSE, "the follower's connections are refused");
     }
   }
 
-  private void oneWay(LinkedPair pair, String unreachable, Relay.Policy policy, String link)
+  private void oneWay(LinkedPair pair, String unreachable, TcpRelay.Policy policy, String link)
       throws IOException {
     pair.relayTo(unreachable).setPolicy(policy);
     pair.link.cutConnections();

@@ -19,7 +19,7 @@ import hotline.node.tls.TlsIdentity;
 import hotline.record.signature.PublicKey;
 import hotline.record.statement.LineId;
 import hotline.testkit.link.Link;
-import hotline.testkit.link.Relay;
+import hotline.testkit.link.TcpRelay;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -54,7 +54,7 @@ final class LoopbackLine implements AutoCloseable {
   private final Map<String, Integer> ports = new TreeMap<>();
 
   /** The relay through which the others call a party; empty if they call it directly. */
-  private final Map<String, Relay> relays = new TreeMap<>();
+  private final Map<String, TcpRelay> relays = new TreeMap<>();
 
   private final SecureRandom random = new SecureRandom();
   private final Map<String, Node> nodes = new LinkedHashMap<>();
@@ -133,7 +133,7 @@ final class LoopbackLine implements AutoCloseable {
     return agree(line);
   }
 
-  Relay relayTo(String party) {
+  TcpRelay relayTo(String party) {
     return Optional.ofNullable(relays.get(party)).orElseThrow();
   }
 

@@ -11,7 +11,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A simulated network link between named sites, made of TCP {@linkplain Relay relays} on loopback.
+ * A simulated network link between named sites, made of TCP {@linkplain TcpRelay relays} on
+ * loopback.
  *
  * <p>The link has a round trip, a bit rate and outages, which can be changed at any time. All
  * connections share the bit rate of the site that sends, and take turns packet by packet. A new
@@ -30,7 +31,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * <p>This class is thread-safe.
  */
 public final class Link implements Closeable {
-  private final List<Relay> relays = new CopyOnWriteArrayList<>();
+  private final List<TcpRelay> relays = new CopyOnWriteArrayList<>();
   private final AtomicLong bytes = new AtomicLong();
 
   /** When each site will have transmitted the packets that it has queued. Guarded by this. */
@@ -50,8 +51,8 @@ public final class Link implements Closeable {
    *
    * @param targetPort the server's port on loopback; it need not be listening yet
    */
-  public Relay relay(String caller, String called, int targetPort) throws IOException {
-    Relay relay = new Relay(this, caller, called, targetPort);
+  public TcpRelay relay(String caller, String called, int targetPort) throws IOException {
+    TcpRelay relay = new TcpRelay(this, caller, called, targetPort);
     relays.add(relay);
     return relay;
   }
@@ -77,7 +78,7 @@ public final class Link implements Closeable {
 
   /** Resets all open connections at both ends, as a restarted router or VPN does. */
   public void cutConnections() {
-    relays.forEach(Relay::cutConnections);
+    relays.forEach(TcpRelay::cutConnections);
   }
 
   /** Returns the number of bytes transmitted so far, in both directions together. */
@@ -87,7 +88,7 @@ public final class Link implements Closeable {
 
   /** Returns the number of connections that callers have opened so far. */
   public long connections() {
-    return relays.stream().mapToLong(Relay::connections).sum();
+    return relays.stream().mapToLong(TcpRelay::connections).sum();
   }
 
   long roundTripNs() {
@@ -124,7 +125,7 @@ public final class Link implements Closeable {
 
   @Override
   public void close() throws IOException {
-    for (Relay relay : relays) {
+    for (TcpRelay relay : relays) {
       relay.close();
     }
   }

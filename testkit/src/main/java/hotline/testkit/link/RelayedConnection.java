@@ -16,8 +16,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
- * One connection through a {@link Relay}. Each direction has a thread that transmits and a thread
- * that delivers. They are platform threads, so that busy nodes in the same JVM do not delay them.
+ * One connection through a {@link TcpRelay}. Each direction has a thread that transmits and a
+ * thread that delivers. They are platform threads, so that busy nodes in the same JVM do not delay
+ * them.
  */
 final class RelayedConnection {
   private static final int PACKET_BYTES = 1_400;

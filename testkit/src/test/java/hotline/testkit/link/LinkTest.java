@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class LinkTest {
   private final ServerSocket server = new ServerSocket(0, 8, InetAddress.getLoopbackAddress());
   private final Link link = new Link();
-  private final Relay relay = link.relay("south", "north", server.getLocalPort());
+  private final TcpRelay relay = link.relay("south", "north", server.getLocalPort());
 
   LinkTest() throws IOException {
     Thread.startVirtualThread(() -> {
@@ -115,14 +115,14 @@ class LinkTest {
 
   @Test
   void policyRefusesOrDropsNewConnections() throws IOException {
-    relay.setPolicy(Relay.Policy.REFUSE);
+    relay.setPolicy(TcpRelay.Policy.REFUSE);
     assertThatThrownBy(this::connect).isInstanceOf(ConnectException.class);
-    relay.setPolicy(Relay.Policy.DROP);
+    relay.setPolicy(TcpRelay.Policy.DROP);
     try (Socket socket = connect()) {
       socket.setSoTimeout(100);
       assertThatThrownBy(() -> exchange(socket, 1)).isInstanceOf(SocketTimeoutException.class);
     }
-    relay.setPolicy(Relay.Policy.FORWARD);
+    relay.setPolicy(TcpRelay.Policy.FORWARD);
     try (Socket socket = connect()) {
       assertThat(exchange(socket, 3)).isEqualTo(3);
     }

@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** A port on loopback that forwards connections over a {@link Link}. This class is thread-safe. */
-public final class Relay {
+public final class TcpRelay {
   private static final int BACKLOG = 64;
 
   /** What happens to new connections. */
@@ -37,7 +37,7 @@ public final class Relay {
 
   private Thread acceptor;
 
-  Relay(Link link, String caller, String called, int targetPort) throws IOException {
+  TcpRelay(Link link, String caller, String called, int targetPort) throws IOException {
     this.link = link;
     this.caller = caller;
     this.called = called;
