@@ -11,7 +11,7 @@ import hotline.node.api.Request;
 import hotline.node.api.StatusRequest;
 import hotline.node.api.TermsState;
 import hotline.node.api.Views;
-import hotline.node.peer.PeerEndpoints;
+import hotline.record.tiles.LogStore;
 import hotline.testkit.link.Link;
 import hotline.testkit.link.TcpRelay;
 import java.io.IOException;
@@ -35,7 +35,6 @@ final class LinkedPair implements AutoCloseable {
 
   private static final double TIMEOUT_S = 45;
   private static final long POLL_NS = 2_000_000;
-  private static final int ENTRIES_PER_BUNDLE = 256;
 
   final Link link = new Link();
   private final Path folder = Files.createTempDirectory("hotline-links");
@@ -106,14 +105,14 @@ final class LinkedPair implements AutoCloseable {
     return api(party).line().record().size();
   }
 
-  /** Returns the size of South's copy of the entries, which must be settled, as stored in tiles. */
-  long entryBytes() {
+  /** Stops South, and returns the size of its entries from index {@code from} to {@code to}, exclusive. */
+  long entryBytes(long from, long to) throws IOException {
+    line.stop(SOUTH);
     long bytes = 0;
-    long size = size(SOUTH);
-    for (long first = 0; first < size; first += ENTRIES_PER_BUNDLE) {
-      String partial = size - first < ENTRIES_PER_BUNDLE ? ".p/" + (size - first) : "";
-      String path = "tile/entries/%03d%s".formatted(first / ENTRIES_PER_BUNDLE, partial);
-      bytes += line.node(SOUTH).peers().file(PeerEndpoints.Log.RECORD, path).body().length;
+    try (LogStore entries = LogStore.open(folder.resolve(SOUTH).resolve("record"))) {
+      for (long index = from; index < to; index++) {
+        bytes += entries.entry(index).length;
+      }
     }
     return bytes;
   }

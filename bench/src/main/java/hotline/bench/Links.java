@@ -150,10 +150,10 @@ public final class Links {
   }
 
   /** The share counts the bytes of the entries alone, and the time includes reconnecting. */
-  private void catchUp(LinkedPair pair) {
+  private void catchUp(LinkedPair pair) throws IOException {
     int bitsPerSecond = 64_000;
-    long bytesBefore = pair.entryBytes();
     pair.buildBacklog();
+    long first = pair.size(SOUTH);
     long target = pair.size(NORTH);
     pair.link.setRoundTrip(SHORT_ROUND_TRIP);
     pair.link.setBitsPerSecond(bitsPerSecond);
@@ -161,7 +161,7 @@ public final class Links {
     double seconds = pair.secondsUntil(() -> pair.size(SOUTH) >= target);
     pair.link.setBitsPerSecond(0);
     LoopbackLine.await(pair::isSettled);
-    long bytes = pair.entryBytes() - bytesBefore;
+    long bytes = pair.entryBytes(first, target);
     double percent = 100 * 8 * bytes / seconds / bitsPerSecond;
     String measure =
         String.format(
