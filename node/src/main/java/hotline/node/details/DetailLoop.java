@@ -31,7 +31,8 @@ import java.util.function.Supplier;
 
 /**
  * Decides the pairs of notices that may conflict, asking the other party's node until it answers.
- * Until then, a pair is a possible conflict. All requests are made by one thread.
+ * Until then, a pair is a possible conflict. Each party is asked by its own thread, so a slow
+ * party delays no other.
  */
 public final class DetailLoop implements Closeable {
   private static final Duration IDLE = Duration.ofMinutes(1);
@@ -48,7 +49,10 @@ public final class DetailLoop implements Closeable {
   private final Warnings warnings;
   private final PairComparison comparison;
   private final Loop loop;
-  private final Map<String, Waits> waits = new LinkedHashMap<>();
+  private final Threads threads;
+
+  /** By party. Used by the thread of {@link #loop} until that is closed. */
+  private final Map<String, PartyLoop> parties = new LinkedHashMap<>();
 
   /** Pairs to be found out about; guarded by this. */
   private final Set<Pair> wanted = new LinkedHashSet<>();
@@ -71,6 +75,7 @@ public final class DetailLoop implements Closeable {
     this.terms = terms;
     this.warnings = warnings;
     this.comparison = new PairComparison(details, book, surroundings, terms, known);
+    this.threads = threads;
     this.loop = threads.loop("details", GATHER, this::round);
   }
 
@@ -96,48 +101,76 @@ public final class DetailLoop implements Closeable {
     return all;
   }
 
-  private synchronized void putBack(Collection<Pair> pairs) {
-    wanted.addAll(pairs);
-  }
-
+  /** Hands the wanted pairs to the loops of their parties. */
   private Duration round() {
-    Duration pause = IDLE;
-    for (Map.Entry<String, Map<EntityId, List<Pair>>> peer : byPeer(take()).entrySet()) {
-      Duration wait = askAll(peer.getKey(), peer.getValue().values());
-      pause = wait.compareTo(pause) < 0 ? wait : pause;
-    }
-    return details.accuse() && pause.compareTo(ACCUSE_AGAIN) > 0 ? ACCUSE_AGAIN : pause;
-  }
-
-  /** Groups the pairs by the other party, and then by own notice. */
-  private Map<String, Map<EntityId, List<Pair>>> byPeer(List<Pair> pairs) {
-    Map<String, Map<EntityId, List<Pair>>> all = new LinkedHashMap<>();
-    for (Pair pair : pairs) {
+    Map<String, List<Pair>> byParty = new LinkedHashMap<>();
+    for (Pair pair : take()) {
       book.meeting(pair)
-          .filter(meeting -> !meeting.gone())
           .ifPresent(meeting ->
-              all.computeIfAbsent(meeting.otherParty(), _ -> new LinkedHashMap<>())
-                  .computeIfAbsent(pair.own(), _ -> new ArrayList<>())
-                  .add(pair));
+              byParty.computeIfAbsent(meeting.otherParty(), _ -> new ArrayList<>()).add(pair));
     }
-    return all;
+    byParty.forEach((party, pairs) -> {
+      boolean isNew = !parties.containsKey(party);
+      PartyLoop asking = parties.computeIfAbsent(party, PartyLoop::new);
+      asking.add(pairs);
+      if (isNew) {
+        asking.requests.start();
+      } else {
+        asking.requests.wake();
+      }
+    });
+    return details.accuse() ? ACCUSE_AGAIN : IDLE;
   }
 
-  /** Returns how long to wait before asking about the pairs that remain undecided. */
-  private Duration askAll(String party, Collection<List<Pair>> byOwn) {
-    // Pairs exist only while terms are in force.
-    DetailRound round =
-        new DetailRound(
-            details, comparison, warnings, loop::isClosed, party, terms.get().orElseThrow());
-    boolean answered;
-    try {
-      answered = round.run(byOwn);
-    } finally {
-      putBack(round.pending());
+  /** Asks one party about the pairs that concern it. */
+  private final class PartyLoop {
+    private final String party;
+    private final Loop requests;
+    private final Waits waits = new Waits();
+
+    /** Guarded by this. */
+    private final Set<Pair> pending = new LinkedHashSet<>();
+
+    PartyLoop(String party) {
+      this.party = party;
+      this.requests = threads.loop("details of " + party, this::askAll);
     }
-    return waits
-        .computeIfAbsent(party, _ -> new Waits())
-        .after(!answered, !round.pending().isEmpty());
+
+    synchronized void add(Collection<Pair> pairs) {
+      pending.addAll(pairs);
+    }
+
+    private synchronized List<Pair> takePending() {
+      List<Pair> all = new ArrayList<>(pending);
+      pending.clear();
+      return all;
+    }
+
+    /** Returns how long to wait before asking about the pairs that remain undecided. */
+    private Duration askAll() {
+      Map<EntityId, List<Pair>> byOwn = new LinkedHashMap<>();
+      for (Pair pair : takePending()) {
+        if (book.meeting(pair).filter(meeting -> !meeting.gone()).isPresent()) {
+          byOwn.computeIfAbsent(pair.own(), _ -> new ArrayList<>()).add(pair);
+        }
+      }
+      if (byOwn.isEmpty()) {
+        return IDLE;
+      }
+      // Pairs exist only while terms are in force.
+      DetailRound round =
+          new DetailRound(
+              details, comparison, warnings, loop::isClosed, party, terms.get().orElseThrow());
+      boolean answered;
+      try {
+        answered = round.run(byOwn.values());
+      } finally {
+        add(round.pending());
+        // An answer may have been false, and must then be accused.
+        loop.wake();
+      }
+      return waits.after(!answered, !round.pending().isEmpty());
+    }
   }
 
   /** How long each party is left alone after it did not answer, or refused. */
@@ -196,5 +229,6 @@ public final class DetailLoop implements Closeable {
   @Override
   public void close() {
     loop.close();
+    parties.values().forEach(each -> each.requests.close());
   }
 }

@@ -1,6 +1,6 @@
 package hotline.node.feed;
 
-import hotline.node.peer.HttpPeerTransport;
+import hotline.node.peer.HttpCalls;
 import hotline.node.peer.PeerEndpoints;
 import hotline.traffic.readsb.AircraftJson;
 import java.io.IOException;
@@ -36,7 +36,7 @@ final class WebSource implements Source {
     try {
       do {
         PeerEndpoints.PeerReply answer =
-            HttpPeerTransport.send(client, request, PATIENCE, AircraftJson.BYTES_MAX);
+            HttpCalls.send(client, request, PATIENCE, AircraftJson.BYTES_MAX);
         if (answer.status() != 200) {
           throw new FeedException("feed.trouble.status", answer.status());
         }

@@ -22,16 +22,23 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import javax.net.ssl.SSLException;
 
 /**
- * Calls each other party every two seconds, and raises an alarm while one does not answer.
+ * Calls each other party every four seconds, and raises an alarm while one does not answer.
  *
  * <p>The call is an urgent one with an empty body. Nodes of every version answer it at once (422),
  * and it goes where a STOP would go: a party of which only machines without officers answer is not
  * reachable.
  */
 public final class PeerMonitor implements Closeable {
-  private static final Duration CALL_EVERY = Duration.ofSeconds(2);
+  /** From the start of one answered call to the next. It dominates the cost of an idle line. */
+  private static final Duration CALL_EVERY = Duration.ofSeconds(4);
+
+  /** Short, so that the alarm ends soon after the link has returned. */
+  private static final Duration RETRY_UNREACHED = Duration.ofMillis(500);
+
+  private static final Duration RETRY_REFUSED = Duration.ofSeconds(2);
   private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
 
   /** With one look before and one behind it, the alarm comes within 15 s of the last answer. */
@@ -77,17 +84,20 @@ public final class PeerMonitor implements Closeable {
     private Duration call() {
       if (!isCalled.test(party)) {
         forget();
-        return CALL_EVERY;
+        return RETRY_REFUSED;
       }
+      long startNs = threads.nanoTime();
       try {
         int status = transport.post(party, Call.URGENT, NOTHING).status();
-        if (status != NO_OFFICERS && status != CERTIFICATE_REFUSED) {
-          answered();
+        if (status == NO_OFFICERS || status == CERTIFICATE_REFUSED) {
+          return RETRY_REFUSED;
         }
       } catch (IOException unreached) {
         // The next look counts the time.
+        return unreached instanceof SSLException ? RETRY_REFUSED : RETRY_UNREACHED;
       }
-      return CALL_EVERY;
+      answered();
+      return CALL_EVERY.minusNanos(Math.min(threads.nanoTime() - startNs, CALL_EVERY.toNanos()));
     }
 
     /** Nobody is missed who is no party of the line. */

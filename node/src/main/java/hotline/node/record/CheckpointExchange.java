@@ -1,67 +1,100 @@
 package hotline.node.record;
 
+import hotline.node.base.Loop;
 import hotline.node.peer.PeerEndpoints.Log;
 import hotline.node.peer.PeerLog;
-import hotline.node.peer.PeerTransport;
 import hotline.record.note.Parsed;
 import hotline.record.note.SignedCheckpoint;
 import hotline.record.note.VerifierKey;
 import hotline.record.tiles.LogStore;
+import java.io.Closeable;
 import java.io.IOException;
-import java.util.HashMap;
+import java.time.Duration;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Compares checkpoints directly with the other followers, to detect a host that shows each a
- * different history. Used by one thread.
+ * different history. Each follower is polled by its own loop, so a slow one delays no other.
  */
-final class CheckpointExchange {
+final class CheckpointExchange implements Closeable {
   private static final Logger LOG = LoggerFactory.getLogger(CheckpointExchange.class);
+  private static final Duration POLL_EVERY = Duration.ofSeconds(2);
 
-  private final PeerTransport transport;
+  private final Follower.FollowerSetup setup;
   private final Supplier<List<String>> others;
-  private final CheckpointFetcher.ForkCheck forks;
+  private final Mirror mirror;
 
-  /** The last checkpoint compared, by party and log. */
-  private final Map<String, String> seen = new HashMap<>();
+  /** By party. Guarded by this. */
+  private final Map<String, Loop> loops = new TreeMap<>();
 
-  /** Each party's checkpoint goes to {@code forks}. */
-  CheckpointExchange(
-      PeerTransport transport, Supplier<List<String>> others, CheckpointFetcher.ForkCheck forks) {
-    this.transport = transport;
+  CheckpointExchange(Follower.FollowerSetup setup, Supplier<List<String>> others, Mirror mirror) {
+    this.setup = setup;
     this.others = others;
-    this.forks = forks;
+    this.mirror = mirror;
   }
 
-  /**
-   * Looks at one log at each of them.
-   *
-   * @throws Mirror.Refusal if one shows another history, signed by the host
-   */
-  void look(Log log, VerifierKey key, LogStore copy) throws Mirror.Refusal {
+  /** Starts to poll the followers that have joined since the last call. */
+  synchronized void startNew() {
     for (String party : others.get()) {
-      try {
-        look(party, log, key, copy);
-      } catch (Mirror.Refusal fork) {
-        throw fork;
-      } catch (IOException later) {
-        LOG.atDebug().addKeyValue("peer", party).setCause(later).log("no checkpoint to compare");
+      if (!loops.containsKey(party)) {
+        Loop loop = setup.threads().loop("compare with " + party, new Comparison(party)::round);
+        loops.put(party, loop);
+        loop.start();
       }
     }
   }
 
-  private void look(String party, Log log, VerifierKey key, LogStore copy) throws IOException {
-    PeerLog source = new PeerLog(transport, party, log);
-    Optional<SignedCheckpoint> shown = source.checkpoint(key).flatMap(Parsed::asOptional);
-    String name = party + " " + log;
-    if (shown.isPresent() && !shown.get().note().text().equals(seen.get(name))) {
-      forks.look(shown.get(), copy, source);
-      seen.put(name, shown.get().note().text());
+  /** The comparison with one follower. Used by one thread. */
+  private final class Comparison {
+    private final String party;
+    private final PollSchedule schedule =
+        new PollSchedule(setup.threads(), PollSchedule.CHECKPOINTS_EVERY);
+
+    /** The last checkpoint compared. */
+    private final Map<Log, String> seen = new EnumMap<>(Log.class);
+
+    Comparison(String party) {
+      this.party = party;
     }
+
+    Duration round() {
+      Optional<String> version = setup.transport().link(party).recordVersion();
+      if (mirror.stopped().isEmpty() && others.get().contains(party) && schedule.isDue(version)) {
+        boolean entries = compare(Log.RECORD, setup.keys().log(), setup.record().entries());
+        boolean outcomes = compare(Log.OUTCOMES, setup.keys().outcomes(), setup.record().outcomes());
+        if (entries && outcomes) {
+          schedule.done(version);
+        }
+      }
+      return POLL_EVERY;
+    }
+
+    /** Returns false if the party was not reached, or if the mirror has stopped at a fork. */
+    private boolean compare(Log log, VerifierKey key, LogStore copy) {
+      PeerLog source = new PeerLog(setup.transport(), party, log);
+      try {
+        Optional<SignedCheckpoint> shown = source.checkpoint(key).flatMap(Parsed::asOptional);
+        if (shown.isPresent() && !shown.get().note().text().equals(seen.get(log))) {
+          mirror.refuseFork(shown.get(), copy, source);
+          seen.put(log, shown.get().note().text());
+        }
+        return true;
+      } catch (IOException failed) {
+        LOG.atDebug().addKeyValue("peer", party).setCause(failed).log("no checkpoint compared");
+        return false;
+      }
+    }
+  }
+
+  @Override
+  public synchronized void close() {
+    loops.values().forEach(Loop::close);
   }
 }

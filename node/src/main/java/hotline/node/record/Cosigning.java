@@ -19,13 +19,18 @@ import hotline.record.witness.WitnessAnswer;
 import hotline.text.Sentence;
 import java.io.Closeable;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Asks one party or witness to cosign the host's checkpoints, both logs in turn. One thread. */
 final class Cosigning implements Closeable {
   private static final Duration IDLE = Duration.ofSeconds(30);
+
+  /** How long a cosigner that can be reached may lag behind before the host warns. */
+  private static final Duration LAG_MAX = Duration.ofSeconds(20);
 
   private final String party;
   private final LocalRecord record;
@@ -33,7 +38,14 @@ final class Cosigning implements Closeable {
   private final Sink sink;
   private final Warnings warnings;
   private final Backoff backoff = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(5));
+  private final Threads threads;
   private final Loop loop;
+
+  /** When the first of the rounds that have all failed began. Used by the loop's thread alone. */
+  private OptionalLong laggingSinceNs = OptionalLong.empty();
+
+  /** Whether the latest answer asked to try again later. Used by the loop's thread alone. */
+  private boolean busy;
 
   /** The size that the party is known to hold; used by the loop's thread alone. */
   private final Held entries = new Held();
@@ -124,6 +136,7 @@ final class Cosigning implements Closeable {
     this.way = way;
     this.sink = sink;
     this.warnings = warnings;
+    this.threads = threads;
     this.loop = threads.loop("cosigning by " + party, this::round);
   }
 
@@ -136,6 +149,7 @@ final class Cosigning implements Closeable {
   }
 
   private Duration round() {
+    long startNs = threads.nanoTime();
     try {
       if (!sink.meet(party)) {
         return backoff.failed();
@@ -149,13 +163,39 @@ final class Cosigning implements Closeable {
       Optional<Note> entry = record.entries().published();
       if (!ask(PeerEndpoints.Log.RECORD, record.entries(), entry, entries, key)
           || !ask(PeerEndpoints.Log.OUTCOMES, record.outcomes(), outcome, outcomes, key)) {
+        if (busy) {
+          onLagging(startNs);
+        } else {
+          clearLag();
+        }
         return backoff.failed();
       }
+      clearLag();
       backoff.succeeded();
       return IDLE;
+    } catch (SocketTimeoutException stillFetching) {
+      onLagging(startNs);
+      return backoff.failed();
     } catch (IOException unreached) {
+      // That a party cannot be reached has its own alarm.
+      clearLag();
       return backoff.failed();
     }
+  }
+
+  private void onLagging(long roundStartNs) {
+    long sinceNs = laggingSinceNs.orElse(roundStartNs);
+    laggingSinceNs = OptionalLong.of(sinceNs);
+    if (threads.nanoTime() - sinceNs >= LAG_MAX.toNanos()) {
+      warnings.raise(
+          "behind-" + party,
+          Sentence.of("warning.follower-behind", party));
+    }
+  }
+
+  private void clearLag() {
+    laggingSinceNs = OptionalLong.empty();
+    warnings.over("behind-" + party);
   }
 
   /** Whether nothing is left to ask. */
@@ -175,6 +215,7 @@ final class Cosigning implements Closeable {
         new AddCheckpointRequest(Math.min(held.size, size), proof, withoutCosignatures(note))
             .bytes();
     PeerEndpoints.PeerReply answer = way.addCheckpoint(body);
+    busy = answer.status() == 503;
     WitnessAnswer read =
         WitnessAnswer.read(answer.status(), answer.mediaType(), answer.body(), note, List.of(key));
     return take(log, store, size, held, read, note);
@@ -227,5 +268,6 @@ final class Cosigning implements Closeable {
   public void close() {
     way.close();
     loop.close();
+    clearLag();
   }
 }

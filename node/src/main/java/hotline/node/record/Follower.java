@@ -31,6 +31,8 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -43,6 +45,13 @@ import org.slf4j.LoggerFactory;
 public final class Follower implements Closeable {
   private static final Logger LOG = LoggerFactory.getLogger(Follower.class);
   private static final Duration LOOK_EVERY = Duration.ofSeconds(2);
+
+  /** Often enough to keep a routine connection to the host open on an idle line. */
+  private static final Duration PROBE_EVERY = Duration.ofSeconds(24);
+
+  /** How long a witness call waits for an earlier one that is still fetching entries. */
+  private static final Duration BUSY_WAIT = Duration.ofSeconds(10);
+
   private static final byte[] NOTHING = {};
   private static final int OK = 200;
   private static final int CONFLICT = 409;
@@ -68,8 +77,16 @@ public final class Follower implements Closeable {
   private final Pruning pruning;
   private final SnapshotCheck check;
 
-  /** Apart from the look at the host: another follower that answers slowly delays only this. */
-  private final Loop compare;
+  private final Threads threads;
+  private final CatchUpProgress progress;
+  private final PollSchedule probes;
+  private final PollSchedule fetches;
+
+  /** Held during a witness call for the entries, which lasts until the copy has caught up. */
+  private final ReentrantLock following = new ReentrantLock();
+
+  /** Makes no calls, so that it runs while {@link #look} waits for a slow host. */
+  private final Loop supervision;
 
   private volatile boolean reached;
 
@@ -111,9 +128,13 @@ public final class Follower implements Closeable {
     this.look = parts.threads().loop("look at the host", this::look);
     this.check = new SnapshotCheck(record, parts.warnings(), parts.threads());
     this.pruning = new Pruning(record, parts.threads());
-    this.compare = parts.threads().loop("compare with other followers", this::compare);
+    this.threads = parts.threads();
+    this.supervision = threads.loop("progress of the copy", this::supervise);
+    this.progress = new CatchUpProgress(parts.warnings(), clock, threads);
+    this.probes = new PollSchedule(threads, PROBE_EVERY);
+    this.fetches = new PollSchedule(threads, PollSchedule.CHECKPOINTS_EVERY);
     this.mirror =
-        new Mirror(record, keys, transport, parts.warnings(), parts.threads(), evidence, promises);
+        new Mirror(record, keys, transport, parts.warnings(), threads, evidence, promises, progress);
     this.entriesOrigin = keys.log().name();
     this.entries = new Witness(parts.cosigner(), this::keysOf, new FollowFirst(true));
     this.outcomes = new Witness(parts.cosigner(), this::keysOf, new FollowFirst(false));
@@ -124,9 +145,9 @@ public final class Follower implements Closeable {
     this.others = new SeenCosignatures(keys);
     this.exchange =
         new CheckpointExchange(
-            transport,
+            parts,
             () -> parts.others().get().stream().filter(each -> !each.equals(keys.host())).toList(),
-            mirror::refuseFork);
+            mirror);
   }
 
   /** Computes the state from this copy, and opens the cosigned checkpoints. */
@@ -163,7 +184,7 @@ public final class Follower implements Closeable {
     look.start();
     pruning.start();
     check.start();
-    compare.start();
+    supervision.start();
   }
 
   private List<VerifierKey> keysOf(String origin) {
@@ -174,8 +195,10 @@ public final class Follower implements Closeable {
   public PeerReply addCheckpoint(byte[] body) {
     try {
       boolean ofOutcomes = isOutcomes(body);
-      Witness witness = ofOutcomes ? outcomes : entries;
-      WitnessReply reply = witness.addCheckpoint(body, clock.instant().getEpochSecond());
+      WitnessReply reply =
+          ofOutcomes
+              ? outcomes.addCheckpoint(body, clock.instant().getEpochSecond())
+              : addEntriesCheckpoint(body);
       if (reply.status() != OK) {
         refuseFork(body, ofOutcomes, reply.status());
       }
@@ -184,6 +207,23 @@ public final class Follower implements Closeable {
       return PeerAnswers.problem(403, "not-followed", String.valueOf(refused.getMessage()));
     } catch (IOException failed) {
       return PeerAnswers.problem(503, "try-again", String.valueOf(failed.getMessage()));
+    }
+  }
+
+  /** Bounds the wait, so that a host's repeated calls do not pile up during a long catch-up. */
+  private WitnessReply addEntriesCheckpoint(byte[] body) throws IOException {
+    try {
+      if (!following.tryLock(threads.patience(BUSY_WAIT).toNanos(), TimeUnit.NANOSECONDS)) {
+        throw new IOException("this node is still fetching earlier entries; ask again");
+      }
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      throw new IOException("interrupted", interrupted);
+    }
+    try {
+      return entries.addCheckpoint(body, clock.instant().getEpochSecond());
+    } finally {
+      following.unlock();
     }
   }
 
@@ -270,15 +310,25 @@ public final class Follower implements Closeable {
     return transport.post(keys.host(), PeerEndpoints.Call.STATEMENTS, body);
   }
 
-  /** Checks that the host answers, and reads the other parties' cosignatures. */
+  /**
+   * Checks that the host accepts statements, and reads its checkpoints. On an idle line, both are
+   * skipped for as long as the host's heartbeats show that nothing has changed.
+   */
   private Duration look() {
     evidence.keepAll();
+    Optional<String> version = transport.link(keys.host()).recordVersion();
     boolean before = reached;
     try {
-      // Nothing is malformed; a stopped sequencer says so before it reads.
-      PeerReply answer = transport.post(keys.host(), PeerEndpoints.Call.STATEMENTS, NOTHING);
-      reached = answer.status() == 422 || answer.status() == 400;
-      fetch();
+      if (!reached || probes.isDue(version)) {
+        reached = probeHost();
+        probes.done(version);
+      }
+      if (fetches.isDue(version) && !following.isLocked()) {
+        fetches.repeat();
+        if (fetch()) {
+          fetches.done(version);
+        }
+      }
     } catch (IOException unreached) {
       reached = false;
     }
@@ -288,10 +338,24 @@ public final class Follower implements Closeable {
     return LOOK_EVERY;
   }
 
-  /** Fetches lost entries, entries that the host cannot push, and the others' cosignatures. */
-  private void fetch() {
+  /**
+   * Returns whether the host accepts statements, by submitting an empty body. A running sequencer
+   * refuses it as malformed (422 or 400), and a stopped one answers 503 before it reads the body.
+   * Every host must answer in this way; see "Calls between nodes" in docs/format.md.
+   */
+  private boolean probeHost() throws IOException {
+    int status = transport.post(keys.host(), PeerEndpoints.Call.STATEMENTS, NOTHING).status();
+    return status == 422 || status == 400;
+  }
+
+  /**
+   * Fetches lost entries, entries that the host cannot push, and the others' cosignatures.
+   *
+   * @return whether nothing is left to fetch
+   */
+  private boolean fetch() {
     if (mirror.stopped().isPresent()) {
-      return;
+      return true;
     }
     try {
       regain(entriesOrigin, record.entries(), mirror::follow);
@@ -302,6 +366,7 @@ public final class Follower implements Closeable {
           pullOutcomes.look(
               keys.host(), PeerEndpoints.Log.OUTCOMES, keys.outcomes(), record.outcomes());
       if (entry.isPresent()) {
+        progress.onCheckpoint(entry.get().checkpoint().size());
         others.take(PeerEndpoints.Log.RECORD, keys.log(), record.entries(), entry.get());
       }
       if (outcome.isPresent()) {
@@ -310,19 +375,23 @@ public final class Follower implements Closeable {
       if (confirmations.confirm(others.size(), clock.instant())) {
         changed.run();
       }
+      return isCopied(entry, record.entries()) && isCopied(outcome, record.outcomes());
     } catch (IOException later) {
       LOG.atDebug().setCause(later).log("not fetched from the host; it is tried again");
+      return false;
     }
   }
 
-  private Duration compare() {
-    if (mirror.stopped().isEmpty()) {
-      try {
-        exchange.look(PeerEndpoints.Log.RECORD, keys.log(), record.entries());
-        exchange.look(PeerEndpoints.Log.OUTCOMES, keys.outcomes(), record.outcomes());
-      } catch (Mirror.Refusal fork) {
-        LOG.atDebug().setCause(fork).log("it no longer follows, and has said so");
-      }
+  private static boolean isCopied(Optional<SignedCheckpoint> shown, LogStore copy) {
+    return shown.isPresent() && shown.get().checkpoint().size() <= copy.publishedSize();
+  }
+
+  private Duration supervise() {
+    if (mirror.stopped().isPresent()) {
+      progress.clear();
+    } else {
+      progress.update(record.size());
+      exchange.startNew();
     }
     return LOOK_EVERY;
   }
@@ -352,10 +421,13 @@ public final class Follower implements Closeable {
 
   @Override
   public void close() throws IOException {
+    mirror.close();
     look.close();
     pruning.close();
     check.close();
-    compare.close();
+    supervision.close();
+    exchange.close();
+    progress.clear();
     promises.close();
     files.close();
   }

@@ -34,7 +34,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -57,8 +57,13 @@ final class Mirror {
   private final Evidence evidence;
   private final PromiseStore promises;
   private final ForkDetector forks;
+  private final CatchUpProgress progress;
+
+  /** Notified whenever entries have been applied. */
+  private final Object grown = new Object();
 
   private volatile @Nullable String stopped;
+  private volatile boolean closed;
 
   /** The host did something provably wrong, or this copy cannot follow. */
   static final class Refusal extends IOException {
@@ -76,7 +81,9 @@ final class Mirror {
       Warnings warnings,
       Threads threads,
       Evidence evidence,
-      PromiseStore promises) {
+      PromiseStore promises,
+      CatchUpProgress progress) {
+    this.progress = progress;
     this.promises = promises;
     this.forks = new ForkDetector(evidence);
     this.record = record;
@@ -100,6 +107,7 @@ final class Mirror {
    */
   synchronized void follow(Checkpoint checkpoint, Note note) throws IOException {
     refuseIfStopped();
+    progress.onCheckpoint(checkpoint.size());
     if (record.isTorn()) {
       record.takeBack();
     }
@@ -113,15 +121,18 @@ final class Mirror {
           VerifiedLog.open(
               new PeerLog(transport, keys.host(), PeerEndpoints.Log.RECORD), checkpoint);
       while (record.size() < checkpoint.size()) {
-        for (List<byte[]> batch = log.entries(record.size(), BATCH);
-            !batch.isEmpty();
-            batch = List.of()) {
-          applyAll(batch, note, log);
+        if (closed) {
+          throw new IOException("this node stops");
+        }
+        applyAll(log.entries(record.size(), BATCH), note, log);
+        synchronized (grown) {
+          grown.notifyAll();
         }
       }
       requireRoot(checkpoint);
     } catch (LogDamage damage) {
-      throw new IOException("the host's files do not fit its checkpoint: " + damage.getMessage());
+      throw new IOException(
+          "the host's files do not fit its checkpoint: " + damage.getMessage(), damage);
     } catch (UncheckedIOException disk) {
       throw new IOException("this node's own record: " + disk.getMessage(), disk);
     } catch (UnknownRules unknown) {
@@ -261,12 +272,25 @@ final class Mirror {
 
   private void awaitSize(long size) throws IOException {
     long deadlineNs = threads.nanoTime() + threads.patience(FOLLOW_WITHIN).toNanos();
-    while (record.size() < size) {
-      if (threads.nanoTime() >= deadlineNs) {
-        throw new IOException("the entries have not come that far; ask again");
+    synchronized (grown) {
+      while (record.size() < size) {
+        long leftNs = deadlineNs - threads.nanoTime();
+        if (leftNs <= 0) {
+          throw new IOException("the entries have not come that far; ask again");
+        }
+        try {
+          TimeUnit.NANOSECONDS.timedWait(grown, leftNs);
+        } catch (InterruptedException interrupted) {
+          Thread.currentThread().interrupt();
+          throw new IOException("interrupted", interrupted);
+        }
       }
-      LockSupport.parkNanos(1_000_000);
     }
+  }
+
+  /** Ends a catch-up after its current batch. */
+  void close() {
+    closed = true;
   }
 
   private void refuseIfStopped() throws Refusal {

@@ -41,6 +41,12 @@ public final class Connections implements Closeable {
   /** From accepting a connection until its TLS handshake is over. */
   private static final Duration HANDSHAKE = Duration.ofSeconds(5);
 
+  /**
+   * The limit of a handshake on the peer port, where several may share a link of 9.6 kbit/s. It is
+   * fixed, because the caller is not authenticated yet.
+   */
+  private static final Duration PEER_HANDSHAKE = Duration.ofSeconds(15);
+
   private static final Duration LOOK_EVERY = Duration.ofMillis(250);
   private static final int MAX = 256;
   private static final String STRANGERS = "";
@@ -51,6 +57,7 @@ public final class Connections implements Closeable {
 
   private final int max;
   private final int perParty;
+  private final Duration handshake;
   private final LongSupplier nowNs;
   private final Future<?> looks;
 
@@ -71,7 +78,7 @@ public final class Connections implements Closeable {
     private Connection(SocketChannel channel, InetSocketAddress client) {
       this.channel = channel;
       this.client = client;
-      within(HANDSHAKE);
+      within(handshake);
     }
 
     /** From now on it is closed after this time, unless it is told otherwise before. */
@@ -112,10 +119,15 @@ public final class Connections implements Closeable {
 
   /** For a door of parties' nodes, each with so many connections. */
   Connections(int perParty) {
-    this(MAX, perParty, System::nanoTime);
+    this(MAX, perParty, PEER_HANDSHAKE, System::nanoTime);
   }
 
   Connections(int max, int perParty, LongSupplier nowNs) {
+    this(max, perParty, HANDSHAKE, nowNs);
+  }
+
+  private Connections(int max, int perParty, Duration handshake, LongSupplier nowNs) {
+    this.handshake = handshake;
     this.max = max;
     this.perParty = perParty;
     this.nowNs = nowNs;

@@ -46,6 +46,12 @@ public final class NodeTls implements PeerTls {
    */
   private static final Duration CONNECTIONS_LAST = Duration.ofDays(1);
 
+  /**
+   * The JDK sends no session tickets if sessions outlast the seven days that RFC 8446 allows. A
+   * ticket contains the certificates, so resuming costs more bytes than a full handshake.
+   */
+  private static final int NO_TICKETS_SECONDS = (int) Duration.ofDays(8).toSeconds();
+
   private final TlsIdentity self;
   private final PartyTrust trust;
   private final Warnings warnings;
@@ -170,6 +176,9 @@ public final class NodeTls implements PeerTls {
 
   private TlsPort door(Connections connections, boolean wantsClient) throws IOException {
     SSLContext base = context(PeerTrustManager.called(trust, new Incoming(connections)));
+    if (wantsClient) {
+      base.getServerSessionContext().setSessionTimeout(NO_TICKETS_SECONDS);
+    }
     return new TlsPort(new ServerContext(base, wantsClient), connections);
   }
 

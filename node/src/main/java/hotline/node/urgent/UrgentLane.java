@@ -391,6 +391,11 @@ public final class UrgentLane implements Closeable {
     recorder.wake();
   }
 
+  /** Returns the measured round trip to a party; zero if it is not known. */
+  public Duration roundTrip(String party) {
+    return transport.link(party).roundTrip();
+  }
+
   @Override
   public void close() throws IOException {
     senders.forEach(UrgentSender::close);

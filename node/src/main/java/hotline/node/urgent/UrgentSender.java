@@ -17,13 +17,22 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.Locale;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Brings urgent statements to one peer, at once and again until it has them. One thread. */
+/**
+ * Sends urgent statements to one peer, at once and repeatedly until it has them.
+ *
+ * <p>The main loop sends one statement at a time. If an alarm is raised while that loop waits for an
+ * answer, a second loop sends the alarm on another connection, so that it does not lose a round
+ * trip. Retries are left to the main loop.
+ */
 final class UrgentSender implements Closeable {
   private static final Logger LOG = LoggerFactory.getLogger(UrgentSender.class);
   private static final Duration IDLE = Duration.ofMinutes(1);
+  private static final Duration OVERTAKING_IDLE = Duration.ofDays(1);
   private static final Duration WORTH_SENDING = Duration.ofHours(24);
 
   private final String peer;
@@ -33,13 +42,24 @@ final class UrgentSender implements Closeable {
   private final UrgentLane.LaneContext around;
   private final OpenAlarms open;
   private final Backoff backoff = new Backoff(Duration.ofMillis(50), Duration.ofSeconds(2));
+
+  /** Short, because it adds to the delay of a STOP after an outage. */
+  private final Backoff reconnect = new Backoff(Duration.ofMillis(50), Duration.ofMillis(500));
+
   private final Loop loop;
+  private final Loop overtaking;
+
+  /** The statements that one of the loops is sending. */
+  private final Set<StatementId> inFlight = ConcurrentHashMap.newKeySet();
+
+  /** The alarm that {@link #overtaking} sent last. Used by that loop's thread alone. */
+  private @Nullable StatementId overtook;
 
   /** Whether a statement may have come that is more urgent than the rest of this round. */
   private volatile boolean woken;
 
-  /** Refused for good; asked again after a restart only. Used by the loop's thread alone. */
-  private final Set<StatementId> refused = new HashSet<>();
+  /** Refused for good; asked again after a restart only. */
+  private final Set<StatementId> refused = ConcurrentHashMap.newKeySet();
 
   UrgentSender(
       String peer,
@@ -55,14 +75,19 @@ final class UrgentSender implements Closeable {
     this.around = around;
     this.open = open;
     this.loop = around.threads().urgent("urgent to " + peer, this::round);
+    this.overtaking = around.threads().urgent("alarms to " + peer, this::overtake);
   }
 
   void start() {
     loop.start();
+    overtaking.start();
   }
 
   void wake() {
     woken = true;
+    if (!inFlight.isEmpty()) {
+      overtaking.wake();
+    }
     loop.wake();
   }
 
@@ -88,17 +113,16 @@ final class UrgentSender implements Closeable {
     while (!loop.isClosed() && rest.hasNext()) {
       Statement next = rest.next();
       tried.add(next.id());
-      Result result = send(next);
-      open.tried(next.id(), peer);
-      switch (result) {
+      switch (attempt(next)) {
         case DONE -> {
           backoff.succeeded();
+          reconnect.succeeded();
           noWay = false;
         }
         case AGAIN -> again = true;
         case NO_WAY -> {
           if (noWay) {
-            return backoff.failed();
+            return reconnect.failed();
           }
           // Perhaps it is this one alone that finds none: the next one tells.
           noWay = true;
@@ -110,15 +134,49 @@ final class UrgentSender implements Closeable {
       }
     }
     if (again) {
-      return backoff.failed();
+      return noWay ? reconnect.failed() : backoff.failed();
     }
     around.warnings().over(notKeptThere());
     return IDLE;
   }
 
-  /** The untried statements: alarms first, the latest alarm foremost. */
+  /**
+   * Sends the statement that is next in order if it is an alarm. An alarm that waits for a key
+   * statement is left to the main loop, because the peer could not verify it yet.
+   */
+  private Duration overtake() {
+    Iterator<Statement> rest = inOrder(refused);
+    if (!inFlight.isEmpty() && rest.hasNext() && around.isParty(peer)) {
+      Statement next = rest.next();
+      if (SendOrder.of(next) == SendOrder.ALARM && !next.id().equals(overtook)) {
+        overtook = next.id();
+        Result _ = attempt(next);
+        loop.wake();
+      }
+    }
+    return OVERTAKING_IDLE;
+  }
+
+  private Result attempt(Statement statement) {
+    if (!inFlight.add(statement.id())) {
+      return Result.AGAIN;
+    }
+    try {
+      Result result = store.reached(statement.id()).contains(peer) ? Result.DONE : send(statement);
+      open.tried(statement.id(), peer);
+      return result;
+    } finally {
+      inFlight.remove(statement.id());
+    }
+  }
+
   private Iterator<Statement> due(Set<StatementId> tried) {
     woken = false;
+    return inOrder(tried);
+  }
+
+  /** The untried statements: alarms first, the latest alarm foremost. */
+  private Iterator<Statement> inOrder(Set<StatementId> tried) {
     return store.notReached(peer, clock.instant().minus(WORTH_SENDING)).stream()
         .filter(each -> !tried.contains(each.id()))
         .sorted(
@@ -186,6 +244,7 @@ final class UrgentSender implements Closeable {
 
   @Override
   public void close() {
+    overtaking.close();
     loop.close();
   }
 }

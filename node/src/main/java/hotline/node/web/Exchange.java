@@ -35,7 +35,29 @@ final class Exchange {
       Function<ServerRequest, Optional<WebResponse>> work) {
     RequestReader intake = RequestReader.here();
     try {
-      answer(request, work).ifPresent(each -> send(request, response, each, intake));
+      answer(request, work).ifPresent(each -> {
+        common(response);
+        response.header("Content-Type", each.mediaType());
+        send(request, response, each, intake);
+      });
+    } finally {
+      intake.ends();
+    }
+  }
+
+  /**
+   * Answers another party's node. The headers that protect browsers are left out, because they
+   * would be most of the traffic of an idle line.
+   */
+  static void handlePeer(
+      ServerRequest request, ServerResponse response, Function<ServerRequest, WebResponse> work) {
+    RequestReader intake = RequestReader.here();
+    try {
+      WebResponse answer = answer(request, work.andThen(Optional::of)).orElseThrow();
+      if (answer.body().length > 0) {
+        response.header("Content-Type", answer.mediaType());
+      }
+      send(request, response, answer, intake);
     } finally {
       intake.ends();
     }
@@ -95,8 +117,6 @@ final class Exchange {
   private static void send(
       ServerRequest request, ServerResponse response, WebResponse answer, RequestReader intake) {
     response.status(Status.create(answer.status()));
-    common(response);
-    response.header("Content-Type", answer.mediaType());
     answer
         .headers()
         .forEach((name, values) ->

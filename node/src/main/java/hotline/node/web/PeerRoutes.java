@@ -1,5 +1,7 @@
 package hotline.node.web;
 
+import hotline.node.peer.FileRange;
+import hotline.node.peer.Heartbeat;
 import hotline.node.peer.HttpDate;
 import hotline.node.peer.PeerEndpoints;
 import hotline.node.peer.PeerEndpoints.Call;
@@ -21,6 +23,7 @@ final class PeerRoutes {
   private static final String FOR_GOOD = "max-age=31536000, immutable";
 
   private static final int OK = 200;
+  private static final int PARTIAL_CONTENT = 206;
 
   private final PeerEndpoints peers;
   private final PeerGate gate;
@@ -44,14 +47,16 @@ final class PeerRoutes {
       if (call.isEmpty()) {
         return file(request, below);
       }
-      byte[] body = BodyReader.read(request, call.get().bodyMax());
+      // Before the body, which may take long enough on a slow link to look like a wrong clock.
       request
           .header()
           .apply(HttpDate.NAME)
           .flatMap(HttpDate::read)
           .ifPresent(theirs -> peers.clock(party, theirs));
-      return carried(
-          gate.refuse(party, call.get(), body).orElseGet(() -> peers.post(call.get(), body)));
+      byte[] body = BodyReader.read(request, call.get().bodyMax());
+      return gate.refuse(party, call.get(), body)
+          .map(PeerRoutes::carried)
+          .orElseGet(() -> post(request, call.get(), body));
     }
   }
 
@@ -60,7 +65,17 @@ final class PeerRoutes {
     Optional<Call> call = call(request, below);
     return call.isEmpty()
         ? file(request, below)
-        : carried(peers.post(call.get(), BodyReader.read(request, call.get().bodyMax())));
+        : post(request, call.get(), BodyReader.read(request, call.get().bodyMax()));
+  }
+
+  private WebResponse post(WebRequest request, Call call, byte[] body) {
+    PeerEndpoints.PeerReply answer = peers.post(call, body);
+    if (Heartbeat.is(call, body)
+        && request.header().apply(Heartbeat.PREFER).filter(Heartbeat.MINIMAL::equals).isPresent()) {
+      return carried(PeerEndpoints.PeerReply.empty(answer.status()))
+          .with(Heartbeat.RECORD_VERSION, Heartbeat.recordVersion(peers));
+    }
+    return carried(answer);
   }
 
   private static Optional<Call> call(WebRequest request, List<String> below) {
@@ -89,11 +104,30 @@ final class PeerRoutes {
           && (FILE.matcher(path).matches() || PeerEndpoints.STATE.matcher(path).matches())) {
         PeerEndpoints.PeerReply answer = peers.file(log.get(), path);
         return answer.status() == OK && path.startsWith("tile/")
-            ? carried(answer).with("Cache-Control", FOR_GOOD)
-            : carried(answer);
+            ? tile(request, answer)
+            : carried(answer).with("Cache-Control", "no-store");
       }
     }
     throw Route.missing("address");
+  }
+
+  /** Returns the requested range of a tile, or the whole tile if no valid range is requested. */
+  private static WebResponse tile(WebRequest request, PeerEndpoints.PeerReply tile) {
+    byte[] whole = tile.body();
+    return request
+        .header()
+        .apply("Range")
+        .flatMap(header -> FileRange.ofRequest(header, whole.length))
+        .map(range -> {
+          byte[] part = Arrays.copyOfRange(whole, range.from(), range.to());
+          WebResponse response =
+              WebResponse.of(PARTIAL_CONTENT, tile.mediaType(), part)
+                  .with("Content-Range", range.contentRange());
+          return range.to() == whole.length
+              ? response.with("ETag", FileRange.entityTag(whole))
+              : response;
+        })
+        .orElseGet(() -> carried(tile).with("Cache-Control", FOR_GOOD));
   }
 
   /**

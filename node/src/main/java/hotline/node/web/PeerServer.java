@@ -11,7 +11,6 @@ import java.net.InetSocketAddress;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.util.Optional;
 
 /** Serves {@code /peer/v1} over mutual TLS. The handshake needs a party's certificate. */
 public final class PeerServer implements AutoCloseable {
@@ -37,7 +36,7 @@ public final class PeerServer implements AutoCloseable {
             REQUEST_TIME,
             BODY_BYTES_MAX,
             (request, response) ->
-                Exchange.handle(request, response, asked -> Optional.of(answer(asked))));
+                Exchange.handlePeer(request, response, this::answer));
   }
 
   /** Starts listening; says so if the port is taken. */
@@ -65,6 +64,7 @@ public final class PeerServer implements AutoCloseable {
               Problem.of(401, "certificate", String.valueOf(refused.getMessage())))
           .with("Connection", "close");
     }
+    RequestReader.here().allowSlowLink();
     return PeerRoutes.below(incoming)
         .map(below -> routes.handle(party, incoming, below))
         .orElseThrow(() -> Route.missing("address"));

@@ -1,5 +1,6 @@
 package hotline.node.web;
 
+import hotline.node.peer.LinkLimits;
 import hotline.node.tls.Connections;
 import io.helidon.common.buffers.DataReader;
 import io.helidon.common.socket.HelidonSocket;
@@ -61,6 +62,7 @@ final class RequestReader {
 
   private At at = At.WAITING;
   private boolean isStranger = true;
+  private boolean slowLink;
 
   /** When the head or the body has to be there. */
   private long endNs;
@@ -122,6 +124,7 @@ final class RequestReader {
       }
     } else {
       takeMemory(piece.length);
+      endNs += slowLink ? LinkLimits.transferTime(piece.length).toNanos() : 0;
     }
     return piece;
   }
@@ -201,6 +204,14 @@ final class RequestReader {
   }
 
   /**
+   * Extends the time limits for bodies and answers by their size, down to the lowest rate of a link
+   * between nodes. Only an authenticated party may be allowed this.
+   */
+  void allowSlowLink() {
+    slowLink = true;
+  }
+
+  /**
    * Opens the body of the request, which has to arrive in time.
    *
    * @param maxBytes that it may have
@@ -214,7 +225,10 @@ final class RequestReader {
 
   /** An answer goes out, which has to be taken in time. */
   void sends(int bytes) {
-    connection.within(ANSWER.plusSeconds(bytes / ANSWER_BYTES_A_SECOND));
+    connection.within(
+        slowLink
+            ? ANSWER.plus(LinkLimits.transferTime(bytes))
+            : ANSWER.plusSeconds(bytes / ANSWER_BYTES_A_SECOND));
   }
 
   /** The request is answered, or given up. */

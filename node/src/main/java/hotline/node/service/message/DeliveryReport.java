@@ -8,6 +8,7 @@ import hotline.record.statement.StatementId;
 import hotline.text.Sentence;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -18,6 +19,7 @@ final class DeliveryReport {
   /** From the press on: a slow disk or signature before adds nothing to it. */
   private static final Duration ANSWER_WITHIN = Duration.ofMillis(900);
 
+  private static final Duration LINK_DELAY_MAX = Duration.ofSeconds(3);
   private static final long LOOK_EVERY_MS = 50;
 
   private final ServiceContext context;
@@ -30,8 +32,8 @@ final class DeliveryReport {
 
   /** Sends by {@code press}, and waits a little for the first try to reach each party. */
   Reply of(Supplier<Reply> press) {
-    long deadlineNs =
-        context.threads().nanoTime() + context.threads().patience(ANSWER_WITHIN).toNanos();
+    Duration limit = ANSWER_WITHIN.plus(linkDelay());
+    long deadlineNs = context.threads().nanoTime() + context.threads().patience(limit).toNanos();
     Reply said = press.get();
     Optional<StatementId> alarm =
         Optional.ofNullable(said.id())
@@ -45,6 +47,16 @@ final class DeliveryReport {
     List<PartyDelivery> deliveries = await(alarm.get(), deadlineNs);
     return said.delivered(
         deliveries, said.sentence().replace(StatementService.SENT, sentence(deliveries)));
+  }
+
+  /** Returns the longest round trip to a party, before which no confirmation can arrive. */
+  private Duration linkDelay() {
+    Duration longest =
+        context.config().peers().keySet().stream()
+            .map(context.urgent()::roundTrip)
+            .max(Comparator.naturalOrder())
+            .orElse(Duration.ZERO);
+    return longest.compareTo(LINK_DELAY_MAX) > 0 ? LINK_DELAY_MAX : longest;
   }
 
   private List<PartyDelivery> await(StatementId alarm, long deadlineNs) {

@@ -127,7 +127,8 @@ final class EnquiryClient {
       if (current) {
         return met;
       }
-      pause(CATCH_UP);
+      // The copy needs several round trips to the host to catch up.
+      pause(CATCH_UP.plus(context.urgent().roundTrip(context.keyring().host()).multipliedBy(2)));
     }
   }
 

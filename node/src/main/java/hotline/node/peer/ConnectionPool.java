@@ -1,0 +1,244 @@
+package hotline.node.peer;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.net.SocketTimeoutException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The urgent or the routine connections to one address.
+ *
+ * <p>Connections are opened in the background, so a handshake on a slow link continues after the
+ * call that needed it has given up. Handshakes are expensive on such a link: few run at once, and
+ * the routine pool lets the urgent pool connect first. An attempt that gets no response is joined
+ * by a new one, because its packets may have been lost in an outage that has since ended.
+ *
+ * <p>This class is thread-safe.
+ */
+final class ConnectionPool {
+  /** Shorter than the time after which the called node closes an idle connection. */
+  private static final Duration IDLE_MAX = Duration.ofSeconds(30);
+
+  private static final Duration CONNECT_LIMIT = Duration.ofSeconds(2);
+  private static final Duration URGENT_ATTEMPT_EVERY = Duration.ofMillis(750);
+  private static final Duration YIELD_MAX = Duration.ofSeconds(5);
+  private static final Duration WAIT_MAX = Duration.ofSeconds(30);
+  private static final long CHECK_EVERY_MS = 50;
+
+  /** One each for an alarm, a receipt and a heartbeat. */
+  private static final int URGENT_WARM = 3;
+
+  private static final int URGENT_MAX = 8;
+  private static final int ROUTINE_MAX = 24;
+  private static final int HANDSHAKE_BYTES = 2_500;
+
+  private final URI address;
+  private final @Nullable SSLContext tls;
+  private final LinkMeter meter;
+
+  /** The urgent pool of the same address; null if this is the urgent pool. */
+  private final @Nullable ConnectionPool urgent;
+
+  /** The least recently used comes first. Guarded by this, as are the fields below. */
+  private final Deque<PeerConnection> idle = new ArrayDeque<>();
+
+  private final Set<PeerConnection> busy = new HashSet<>();
+
+  /** The oldest comes first. */
+  private final List<PeerConnection> opening = new ArrayList<>();
+
+  /** The waiting calls, without heartbeats. */
+  private int waiting;
+
+  private @Nullable IOException lastFailure;
+  private boolean retired;
+  private boolean closed;
+
+  ConnectionPool(
+      URI address, @Nullable SSLContext tls, LinkMeter meter, @Nullable ConnectionPool urgent) {
+    this.address = address;
+    this.tls = tls;
+    this.meter = meter;
+    this.urgent = urgent;
+  }
+
+  /**
+   * Returns a connection, which the caller must {@link #release}.
+   *
+   * @param heartbeat whether the caller lets all other waiting calls go first
+   */
+  @SuppressWarnings("ReferenceEquality") // a new failure is a new object
+  synchronized PeerConnection acquire(boolean heartbeat) throws IOException {
+    long startNs = System.nanoTime();
+    IOException failureBefore = lastFailure;
+    waiting += heartbeat ? 0 : 1;
+    try {
+      while (!closed) {
+        closeExpired();
+        if (idle.size() > (heartbeat ? waiting : 0)) {
+          // Heartbeats take the connections in turn, which keeps all of them open.
+          PeerConnection connection = heartbeat ? idle.removeFirst() : idle.removeLast();
+          busy.add(connection);
+          return connection;
+        }
+        if (lastFailure != null && lastFailure != failureBefore) {
+          throw lastFailure;
+        }
+        Duration waited = Duration.ofNanos(System.nanoTime() - startNs);
+        requireProgress(waited);
+        if (urgent == null || !urgent.isReconnecting() || waited.compareTo(YIELD_MAX) > 0) {
+          openIfNeeded();
+        }
+        wait(CHECK_EVERY_MS);
+      }
+      throw new IOException("this node stops");
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("interrupted");
+    } finally {
+      waiting -= heartbeat ? 0 : 1;
+    }
+  }
+
+  private void closeExpired() {
+    while (!idle.isEmpty()
+        && System.nanoTime() - idle.getFirst().lastUsedNs() > IDLE_MAX.toNanos()) {
+      idle.removeFirst().close();
+    }
+  }
+
+  /** Fails a call early if the address is silent, so that it can try the party's next machine. */
+  private void requireProgress(Duration waited) throws IOException {
+    boolean responding = isResponding() || (urgent != null && urgent.isResponding());
+    if (waited.compareTo(responding ? WAIT_MAX : connectLimit()) > 0) {
+      throw new IOException("no connection within " + waited.toSeconds() + " s");
+    }
+  }
+
+  private Duration connectLimit() {
+    return CONNECT_LIMIT.plus(meter.roundTrip().multipliedBy(3));
+  }
+
+  private synchronized boolean isResponding() {
+    return !idle.isEmpty()
+        || !busy.isEmpty()
+        || opening.stream().anyMatch(PeerConnection::hasReceived);
+  }
+
+  private synchronized boolean isReconnecting() {
+    return idle.isEmpty() && busy.isEmpty() && !opening.isEmpty();
+  }
+
+  private void openIfNeeded() {
+    if (size() >= (urgent == null ? URGENT_MAX : ROUTINE_MAX)) {
+      return;
+    }
+    int affordable = urgent == null ? URGENT_WARM : meter.upload().bytes() / HANDSHAKE_BYTES;
+    if (opening.size() < Math.max(1, Math.min(waiting, affordable))) {
+      open();
+    } else if (opening.stream().noneMatch(PeerConnection::hasReceived)) {
+      Duration interval =
+          urgent == null ? URGENT_ATTEMPT_EVERY.plus(meter.roundTrip()) : connectLimit();
+      if (opening.getLast().age().compareTo(interval) > 0) {
+        abandonUnansweredAttempts(interval.multipliedBy(2));
+        open();
+      }
+    }
+  }
+
+  /** The oldest attempt continues, since the link may have become slower than it was measured. */
+  private void abandonUnansweredAttempts(Duration limit) {
+    List<PeerConnection> late =
+        opening.stream().skip(1).filter(each -> each.age().compareTo(limit) > 0).toList();
+    opening.removeAll(late);
+    late.forEach(PeerConnection::close);
+  }
+
+  private int size() {
+    return idle.size() + busy.size() + opening.size();
+  }
+
+  /** Starts to open a spare connection if there are too few, so that an alarm finds a free one. */
+  synchronized void warm() {
+    if (!retired && size() < URGENT_WARM) {
+      open();
+    }
+  }
+
+  private void open() {
+    PeerConnection connection = new PeerConnection();
+    opening.add(connection);
+    // A virtual thread could wait for others while all cores are busy.
+    Thread.ofPlatform().daemon().name("connect to " + address).start(() -> connect(connection));
+  }
+
+  private void connect(PeerConnection connection) {
+    try {
+      connection.open(address, tls);
+      meter.onDelay(connection.age().dividedBy(2));
+      onOpened(connection);
+    } catch (IOException failed) {
+      onFailed(connection, failed);
+    } catch (RuntimeException failed) {
+      connection.close();
+      onFailed(connection, new IOException("cannot connect to " + address, failed));
+    }
+  }
+
+  private synchronized void onOpened(PeerConnection connection) {
+    opening.remove(connection);
+    release(connection);
+  }
+
+  private synchronized void onFailed(PeerConnection connection, IOException failure) {
+    if (opening.remove(connection) && !(failure instanceof SocketTimeoutException)) {
+      lastFailure = failure;
+    }
+    notifyAll();
+  }
+
+  synchronized void release(PeerConnection connection) {
+    busy.remove(connection);
+    if (closed || connection.isClosed()) {
+      connection.close();
+    } else {
+      idle.addLast(connection);
+    }
+    notifyAll();
+  }
+
+  /** Closes the idle connections, which are suspect after a call has timed out. */
+  synchronized void closeIdle() {
+    idle.forEach(PeerConnection::close);
+    idle.clear();
+  }
+
+  /** Stops keeping spare connections. Calls in progress continue. */
+  synchronized void retire() {
+    retired = true;
+    closeIdle();
+  }
+
+  /** Returns whether no call uses the pool or waits for it. */
+  synchronized boolean isUnused() {
+    return busy.isEmpty() && opening.isEmpty() && waiting == 0;
+  }
+
+  /** Closes all connections, which fails the calls in progress. */
+  synchronized void close() {
+    closed = true;
+    retire();
+    busy.forEach(PeerConnection::close);
+    opening.forEach(PeerConnection::close);
+    notifyAll();
+  }
+}

@@ -1,0 +1,72 @@
+package hotline.node.peer;
+
+import hotline.record.merkle.Merkle;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * One range of the bytes of a file, as in RFC 9110, section 14.
+ *
+ * @param from the first byte
+ * @param to the end, exclusive
+ * @param fileLength the length of the whole file
+ */
+public record FileRange(int from, int to, int fileLength) {
+  private static final Pattern REQUEST = Pattern.compile("bytes=([0-9]{1,9})-([0-9]{1,9})");
+  private static final Pattern RESPONSE =
+      Pattern.compile("bytes ([0-9]{1,9})-([0-9]{1,9})/([0-9]{1,9})");
+  private static final int DIGEST_BYTES = 9;
+
+  /** Returns the value of a {@code Range} header. */
+  static String request(int from, int length) {
+    return "bytes=" + from + "-" + (from + length - 1);
+  }
+
+  /**
+   * Parses a {@code Range} header. The result is empty if the header has another form or starts
+   * beyond the end of the file; the server then sends the whole file.
+   */
+  public static Optional<FileRange> ofRequest(String header, int fileLength) {
+    Matcher range = REQUEST.matcher(header);
+    return range.matches()
+        ? valid(number(range, 1), Math.min(number(range, 2) + 1, fileLength), fileLength)
+        : Optional.empty();
+  }
+
+  /** Parses a {@code Content-Range} header. */
+  static Optional<FileRange> ofResponse(String header) {
+    Matcher range = RESPONSE.matcher(header);
+    return range.matches()
+        ? valid(number(range, 1), number(range, 2) + 1, number(range, 3))
+        : Optional.empty();
+  }
+
+  private static int number(Matcher matcher, int group) {
+    return Integer.parseInt(matcher.group(group));
+  }
+
+  private static Optional<FileRange> valid(int from, int to, int fileLength) {
+    return from < to && to <= fileLength
+        ? Optional.of(new FileRange(from, to, fileLength))
+        : Optional.empty();
+  }
+
+  /** Returns the value of the {@code Content-Range} header. */
+  public String contentRange() {
+    return "bytes " + from + "-" + (to - 1) + "/" + fileLength;
+  }
+
+  /** Returns the {@code ETag} of a whole file, by which a caller checks what it has assembled. */
+  public static String entityTag(byte[] file) {
+    return '"' + digest(file) + '"';
+  }
+
+  /** The digest only detects change. Whether content is true is decided by the Merkle tree. */
+  static String digest(byte[] bytes) {
+    return Base64.getUrlEncoder()
+        .encodeToString(Arrays.copyOf(Merkle.leaf(bytes).bytes(), DIGEST_BYTES));
+  }
+}

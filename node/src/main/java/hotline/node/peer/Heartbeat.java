@@ -1,0 +1,42 @@
+package hotline.node.peer;
+
+import hotline.node.peer.PeerEndpoints.Call;
+import hotline.node.peer.PeerEndpoints.Log;
+import hotline.record.tiles.TileSource;
+import java.io.ByteArrayOutputStream;
+
+/**
+ * The heartbeat between nodes: an urgent call with an empty body. A caller that sends {@code
+ * Prefer: return=minimal} gets an answer without a body, which carries the called node's {@link
+ * #recordVersion} instead. Releases up to 0.2.0 ignore that header.
+ */
+public final class Heartbeat {
+  /** The request header of RFC 7240. */
+  public static final String PREFER = "Prefer";
+
+  /** The value of {@link #PREFER} that asks for the short answer. */
+  public static final String MINIMAL = "return=minimal";
+
+  /** The response header that carries the {@link #recordVersion}. */
+  public static final String RECORD_VERSION = "Record-Version";
+
+  private Heartbeat() {}
+
+  /** Returns whether a call is a heartbeat. */
+  public static boolean is(Call call, byte[] body) {
+    return call == Call.URGENT && body.length == 0;
+  }
+
+  /**
+   * Returns a short digest of everything that an idle follower would otherwise poll: both
+   * checkpoints with their cosignatures, and whether the sequencer accepts statements.
+   */
+  public static String recordVersion(PeerEndpoints node) {
+    ByteArrayOutputStream state = new ByteArrayOutputStream();
+    for (Log log : Log.values()) {
+      state.writeBytes(node.file(log, TileSource.CHECKPOINT).body());
+    }
+    state.write(node.post(Call.STATEMENTS, new byte[0]).status());
+    return FileRange.digest(state.toByteArray());
+  }
+}

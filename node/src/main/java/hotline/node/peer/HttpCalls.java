@@ -1,0 +1,49 @@
+package hotline.node.peer;
+
+import hotline.node.peer.PeerEndpoints.PeerReply;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** Bounded calls to web servers that are not Hotline nodes, such as witnesses and feeds. */
+public final class HttpCalls {
+  private HttpCalls() {}
+
+  /**
+   * Reads one byte more than allowed and no further. The client's own limit of time ends with the
+   * header, so that a body could trickle for ever: this one does not.
+   */
+  public static PeerReply send(
+      HttpClient client, HttpRequest request, Duration within, int bytesMax) throws IOException {
+    CompletableFuture<HttpResponse<byte[]>> coming =
+        client.sendAsync(request, _ -> new BoundedBody(bytesMax + 1));
+    try {
+      HttpResponse<byte[]> response = coming.get(within.toNanos(), TimeUnit.NANOSECONDS);
+      return new PeerReply(
+          response.statusCode(),
+          response.headers().firstValue("Content-Type").orElse(""),
+          response.body());
+    } catch (TimeoutException late) {
+      coming.cancel(true);
+      throw new IOException("no answer within " + within.toSeconds() + " s", late);
+    } catch (ExecutionException failed) {
+      Throwable cause = failed.getCause();
+      throw cause instanceof IOException known && known.getMessage() != null
+          ? known
+          : new IOException(
+              cause instanceof ConnectException ? "nobody answers there" : "the call failed",
+              cause);
+    } catch (InterruptedException stopped) {
+      coming.cancel(true);
+      Thread.currentThread().interrupt();
+      throw new IOException("interrupted", stopped);
+    }
+  }
+}

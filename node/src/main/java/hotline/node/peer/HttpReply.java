@@ -1,0 +1,133 @@
+package hotline.node.peer;
+
+import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.ProtocolException;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * An HTTP/1.1 response (RFC 9112), read from a hostile peer with bounded memory.
+ *
+ * @param headers by name, in lower case
+ * @param reusable whether the connection can carry another request
+ */
+@SuppressWarnings("ArrayRecordComponent") // carried once, never compared
+record HttpReply(int status, Map<String, String> headers, byte[] body, boolean reusable) {
+  private static final Pattern STATUS = Pattern.compile("HTTP/1\\.([01]) ([2-5][0-9]{2})( .*)?");
+  private static final Pattern LENGTH = Pattern.compile("[0-9]{1,18}");
+  private static final Pattern CHUNK = Pattern.compile("([0-9a-fA-F]{1,15})(;.*)?");
+  private static final int LINE_BYTES_MAX = 4_096;
+  private static final int HEADERS_MAX = 64;
+  private static final int NO_CONTENT = 204;
+  private static final int NOT_MODIFIED = 304;
+
+  /** Reads one response. Of a body longer than {@code bytesMax}, it reads one byte more. */
+  static HttpReply read(InputStream in, int bytesMax) throws IOException {
+    Matcher first = require(STATUS, line(in));
+    int status = Integer.parseInt(first.group(2));
+    Map<String, String> headers = headers(in);
+    boolean reusable =
+        first.group(1).equals("1") && !"close".equalsIgnoreCase(headers.get("connection"));
+    String length = headers.get("content-length");
+    byte[] body;
+    if (status == NO_CONTENT || status == NOT_MODIFIED) {
+      body = new byte[0];
+    } else if ("chunked".equalsIgnoreCase(headers.get("transfer-encoding"))) {
+      body = chunks(in, bytesMax + 1);
+    } else if (length != null) {
+      body = exactly(in, Math.min(Long.parseLong(require(LENGTH, length).group()), bytesMax + 1L));
+    } else {
+      body = in.readNBytes(bytesMax + 1);
+      reusable = false;
+    }
+    return new HttpReply(status, headers, body, reusable && body.length <= bytesMax);
+  }
+
+  Optional<String> header(String name) {
+    return Optional.ofNullable(headers.get(name.toLowerCase(Locale.ROOT)));
+  }
+
+  PeerEndpoints.PeerReply toPeerReply() {
+    return new PeerEndpoints.PeerReply(status, header("Content-Type").orElse(""), body);
+  }
+
+  private static Map<String, String> headers(InputStream in) throws IOException {
+    Map<String, String> headers = new HashMap<>();
+    for (int count = 0; count <= HEADERS_MAX; count++) {
+      String line = line(in);
+      if (line.isEmpty()) {
+        return headers;
+      }
+      int colon = line.indexOf(':');
+      if (colon <= 0) {
+        throw malformed();
+      }
+      headers.putIfAbsent(
+          line.substring(0, colon).toLowerCase(Locale.ROOT), line.substring(colon + 1).strip());
+    }
+    throw malformed();
+  }
+
+  private static byte[] chunks(InputStream in, int limit) throws IOException {
+    ByteArrayOutputStream body = new ByteArrayOutputStream();
+    while (true) {
+      long size = Long.parseLong(require(CHUNK, line(in)).group(1), 16);
+      if (size == 0) {
+        Map<String, String> _ = headers(in);
+        return body.toByteArray();
+      }
+      body.writeBytes(exactly(in, Math.min(size, limit - body.size())));
+      if (body.size() == limit) {
+        return body.toByteArray();
+      }
+      if (!line(in).isEmpty()) {
+        throw malformed();
+      }
+    }
+  }
+
+  private static byte[] exactly(InputStream in, long length) throws IOException {
+    byte[] bytes = in.readNBytes((int) length);
+    if (bytes.length < length) {
+      throw closedEarly();
+    }
+    return bytes;
+  }
+
+  private static String line(InputStream in) throws IOException {
+    StringBuilder line = new StringBuilder();
+    for (int next = in.read(); next != '\n'; next = in.read()) {
+      if (next < 0) {
+        throw closedEarly();
+      }
+      if (line.length() == LINE_BYTES_MAX) {
+        throw malformed();
+      }
+      line.append((char) next);
+    }
+    return line.toString().stripTrailing();
+  }
+
+  private static Matcher require(Pattern pattern, String text) throws ProtocolException {
+    Matcher matcher = pattern.matcher(text);
+    if (!matcher.matches()) {
+      throw malformed();
+    }
+    return matcher;
+  }
+
+  private static ProtocolException malformed() {
+    return new ProtocolException("the answer is not valid HTTP/1.1");
+  }
+
+  private static EOFException closedEarly() {
+    return new EOFException("the connection was closed before the answer was complete");
+  }
+}

@@ -1,0 +1,16 @@
+package hotline.node.peer;
+
+import java.time.Duration;
+
+/** The slowest link that a line supports. Time limits between nodes are derived from it. */
+public final class LinkLimits {
+  /** The lowest rate that one transfer must sustain: half of a link of 9.6 kbit/s. */
+  static final int LOWEST_BYTES_PER_SECOND = 600;
+
+  private LinkLimits() {}
+
+  /** Returns how long a transfer of this size may take at the lowest rate. */
+  public static Duration transferTime(long bytes) {
+    return Duration.ofMillis(bytes * 1_000 / LOWEST_BYTES_PER_SECOND);
+  }
+}

@@ -1,0 +1,109 @@
+package hotline.node.peer;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/** Measures the link to one party, and derives time limits from it. This class is thread-safe. */
+final class LinkMeter {
+  /** A heartbeat and its answer together are at least this long. */
+  private static final long HEARTBEAT_BYTES = 300;
+
+  private static final int SAMPLES = 4;
+  private static final Duration DELAY_MAX = Duration.ofSeconds(5);
+  private static final long DELAY_VALID_NS = TimeUnit.SECONDS.toNanos(30);
+
+  private final LongSupplier nanoTime;
+  private final BulkWindow upload;
+  private final BulkWindow download;
+
+  /** The latest round trips. Guarded by this, as are the fields below. */
+  private final Deque<Duration> samples = new ArrayDeque<>();
+
+  private Duration roundTrip = Duration.ZERO;
+  private Duration longestDelay = Duration.ZERO;
+  private long longestDelayNs;
+  private long lastBulkNs;
+  private Optional<String> recordVersion = Optional.empty();
+
+  LinkMeter(LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
+    this.upload = new BulkWindow(nanoTime);
+    this.download = new BulkWindow(nanoTime);
+    this.lastBulkNs = nanoTime.getAsLong() - DELAY_VALID_NS;
+  }
+
+  BulkWindow upload() {
+    return upload;
+  }
+
+  BulkWindow download() {
+    return download;
+  }
+
+  synchronized LinkStatus status() {
+    return new LinkStatus(roundTrip, upload.bytes(), recordVersion);
+  }
+
+  synchronized Duration roundTrip() {
+    return roundTrip;
+  }
+
+  /** Returns the time to allow for the link's delay in one call, apart from the call's size. */
+  synchronized Duration allowance() {
+    Duration delay = recentDelay();
+    return (delay.compareTo(roundTrip) > 0 ? delay : roundTrip).multipliedBy(2);
+  }
+
+  private Duration recentDelay() {
+    return nanoTime.getAsLong() - longestDelayNs < DELAY_VALID_NS ? longestDelay : Duration.ZERO;
+  }
+
+  /** Records that one round trip took at least this long, so that later limits allow for it. */
+  synchronized void onDelay(Duration delay) {
+    if (delay.compareTo(recentDelay()) >= 0) {
+      longestDelay = delay.compareTo(DELAY_MAX) > 0 ? DELAY_MAX : delay;
+      longestDelayNs = nanoTime.getAsLong();
+    }
+  }
+
+  /** Records an answered heartbeat, and the record version that the answer carried. */
+  synchronized void onHeartbeat(Duration took, Optional<String> version) {
+    recordVersion = version;
+    onDelay(took);
+    // Counting the wait behind our own bulk data would enlarge the window, and so the wait.
+    boolean queued = nanoTime.getAsLong() - lastBulkNs < took.plusSeconds(1).toNanos();
+    if (samples.isEmpty() || !queued || took.compareTo(roundTrip) < 0) {
+      samples.addLast(took);
+      if (samples.size() > SAMPLES) {
+        samples.removeFirst();
+      }
+      roundTrip = Collections.min(samples);
+    }
+    long rate = HEARTBEAT_BYTES * TimeUnit.SECONDS.toNanos(1) / Math.max(1, took.toNanos());
+    upload.setProvenRate(rate);
+    download.setProvenRate(rate);
+  }
+
+  synchronized void onHeartbeatFailed() {
+    recordVersion = Optional.empty();
+  }
+
+  /** Records a completed bulk transfer of {@code window}. */
+  synchronized void onBulk(
+      BulkWindow window, BulkWindow.Transfer transfer, int carried, Duration took) {
+    lastBulkNs = nanoTime.getAsLong();
+    window.measure(transfer, carried, took.minus(roundTrip));
+  }
+
+  /** Starts measuring anew after a connection broke: the link may now take another route. */
+  synchronized void reset() {
+    samples.clear();
+    upload.reset();
+    download.reset();
+  }
+}

@@ -1,0 +1,125 @@
+package hotline.node.peer;
+
+import java.io.BufferedInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSocket;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One HTTP/1.1 connection to another party's node. One thread uses it at a time; any thread may
+ * close it.
+ */
+final class PeerConnection {
+  /** How long the TCP and TLS handshakes may make no progress. */
+  private static final Duration HANDSHAKE_LIMIT = Duration.ofSeconds(10);
+
+  private static final String[] TLS = {"TLSv1.3"};
+
+  private final WatchedSocket socket = new WatchedSocket();
+  private final long createdNs = System.nanoTime();
+  private InputStream in = InputStream.nullInputStream();
+  private OutputStream out = OutputStream.nullOutputStream();
+  private volatile long lastUsedNs;
+
+  /** Connects, and completes the TLS handshake unless {@code tls} is null. */
+  void open(URI address, @Nullable SSLContext tls) throws IOException {
+    int defaultPort = tls == null ? 80 : 443;
+    int port = address.getPort() < 0 ? defaultPort : address.getPort();
+    socket.beginOperation(HANDSHAKE_LIMIT);
+    try {
+      socket.setTcpNoDelay(true);
+      socket.connect(new InetSocketAddress(address.getHost(), port));
+      Socket top = socket;
+      if (tls != null) {
+        SSLSocket secured =
+            (SSLSocket) tls.getSocketFactory().createSocket(socket, address.getHost(), port, true);
+        secured.setEnabledProtocols(TLS);
+        secured.startHandshake();
+        top = secured;
+      }
+      in = new BufferedInputStream(top.getInputStream());
+      out = top.getOutputStream();
+      lastUsedNs = System.nanoTime();
+    } catch (IOException failed) {
+      throw failure(failed, HANDSHAKE_LIMIT);
+    } finally {
+      socket.endOperation();
+    }
+  }
+
+  /**
+   * Sends a request and reads the response.
+   *
+   * @throws SocketTimeoutException if the response made no progress within {@code limit}
+   */
+  HttpReply exchange(byte[] request, Duration limit, int bytesMax) throws IOException {
+    socket.beginOperation(limit);
+    try {
+      out.write(request);
+      out.flush();
+      HttpReply reply = HttpReply.read(in, bytesMax);
+      lastUsedNs = System.nanoTime();
+      // Further bytes would be taken for the response to the next request.
+      if (!reply.reusable() || in.available() > 0) {
+        close();
+      }
+      return reply;
+    } catch (IOException failed) {
+      throw failure(failed, limit);
+    } finally {
+      socket.endOperation();
+    }
+  }
+
+  /** Closes the connection, and returns an exception whose message an officer can read. */
+  private IOException failure(IOException cause, Duration limit) {
+    close();
+    if (socket.hasTimedOut()) {
+      return new SocketTimeoutException("no answer within " + limit.toSeconds() + " s");
+    }
+    if (cause instanceof ConnectException || cause instanceof UnknownHostException) {
+      return new IOException("nobody answers there", cause);
+    }
+    // A connection that is cut during the handshake is no fault of TLS, and must not be shown so.
+    Throwable beneath = cause instanceof SSLException ? cause.getCause() : cause;
+    return beneath instanceof SocketException || beneath instanceof EOFException
+        ? new IOException("the connection was closed", beneath)
+        : cause;
+  }
+
+  /** Returns whether the peer has sent anything during the latest handshake or exchange. */
+  boolean hasReceived() {
+    return socket.hasReceived();
+  }
+
+  /** Returns the time since the attempt to connect began. */
+  Duration age() {
+    return Duration.ofNanos(System.nanoTime() - createdNs);
+  }
+
+  /** Returns when the latest handshake or exchange succeeded, by {@link System#nanoTime}. */
+  long lastUsedNs() {
+    return lastUsedNs;
+  }
+
+  boolean isClosed() {
+    return socket.isClosed();
+  }
+
+  void close() {
+    socket.abort();
+  }
+}

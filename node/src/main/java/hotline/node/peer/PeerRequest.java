@@ -1,0 +1,69 @@
+package hotline.node.peer;
+
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An HTTP request to another party's node. It carries no header that the protocol does not need.
+ *
+ * @param path relative to {@code /peer/v1/}
+ * @param body null for a GET
+ * @param bytesMax the longest response body that the caller accepts
+ */
+@SuppressWarnings("ArrayRecordComponent") // carried once, never compared
+record PeerRequest(
+    String path,
+    CallPolicy policy,
+    Map<String, String> headers,
+    byte @Nullable [] body,
+    int bytesMax) {
+  private static final int ANSWER_BYTES_MAX = 1 << 20;
+
+  static PeerRequest post(PeerEndpoints.Call call, byte[] body) {
+    CallPolicy policy = CallPolicy.of(call);
+    Map<String, String> headers =
+        Heartbeat.is(call, body)
+            ? Map.of(Heartbeat.PREFER, Heartbeat.MINIMAL)
+            : Map.of("Content-Type", policy.mediaType());
+    return new PeerRequest(call.path(), policy, headers, body, ANSWER_BYTES_MAX);
+  }
+
+  static PeerRequest get(String path, Map<String, String> headers, int bytesMax) {
+    return new PeerRequest(path, CallPolicy.FILE, headers, null, bytesMax);
+  }
+
+  int bodyLength() {
+    return body == null ? 0 : body.length;
+  }
+
+  boolean isUrgent() {
+    return policy.priority() == CallPolicy.Priority.URGENT;
+  }
+
+  boolean isHeartbeat() {
+    return isUrgent() && bodyLength() == 0;
+  }
+
+  /** Returns the head and the body in one array, so that they can share a packet. */
+  byte[] encode(URI base, Instant now) {
+    StringBuilder head = new StringBuilder(body == null ? "GET " : "POST ");
+    head.append(base.getRawPath().replaceAll("/+$", "")).append("/peer/v1/").append(path);
+    head.append(" HTTP/1.1\r\nHost: ").append(base.getHost());
+    head.append(base.getPort() < 0 ? "" : ":" + base.getPort()).append("\r\n");
+    headers.forEach((name, value) -> head.append(name).append(": ").append(value).append("\r\n"));
+    if (body != null) {
+      head.append(HttpDate.NAME).append(": ").append(HttpDate.of(now)).append("\r\n");
+      head.append("Content-Length: ").append(body.length).append("\r\n");
+    }
+    byte[] start = head.append("\r\n").toString().getBytes(StandardCharsets.ISO_8859_1);
+    byte[] all = Arrays.copyOf(start, start.length + bodyLength());
+    if (body != null) {
+      System.arraycopy(body, 0, all, start.length, body.length);
+    }
+    return all;
+  }
+}

@@ -1,0 +1,125 @@
+package hotline.node.peer;
+
+import hotline.node.peer.PeerEndpoints.PeerReply;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.ProtocolException;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.SequencedMap;
+
+/**
+ * Downloads one party's tiles in ranges that fit the link's {@link BulkWindow}.
+ *
+ * <p>The bytes received are retained, so a download resumes after a failure. A partial tile is the
+ * beginning of every wider tile with the same index, so a follower also fetches only the entries
+ * that are new. An assembled file is checked against the party's entity tag, and fetched again from
+ * its start if it differs. A released node ignores the range and sends the whole file.
+ *
+ * <p>This class is thread-safe.
+ */
+final class TileDownloads {
+  private static final int OK = 200;
+  private static final int PARTIAL_CONTENT = 206;
+  private static final int RETAINED_TILES_MAX = 16;
+  private static final long RETAINED_BYTES_MAX = 8 << 20;
+  private static final byte[] NOTHING = {};
+
+  /** Sends one request to the party. */
+  interface Sender {
+    TimedReply send(PeerRequest request) throws IOException;
+  }
+
+  private final LinkMeter meter;
+
+  /** The known beginning of each tile, least recently used first. Guarded by this. */
+  private final SequencedMap<String, byte[]> retained = new LinkedHashMap<>();
+
+  TileDownloads(LinkMeter meter) {
+    this.meter = meter;
+  }
+
+  /** Reads a tile as {@link PeerTransport#file} does. */
+  PeerReply read(String path, int bytesMax, Sender sender) throws IOException {
+    String tile = path.replaceFirst("\\.p/[0-9]+$", "");
+    byte[] known = retained(tile);
+    ByteArrayOutputStream file = new ByteArrayOutputStream();
+    // The last byte is requested again, so that the range is not empty if the tile has not grown.
+    file.write(known, 0, known.length > bytesMax ? 0 : Math.max(0, known.length - 1));
+    boolean resumed = file.size() > 0;
+    try {
+      while (true) {
+        int wanted = Math.min(meter.download().bytes(), bytesMax + 1 - file.size());
+        HttpReply reply = fetch(path, file.size(), wanted, bytesMax, sender);
+        if (reply.status() != PARTIAL_CONTENT) {
+          return reply.toPeerReply();
+        }
+        boolean complete = append(file, reply, wanted);
+        if (!complete && file.size() <= bytesMax) {
+          continue;
+        }
+        byte[] bytes = file.toByteArray();
+        if (!complete || FileRange.entityTag(bytes).equals(reply.header("ETag").orElse(""))) {
+          return new PeerReply(OK, reply.toPeerReply().mediaType(), bytes);
+        }
+        forget(tile);
+        file.reset();
+        if (!resumed) {
+          throw new ProtocolException(path + " changed while it was read");
+        }
+        resumed = false;
+      }
+    } finally {
+      retain(tile, file.toByteArray());
+    }
+  }
+
+  private HttpReply fetch(String path, int from, int length, int bytesMax, Sender sender)
+      throws IOException {
+    BulkWindow window = meter.download();
+    BulkWindow.Transfer transfer = window.admit(length);
+    try {
+      TimedReply timed =
+          sender.send(
+              PeerRequest.get(path, Map.of("Range", FileRange.request(from, length)), bytesMax));
+      meter.onBulk(window, transfer, timed.reply().body().length, timed.took());
+      return timed.reply();
+    } finally {
+      window.release(transfer);
+    }
+  }
+
+  /** Appends a range, and returns whether it ends the file. A shorter range than asked is refused. */
+  private static boolean append(ByteArrayOutputStream file, HttpReply reply, int wanted)
+      throws ProtocolException {
+    FileRange range =
+        reply
+            .header("Content-Range")
+            .flatMap(FileRange::ofResponse)
+            .filter(each -> each.from() == file.size())
+            .filter(each -> each.to() == Math.min(each.from() + wanted, each.fileLength()))
+            .filter(each -> each.to() - each.from() == reply.body().length)
+            .orElseThrow(() -> new ProtocolException("the answer is not the requested range"));
+    file.writeBytes(reply.body());
+    return range.to() == range.fileLength();
+  }
+
+  private synchronized byte[] retained(String tile) {
+    return retained.getOrDefault(tile, NOTHING);
+  }
+
+  private synchronized void forget(String tile) {
+    retained.remove(tile);
+  }
+
+  private synchronized void retain(String tile, byte[] bytes) {
+    if (bytes.length == 0 || bytes.length < retained(tile).length) {
+      return;
+    }
+    retained.putLast(tile, bytes);
+    while (retained.size() > RETAINED_TILES_MAX
+        || retained.values().stream().mapToLong(each -> each.length).sum() > RETAINED_BYTES_MAX) {
+      retained.pollFirstEntry();
+    }
+  }
+}

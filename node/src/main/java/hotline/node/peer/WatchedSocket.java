@@ -1,0 +1,115 @@
+package hotline.node.peer;
+
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A socket that is closed when an operation on it stops making progress.
+ *
+ * <p>An operation fails when nothing has arrived for its time limit, or when the bytes that arrive
+ * fall behind the {@linkplain LinkLimits lowest rate} by more than that limit. Bytes are counted
+ * below TLS, which would report progress only once per record. Closing the socket also ends a
+ * blocked write, which a socket timeout does not.
+ */
+final class WatchedSocket extends Socket {
+  private static final long CHECK_EVERY_MS = 100;
+  private static final Set<WatchedSocket> WATCHED = ConcurrentHashMap.newKeySet();
+
+  static {
+    Future<?> _ =
+        Executors.newSingleThreadScheduledExecutor(
+                Thread.ofPlatform().daemon().name("late-calls").factory())
+            .scheduleWithFixedDelay(
+                () -> WATCHED.forEach(WatchedSocket::closeIfLate),
+                CHECK_EVERY_MS,
+                CHECK_EVERY_MS,
+                TimeUnit.MILLISECONDS);
+  }
+
+  /** The state of the current operation. Guarded by this. */
+  private long startNs;
+
+  private long limitNs;
+  private long lastByteNs;
+  private long received;
+  private boolean timedOut;
+
+  /** Starts an operation, which {@link #endOperation} must end. */
+  synchronized void beginOperation(Duration limit) {
+    startNs = System.nanoTime();
+    lastByteNs = startNs;
+    limitNs = limit.toNanos();
+    received = 0;
+    WATCHED.add(this);
+  }
+
+  void endOperation() {
+    WATCHED.remove(this);
+  }
+
+  /** Returns whether any byte has arrived during the latest operation. */
+  synchronized boolean hasReceived() {
+    return received > 0;
+  }
+
+  synchronized boolean hasTimedOut() {
+    return timedOut;
+  }
+
+  private synchronized int count(int bytes) {
+    if (bytes > 0) {
+      received += bytes;
+      lastByteNs = System.nanoTime();
+    }
+    return bytes;
+  }
+
+  private synchronized boolean expire() {
+    long nowNs = System.nanoTime();
+    timedOut |=
+        WATCHED.contains(this)
+            && (nowNs - lastByteNs > limitNs
+                || nowNs - startNs > limitNs + LinkLimits.transferTime(received).toNanos());
+    return timedOut;
+  }
+
+  private void closeIfLate() {
+    if (expire()) {
+      abort();
+    }
+  }
+
+  /** Closes the socket without waiting for the peer. */
+  void abort() {
+    try {
+      close();
+    } catch (IOException _) {
+      // The socket is unusable either way.
+    }
+  }
+
+  @Override
+  public InputStream getInputStream() throws IOException {
+    return new FilterInputStream(super.getInputStream()) {
+      @Override
+      public int read() throws IOException {
+        int next = in.read();
+        int _ = count(next < 0 ? 0 : 1);
+        return next;
+      }
+
+      @Override
+      public int read(byte[] buffer, int offset, int length) throws IOException {
+        return count(in.read(buffer, offset, length));
+      }
+    };
+  }
+}
