@@ -73,7 +73,11 @@ class PeerDoorTest {
     for (Call call : Call.values()) {
       for (int length : new int[] {0, 1, 200, call.bodyMax()}) {
         int status = post(call.path(), CHANCE.bytes(length));
-        assertThat(status).as(call + " " + length).isBetween(400, 499);
+        if (call == Call.NEXT_BATCH && length == 0) {
+          assertThat(status).as("the probe for pipelining").isEqualTo(204);
+        } else {
+          assertThat(status).as(call + " " + length).isBetween(400, 499);
+        }
       }
     }
     for (String path : List.of("urgent/x", "record", "outcomes/tile", "record/tile/0/zzz")) {
