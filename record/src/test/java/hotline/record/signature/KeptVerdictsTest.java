@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Every vector on every engine that this build can load. */
+/** Runs every signature test vector on every engine that this build can load. */
 class KeptVerdictsTest {
   private static final List<String> EVERYWHERE = List.of("tink", "jdk");
 

@@ -52,7 +52,7 @@ class KeysTest {
     }
   }
 
-  /** A line must not depend on the engine that signed either. */
+  /** The bytes of a signature must not depend on which engine made it. */
   @Test
   void everyEngineMakesTheSameSignature() throws GeneralSecurityException {
     for (List<String> vector : RFC_8032) {
@@ -149,7 +149,7 @@ class KeysTest {
     assertThat(Algorithm.ofCose((1L << 32) - 8)).isEmpty();
   }
 
-  /** As a hardware module would: DER to r‖s, made low; its twin with high S is refused. */
+  /** Of the two equivalent ECDSA signatures (r, s) and (r, n − s), exactly one is accepted. */
   @Test
   void es256TakesTheLowTwinOnly() throws GeneralSecurityException {
     KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");

@@ -15,8 +15,9 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /**
- * Every order in which five (in full: six) of a small chain's statements can reach the host: the
- * rules against the whole history, which the heads do not have.
+ * Delivers every sequence of five statements (six in the long suite) from a small chain to the
+ * host. The rules, which see only the chain heads, must agree with an oracle that sees the whole
+ * history.
  */
 class ChainRulesExhaustiveTest {
   private static final int DELIVERIES = Suite.isLong() ? 6 : 5;
@@ -36,7 +37,7 @@ class ChainRulesExhaustiveTest {
           TWO,
           WITHDRAW_TWO,
           THREE,
-          // What no honest node signs.
+          // An honest node never signs any of the following.
           routine(10, 0, null, Header.BEGIN),
           routine(11, 1, BEGIN, 46),
           withdraw(12, 1, BEGIN, ONE),
@@ -71,13 +72,13 @@ class ChainRulesExhaustiveTest {
         deliver(ordered, after, left - 1);
         ordered.removeLast();
       } else {
-        // A refusal uses nothing up: the rest goes on as if it had not come.
+        // A refusal consumes no sequence number, so delivery continues from the same state.
         deliver(ordered, heads, left - 1);
       }
     }
   }
 
-  /** The rule in words, from the whole history. */
+  /** The oracle: decides from the whole history whether a statement may be admitted. */
   private static boolean isAdmissible(List<Claim> ordered, Claim claim) {
     Header header = claim.header();
     if (header.sequence() != ordered.size()) {
@@ -93,7 +94,10 @@ class ChainRulesExhaustiveTest {
         && (header.kind() != Header.WITHDRAW || claim.withdraws() != null);
   }
 
-  /** Whoever has the statement that holds the number gets the same verdict as the head's. */
+  /**
+   * Checks that comparing with the statement that holds the sequence number gives the same verdict
+   * as checking against the head.
+   */
   private static void requireAgreement(List<Claim> ordered, Claim claim, ChainVerdict verdict) {
     long sequence = claim.header().sequence();
     boolean isLast = sequence == ordered.size() - 1;
@@ -109,7 +113,7 @@ class ChainRulesExhaustiveTest {
     }
   }
 
-  /** Evidence is evidence whichever of the two came first. */
+  /** Two conflicting statements prove a double use regardless of which arrived first. */
   @Test
   void contradictionDoesNotDependOnOrder() {
     for (Claim first : ALL) {
@@ -126,9 +130,9 @@ class ChainRulesExhaustiveTest {
   }
 
   /**
-   * A node that signs BEGIN, one, two, three and withdraws one or both of the middle ones: in
-   * whatever order they come, again and again, exactly four numbers are used, one of each pair
-   * counts, and nothing is ever held against the node.
+   * A node signs BEGIN and three statements, and withdraws the middle two. For every order of
+   * repeated delivery, the chain must reach its last statement, and no verdict may accuse the node
+   * of misbehaviour.
    */
   @Test
   void anHonestNodeIsNeverAccused() {

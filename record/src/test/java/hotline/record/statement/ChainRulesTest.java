@@ -100,7 +100,7 @@ class ChainRulesTest {
     assertThat(check(at(ONE, Samples.TIME_US))).isEqualTo(new Admitted());
   }
 
-  /** An old incarnation goes on beside the new one. */
+  /** The chain of an old incarnation may continue after a new one has begun. */
   @Test
   void incarnationsAreChainsOfTheirOwn() {
     admit(BEGIN);
@@ -121,7 +121,7 @@ class ChainRulesTest {
     assertThat(heads.routine()).isEmpty();
   }
 
-  /** What was shouted cannot be unsaid. */
+  /** An urgent statement cannot be withdrawn. */
   @Test
   void anUrgentWithdrawIsASecondUse() {
     admit(urgent(1, 0));
@@ -131,7 +131,7 @@ class ChainRulesTest {
         .isEqualTo(new DoubleUsed(id(1)));
   }
 
-  /** Against a plain set, in an order by chance, with few and with many gaps. */
+  /** Compares the rules with a plain set, for random orders with few and with many gaps. */
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void urgentNumbersAgreeWithASet(long seed) {
@@ -153,7 +153,7 @@ class ChainRulesTest {
     assertThat(ChainHeads.of(snapshot).orElseThrow().toCbor()).isEqualTo(snapshot);
   }
 
-  /** Years of messages in one chain: the memory stays, and old numbers stay used. */
+  /** Memory stays bounded after many urgent statements, and old sequence numbers remain used. */
   @Test
   void anUrgentChainStaysSmall() {
     for (int i = 0; i < 5_000; i++) {
@@ -168,8 +168,8 @@ class ChainRulesTest {
     int most = 45 * (UrgentChain.RECENT_MAX + UrgentChain.RUNS_MAX);
     assertThat(small).isLessThan(most);
     assertThat(heads.toCbor().encode().length).isLessThan(most);
-    assertThat(check(urgent(9, 6_000))).as("given up").isEqualTo(new Used(6_000));
-    assertThat(check(urgent(9, 19_999))).as("a gap still open").isEqualTo(new Admitted());
+    assertThat(check(urgent(9, 6_000))).as("a number in a merged gap").isEqualTo(new Used(6_000));
+    assertThat(check(urgent(9, 19_999))).as("a number in a gap that is still open").isEqualTo(new Admitted());
   }
 
   @Test

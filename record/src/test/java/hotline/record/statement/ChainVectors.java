@@ -6,7 +6,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
 
-/** Runs of statements as they come to the host, with the verdict on each. */
+/**
+ * Generates test vectors for chains: sequences of statements as they reach the host, with the
+ * verdict on each.
+ */
 final class ChainVectors {
   private static final Statement BEGIN =
       Statements.sign(Samples.KEY, Samples.begin(), CborMap.empty());

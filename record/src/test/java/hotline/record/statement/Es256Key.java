@@ -14,7 +14,10 @@ import org.bouncycastle.crypto.params.ECPrivateKeyParameters;
 import org.bouncycastle.crypto.signers.ECDSASigner;
 import org.bouncycastle.crypto.signers.HMacDSAKCalculator;
 
-/** An ES256 key whose signatures are the same every time (RFC 6979), made low; for vectors only. */
+/**
+ * An ES256 key that makes deterministic (RFC 6979), low-S signatures. It is only for generating
+ * test vectors.
+ */
 final class Es256Key implements Signer {
   private final BigInteger secret;
   private final ECDomainParameters curve;

@@ -6,7 +6,7 @@ import hotline.record.signature.SigningKey;
 import hotline.testkit.Chance;
 import org.jspecify.annotations.Nullable;
 
-/** Statements for tests, from fixed seeds. */
+/** Sample statements for tests, generated from fixed seeds. */
 final class Samples {
   static final LineId LINE = LineId.of(Chance.of(1).bytes(32));
   static final SigningKey KEY = SigningKey.fromSeed(Chance.of(2).bytes(32));
@@ -27,7 +27,7 @@ final class Samples {
     return new Header(LINE, chain, sequence, previous, null, null, Mode.LIVE, kind, TIME_US);
   }
 
-  /** A header with everything in it. */
+  /** Returns a header with all optional fields present. */
   static Header full() {
     return new Header(
         LINE,

@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 
-/** Replays kept inputs in the build; {@code record/pom.xml} says how to search for new ones. */
+/**
+ * Replays the stored corpus during the build. {@code record/pom.xml} explains how to run the
+ * fuzzer.
+ */
 class StatementFuzzTest {
   @FuzzTest(maxDuration = "1m")
   void nothingIsThrownAndWhatIsReadKeepsItsBytes(byte[] bytes) {

@@ -43,7 +43,7 @@ class StatementTest {
     }
   }
 
-  /** The bytes put together by hand from docs/format.md, in another way than the program's. */
+  /** Assembles the expected bytes by hand from docs/format.md, independently of the encoder. */
   @Test
   void theBytesAreThoseOfTheFormat() {
     Statement statement = Statements.sign(Samples.KEY, Samples.begin(), CborMap.empty());
@@ -94,7 +94,7 @@ class StatementTest {
     assertThat(statement.id().hash()).isEqualTo(Merkle.plain(signed));
   }
 
-  /** Any single bit of a small statement: it is not read any more, or nobody signed it. */
+  /** Flipping any bit makes a statement either unparsable or not validly signed. */
   @Test
   void everyBitCounts() {
     for (Statement statement : List.of(Samples.statement(), Samples.withOfficer())) {
@@ -110,7 +110,10 @@ class StatementTest {
     }
   }
 
-  /** S + L solves the same equation: the id is the same, so only one of the two may hold. */
+  /**
+   * S + L satisfies the same equation as S and gives the same statement ID, so only one of them may
+   * be accepted.
+   */
   @Test
   void theTwinOfASignatureDoesNotHold() {
     Statement statement = Samples.statement();
@@ -171,7 +174,7 @@ class StatementTest {
         .isInstanceOf(IllegalArgumentException.class);
   }
 
-  /** An officer's or a document's envelope is no statement, whoever signed it. */
+  /** An officer's or a document's envelope is not a statement, regardless of who signed it. */
   @Test
   void anEnvelopeOfAnotherSortIsNoStatement() {
     Statement statement = Samples.withOfficer();

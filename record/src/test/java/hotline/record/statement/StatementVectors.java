@@ -22,8 +22,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Makes {@code docs/vectors/statement-vectors.json}: statements, and what is none, from fixed
- * seeds, with the verdict that every implementation must give.
+ * Generates {@code docs/vectors/statement-vectors.json} from fixed seeds: valid and invalid
+ * statements, with the verdict that every implementation must give.
  */
 final class StatementVectors {
   private static final HexFormat HEX = HexFormat.of();
@@ -31,7 +31,7 @@ final class StatementVectors {
   private static final byte[] AAD = Statement.aad(Samples.LINE);
   private static final long LABEL = -70001;
 
-  /** Payloads that are not in CBOR's one form. */
+  /** Payloads that are not canonical CBOR. */
   private static final SortedMap<String, String> PAYLOADS =
       new TreeMap<>(
           Map.ofEntries(
@@ -52,7 +52,7 @@ final class StatementVectors {
 
   private StatementVectors() {}
 
-  /** The file, as it has to be. */
+  /** Returns the expected content of the file. */
   static String text() {
     StatementVectors vectors = new StatementVectors();
     vectors.root.put(
@@ -129,7 +129,7 @@ final class StatementVectors {
         .build();
   }
 
-  /** Content that fills a statement up to so many bytes. */
+  /** Returns content that makes a statement exactly the given number of bytes long. */
   private static CborMap ofSize(int bytes) {
     CborMap half = CborMap.builder().put(1, new byte[bytes / 2]).build();
     int around = Statements.sign(Samples.KEY, Samples.full(), half).size() - bytes / 2;

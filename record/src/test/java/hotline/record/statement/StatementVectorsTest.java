@@ -18,8 +18,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The vectors that other implementations check themselves against, read as they would read them.
- * {@code -Dhotline.golden=write} writes the file anew: a change of format, to be decided on.
+ * Reads the published test vectors as another implementation would. {@code -Dhotline.golden=write}
+ * regenerates the file; use it only for a deliberate change of the format.
  */
 class StatementVectorsTest {
   private static final Path FILE = Path.of("../docs/vectors/statement-vectors.json");

@@ -16,20 +16,22 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /**
- * The machine stops at every single step of every file that a log writes, and each time the disk
- * keeps as little, as much, or as odd a mixture as it may. What was published must be there, whole,
- * and the log must go on from it.
+ * Simulates a crash at every disk operation of a log, with unforced data lost, retained or randomly
+ * mixed. After each crash, everything that was published must be intact, and the log must be able
+ * to continue.
  */
 class LogCrashTest {
   private static final int SEEDS = Suite.size(4, 8, 60);
 
-  /** Sizes at which the log is synced and published; between them only synced where odd. */
+  /** The sizes at which the log is synced and published. At size 511 it is only synced. */
   private static final int[] SMALL = {1, 2, 3, 5};
 
   private static final int[] ACROSS_TILES = {3, 250, 255, 256, 257, 300, 511, 520, 800};
   private static final MemoryTree TREE = TlogVectors.tree(1_000);
 
-  /** Grows a log through the sizes; tells how much was published before the machine stopped. */
+  /**
+   * Grows a log through the given sizes, and returns the size that was published before any crash.
+   */
   private static long grow(CrashDisk disk, int[] sizes) throws IOException {
     long published = 0;
     try (LogStore log = LogStore.open(disk)) {
@@ -51,7 +53,7 @@ class LogCrashTest {
     return published;
   }
 
-  /** Says what is wrong with what a restart finds; also whether the log can go on from there. */
+  /** Reopens the log after a crash, tries to continue it, and returns the problems found. */
   private static List<String> wrong(CrashDisk disk, long published, int[] sizes) {
     List<String> wrong = new ArrayList<>();
     try {
@@ -61,11 +63,11 @@ class LogCrashTest {
           wrong.add("only " + size + " of " + published + " published entries");
         }
         if (!log.rootAt(size).equals(MerkleProofs.root(TREE, size))) {
-          wrong.add("another root at " + size);
+          wrong.add("wrong root at size " + size);
         }
         for (long i = 0; i < size; i++) {
           if (!Arrays.equals(log.entry(i), TlogVectors.entry(i))) {
-            wrong.add("another entry " + i);
+            wrong.add("wrong entry at index " + i);
           }
         }
       }
@@ -74,14 +76,14 @@ class LogCrashTest {
       }
       long end = sizes[sizes.length - 1];
       if (grow(disk, sizes) != end && published != end) {
-        wrong.add("does not go on");
+        wrong.add("the log cannot be continued");
       }
       LogVerifier.Verdict verdict =
           new LogVerifier(disk::read, LogStoreTest.SIGNER.verifierKey())
               .verify((index, entry) -> assertThat(entry).isEqualTo(TlogVectors.entry(index)));
       if (!(verdict instanceof LogVerifier.Verdict.Whole whole)
           || whole.checkpoint().checkpoint().size() != end) {
-        wrong.add("is not whole at the end: " + verdict);
+        wrong.add("the log fails verification at the end: " + verdict);
       }
     } catch (IOException | RuntimeException failed) {
       wrong.add(failed.toString());
@@ -127,19 +129,22 @@ class LogCrashTest {
     assertThat(crashEverywhere(ACROSS_TILES, _ -> {}, false)).isEmpty();
   }
 
-  /** The same check must notice a store that forgets to force a file. */
+  /** Verifies that the crash check detects a missing fsync of a file. */
   @Test
   void aSkippedFsyncOfAFileIsNoticed() throws IOException {
     assertThat(crashEverywhere(SMALL, disk -> disk.skipFileForce(true), false)).isNotEmpty();
   }
 
-  /** The same check must notice a store that forgets to force a folder. */
+  /** Verifies that the crash check detects a missing fsync of a directory. */
   @Test
   void aSkippedFsyncOfAFolderIsNoticed() throws IOException {
     assertThat(crashEverywhere(SMALL, disk -> disk.skipFolderForce(true), false)).isNotEmpty();
   }
 
-  /** Each step fails once as on a full disk: readers go on, and the next try is clean. */
+  /**
+   * Fails each operation once, as on a full disk. Readers must be unaffected, and the retry must
+   * succeed.
+   */
   @Test
   void aFullDiskStopsNoReaderAndLosesNothing() throws IOException {
     CrashDisk whole = new CrashDisk();
@@ -158,7 +163,7 @@ class LogCrashTest {
               log.prune();
               break;
             } catch (CrashDisk.Stopped never) {
-              fail("the machine was not to stop");
+              fail("unexpected simulated crash");
             } catch (IOException full) {
               failures++;
               assertThat(attempt).isZero();
@@ -170,7 +175,7 @@ class LogCrashTest {
         }
       }
       assertThat(failures).isLessThanOrEqualTo(1);
-      // Power fails right after: all of it was promised.
+      // Everything has been published, so it must survive an immediate power failure.
       assertThat(wrong(disk.crash(0), 800, ACROSS_TILES)).as("step %d", step).isEmpty();
     }
   }

@@ -39,7 +39,7 @@ class LogStoreTest {
     return TlogVectors.list("log_files");
   }
 
-  /** The signed checkpoint of a log at a size. */
+  /** Returns the signed checkpoint of the log at the given size. */
   static byte[] checkpoint(LogStore log, long size) throws IOException {
     return SIGNER.sign(new Checkpoint(SIGNER.verifierKey().name(), size, log.rootAt(size))).bytes();
   }
@@ -154,7 +154,7 @@ class LogStoreTest {
     }
   }
 
-  /** A checkpoint between two syncs gets the partial tiles it needs before it is shown. */
+  /** Publishing a size between two syncs first writes the partial tiles for that size. */
   @Test
   void anEarlierSizeIsPublishedWithItsOwnTiles() throws IOException {
     try (LogStore log = LogStore.open(folder)) {
@@ -230,7 +230,7 @@ class LogStoreTest {
     }
   }
 
-  /** A peer's call may still be under way when its node stops. */
+  /** A peer's request may still be in progress when the node stops. */
   @Test
   void aClosedLogChangesNoFile() throws IOException {
     LogStore log = LogStore.open(folder);
@@ -250,7 +250,10 @@ class LogStoreTest {
     }
   }
 
-  /** Cut short anywhere, a file of the published log is named; the log does not open. */
+  /**
+   * If a file of the published log is truncated anywhere, opening fails with an error that names
+   * the file.
+   */
   @Test
   void aTruncatedFileIsNamed() throws IOException {
     try (LogStore log = LogStore.open(folder)) {
@@ -274,7 +277,7 @@ class LogStoreTest {
     LogStore.open(folder).close();
   }
 
-  /** Damage in a tile that is met only later is met then, not given out. */
+  /** Damage that opening does not detect is reported when the entry is read. */
   @Test
   void damageDeepInTheLogIsNotGivenOut() throws IOException {
     try (LogStore log = LogStore.open(folder)) {

@@ -24,7 +24,7 @@ class LogVerifierTest {
 
   @TempDir Path folder;
 
-  /** The files of a log of this size, in memory. */
+  /** Returns the files of a log of the given size, by path. */
   private Map<String, byte[]> files(long size) throws IOException {
     Path log = folder.resolve(String.valueOf(size));
     try (LogStore store = LogStore.open(log)) {
@@ -76,7 +76,7 @@ class LogVerifierTest {
         assertThat(damage.sentence()).contains(name);
         TilePath path = TilePath.parse(name).orElse(null);
         if (path != null && path.isEntries()) {
-          // 20 to 22 letters and two bytes of length each.
+          // Each entry has 20 to 22 characters, preceded by a two-byte length.
           long entry = entryAt(whole, at) + path.firstEntry();
           assertThat(damage.firstEntry()).as("%s, byte %d", name, at).isEqualTo(entry);
           assertThat(damage.endEntry()).isEqualTo(entry + 1);
@@ -115,7 +115,7 @@ class LogVerifierTest {
     }
   }
 
-  /** Deep inside: a level-1 tile that is full, and a tile under it. */
+  /** Uses a log large enough to have a full level-1 tile, and damages files at every level. */
   @Test
   void damageUnderTwoLevelsIsFoundWhereItIs() throws IOException {
     Map<String, byte[]> files = files(66_000);
@@ -136,7 +136,7 @@ class LogVerifierTest {
     assertThat(order).hasSize(66_000).isSorted();
   }
 
-  /** A full tile serves in the place of the partial one that it grew from. */
+  /** A full tile can replace the partial tile from which it grew. */
   @Test
   void aFullTileStandsInForAPartialOne() throws IOException {
     Map<String, byte[]> older = files(300);
