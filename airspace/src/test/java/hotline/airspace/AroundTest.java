@@ -35,7 +35,7 @@ class AroundTest {
       GeodesicLine leg = Shapes.line(path.get(i), path.get(i + 1));
       GeodesicData point = leg.Position(leg.Distance() * chance.fraction());
       Position on = at(point.lat2, point.lon2);
-      // The whole disc is inside: its centre is, and the outline stays out of it.
+      // The whole disc is inside if its centre is inside and the border does not enter it.
       assertThat(Shapes.inside(outline, border, on)).isTrue();
       double least =
           border.stream().mapToDouble(p -> Shapes.inverse(on, p).s12).min().orElseThrow();
@@ -77,7 +77,7 @@ class AroundTest {
         .hasMessageContaining("250 km");
   }
 
-  /** By halving, as the distance from a geodesic falls and then grows. */
+  /** Uses a ternary search, because the distance along a geodesic first falls and then rises. */
   private static double distanceToLeg(Position a, Position b, Position place) {
     GeodesicLine leg = Shapes.line(a, b);
     double low = 0;
@@ -99,7 +99,10 @@ class AroundTest {
     return Shapes.inverse(at(point.lat2, point.lon2), place).s12;
   }
 
-  /** Straight, turning, looping or standing, as an aircraft's two minutes are. */
+  /**
+   * Returns a random path that is straight, turning, looping or stationary, like two minutes of a
+   * flight.
+   */
   static List<Position> path(Chance chance) {
     List<Position> path = new ArrayList<>();
     Position at = Shapes.anywhere(chance);

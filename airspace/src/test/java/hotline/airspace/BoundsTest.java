@@ -16,13 +16,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The limits of the simple values, and the bound that all of the geometry rests on. */
+/**
+ * Tests the limits of the basic value types, and the bound on sway that the geometry depends on.
+ */
 class BoundsTest {
   static LongStream seeds() {
     return Chance.seeds();
   }
 
-  /** Every geodesic stays within its sway of its arc, and some use a good part of it. */
+  /** Every geodesic stays within its sway of its arc, and the bound is reasonably tight. */
   @Test
   void geodesicsStayWithinTheirSway() {
     double most = 0;
@@ -66,7 +68,7 @@ class BoundsTest {
     assertThat(at(0, 0).initialBearingMillidegrees(at(0, -1))).isEqualTo(270_000);
     assertThat(at(0, 179).initialBearingMillidegrees(at(0, -179))).isEqualTo(90_000);
     assertThat(at(5, 5).initialBearingMillidegrees(at(5, 5))).isZero();
-    // A hair west of north rounds to north, not to a full turn.
+    // A bearing just west of north rounds to 0°, not to 360°.
     assertThat(at(0, 0).initialBearingMillidegrees(at(60, -0.000_000_1))).isZero();
   }
 
@@ -80,7 +82,9 @@ class BoundsTest {
     assertThat(Math.abs(start.distanceMm(end) - distanceMm)).isLessThanOrEqualTo(1);
   }
 
-  /** Every pair of small bands and intervals, against the points they share. */
+  /**
+   * Compares every pair of small bands and intervals with a direct computation of their overlap.
+   */
   @Test
   void overlapsAndMeetsInAllSmallCases() {
     for (int a = 0; a < 4; a++) {
@@ -154,7 +158,9 @@ class BoundsTest {
     assertThat(Outline.check(List.of(a, at(0, 0.000_000_01), at(0.000_000_01, 0)))).isPresent();
   }
 
-  /** As hostile as it gets: long sides, barely apart; the answer comes in bounded time. */
+  /**
+   * Long sides that are barely apart are the worst case for validation, which must still finish.
+   */
   @Test
   void theWorstOutlineIsStillJudged() {
     List<Position> zigzag = new ArrayList<>();

@@ -60,7 +60,7 @@ class CellsTest {
     Cells cells = Cells.covering(new Circle(place, 5_000_000), 10, 32);
     assertThat(cells.hold(new Circle(place, 4_000_000))).isTrue();
     assertThat(cells.hold(new Circle(place, 60_000_000))).isFalse();
-    // All corners inside, the middle of a long side outside.
+    // All corners are inside the cells, but the middle of a long side is outside.
     Position far = at(47, 20);
     Cells ends =
         Cells.covering(new Circle(place, 5_000_000), 10, 32)
@@ -73,7 +73,7 @@ class CellsTest {
     assertThat(cells.meets(new Circle(away(place, 90, 60_000), 5_000_000))).isFalse();
   }
 
-  /** A long side strays from its arc by more than the finest cells' walls are thick. */
+  /** A long side deviates from its great-circle arc by more than the covering's padding. */
   @Test
   void aCoveringFollowsLongGeodesics() {
     Position west = at(48, -20);
@@ -92,7 +92,8 @@ class CellsTest {
     double sizeM = Math.pow(10, 2 + 3 * chance.fraction());
     Position middle = Shapes.anywhere(chance);
     Circle a = new Circle(middle, Math.round(1000 * sizeM));
-    // Apart by less than the bound: intersecting, though no point is in both.
+    // The gap is below the error bound, so the circles count as intersecting although they share no
+    // point.
     Circle b =
         new Circle(
             away(middle, 360 * chance.fraction(), 3 * sizeM + 0.006), Math.round(2000 * sizeM));
@@ -164,7 +165,7 @@ class CellsTest {
     return union;
   }
 
-  /** A few cells about one place, so that they often nest. */
+  /** Returns a few random cells in a small area, so that they are often nested. */
   static Cells draw(Chance chance) {
     List<Cells> parts = new ArrayList<>();
     for (long i = chance.between(1, 12); i > 0; i--) {

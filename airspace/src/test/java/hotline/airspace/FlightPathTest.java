@@ -23,7 +23,7 @@ class FlightPathTest {
     return Chance.seeds();
   }
 
-  /** Against many small steps in time, each flight placed by its own geodesics. */
+  /** Compares the result with dense sampling in time, computing each position independently. */
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void theClosestInstantIsNoFartherThanAnySampled(long seed) {
@@ -47,7 +47,7 @@ class FlightPathTest {
     long toUs = Math.min(a.times().endUs(), b.times().endUs());
     for (int i = 0; i <= 300; i++) {
       double sampled = ratio(a, b, fromUs + (toUs - fromUs) * i / 300);
-      // 0.2 m of five miles, or a thousandth when far apart.
+      // Allow 0.2 m relative to the 5 NM minimum, or 0.1 % when the flights are far apart.
       assertThat(best).isLessThanOrEqualTo(sampled < 5.4 ? sampled + 2.2e-5 : sampled * 1.001);
     }
   }
@@ -77,7 +77,7 @@ class FlightPathTest {
     FlightPath second = leg(at(0, 0.5), 0, at(1, 0.5), 0);
     ClosestApproach closest =
         FlightPath.closestApproach(first, second, new Minima(apartMm, 1, 0)).orElseThrow();
-    // Meridians draw together northward, so the end is the closest.
+    // Meridians converge northward, so the flights are closest at the end.
     assertThat(closest.timeUs()).isEqualTo(240 * SECOND);
     assertThat(closest.horizontalMm()).isCloseTo(at(1, 0).distanceMm(at(1, 0.5)), within(1L));
   }

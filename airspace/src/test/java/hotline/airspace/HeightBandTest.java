@@ -7,7 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Bands inside bands, exactly within a datum and with the margin inward between two. */
+/**
+ * Tests containment of height bands, which is exact within a datum and narrowed by the margin
+ * between datums.
+ */
 class HeightBandTest {
   @Test
   void withinADatumInsideIsExact() {
@@ -26,7 +29,7 @@ class HeightBandTest {
     }
   }
 
-  /** 1,000 ft are 304.8 m: a millimetre more or less at either end decides. */
+  /** 1,000 ft is exactly 304.8 m, so one millimetre at either end changes the result. */
   @Test
   void betweenDatumsTheMarginGoesInward() {
     HeightBand outer = new HeightBand(Datum.STANDARD_PRESSURE, 10_000, 20_000);
@@ -46,7 +49,10 @@ class HeightBandTest {
     assertThatThrownBy(() -> metres.holds(metres, -1)).hasMessageContaining("margin");
   }
 
-  /** A margin wider than the band leaves nothing inside, and nothing overflows. */
+  /**
+   * A margin wider than the band leaves nothing inside it, and the largest margin does not
+   * overflow.
+   */
   @Test
   void aMarginWiderThanTheBandHoldsNothing() {
     HeightBand outer = new HeightBand(Datum.W84, -2_000_000, 150_000_000);

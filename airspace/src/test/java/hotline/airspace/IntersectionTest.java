@@ -21,7 +21,7 @@ class IntersectionTest {
     return Chance.seeds();
   }
 
-  /** Shapes of any size anywhere, against steps along their borders. */
+  /** Compares random shapes of any size and location with an oracle that samples their borders. */
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void agreesWithSampledBorders(long seed) {
@@ -40,7 +40,7 @@ class IntersectionTest {
         borderA.stream().anyMatch(p -> Shapes.inside(b, borderB, p))
             || borderB.stream().anyMatch(p -> Shapes.inside(a, borderA, p));
     double apartM = Shapes.leastM(borderA, borderB);
-    // Between samples a border may come nearer by half a step on each side.
+    // Between samples, each border may be up to half a step closer.
     if (deep) {
       assertThat(a.intersects(b)).isTrue();
       assertThat(Separation.horizontalMm(a, b)).isZero();
@@ -55,7 +55,10 @@ class IntersectionTest {
     assertThat(Separation.horizontalMm(b, a)).isCloseTo(Separation.horizontalMm(a, b), within(1L));
   }
 
-  /** A tip set square before the inside of a side at a known distance: the gap is known exactly. */
+  /**
+   * Places a vertex at a known perpendicular distance from a long side, so that the exact gap is
+   * known.
+   */
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void aTipBeforeALongSideIsJudgedToTheBound(long seed) {

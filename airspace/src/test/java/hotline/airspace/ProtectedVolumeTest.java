@@ -38,7 +38,7 @@ class ProtectedVolumeTest {
     return block(footprint, feet(10_000, 20_000), FIRST);
   }
 
-  /** A level flight of 20 km through {@code middle}, with the given buffers around it. */
+  /** Returns a level flight of 20 km through {@code middle}, with the given buffers around it. */
   private static ProtectedVolume flight(
       Position middle, double azimuth, long height, long bufferMm, long bufferFt) {
     Position from = away(middle, azimuth, -10_000);
@@ -69,7 +69,7 @@ class ProtectedVolumeTest {
     assertConflict(block(CIRCLE), block(CIRCLE, feet(floor, 24_000), FIRST), conflict);
   }
 
-  /** 20,000 ft, the minimum and the margin between datums are 7,315.2 m. */
+  /** 20,000 ft plus the vertical minimum and the datum margin is 7,315.2 m. */
   @ParameterizedTest
   @CsvSource({"7315199, true", "7315200, false"})
   void theMarginBetweenDatumsIsAddedToTheMinimum(long floorMm, boolean conflict) {
@@ -122,7 +122,7 @@ class ProtectedVolumeTest {
     assertThat(ProtectedVolume.reach(List.of(straying), 13, 64).cells().contains(far)).isTrue();
   }
 
-  /** The oracle walks both borders in steps, so it is unsure within one step of the minimum. */
+  /** The oracle samples both borders, so it is inconclusive within one step of the minimum. */
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void blocksNeedTheHorizontalMinimum(long seed) {

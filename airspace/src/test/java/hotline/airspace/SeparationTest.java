@@ -19,7 +19,10 @@ class SeparationTest {
     return Chance.seeds();
   }
 
-  /** Against a search by thirds on every side from every corner of the other. */
+  /**
+   * Compares the result with a ternary search from every corner of each outline to every side of
+   * the other.
+   */
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void isTheLeastDistanceFromACornerToASide(long seed) {
@@ -77,7 +80,10 @@ class SeparationTest {
     return least;
   }
 
-  /** Up to a quarter of the way round, the distance from a geodesic falls and then rises. */
+  /**
+   * Within a quarter of the globe, the distance along a geodesic first falls and then rises, so a
+   * ternary search finds its minimum.
+   */
   private static double byThirds(GeodesicLine side, Position corner) {
     double low = 0;
     double high = side.Distance();

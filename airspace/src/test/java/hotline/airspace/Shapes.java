@@ -8,8 +8,8 @@ import net.sf.geographiclib.GeodesicData;
 import net.sf.geographiclib.GeodesicLine;
 
 /**
- * Drawn shapes, and an oracle that shares nothing with the product but GeographicLib: it walks
- * outlines in small steps along their geodesics and never uses a vector.
+ * Random shapes, and a test oracle that shares only GeographicLib with the production code. The
+ * oracle samples outlines along their geodesics and uses no vector arithmetic.
  */
 final class Shapes {
   static final long DEGREE = 1_000_000_000L;
@@ -20,7 +20,7 @@ final class Shapes {
     return Position.ofDegrees(lat, lng);
   }
 
-  /** Anywhere; often near a pole, the antimeridian or the equator. */
+  /** Returns a random position, often near a pole, the antimeridian or the equator. */
   static Position anywhere(Chance chance) {
     double lat =
         switch ((int) chance.between(0, 3)) {
@@ -33,7 +33,7 @@ final class Shapes {
     return at(lat, lng);
   }
 
-  /** {@code metres} away in the direction {@code azimuth} (degrees). */
+  /** Returns the position {@code metres} away in the direction {@code azimuth}, in degrees. */
   static Position away(Position place, double azimuth, double metres) {
     GeodesicData there =
         Geodesic.WGS84.Direct(place.latDegrees(), place.lngDegrees(), azimuth, metres);
@@ -49,7 +49,10 @@ final class Shapes {
     return Geodesic.WGS84.Inverse(a.latDegrees(), a.lngDegrees(), b.latDegrees(), b.lngDegrees());
   }
 
-  /** A star-shaped outline around {@code middle}, so one that does not cross itself. */
+  /**
+   * Returns a random outline that is star-shaped around {@code middle} and therefore does not cross
+   * itself.
+   */
   static Outline star(Chance chance, Position middle, double sizeM, int corners) {
     List<Position> vertices = new ArrayList<>();
     double turn = chance.fraction() * 360;
@@ -66,7 +69,7 @@ final class Shapes {
         : star(chance, middle, sizeM, (int) chance.between(4, 12));
   }
 
-  /** Points of the border, at most {@code stepM} apart. */
+  /** Returns points along the border, at most {@code stepM} apart. */
   static List<Position> border(Footprint footprint, double stepM) {
     List<Position> points = new ArrayList<>();
     switch (footprint) {
@@ -92,9 +95,7 @@ final class Shapes {
     return points;
   }
 
-  /**
-   * Inside, by distance for a circle and by the sum of turns seen from the place for an outline.
-   */
+  /** Tests containment by distance for a circle, and by winding number for an outline. */
   static boolean inside(Footprint footprint, List<Position> border, Position place) {
     if (footprint instanceof Circle circle) {
       return inverse(circle.centre(), place).s12 <= circle.radiusMm() / 1000.0;
@@ -109,12 +110,12 @@ final class Shapes {
     return Math.abs(turns) > 180;
   }
 
-  /** The least distance between two sets of points, in metres. */
+  /** Returns the minimum distance between two sets of points, in metres. */
   static double leastM(List<Position> a, List<Position> b) {
     double least = Double.MAX_VALUE;
     for (Position p : a) {
       for (Position q : b) {
-        // Far in latitude is far enough: a degree is never below 110 km.
+        // Skip pairs that are too far apart in latitude alone. A degree is never less than 110 km.
         if (Math.abs(p.latDegrees() - q.latDegrees()) * 110_000 < least) {
           least = Math.min(least, inverse(p, q).s12);
         }

@@ -22,7 +22,9 @@ class VolumeIndexTest {
     return Chance.seeds();
   }
 
-  /** Any history of puts, replacements and removals, against asking every extent. */
+  /**
+   * Applies random insertions, replacements and removals, and compares queries with a linear scan.
+   */
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void agreesWithAskingEveryExtent(long seed) {
@@ -45,7 +47,7 @@ class VolumeIndexTest {
       }
     }
     agree(chance, index, all, 8);
-    // Down to nothing, so that every joining of nodes happens.
+    // Remove all keys, to exercise the merging of nodes.
     for (Long key : List.copyOf(all.keySet())) {
       assertThat(index.remove(key)).isTrue();
       all.remove(key);
@@ -112,7 +114,10 @@ class VolumeIndexTest {
         new TimeInterval(start, end));
   }
 
-  /** Mostly small and about one place and day, so that much overlaps; sometimes years long. */
+  /**
+   * Returns a random extent. Most are short and in one area and day, so that many overlap; some
+   * last for months.
+   */
   static Extent draw(Chance chance) {
     Cells cells = CellsTest.draw(chance);
     Datum datum = chance.oneIn(3) ? Datum.W84 : Datum.STANDARD_PRESSURE;

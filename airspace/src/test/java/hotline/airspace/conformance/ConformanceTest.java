@@ -18,7 +18,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** An aircraft that stays, jitters, leaves, comes back, and is not heard of well enough. */
+/**
+ * Tests the verdicts for an aircraft that stays inside, jitters, leaves, returns or has no known
+ * height.
+ */
 class ConformanceTest {
   private static final long SECOND = 1_000_000;
   private static final long START_US = 1_900_000_000L * SECOND;
@@ -102,7 +105,10 @@ class ConformanceTest {
     assertThat(changes).isLessThanOrEqualTo(1);
   }
 
-  /** Straight flights out of a circle: told once, in time, and right to the second. */
+  /**
+   * A straight flight out of a circle is reported continuously and in good time, and its exit is
+   * predicted to within a second.
+   */
   @ParameterizedTest
   @MethodSource("seeds")
   void aStraightWayOutIsToldAhead(long seed) {
@@ -139,7 +145,7 @@ class ConformanceTest {
         case Verdict.NoHeight _ -> throw new AssertionError("the height is known");
       }
     }
-    throw new AssertionError("it never left");
+    throw new AssertionError("the aircraft never left its volume");
   }
 
   @Test
@@ -153,7 +159,7 @@ class ConformanceTest {
     assertThat(far.fit().verticalFeet()).isNull();
   }
 
-  /** A geometric height is no pressure height: only the terms' margin says what it means. */
+  /** A geometric height is compared with a pressure band using only the margin from the terms. */
   @Test
   void theOtherDatumDecidesByTheMarginAlone() {
     long feet31 = 31_000 * 3_048L / 10;

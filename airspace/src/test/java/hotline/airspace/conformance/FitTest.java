@@ -22,8 +22,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * How sightings lie to volumes, against an oracle that knows no geodesic: it works in the plane of
- * azimuthal distances around the middle of small shapes, by brute force over all volumes.
+ * Compares {@link Fit} with a brute-force oracle, which checks every volume in a local azimuthal
+ * plane instead of along geodesics.
  */
 class FitTest {
   static final Tolerance TOLERANCE = new Tolerance(200_000, 200, 30_000_000);
@@ -31,7 +31,10 @@ class FitTest {
   private static final long SECOND = 1_000_000;
   private static final long DAY_US = 1_900_000_000L * SECOND;
 
-  /** What the oracle finds between a sighting and one volume; feet null: not known. */
+  /**
+   * The oracle's distances between a sighting and one volume. {@code feet} is null if it is
+   * unknown.
+   */
   private record Gap(double metres, @Nullable BigDecimal feet, long us) {
     double times() {
       double most = Math.max(metres / 200, Math.abs(us) / 30e6);
@@ -43,7 +46,7 @@ class FitTest {
     }
   }
 
-  /** A place as metres around a middle. */
+  /** A position in metres east and north of a reference point. */
   private record Flat(double east, double north) {
     static Flat of(Position middle, Position place) {
       double azimuth = Math.toRadians(middle.initialBearingMillidegrees(place) / 1000.0);
@@ -100,7 +103,7 @@ class FitTest {
                 outside.horizontalMm(),
                 outside.verticalFeet() == null ? 0 : outside.verticalFeet(),
                 Math.abs(outside.timeUs()));
-        // Feet are rounded up to whole ones, and the plane is off by a little.
+        // Allow for rounding up to whole feet, and for the small error of the projection.
         assertThat(times).isCloseTo(least, within(0.01 + least * 0.001));
         assertThat(outside.beyond()).isEqualTo(times > 1);
         assertThat(gaps)
@@ -189,7 +192,10 @@ class FitTest {
     return inside ? 0 : least;
   }
 
-  /** Feet outside of the band, exactly; null where only the other datum's height leaves it open. */
+  /**
+   * Returns the exact distance outside the band in feet, or null if the available heights do not
+   * determine it.
+   */
   private static @Nullable BigDecimal feet(HeightBand band, Sighting seen) {
     Long same = band.datum() == Datum.W84 ? seen.geometricMm() : seen.pressureFt();
     Long other = band.datum() == Datum.W84 ? seen.pressureFt() : seen.geometricMm();

@@ -34,7 +34,7 @@ class TilePathTest {
     }
   }
 
-  /** Parties need not count with the same digits; their tiles have the same names. */
+  /** Tile paths must use ASCII digits, even in a locale that has other digits. */
   @Test
   void noLocaleChangesAPath() {
     Locale before = Locale.getDefault();

@@ -102,7 +102,10 @@ class WitnessTest {
     }
   }
 
-  /** Else it would say that the smaller tree was the largest it had seen, after the larger one. */
+  /**
+   * Otherwise the witness would assert that a smaller tree was its largest at a later time than a
+   * larger one.
+   */
   @Test
   void itsTimesDoNotGoBackWithItsClock() throws IOException {
     try (WitnessFiles files = WitnessFiles.open(FileDisk.create(folder))) {
@@ -173,7 +176,7 @@ class WitnessTest {
     }
   }
 
-  /** An empty tree has one root; a signed other one is refused as unprocessable, not as unknown. */
+  /** A signed checkpoint of size 0 with any root but the empty one is refused with status 422. */
   @Test
   void anEmptyTreeHasOneRoot() throws IOException {
     String text = LOG.name() + "\n0\n" + TREE.node(0, 0).base64() + "\n";
@@ -193,7 +196,7 @@ class WitnessTest {
         .status();
   }
 
-  /** The folder may have another witness by then. */
+  /** After the store is closed, another witness may be using the directory. */
   @Test
   void cosignsNothingOnceItsFolderIsReleased() throws IOException {
     WitnessFiles files = WitnessFiles.open(FileDisk.create(folder));
@@ -203,7 +206,7 @@ class WitnessTest {
     assertThat(folder.resolve(WitnessFiles.path(LOG.name()))).doesNotExist();
   }
 
-  /** Two histories, many threads, one state: at most one of the two is ever cosigned. */
+  /** Two threads submit conflicting histories concurrently, and exactly one is cosigned. */
   @Test
   void neverCosignsTwoHistoriesWhoeverComesFirst() throws Exception {
     MemoryTree fork = TlogVectors.tree(5);
@@ -237,13 +240,13 @@ class WitnessTest {
     }
   }
 
-  /** Whatever a crash takes away, it takes no state of which a cosignature has left. */
+  /** No crash may lose a state whose cosignature has already been returned. */
   @Test
   void aCosignatureNeverOutlivesItsState() throws IOException {
     assertThat(forgotten(false)).isEmpty();
   }
 
-  /** The same check on a disk that forgets to force: it must notice. */
+  /** Verifies that the crash check detects a missing fsync. */
   @Test
   void aSkippedFsyncIsNoticed() throws IOException {
     assertThat(forgotten(true)).isNotEmpty();
