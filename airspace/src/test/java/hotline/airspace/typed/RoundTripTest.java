@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** Values written in each habit by the JDK's formatters read back as themselves. */
+/** Tests that values formatted by the JDK in various locales and styles parse back unchanged. */
 class RoundTripTest {
   private static final InputReader INPUT = new InputReader(0, List.of(), 1_000);
 

@@ -11,7 +11,10 @@ import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** The military grid against NGA's own program, and there and back; bearings from named points. */
+/**
+ * Tests the military grid against NGA's GEOTRANS and by round trips, and tests bearings from named
+ * points.
+ */
 class TypedGridTest {
   private static final Map<String, Position> POINTS =
       Map.of(
@@ -42,7 +45,8 @@ class TypedGridTest {
     assertThat(golden).hasSizeGreaterThan(70);
     for (String[] row : golden) {
       Position read = TypedPosition.read(row[0]).asOptional().orElseThrow();
-      // Its figures have nine digits of a degree, and its series some millimetres.
+      // GEOTRANS gives nine decimal places of a degree, and its series is accurate to a few
+      // millimetres.
       assertThat(read.distanceMm(position(row[3], row[4]))).as(row[0]).isLessThanOrEqualTo(10);
       Position point = position(row[1], row[2]);
       assertThat(read.distanceMm(point)).as(row[0]).isLessThanOrEqualTo(715);
