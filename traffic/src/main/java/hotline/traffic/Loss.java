@@ -1,15 +1,16 @@
 package hotline.traffic;
 
 /**
- * A pair of tracks that come inside the minima, once or more often.
+ * A loss of separation between two tracks. If they lose separation several times, it spans all of
+ * them.
  *
- * @param first index in the first group
- * @param second index in the second group
- * @param fromUs when they first are inside, rounded down
- * @param untilUs when they last are inside, rounded up
- * @param closestUs when they are horizontally closest while inside, the earliest such time
- * @param horizontalMm how close that is, to the nearest millimetre
- * @param verticalFt their difference in height then, to the nearest foot
+ * @param first the index of the track in the first group
+ * @param second the index of the track in the second group
+ * @param fromUs when separation is first lost, rounded down
+ * @param untilUs the last instant without separation, rounded up
+ * @param closestUs the earliest instant during the loss at which they are horizontally closest
+ * @param horizontalMm their horizontal distance at that instant, to the nearest millimetre
+ * @param verticalFt their vertical distance at that instant, to the nearest foot
  */
 public record Loss(
     int first,

@@ -8,45 +8,45 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 
 /**
- * Exhaustive search for losses of separation between two groups of tracks: every pair is looked at.
+ * Searches exhaustively for losses of separation between two groups of tracks. It examines every
+ * pair and uses no index, so it serves as the reference for testing faster searches.
  *
- * <p>The horizontal distance is that of the straight chord between the two points of the W84
- * ellipsoid below the aircraft, heights left aside. A chord is never longer than the geodesic, and
- * at 5 NM shorter by less than 1 mm: the search errs towards a loss.
- *
- * <p>There is no index and nothing is passed over: this is the yardstick that faster searches are
- * held to.
+ * <p>The horizontal distance is the chord between the points of the W84 ellipsoid below the two
+ * aircraft. A chord is never longer than the geodesic, and at 5 NM it is less than 1 mm shorter, so
+ * the search errs towards reporting a loss.
  */
 public final class LossSearch {
   private LossSearch() {}
 
-  /** The pairs that are inside the minima at an instant that both tracks have a point for. */
+  /**
+   * Returns the pairs that have lost separation at an instant for which both tracks have a point.
+   */
   public static List<Loss> atInstants(
       List<RecordedTrack> first, List<RecordedTrack> second, Minima minima) {
     return everyPair(first, second, (one, other) -> instants(one, other, minima));
   }
 
   /**
-   * The pairs that are inside the minima at any time in which both tracks run.
+   * Returns the pairs that lose separation at any time that both tracks cover.
    *
-   * <p>Between neighbouring points of either track the relative motion is taken as linear, and the
-   * time inside solved for in closed form. The distance so found differs from that of the two
-   * aircraft moved evenly in latitude and longitude ({@link RecordedTrack#at}) by less than {@code
-   * L² (1 + tan|lat|) / (4 R)} for points {@code L} apart: under 1 m for ten seconds at 280 m/s
-   * below 60° of latitude, under 35 m for a minute. It holds below 80°.
+   * <p>Between consecutive points of either track, the relative motion is treated as linear, and
+   * the period of the loss is solved in closed form. For points {@code L} apart and latitudes below
+   * 80°, the distance differs from that given by {@link RecordedTrack#at} by less than {@code L² (1
+   * + tan|lat|) / (4 R)}. At 280 m/s and below 60° of latitude, that is under 1 m for points ten
+   * seconds apart, and under 35 m for a minute.
    */
   public static List<Loss> continuous(
       List<RecordedTrack> first, List<RecordedTrack> second, Minima minima) {
     return everyPair(first, second, (one, other) -> throughout(one, other, minima));
   }
 
-  /** {@link #atInstants(List, List, Minima)} with the released minima. */
+  /** Calls {@link #atInstants(List, List, Minima)}. This overload is retained for compatibility. */
   public static List<Loss> atInstants(
       List<RecordedTrack> first, List<RecordedTrack> second, hotline.traffic.Minima minima) {
     return atInstants(first, second, minima.asMinima());
   }
 
-  /** {@link #continuous(List, List, Minima)} with the released minima. */
+  /** Calls {@link #continuous(List, List, Minima)}. This overload is retained for compatibility. */
   public static List<Loss> continuous(
       List<RecordedTrack> first, List<RecordedTrack> second, hotline.traffic.Minima minima) {
     return continuous(first, second, minima.asMinima());
@@ -102,7 +102,7 @@ public final class LossSearch {
     return inside;
   }
 
-  /** The sum of a pair's stretches inside the minima. */
+  /** Accumulates the periods in which one pair has lost separation. */
   private static final class Inside {
     private boolean any;
     private long fromUs;

@@ -4,11 +4,11 @@ import hotline.airspace.Ellipsoid;
 import java.util.List;
 
 /**
- * A track prepared for measuring: its points below the aircraft as metres in the earth-centred,
- * earth-fixed frame. The doubles stay in here; their rounding is below a micrometre.
+ * A track whose ground positions have been converted to Earth-centred, Earth-fixed metres for
+ * measuring distances. The rounding error is below a micrometre.
  *
- * <p>Not thread-safe: it remembers where it was last asked, because a search walks in the order of
- * time.
+ * <p>This class is not thread-safe: it caches the index of the last lookup, because searches
+ * proceed in time order.
  */
 final class MeasuredTrack {
   private static final double NANO = 1e-9;
@@ -34,13 +34,16 @@ final class MeasuredTrack {
     return points.get(index).timeUs();
   }
 
-  /** The time of the first point after {@code timeUs}; the greatest long when there is none. */
+  /**
+   * Returns the time of the first point after {@code timeUs}, or {@link Long#MAX_VALUE} if there is
+   * none.
+   */
   long nextAfter(long timeUs) {
     int next = seek(timeUs) + 1;
     return next < points.size() ? timeUs(next) : Long.MAX_VALUE;
   }
 
-  /** Puts east-of-Greenwich, east-of-90°, north (m) and height (ft) at {@code timeUs}. */
+  /** Writes the Earth-centred x, y and z in metres, and the height in feet, at {@code timeUs}. */
   void at(long timeUs, double[] into) {
     int index = seek(timeUs);
     TrackPoint from = points.get(index);
@@ -57,7 +60,10 @@ final class MeasuredTrack {
     into[3] = from.heightFt() + part * ((double) to.heightFt() - from.heightFt());
   }
 
-  /** The index of the last point at or before {@code timeUs}, which is within the track. */
+  /**
+   * Returns the index of the last point at or before {@code timeUs}, which must be within the
+   * track.
+   */
   private int seek(long timeUs) {
     if (timeUs(last) > timeUs) {
       last = 0;

@@ -1,18 +1,19 @@
 package hotline.traffic;
 
 /**
- * {@link hotline.airspace.Minima} by its released name, for pressure heights.
+ * Separation minima for pressure altitudes. This class is retained for compatibility with earlier
+ * releases; see {@link hotline.airspace.Minima}.
  *
- * @param horizontalMm as there
- * @param verticalFt as there
+ * @param horizontalMm the horizontal minimum, in millimetres
+ * @param verticalFt the vertical minimum, in feet
  */
 public record Minima(long horizontalMm, int verticalFt) {
-  /** Refuses the same values as {@link hotline.airspace.Minima}. */
+  /** Rejects the same values as {@link hotline.airspace.Minima}. */
   public Minima {
     var _ = new hotline.airspace.Minima(horizontalMm, verticalFt);
   }
 
-  /** The same. */
+  /** Returns the equivalent {@link hotline.airspace.Minima}. */
   public hotline.airspace.Minima asMinima() {
     return new hotline.airspace.Minima(horizontalMm, verticalFt);
   }

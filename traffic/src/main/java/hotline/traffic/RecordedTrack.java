@@ -5,22 +5,23 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One aircraft over one unbroken stretch of its recording.
+ * A continuous part of the recorded flight of one aircraft.
  *
- * <p>Between two points the aircraft is taken to have moved evenly in latitude, longitude (the
- * short way round) and height. Against the geodesic through the two points that is off by at most
- * {@code 1.2 L² tan|lat| / (8 R)} for points {@code L} apart: 0.2 m for 2.5 km (ten seconds of
- * flight), 8 m for 17 km (a minute), at 47°. The aircraft's way between its points is unknown, so a
- * track ends where the gap is longer than {@link RecordedTraffic#GAP_LIMIT_US}.
+ * <p>Latitude, longitude (by the shorter way round) and height are interpolated linearly. For
+ * points {@code L} apart, this deviates from the geodesic by at most {@code 1.2 L² tan|lat| / (8
+ * R)}. At 47°, that is 0.2 m for 2.5 km (ten seconds of flight) and 8 m for 17 km (a minute). The
+ * actual path between points is unknown, so a track ends at any gap longer than {@link
+ * RecordedTraffic#GAP_LIMIT_US}.
  *
- * @param aircraft transponder address, six lower-case hex digits
- * @param callsign the call sign first heard; a later one does not split the track; may be empty
- * @param points at least one; times strictly rise
+ * @param aircraft the transponder address, as six lower-case hexadecimal digits
+ * @param callsign the first call sign received, possibly empty; a later change does not split the
+ *     track
+ * @param points at least one, with strictly increasing times
  */
 public record RecordedTrack(String aircraft, String callsign, List<TrackPoint> points) {
   private static final long FULL_TURN_NANODEGREES = 360_000_000_000L;
 
-  /** Refuses an empty track and times that do not rise. */
+  /** Rejects an empty track, and times that are not strictly increasing. */
   public RecordedTrack {
     points = List.copyOf(points);
     if (points.isEmpty()) {
@@ -33,17 +34,17 @@ public record RecordedTrack(String aircraft, String callsign, List<TrackPoint> p
     }
   }
 
-  /** Its first instant. */
+  /** Returns the time of the first point. */
   public long startUs() {
     return points.getFirst().timeUs();
   }
 
-  /** Its last instant, included. */
+  /** Returns the time of the last point. */
   public long endUs() {
     return points.getLast().timeUs();
   }
 
-  /** Where it was at {@code timeUs}, interpolated; empty before its start and after its end. */
+  /** Returns the interpolated position at {@code timeUs}, or empty if that is outside the track. */
   public Optional<TrackPoint> at(long timeUs) {
     if (timeUs < startUs() || timeUs > endUs()) {
       return Optional.empty();
@@ -54,7 +55,10 @@ public record RecordedTrack(String aircraft, String callsign, List<TrackPoint> p
         from.timeUs() == timeUs ? from : between(from, points.get(before + 1), timeUs));
   }
 
-  /** The part with points in {@code fromUs ≤ time < untilUs}; empty when it has none. */
+  /**
+   * Returns the part of the track with {@code fromUs ≤ time < untilUs}, or empty if that has no
+   * points.
+   */
   public Optional<RecordedTrack> during(long fromUs, long untilUs) {
     List<TrackPoint> kept = new ArrayList<>();
     for (TrackPoint point : points) {
@@ -67,7 +71,10 @@ public record RecordedTrack(String aircraft, String callsign, List<TrackPoint> p
         : Optional.of(new RecordedTrack(aircraft, callsign, kept));
   }
 
-  /** The same flight at another time and height: the recording is old, a demonstration is live. */
+  /**
+   * Returns this track shifted in time and height, for example to replay an old recording as live
+   * traffic.
+   */
   public RecordedTrack moved(long byUs, int byFt) {
     return new RecordedTrack(
         aircraft,
@@ -82,7 +89,10 @@ public record RecordedTrack(String aircraft, String callsign, List<TrackPoint> p
             .toList());
   }
 
-  /** The index of the last point at or before {@code timeUs}, which is within the track. */
+  /**
+   * Returns the index of the last point at or before {@code timeUs}, which must be within the
+   * track.
+   */
   private int lastNotAfter(long timeUs) {
     int low = 0;
     int high = points.size() - 1;
@@ -107,7 +117,7 @@ public record RecordedTrack(String aircraft, String callsign, List<TrackPoint> p
         (int) (from.heightFt() + Math.round(part * ((double) to.heightFt() - from.heightFt()))));
   }
 
-  /** The way in longitude from one to the other, the short way round. */
+  /** Returns the difference in longitude between two points, by the shorter way round. */
   static long lngStep(TrackPoint from, TrackPoint to) {
     return wrap(to.lngNanodegrees() - from.lngNanodegrees());
   }

@@ -16,45 +16,47 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A recording as tracks, and the parts that were left out.
+ * The tracks of a recording, and the number of rows that were rejected.
  *
- * @param tracks by aircraft, then by time; an aircraft has one track for each unbroken stretch
- * @param rejects how many rows were left out, for each reason that occurred
+ * @param tracks sorted by aircraft and then by time; each continuous part of a flight is one track
+ * @param rejects the number of rejected rows for each reason that occurred
  */
 public record RecordedTraffic(List<RecordedTrack> tracks, Map<Reject, Long> rejects) {
   /**
-   * The longest gap that is interpolated: one minute. Recordings have a row every 10 s or better,
-   * so five lost in a row are bridged. In a minute an airliner flies some 15 km; a turn begun and
-   * ended inside it at a standard rate (3° a second) can put it half of that off the straight way,
-   * more than any separation, so across more nothing may be claimed.
+   * The longest gap that is interpolated: one minute. Recordings have a row at least every 10 s, so
+   * this bridges five consecutive lost rows. An airliner flies about 15 km in a minute, and a
+   * standard-rate turn (3° per second) within the gap can take it half that distance off the
+   * straight line. That exceeds any separation minimum, so longer gaps cannot be interpolated.
    */
   public static final long GAP_LIMIT_US = 60_000_000;
 
-  /** The most rows that are read; more are counted as {@link Reject#TOO_MANY}. */
+  /**
+   * The maximum number of rows that are read. Further rows are counted as {@link Reject#TOO_MANY}.
+   */
   public static final int ROWS_LIMIT = 1_000_000;
 
   private static final int LOWEST_FT = -2_000;
   private static final int HIGHEST_FT = 100_000;
 
-  /** Why a row was left out. */
+  /** The reason why a row was rejected. */
   public enum Reject {
     /** The needed columns were not found: nothing was read. */
     HEADER,
-    /** Not as many columns as the heading, or an invalid value. */
+    /** The row has the wrong number of columns or an invalid value. */
     MALFORMED,
-    /** A latitude or longitude beyond the globe. */
+    /** The latitude or longitude is out of range. */
     OFF_THE_GLOBE,
     /** The height is not known. */
     NO_HEIGHT,
-    /** A height that no altimeter in use reports truly: below −2,000 ft or above 100,000 ft. */
+    /** The height is implausible: below −2,000 ft or above 100,000 ft. */
     IMPOSSIBLE_HEIGHT,
-    /** Not later than the row before it of the same aircraft. */
+    /** The time is not later than that of the same aircraft's previous row. */
     NOT_LATER,
-    /** Beyond {@link #ROWS_LIMIT}. */
+    /** The recording has more than {@link #ROWS_LIMIT} rows. */
     TOO_MANY
   }
 
-  /** Keeps unmodifiable copies, the rejects in the order of their enum. */
+  /** Makes unmodifiable copies, with the rejects in enum order. */
   public RecordedTraffic {
     tracks = List.copyOf(tracks);
     Map<Reject, Long> ordered = new EnumMap<>(Reject.class);
@@ -63,9 +65,10 @@ public record RecordedTraffic(List<RecordedTrack> tracks, Map<Reject, Long> reje
   }
 
   /**
-   * Reads a recording. Total: whatever the text, tracks come back and the rest is counted.
+   * Parses a recording. Invalid rows are counted and never cause an exception.
    *
-   * @param csv as {@link RecordingReader} reads it, the rows of each aircraft in the order of time
+   * @param csv text in the format of {@link RecordingReader}, with each aircraft's rows in time
+   *     order
    */
   public static RecordedTraffic read(String csv) {
     Rejects<Reject> rejects = new Rejects<>(Reject.class);
@@ -85,7 +88,7 @@ public record RecordedTraffic(List<RecordedTrack> tracks, Map<Reject, Long> reje
     return new RecordedTraffic(tracks, rejects.counts());
   }
 
-  /** The tracks cut to {@code fromUs ≤ time < untilUs}. */
+  /** Returns the tracks, restricted to {@code fromUs ≤ time < untilUs}. */
   public List<RecordedTrack> during(long fromUs, long untilUs) {
     return tracks.stream().flatMap(track -> track.during(fromUs, untilUs).stream()).toList();
   }
@@ -113,13 +116,16 @@ public record RecordedTraffic(List<RecordedTrack> tracks, Map<Reject, Long> reje
         : Optional.of(Reject.NOT_LATER);
   }
 
-  /** The tracks of one aircraft while they are read. */
+  /** Accumulates the tracks of one aircraft. */
   private static final class Building {
     private final List<RecordedTrack> done = new ArrayList<>();
     private final List<TrackPoint> points = new ArrayList<>();
     private String callsign = "";
 
-    /** Appends the row, after a split where the gap is too long; false: not later. */
+    /**
+     * Appends a point, starting a new track after a long gap. Returns false if the point is not
+     * later than the previous one.
+     */
     boolean add(String address, @Nullable String reported, TrackPoint point) {
       if (!points.isEmpty()) {
         long gapUs = point.timeUs() - points.getLast().timeUs();

@@ -6,13 +6,16 @@ import hotline.traffic.separation.RelativeMotion;
 import java.util.Optional;
 
 /**
- * How one aircraft moves as seen from another over one stretch of time: linearly, by a part that
- * runs from 0 at its start to 1 at its end.
+ * The linear motion of one aircraft relative to another over a period of time. The time parameter
+ * runs from 0 at the start of the period to 1 at its end.
  */
 record Relative(long fromUs, long untilUs, RelativeMotion motion) {
   private static final Interval WHOLE = new Interval(0, 1);
 
-  /** The motion between two times with no point of either strictly between them. */
+  /**
+   * Returns the relative motion between two times, with no point of either track strictly between
+   * them.
+   */
   static Relative between(MeasuredTrack one, MeasuredTrack other, long fromUs, long untilUs) {
     double[] start = apart(one, other, fromUs);
     double[] end = untilUs > fromUs ? apart(one, other, untilUs) : start;
@@ -30,7 +33,7 @@ record Relative(long fromUs, long untilUs, RelativeMotion motion) {
             end[3] - start[3]));
   }
 
-  /** Three metres and one foot. */
+  /** Returns the relative position: x, y and z in metres, followed by the height in feet. */
   private static double[] apart(MeasuredTrack one, MeasuredTrack other, long timeUs) {
     double[] a = new double[4];
     double[] b = new double[4];
@@ -42,17 +45,19 @@ record Relative(long fromUs, long untilUs, RelativeMotion motion) {
     return b;
   }
 
-  /** The stretch in which the two are inside both minima, as parts of the whole. */
+  /**
+   * Returns the part of the period, as fractions of it, in which the two are inside both minima.
+   */
   Optional<Interval> inside(Minima minima) {
     return motion.lost(minima).flatMap(WHOLE::meet);
   }
 
-  /** The last whole µs at or before {@code part}. */
+  /** Returns the time at the given fraction of the period, rounded down to a microsecond. */
   long floorUs(double part) {
     return fromUs + (long) Math.floor(part * (untilUs - fromUs));
   }
 
-  /** The first whole µs at or after {@code part}. */
+  /** Returns the time at the given fraction of the period, rounded up to a microsecond. */
   long ceilUs(double part) {
     return fromUs + (long) Math.ceil(part * (untilUs - fromUs));
   }

@@ -9,11 +9,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The reports of a datagram of ASTERIX data blocks.
+ * The target reports decoded from a datagram of ASTERIX data blocks.
  *
- * @param reports in the order of the bytes; an ended track is counted, and has a report that only
- *     {@link TargetReport#endsTrack}
- * @param rejects the unused records, by reason
+ * @param reports in the order of the input; the end of a track is counted as a reject, and also
+ *     yields a report that only {@link TargetReport#endsTrack ends the track}
+ * @param rejects the number of unused blocks and records, by reason
  */
 public record Asterix(List<TargetReport> reports, Map<Reject, Long> rejects) {
   private static final int SYSTEM_TRACKS = 62;
@@ -23,25 +23,28 @@ public record Asterix(List<TargetReport> reports, Map<Reject, Long> rejects) {
 
   /** Why a block or a record was not used. */
   public enum Reject implements Reason {
-    /** A block whose length is not that of its bytes; nothing after it is read. */
+    /** The block's length field is invalid. The rest of the datagram is skipped. */
     BAD_LENGTH,
     /** A block of another category, or of one that was not asked for. */
     OTHER_CATEGORY,
-    /** A record that does not fit into its block; the rest of the block is not read. */
+    /** A record is malformed or extends beyond its block. The rest of the block is skipped. */
     BROKEN_RECORD,
-    /** A record with a position off the globe or a time of day beyond its day. */
+    /** The record's position or time of day is out of range. */
     IMPOSSIBLE,
     /** A record without a time. */
     NO_TIME,
-    /** A simulated track, a test target or a fixed monitor, as the record itself says. */
+    /** The record is flagged as a simulated track, a test target or a fixed monitor. */
     NO_AIRCRAFT,
-    /** A place that the tracker has extrapolated, because no sensor sees the aircraft. */
+    /** The tracker extrapolated the position, because no sensor detects the aircraft. */
     COASTED,
     /** The last message of a track. */
     ENDED,
-    /** A place that the tracker has computed from a flight plan. */
+    /** The tracker computed the position from a flight plan. */
     FLIGHT_PLAN_ONLY,
-    /** A place only in the tracker's own plane (I062/100), whose origin is not sent. */
+    /**
+     * The position is given only in the tracker's Cartesian plane (I062/100), whose origin is not
+     * transmitted.
+     */
     NO_WGS84_PLACE,
     /** A block of category 021 in edition 0.23. */
     EDITION_0_23,
@@ -59,18 +62,18 @@ public record Asterix(List<TargetReport> reports, Map<Reject, Long> rejects) {
     }
   }
 
-  /** Keeps unmodifiable copies. */
+  /** Makes unmodifiable copies. */
   public Asterix {
     reports = List.copyOf(reports);
     rejects = Map.copyOf(rejects);
   }
 
   /**
-   * Decodes the blocks of one datagram. Total.
+   * Decodes the blocks of one datagram. Invalid input is counted and never causes an exception.
    *
-   * @param receivedUs when it came, µs since 1970 UTC: a time of day is taken of the day that puts
-   *     it nearest; 0 keeps the time of the day
-   * @param only the category that is wanted, or 0 for any
+   * @param receivedUs the time of reception in µs since 1970 UTC, which determines the date of each
+   *     time of day; 0 leaves the times as times of day
+   * @param only the category to decode, or 0 for any
    */
   public static Asterix decode(byte[] datagram, long receivedUs, int only) {
     Rejects<Reject> rejects = new Rejects<>(Reject.class);
@@ -119,7 +122,8 @@ public record Asterix(List<TargetReport> reports, Map<Reject, Long> rejects) {
     while (at < until) {
       int[] places = new int[category.record().parts().size()];
       int end = category.record().walk(bytes, at, until, places);
-      // A record without identity in a block that does not add up is of an unknown edition.
+      // If the first record has no identity and the records do not fill the block, the edition is
+      // unknown.
       if (end == Layout.BROKEN
           || (at == from
               && !category.hasIdentity(places)
@@ -152,7 +156,7 @@ public record Asterix(List<TargetReport> reports, Map<Reject, Long> rejects) {
     }
   }
 
-  /** The time of day on the day that puts it within twelve hours of when it came. */
+  /** Returns the instant with the given time of day that is within twelve hours of reception. */
   private static long dated(long ofDayUs, long receivedUs) {
     if (receivedUs == 0) {
       return ofDayUs;

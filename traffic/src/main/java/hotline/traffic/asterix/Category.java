@@ -13,39 +13,47 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The layout of a category's records, and the items that are read. */
+/** The record layout of an ASTERIX category, and the decoding of the items that are used. */
 sealed interface Category permits Category021, Category062 {
-  /** A bit of 1/128 s, in µs: 7,812.5. */
+  /** The resolution of times, 1/128 s, in µs. */
   double TIME_STEP_US = 1e6 / 128;
 
-  /** Feet in a bit of a flight level: 1/4 FL. */
+  /** The resolution of flight levels, a quarter of a level, in feet. */
   int LEVEL_STEP_FT = 25;
 
-  /** Feet (a minute) in a bit of heights and rates of 6.25. */
+  /** The resolution of geometric heights in feet, and of vertical rates in feet per minute. */
   double FINE_STEP_FT = 6.25;
 
-  /** Its items in the order of the user application profile. */
+  /**
+   * Returns the layout of a record, with its items in the order of the user application profile.
+   */
   Compound record();
 
-  /** The item of the time of day; 0 if the record has none. */
+  /** Returns the offset of the record's time of day, or 0 if it has none. */
   int timeAt(int[] places);
 
-  /** The edition of a block, if it is an old one that is not read; else null. */
+  /** Returns the reject for a block in an unsupported old edition, and otherwise null. */
   Asterix.@Nullable Reject oldEdition(byte[] bytes, int from, int until);
 
-  /** Why the record is no sighting of an aircraft; null if it is one. */
+  /**
+   * Returns the reason why the record is not a usable sighting of an aircraft, or null if it is
+   * one.
+   */
   Asterix.@Nullable Reject unusable(byte[] bytes, int[] places);
 
-  /** Whether the record has the item that tells its aircraft from others. */
+  /** Returns whether the record has the item that identifies its aircraft. */
   boolean hasIdentity(int[] places);
 
-  /** Begins a report with the system that sent the record, which is the first item. */
+  /** Starts a report with the record's data source identifier, which is its first item. */
   static TargetReport.Builder report(byte[] bytes, int[] places, long timeUs) {
     return new TargetReport.Builder(timeUs)
         .tracker(places[0] > 0 ? (int) DataItem.unsigned(bytes, places[0], 2) : 0);
   }
 
-  /** Reads a record whose items begin at {@code places}; null if a value is impossible. */
+  /**
+   * Decodes a record whose items start at the given offsets. Returns null if a value is out of
+   * range.
+   */
   @Nullable TargetReport read(byte[] bytes, int[] places, long timeUs);
 
   static Fixed fixed(int length) {
@@ -68,13 +76,16 @@ sealed interface Category permits Category021, Category062 {
     return new Spare();
   }
 
-  /** This many parts of one byte each. */
+  /** Returns a compound item with {@code count} subfields of one byte each. */
   static Compound bytes(int count) {
     List<Layout> parts = new ArrayList<>(Collections.nCopies(count, new Fixed(1)));
     return new Compound(parts);
   }
 
-  /** A latitude and a longitude of so many bytes each; null if they are off the globe. */
+  /**
+   * Decodes a latitude and a longitude of {@code length} bytes each. Returns null if they are out
+   * of range.
+   */
   static @Nullable Place place(byte[] bytes, int at, int length, int bits) {
     long lat = DataItem.nanodegrees(DataItem.signed(bytes, at, length), bits);
     long lng = DataItem.nanodegrees(DataItem.signed(bytes, at + length, length), bits);

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /** ADS-B target reports (EUROCONTROL-SPEC-0149-12, editions 2.1 to 2.6). */
 record Category021() implements Category {
-  // Places in the user application profile, from 0.
+  // Zero-based indices of items in the user application profile.
   private static final int DESCRIPTOR = 1;
   private static final int TRACK_NUMBER = 2;
   private static final int PLACE_TIME = 4;
@@ -49,7 +49,7 @@ record Category021() implements Category {
   private static final double KNOTS_STEP = 3600.0 / (1 << 14);
   private static final double DEGREES_STEP = 360.0 / (1 << 16);
 
-  /** The height code for “greater than can be told”. */
+  /** The reserved height code that means "greater than" the representable range. */
   private static final int GREATER = 0x7fff;
 
   static final Compound WEATHER = Compound.of(fixed(2), fixed(2), fixed(2), fixed(1));
@@ -113,8 +113,8 @@ record Category021() implements Category {
   }
 
   /**
-   * The time of the position if there is one, else of the velocity, else of the report's
-   * transmission.
+   * Returns the offset of the position's time if present, otherwise of the velocity's time, and
+   * otherwise of the transmission time.
    */
   @Override
   public int timeAt(int[] places) {

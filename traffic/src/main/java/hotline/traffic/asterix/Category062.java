@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /** System track data (EUROCONTROL-SPEC-0149-9, edition 1.18). */
 record Category062() implements Category {
-  // Places in the user application profile, from 0.
+  // Zero-based indices of items in the user application profile.
   private static final int TIME = 3;
   private static final int PLACE = 4;
   private static final int LOCAL_PLACE = 5;
@@ -40,7 +40,9 @@ record Category062() implements Category {
   private static final int STATUS = 9;
   private static final int ADS_B_STATUS = 10;
 
-  /** From here on a flight status does not say whether the aircraft is in the air. */
+  /**
+   * Flight status values from this one upwards do not indicate whether the aircraft is airborne.
+   */
   private static final int STATUS_EITHER = 4;
 
   // Parts of I062/390, flight plan data.
@@ -87,7 +89,7 @@ record Category062() implements Category {
           fixed(2),
           fixed(2)); // POS … BPS
 
-  /** As many as any item has; never written to. */
+  /** The offsets for an absent compound item. The array is shared and must not be modified. */
   private static final int[] NO_PARTS = new int[DERIVED_PARTS.parts().size()];
 
   private static final Compound AGES =
@@ -204,7 +206,7 @@ record Category062() implements Category {
     return places[TRACK_NUMBER] > 0;
   }
 
-  /** The report that frees the number of an ended track. */
+  /** Returns the report that releases the number of an ended track. */
   static TargetReport end(byte[] bytes, int[] places, long timeUs) {
     return Category.report(bytes, places, timeUs)
         .trackNumber((int) DataItem.unsigned(bytes, places[TRACK_NUMBER], 2))
@@ -241,7 +243,7 @@ record Category062() implements Category {
       report.pressureFt(LEVEL_STEP_FT * (int) DataItem.signed(bytes, places[LEVEL], 2));
     }
     if (places[LEVEL] == 0 && places[BAROMETRIC] > 0) {
-      // The first bit says that it is corrected to a local pressure: then it is no pressure height.
+      // The first bit indicates a QNH correction, in which case this is not a pressure altitude.
       long item = DataItem.unsigned(bytes, places[BAROMETRIC], 2);
       report.pressureFt((item & 0x8000) != 0 ? null : LEVEL_STEP_FT * (int) DataItem.low(item, 15));
     }
@@ -261,7 +263,7 @@ record Category062() implements Category {
     return report.build();
   }
 
-  /** Where the parts of an item begin; all 0 if the record does not have it. */
+  /** Returns the offsets of an item's subfields, which are all 0 if the record lacks the item. */
   private static int[] parts(Compound item, byte[] bytes, int at) {
     if (at == 0) {
       return NO_PARTS;
@@ -271,7 +273,10 @@ record Category062() implements Category {
     return parts;
   }
 
-  /** Reads the identity; the aircraft's own call sign counts before that of the plan. */
+  /**
+   * Reads the identity. The call sign from the aircraft takes precedence over that of the flight
+   * plan.
+   */
   private static void readIdentity(
       byte[] bytes, int[] places, int[] plan, int[] derived, TargetReport.Builder report) {
     if (places[SQUAWK] > 0) {
@@ -295,7 +300,10 @@ record Category062() implements Category {
     }
   }
 
-  /** The transponder's own flight status counts before a derived one. */
+  /**
+   * Reads whether the aircraft is on the ground. The transponder's flight status takes precedence
+   * over other indications.
+   */
   private static void readGround(
       byte[] bytes, int[] places, int[] derived, TargetReport.Builder report) {
     int status = derived[STATUS] > 0 ? bytes[derived[STATUS]] >> 2 & 7 : STATUS_EITHER;

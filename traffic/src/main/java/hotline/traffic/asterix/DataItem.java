@@ -1,10 +1,10 @@
 package hotline.traffic.asterix;
 
-/** The numbers of an item, most significant byte first. All places lie inside the bytes. */
+/** Reads big-endian numbers from data items. Callers must ensure that the offsets are in bounds. */
 final class DataItem {
   private DataItem() {}
 
-  /** Up to eight bytes without a sign. */
+  /** Reads an unsigned number of up to eight bytes. */
   static long unsigned(byte[] bytes, int at, int length) {
     long value = 0;
     for (int i = 0; i < length; i++) {
@@ -13,12 +13,15 @@ final class DataItem {
     return value;
   }
 
-  /** Up to seven bytes in two's complement. */
+  /** Reads a two's complement number of up to seven bytes. */
   static long signed(byte[] bytes, int at, int length) {
     return low(unsigned(bytes, at, length), 8 * length);
   }
 
-  /** Whether a bit is set in the byte of this number, from 0; an extended item may end before. */
+  /**
+   * Returns whether any of the given bits is set in byte {@code part} (zero-based) of an extended
+   * item. Returns false if the item is absent or shorter.
+   */
   static boolean isSet(byte[] bytes, int at, int part, int bit) {
     int last = at;
     while (at > 0 && last < at + part && (bytes[last] & 1) != 0) {
@@ -27,12 +30,12 @@ final class DataItem {
     return at > 0 && last == at + part && (bytes[last] & bit) != 0;
   }
 
-  /** The low bits of a value in two's complement. */
+  /** Interprets the lowest {@code bits} bits of the value as a two's complement number. */
   static long low(long value, int bits) {
     return value << (Long.SIZE - bits) >> (Long.SIZE - bits);
   }
 
-  /** A count of {@code 180° / 2^bits}, to the nearest 10⁻⁹ degree. */
+  /** Converts a number in units of {@code 180° / 2^bits} to the nearest 10⁻⁹ degree. */
   static long nanodegrees(long count, int bits) {
     return Math.round(count * 180e9 / (1L << bits));
   }

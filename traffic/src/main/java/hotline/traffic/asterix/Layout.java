@@ -3,12 +3,14 @@ package hotline.traffic.asterix;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** How long an item is (EUROCONTROL-SPEC-0149, part 1: the kinds of data items). */
+/** Determines the length of a data item, for each item format of EUROCONTROL-SPEC-0149, part 1. */
 sealed interface Layout {
-  /** Said instead of an end: the item does not end within the record's bytes. */
+  /**
+   * Returned instead of an offset if an item is malformed or extends beyond the available bytes.
+   */
   int BROKEN = -1;
 
-  /** Where the item that begins at {@code from} ends, or {@link #BROKEN}. */
+  /** Returns the offset after the item that starts at {@code from}, or {@link #BROKEN}. */
   int end(byte[] bytes, int from, int until);
 
   private static int within(int end, int until) {
@@ -23,7 +25,7 @@ sealed interface Layout {
     }
   }
 
-  /** Parts of so many bytes; another follows while the last bit of a part is set. */
+  /** Parts of {@code length} bytes each. If the last bit of a part is set, another part follows. */
   record Extended(int length) implements Layout {
     @Override
     public int end(byte[] bytes, int from, int until) {
@@ -43,7 +45,7 @@ sealed interface Layout {
     }
   }
 
-  /** A count, then as many times so many bytes. */
+  /** A one-byte count, followed by that many parts of {@code length} bytes each. */
   record Repeated(int length) implements Layout {
     @Override
     public int end(byte[] bytes, int from, int until) {
@@ -51,7 +53,7 @@ sealed interface Layout {
     }
   }
 
-  /** A length that counts itself, then the rest of that many bytes. */
+  /** A one-byte length that includes itself, followed by the data. */
   record Explicit() implements Layout {
     @Override
     public int end(byte[] bytes, int from, int until) {
@@ -60,7 +62,7 @@ sealed interface Layout {
     }
   }
 
-  /** Not in use: where it is said to be there, nothing after it can be found. */
+  /** An unassigned item. Its length is unknown, so a record that contains it cannot be decoded. */
   record Spare() implements Layout {
     @Override
     public int end(byte[] bytes, int from, int until) {
@@ -68,7 +70,10 @@ sealed interface Layout {
     }
   }
 
-  /** Bits that say which parts there are, then the parts; a record as a whole is one, too. */
+  /**
+   * A bitmap of the parts that are present, followed by those parts. An entire record also has this
+   * form.
+   */
   record Compound(List<Layout> parts) implements Layout {
     private static final int BITS = 7;
 
@@ -85,7 +90,10 @@ sealed interface Layout {
       return walk(bytes, from, until, new int[parts.size()]);
     }
 
-    /** Whether records of this layout fill a block exactly, and the places of each pass a test. */
+    /**
+     * Returns whether records of this layout fill a block exactly, and the offsets of each pass the
+     * test.
+     */
     boolean fills(byte[] bytes, int from, int until, Predicate<int[]> test) {
       int at = from;
       while (at < until) {
@@ -99,8 +107,8 @@ sealed interface Layout {
     }
 
     /**
-     * Puts where each part begins, leaves 0 for parts that are not there, and says where the last
-     * ends; {@link #BROKEN} if a part does not fit or is not known.
+     * Stores the offset of each part that is present, and returns the offset after the last one.
+     * Returns {@link #BROKEN} if a part does not fit or is unknown.
      */
     int walk(byte[] bytes, int from, int until, int[] places) {
       int head = new Extended(1).end(bytes, from, until);

@@ -16,16 +16,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Recognises category 021 in editions 0.23 to 0.26, and category 062 in edition 0.17. A block does
- * not name its edition, and these order their items differently: read as a current edition, they
- * give aircraft at wrong places.
+ * not state its edition, and these editions order their items differently, so decoding them as a
+ * current edition would produce wrong positions.
  */
 final class OldEditions {
-  // Places in the old profile of category 021, from 0.
+  // Zero-based indices of items in the old profile of category 021.
   private static final int DESCRIPTOR = 1;
   private static final int TIME = 2;
   private static final int ADDRESS = 4;
 
-  // The same of category 062.
+  // Zero-based indices of items in the old profile of category 062.
   private static final int TRACK_TIME = 2;
   private static final int TRACK_NUMBER = 3;
 
@@ -35,7 +35,7 @@ final class OldEditions {
 
   private OldEditions() {}
 
-  /** The old edition of category 021 that a block fits; null if it fits none. */
+  /** Returns the old edition of category 021 that a block matches, or null if there is none. */
   static Asterix.@Nullable Reject of(byte[] bytes, int from, int until) {
     Predicate<int[]> plausible =
         places -> places[DESCRIPTOR] > 0 && places[TIME] > 0 && places[ADDRESS] > 0;
@@ -45,7 +45,7 @@ final class OldEditions {
     return LONG_POSITION.fills(bytes, from, until, plausible) ? Asterix.Reject.EDITION_0_26 : null;
   }
 
-  /** Whether a block of category 062 fits edition 0.17. */
+  /** Returns whether a block of category 062 matches edition 0.17. */
   static boolean fitsOldTracks(byte[] bytes, int from, int until) {
     return TRACK.fills(
         bytes, from, until, places -> places[TRACK_TIME] > 0 && places[TRACK_NUMBER] > 0);
