@@ -16,17 +16,20 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The columns of a table in text, found by the names in its heading: in any order, among others, as
- * programs and spreadsheets save them (RFC 4180 with a record a line; a mark before the first name,
- * semicolons or tabs instead of commas, blanks around a cell).
+ * Locates the columns of a CSV table by the names in its heading, in any order and ignoring extra
+ * columns. It reads RFC 4180 with one record per line. It also accepts what spreadsheets commonly
+ * produce: a byte order mark, semicolons, tabs or bars as separators, and spaces around cells.
  */
 public final class CsvColumns {
-  /** Longer lines are not read. */
+  /** The maximum length of a line, in characters. */
   public static final int LINE_LIMIT = 16_384;
 
   private static final int NUMBER_LIMIT = 40;
 
-  /** Strict: no words, no hexadecimal, and an exponent that makes no number long. */
+  /**
+   * A decimal number. It excludes NaN, infinity and hexadecimal, and limits the exponent to two
+   * digits.
+   */
   private static final Pattern NUMBER =
       Pattern.compile("[-+]?(?:\\d+(?:\\.\\d*)?|\\.\\d+)(?:[eE][-+]?\\d{1,2})?");
 
@@ -46,12 +49,15 @@ public final class CsvColumns {
     }
   }
 
-  /** {@code Baro Alt (ft)} is {@code baro_alt_ft}. */
+  /** Normalises a column name, so that {@code Baro Alt (ft)} matches {@code baro_alt_ft}. */
   private static String key(String name) {
     return name.toLowerCase(Locale.ROOT).replaceAll("[\\h_#()\\[\\]]+", " ").strip();
   }
 
-  /** Reads a heading. Total: what is none has no column that anybody asks for. */
+  /**
+   * Parses a heading and detects its separator. It never fails: an invalid heading simply lacks the
+   * required columns.
+   */
   public static CsvColumns of(String heading) {
     String line = heading.startsWith("\uFEFF") ? heading.substring(1) : heading;
     return Stream.of(',', ';', '\t', '|')
@@ -72,12 +78,12 @@ public final class CsvColumns {
     return repeated.contains(key(name));
   }
 
-  /** Where the column of this name is, in capitals or not, from 0; −1: there is none. */
+  /** Returns the zero-based index of the named column, ignoring case, or −1 if there is none. */
   public int place(String name) {
     return places.getOrDefault(key(name), -1);
   }
 
-  /** Whether a row says nothing: spreadsheets save such with all their separators. */
+  /** Returns whether a row is empty. Spreadsheets save empty rows with all their separators. */
   public boolean isBlank(String line) {
     for (int i = 0; i < line.length(); i++) {
       char each = line.charAt(i);
@@ -88,19 +94,25 @@ public final class CsvColumns {
     return true;
   }
 
-  /** The cells of a row; empty if they are not as many as the heading has, or a quote is open. */
+  /**
+   * Returns the cells of a row, or empty if their number differs from the heading's or a quote is
+   * not closed.
+   */
   public Optional<List<String>> cells(String line) {
     return split(line, separator).filter(cells -> cells.size() == width);
   }
 
-  /** Whether a cell is a decimal number, which {@code double} and {@code BigDecimal} read alike. */
+  /**
+   * Returns whether a cell is a decimal number that both {@code double} and {@code BigDecimal} can
+   * parse.
+   */
   public static boolean isNumber(String cell) {
     return cell.length() <= NUMBER_LIMIT && NUMBER.matcher(cell).matches();
   }
 
   /**
-   * A number in whole units of its so many decimals, rounded; empty if it is none, or if it has
-   * more than 18 digits then.
+   * Parses a number, multiplies it by 10^{@code decimals} and rounds it. Returns empty if the cell
+   * is not a number or the result has more than 18 digits.
    */
   public static OptionalLong whole(String cell, int decimals) {
     if (!isNumber(cell)) {
@@ -112,7 +124,7 @@ public final class CsvColumns {
         : OptionalLong.of(units.setScale(0, RoundingMode.HALF_EVEN).longValueExact());
   }
 
-  /** A cell as it is written, quoted where it has to be. */
+  /** Formats a cell for output, quoting it if necessary. */
   public static String cell(String text) {
     boolean plain = text.chars().noneMatch(each -> each == ',' || each == '"' || each < ' ');
     return plain ? text : '"' + text.replace("\"", "\"\"") + '"';

@@ -4,8 +4,8 @@ import hotline.airspace.typed.TypedNumber;
 import java.util.regex.Pattern;
 
 /**
- * The numbers of one table. {@code 35.000} and {@code 35,000} have two meanings: they are read only
- * if the table's other numbers show that this mark is its decimal mark.
+ * Parses the numbers of one table. {@code 35.000} and {@code 35,000} are ambiguous, and are
+ * accepted only if that mark is known to be the table's decimal mark.
  */
 final class CsvNumbers {
   private static final Pattern AMBIGUOUS = Pattern.compile("[-+−]?[1-9]\\d{0,2}[.,]\\d{3}");
@@ -26,7 +26,7 @@ final class CsvNumbers {
     return AMBIGUOUS.matcher(cell).matches();
   }
 
-  /** Notes the decimal mark of a cell, if it shows one. */
+  /** Records the decimal mark that a cell uses, if it is unambiguous. */
   void learn(String cell, boolean belowThousand) {
     if (DECIMAL.matcher(cell).matches() && (belowThousand || !isAmbiguous(cell))) {
       points |= cell.contains(".");
@@ -34,7 +34,7 @@ final class CsvNumbers {
     }
   }
 
-  /** The table's decimal mark; a blank, which no plain number has, if that is not known. */
+  /** Returns the table's decimal mark, or a space if it is unknown. */
   private char mark() {
     if (commas) {
       return points ? ' ' : ',';
@@ -42,7 +42,7 @@ final class CsvNumbers {
     return points || separator == ',' ? '.' : ' ';
   }
 
-  /** Reads a cell that is not empty, or throws {@code BadInput}. */
+  /** Parses a non-empty cell, or throws {@code BadInput}. */
   double read(String cell) {
     double quick = mark() == ' ' ? Double.NaN : plain(cell, mark());
     if (!Double.isNaN(quick)) {
@@ -55,7 +55,10 @@ final class CsvNumbers {
     return TypedNumber.read(cell).doubleValue();
   }
 
-  /** Nearly all cells are like {@code -12.5}, and a recording has 500 million. NaN for others. */
+  /**
+   * The fast path for cells such as {@code -12.5}, of which a recording can have 500 million.
+   * Returns NaN for any other form.
+   */
   private static double plain(String cell, char mark) {
     boolean negative = cell.charAt(0) == '-';
     long value = 0;

@@ -16,12 +16,13 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Reads a table row by row, as programs and spreadsheets save it: title rows above the heading, a
- * row of units below it, empty rows, line breaks in quotes, decimal commas, {@code NA}. A {@link
- * BadInput} is about the current {@link #line}; reading can go on after it. Not thread-safe.
+ * Reads a CSV table row by row. It tolerates what programs and spreadsheets commonly produce: title
+ * rows above the heading, a row of units below it, empty rows, line breaks within quotes, decimal
+ * commas and {@code NA}. A {@link BadInput} refers to the current {@link #line}, and reading can
+ * continue after it. This class is not thread-safe.
  */
 public final class CsvReader {
-  /** The heading is looked for in so many lines, and the decimal mark in as many after it. */
+  /** The number of lines that are searched for the heading, and then for the decimal mark. */
   private static final int AHEAD = 100;
 
   private static final int SHOWN_MAX = 40;
@@ -49,10 +50,10 @@ public final class CsvReader {
   private static final String OTHER_UNITS = "ms|min|h|km|nm|fl|km/h|mph|ft/s|rad";
 
   /**
-   * A column that is read.
+   * A column that the caller wants to read.
    *
-   * @param name ends with the unit, if it has numbers
-   * @param needed whether a table without it is refused
+   * @param name the column's name, which ends with the unit if the column is numeric
+   * @param needed whether the column is required
    */
   public record Column(String name, boolean needed) {
     private String unit() {
@@ -74,18 +75,21 @@ public final class CsvReader {
   private List<String> cells = List.of();
   private long line;
 
-  /** A reader of lines without their ends. {@link #readHeading} comes first. */
+  /** Creates a reader of lines without terminators. Call {@link #readHeading} first. */
   public CsvReader(Iterator<String> lines, List<Column> wanted) {
     this.lines = lines;
     this.wanted = wanted;
   }
 
-  /** The number of the line that was read last, from 1. */
+  /** Returns the one-based number of the line that was read last. */
   public long line() {
     return Math.max(1, line);
   }
 
-  /** Reads up to the first row, or refuses the table. */
+  /**
+   * Reads everything before the first data row, or throws {@link BadInput} if the heading is
+   * unusable.
+   */
   public void readHeading() {
     readAhead();
     heading =
@@ -162,7 +166,10 @@ public final class CsvReader {
     return ahead.removeFirst();
   }
 
-  /** Goes to the next row; false at the end. Files that were joined may repeat the heading. */
+  /**
+   * Advances to the next row, or returns false at the end. Repeated headings, as in concatenated
+   * files, are skipped.
+   */
   public boolean next() {
     for (readAhead(); !ahead.isEmpty(); readAhead()) {
       String row = take();
@@ -174,7 +181,10 @@ public final class CsvReader {
     return false;
   }
 
-  /** A row that goes on in the next lines. A stray quote never swallows a whole row. */
+  /**
+   * Joins a row whose quoted cell continues on the following lines. A stray quote never consumes a
+   * complete row.
+   */
   private List<String> joined(String first) {
     StringBuilder row = new StringBuilder(first);
     int taken = 0;
@@ -201,20 +211,20 @@ public final class CsvReader {
     return whole.get();
   }
 
-  /** A cell of the current row; empty if the table lacks the column. */
+  /** Returns a cell of the current row, or an empty string if the table lacks the column. */
   public String text(Column column) {
     Integer place = places.get(column);
     return place == null ? "" : cells.get(place);
   }
 
-  /** Whether a cell says something: it is not empty, {@code NA} or the like. */
+  /** Returns whether a cell has a value, rather than being empty, {@code NA} or similar. */
   public boolean isKnown(Column column) {
     String cell = text(column);
     boolean endsInDigit = !cell.isEmpty() && Character.isDigit(cell.charAt(cell.length() - 1));
     return endsInDigit || cell.length() > 4 || !NOT_KNOWN.contains(cell.toLowerCase(Locale.ROOT));
   }
 
-  /** The number in a cell; NaN if it is not known. */
+  /** Returns the number in a cell, or NaN if the cell has no value. */
   public double number(Column column) {
     try {
       return isKnown(column) ? numbers.read(text(column)) : Double.NaN;
@@ -227,7 +237,10 @@ public final class CsvReader {
     }
   }
 
-  /** The error for a cell. The sentence of the key gets the cell as its value. */
+  /**
+   * Returns an error for a cell. The message with the given key receives the cell's text as its
+   * argument.
+   */
   public BadInput wrong(Column column, String key) {
     return wrong(column, Sentence.of(key, shown(column)));
   }

@@ -6,33 +6,34 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * {@link RecordingReader} for one line without a heading. Columns in the order of {@link #NAMES},
- * the last two only if the recording has them; empty is not known.
+ * Parses a single line of a recording without a heading, using {@link RecordingReader}. The columns
+ * are in the order of {@link #NAMES}; the last two are optional. An empty cell means that the value
+ * is unknown.
  */
 public sealed interface RecordedLine {
-  /** Its columns. */
+  /** The names of the columns, in order. */
   List<String> NAMES = RecordingReader.COLUMNS.stream().map(CsvReader.Column::name).toList();
 
-  /** Longer lines are not looked at. */
+  /** The maximum length of a line, in characters. */
   int LENGTH_LIMIT = 512;
 
-  /** The report of the line. */
+  /** A valid line and its report. */
   record Row(TargetReport report) implements RecordedLine {}
 
-  /** A line that is not used. */
+  /** A rejected line. */
   record Rejected(Reject reason) implements RecordedLine {}
 
-  /** Why a line is not used. */
+  /** The reason why a line was rejected. */
   enum Reject {
-    /** Longer than any line of a recording. */
+    /** The line exceeds {@link #LENGTH_LIMIT}. */
     TOO_LONG,
-    /** Not as many columns as it should have, or an invalid value. */
+    /** The line has the wrong number of columns or an invalid value. */
     MALFORMED,
-    /** A latitude or longitude beyond the globe. */
+    /** The latitude or longitude is out of range. */
     IMPOSSIBLE
   }
 
-  /** The plainest form of each column, in their order. Other forms are read too. */
+  /** The simplest form of each column, in order. Other forms are also accepted. */
   List<Pattern> COLUMNS =
       List.of(
           Pattern.compile("\\d{1,11}(?:\\.\\d{1,6})?"),
@@ -47,10 +48,10 @@ public sealed interface RecordedLine {
           Pattern.compile("(?i:[01]|true|false)?"),
           Pattern.compile("(?:[0-7]{4})?"));
 
-  /** How many columns there are at least. */
+  /** The minimum number of columns. */
   int COLUMNS_MIN = 9;
 
-  /** Reads one line, without its end. Total. */
+  /** Parses one line without its terminator. Invalid input never causes an exception. */
   static RecordedLine parse(String line) {
     if (line.length() > LENGTH_LIMIT) {
       return new Rejected(Reject.TOO_LONG);

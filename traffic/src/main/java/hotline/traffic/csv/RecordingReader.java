@@ -14,7 +14,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The one reader of recorded traffic: a row for each aircraft and instant. Not thread-safe. */
+/**
+ * Reads recorded traffic from CSV, with one row for each aircraft and instant. This class is not
+ * thread-safe.
+ */
 public final class RecordingReader {
   private static final Column TIME = new Column("time_s", true);
   private static final Column AIRCRAFT = new Column("icao24", true);
@@ -33,41 +36,46 @@ public final class RecordingReader {
   private static final int NAME_MAX = 64;
   private static final double NUMBER_MAX = 1e6;
 
-  /** The year 5138; in milliseconds, 1973. */
+  /**
+   * The upper limit for times: the year 5138. It also rejects times in milliseconds from 1973
+   * onwards.
+   */
   private static final double TIME_MAX_S = 1e11;
 
   /** A spreadsheet drops the leading zeros of an address that has only digits. */
   private static final Pattern ADDRESS = Pattern.compile("~?[0-9a-fA-F]{6}|\\d{4,5}");
 
-  /** A spreadsheet makes 1.79612E+09 of every time of some hours. */
+  /**
+   * A time that a spreadsheet has rounded, such as 1.79612E+09, which stands for a span of hours.
+   */
   private static final Pattern ROUNDED = Pattern.compile("\\d[.,]\\d{1,6}E\\+\\d+");
 
   private static final Pattern CODE = Pattern.compile("([0-7]{1,4})(?:[.,]0*)?");
 
-  /** Why a row is not used. */
+  /** The reason why a row was rejected. */
   public enum Reject implements Reason {
     /** The needed columns were not found: nothing was read. */
     HEADER,
     /** A wrong number of cells, or a cell that cannot be read. */
     MALFORMED,
-    /** A place off the globe. */
+    /** The latitude or longitude is out of range. */
     IMPOSSIBLE,
     /** Latitude or longitude is not known. */
     NO_PLACE
   }
 
-  /** A row that is not used, by its line from 1. */
+  /** A rejected row, with its one-based line number. */
   public record Problem(Reject reason, long line, Sentence cause) {
-    /** File, line, column and cause. */
+    /** Returns a message that names the file, line, column and cause. */
     public Sentence in(String file) {
       return Sentence.of("csv.line", file, String.valueOf(line), cause);
     }
   }
 
   /**
-   * One row. A quantity that is not known is NaN, a text empty.
+   * One row of a recording. Unknown numbers are NaN, and unknown texts are empty.
    *
-   * @param aircraft an address, or any other name that tells aircraft apart
+   * @param aircraft a transponder address, or any other name that identifies the aircraft
    */
   public record Row(
       long timeUs,
@@ -85,7 +93,7 @@ public final class RecordingReader {
   private final Consumer<Problem> problems;
   private boolean readable = true;
 
-  /** Reads the heading. {@code problems} is told of every row that is not used. */
+  /** Creates a reader and reads the heading. Every rejected row is reported to {@code problems}. */
   public RecordingReader(Iterator<String> lines, Consumer<Problem> problems) {
     csv = new CsvReader(lines, COLUMNS);
     this.problems = problems;
@@ -97,7 +105,7 @@ public final class RecordingReader {
     }
   }
 
-  /** The next row that can be used; null at the end. */
+  /** Returns the next valid row, or null at the end. */
   public @Nullable Row next() {
     Row row = null;
     while (row == null && readable) {
@@ -111,7 +119,10 @@ public final class RecordingReader {
     return row;
   }
 
-  /** The next row as a feed reports it, which needs an address; null at the end. */
+  /**
+   * Returns the next valid row as a target report, or null at the end. Rows without a transponder
+   * address are rejected.
+   */
   public @Nullable TargetReport nextReport() {
     for (Row row = next(); row != null; row = next()) {
       if (ADDRESS.matcher(row.aircraft()).matches()) {
@@ -132,7 +143,8 @@ public final class RecordingReader {
       throw csv.wrong(TIME, "csv.time");
     }
     String aircraft = csv.text(AIRCRAFT);
-    // A spreadsheet makes 4.00E+12 of the address 400e10, and the same of others.
+    // A spreadsheet turns an address such as 400e10 into 4.00E+12, which no longer identifies the
+    // aircraft.
     if (!csv.isKnown(AIRCRAFT)
         || aircraft.length() > NAME_MAX
         || aircraft.contains("E+")

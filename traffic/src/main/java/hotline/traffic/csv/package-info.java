@@ -1,8 +1,8 @@
 /**
- * Tables as text: lines enter; rows leave, or the line, column and cause of a problem.
+ * Parses CSV tables into rows, and reports the line, column and cause of each problem.
  *
- * <p>Total: any text gives one or the other. A missing value is absent, and never guessed. No
- * clock, no I/O.
+ * <p>Any text yields either rows or problems. Missing values are never guessed. The package uses no
+ * clock or I/O.
  */
 @NullMarked
 package hotline.traffic.csv;

@@ -3,8 +3,8 @@ package hotline.traffic.modes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Pressure heights as transponders code them (ICAO Annex 10 vol. IV 3.1.2.6.5.4 and the appendix on
- * Gillham's code).
+ * Decodes the pressure altitudes and squawks that transponders transmit (ICAO Annex 10 vol. IV
+ * 3.1.2.6.5.4 and the appendix on the Gillham code).
  */
 final class AltitudeCode {
   private static final int LOWEST_FT = -1_000;
@@ -13,7 +13,8 @@ final class AltitudeCode {
   private AltitudeCode() {}
 
   /**
-   * A height of 13 bits (C1 A1 C2 A2 C4 A4 M B1 Q B2 D2 B4 D4), feet; null: not said or not read.
+   * Decodes a 13-bit altitude (C1 A1 C2 A2 C4 A4 M B1 Q B2 D2 B4 D4) to feet. Returns null if it is
+   * absent, invalid or metric.
    */
   static @Nullable Integer thirteen(int code) {
     if (code == 0) {
@@ -29,14 +30,16 @@ final class AltitudeCode {
     return gillham(code);
   }
 
-  /** A height of 12 bits, as in a position message: like thirteen, without M. */
+  /**
+   * Decodes the 12-bit altitude of a position message, which is the 13-bit form without the M bit.
+   */
   static @Nullable Integer twelve(int code) {
     return thirteen((code & 0xfc0) << 1 | (code & 0x3f));
   }
 
   /**
-   * Gillham's code: D2 D4 A1 A2 A4 B1 B2 B4 in Gray code count 500 feet; C1 C2 C4 count 100 feet
-   * inside, up in even fives and down in odd ones.
+   * Decodes the Gillham code. D2 D4 A1 A2 A4 B1 B2 B4 are a Gray code for steps of 500 ft. C1 C2 C4
+   * give the 100 ft steps, ascending within even 500 ft steps and descending within odd ones.
    */
   private static @Nullable Integer gillham(int code) {
     int fives =
@@ -72,7 +75,8 @@ final class AltitudeCode {
   }
 
   /**
-   * A squawk of 13 bits (C1 A1 C2 A2 C4 A4 x B1 D1 B2 D2 B4 D4) as twelve bits A4 A2 A1 B4 … D1.
+   * Converts a 13-bit identity code (C1 A1 C2 A2 C4 A4 x B1 D1 B2 D2 B4 D4) to a 12-bit squawk (A4
+   * A2 A1 B4 … D1).
    */
   static int squawk(int code) {
     int a = bit(code, 7) << 2 | bit(code, 9) << 1 | bit(code, 11);

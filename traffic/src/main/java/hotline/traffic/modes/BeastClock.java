@@ -5,17 +5,23 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The times of recorded Beast frames. A stamp counts ticks of 12 MHz, or is GPS time (18 bits for
- * the second of the day, 30 for nanoseconds). The frames do not say which. Not thread-safe.
+ * Converts the timestamps of recorded Beast frames to times. A timestamp is either a 12 MHz counter
+ * or GPS time (18 bits for the second of the day, 30 for nanoseconds). The frames do not indicate
+ * which, so this class infers it. It is not thread-safe.
  */
 public final class BeastClock {
-  /** Frames that a server made up carry 0xFF 0x00 and letters such as “MLAT” in place of a time. */
+  /**
+   * Frames that a server synthesised carry 0xFF 0x00 and letters such as "MLAT" instead of a time.
+   */
   private static final long MADE_UP = 0xff004d;
 
   private static final int NANOSECOND_BITS = 30;
   private static final long NANOSECONDS = (1L << NANOSECOND_BITS) - 1;
 
-  /** Positions come every 0.4 to 0.6 s. GPS time that is read as ticks makes that 33 s or more. */
+  /**
+   * Positions arrive every 0.4 to 0.6 s. If GPS time is misread as a counter, the interval appears
+   * to be 33 s or more.
+   */
   private static final long SLOW_US = 30_000_000;
 
   private static final int GAPS_MIN = 3;
@@ -23,13 +29,16 @@ public final class BeastClock {
   private final boolean gps;
   private long lastUs;
 
-  /** Finds the kind of stamps from the first frames of a recording. */
+  /** Infers the timestamp format from the first frames of a recording. */
   public BeastClock(List<BeastStream.Frame> first) {
     List<BeastStream.Frame> stamped = first.stream().filter(BeastClock::hasTime).toList();
     gps = stamped.stream().allMatch(BeastClock::mayBeGps) && isTooSlowAsTicks(stamped);
   }
 
-  /** The time of the next frame, µs; a frame without a time has that of the one before. */
+  /**
+   * Returns the time of the next frame in µs. A frame without a timestamp gets the time of the
+   * previous one.
+   */
   public long timeUs(BeastStream.Frame frame) {
     if (hasTime(frame)) {
       long stamp = frame.counter();

@@ -4,32 +4,33 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The Beast stream cut into frames: 0x1a, a type, a counter of 12 MHz in six bytes, a signal level,
- * 2, 7 or 14 bytes; 0x1a inside is doubled
+ * Splits a Beast stream into frames. A frame consists of 0x1a, a type, a six-byte 12 MHz counter, a
+ * signal level, and 2, 7 or 14 bytes of data; any 0x1a within it is doubled
  * (https://wiki.jetvision.de/wiki/Mode-S_Beast:Data_Output_Formats).
  *
- * <p>Bytes may come in any pieces. Bytes outside of a frame are skipped and counted, so that a
- * broken frame costs at most itself and the next. Not thread-safe; keeps at most one frame.
+ * <p>The input may arrive in chunks of any size. Bytes outside a frame are skipped and counted, so
+ * a corrupt frame loses at most itself and the next one. At most one frame is buffered. This class
+ * is not thread-safe.
  */
 public final class BeastStream {
   private static final int ESCAPE = 0x1a;
   private static final int HEAD = 7;
   private static final int LONGEST = HEAD + 14;
 
-  /** No frame about the receiver itself (status, position, id) is longer. */
+  /** The maximum length of a frame about the receiver itself (status, position or ID). */
   private static final int STATUS_MAX = 64;
 
   /**
-   * One frame.
+   * One Beast frame.
    *
-   * @param type '1' Mode A/C, '2' short, '3' long Mode S
-   * @param counter ticks of 12 MHz; of no known beginning
-   * @param signal 0 to 255
-   * @param bytes 2, 7 or 14 bytes; not to be changed
+   * @param type '1' for Mode A/C, '2' for short Mode S, or '3' for long Mode S
+   * @param counter ticks of 12 MHz since an unknown epoch
+   * @param signal the signal level, 0 to 255
+   * @param bytes 2, 7 or 14 bytes, which must not be modified
    */
   @SuppressWarnings("ArrayRecordComponent") // handed to a decoder, never compared
   public record Frame(char type, long counter, int signal, byte[] bytes) {
-    /** The counter in µs. */
+    /** Returns the counter, converted to µs. */
     public long timeUs() {
       return counter / 12;
     }
@@ -44,7 +45,7 @@ public final class BeastStream {
   private long statusFrames;
   private int statusLeft;
 
-  /** The frames that these bytes complete. */
+  /** Consumes the bytes and returns the frames that they complete. */
   public List<Frame> add(byte[] bytes) {
     List<Frame> frames = new ArrayList<>();
     for (byte each : bytes) {
@@ -53,12 +54,12 @@ public final class BeastStream {
     return frames;
   }
 
-  /** Bytes so far that belonged to no whole frame, those of one just begun left aside. */
+  /** Returns the number of bytes skipped so far, excluding a frame that is still incomplete. */
   public long skipped() {
     return skipped;
   }
 
-  /** Frames so far that were about the receiver itself. */
+  /** Returns the number of frames so far that describe the receiver itself. */
   public long statusFrames() {
     return statusFrames;
   }

@@ -4,15 +4,16 @@ import hotline.traffic.report.Place;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The places of one aircraft from its compact positions (CPR, DO-260B appendix A.1.7).
+ * Decodes the positions of one aircraft from compact position reports (CPR, DO-260B appendix
+ * A.1.7).
  *
- * <p>An even and an odd half that are at most ten seconds apart give a place anywhere on the globe;
- * after that each half gives one near the last place. A place that a local decoding puts farther
- * from the last than the aircraft can have flown is not believed, and the aircraft starts anew. On
- * the ground a place near by is needed: without one there is none.
+ * <p>An even and an odd report at most ten seconds apart give a globally unambiguous position.
+ * After that, each report is decoded locally, relative to the last position. If the result is
+ * farther away than the aircraft could have flown, it is discarded and decoding starts again.
+ * Surface reports can be decoded only locally.
  *
- * <p>Resolution: 5.1 m in the air, 1.25 m on the ground. Doubles: the arithmetic is that of the
- * standard; its own bins are wider than the rounding by nine orders. Not thread-safe.
+ * <p>The resolution is 5.1 m in the air and 1.25 m on the ground. Rounding errors are nine orders
+ * of magnitude smaller. This class is not thread-safe.
  */
 public final class CompactPosition {
   private static final int BINS = 1 << 17;
@@ -20,17 +21,17 @@ public final class CompactPosition {
   private static final long PAIR_US = 10_000_000;
   private static final long KEEP_US = 180_000_000;
 
-  /** Faster than this no aircraft flies: 1,000 m/s, and a kilometre for the uncertainty. */
+  /** The maximum plausible speed, 1,000 m/s. One kilometre is added for uncertainty. */
   private static final double DEGREES_PER_US = 1_000 / 111_195.0 / 1e6;
 
   private static final double SLACK_DEGREES = 1_000 / 111_195.0;
 
   /**
-   * One message's part of a position.
+   * The encoded position in one message.
    *
-   * @param odd whether it is of the odd grid
-   * @param lat 17 bits
-   * @param lng 17 bits
+   * @param odd whether it uses the odd grid
+   * @param lat the latitude, in 17 bits
+   * @param lng the longitude, in 17 bits
    */
   public record Half(boolean odd, int lat, int lng) {}
 
@@ -42,12 +43,12 @@ public final class CompactPosition {
   private double lastLng = Double.NaN;
   private long lastUs;
 
-  /** The place that a half in the air tells; null if it cannot be known yet. */
+  /** Decodes an airborne position, or returns null if it cannot be determined yet. */
   public @Nullable Place airborne(Half half, long timeUs) {
     return place(half, timeUs, false);
   }
 
-  /** The place that a half on the ground tells; null if it cannot be known yet. */
+  /** Decodes a surface position, or returns null if it cannot be determined yet. */
   public @Nullable Place surface(Half half, long timeUs) {
     return place(half, timeUs, true);
   }
@@ -85,7 +86,7 @@ public final class CompactPosition {
     return Math.hypot(found[0] - lastLat, east) <= reach;
   }
 
-  /** The earlier state is doubtful: only the half that has just come stays. */
+  /** Discards the last position and the older report, retaining only the one just received. */
   private void forget(boolean keepOdd) {
     lastLat = Double.NaN;
     if (keepOdd) {
@@ -95,7 +96,7 @@ public final class CompactPosition {
     }
   }
 
-  /** The place near a known one, within half a zone. */
+  /** Decodes a position locally, relative to a reference that is within half a zone of it. */
   private static double[] near(Half half, double lat, double lng, double span) {
     double zoneLat = span / (4 * ZONES - (half.odd() ? 1 : 0));
     double partLat = (double) half.lat() / BINS;
@@ -111,7 +112,10 @@ public final class CompactPosition {
     return value / zone - Math.floor(value / zone);
   }
 
-  /** The place anywhere that an even and an odd half in the air tell, of the newer; or null. */
+  /**
+   * Decodes the newer of an even and an odd airborne report globally, or returns null if that is
+   * not possible.
+   */
   private double @Nullable [] paired(boolean newerIsOdd) {
     TimedHalf one = even;
     TimedHalf other = odd;
@@ -148,7 +152,7 @@ public final class CompactPosition {
     return lng - 360 * Math.floor((lng + 180) / 360);
   }
 
-  /** How many zones of longitude the even grid has at a latitude (NL). */
+  /** Returns NL, the number of longitude zones of the even grid at the given latitude. */
   static int zones(double lat) {
     double off = Math.abs(lat);
     if (off >= 87) {

@@ -8,14 +8,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * One decoded Mode S frame.
  *
- * @param format downlink format, 0 to 24
- * @param aircraft transponder address: said in the frame (formats 11, 17, 18) or laid over its
- *     parity (the others: any bit error is another address, so believe one only if it is known);
- *     may have {@link TargetReport#NOT_ICAO}
- * @param typeCode of an extended squitter, 0 to 31; −1 of other formats
- * @param content its decoded content
- * @param answer the further data of an answer (formats 20, 21): a call sign (register 2,0) or a
- *     turn report (5,0); null where it is neither for sure
+ * @param format the downlink format, 0 to 24
+ * @param aircraft the transponder address, possibly with {@link TargetReport#NOT_ICAO}. Formats 11,
+ *     17 and 18 state it explicitly. The others overlay it on the parity, where any bit error
+ *     yields a different address, so it should be trusted only if the aircraft is already known
+ * @param typeCode the type code of an extended squitter, 0 to 31; −1 for other formats
+ * @param content the decoded content
+ * @param answer the Comm-B data of formats 20 and 21: a call sign (register 2,0) or a track and
+ *     turn report (5,0); null unless it is clearly one of these
  * @param status the three bits after the format: capability, control field or flight status
  */
 public record ModeS(
@@ -27,12 +27,15 @@ public record ModeS(
   private static final int MILITARY = 19;
   private static final int ALL_CALL = 11;
 
-  /** A frame with status 0. */
+  /** Creates a frame with status 0. */
   public ModeS(int format, int aircraft, int typeCode, Content content, @Nullable Content answer) {
     this(format, aircraft, typeCode, content, answer, 0);
   }
 
-  /** Whether the status says that the aircraft is on the ground; null if it leaves that open. */
+  /**
+   * Returns whether the status indicates that the aircraft is on the ground, or null if it is
+   * indeterminate.
+   */
   @Nullable Boolean onGround() {
     return switch (format) {
       case ALL_CALL, SQUITTER -> (status == 4 || status == 5) ? status == 4 : null;
@@ -46,22 +49,22 @@ public record ModeS(
   public sealed interface Content
       permits Other, Height, Squawk, Identification, Airborne, Surface, Velocity, TurnReport {}
 
-  /** Nothing that is read here. */
+  /** Content that this decoder does not use. */
   public record Other() implements Content {}
 
-  /** Why a frame is not used. */
+  /** The reason why a frame was rejected. */
   public enum Reject implements Reason {
-    /** Not 7 or 14 bytes, or a format that has the other length. */
+    /** The frame is not 7 or 14 bytes long, or has the wrong length for its format. */
     LENGTH,
-    /** The parity does not hold. */
+    /** The parity check failed. */
     PARITY,
-    /** A format that is not in use. */
+    /** The downlink format is not supported. */
     FORMAT,
     /** TIS-B in its coarse format (format 18, control field 3). */
     COARSE_TIS_B,
     /** A Mode A/C reply, which names no aircraft, or a receiver's heartbeat. */
     MODE_AC,
-    /** No place, height, speed or identity of a known aircraft. */
+    /** The frame has no position, height, speed or identity of a known aircraft. */
     NO_TRACK_DATA;
 
     @Override
@@ -73,52 +76,51 @@ public record ModeS(
   /** The result of reading a frame: a message, or the reason for none. */
   public sealed interface Result {}
 
-  /** A frame that holds. */
+  /** A valid frame. */
   public record Read(ModeS message) implements Result {}
 
-  /** A frame that is not used. */
+  /** A rejected frame. */
   public record Rejected(Reject reason) implements Result {}
 
-  /** A pressure height; null if the aircraft does not say it. */
+  /** A pressure altitude, which is null if the aircraft does not report it. */
   public record Height(@Nullable Integer pressureFt) implements Content {}
 
   /** A squawk in twelve bits. */
   public record Squawk(int code) implements Content {}
 
-  /** A call sign; empty if one of its characters means nothing. */
+  /** A call sign, which is empty if it contains an invalid character. */
   public record Identification(String callsign) implements Content {}
 
   /**
-   * A compact position in the air.
+   * An airborne position message.
    *
-   * @param position to be turned into a place by {@link CompactPosition}
-   * @param heightFt feet; null if not said
-   * @param geometric whether the height is geometric: above W84, not on 1013.25 hPa
+   * @param position the encoded position, to be decoded by {@link CompactPosition}
+   * @param heightFt the height in feet; null if not reported
+   * @param geometric whether the height is above W84 rather than a pressure altitude
    */
   public record Airborne(
       CompactPosition.Half position, @Nullable Integer heightFt, boolean geometric)
       implements Content {}
 
   /**
-   * A compact position on the ground.
+   * A surface position message.
    *
-   * @param position to be turned into a place by {@link CompactPosition}
-   * @param knots over ground, the lower end of the code's range; NaN if not said
-   * @param trackMillidegrees over ground; null if not said
+   * @param position the encoded position, to be decoded by {@link CompactPosition}
+   * @param knots the ground speed, as the lower end of the encoded range; NaN if not reported
+   * @param trackMillidegrees the ground track; null if not reported
    */
   public record Surface(
       CompactPosition.Half position, double knots, @Nullable Integer trackMillidegrees)
       implements Content {}
 
   /**
-   * A velocity.
+   * An airborne velocity message.
    *
-   * @param knots over ground; NaN if only airspeed is said
-   * @param trackDegrees over ground, 0 up to 360; NaN if not said
-   * @param climbFpm null if not said
-   * @param climbGeometric whether the rate is geometric
-   * @param geometricAboveFt how far the geometric height is above the pressure height; null if not
-   *     said
+   * @param knots the ground speed; NaN if it is not reported, as in an airspeed message
+   * @param trackDegrees the ground track, from 0 to below 360; NaN if not reported
+   * @param climbFpm the vertical rate; null if not reported
+   * @param climbGeometric whether the vertical rate is geometric rather than barometric
+   * @param geometricAboveFt the geometric height minus the pressure altitude; null if not reported
    */
   public record Velocity(
       double knots,
@@ -128,7 +130,7 @@ public record ModeS(
       @Nullable Integer geometricAboveFt)
       implements Content {}
 
-  /** Reads one frame of 7 or 14 bytes. Total. */
+  /** Decodes one frame of 7 or 14 bytes. Invalid input never causes an exception. */
   public static Result read(byte[] frame) {
     if (frame.length != SHORT && frame.length != LONG) {
       return new Rejected(frame.length == 2 ? Reject.MODE_AC : Reject.LENGTH);
@@ -178,7 +180,7 @@ public record ModeS(
     return TurnReport.find(message);
   }
 
-  /** Bits 33 to 88. */
+  /** Returns the 56-bit message field, bits 33 to 88. */
   private static long message(byte[] frame) {
     long message = 0;
     for (int i = 4; i < 11; i++) {
@@ -187,7 +189,7 @@ public record ModeS(
     return message;
   }
 
-  /** Bits 20 to 32. */
+  /** Returns the 13-bit altitude or identity code, bits 20 to 32. */
   private static int code(byte[] frame) {
     return (frame[2] & 0x1f) << 8 | (frame[3] & 0xff);
   }
@@ -214,7 +216,7 @@ public record ModeS(
     return new Read(new ModeS(format, aircraft, typeCode, content, null, status));
   }
 
-  /** The bit (IMF) by which a ground station says that the address is not an ICAO address. */
+  /** Returns the IMF bit, which a ground station sets if the address is not an ICAO address. */
   private static boolean hasAddressFlag(Content content, long message) {
     return switch (content) {
       case Airborne _ -> (message >> 48 & 1) != 0;

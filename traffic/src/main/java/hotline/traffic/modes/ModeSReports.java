@@ -7,15 +7,17 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports from the frames of one receiver.
+ * Converts the Mode S frames of one receiver into target reports.
  *
- * <p>An address that is laid over a parity is believed only when an aircraft has said it itself
- * within the last minute. A geometric height never stands for a pressure height. Not thread-safe;
- * at most {@link #AIRCRAFT_LIMIT} aircraft are remembered, who has been silent longest is forgotten
- * first.
+ * <p>An address that is overlaid on the parity is trusted only if the aircraft has transmitted it
+ * explicitly within the last minute. A geometric height is never substituted for a pressure
+ * altitude. At most {@link #AIRCRAFT_LIMIT} aircraft are remembered, and the one that has been
+ * silent longest is evicted first. This class is not thread-safe.
  */
 public final class ModeSReports {
-  /** More than any receiver hears at once. */
+  /**
+   * The maximum number of aircraft that are remembered. It exceeds what any receiver sees at once.
+   */
   public static final int AIRCRAFT_LIMIT = 10_000;
 
   private static final long KNOWN_US = 60_000_000;
@@ -28,14 +30,17 @@ public final class ModeSReports {
     private final CompactPosition position = new CompactPosition();
     private long saidUs;
 
-    /** Until when a status “on the ground” holds for frames that leave it open. */
+    /**
+     * Until this time, an "on the ground" status also applies to frames that do not indicate one.
+     */
     private long groundUntilUs = Long.MIN_VALUE;
   }
 
   /**
-   * The report of a message; empty if it has no field of a report.
+   * Returns the report for a message, or empty if it has no usable data or its address is not
+   * trusted.
    *
-   * @param timeUs when it was received
+   * @param timeUs when the message was received
    */
   public Optional<TargetReport> report(ModeS message, long timeUs) {
     boolean saidItself =
@@ -60,7 +65,8 @@ public final class ModeSReports {
     if (onGround != null) {
       known.groundUntilUs = onGround ? timeUs + GROUND_US : Long.MIN_VALUE;
     }
-    // Transponders without a ground switch always say “in the air”: only a position confirms it.
+    // Transponders without a ground switch always report "airborne", so only a position message
+    // confirms it.
     if (timeUs < known.groundUntilUs) {
       report.onGround(true);
     }
@@ -71,7 +77,10 @@ public final class ModeSReports {
         : Optional.empty();
   }
 
-  /** A ground station's call sign message has no bit for the kind of its address. */
+  /**
+   * Returns the message's address. A ground station's identification message does not indicate the
+   * address type, so a known non-ICAO address is preferred.
+   */
   private int address(ModeS message) {
     int madeUp = message.aircraft() | TargetReport.NOT_ICAO;
     boolean open =

@@ -1,6 +1,6 @@
 package hotline.traffic.modes;
 
-/** The parity of Mode S: a cyclic code of 24 bits (ICAO Annex 10 vol. IV 3.1.2.3.3). */
+/** Computes the 24-bit CRC of Mode S frames (ICAO Annex 10 vol. IV 3.1.2.3.3). */
 final class Parity {
   /** x²⁴ + x²³ + … + x¹² + x¹⁰ + x³ + 1, without its highest term. */
   private static final int GENERATOR = 0xfff409;
@@ -24,8 +24,8 @@ final class Parity {
   }
 
   /**
-   * The remainder of a frame's last 24 bits when the parity of the rest is taken off: 0 where
-   * nothing is laid over it, else the address or interrogator that is.
+   * Returns the frame's last 24 bits XORed with the CRC of the preceding bits. For an intact frame,
+   * this is the overlaid address or interrogator code, or 0 if there is none.
    */
   static int overlay(byte[] frame) {
     int rest = 0;

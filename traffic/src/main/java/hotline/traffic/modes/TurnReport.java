@@ -3,14 +3,15 @@ package hotline.traffic.modes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The track and turn report, register 5,0 (ICAO Doc 9871), found in an answer that does not say
- * which register it is.
+ * A track and turn report, register 5,0 (ICAO Doc 9871). A Comm-B reply does not identify its
+ * register, so the register must be inferred.
  *
- * <p>It is taken only if all five values are there, fit each other, and the answer makes no sense
- * as register 6,0 (heading and speed): a wrong guess would be a wrong velocity.
+ * <p>A wrong guess would produce a wrong velocity. The report is therefore accepted only if all
+ * five values are present and consistent, and the reply is implausible as register 6,0 (heading and
+ * speed).
  *
- * @param knots over ground, in steps of 2
- * @param trackDegrees over ground, clockwise from true north, 0 up to 360
+ * @param knots the ground speed, in steps of 2
+ * @param trackDegrees the ground track, clockwise from true north, from 0 to below 360
  */
 public record TurnReport(int knots, double trackDegrees) implements ModeS.Content {
   private static final int SIZE = 56;
@@ -20,7 +21,7 @@ public record TurnReport(int knots, double trackDegrees) implements ModeS.Conten
   private static final double ROLL_LIMIT = 50;
   private static final double ANGLE_STEP = 90.0 / 512;
 
-  /** Reads the 56 bits of a reply; null if they may be another register. */
+  /** Decodes the 56 bits of a reply, or returns null if they may belong to another register. */
   static @Nullable TurnReport find(long bits) {
     boolean complete = on(bits, 0) && on(bits, 11) && on(bits, 23) && on(bits, 34) && on(bits, 45);
     if (!complete || isHeadingReport(bits)) {
@@ -40,7 +41,10 @@ public record TurnReport(int knots, double trackDegrees) implements ModeS.Conten
     return fits ? new TurnReport(ground, track < 0 ? track + 360 : track) : null;
   }
 
-  /** Whether the answer could be heading, airspeed, Mach number and two vertical rates. */
+  /**
+   * Returns whether the reply is plausible as register 6,0: heading, airspeed, Mach number and two
+   * vertical rates.
+   */
   private static boolean isHeadingReport(long bits) {
     int airspeed = part(bits, 13, 10);
     double mach = part(bits, 24, 10) * 2.048 / 512;

@@ -4,7 +4,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The airborne velocity message, type code 19 (DO-260B 2.2.3.2.6). */
 final class VelocityBits {
-  /** Where the steps of ground movement change: codes from here on, knots there, knots a code. */
+  /**
+   * The segments of the ground movement scale: first code, speed at that code, and knots per step.
+   */
   private static final double[][] MOVEMENT = {
     {2, 0.125, 0.125}, {9, 1, 0.25}, {13, 2, 0.5}, {39, 15, 1}, {94, 70, 2}, {109, 100, 5}
   };
@@ -14,7 +16,10 @@ final class VelocityBits {
 
   private VelocityBits() {}
 
-  /** Speed on the ground, knots, the lower end of a step (DO-260B table 2-20); NaN: not said. */
+  /**
+   * Decodes a ground movement code to the lower end of its range in knots (DO-260B table 2-20), or
+   * to NaN if no speed is reported.
+   */
   static double movement(int code) {
     if (code < STOPPED || code > FASTEST) {
       return Double.NaN;
@@ -49,7 +54,7 @@ final class VelocityBits {
         knots, track, climb(message), (message >> 20 & 1) == 0, above(message));
   }
 
-  /** A sign at {@code place}, then a count below it that begins with 1. */
+  /** Decodes a sign bit at {@code place}, followed by a magnitude that is offset by 1. */
   private static int signed(long message, int place, int bits, int step) {
     int count = (int) (message >> (place - bits) & (1 << bits) - 1) - 1;
     return (message >> place & 1) == 0 ? step * count : -step * count;

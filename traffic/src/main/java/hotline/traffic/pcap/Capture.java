@@ -15,13 +15,15 @@ import java.util.Map;
  * @param rejects the skipped packets, by reason
  */
 public record Capture(List<Datagram> datagrams, Map<Reject, Long> rejects) {
-  /** Why a packet, or the rest of the file, was passed over. */
+  /** The reason why a packet, or the rest of the file, was skipped. */
   public enum Reject implements Reason {
     /** Not a capture file: nothing was read. */
     NO_CAPTURE,
-    /** A link that is not Ethernet, Linux's “any”, raw IP or loopback: its packets are not read. */
+    /**
+     * The link type is not Ethernet, Linux's "any", raw IP or loopback, so its packets are skipped.
+     */
     UNKNOWN_LINK,
-    /** A packet's length is beyond the file or absurd: the rest was not read. */
+    /** A packet's length is invalid or extends beyond the file. The rest of the file is skipped. */
     BROKEN_OFF,
     /** Not UDP over IP, a fragment, cut short, or dated outside the years 1970 to 2106. */
     NO_DATAGRAM
@@ -30,25 +32,25 @@ public record Capture(List<Datagram> datagrams, Map<Reject, Long> rejects) {
   /**
    * The payload of one datagram.
    *
-   * @param timeUs when it was captured, µs since 1970 UTC
-   * @param port where it was sent to
-   * @param payload its bytes; not copied, not to be changed
+   * @param timeUs when it was captured, in µs since 1970 UTC
+   * @param port the destination port
+   * @param payload its bytes, which are not copied and must not be modified
    */
   @SuppressWarnings("ArrayRecordComponent") // handed to a decoder, never compared
   public record Datagram(long timeUs, int port, byte[] payload) {}
 
-  /** Keeps unmodifiable copies. */
+  /** Makes unmodifiable copies. */
   public Capture {
     datagrams = List.copyOf(datagrams);
     rejects = Map.copyOf(rejects);
   }
 
-  /** Whether the file begins as a capture file does. */
+  /** Returns whether the file starts with a pcap or pcapng header. */
   public static boolean isCapture(byte[] file) {
     return CaptureReader.begins(file);
   }
 
-  /** Reads a capture. Total: whatever the bytes, datagrams come back and the rest is counted. */
+  /** Parses a capture file. Invalid input is counted and never causes an exception. */
   public static Capture read(byte[] file) {
     ByteBuffer in = ByteBuffer.wrap(file);
     Rejects<Reject> rejects = new Rejects<>(Reject.class);

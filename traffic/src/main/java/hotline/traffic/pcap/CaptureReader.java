@@ -12,13 +12,13 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a capture packet by packet: classic pcap
- * (https://www.tcpdump.org/manpages/pcap-savefile.5.html) or pcapng
- * (https://ietf-opsawg-wg.github.io/draft-ietf-opsawg-pcap/draft-ietf-opsawg-pcapng.html). Total;
- * not thread-safe.
+ * Reads a capture file packet by packet, in classic pcap
+ * (https://www.tcpdump.org/manpages/pcap-savefile.5.html) or pcapng format
+ * (https://ietf-opsawg-wg.github.io/draft-ietf-opsawg-pcap/draft-ietf-opsawg-pcapng.html). Invalid
+ * input is reported as a reject and never causes an exception. This class is not thread-safe.
  */
 public final class CaptureReader {
-  /** This many bytes tell whether a file is a capture. */
+  /** The number of bytes needed to recognise a capture file. */
   public static final int FILE_HEADER = 24;
 
   private static final int MICROSECONDS = 0xa1b2c3d4;
@@ -78,10 +78,10 @@ public final class CaptureReader {
   }
 
   /**
-   * Reads the file's header.
+   * Creates a reader and reads the file's header.
    *
-   * @param source gives the next so many bytes; fewer only at the end
-   * @param rejects is told of everything that is passed over
+   * @param source returns the requested number of bytes, or fewer at the end of the file
+   * @param rejects receives the reason for everything that is skipped
    */
   public CaptureReader(IntFunction<byte[]> source, Consumer<Reject> rejects) {
     this.source = source;
@@ -111,7 +111,7 @@ public final class CaptureReader {
     return magic == MICROSECONDS || magic == NANOSECONDS;
   }
 
-  /** The next datagram; null at the end. */
+  /** Returns the next datagram, or null at the end. */
   public @Nullable Datagram next() {
     Datagram found = null;
     while (found == null && !ended) {
@@ -126,7 +126,10 @@ public final class CaptureReader {
     ended = true;
   }
 
-  /** Reads on until the record has this length; false at the end of the file. */
+  /**
+   * Reads until the current record has the given length. Returns false at the end of the file, or
+   * if the length is invalid.
+   */
   private boolean fill(long length) {
     if (length < in.limit() || length > LENGTH_MAX) {
       end(Reject.BROKEN_OFF);

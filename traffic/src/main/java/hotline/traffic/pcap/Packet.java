@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.Set;
 
-/** One captured packet: link, IP, UDP peeled off, every length checked before it is used. */
+/** Extracts the UDP datagram from a captured packet. Every length is checked before it is used. */
 final class Packet {
   private static final int ETHERNET = 1;
   private static final int LINUX_ANY = 113;
@@ -31,12 +31,12 @@ final class Packet {
     this.until = until;
   }
 
-  /** Whether packets of this kind of link are read (https://www.tcpdump.org/linktypes.html). */
+  /** Returns whether the link type is supported (https://www.tcpdump.org/linktypes.html). */
   static boolean knows(int link) {
     return LINKS.contains(link);
   }
 
-  /** The datagram between two places of a file, if there is one. */
+  /** Returns the UDP datagram in the given range of bytes, if there is one. */
   static Optional<Datagram> udp(byte[] file, int from, int until, int link, long timeUs) {
     Packet packet = new Packet(file, until);
     int ip =
@@ -59,7 +59,7 @@ final class Packet {
     return Optional.of(new Datagram(timeUs, packet.two(udp + 2), payload));
   }
 
-  /** Where IP begins, behind any VLAN tags, if the next type is IP. */
+  /** Returns the offset of the IP header after any VLAN tags, or −1 if the packet is not IP. */
   private int afterType(int typeAt, int next) {
     int type = typeAt;
     int at = next;

@@ -1,9 +1,9 @@
 /**
- * Captured network traffic: the bytes of a capture file enter; UDP payloads with their times leave.
+ * Extracts UDP payloads and their times from network capture files.
  *
- * <p>Classic pcap, in all four byte orders and resolutions, and pcapng; Ethernet (with VLAN tags),
- * Linux's “any” interface, raw IP or loopback, IPv4 and IPv6. A packet that is no whole UDP
- * datagram is counted and skipped. No reassembly of fragments.
+ * <p>It reads classic pcap, in both byte orders and both time resolutions, and pcapng. It supports
+ * Ethernet (with VLAN tags), Linux's "any" interface, raw IP and loopback, over IPv4 and IPv6. A
+ * packet that is not a complete UDP datagram is counted and skipped; fragments are not reassembled.
  */
 @NullMarked
 package hotline.traffic.pcap;

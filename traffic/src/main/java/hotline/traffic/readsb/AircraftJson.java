@@ -17,20 +17,23 @@ import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.json.JsonFactory;
 
 /**
- * The reports of one {@code aircraft.json}
+ * The target reports decoded from one {@code aircraft.json}
  * (https://github.com/wiedehopf/readsb/blob/dev/README-json.md).
  *
- * <p>The file says how old things are ({@code seen}, {@code seen_pos}), counted from when it was
- * written; a report is of the time of its place, or of its last message where it has no place.
+ * <p>The file gives ages ({@code seen}, {@code seen_pos}) relative to when it was written. A
+ * report's time is that of its position or, if it has none, that of the last message.
  *
  * @param reports in the order of the file
- * @param rejects the unused records, by reason
+ * @param rejects the number of unused records, by reason
  */
 public record AircraftJson(List<TargetReport> reports, Map<Reject, Long> rejects) {
-  /** Longer bodies are not looked at. */
+  /** The maximum size of a body, in bytes. */
   public static final int BYTES_MAX = 8 << 20;
 
-  /** More aircraft in one file are counted as {@link Reject#TOO_MANY}. */
+  /**
+   * The maximum number of aircraft in one file. Further ones are counted as {@link
+   * Reject#TOO_MANY}.
+   */
   public static final int AIRCRAFT_MAX = 20_000;
 
   private static final JsonFactory JSON =
@@ -46,32 +49,38 @@ public record AircraftJson(List<TargetReport> reports, Map<Reject, Long> rejects
           .disable(StreamReadFeature.INCLUDE_SOURCE_IN_LOCATION)
           .build();
 
-  /** Why a body, or an aircraft of it, was not used. */
+  /** The reason why a body, or one aircraft in it, was rejected. */
   public enum Reject implements Reason {
     /** Larger than {@link #BYTES_MAX}: nothing was read. */
     TOO_LONG,
-    /** Not JSON, or not an object with {@code aircraft}: nothing of it is used. */
+    /** The body is not a JSON object with an {@code aircraft} array, and is discarded entirely. */
     MALFORMED,
-    /** An aircraft of which something has not the type or range of its description. */
+    /**
+     * A required field of an aircraft is missing, or a field has the wrong type or is out of range.
+     */
     BAD_AIRCRAFT,
-    /** Never counted; kept for programs that name it. */
+    /** No longer used, but retained for compatibility. */
     NO_ADDRESS,
-    /** Beyond {@link #AIRCRAFT_MAX}. */
+    /** The file has more than {@link #AIRCRAFT_MAX} aircraft. */
     TOO_MANY,
-    /** The file is old by its own time, and that time stands still: the receiver is dead. */
+    /**
+     * The file's own timestamp is old and no longer advances, which means that the receiver has
+     * stopped.
+     */
     STALE
   }
 
-  /** Keeps unmodifiable copies. */
+  /** Makes unmodifiable copies. */
   public AircraftJson {
     reports = List.copyOf(reports);
     rejects = Map.copyOf(rejects);
   }
 
   /**
-   * Decodes one body. Total.
+   * Decodes one body. Invalid input is counted and never causes an exception.
    *
-   * @param receivedUs when it came, µs since 1970 UTC: taken for when it was written
+   * @param receivedUs the time of reception in µs since 1970 UTC, which is used as the time of
+   *     writing
    */
   public static AircraftJson decode(byte[] body, long receivedUs) {
     if (body.length > BYTES_MAX) {
@@ -84,19 +93,22 @@ public record AircraftJson(List<TargetReport> reports, Map<Reject, Long> rejects
         return new AircraftJson(reports, rejects.counts());
       }
     } catch (JacksonException malformed) {
-      // Not JSON: nothing of it is believed, and that is counted below.
+      // The body is not valid JSON. It is discarded entirely and counted below.
     }
     return new AircraftJson(List.of(), Map.of(Reject.MALFORMED, 1L));
   }
 
-  /** When the file says that it was written, µs since 1970 by the receiver's clock. Total. */
+  /**
+   * Returns the file's own timestamp, in µs since 1970 by the receiver's clock, or empty if it has
+   * none.
+   */
   public static OptionalLong writtenUs(byte[] body) {
     try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), body)) {
       json.nextToken();
       while (json.nextToken() == JsonToken.PROPERTY_NAME) {
         json.nextToken();
         if ("now".equals(json.currentName())) {
-          // Receivers write seconds, the servers of networks milliseconds.
+          // Receivers write seconds, whereas the servers of receiver networks write milliseconds.
           double now = Math.clamp(json.getDoubleValue(), 0, 1e15);
           return OptionalLong.of(Math.round(now * (now < 1e11 ? 1e6 : 1e3)));
         }

@@ -8,13 +8,13 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 
-/** One aircraft of the file while it is read. */
+/** Collects and validates the fields of one aircraft in {@code aircraft.json}. */
 final class JsonAircraft {
   private static final Pattern ADDRESS = Pattern.compile("~?[0-9a-fA-F]{6}");
   private static final Pattern FLIGHT = Pattern.compile("[ -~]{0,16}");
   private static final Pattern SQUAWK = Pattern.compile("[0-7]{4}");
 
-  /** No file is older than a day. */
+  /** The maximum age of a message or position: one day. */
   private static final double SECONDS_MAX = 86_400;
 
   private @Nullable String hex;
@@ -36,7 +36,10 @@ final class JsonAircraft {
 
   private JsonAircraft() {}
 
-  /** The aircraft whose object has begun, read to its end; null if something of it is bad. */
+  /**
+   * Reads the rest of an aircraft's JSON object. Returns null if a field is invalid or a required
+   * one is missing.
+   */
   static @Nullable JsonAircraft read(JsonParser json) {
     JsonAircraft entry = new JsonAircraft();
     while (json.nextToken() == JsonToken.PROPERTY_NAME) {
@@ -49,7 +52,10 @@ final class JsonAircraft {
     return entry.bad || half || entry.hex == null || Double.isNaN(entry.seenS) ? null : entry;
   }
 
-  /** The older names of three are those of dump1090 before FlightAware's. */
+  /**
+   * Stores one field. The alternative names are those of the original dump1090, before
+   * FlightAware's fork.
+   */
   private void take(String name, JsonToken value, JsonParser json) {
     if (value == JsonToken.VALUE_NULL) {
       return;
@@ -89,7 +95,10 @@ final class JsonAircraft {
     return null;
   }
 
-  /** A number from {@code −most} to {@code most}; anything else makes the aircraft bad. */
+  /**
+   * Reads a number whose magnitude is at most {@code most}. Any other value marks the aircraft as
+   * invalid.
+   */
   private double number(JsonToken value, JsonParser json, double most) {
     boolean isNumber = value == JsonToken.VALUE_NUMBER_INT || value == JsonToken.VALUE_NUMBER_FLOAT;
     double number = isNumber ? json.getDoubleValue() : Double.NaN;
@@ -100,7 +109,10 @@ final class JsonAircraft {
     return Double.NaN;
   }
 
-  /** Any number: a height or rate that cannot be is left out later, and hides no aircraft. */
+  /**
+   * Reads any number. An impossible height or rate is dropped later, so that it does not hide the
+   * aircraft.
+   */
   private double number(JsonToken value, JsonParser json) {
     return Math.clamp(number(value, json, Double.MAX_VALUE), -1e6, 1e6);
   }

@@ -1,9 +1,8 @@
 /**
- * The {@code aircraft.json} that readsb and dump1090 serve: a body enters, reports and counted
- * rejects leave.
+ * Decodes the {@code aircraft.json} that readsb and dump1090 serve into target reports.
  *
- * <p>Total: any bytes give reports and rejects, never an exception. Unused members are skipped,
- * however deep; a used member must have the type and range of its description. No clock, no I/O.
+ * <p>Any input yields reports and counted rejects, never an exception. Unused members are skipped,
+ * and the others must have their documented type and range. The package uses no clock or I/O.
  */
 @NullMarked
 package hotline.traffic.readsb;
