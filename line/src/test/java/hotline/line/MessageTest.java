@@ -13,6 +13,9 @@ import hotline.line.message.Delivery;
 import hotline.line.message.LiftText;
 import hotline.line.message.LineMessage;
 import hotline.line.message.MessageEffect;
+import hotline.line.message.MessageMeaning;
+import hotline.line.statistics.Report;
+import hotline.line.statistics.Statistics;
 import hotline.record.statement.Lane;
 import hotline.record.statement.Mode;
 import hotline.record.statement.StatementId;
@@ -245,6 +248,24 @@ class MessageTest {
         .singleElement()
         .returns(stands, LineMessage::id)
         .matches(stop -> stop.delivery("south").finalAnswer().isPresent());
+  }
+
+  @Test
+  void liftingIsDecodedAndIsNotCountedAsAnUnansweredWarning() {
+    StatementId stop = send("north", MessageBody.Message.bare(Kind.STOP));
+    StatementId lifting = send("north", warning(LiftText.write(Kind.STOP, Instant.EPOCH, stop)));
+    StatementId plain = send("north", warning("LIFTED: nothing"));
+
+    assertThat(line.state.messages().message(lifting).map(LineMessage::meaning))
+        .contains(new MessageMeaning.Lifting(stop));
+    assertThat(line.state.messages().message(plain).map(LineMessage::meaning))
+        .contains(new MessageMeaning.Plain(Kind.WARNING));
+    Statistics statistics = new Statistics();
+    line.outcomes.forEach(statistics::on);
+    assertThat(statistics.report(0).answers())
+        .filteredOn(each -> each.kind() == Kind.WARNING)
+        .singleElement()
+        .returns(1L, Report.Answers::asked);
   }
 
   private static MessageBody.Message warning(String text) {

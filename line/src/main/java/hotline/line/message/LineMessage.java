@@ -38,6 +38,10 @@ public record LineMessage(
     return body.kind();
   }
 
+  public MessageMeaning meaning() {
+    return MessageMeaning.of(body);
+  }
+
   /** Whether it is for a party. */
   public boolean isFor(String to) {
     return addressed.stream().anyMatch(address -> address.party().equals(to));

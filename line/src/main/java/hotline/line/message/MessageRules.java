@@ -11,7 +11,6 @@ import hotline.line.message.MessageEffect.LineProven;
 import hotline.line.message.MessageEffect.MessageArrived;
 import hotline.line.message.MessageEffect.RepliedEarly;
 import hotline.line.notice.Notices;
-import hotline.line.party.PartyTerms;
 import hotline.line.rule.Effect;
 import hotline.line.rule.HeapBytes;
 import hotline.line.rule.OrderedStatement;
@@ -89,18 +88,17 @@ public final class MessageRules implements Messages {
 
   private Ruling message(
       OrderedStatement ordered, MessageBody.Message body, Terms terms, Notices notices) {
-    List<Address> addressed = addressed(ordered.party(), body.to(), terms);
+    Addressees addressees =
+        Addressees.of(
+            ordered.party(), body.to(), ordered.lane(), Addressees.directory(terms.parties()));
     if (ordered.lane() == Lane.ROUTINE) {
-      Optional<Address> unknown = firstUnknown(ordered.party(), body.to(), terms);
-      if (unknown.isPresent()) {
-        return Refusals.ADDRESSEE_UNKNOWN.refuse(name(unknown.get()));
+      if (!addressees.unknown().isEmpty()) {
+        return Refusals.ADDRESSEE_UNKNOWN.refuse(name(addressees.unknown().getFirst()));
       }
       Optional<Ruling.Refused> otherMode = barred(ordered, body.notices(), notices);
       if (otherMode.isPresent()) {
         return otherMode.get();
       }
-    } else if (addressed.isEmpty()) {
-      addressed = addressed(ordered.party(), List.of(), terms);
     }
     if (body.kind() == Kind.CONFLICT && !namesTwo(body.notices(), notices)) {
       return Refusals.CONFLICT_NEEDS_TWO.refuse();
@@ -114,39 +112,12 @@ public final class MessageRules implements Messages {
             ordered.mode(),
             ordered.timeUs(),
             ordered.index(),
-            addressed,
+            addressees.posts(),
             List.of());
     List<Effect> effects = new ArrayList<>();
     effects.add(new MessageArrived(message));
     effects.addAll(earlyReplies(message, ordered));
     return new Ruling.Granted(effects);
-  }
-
-  /** Posts of other parties, spelled out; without the ones that the terms do not know. */
-  private static List<Address> addressed(String speaker, List<Address> to, Terms terms) {
-    List<Address> posts = new ArrayList<>();
-    for (PartyTerms party : terms.parties()) {
-      for (String post : party.posts()) {
-        Address address = new Address(party.party(), Optional.of(post));
-        boolean named =
-            to.isEmpty()
-                || to.contains(address)
-                || to.contains(new Address(party.party(), Optional.empty()));
-        if (named && !party.party().equals(speaker)) {
-          posts.add(address);
-        }
-      }
-    }
-    return posts;
-  }
-
-  private static Optional<Address> firstUnknown(String speaker, List<Address> to, Terms terms) {
-    return to.stream()
-        .filter(address ->
-            address.party().equals(speaker)
-                || terms.party(address.party()).isEmpty()
-                || address.post().filter(post -> !terms.hasPost(address.party(), post)).isPresent())
-        .findFirst();
   }
 
   private static Sentence name(Address address) {

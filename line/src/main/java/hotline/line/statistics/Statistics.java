@@ -9,6 +9,7 @@ import hotline.line.casefile.breach.Breach;
 import hotline.line.casefile.breach.BreachEffect;
 import hotline.line.message.LineMessage;
 import hotline.line.message.MessageEffect;
+import hotline.line.message.MessageMeaning;
 import hotline.line.notice.Notice;
 import hotline.line.notice.NoticeEffect;
 import hotline.line.planning.Crossings;
@@ -124,7 +125,8 @@ public final class Statistics {
   private void on(MessageEffect effect) {
     switch (effect) {
       case MessageEffect.MessageArrived(LineMessage message) -> {
-        if (message.mode() == mode) {
+        // A lifting asks for no answer.
+        if (message.mode() == mode && message.meaning() instanceof MessageMeaning.Plain) {
           answers.arrived(message, horizon);
         }
       }
