@@ -14,18 +14,23 @@ import hotline.line.message.LiftText;
 import hotline.line.message.LineMessage;
 import hotline.line.message.MessageEffect;
 import hotline.line.message.MessageMeaning;
+import hotline.line.message.MessageRules;
 import hotline.line.statistics.Report;
 import hotline.line.statistics.Statistics;
 import hotline.record.statement.Lane;
 import hotline.record.statement.Mode;
 import hotline.record.statement.StatementId;
+import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Messages, and the four things that can become of one. */
 class MessageTest {
@@ -264,8 +269,54 @@ class MessageTest {
     line.outcomes.forEach(statistics::on);
     assertThat(statistics.report(0).answers())
         .filteredOn(each -> each.kind() == Kind.WARNING)
-        .singleElement()
-        .returns(1L, Report.Answers::asked);
+        .extracting(Report.Answers::asked)
+        .containsExactly(1L, 1L);
+  }
+
+  /** With a long gap, the lifting has left the memory before its STOP is recorded. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void stopStaysLiftedWhenItsLiftingIsRecordedFirst(boolean longGap) {
+    MessageRules rules = new MessageRules(line.state.agreement());
+    LineMessage stop = recorded(1, "north", MessageBody.Message.bare(Kind.STOP));
+    LineMessage other = recorded(2, "south", MessageBody.Message.bare(Kind.STOP));
+    List<LineMessage> liftings =
+        List.of(
+            recorded(3, "north", warning(LiftText.write(Kind.STOP, Instant.EPOCH, stop.id()))),
+            recorded(4, "north", warning(LiftText.write(Kind.STOP, Instant.EPOCH, other.id()))));
+    MessageBody.Message filler = warning("x".repeat(1_000));
+    AtomicInteger index = new AtomicInteger(5);
+    Consumer<LineMessage> add = each -> rules.on(new MessageEffect.MessageArrived(each));
+    Consumer<LineMessage> pushOut =
+        message -> {
+          while (rules.message(message.id()).isPresent()) {
+            add.accept(recorded(index.getAndIncrement(), message.party(), filler));
+          }
+        };
+
+    liftings.forEach(add);
+    if (longGap) {
+      liftings.forEach(pushOut);
+    }
+    for (int i = 0; i < 3; i++) {
+      add.accept(recorded(index.getAndIncrement(), "north", filler));
+    }
+    add.accept(stop);
+    add.accept(other);
+    liftings.forEach(pushOut);
+    assertThat(rules.message(stop.id())).isPresent();
+    assertThat(rules.oldStops().liftedUs()).containsOnlyKeys(stop.id());
+
+    pushOut.accept(stop);
+    pushOut.accept(other);
+    assertThat(rules.oldStops().all()).containsExactly(other);
+    assertThat(rules.oldStops().liftedUs()).isEmpty();
+  }
+
+  private static LineMessage recorded(int index, String party, MessageBody.Message body) {
+    StatementId id = StatementId.of(ByteBuffer.allocate(StatementId.BYTES).putInt(index).array());
+    List<Address> to = List.of(new Address("east", Optional.of("duty")));
+    return new LineMessage(id, party, body, Lane.URGENT, Mode.LIVE, index, index, to, List.of());
   }
 
   private static MessageBody.Message warning(String text) {

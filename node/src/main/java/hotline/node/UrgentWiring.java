@@ -12,6 +12,7 @@ import hotline.node.service.message.PeerClocks;
 import hotline.node.urgent.UrgentLane;
 import hotline.record.signature.PublicKey;
 import hotline.record.statement.Chain;
+import hotline.record.statement.Lane;
 import hotline.record.statement.Statement;
 import hotline.record.statement.StatementId;
 import java.io.IOException;
@@ -100,10 +101,8 @@ final class UrgentWiring implements UrgentLane.LaneContext, Submitter {
   }
 
   @Override
-  public boolean isForUs(MessageBody.Message message) {
-    return isParty(party)
-        && (message.to().isEmpty()
-            || message.to().stream().anyMatch(each -> each.party().equals(party)));
+  public boolean isForUs(String sender, MessageBody.Message message) {
+    return known.keyring().addressees(sender, message.to(), Lane.URGENT).parties().contains(party);
   }
 
   @Override

@@ -68,7 +68,7 @@ public final class MessageCommand {
       Views.Delivery delivery = message.delivery();
       table.row(
           QuantityText.shortId(message.id()),
-          message.kind().word(),
+          message.understood().lifts() == null ? message.kind().word() : "LIFTING",
           message.from() + RecordCommand.by(message.by()),
           QuantityText.time(delivery.sent(), now),
           QuantityText.time(delivery.recorded(), now),

@@ -1,5 +1,6 @@
 package hotline.console.incident;
 
+import hotline.console.message.MessageText;
 import hotline.console.page.Html;
 import hotline.console.page.PageContext;
 import hotline.node.api.CaseViews;
@@ -65,9 +66,13 @@ public record IncidentEvents(List<Row> rows, int more) {
 
   private static Row row(PageContext page, Views.Message message) {
     Instant at = message.signed();
-    String words = Objects.toString(message.text(), "");
-    return new Row(
-        at, at, message.from(), page.message(message.id()), Html.of(message.kind().word()), words);
+    String address = page.message(message.id());
+    MessageText text = new MessageText(page, message);
+    if (text.lifts()) {
+      String words = page.text("message.lifts", text.lifted().name(), text.lifted().since()).plain();
+      return new Row(at, at, message.from(), address, text.name(), words);
+    }
+    return new Row(at, at, message.from(), address, Html.of(message.kind().word()), text.words());
   }
 
   private static Row row(PageContext page, Views.Notice notice) {

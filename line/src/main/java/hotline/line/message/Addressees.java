@@ -44,7 +44,7 @@ public record Addressees(List<Address> posts, List<Address> unknown) {
     return new Addressees(everyone ? all : named, unknown);
   }
 
-  private static boolean names(Address address, Address post) {
+  static boolean names(Address address, Address post) {
     return address.equals(post) || (address.post().isEmpty() && address.party().equals(post.party()));
   }
 

@@ -34,7 +34,7 @@ public final class LiftText {
   }
 
   /** The message that this one claims to lift. */
-  public static Optional<StatementId> read(MessageBody.Message message) {
+  static Optional<StatementId> read(MessageBody.Message message) {
     return message
         .text()
         .filter(_ -> message.kind() == Kind.WARNING)

@@ -42,6 +42,12 @@ public record LineMessage(
     return MessageMeaning.of(body);
   }
 
+  /** Returns whether it went to all other parties because it names none of them. */
+  public boolean isForEveryone() {
+    return body.to().stream()
+        .noneMatch(each -> addressed.stream().anyMatch(post -> Addressees.names(each, post)));
+  }
+
   /** Whether it is for a party. */
   public boolean isFor(String to) {
     return addressed.stream().anyMatch(address -> address.party().equals(to));

@@ -3,6 +3,7 @@ package hotline.line.message;
 import hotline.line.body.Kind;
 import hotline.line.body.MessageBody;
 import hotline.record.statement.StatementId;
+import java.util.Optional;
 
 /**
  * What a message means, as opposed to the kind under which it travels.
@@ -20,6 +21,11 @@ public sealed interface MessageMeaning {
    * named message has the same sender and mode, and the lifting reaches all its addressees.
    */
   record Lifting(StatementId stop) implements MessageMeaning {}
+
+  /** Returns the message that this one claims to lift, if it is a lifting. */
+  default Optional<StatementId> lifts() {
+    return this instanceof Lifting(StatementId stop) ? Optional.of(stop) : Optional.empty();
+  }
 
   /** Decodes a message. */
   static MessageMeaning of(MessageBody.Message message) {

@@ -246,6 +246,7 @@ public final class MessageRules implements Messages {
       case MessageArrived(LineMessage message) -> {
         messages.put(message.id(), message);
         early.remove(message.id());
+        oldStops.onArrived(message);
         keep(message);
       }
       case DeliveryChanged(StatementId id, Delivery delivery) -> {
@@ -321,7 +322,7 @@ public final class MessageRules implements Messages {
     LineMessage message = messages.remove(id);
     translations.remove(id);
     if (message != null) {
-      oldStops.onDropped(message);
+      oldStops.onDropped(message, this);
       translated(message)
           .ifPresent(of -> translations.getOrDefault(of, new ArrayList<>()).remove(id));
     }

@@ -9,12 +9,21 @@ import java.util.Optional;
 /**
  * Keeps a STOP or DISTRESS that newer messages have pushed out of memory, until its lifting is
  * pushed out too. Only screens read these messages: no rule and no outcome depends on them.
+ *
+ * <p>A lifting can be recorded before its STOP, and then leaves the memory first. Its effect is
+ * retained here until the STOP leaves as well.
  */
 public final class OldStops {
   /** The newest so many of one party in one mode are kept. */
   private static final int EACH_MAX = 32;
 
   private final Map<StatementId, LineMessage> stops = new LinkedHashMap<>();
+
+  /** When each STOP that is still in memory was lifted, if its lifting has been dropped. */
+  private final Map<StatementId, Long> liftedUs = new LinkedHashMap<>();
+
+  /** Dropped liftings whose STOP is unknown, and may yet be recorded. */
+  private final Map<StatementId, LineMessage> unmatched = new LinkedHashMap<>();
 
   OldStops() {}
 
@@ -27,20 +36,52 @@ public final class OldStops {
     return Optional.ofNullable(stops.get(id));
   }
 
-  /** Takes a message of any kind that the rules have dropped. */
-  void onDropped(LineMessage message) {
+  /** Returns the signing times of dropped liftings, by the id of their STOP, which is in memory. */
+  public Map<StatementId, Long> liftedUs() {
+    return Map.copyOf(liftedUs);
+  }
+
+  /** Takes a message of any kind that has entered the record. */
+  void onArrived(LineMessage message) {
     if (LiftText.stands(message.kind())) {
-      stops.put(message.id(), message);
-      List<LineMessage> same =
-          stops.values().stream().filter(each -> hasSameSender(each, message)).toList();
-      if (same.size() > EACH_MAX) {
-        stops.remove(same.getFirst().id());
+      for (LineMessage lifting : List.copyOf(unmatched.values())) {
+        if (lifts(lifting, message)) {
+          liftedUs.merge(message.id(), lifting.saidUs(), Math::min);
+          unmatched.remove(lifting.id());
+        }
       }
     }
-    LiftText.read(message.body())
-        .flatMap(this::find)
-        .filter(stop -> hasSameSender(stop, message) && reachesAll(message, stop))
-        .ifPresent(stop -> stops.remove(stop.id()));
+  }
+
+  /** Takes a message of any kind that the rules have dropped; {@code recent} has the others. */
+  void onDropped(LineMessage message, Messages recent) {
+    if (LiftText.stands(message.kind()) && liftedUs.remove(message.id()) == null) {
+      retain(stops, message);
+    }
+    if (message.meaning() instanceof MessageMeaning.Lifting(StatementId id)) {
+      LineMessage stop = recent.message(id).or(() -> find(id)).orElse(null);
+      if (stop == null) {
+        retain(unmatched, message);
+      } else if (lifts(message, stop) && stops.remove(id) == null) {
+        liftedUs.merge(id, message.saidUs(), Math::min);
+      }
+    }
+  }
+
+  private static void retain(Map<StatementId, LineMessage> messages, LineMessage message) {
+    messages.put(message.id(), message);
+    List<LineMessage> same =
+        messages.values().stream().filter(each -> hasSameSender(each, message)).toList();
+    if (same.size() > EACH_MAX) {
+      messages.remove(same.getFirst().id());
+    }
+  }
+
+  private static boolean lifts(LineMessage lifting, LineMessage stop) {
+    return LiftText.stands(stop.kind())
+        && hasSameSender(stop, lifting)
+        && lifting.meaning().equals(new MessageMeaning.Lifting(stop.id()))
+        && reachesAll(lifting, stop);
   }
 
   /** To the rules, a reply to a dropped message is an early reply. */

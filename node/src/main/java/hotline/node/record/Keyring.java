@@ -1,9 +1,11 @@
 package hotline.node.record;
 
+import hotline.line.body.Address;
 import hotline.line.body.KeyBody;
 import hotline.line.disclosure.PartyFile;
 import hotline.line.key.Enrolment;
 import hotline.line.key.Revocation;
+import hotline.line.message.Addressees;
 import hotline.line.party.Genesis;
 import hotline.line.party.PartyTerms;
 import hotline.line.terms.Terms;
@@ -15,6 +17,7 @@ import hotline.record.proof.Policy;
 import hotline.record.signature.KeyId;
 import hotline.record.signature.PublicKey;
 import hotline.record.statement.Chain;
+import hotline.record.statement.Lane;
 import hotline.record.statement.Statement;
 import hotline.record.tiles.LogStore;
 import java.io.IOException;
@@ -33,6 +36,9 @@ import org.jspecify.annotations.Nullable;
  * since; before the first terms, as the party files say that were exchanged in person. Thread-safe.
  */
 public final class Keyring {
+  /** Every party has a post; this name represents it where only the party's keys are known. */
+  private static final String ASSUMED_POST = "duty";
+
   private final Genesis genesis;
   private final String host;
   private final Map<String, PartyTerms> exchanged;
@@ -157,6 +163,28 @@ public final class Keyring {
   public Optional<PartyTerms> party(String party) {
     Optional<Terms> terms = terms();
     return terms.isPresent() ? terms.get().party(party) : Optional.ofNullable(exchanged.get(party));
+  }
+
+  /**
+   * Resolves the addresses of a message by the terms in force. While no terms are available, the
+   * posts are not known for certain, so each named post of a party is assumed to exist.
+   */
+  public Addressees addressees(String sender, List<Address> to, Lane lane) {
+    Optional<Terms> terms = terms();
+    if (terms.isPresent()) {
+      return Addressees.of(sender, to, lane, Addressees.directory(terms.get().parties()));
+    }
+    Map<String, List<String>> directory = new LinkedHashMap<>();
+    for (String party : parties()) {
+      List<String> posts =
+          new ArrayList<>(party(party).map(PartyTerms::posts).orElse(List.of(ASSUMED_POST)));
+      to.stream()
+          .filter(each -> each.party().equals(party))
+          .flatMap(each -> each.post().stream())
+          .forEach(posts::add);
+      directory.put(party, posts.stream().distinct().toList());
+    }
+    return Addressees.of(sender, to, lane, directory);
   }
 
   /** The key with this name that speaks for a node of a party in the record now. */

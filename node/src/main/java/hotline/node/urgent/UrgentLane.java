@@ -74,7 +74,7 @@ public final class UrgentLane implements Closeable {
     boolean isRecorded(StatementId id);
 
     /** Whether a message is meant for this party. */
-    boolean isForUs(MessageBody.Message message);
+    boolean isForUs(String sender, MessageBody.Message message);
 
     /** Another party's statement came, for the first time. */
     void arrived(Statement statement);
@@ -340,7 +340,7 @@ public final class UrgentLane implements Closeable {
   private void confirm(Statement statement) {
     if (statement.header().mode() == self.mode()
         && decode(statement).orElse(null) instanceof MessageBody.Message message
-        && around.isForUs(message)
+        && around.isForUs(statement.header().chain().party(), message)
         && replies.confirms(statement.id())) {
       Sent _ = say(new MessageBody.Delivered(statement.id()));
     }

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hotline.line.evidence.bundle.BundleCheck;
 import hotline.line.terms.Membership;
 import hotline.line.terms.Terms;
+import hotline.node.api.AnswerWord;
 import hotline.node.api.LineApi;
 import hotline.node.api.MessageKind;
 import hotline.node.api.MessageRequest;
@@ -132,6 +133,53 @@ class ComingAndGoingTest {
       warns(line, SOUTH, List.of(NORTH, EAST));
       warns(line, NORTH, List.of(SOUTH, EAST));
     }
+  }
+
+  @Test
+  void stopInEffectAppliesToAPartyThatJoinsLater() throws Exception {
+    try (TwoNodes line = new TwoNodes(folder)) {
+      line.others.add(EAST);
+      line.start().agree();
+      String stop = String.valueOf(expectDone(line.north().say(message("STOP", null))).id());
+      String ended = String.valueOf(expectDone(line.north().say(message("STOP", "Ended."))).id());
+      line.until(() -> line.south().messages().message(stop).isPresent(), "South has it");
+      expectDone(line.south().say(new MessageRequest.Answer(stop, AnswerWord.WILCO, null)));
+      String lifting = String.valueOf(line.north().say(new MessageRequest.Lift(ended)).id());
+      line.until(() -> view(line.north(), stop).delivery().answered() != null, "answered by all");
+      line.until(() -> view(line.north(), lifting).delivery().recorded() != null, "lifted");
+      line.visit(EAST);
+      line.start(EAST);
+      LineApi east = line.api(EAST);
+      line.until(() -> east.messages().message(lifting).isPresent(), "East follows");
+      assertThat(east.messages().openMessages()).isEmpty();
+
+      agree(
+          line,
+          Membership.with(inForce(line).next().build(), LineFolder.terms(line.own(EAST))),
+          List.of(SOUTH, EAST));
+
+      assertThat(east.messages().openMessages()).extracting(Views.Message::id).containsExactly(stop);
+      assertThat(east.messages().alarms()).extracting(Views.Message::id).containsExactly(stop);
+      assertThat(view(line.north(), stop).delivery().answered()).isNull();
+      assertThat(view(line.north(), stop).understood().awaited()).containsExactly(EAST);
+      assertThat(view(line.north(), ended).to()).containsExactly(SOUTH);
+
+      expectDone(east.say(new MessageRequest.Accept(stop, "duty", "Eve")));
+      expectDone(east.say(new MessageRequest.Answer(stop, AnswerWord.WILCO, null)));
+      line.until(() -> view(line.north(), stop).delivery().answered() != null, "East has answered");
+      warns(line, EAST, List.of(NORTH));
+      line.until(() -> east.line().record().size() == line.north().line().record().size(), "read");
+      assertThat(east.line().troubles()).noneMatch(each -> each.code().startsWith("refused-"));
+
+      expectDone(line.north().say(new MessageRequest.Lift(stop)));
+      line.until(() -> view(east, stop).understood().lifted() != null, "lifted at East");
+      assertThat(east.messages().openMessages()).noneMatch(each -> each.id().equals(stop));
+      assertThat(view(line.north(), stop).answers()).hasSize(2);
+    }
+  }
+
+  private static Views.Message view(LineApi node, String id) {
+    return node.messages().message(id).orElseThrow();
   }
 
   @Test

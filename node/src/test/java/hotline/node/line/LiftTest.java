@@ -12,7 +12,11 @@ import hotline.node.api.MessageRequest;
 import hotline.node.api.RecordRequest;
 import hotline.node.api.RequestWords;
 import hotline.node.api.Views;
+import hotline.node.peer.PeerEndpoints;
+import hotline.record.statement.Statement;
+import hotline.testkit.LongTest;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -66,6 +70,50 @@ class LiftTest {
         line.until(() -> !open(node).contains(lift), "accepted");
         assertThat(open(node)).containsExactlyInAnyOrder(other, forged);
         assertThat(node.messages().message(stop).orElseThrow().understood().lifted()).isNotNull();
+      }
+    }
+  }
+
+  @Test
+  void unacceptedLiftingIsNotReportedAsAWarning() throws Exception {
+    try (TwoNodes line = new TwoNodes(folder).start().agree()) {
+      String stop = send(line.south(), "STOP", "first");
+      String lifting = expectDone(line.south().say(new MessageRequest.Lift(stop))).id();
+      line.skipMinutes(5);
+      assertThat(line.south().line().troubles())
+          .filteredOn(each -> each.code().startsWith("unheard-"))
+          .singleElement()
+          .returns("unheard-" + lifting, Views.Trouble::code)
+          .matches(each -> each.sentence().toString().contains("the lifting of your STOP"));
+    }
+  }
+
+  @Test
+  @LongTest(slice = 5)
+  void stopStaysLiftedAfterAFloodAndARestartWhenItsLiftingWasRecordedFirst() throws Exception {
+    try (TwoNodes line = new TwoNodes(folder).start().agree()) {
+      Statement stop = SouthStatements.sign(line, 0, Kind.STOP, List.of(), null);
+      String text = LiftText.write(Kind.STOP, line.clock.instant(), stop.id());
+      Statement lifting = SouthStatements.sign(line, 1, Kind.WARNING, List.of(), text);
+      for (Statement each : List.of(lifting, stop)) {
+        var _ = line.peers(TwoNodes.NORTH).post(PeerEndpoints.Call.URGENT, each.bytes());
+        line.until(
+            () -> line.north().messages().message(each.id().toString()).orElseThrow().index() != null,
+            "recorded");
+      }
+      var filler = MessageRequest.Send.toAll(MessageKind.TEXT, "ж".repeat(1_000), null);
+      for (int i = 0; i < 24; i++) {
+        line.south().submitAll(Collections.nCopies(100, filler)).forEach(TwoNodes::expectDone);
+      }
+      line.untilSouthKeepsAll();
+      assertThat(line.north().messages().messages(10_000))
+          .noneMatch(each -> each.id().equals(stop.id().toString()));
+
+      line.stop(TwoNodes.NORTH);
+      line.start(TwoNodes.NORTH);
+      for (LineApi node : List.of(line.north(), line.south())) {
+        assertThat(node.messages().alarms()).noneMatch(each -> each.kind().stands());
+        assertThat(open(node)).doesNotContain(stop.id().toString());
       }
     }
   }

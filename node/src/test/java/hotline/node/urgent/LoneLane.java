@@ -155,7 +155,7 @@ final class LoneLane implements UrgentLane.LaneContext, AutoCloseable {
   }
 
   @Override
-  public boolean isForUs(MessageBody.Message message) {
+  public boolean isForUs(String sender, MessageBody.Message message) {
     return true;
   }
 

@@ -123,7 +123,7 @@ class UrgentRecorderTest {
     }
 
     @Override
-    public boolean isForUs(MessageBody.Message message) {
+    public boolean isForUs(String sender, MessageBody.Message message) {
       return true;
     }
 

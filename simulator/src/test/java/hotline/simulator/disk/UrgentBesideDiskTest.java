@@ -108,7 +108,7 @@ class UrgentBesideDiskTest {
     }
 
     @Override
-    public boolean isForUs(MessageBody.Message message) {
+    public boolean isForUs(String sender, MessageBody.Message message) {
       return true;
     }
 

@@ -1,10 +1,14 @@
 package hotline.node.service.message;
 
 import hotline.line.LineState;
+import hotline.line.body.Address;
 import hotline.line.body.Body;
+import hotline.line.body.Kind;
 import hotline.line.body.MessageBody;
+import hotline.line.message.Addressees;
 import hotline.line.message.LiftText;
 import hotline.line.message.LineMessage;
+import hotline.line.message.MessageMeaning;
 import hotline.node.base.Micros;
 import hotline.node.service.common.ServiceContext;
 import hotline.node.urgent.UrgentLane;
@@ -20,6 +24,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Finds messages in the record and in the urgent lane, each once. */
 final class MessageFinder {
@@ -31,12 +36,14 @@ final class MessageFinder {
 
   /** The latest messages, newest first. */
   List<MessageStatus> latest(int limit) {
-    return merge(state -> state.messages().latest(limit), _ -> true).limit(limit).toList();
+    return merge(state -> state.messages().latest(limit), _ -> true, withNewcomers())
+        .limit(limit)
+        .toList();
   }
 
   /** The recorded messages that pass a cheap test, and all unrecorded ones; newest first. */
   Stream<MessageStatus> candidates(Predicate<LineMessage> test) {
-    return merge(state -> recorded(state, test), _ -> true);
+    return merge(state -> recorded(state, test), _ -> true, withNewcomers());
   }
 
   private static List<LineMessage> recorded(LineState state, Predicate<LineMessage> test) {
@@ -47,7 +54,9 @@ final class MessageFinder {
   }
 
   private Stream<MessageStatus> merge(
-      Function<LineState, List<LineMessage>> recorded, Predicate<Statement> wanted) {
+      Function<LineState, List<LineMessage>> recorded,
+      Predicate<Statement> wanted,
+      Function<LineMessage, MessageStatus> status) {
     // The lane is read first: a message that is recorded between the two reads is not missed.
     Map<StatementId, MessageStatus> all = new HashMap<>();
     context
@@ -55,7 +64,7 @@ final class MessageFinder {
         .messagesNotRecorded(wanted)
         .forEach(each -> direct(each).ifPresent(message -> all.put(message.id(), message)));
     for (LineMessage each : context.read(recorded)) {
-      all.put(each.id(), MessageStatus.of(each, context.view().replies(each.id())));
+      all.put(each.id(), status.apply(each));
     }
     return all.values().stream()
         .sorted(
@@ -64,27 +73,106 @@ final class MessageFinder {
                 .thenComparing(MessageStatus::id));
   }
 
+  private MessageStatus asRecorded(LineMessage message) {
+    return MessageStatus.of(message, context.view().replies(message.id()));
+  }
+
+  /**
+   * Returns a conversion, for use within one query, that extends a STOP or DISTRESS to everyone to
+   * the parties that joined while it was in effect. The rules know only the parties at its entry,
+   * so the replies of the others come from the urgent lane.
+   */
+  private Function<LineMessage, MessageStatus> withNewcomers() {
+    List<String> parties = context.parties();
+    return new Function<>() {
+      private @Nullable Map<StatementId, Lifted> lifted;
+
+      @Override
+      public MessageStatus apply(LineMessage message) {
+        MessageStatus status = asRecorded(message);
+        if (!LiftText.stands(message.kind()) || !message.isForEveryone()) {
+          return status;
+        }
+        List<String> others = parties.stream().filter(each -> !each.equals(message.party())).toList();
+        if (status.addressed().containsAll(others)) {
+          return status;
+        }
+        if (lifted == null) {
+          lifted = lifted();
+        }
+        Lifted end = lifted.get(message.id());
+        return status.alsoFor(
+            end == null ? others : end.addressed(), context.view().replies(message.id()));
+      }
+    };
+  }
+
+  /** The first lifting of a STOP or DISTRESS; its addressees are empty if it has left the memory. */
+  private record Lifted(long signedUs, List<String> addressed) {}
+
   /** When each STOP or DISTRESS was first lifted. */
   Map<StatementId, Instant> liftTimes() {
     Map<StatementId, Instant> times = new HashMap<>();
-    merge(state -> recorded(state, each -> isLift(each.body())), MessageFinder::isLift)
-        .forEachOrdered(lift ->
-            liftedBy(lift).ifPresent(stop -> times.put(stop, Micros.instant(lift.saidUs()))));
+    lifted().forEach((stop, lifting) -> times.put(stop, Micros.instant(lifting.signedUs())));
     return times;
   }
 
-  private static boolean isLift(Statement said) {
-    return UrgentLane.decode(said).orElse(null) instanceof MessageBody.Message body && isLift(body);
+  private Map<StatementId, Lifted> lifted() {
+    List<MessageStatus> liftings =
+        merge(
+                state -> recorded(state, each -> each.meaning() instanceof MessageMeaning.Lifting),
+                each -> claimsToLift(each).isPresent(),
+                this::asRecorded)
+            .toList();
+    Map<StatementId, Lifted> lifted = new HashMap<>();
+    for (MessageStatus each : Stream.concat(liftingsOfDroppedStops(), liftings.stream()).toList()) {
+      liftedBy(each).ifPresent(stop -> lifted.put(stop, new Lifted(each.saidUs(), each.addressed())));
+    }
+    // Read last: a lifting that leaves the memory between the two reads is not missed.
+    context
+        .read(state -> state.messages().oldStops().liftedUs())
+        .forEach((stop, signedUs) -> lifted.put(stop, new Lifted(signedUs, List.of())));
+    return lifted;
   }
 
-  private static boolean isLift(MessageBody.Message body) {
-    return LiftText.read(body).isPresent();
+  /**
+   * Returns the lane's liftings of each STOP that the record's state has dropped. The lane may still
+   * hold that STOP, and would otherwise raise its alarm again after a restart.
+   */
+  private Stream<MessageStatus> liftingsOfDroppedStops() {
+    Predicate<Statement> test =
+        each -> claimsToLift(each).filter(stop -> context.view().inLane(stop).isPresent()).isPresent();
+    Predicate<Statement> isWarning = each -> each.header().kind() == Kind.WARNING.code();
+    List<Statement> inLane =
+        Stream.concat(
+                context.urgent().own().stream().filter(isWarning),
+                context.urgent().arrived(isWarning).stream().map(UrgentLane.Arrived::statement))
+            .filter(test)
+            .filter(each -> context.view().inLane(each.id()).isPresent())
+            .toList();
+    return context
+        .read(state ->
+            inLane.stream()
+                .filter(each -> state.messages().message(each.id()).isEmpty())
+                .filter(each -> claimsToLift(each).flatMap(stop -> inState(state, stop)).isEmpty())
+                .toList())
+        .stream()
+        .filter(each -> context.record().indexOf(claimsToLift(each).orElseThrow()).isPresent())
+        .flatMap(each -> direct(each).stream());
+  }
+
+  private static Optional<StatementId> claimsToLift(Statement statement) {
+    return statement.header().kind() == Kind.WARNING.code()
+            && UrgentLane.decode(statement).orElse(null) instanceof MessageBody.Message body
+        ? MessageMeaning.of(body).lifts()
+        : Optional.empty();
   }
 
   /** The STOP or DISTRESS that a message lifts: one of the same verified sender and mode. */
   Optional<StatementId> liftedBy(MessageStatus lift) {
-    return LiftText.read(lift.body())
-        .flatMap(this::find)
+    return MessageMeaning.of(lift.body())
+        .lifts()
+        .flatMap(stop -> find(stop, this::asRecorded))
         .filter(stop -> LiftText.stands(stop.body().kind()))
         .filter(stop -> stop.party().equals(lift.party()) && stop.mode() == lift.mode())
         .filter(stop -> reachesAll(lift, stop) && isVerified(lift))
@@ -102,21 +190,34 @@ final class MessageFinder {
     return body.orElse(null) instanceof MessageBody.Message message
         ? Optional.of(
             MessageStatus.of(
-                statement, message, context.parties(), context.view().replies(statement.id())))
+                statement,
+                message,
+                addressees(statement.header().chain(), message.to()),
+                context.view().replies(statement.id())))
         : Optional.empty();
+  }
+
+  /** Resolves addresses as the rules will, by the terms of the view, which may be a past one. */
+  private Addressees addressees(Chain from, List<Address> to) {
+    return context
+        .terms()
+        .map(terms -> Addressees.of(from.party(), to, from.lane(), Addressees.directory(terms.parties())))
+        .orElseGet(() -> context.keyring().addressees(from.party(), to, from.lane()));
   }
 
   /** One message, by whatever way it is known. */
   Optional<MessageStatus> find(StatementId id) {
+    return find(id, withNewcomers());
+  }
+
+  private Optional<MessageStatus> find(StatementId id, Function<LineMessage, MessageStatus> status) {
     // The lane is read first: a message that is recorded between the two reads is not missed.
     Optional<Statement> inLane = context.view().inLane(id);
-    Optional<LineMessage> recorded =
-        context.read(
-            state -> state.messages().message(id).or(() -> state.messages().oldStops().find(id)));
-    if (recorded.isPresent()) {
-      return Optional.of(MessageStatus.of(recorded.get(), context.view().replies(id)));
-    }
-    return inLane.flatMap(this::direct);
+    return context.read(state -> inState(state, id)).map(status).or(() -> inLane.flatMap(this::direct));
+  }
+
+  private static Optional<LineMessage> inState(LineState state, StatementId id) {
+    return state.messages().message(id).or(() -> state.messages().oldStops().find(id));
   }
 
   /** A message that rang without its key being known is not verified until it is. */

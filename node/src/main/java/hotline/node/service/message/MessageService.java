@@ -24,6 +24,7 @@ import hotline.text.Sentence;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -71,10 +72,11 @@ public final class MessageService {
   public Reply send(MessageRequest.Send request) {
     Kind kind = Kind.valueOf(request.kind().name());
     try {
-      MessageBody.Message body = body(kind, request);
+      List<Address> to = request.to().stream().map(MessageService::address).toList();
       if (kind.lanes() == Kind.Lanes.URGENT) {
-        return context.statements().sayUrgent(body);
+        return sendUrgent(kind, to, request);
       }
+      MessageBody.Message body = body(kind, to, request);
       return context.terms().isEmpty()
           ? StatementService.refused(Refusals.NO_TERMS)
           : context.statements().say(body);
@@ -85,11 +87,23 @@ public final class MessageService {
     }
   }
 
-  private MessageBody.Message body(Kind kind, MessageRequest.Send request) {
-    List<Address> to = new ArrayList<>();
-    for (String address : request.to()) {
-      to.add(address(address));
+  /**
+   * Sends an urgent message. If any address is unknown, the intended party cannot be identified, so
+   * the message is signed without addresses: nodes of every version then treat it as for everyone.
+   */
+  private Reply sendUrgent(Kind kind, List<Address> to, MessageRequest.Send request) {
+    List<Address> unknown = context.keyring().addressees(context.party(), to, Lane.URGENT).unknown();
+    Reply reply =
+        context.statements().sayUrgent(body(kind, unknown.isEmpty() ? to : List.of(), request));
+    if (unknown.isEmpty() || !reply.done()) {
+      return reply;
     }
+    List<String> names = unknown.stream().map(MessageViews::address).toList();
+    return reply.as(
+        reply.state(), reply.sentence().then(Sentence.of("message.report.misaddressed", names)));
+  }
+
+  private MessageBody.Message body(Kind kind, List<Address> to, MessageRequest.Send request) {
     List<NoticeRef> named = new ArrayList<>();
     for (String notice : request.notices()) {
       named.add(
@@ -142,7 +156,9 @@ public final class MessageService {
     return given.isEmpty() ? Optional.empty() : Optional.of(context.input().pastUs(given.get()));
   }
 
-  private static Address address(String typed) {
+  /** Reads an address in any case; the names of parties and posts are lower-case. */
+  private static Address address(String input) {
+    String typed = input.toLowerCase(Locale.ROOT);
     int slash = typed.indexOf('/');
     return slash < 0
         ? new Address(typed.strip(), Optional.empty())

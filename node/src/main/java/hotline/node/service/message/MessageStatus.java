@@ -1,6 +1,7 @@
 package hotline.node.service.message;
 
 import hotline.line.body.MessageBody;
+import hotline.line.message.Addressees;
 import hotline.line.message.Delivery;
 import hotline.line.message.LineMessage;
 import hotline.node.api.AnswerWord;
@@ -15,6 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -160,17 +162,10 @@ public record MessageStatus(
   static MessageStatus of(
       Statement statement,
       MessageBody.Message body,
-      List<String> parties,
+      Addressees addressees,
       List<UrgentLane.Replied> direct) {
     Header header = statement.header();
     String from = header.chain().party();
-    List<String> addressed =
-        parties.stream()
-            .filter(party -> !party.equals(from))
-            .filter(party ->
-                body.to().isEmpty()
-                    || body.to().stream().anyMatch(each -> each.party().equals(party)))
-            .toList();
     return new MessageStatus(
             statement.id(),
             from,
@@ -178,10 +173,17 @@ public record MessageStatus(
             header.chain().lane(),
             header.mode(),
             header.timeUs(),
-            addressed,
+            addressees.parties(),
             List.of(),
             null)
         .with(direct);
+  }
+
+  /** Returns this message with further addressees, and with their direct replies. */
+  MessageStatus alsoFor(List<String> parties, List<UrgentLane.Replied> direct) {
+    List<String> all =
+        Stream.concat(addressed.stream(), parties.stream()).distinct().sorted().toList();
+    return new MessageStatus(id, party, body, lane, mode, saidUs, all, steps, index).with(direct);
   }
 
   /** Only a reply in the message's own mode counts: an exercise ends no live alarm. */

@@ -122,7 +122,11 @@ public final class MessageViews implements NodeQueries.Alarms {
         || own.flatMap(MessageStatus.Steps::answer).isPresent()
         || (own.filter(MessageStatus.Steps::isTaken).isPresent()
             && (finder.liftedBy(message).isPresent() || context.keyring().hasLeft(message.party())))
-        || (own.isEmpty() && message.index() != null);
+        || (own.isEmpty() && message.index() != null && !mayApplyAfterJoining(message));
+  }
+
+  private boolean mayApplyAfterJoining(MessageStatus message) {
+    return !context.speaks() && LiftText.stands(message.body().kind());
   }
 
   /**
@@ -160,14 +164,15 @@ public final class MessageViews implements NodeQueries.Alarms {
     return all;
   }
 
-  private static Views.Trouble unheard(MessageStatus message, List<String> silent, long withinUs) {
+  private Views.Trouble unheard(MessageStatus message, List<String> silent, long withinUs) {
+    Optional<MessageStatus> lifted = finder.liftedBy(message).flatMap(finder::find);
     return new Views.Trouble(
         Micros.instant(message.saidUs() + withinUs),
         "unheard-" + message.id(),
         Sentence.of(
-            "message.unheard",
+            lifted.isPresent() ? "message.unheard.lifting" : "message.unheard",
             String.join(", ", silent),
-            message.body().kind().word(),
+            lifted.orElse(message).body().kind().word(),
             withinUs / 1_000_000),
         true);
   }
@@ -264,7 +269,7 @@ public final class MessageViews implements NodeQueries.Alarms {
         .orElse(SignedBy.NODE);
   }
 
-  private static String address(Address address) {
+  static String address(Address address) {
     return address.post().map(post -> address.party() + "/" + post).orElse(address.party());
   }
 

@@ -1,0 +1,77 @@
+package hotline.node.line;
+
+import static hotline.node.line.TwoNodes.NORTH;
+import static hotline.node.line.TwoNodes.expectDone;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hotline.line.body.Address;
+import hotline.line.body.Kind;
+import hotline.node.api.LineApi;
+import hotline.node.api.MessageRequest;
+import hotline.node.api.RecordRequest;
+import hotline.node.api.Reply;
+import hotline.node.api.Views;
+import hotline.node.peer.PeerEndpoints;
+import hotline.record.statement.Statement;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The urgent lane gives a message to the same parties as the rules. */
+class AddresseesTest {
+  @TempDir private Path folder;
+
+  private static Reply stop(LineApi node, String... to) {
+    return expectDone(
+        node.say(new MessageRequest.Stop(List.of(to), null, null, null, null, null, null, null)));
+  }
+
+  private static List<String> alarms(LineApi node) {
+    return node.messages().alarms().stream().map(Views.Message::id).toList();
+  }
+
+  @Test
+  void misaddressedStopGoesToEveryoneAndItsSenderIsTold() throws Exception {
+    try (ThreeNodes line = new ThreeNodes(folder)) {
+      LineApi north = line.api(NORTH);
+      LineApi east = line.api(ThreeNodes.EAST);
+      expectDone(north.say(new RecordRequest.Sequencer(false)));
+
+      Reply exact = stop(north, "South/DUTY");
+      assertThat(exact.deliveries()).extracting(Reply.PartyDelivery::party).containsExactly("south");
+      assertThat(exact.sentence().toString()).doesNotContain("all parties");
+      for (String wrong : List.of("suoth", "south/tower", "north", "no name")) {
+        for (Reply reply : List.of(stop(north, wrong), stop(north, "south", wrong))) {
+          assertThat(reply.sentence().toString())
+              .contains("named " + wrong + ", so the message was sent to all parties");
+          assertThat(reply.deliveries())
+              .extracting(Reply.PartyDelivery::party)
+              .containsExactly("east", "south");
+          line.until(() -> alarms(east).contains(reply.id()), "it sounds at East");
+        }
+      }
+      line.until(() -> alarms(line.api(ThreeNodes.SOUTH)).size() == 9, "all sound at South");
+      line.until(() -> east.messages().messages(20).size() == 9, "East has received all");
+      assertThat(alarms(east)).doesNotContain(exact.id());
+    }
+  }
+
+  @Test
+  void misaddressedStopOfAnOlderNodeSoundsWithoutTheRecord() throws Exception {
+    try (TwoNodes line = new TwoNodes(folder).start().agree()) {
+      expectDone(line.north().say(new RecordRequest.Sequencer(false)));
+      List<Address> to = List.of(new Address("nroth", Optional.empty()));
+      Statement stop = SouthStatements.sign(line, 0, Kind.STOP, to, null);
+      String id = stop.id().toString();
+
+      assertThat(line.peers(NORTH).post(PeerEndpoints.Call.URGENT, stop.bytes()).status())
+          .isEqualTo(204);
+
+      assertThat(alarms(line.north())).containsExactly(id);
+      assertThat(line.north().messages().message(id).orElseThrow().delivery().delivered())
+          .isNotNull();
+    }
+  }
+}
