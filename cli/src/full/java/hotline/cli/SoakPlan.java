@@ -37,8 +37,8 @@ final class SoakPlan {
     List<String> alone() {
       return switch (fault) {
         case RESTART, KILL, PAUSE, CUT -> awake();
-        case CUT_ONE_WAY -> List.of(party);
-        case FULL_DISK, OLD_CONNECTION -> List.of();
+        // After a one-way cut, calls use the connections that the other party opens.
+        case CUT_ONE_WAY, FULL_DISK, OLD_CONNECTION -> List.of();
       };
     }
 

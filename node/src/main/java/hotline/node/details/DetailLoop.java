@@ -31,8 +31,8 @@ import java.util.function.Supplier;
 
 /**
  * Decides the pairs of notices that may conflict, asking the other party's node until it answers.
- * Until then, a pair is a possible conflict. Each party is asked by its own thread, so a slow
- * party delays no other.
+ * Until then, a pair is a possible conflict. Each party is asked by its own thread, so a slow party
+ * delays no other.
  */
 public final class DetailLoop implements Closeable {
   private static final Duration IDLE = Duration.ofMinutes(1);

@@ -5,6 +5,7 @@ import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +18,12 @@ final class AddressClient {
   private final ConnectionPool urgent;
   private final ConnectionPool routine;
 
+  /** A held poll must not occupy a connection that an urgent call or an urgent poll needs. */
+  private final ConnectionPool urgentPolls;
+
+  private final ConnectionPool routinePolls;
+  private final List<ConnectionPool> pools;
+
   AddressClient(URI address, @Nullable SSLContext tls, LinkMeter meter, InstantSource clock) {
     this.address = address;
     this.tls = tls;
@@ -24,6 +31,9 @@ final class AddressClient {
     this.clock = clock;
     this.urgent = new ConnectionPool(address, tls, meter, null);
     this.routine = new ConnectionPool(address, tls, meter, urgent);
+    this.urgentPolls = new ConnectionPool(address, tls, meter, null);
+    this.routinePolls = new ConnectionPool(address, tls, meter, urgentPolls);
+    this.pools = List.of(urgent, routine, urgentPolls, routinePolls);
   }
 
   @Nullable SSLContext tls() {
@@ -35,7 +45,13 @@ final class AddressClient {
    * repeated on the next one; every peer call is idempotent.
    */
   TimedReply send(PeerRequest request) throws IOException {
-    ConnectionPool pool = request.isUrgent() ? urgent : routine;
+    ConnectionPool pool =
+        switch (request.policy().priority()) {
+          case URGENT -> urgent;
+          case ROUTINE, BULK -> routine;
+          case URGENT_POLL -> urgentPolls;
+          case ROUTINE_POLL -> routinePolls;
+        };
     long callNs = System.nanoTime();
     while (true) {
       PeerConnection connection = pool.acquire(request.isHeartbeat());
@@ -51,7 +67,8 @@ final class AddressClient {
         throw late;
       } catch (IOException broken) {
         meter.reset();
-        if (connection.lastUsedNs() - callNs > 0) {
+        // The sender of a poll has to report the lost connection in its next poll.
+        if (request.isPoll() || connection.lastUsedNs() - callNs > 0) {
           throw broken;
         }
       } finally {
@@ -74,8 +91,13 @@ final class AddressClient {
 
   private void onTimeout(PeerRequest request, ConnectionPool pool, Duration limit) {
     pool.closeIdle();
+    if (request.isUrgent()) {
+      // A held poll would notice a silently lost connection only after its hold time.
+      urgentPolls.closeOpen();
+      routinePolls.closeOpen();
+    }
     // Other calls may be held by the called node, so their timeouts show nothing about the link.
-    if (request.policy().priority() != CallPolicy.Priority.ROUTINE) {
+    if (request.policy().priority() != CallPolicy.Priority.ROUTINE && !request.isPoll()) {
       meter.onDelay(limit);
       meter.reset();
     }
@@ -88,16 +110,14 @@ final class AddressClient {
 
   /** Closes the idle connections. Calls in progress continue. */
   void retire() {
-    urgent.retire();
-    routine.retire();
+    pools.forEach(ConnectionPool::retire);
   }
 
   boolean isUnused() {
-    return urgent.isUnused() && routine.isUnused();
+    return pools.stream().allMatch(ConnectionPool::isUnused);
   }
 
   void close() {
-    urgent.close();
-    routine.close();
+    pools.forEach(ConnectionPool::close);
   }
 }

@@ -9,7 +9,7 @@ import java.time.Duration;
  * @param processing how long the called node may take to answer. The time that the link needs is
  *     added to it.
  */
-record CallPolicy(Priority priority, Duration processing, String mediaType) {
+public record CallPolicy(Priority priority, Duration processing, String mediaType) {
   private static final String COSE = "application/cose";
   private static final String CBOR = "application/cbor";
 
@@ -17,13 +17,17 @@ record CallPolicy(Priority priority, Duration processing, String mediaType) {
   static final CallPolicy FILE = of(Priority.ROUTINE, 10, "");
 
   /** A call's claim on the link. */
-  enum Priority {
+  public enum Priority {
     /** Uses connections of its own, and never waits for another call. */
     URGENT,
     /** Uses the routine connections. The answer may be held for a long time. */
     ROUTINE,
     /** Uses the routine connections, and waits for room in the {@link BulkWindow}. */
-    BULK
+    BULK,
+    /** Asks for the called party's urgent calls, on connections of its own. */
+    URGENT_POLL,
+    /** Asks for the called party's other calls, on connections of its own. */
+    ROUTINE_POLL
   }
 
   static CallPolicy of(Call call) {

@@ -222,6 +222,12 @@ final class ConnectionPool {
     idle.clear();
   }
 
+  /** Closes the idle and the busy connections, which fails the calls in progress. */
+  synchronized void closeOpen() {
+    closeIdle();
+    busy.forEach(PeerConnection::close);
+  }
+
   /** Stops keeping spare connections. Calls in progress continue. */
   synchronized void retire() {
     retired = true;

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Each party has its own connections, which trust that party alone, and its own measurements, so
  * a slow party delays no other. Urgent calls have separate connections, and bulk data is limited so
- * that it does not fill the link's queue. Every call has a time limit, which allows for its size and
- * for the link's delay.
+ * that it does not fill the link's queue. Every call has a time limit, which allows for its size
+ * and for the link's delay.
  *
  * <p>This class is thread-safe.
  */
@@ -36,6 +36,7 @@ public final class HttpPeerTransport implements PeerTransport {
   private volatile Map<String, List<URI>> addresses;
 
   private final PeerTls tls;
+  private volatile PeerRouter router = this::sendDirect;
 
   /** The time that each call carries. */
   private final InstantSource clock;
@@ -105,10 +106,12 @@ public final class HttpPeerTransport implements PeerTransport {
   }
 
   private Peer peer(String party) {
-    return peers.computeIfAbsent(party, _ -> {
-      LinkMeter meter = new LinkMeter(System::nanoTime);
-      return new Peer(meter, new TileDownloads(meter));
-    });
+    return peers.computeIfAbsent(
+        party,
+        _ -> {
+          LinkMeter meter = new LinkMeter(System::nanoTime);
+          return new Peer(meter, new TileDownloads(meter));
+        });
   }
 
   /** Returns the client for a machine, which is a new one when the TLS context has changed. */
@@ -181,19 +184,34 @@ public final class HttpPeerTransport implements PeerTransport {
       return send(party, PeerRequest.get(whole, Map.of(), bytesMax)).reply().toPeerReply();
     }
     int reloadsBefore = reloads();
-    return peer(party).downloads().read(whole, bytesMax, range -> {
-      if (reloads() != reloadsBefore) {
-        throw new IOException("the settings are being reloaded");
-      }
-      return send(party, range);
-    });
+    return peer(party)
+        .downloads()
+        .read(
+            whole,
+            bytesMax,
+            range -> {
+              if (reloads() != reloadsBefore) {
+                throw new IOException("the settings are being reloaded");
+              }
+              return send(party, range);
+            });
   }
 
   private synchronized int reloads() {
     return reloads;
   }
 
+  /** Passes all further requests to {@code next}. */
+  public void useRouter(PeerRouter next) {
+    router = next;
+  }
+
   private TimedReply send(String party, PeerRequest request) throws IOException {
+    return router.send(party, request);
+  }
+
+  /** Sends a request over this node's own connections, trying the party's machines in turn. */
+  public TimedReply sendDirect(String party, PeerRequest request) throws IOException {
     List<URI> all = addresses.getOrDefault(party, List.of());
     if (all.isEmpty()) {
       throw new IOException("no address of " + party + " is configured");

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  * @param reusable whether the connection can carry another request
  */
 @SuppressWarnings("ArrayRecordComponent") // carried once, never compared
-record HttpReply(int status, Map<String, String> headers, byte[] body, boolean reusable) {
+public record HttpReply(int status, Map<String, String> headers, byte[] body, boolean reusable) {
   private static final Pattern STATUS = Pattern.compile("HTTP/1\\.([01]) ([2-5][0-9]{2})( .*)?");
   private static final Pattern LENGTH = Pattern.compile("[0-9]{1,18}");
   private static final Pattern CHUNK = Pattern.compile("([0-9a-fA-F]{1,15})(;.*)?");
@@ -50,7 +50,7 @@ record HttpReply(int status, Map<String, String> headers, byte[] body, boolean r
     return new HttpReply(status, headers, body, reusable && body.length <= bytesMax);
   }
 
-  Optional<String> header(String name) {
+  public Optional<String> header(String name) {
     return Optional.ofNullable(headers.get(name.toLowerCase(Locale.ROOT)));
   }
 

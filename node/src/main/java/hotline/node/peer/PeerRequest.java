@@ -2,6 +2,7 @@ package hotline.node.peer;
 
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Map;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param bytesMax the longest response body that the caller accepts
  */
 @SuppressWarnings("ArrayRecordComponent") // carried once, never compared
-record PeerRequest(
+public record PeerRequest(
     String path,
     CallPolicy policy,
     Map<String, String> headers,
@@ -23,7 +24,7 @@ record PeerRequest(
     int bytesMax) {
   private static final int ANSWER_BYTES_MAX = 1 << 20;
 
-  static PeerRequest post(PeerEndpoints.Call call, byte[] body) {
+  public static PeerRequest post(PeerEndpoints.Call call, byte[] body) {
     CallPolicy policy = CallPolicy.of(call);
     Map<String, String> headers =
         Heartbeat.is(call, body)
@@ -36,12 +37,27 @@ record PeerRequest(
     return new PeerRequest(path, CallPolicy.FILE, headers, null, bytesMax);
   }
 
+  /** Returns a poll of the reverse channel, whose answer may be held for the time {@code hold}. */
+  public static PeerRequest poll(
+      String path, boolean urgent, Duration hold, byte[] body, int bytesMax) {
+    CallPolicy.Priority priority =
+        urgent ? CallPolicy.Priority.URGENT_POLL : CallPolicy.Priority.ROUTINE_POLL;
+    CallPolicy policy = new CallPolicy(priority, hold.plusSeconds(2), "application/cbor");
+    return new PeerRequest(
+        path, policy, Map.of("Content-Type", policy.mediaType()), body, bytesMax);
+  }
+
   int bodyLength() {
     return body == null ? 0 : body.length;
   }
 
-  boolean isUrgent() {
+  public boolean isUrgent() {
     return policy.priority() == CallPolicy.Priority.URGENT;
+  }
+
+  boolean isPoll() {
+    return policy.priority() == CallPolicy.Priority.URGENT_POLL
+        || policy.priority() == CallPolicy.Priority.ROUTINE_POLL;
   }
 
   boolean isHeartbeat() {

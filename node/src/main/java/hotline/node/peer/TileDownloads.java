@@ -89,7 +89,9 @@ final class TileDownloads {
     }
   }
 
-  /** Appends a range, and returns whether it ends the file. A shorter range than asked is refused. */
+  /**
+   * Appends a range, and returns whether it ends the file. A shorter range than asked is refused.
+   */
   private static boolean append(ByteArrayOutputStream file, HttpReply reply, int wanted)
       throws ProtocolException {
     FileRange range =

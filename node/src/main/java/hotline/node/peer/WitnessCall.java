@@ -19,7 +19,7 @@ public final class WitnessCall implements Closeable {
   private static final Duration WITHIN = Duration.ofSeconds(20);
   private static final int ANSWER_BYTES_MAX = 64 << 10;
 
-  private final HttpClient client = 
+  private final HttpClient client =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private final URI address;
 
@@ -35,7 +35,8 @@ public final class WitnessCall implements Closeable {
             .header("Content-Type", "text/plain; charset=utf-8")
             .POST(BodyPublishers.ofByteArray(body))
             .build();
-    return HttpCalls.send(client, request, WITHIN.plus(LinkLimits.transferTime(body.length)), ANSWER_BYTES_MAX);
+    return HttpCalls.send(
+        client, request, WITHIN.plus(LinkLimits.transferTime(body.length)), ANSWER_BYTES_MAX);
   }
 
   @Override

@@ -68,7 +68,8 @@ final class CheckpointExchange implements Closeable {
       Optional<String> version = setup.transport().link(party).recordVersion();
       if (mirror.stopped().isEmpty() && others.get().contains(party) && schedule.isDue(version)) {
         boolean entries = compare(Log.RECORD, setup.keys().log(), setup.record().entries());
-        boolean outcomes = compare(Log.OUTCOMES, setup.keys().outcomes(), setup.record().outcomes());
+        boolean outcomes =
+            compare(Log.OUTCOMES, setup.keys().outcomes(), setup.record().outcomes());
         if (entries && outcomes) {
           schedule.done(version);
         }

@@ -187,9 +187,7 @@ final class Cosigning implements Closeable {
     long sinceNs = laggingSinceNs.orElse(roundStartNs);
     laggingSinceNs = OptionalLong.of(sinceNs);
     if (threads.nanoTime() - sinceNs >= LAG_MAX.toNanos()) {
-      warnings.raise(
-          "behind-" + party,
-          Sentence.of("warning.follower-behind", party));
+      warnings.raise("behind-" + party, Sentence.of("warning.follower-behind", party));
     }
   }
 

@@ -134,7 +134,8 @@ public final class Follower implements Closeable {
     this.probes = new PollSchedule(threads, PROBE_EVERY);
     this.fetches = new PollSchedule(threads, PollSchedule.CHECKPOINTS_EVERY);
     this.mirror =
-        new Mirror(record, keys, transport, parts.warnings(), threads, evidence, promises, progress);
+        new Mirror(
+            record, keys, transport, parts.warnings(), threads, evidence, promises, progress);
     this.entriesOrigin = keys.log().name();
     this.entries = new Witness(parts.cosigner(), this::keysOf, new FollowFirst(true));
     this.outcomes = new Witness(parts.cosigner(), this::keysOf, new FollowFirst(false));

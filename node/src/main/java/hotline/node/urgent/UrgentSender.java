@@ -25,8 +25,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Sends urgent statements to one peer, at once and repeatedly until it has them.
  *
- * <p>The main loop sends one statement at a time. If an alarm is raised while that loop waits for an
- * answer, a second loop sends the alarm on another connection, so that it does not lose a round
+ * <p>The main loop sends one statement at a time. If an alarm is raised while that loop waits for
+ * an answer, a second loop sends the alarm on another connection, so that it does not lose a round
  * trip. Retries are left to the main loop.
  */
 final class UrgentSender implements Closeable {

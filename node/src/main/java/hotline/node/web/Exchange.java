@@ -35,11 +35,12 @@ final class Exchange {
       Function<ServerRequest, Optional<WebResponse>> work) {
     RequestReader intake = RequestReader.here();
     try {
-      answer(request, work).ifPresent(each -> {
-        common(response);
-        response.header("Content-Type", each.mediaType());
-        send(request, response, each, intake);
-      });
+      answer(request, work)
+          .ifPresent(each -> {
+            common(response);
+            response.header("Content-Type", each.mediaType());
+            send(request, response, each, intake);
+          });
     } finally {
       intake.ends();
     }

@@ -2,6 +2,7 @@ package hotline.node.web;
 
 import hotline.node.peer.PeerEndpoints;
 import hotline.node.peer.PeerGate;
+import hotline.node.reverse.ReverseChannels;
 import hotline.node.tls.NodeTls;
 import hotline.node.tls.UntrustedException;
 import io.helidon.webserver.WebServer;
@@ -11,6 +12,7 @@ import java.net.InetSocketAddress;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /** Serves {@code /peer/v1} over mutual TLS. The handshake needs a party's certificate. */
 public final class PeerServer implements AutoCloseable {
@@ -18,13 +20,20 @@ public final class PeerServer implements AutoCloseable {
   private static final int BODY_BYTES_MAX = 65_537;
 
   private final PeerRoutes routes;
+  private final @Nullable ReverseRoutes reverse;
   private final NodeTls tls;
   private final NodeTls.TlsPort door;
   private final WebServer server;
 
-  private PeerServer(InetSocketAddress address, NodeTls tls, PeerEndpoints peers, PeerGate gate)
+  private PeerServer(
+      InetSocketAddress address,
+      NodeTls tls,
+      PeerEndpoints peers,
+      PeerGate gate,
+      @Nullable ReverseChannels channels)
       throws IOException {
     this.routes = new PeerRoutes(peers, gate);
+    this.reverse = channels == null ? null : new ReverseRoutes(routes, channels);
     this.tls = tls;
     this.door = tls.forPeers();
     this.server =
@@ -35,15 +44,32 @@ public final class PeerServer implements AutoCloseable {
             door.connections(),
             REQUEST_TIME,
             BODY_BYTES_MAX,
-            (request, response) ->
-                Exchange.handlePeer(request, response, this::answer));
+            (request, response) -> Exchange.handlePeer(request, response, this::answer));
   }
 
   /** Starts listening; says so if the port is taken. */
   public static PeerServer start(
       InetSocketAddress address, NodeTls tls, PeerEndpoints peers, PeerGate gate)
       throws IOException {
-    PeerServer server = new PeerServer(address, tls, peers, gate);
+    return start(address, tls, peers, gate, null);
+  }
+
+  /**
+   * Starts listening, and starts the reverse channels, which are closed with the server.
+   *
+   * @param channels null if this process neither polls nor answers polls
+   */
+  public static PeerServer start(
+      InetSocketAddress address,
+      NodeTls tls,
+      PeerEndpoints peers,
+      PeerGate gate,
+      @Nullable ReverseChannels channels)
+      throws IOException {
+    PeerServer server = new PeerServer(address, tls, peers, gate, channels);
+    if (server.reverse != null) {
+      server.reverse.start();
+    }
     server.server.start();
     return server;
   }
@@ -66,8 +92,19 @@ public final class PeerServer implements AutoCloseable {
     }
     RequestReader.here().allowSlowLink();
     return PeerRoutes.below(incoming)
-        .map(below -> routes.handle(party, incoming, below))
+        .map(below ->
+            reverse == null
+                ? routes.handle(party, incoming, below)
+                : reverse.handle(party, incoming, below, () -> checkCaller(request)))
         .orElseThrow(() -> Route.missing("address"));
+  }
+
+  private void checkCaller(ServerRequest request) {
+    try {
+      var _ = tls.caller(certificate(request));
+    } catch (UntrustedException refused) {
+      throw Problem.refusal(401, "certificate", String.valueOf(refused.getMessage()));
+    }
   }
 
   private static X509Certificate certificate(ServerRequest request) {
@@ -85,6 +122,9 @@ public final class PeerServer implements AutoCloseable {
 
   @Override
   public void close() {
+    if (reverse != null) {
+      reverse.close();
+    }
     server.stop();
     door.connections().close();
   }

@@ -26,6 +26,7 @@ import hotline.node.keys.LineFolder;
 import hotline.node.keys.PartyKeys;
 import hotline.record.statement.Mode;
 import hotline.testkit.FreePort;
+import hotline.testkit.link.TcpRelay;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -50,6 +51,9 @@ final class SecuredPair implements AutoCloseable {
   final Path folder;
   private final Map<String, Integer> ports = new TreeMap<>();
   final Map<String, Node> nodes = new TreeMap<>();
+
+  /** The relay through which the other party calls a party; empty if it calls directly. */
+  final Map<String, TcpRelay> relays = new TreeMap<>();
 
   SecuredPair(Path folder) throws IOException {
     this.folder = folder;
@@ -107,6 +111,7 @@ final class SecuredPair implements AutoCloseable {
   NodeConfig config(String party) {
     Map<String, List<URI>> others = new TreeMap<>();
     ports.keySet().forEach(each -> others.put(each, List.of(at(each))));
+    relays.forEach((called, relay) -> others.put(called, List.of(relay.address())));
     others.remove(party);
     return new NodeConfig(
         data(party),

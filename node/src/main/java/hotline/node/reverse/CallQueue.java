@@ -1,0 +1,249 @@
+package hotline.node.reverse;
+
+import hotline.node.peer.HttpDate;
+import hotline.node.peer.HttpReply;
+import hotline.node.peer.PeerEndpoints.PeerReply;
+import hotline.node.peer.PeerRequest;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One lane of the calls to one party, which wait until that party polls for them.
+ *
+ * <p>Each poll takes one call. The numbers of calls and polls, the size of a reply and every wait
+ * are bounded. This class is thread-safe.
+ */
+final class CallQueue {
+  static final int CALLS_MAX = 64;
+
+  private final PollLane lane;
+  private final InstantSource clock;
+
+  /** The unfinished calls, oldest first. Guarded by this, as is all other state. */
+  private final List<Pending> calls = new ArrayList<>();
+
+  /** The polls that are being held, oldest first. */
+  private final Deque<Held> polls = new ArrayDeque<>();
+
+  /** Starts at a random value, so that a reply from before a restart matches no call. */
+  private long nextId = ThreadLocalRandom.current().nextLong(1L << 40);
+
+  private boolean open;
+
+  /** Thrown for a call that was not sent, because the channel is closed. */
+  static final class ClosedException extends IOException {
+    private static final long serialVersionUID = 1;
+
+    ClosedException() {
+      super("the reverse channel is closed");
+    }
+  }
+
+  private static final class Pending {
+    final long id;
+    final PeerRequest request;
+    final Duration timeout;
+    final ByteArrayOutputStream received = new ByteArrayOutputStream();
+    long deadlineNs;
+    @Nullable Poll takenBy;
+    @Nullable HttpReply reply;
+    @Nullable String failure;
+
+    Pending(long id, PeerRequest request, Duration timeout) {
+      this.timeout = timeout;
+      this.id = id;
+      this.request = request;
+      extendDeadline();
+    }
+
+    /** One byte more than the limit shows the caller that a reply is too long. */
+    int replyBytesMax() {
+      return request.bytesMax() + 1;
+    }
+
+    void extendDeadline() {
+      deadlineNs = System.nanoTime() + timeout.toNanos();
+    }
+  }
+
+  private static final class Held {
+    final Poll poll;
+    @Nullable PeerReply answer;
+
+    Held(Poll poll) {
+      this.poll = poll;
+    }
+  }
+
+  CallQueue(PollLane lane, InstantSource clock) {
+    this.lane = lane;
+    this.clock = clock;
+  }
+
+  /** Opens or closes the queue. After closing, calls that have been taken can still finish. */
+  synchronized void setOpen(boolean open) {
+    this.open = open;
+    notifyAll();
+  }
+
+  /** Closes the queue and fails all calls. */
+  synchronized void shutDown() {
+    calls.forEach(call -> call.failure = "this node is stopping");
+    setOpen(false);
+  }
+
+  /**
+   * Queues a call and waits for its reply.
+   *
+   * @param timeout how long to wait for the first part of the reply, and for each further part
+   * @throws ClosedException if the call has not been sent
+   * @throws IOException if there is no reply in time; the call may have been executed
+   */
+  synchronized HttpReply call(PeerRequest request, Duration timeout) throws IOException {
+    if (calls.size() >= CALLS_MAX) {
+      throw new IOException("too many calls are waiting for the reverse channel");
+    }
+    Pending call = new Pending(nextId++, request, timeout);
+    calls.add(call);
+    try {
+      dispatch();
+      while (call.reply == null) {
+        if (call.failure != null) {
+          throw new IOException(call.failure);
+        }
+        if (!open && call.takenBy == null) {
+          throw new ClosedException();
+        }
+        if (!await(call.deadlineNs)) {
+          throw new IOException("no answer within " + timeout.toSeconds() + " s");
+        }
+      }
+      return call.reply;
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("interrupted");
+    } finally {
+      calls.remove(call);
+    }
+  }
+
+  /** Accepts the reply that a poll brings, and answers the poll with the next call. */
+  synchronized PeerReply poll(Poll poll) {
+    if (poll.reply().isPresent() && accept(poll.reply().get())) {
+      return PeerReply.empty(Poll.CONTINUE);
+    }
+    Held held = new Held(new Poll(poll.node(), poll.generation(), poll.waits(), Optional.empty()));
+    abandonSuperseded(poll);
+    if (polls.size() >= lane.pollsMax()) {
+      polls.removeFirst().answer = PeerReply.empty(Poll.NO_CALL);
+    }
+    polls.addLast(held);
+    try {
+      dispatch();
+      long deadlineNs = System.nanoTime() + (poll.waits() ? lane.hold().toNanos() : 0);
+      boolean inTime = true;
+      while (held.answer == null && open && inTime) {
+        inTime = await(deadlineNs);
+      }
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+    } finally {
+      polls.remove(held);
+    }
+    return held.answer != null
+        ? held.answer
+        : PeerReply.empty(open ? Poll.NO_CALL : Poll.NOT_NEEDED);
+  }
+
+  /** Adds a part to the reply of its call, and returns whether another part is expected. */
+  private boolean accept(Poll.ReplyPart part) {
+    Pending call =
+        calls.stream()
+            .filter(each -> each.id == part.callId() && each.takenBy != null)
+            .filter(each -> each.reply == null && each.failure == null)
+            .findFirst()
+            .orElse(null);
+    if (call == null) {
+      return false;
+    }
+    int room = call.replyBytesMax() - call.received.size();
+    // Each part extends the deadline, so tiny parts could hold the caller almost for ever.
+    boolean wellSized = part.last() || part.bytes().length >= Poll.ReplyPart.BYTES_MIN;
+    if (part.offset() != call.received.size() || part.bytes().length > room || !wellSized) {
+      call.failure = "the reply on the reverse channel is malformed";
+      return false;
+    }
+    call.received.writeBytes(part.bytes());
+    call.extendDeadline();
+    if (part.last()) {
+      call.reply = new HttpReply(part.status(), part.headers(), call.received.toByteArray(), true);
+    }
+    return !part.last();
+  }
+
+  /**
+   * Releases the polls that may have lost their connection, and queues their calls again. Every
+   * peer call is idempotent. A call whose reply has begun to arrive fails instead.
+   */
+  private void abandonSuperseded(Poll newest) {
+    for (Held held : List.copyOf(polls)) {
+      if (newest.supersedes(held.poll)) {
+        polls.remove(held);
+        held.answer = PeerReply.empty(Poll.NO_CALL);
+      }
+    }
+    for (Pending call : calls) {
+      if (call.reply != null || call.takenBy == null || !newest.supersedes(call.takenBy)) {
+        continue;
+      }
+      if (call.received.size() == 0) {
+        call.takenBy = null;
+      } else {
+        call.failure = "the connection of the reverse channel was lost";
+      }
+    }
+  }
+
+  /** Gives the oldest calls to the oldest polls, and wakes all waiting threads. */
+  private void dispatch() {
+    for (Pending call : calls) {
+      if (open && call.takenBy == null && call.failure == null && !polls.isEmpty()) {
+        Held held = polls.removeFirst();
+        PeerRequest request = call.request;
+        Map<String, String> headers = new HashMap<>(request.headers());
+        headers.put(HttpDate.NAME, HttpDate.of(clock.instant()));
+        CarriedCall carried =
+            new CarriedCall(
+                call.id,
+                request.path(),
+                headers,
+                Optional.ofNullable(request.body()),
+                call.replyBytesMax(),
+                polls.isEmpty());
+        held.answer = new PeerReply(Poll.CALL, "application/cbor", carried.encode());
+        call.takenBy = held.poll;
+      }
+    }
+    notifyAll();
+  }
+
+  /** Waits for a change, and returns false if the deadline has already passed. */
+  private boolean await(long deadlineNs) throws InterruptedException {
+    long leftNs = deadlineNs - System.nanoTime();
+    TimeUnit.NANOSECONDS.timedWait(this, leftNs);
+    return leftNs > 0;
+  }
+}

@@ -1,0 +1,65 @@
+package hotline.node.reverse;
+
+import hotline.record.cbor.CborMap;
+import hotline.record.cbor.CborReader;
+import hotline.record.cbor.CborValue;
+import hotline.record.cbor.Field;
+import hotline.record.cbor.Fields;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * An HTTP request of the peer protocol, in the form in which it is returned to a poll.
+ *
+ * @param id identifies the call in its reply
+ * @param path the path below {@code /peer/v1}
+ * @param headers by name; the names are in lower case once the call has been decoded
+ * @param body the body of a POST; empty for a GET
+ * @param replyBytesMax the length at which the reply's body is cut off
+ * @param lastPoll whether no other poll is waiting in this lane, so that one more is useful
+ */
+public record CarriedCall(
+    long id,
+    String path,
+    Map<String, String> headers,
+    Optional<byte[]> body,
+    int replyBytesMax,
+    boolean lastPoll) {
+  private static final int BODY_BYTES_MAX = 65_536;
+  private static final int PATH_MAX = 200;
+  private static final Pattern PATH = Pattern.compile("[a-z0-9][a-z0-9.-]*(/[a-z0-9][a-z0-9.-]*)*");
+
+  /** The limit on an encoded call. */
+  static final int BYTES_MAX = BODY_BYTES_MAX + Headers.BYTES_MAX + 512;
+
+  byte[] encode() {
+    return CborMap.builder()
+        .put(1, id)
+        .put(2, path)
+        .put(3, Headers.encode(headers))
+        .putOrNull(4, body, CborValue::of)
+        .put(5, replyBytesMax)
+        .put(6, CborValue.of(lastPoll))
+        .build()
+        .encode();
+  }
+
+  /** Decodes hostile bytes; the result is empty if they are malformed. */
+  static Optional<CarriedCall> decode(byte[] bytes) {
+    return CborReader.read(bytes, BYTES_MAX)
+        .then(value -> Field.decode(value, field -> field.map(CarriedCall::read)))
+        .toOptional()
+        .filter(call -> PATH.matcher(call.path).matches());
+  }
+
+  private static CarriedCall read(Fields fields) {
+    return new CarriedCall(
+        fields.integer(1, 0, Long.MAX_VALUE),
+        fields.text(2, PATH_MAX),
+        Headers.read(fields.at(3)),
+        fields.nullable(4, body -> body.bytes(0, BODY_BYTES_MAX)),
+        fields.small(5, 0, Integer.MAX_VALUE),
+        fields.bool(6));
+  }
+}

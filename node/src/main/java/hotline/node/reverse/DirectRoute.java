@@ -1,0 +1,105 @@
+package hotline.node.reverse;
+
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/**
+ * Decides whether this node is unable to connect to a party that can connect to it.
+ *
+ * <p>A failed call proves nothing, because the party or the whole link may be down. The route is
+ * blocked only if the party's own calls keep arriving for a grace period in which this node's calls
+ * get no answer. Any direct answer ends the condition.
+ *
+ * <p>This class is thread-safe.
+ */
+final class DirectRoute {
+  private static final long GRACE_MIN_NS = TimeUnit.SECONDS.toNanos(3);
+  private static final long GRACE_MAX_NS = TimeUnit.SECONDS.toNanos(10);
+
+  private final LongSupplier nanoTime;
+
+  private State state = State.WORKING;
+  private boolean everAnswered;
+  private int urgentCalls;
+  private boolean failedSinceInbound;
+  private long unansweredSinceNs;
+  private long inboundSinceNs;
+
+  private enum State {
+    WORKING,
+    /** An urgent call has begun, or any call has failed, since the last answer. */
+    UNANSWERED,
+    /** In addition, a call from the party has arrived. */
+    SUSPECT,
+    BLOCKED
+  }
+
+  DirectRoute(LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
+  }
+
+  /**
+   * Records that a direct call begins. Only urgent calls are timed; others may rightly take long.
+   *
+   * @return the time, for {@link #ended}
+   */
+  synchronized long began(PollLane lane) {
+    long nowNs = nanoTime.getAsLong();
+    if (lane == PollLane.URGENT) {
+      urgentCalls++;
+      markUnanswered(nowNs);
+    }
+    return nowNs;
+  }
+
+  synchronized void ended(PollLane lane, long beganNs, boolean answered) {
+    if (lane == PollLane.URGENT) {
+      urgentCalls--;
+    }
+    if (answered) {
+      state = State.WORKING;
+      everAnswered = true;
+    } else {
+      markUnanswered(nanoTime.getAsLong());
+      failedSinceInbound |= state == State.SUSPECT && beganNs - inboundSinceNs >= 0;
+    }
+  }
+
+  private void markUnanswered(long nowNs) {
+    if (state == State.WORKING) {
+      state = State.UNANSWERED;
+      unansweredSinceNs = nowNs;
+    }
+  }
+
+  /** Records that a call from the party has arrived, and returns whether the route is blocked. */
+  synchronized boolean onInboundCall() {
+    long nowNs = nanoTime.getAsLong();
+    if (state == State.UNANSWERED) {
+      state = State.SUSPECT;
+      inboundSinceNs = nowNs;
+      failedSinceInbound = false;
+    } else if (state == State.SUSPECT
+        && (urgentCalls > 0 || failedSinceInbound)
+        && nowNs - inboundSinceNs >= graceNs()) {
+      state = State.BLOCKED;
+    }
+    return state == State.BLOCKED;
+  }
+
+  /** On a slow link, the grace period grows with the time that the party needed to connect. */
+  private long graceNs() {
+    return Math.clamp((inboundSinceNs - unansweredSinceNs) * 3 / 4, GRACE_MIN_NS, GRACE_MAX_NS);
+  }
+
+  /**
+   * Records that a poll has arrived, and returns whether the route is blocked. A node that has just
+   * restarted believes the party, which has been polling since before the restart.
+   */
+  synchronized boolean onPoll() {
+    if (!everAnswered) {
+      state = State.BLOCKED;
+    }
+    return state == State.BLOCKED;
+  }
+}

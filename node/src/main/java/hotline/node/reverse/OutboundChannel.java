@@ -1,0 +1,173 @@
+package hotline.node.reverse;
+
+import hotline.node.base.Backoff;
+import hotline.node.peer.HttpReply;
+import hotline.node.peer.LinkLimits;
+import hotline.node.peer.PeerEndpoints.Call;
+import hotline.node.peer.PeerEndpoints.PeerReply;
+import hotline.node.peer.PeerRequest;
+import hotline.node.peer.TimedReply;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.InstantSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sends this node's requests to one party: directly, or through that party's polls while the direct
+ * route is blocked.
+ *
+ * <p>While the channel is open, the direct route is probed at growing intervals. The first answer
+ * closes the channel. This class is thread-safe.
+ */
+final class OutboundChannel {
+  private static final Logger LOG = LoggerFactory.getLogger(OutboundChannel.class);
+
+  private static final Duration PROBE_EVERY_MIN = Duration.ofSeconds(2);
+  private static final Duration PROBE_EVERY_MAX = Duration.ofMinutes(1);
+
+  /** A party that has not polled for this long is probed at the shortest interval. */
+  private static final Duration POLL_OVERDUE = Duration.ofSeconds(6);
+
+  /** Allows for waiting for a poll and for one round trip, each of up to 2 s. */
+  private static final Duration LINK_ALLOWANCE = Duration.ofSeconds(4);
+
+  private static final int CERTIFICATE_REFUSED = 401;
+  private static final int NOT_HERE = 404;
+
+  /** Sends a request over this node's own connections. */
+  interface Direct {
+    TimedReply send(PeerRequest request) throws IOException;
+  }
+
+  private final String party;
+  private final Direct direct;
+  private final DirectRoute route = new DirectRoute(System::nanoTime);
+  private final CallQueue urgent;
+  private final CallQueue routine;
+  private volatile long lastPollNs;
+
+  /** Changed under the lock of this, as is {@link #shutDown}. */
+  private volatile boolean open;
+
+  private volatile boolean shutDown;
+
+  OutboundChannel(String party, Direct direct, InstantSource clock) {
+    this.party = party;
+    this.direct = direct;
+    this.urgent = new CallQueue(PollLane.URGENT, clock);
+    this.routine = new CallQueue(PollLane.ROUTINE, clock);
+  }
+
+  TimedReply send(PeerRequest request) throws IOException {
+    PollLane lane = request.isUrgent() ? PollLane.URGENT : PollLane.ROUTINE;
+    if (!open) {
+      try {
+        return sendDirect(lane, request);
+      } catch (IOException failed) {
+        if (!open) {
+          throw failed;
+        }
+      }
+    }
+    try {
+      long startNs = System.nanoTime();
+      HttpReply reply = queue(lane).call(request, timeout(request));
+      return new TimedReply(reply, Duration.ofNanos(System.nanoTime() - startNs));
+    } catch (CallQueue.ClosedException closed) {
+      if (shutDown) {
+        throw closed;
+      }
+      return sendDirect(lane, request);
+    }
+  }
+
+  private TimedReply sendDirect(PollLane lane, PeerRequest request) throws IOException {
+    long beganNs = route.began(lane);
+    boolean answered = false;
+    try {
+      TimedReply reply = direct.send(request);
+      answered = true;
+      return reply;
+    } finally {
+      route.ended(lane, beganNs, answered);
+    }
+  }
+
+  /** The reply to a POST is short; the reply to a GET may fill a part. */
+  private static Duration timeout(PeerRequest request) {
+    byte[] body = request.body();
+    int bytes = body != null ? body.length : Math.min(request.bytesMax(), Poll.ReplyPart.BYTES_MAX);
+    return request.policy().processing().plus(LINK_ALLOWANCE).plus(LinkLimits.transferTime(bytes));
+  }
+
+  private CallQueue queue(PollLane lane) {
+    return lane == PollLane.URGENT ? urgent : routine;
+  }
+
+  /** Records a direct call from the party, and returns whether the party is to poll. */
+  boolean onInboundCall() {
+    return route.onInboundCall() || open;
+  }
+
+  PeerReply poll(PollLane lane, Poll poll) {
+    lastPollNs = System.nanoTime();
+    openIfBlocked();
+    return queue(lane).poll(poll);
+  }
+
+  private synchronized void openIfBlocked() {
+    if (!open && !shutDown && route.onPoll()) {
+      setOpen(true);
+      LOG.atInfo()
+          .addKeyValue("party", party)
+          .log("cannot connect to this party; calls now use the connections that it opens");
+      Thread.ofVirtual().name("probe " + party).start(this::probeUntilAnswered);
+    }
+  }
+
+  private synchronized void setOpen(boolean now) {
+    open = now;
+    urgent.setOpen(now);
+    routine.setOpen(now);
+  }
+
+  private void probeUntilAnswered() {
+    Backoff backoff = new Backoff(PROBE_EVERY_MIN, PROBE_EVERY_MAX);
+    long dueNs = System.nanoTime();
+    try {
+      while (!shutDown) {
+        long nowNs = System.nanoTime();
+        if (nowNs - dueNs >= 0 || nowNs - lastPollNs > POLL_OVERDUE.toNanos()) {
+          if (probe()) {
+            LOG.atInfo().addKeyValue("party", party).log("can connect to this party again");
+            return;
+          }
+          dueNs = System.nanoTime() + backoff.failed().toNanos();
+        }
+        Thread.sleep(PROBE_EVERY_MIN);
+      }
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+    } finally {
+      setOpen(false);
+    }
+  }
+
+  /** Sends a heartbeat directly, and returns whether the party's node accepted it. */
+  private boolean probe() {
+    try {
+      int status =
+          sendDirect(PollLane.URGENT, PeerRequest.post(Call.URGENT, new byte[0])).reply().status();
+      return status != NOT_HERE && status != CERTIFICATE_REFUSED;
+    } catch (IOException unreachable) {
+      return false;
+    }
+  }
+
+  synchronized void shutDown() {
+    shutDown = true;
+    urgent.shutDown();
+    routine.shutDown();
+  }
+}

@@ -1,0 +1,105 @@
+package hotline.node.reverse;
+
+import hotline.record.cbor.CborMap;
+import hotline.record.cbor.CborReader;
+import hotline.record.cbor.CborValue;
+import hotline.record.cbor.Field;
+import hotline.record.cbor.Fields;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The body of a request for the next carried call. It may bring a part of the previous reply.
+ *
+ * @param node the polling node, which distinguishes the nodes of one party
+ * @param generation increases whenever one of that node's polls in this lane fails. The caller
+ *     cannot see that a held poll has lost its connection, so it abandons older generations.
+ * @param waits whether the poll is to be held while there is no call
+ */
+record Poll(String node, long generation, boolean waits, Optional<ReplyPart> reply) {
+  /** The limit on an encoded poll. */
+  static final int BYTES_MAX = ReplyPart.BYTES_MAX + Headers.BYTES_MAX + 512;
+
+  /** The status of the answer that brings a {@link CarriedCall}. */
+  static final int CALL = 200;
+
+  /** The status of the answer that asks for the next part of the reply. */
+  static final int CONTINUE = 202;
+
+  /** The status of the answer when there is no call. */
+  static final int NO_CALL = 204;
+
+  /** The status of the answer when the caller can connect by itself. */
+  static final int NOT_NEEDED = 410;
+
+  /**
+   * A part of the reply to a carried call.
+   *
+   * @param offset where {@code bytes} begin in the reply's body
+   * @param last whether the body ends with this part
+   */
+  @SuppressWarnings("ArrayRecordComponent") // carried once, never compared
+  record ReplyPart(
+      long callId,
+      int status,
+      Map<String, String> headers,
+      int offset,
+      byte[] bytes,
+      boolean last) {
+    static final int BYTES_MAX = 49_152;
+
+    /** The least length of every part but the last. */
+    static final int BYTES_MIN = 1_024;
+
+    private CborMap encode() {
+      return CborMap.builder()
+          .put(1, callId)
+          .put(2, status)
+          .put(3, Headers.encode(headers))
+          .put(4, offset)
+          .put(5, bytes)
+          .put(6, CborValue.of(last))
+          .build();
+    }
+
+    private static ReplyPart read(Fields fields) {
+      return new ReplyPart(
+          fields.integer(1, 0, Long.MAX_VALUE),
+          fields.small(2, 200, 599),
+          Headers.read(fields.at(3)),
+          fields.small(4, 0, Integer.MAX_VALUE),
+          fields.bytes(5, 0, BYTES_MAX),
+          fields.bool(6));
+    }
+  }
+
+  byte[] encode() {
+    return CborMap.builder()
+        .put(1, node)
+        .put(2, generation)
+        .put(3, CborValue.of(waits))
+        .putOrNull(4, reply, ReplyPart::encode)
+        .build()
+        .encode();
+  }
+
+  /** Decodes hostile bytes; the result is empty if they are malformed. */
+  static Optional<Poll> decode(byte[] bytes) {
+    return CborReader.read(bytes, BYTES_MAX)
+        .then(value -> Field.decode(value, field -> field.map(Poll::read)))
+        .toOptional();
+  }
+
+  private static Poll read(Fields fields) {
+    return new Poll(
+        fields.name(1),
+        fields.integer(2, 0, Long.MAX_VALUE),
+        fields.bool(3),
+        fields.nullable(4, field -> field.map(ReplyPart::read)));
+  }
+
+  /** Returns whether this poll shows that {@code other} may have lost its connection. */
+  boolean supersedes(Poll other) {
+    return node.equals(other.node) && generation > other.generation;
+  }
+}

@@ -1,0 +1,53 @@
+package hotline.node.reverse;
+
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/** The two lanes of a reverse channel. They share no queue, thread or connection. */
+public enum PollLane {
+  /** One poll each for an alarm, a receipt and a heartbeat. Heartbeats use them in turn. */
+  URGENT("reverse/urgent", Duration.ofSeconds(15), 3, 6),
+  ROUTINE("reverse/routine", Duration.ofSeconds(25), 1, 12);
+
+  private final String path;
+  private final Duration hold;
+  private final int initialPolls;
+  private final int pollsMax;
+
+  PollLane(String path, Duration hold, int initialPolls, int pollsMax) {
+    this.path = path;
+    this.hold = hold;
+    this.initialPolls = initialPolls;
+    this.pollsMax = pollsMax;
+  }
+
+  /** Returns the lane that has this path below {@code /peer/v1}, if any. */
+  public static Optional<PollLane> at(List<String> segments) {
+    return segments.size() == 2
+        ? Arrays.stream(values())
+            .filter(lane -> lane.path.equals(String.join("/", segments)))
+            .findFirst()
+        : Optional.empty();
+  }
+
+  /** Returns the path of this lane's polls, below {@code /peer/v1}. */
+  public String path() {
+    return path;
+  }
+
+  /** Returns how long a poll is held while there is no call. */
+  public Duration hold() {
+    return hold;
+  }
+
+  int initialPolls() {
+    return initialPolls;
+  }
+
+  /** Returns the limit on concurrent polls, and therefore on concurrent calls and connections. */
+  int pollsMax() {
+    return pollsMax;
+  }
+}

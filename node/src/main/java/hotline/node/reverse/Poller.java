@@ -1,0 +1,235 @@
+package hotline.node.reverse;
+
+import hotline.node.base.Backoff;
+import hotline.node.peer.HttpReply;
+import java.io.IOException;
+import java.net.ProtocolException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Polls one lane of a party that cannot connect to this node, executes its calls and returns the
+ * replies.
+ *
+ * <p>Each worker thread has one poll or one call in progress. Workers are added while calls keep
+ * all of them busy, up to the lane's limit, and end when they are idle again. All of them end when
+ * the party no longer needs the channel, or does not know it.
+ *
+ * <p>This class is thread-safe.
+ */
+final class Poller {
+  private static final Logger LOG = LoggerFactory.getLogger(Poller.class);
+
+  /** One worker can execute a call while another waits for the next. */
+  private static final int WORKERS_RETAINED = 2;
+
+  /** Stops a party that never holds a poll from keeping a worker spinning. */
+  private static final Duration EMPTY_POLL_MIN = Duration.ofMillis(100);
+
+  private static final int BUSY = 429;
+  private static final int SERVER_ERROR = 500;
+
+  /** Sends a poll over this lane's own connections. */
+  interface Uplink {
+    HttpReply send(byte[] poll) throws IOException;
+  }
+
+  private final String node;
+  private final PollLane lane;
+  private final Uplink uplink;
+  private final Function<CarriedCall, HttpReply> handler;
+
+  /** Guarded by this, as are the fields below. */
+  private int workers;
+
+  /** The workers whose first poll has not been answered. */
+  private int connecting;
+
+  private long generation;
+  private boolean closed;
+
+  /**
+   * Creates a poller without workers.
+   *
+   * @param firstGeneration should be higher after each restart of the node
+   */
+  Poller(
+      String node,
+      PollLane lane,
+      long firstGeneration,
+      Uplink uplink,
+      Function<CarriedCall, HttpReply> handler) {
+    this.node = node;
+    this.lane = lane;
+    this.generation = firstGeneration;
+    this.uplink = uplink;
+    this.handler = handler;
+  }
+
+  /** Starts polling, unless it is already in progress. */
+  synchronized void start() {
+    while (!closed && workers < lane.initialPolls()) {
+      addWorker();
+    }
+  }
+
+  /** Lets each worker end after its current poll or call. */
+  synchronized void close() {
+    closed = true;
+  }
+
+  synchronized int workers() {
+    return workers;
+  }
+
+  /** Handshakes are expensive on a slow link, so workers are added one at a time. */
+  private synchronized void grow() {
+    if (!closed && connecting == 0 && workers < lane.pollsMax()) {
+      addWorker();
+    }
+  }
+
+  private void addWorker() {
+    // Virtual threads wait for each other while all cores are busy.
+    Thread.Builder thread =
+        lane == PollLane.URGENT ? Thread.ofPlatform().daemon() : Thread.ofVirtual();
+    thread.name("poll " + lane.path()).start(new Worker());
+    workers++;
+    connecting++;
+  }
+
+  private final class Worker implements Runnable {
+    private final Backoff backoff = new Backoff(Duration.ofMillis(50), Duration.ofSeconds(2));
+
+    /** Guarded by the poller, as is {@link #ended}. */
+    private boolean connected;
+
+    private boolean ended;
+    private long sentGeneration;
+
+    @Override
+    public void run() {
+      try {
+        while (isRunning()) {
+          try {
+            serve();
+          } catch (IOException failed) {
+            LOG.atDebug().setCause(failed).log("a poll failed");
+            onFailure();
+          } catch (RuntimeException failed) {
+            LOG.atError().setCause(failed).log("a carried call failed");
+            onFailure();
+          }
+        }
+      } catch (InterruptedException interrupted) {
+        Thread.currentThread().interrupt();
+      } finally {
+        end();
+      }
+    }
+
+    /** Polls once, and executes calls for as long as each reply is answered with another call. */
+    private void serve() throws IOException, InterruptedException {
+      long startNs = System.nanoTime();
+      boolean waits = isConnected();
+      HttpReply answer = send(waits, Optional.empty());
+      setConnected(true);
+      while (answer.status() == Poll.CALL && isRunning()) {
+        CarriedCall call =
+            CarriedCall.decode(answer.body())
+                .orElseThrow(() -> new ProtocolException("the carried call is malformed"));
+        backoff.succeeded();
+        if (call.lastPoll()) {
+          grow();
+        }
+        answer = reply(call, handler.apply(call));
+      }
+      if (answer.status() == BUSY || answer.status() >= SERVER_ERROR) {
+        throw new IOException("the poll was answered with " + answer.status());
+      }
+      backoff.succeeded();
+      if (answer.status() != Poll.NO_CALL) {
+        end();
+      } else if (waits) {
+        endIfSpare();
+        Thread.sleep(EMPTY_POLL_MIN.minusNanos(System.nanoTime() - startNs));
+      }
+    }
+
+    /** Sends a reply in parts, and returns the answer to the last part that was sent. */
+    private HttpReply reply(CarriedCall call, HttpReply reply) throws IOException {
+      int length = Math.min(reply.body().length, call.replyBytesMax());
+      for (int offset = 0; ; offset += Poll.ReplyPart.BYTES_MAX) {
+        int end = Math.min(length, offset + Poll.ReplyPart.BYTES_MAX);
+        byte[] bytes = Arrays.copyOfRange(reply.body(), offset, end);
+        Poll.ReplyPart part =
+            new Poll.ReplyPart(
+                call.id(), reply.status(), reply.headers(), offset, bytes, end == length);
+        HttpReply answer = send(true, Optional.of(part));
+        if (part.last() || answer.status() != Poll.CONTINUE) {
+          return answer;
+        }
+      }
+    }
+
+    private HttpReply send(boolean waits, Optional<Poll.ReplyPart> part) throws IOException {
+      synchronized (Poller.this) {
+        sentGeneration = generation;
+      }
+      return uplink.send(new Poll(node, sentGeneration, waits, part).encode());
+    }
+
+    private void onFailure() throws InterruptedException {
+      synchronized (Poller.this) {
+        // Workers that fail together start one new generation between them.
+        generation = Math.max(generation, sentGeneration + 1);
+        setConnected(false);
+        endIfSpare();
+      }
+      Thread.sleep(backoff.failed());
+    }
+
+    private boolean isRunning() {
+      synchronized (Poller.this) {
+        return !closed && !ended;
+      }
+    }
+
+    private boolean isConnected() {
+      synchronized (Poller.this) {
+        return connected;
+      }
+    }
+
+    private void setConnected(boolean now) {
+      synchronized (Poller.this) {
+        if (connected != now) {
+          connected = now;
+          connecting += now ? -1 : 1;
+        }
+      }
+    }
+
+    private void endIfSpare() {
+      synchronized (Poller.this) {
+        if (workers > Math.max(WORKERS_RETAINED, lane.initialPolls())) {
+          end();
+        }
+      }
+    }
+
+    private void end() {
+      synchronized (Poller.this) {
+        if (!ended) {
+          setConnected(true);
+          ended = true;
+          workers--;
+        }
+      }
+    }
+  }
+}

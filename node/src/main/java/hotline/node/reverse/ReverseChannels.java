@@ -1,0 +1,156 @@
+package hotline.node.reverse;
+
+import hotline.node.base.RateLimit;
+import hotline.node.peer.HttpPeerTransport;
+import hotline.node.peer.HttpReply;
+import hotline.node.peer.PeerAnswers;
+import hotline.node.peer.PeerEndpoints.PeerReply;
+import hotline.node.peer.PeerRequest;
+import hotline.node.peer.PeerRouter;
+import hotline.node.peer.PeerTls;
+import hotline.node.peer.TimedReply;
+import java.io.Closeable;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A node's reverse channels with all other parties, in both roles.
+ *
+ * <p>It routes the HTTP requests of a {@link HttpPeerTransport}, so every peer call can be carried,
+ * together with the transport's ranges, bulk limits and measurements. This class is thread-safe.
+ */
+public final class ReverseChannels implements PeerRouter, Closeable {
+  /** The response header by which a node asks the calling party to poll. */
+  public static final String POLL_HEADER = "Poll-Requested";
+
+  /** The limit on the body of a poll. */
+  public static final int POLL_BYTES_MAX = Poll.BYTES_MAX;
+
+  /** For each party and lane. Each carried call takes one poll. */
+  private static final int POLLS_A_SECOND = 5_000;
+
+  /** Executes a carried call exactly as if {@code party} had sent it over its own connection. */
+  public interface Handler {
+    HttpReply answer(String party, CarriedCall call);
+  }
+
+  private final String node;
+  private final HttpPeerTransport transport;
+  private final PeerTls tls;
+  private final InstantSource clock;
+  private final RateLimit polls =
+      new RateLimit(POLLS_A_SECOND, Duration.ofSeconds(1), System::nanoTime);
+
+  /** By party. Guarded by this, as are the fields below. */
+  private final Map<String, OutboundChannel> outbound = new HashMap<>();
+
+  private final Map<String, List<Poller>> pollers = new HashMap<>();
+  private @Nullable Handler handler;
+  private boolean closed;
+
+  /**
+   * Creates the channels of a node, which take effect with {@link #start}.
+   *
+   * @param node the name of this node within its party
+   */
+  public ReverseChannels(
+      String node, HttpPeerTransport transport, PeerTls tls, InstantSource clock) {
+    this.node = node;
+    this.transport = transport;
+    this.tls = tls;
+    this.clock = clock;
+  }
+
+  /** Starts to route the transport's requests, and to execute carried calls with the handler. */
+  public synchronized void start(Handler handler) {
+    this.handler = handler;
+    transport.useRouter(this);
+  }
+
+  @Override
+  public TimedReply send(String party, PeerRequest request) throws IOException {
+    return outbound(party).send(request);
+  }
+
+  /** Records a direct call from a party, and returns whether the response must ask for polls. */
+  public boolean onInboundCall(String party) {
+    return outbound(party).onInboundCall();
+  }
+
+  /** Answers a poll of an authenticated party. It may block for the lane's hold time. */
+  public PeerReply poll(String party, PollLane lane, byte[] body) {
+    if (!polls.take(party + " " + lane)) {
+      return PeerAnswers.problem(429, "busy", "Too many polls of one party.");
+    }
+    return Poll.decode(body)
+        .map(poll -> outbound(party).poll(lane, poll))
+        .orElseGet(() -> PeerAnswers.problem(422, "malformed", "The body is not a poll."));
+  }
+
+  private synchronized OutboundChannel outbound(String party) {
+    OutboundChannel channel =
+        outbound.computeIfAbsent(
+            party, _ -> new OutboundChannel(party, request -> sendDirect(party, request), clock));
+    if (closed) {
+      channel.shutDown();
+    }
+    return channel;
+  }
+
+  private TimedReply sendDirect(String party, PeerRequest request) throws IOException {
+    TimedReply timed = transport.sendDirect(party, request);
+    if (timed.reply().header(POLL_HEADER).isPresent()) {
+      startPolling(party);
+    }
+    return timed;
+  }
+
+  private synchronized void startPolling(String party) {
+    Handler calls = handler;
+    if (calls != null && !closed) {
+      pollers.computeIfAbsent(party, _ -> newPollers(party, calls)).forEach(Poller::start);
+    }
+  }
+
+  private List<Poller> newPollers(String party, Handler calls) {
+    long generation = Math.max(0, clock.millis());
+    return Arrays.stream(PollLane.values())
+        .map(lane ->
+            new Poller(
+                node,
+                lane,
+                generation,
+                poll -> sendPoll(party, lane, poll),
+                call -> calls.answer(party, call)))
+        .toList();
+  }
+
+  /** A call is not executed if the party's authority was replaced while the poll was held. */
+  @SuppressWarnings("ReferenceEquality") // a new context is a new object
+  private HttpReply sendPoll(String party, PollLane lane, byte[] poll) throws IOException {
+    SSLContext context = tls.context(party);
+    PeerRequest request =
+        PeerRequest.poll(
+            lane.path(), lane == PollLane.URGENT, lane.hold(), poll, CarriedCall.BYTES_MAX);
+    HttpReply answer = transport.sendDirect(party, request).reply();
+    if (tls.context(party) != context) {
+      throw new IOException("the TLS context for " + party + " has been replaced");
+    }
+    return answer;
+  }
+
+  /** Fails the waiting calls, releases the held polls, and stops polling. */
+  @Override
+  public synchronized void close() {
+    closed = true;
+    outbound.values().forEach(OutboundChannel::shutDown);
+    pollers.values().forEach(lanes -> lanes.forEach(Poller::close));
+  }
+}

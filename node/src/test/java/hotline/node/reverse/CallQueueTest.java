@@ -1,0 +1,208 @@
+package hotline.node.reverse;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import hotline.node.peer.HttpReply;
+import hotline.node.peer.PeerEndpoints.Call;
+import hotline.node.peer.PeerEndpoints.PeerReply;
+import hotline.node.peer.PeerRequest;
+import hotline.testkit.Chance;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.CompletionService;
+import java.util.concurrent.ExecutorCompletionService;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests a queue against a real {@link Poller} and against hostile polls, without a network. */
+class CallQueueTest {
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final int REPLY_BYTES_MAX = 1 << 20;
+
+  private final CallQueue queue = new CallQueue(PollLane.ROUTINE, InstantSource.system());
+  private final ExecutorService callers = Executors.newVirtualThreadPerTaskExecutor();
+
+  CallQueueTest() {
+    queue.setOpen(true);
+  }
+
+  @AfterEach
+  void close() {
+    queue.shutDown();
+    callers.close();
+  }
+
+  private static PeerRequest request(int number) {
+    return PeerRequest.post(Call.DETAILS, ByteBuffer.allocate(4).putInt(number).array());
+  }
+
+  private Future<HttpReply> call(int number) {
+    return callers.submit(() -> queue.call(request(number), TIMEOUT));
+  }
+
+  private static byte[] bytes(int length) {
+    byte[] bytes = new byte[length];
+    new Random(length).nextBytes(bytes);
+    return bytes;
+  }
+
+  /** Answers with as many bytes as the number in the call. */
+  private static HttpReply execute(CarriedCall call) {
+    int length = ByteBuffer.wrap(call.body().orElseThrow()).getInt();
+    return new HttpReply(201, Map.of("ETag", call.path()), bytes(length), true);
+  }
+
+  private HttpReply uplink(byte[] poll) {
+    PeerReply answer = queue.poll(Poll.decode(poll).orElseThrow());
+    return new HttpReply(answer.status(), Map.of(), answer.body(), true);
+  }
+
+  private CarriedCall take(String node, long generation) {
+    PeerReply answer = queue.poll(new Poll(node, generation, true, Optional.empty()));
+    return CarriedCall.decode(answer.body()).orElseThrow();
+  }
+
+  private int reply(long id, int offset, int length, boolean last) {
+    Poll.ReplyPart part = new Poll.ReplyPart(id, 200, Map.of(), offset, bytes(length), last);
+    return queue.poll(new Poll("a", 1, false, Optional.of(part))).status();
+  }
+
+  @Test
+  void concurrentCallsGetTheirOwnRepliesOfEverySize() throws Exception {
+    int part = Poll.ReplyPart.BYTES_MAX;
+    List<Integer> lengths =
+        new ArrayList<>(List.of(0, 1, part - 1, part, part + 1, 2 * part, REPLY_BYTES_MAX + 9));
+    new Random(1).ints(40, 0, 4 * part).forEach(lengths::add);
+    List<Future<HttpReply>> replies = lengths.stream().map(this::call).toList();
+    Poller poller = new Poller("a", PollLane.ROUTINE, 1, this::uplink, CallQueueTest::execute);
+    poller.start();
+    for (int i = 0; i < lengths.size(); i++) {
+      HttpReply reply = replies.get(i).get();
+      int length = lengths.get(i);
+      assertThat(reply.status()).isEqualTo(201);
+      assertThat(reply.header("ETag")).contains("details");
+      assertThat(reply.body())
+          .isEqualTo(Arrays.copyOf(bytes(length), Math.min(length, REPLY_BYTES_MAX + 1)));
+    }
+    assertThat(poller.workers()).isBetween(1, PollLane.ROUTINE.pollsMax());
+  }
+
+  @Test
+  void callIsRepeatedWhenItsPollHasLostTheConnection() throws Exception {
+    AtomicInteger losses = new AtomicInteger(2);
+    Poller.Uplink lossy =
+        poll -> {
+          HttpReply answer = uplink(poll);
+          if (answer.status() == Poll.CALL && losses.getAndDecrement() > 0) {
+            throw new IOException("connection reset");
+          }
+          return answer;
+        };
+    new Poller("a", PollLane.ROUTINE, 1, lossy, CallQueueTest::execute).start();
+    assertThat(call(5).get().body()).isEqualTo(bytes(5));
+    assertThat(losses).hasValue(-1);
+  }
+
+  @Test
+  void pollOfAnotherNodeDoesNotTakeOverACall() {
+    var _ = call(1);
+    CarriedCall taken = take("a", 1);
+    assertThat(queue.poll(new Poll("b", 2, false, Optional.empty())).status())
+        .isEqualTo(Poll.NO_CALL);
+    assertThat(take("a", 2).id()).isEqualTo(taken.id());
+  }
+
+  @Test
+  void misplacedTricklingAndOversizedRepliesFailTheCall() {
+    Future<HttpReply> misplaced = call(1);
+    assertThat(reply(take("a", 1).id(), 7, 10, true)).isEqualTo(Poll.NO_CALL);
+    Future<HttpReply> trickling = call(2);
+    assertThat(reply(take("a", 1).id(), 0, 10, false)).isEqualTo(Poll.NO_CALL);
+    Future<HttpReply> oversized = call(3);
+    long id = take("a", 1).id();
+    int parts = 0;
+    while (reply(id, parts * 40_000, 40_000, false) == Poll.CONTINUE) {
+      parts++;
+    }
+    assertThat(parts).isEqualTo(REPLY_BYTES_MAX / 40_000);
+    for (Future<HttpReply> failed : List.of(misplaced, trickling, oversized)) {
+      assertThatThrownBy(failed::get).hasMessageContaining("malformed");
+    }
+  }
+
+  @Test
+  void callFailsWhenNobodyPollsInTime() {
+    assertThatThrownBy(() -> queue.call(request(1), Duration.ofMillis(1)))
+        .hasMessageContaining("no answer");
+  }
+
+  @Test
+  void numbersOfCallsAndPollsAreBounded() throws Exception {
+    CompletionService<Object> finished = new ExecutorCompletionService<>(callers);
+    for (int i = 0; i <= CallQueue.CALLS_MAX; i++) {
+      var _ = finished.submit(() -> queue.call(request(1), TIMEOUT));
+    }
+    assertThatThrownBy(finished.take()::get).hasMessageContaining("too many calls");
+
+    CallQueue idle = new CallQueue(PollLane.URGENT, InstantSource.system());
+    idle.setOpen(true);
+    CompletionService<PeerReply> polls = new ExecutorCompletionService<>(callers);
+    for (int i = 0; i <= PollLane.URGENT.pollsMax(); i++) {
+      var _ = polls.submit(() -> idle.poll(new Poll("a", 1, true, Optional.empty())));
+    }
+    assertThat(polls.take().get().status()).isEqualTo(Poll.NO_CALL);
+    idle.setOpen(false);
+    assertThat(polls.take().get().status()).isEqualTo(Poll.NOT_NEEDED);
+  }
+
+  @Test
+  void closingReturnsUnsentCallsAndLetsTakenCallsFinish() throws Exception {
+    Future<HttpReply> taken = call(1);
+    long id = take("a", 1).id();
+    Future<HttpReply> unsent = call(2);
+    queue.setOpen(false);
+    assertThatThrownBy(unsent::get).hasCauseInstanceOf(CallQueue.ClosedException.class);
+    assertThat(reply(id, 0, 3, true)).isEqualTo(Poll.NOT_NEEDED);
+    assertThat(taken.get().body()).isEqualTo(bytes(3));
+  }
+
+  @Test
+  void decodersAcceptOnlyWhatTheyWouldEncode() {
+    Chance chance = Chance.of(1);
+    Map<String, String> headers = Map.of("range", "bytes=0-9");
+    byte[] call = new CarriedCall(9, "a/b", headers, Optional.of(bytes(3)), 7, true).encode();
+    Poll.ReplyPart part = new Poll.ReplyPart(9, 200, headers, 0, bytes(3), true);
+    byte[] poll = new Poll("a", 1, true, Optional.of(part)).encode();
+    for (int i = 0; i < 2_000; i++) {
+      byte[] damagedCall = damage(call, i, chance);
+      CarriedCall.decode(damagedCall)
+          .ifPresent(decoded -> assertThat(decoded.encode()).isEqualTo(damagedCall));
+      byte[] damagedPoll = damage(poll, i, chance);
+      Poll.decode(damagedPoll)
+          .ifPresent(decoded -> assertThat(decoded.encode()).isEqualTo(damagedPoll));
+    }
+    for (String path : List.of("", "/urgent", "record/../keys", "a//b", "urgent?x")) {
+      byte[] bad = new CarriedCall(1, path, headers, Optional.empty(), 1, false).encode();
+      assertThat(CarriedCall.decode(bad)).as(path).isEmpty();
+    }
+  }
+
+  private static byte[] damage(byte[] good, int round, Chance chance) {
+    byte[] damaged = good.clone();
+    damaged[round % good.length] = chance.bytes(1)[0];
+    return damaged;
+  }
+}

@@ -1,0 +1,189 @@
+package hotline.node.tls;
+
+import static hotline.node.tls.SecuredPair.NORTH;
+import static hotline.node.tls.SecuredPair.SOUTH;
+import static hotline.node.tls.SecuredPair.done;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hotline.line.body.KeyBody;
+import hotline.node.api.AnswerWord;
+import hotline.node.api.Certainty;
+import hotline.node.api.KeyRequest;
+import hotline.node.api.MessageKind;
+import hotline.node.api.MessageRequest;
+import hotline.node.api.NoticeRequest;
+import hotline.node.api.RecordRequest;
+import hotline.node.api.Request;
+import hotline.node.api.Views;
+import hotline.node.keys.LineFolder;
+import hotline.node.keys.PartyKeys;
+import hotline.node.keys.RootStatement;
+import hotline.record.statement.Mode;
+import hotline.testkit.GateTest;
+import hotline.testkit.LongTest;
+import hotline.testkit.link.Link;
+import hotline.testkit.link.TcpRelay;
+import hotline.testkit.link.TcpRelay.Policy;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Two real nodes with mutual TLS, of which only one can open connections. North hosts. */
+@GateTest
+class OneWayLineTest {
+  private static final List<String> PARTIES = List.of(NORTH, SOUTH);
+
+  @TempDir private Path temp;
+  private final Link link = new Link();
+  private SecuredPair line;
+
+  @BeforeEach
+  void found() throws IOException {
+    line = new SecuredPair(temp);
+    line.relays.put(NORTH, link.relay(SOUTH, NORTH, line.port(NORTH)));
+    line.relays.put(SOUTH, link.relay(NORTH, SOUTH, line.port(SOUTH)));
+  }
+
+  @AfterEach
+  void close() throws IOException {
+    line.close();
+    link.close();
+  }
+
+  @Test
+  void everythingWorksWhenConnectionsToTheFollowerAreDropped() throws IOException {
+    everythingWorks(SOUTH, Policy.DROP);
+  }
+
+  @Test
+  @LongTest(slice = 2)
+  void everythingWorksWhenConnectionsToTheFollowerAreRefused() throws IOException {
+    everythingWorks(SOUTH, Policy.REFUSE);
+  }
+
+  @Test
+  @LongTest(slice = 5)
+  void everythingWorksWhenConnectionsToTheHostAreDropped() throws IOException {
+    everythingWorks(NORTH, Policy.DROP);
+  }
+
+  @Test
+  @LongTest(slice = 8)
+  void everythingWorksWhenConnectionsToTheHostAreRefused() throws IOException {
+    everythingWorks(NORTH, Policy.REFUSE);
+  }
+
+  @Test
+  @LongTest(slice = 11)
+  void channelFollowsChangesOfTheLinkAndRestartsOfBothNodes() throws IOException {
+    line.start().agree();
+    done(line.api(NORTH).say(new RecordRequest.Sequencer(false)));
+    relayTo(SOUTH).setPolicy(Policy.DROP);
+    link.cutConnections();
+    stopIsDeliveredAndAnswered(NORTH, SOUTH);
+
+    link.cutConnections();
+    stopIsDeliveredAndAnswered(NORTH, SOUTH);
+    for (String party : PARTIES) {
+      line.stop(party);
+      line.start(party);
+      stopIsDeliveredAndAnswered(NORTH, SOUTH);
+    }
+
+    relayTo(SOUTH).setPolicy(Policy.FORWARD);
+    relayTo(NORTH).setPolicy(Policy.REFUSE);
+    link.cutConnections();
+    stopIsDeliveredAndAnswered(NORTH, SOUTH);
+    stopIsDeliveredAndAnswered(SOUTH, NORTH);
+  }
+
+  private TcpRelay relayTo(String party) {
+    return Objects.requireNonNull(line.relays.get(party));
+  }
+
+  private void everythingWorks(String unreachable, Policy policy) throws IOException {
+    relayTo(unreachable).setPolicy(policy);
+    line.start().agree();
+    conflictIsExactAtBothParties();
+    line.until(() -> PARTIES.stream().allMatch(this::isConfirmed), "all is cosigned");
+    for (String party : PARTIES) {
+      line.until(() -> line.api(party).line().troubles().isEmpty(), "no warning at " + party);
+    }
+
+    // From here on, nothing can arrive through the record.
+    done(line.api(NORTH).say(new RecordRequest.Sequencer(false)));
+    stopIsDeliveredAndAnswered(NORTH, SOUTH);
+    stopIsDeliveredAndAnswered(SOUTH, NORTH);
+    revocationArrives(unreachable.equals(NORTH) ? SOUTH : NORTH, unreachable);
+  }
+
+  private void conflictIsExactAtBothParties() {
+    Instant start = Instant.now().truncatedTo(ChronoUnit.SECONDS).plusSeconds(600);
+    NoticeRequest.Volume volume =
+        new NoticeRequest.Volume(
+            List.of("47.0 N 8.0 E"),
+            "5 NM",
+            "FL100",
+            "FL120",
+            start.toString(),
+            start.plusSeconds(600).toString(),
+            null);
+    for (String party : PARTIES) {
+      submit(party, new NoticeRequest.Declare(null, "transit", "TEST01", List.of(volume), null));
+    }
+    for (String party : PARTIES) {
+      line.until(
+          () ->
+              line.api(party).conflicts().conflicts(false).stream()
+                  .anyMatch(conflict -> conflict.certainty() == Certainty.EXACT),
+          party + " has received the details");
+    }
+  }
+
+  private boolean isConfirmed(String party) {
+    Views.RecordState record = line.api(party).line().record();
+    return record.confirmedSize() == line.api(NORTH).line().record().size();
+  }
+
+  private void stopIsDeliveredAndAnswered(String from, String to) {
+    String id = submit(from, MessageRequest.Send.toAll(MessageKind.STOP, null, null));
+    line.until(
+        () -> line.api(to).messages().alarms().stream().anyMatch(alarm -> alarm.id().equals(id)),
+        "the STOP sounds at " + to);
+    line.until(() -> delivery(from, id).delivered() != null, from + " has the receipt");
+    submit(to, new MessageRequest.Answer(id, AnswerWord.WILCO, null));
+    line.until(() -> delivery(from, id).answered() != null, from + " has the answer");
+    assertThat(delivery(from, id).answer()).containsIgnoringCase("wilco");
+  }
+
+  private Views.Delivery delivery(String party, String id) {
+    return line.api(party).messages().message(id).orElseThrow().delivery();
+  }
+
+  private void revocationArrives(String from, String to) throws IOException {
+    PartyKeys keys = PartyKeys.open(line.data(from).resolve("keys"), SecuredPair.RANDOM);
+    byte[] revocation =
+        RootStatement.sign(
+                keys.root(),
+                new LineFolder(line.data(from)).genesis().orElseThrow().lineId(),
+                from,
+                Mode.LIVE,
+                new KeyBody.Revoke(keys.node().publicKey(), "stolen"),
+                SecuredPair.RANDOM,
+                Instant.now())
+            .bytes();
+    done(line.api(from).say(new KeyRequest.Tell(revocation)));
+    line.until(() -> !line.isQuiet(to, "key-revoked-" + from), to + " has the revocation");
+  }
+
+  private String submit(String party, Request request) {
+    return Objects.requireNonNull(done(line.api(party).say(request)).id());
+  }
+}
