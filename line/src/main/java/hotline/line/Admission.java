@@ -20,18 +20,19 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Whether a statement may have the next place in the record: of this line, signed by the key in
- * force, with its place in its chain. Asked in order by the host before it orders, by every
- * follower and by an offline check after; all get one answer. Asking changes nothing.
+ * The decision whether a statement may be appended to the record. It must belong to this line, be
+ * signed by a valid key, and fit into its chain. The host checks this before it orders a statement;
+ * followers and offline verifiers repeat the check and get the same result. Checking has no side
+ * effects.
  */
 public sealed interface Admission {
   /** The statement may be recorded. */
   record Admit() implements Admission {}
 
   /**
-   * The statement is in the record already; sending it again is harmless.
+   * The statement is already in the record. Submitting it again is harmless.
    *
-   * @param index its place, unless that was too long ago
+   * @param index the index of its entry, or empty if that is too old to be remembered
    */
   record Duplicate(OptionalLong index) implements Admission {
     /** The code of a duplicate. */
@@ -46,9 +47,10 @@ public sealed interface Admission {
   }
 
   /**
-   * Checks a statement; its signature only if it was not checked before under the right key.
+   * Checks whether a statement may be recorded. Skips signature verification if {@code verified}
+   * shows that it was already done with the right key.
    *
-   * @param isRecorded whether it stands in the record already
+   * @param isRecorded whether the statement is already in the record
    */
   static Admission check(
       LineState state,
@@ -61,7 +63,7 @@ public sealed interface Admission {
     }
     OptionalLong recorded = state.recentIndex(statement.id());
     RulesVersion rules = state.agreement().rules();
-    // Rules 1 know an old statement by its place in its chain alone.
+    // Rules version 1 detects an old duplicate only by its position in its chain.
     if (recorded.isPresent() || (isRecorded && rules.has(Correction.STARTS))) {
       return new Duplicate(recorded);
     }
@@ -121,7 +123,7 @@ public sealed interface Admission {
    */
   private static Optional<Refuse> silent(LineState state, Statement statement) {
     String name = statement.header().chain().party();
-    // Asked of every statement; most lines have neither.
+    // Fast path: this runs for every statement, and most lines have no observers or witnesses.
     Optional<Terms> terms =
         state.terms().filter(each -> !each.observers().isEmpty() || !each.witnesses().isEmpty());
     if (terms.isEmpty()) {
@@ -145,7 +147,9 @@ public sealed interface Admission {
     return isNamed(key, statement) && statement.signedBy(key);
   }
 
-  /** The genesis in a statement that may be the first of this line. */
+  /**
+   * Returns the genesis that the statement contains, if it is a valid first statement of this line.
+   */
   static Optional<Genesis> foundation(LineState state, Statement statement) {
     boolean begins =
         statement.header().kind() == Header.BEGIN

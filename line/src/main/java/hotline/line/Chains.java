@@ -15,40 +15,49 @@ import java.util.Map;
 import java.util.SequencedSet;
 
 /**
- * Where the chains of a line stand. Under rules 1 each is known for ever, and a node may begin
- * {@value ChainHeads#INCARNATIONS_MAX} in a lane. From rules 2 on a node may begin any number, and
- * the {@value #ROUTINE_KEPT} routine and {@value #URGENT_KEPT} urgent ones that it used last are
- * known. A forgotten chain brings nothing back, because {@link Admission} refuses each statement
- * that stands in the record.
+ * Tracks the state of a line's statement chains. Under rules version 1, every chain is remembered
+ * for ever, and a node may begin {@value ChainHeads#INCARNATIONS_MAX} chains per lane. From version
+ * 2, a node may begin any number, and only its {@value #ROUTINE_KEPT} routine and {@value
+ * #URGENT_KEPT} urgent chains that were used most recently are remembered. Forgetting a chain does
+ * not allow replays, because {@link Admission} rejects every statement that is already in the
+ * record.
  *
- * <p>Each start takes two chains, and each word of a root key takes one. If all were kept, a
- * party's STOP would be refused one day.
+ * <p>Each start of a node uses two chains, and each statement signed by a root key uses one. If all
+ * were retained, the limit would eventually cause a party's STOP to be refused.
  *
- * <p><b>Limits.</b> An alarm that was never recorded can still enter days late. If a node has
- * signed two alarms with one number in a forgotten chain, both enter, and prove that against it.
+ * <p><b>Limitations.</b> An alarm that was never recorded can still be admitted days late. If a
+ * node has signed two alarms with the same sequence number in a forgotten chain, both are admitted,
+ * and they are evidence against that node.
  *
- * <p><b>Not chosen.</b> A limit by signed time: one start with a wrong clock would shut out the
- * alarms after it. One chain over all starts: a restored node would use its numbers again.
+ * <p><b>Rejected alternatives.</b> With a limit based on signed time, one start with a wrong clock
+ * would block later alarms. With a single chain across all starts, a node restored from a backup
+ * would reuse sequence numbers.
  */
 final class Chains {
-  /** Each takes some 300 bytes. */
+  /** The number of routine chains remembered per node. Each takes about 300 bytes. */
   private static final int ROUTINE_KEPT = 64;
 
-  /** An urgent chain takes up to 240 KB: 1,024 used numbers with their ids, and as many gaps. */
+  /**
+   * The number of urgent chains remembered per node. Each takes up to 240 KB: 1,024 used sequence
+   * numbers with their ids, and as many gaps.
+   */
   private static final int URGENT_KEPT = 2;
 
   private static final Incarnation ANY = new Incarnation(0, 0);
 
   private final ChainHeads heads = new ChainHeads();
 
-  /** By node and lane, as a chain of incarnation 0: the chains that are known, last used last. */
+  /**
+   * The remembered chains of each node and lane, least recently used first. The key is a chain with
+   * incarnation 0.
+   */
   private final Map<Chain, SequencedSet<Chain>> used = new HashMap<>();
 
   ChainHeads heads() {
     return heads;
   }
 
-  /** Whether a statement that does not stand in the record has its place in its chain. */
+  /** Checks whether a statement that is not yet in the record fits into its chain. */
   ChainVerdict check(Claim claim, RulesVersion rules) {
     ChainVerdict verdict = ChainRules.check(heads, claim);
     return rules.has(Correction.STARTS) && isOnlyForgotten(claim, verdict)
@@ -65,7 +74,7 @@ final class Chains {
         || (verdict instanceof ChainVerdict.Used && claim.header().chain().lane() == Lane.URGENT);
   }
 
-  /** Notes that a statement was recorded under these rules. */
+  /** Advances the chain of a statement that was recorded under the given rules. */
   void admit(Claim claim, RulesVersion rules) {
     Chain chain = claim.header().chain();
     SequencedSet<Chain> own =

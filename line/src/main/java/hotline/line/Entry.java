@@ -11,15 +11,16 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 
 /**
- * One entry of the record, with the facts that {@link LineState} needs to judge it. The three flags
- * follow from the record alone, so every node finds the same.
+ * One entry of the record, with the facts that {@link LineState} needs to evaluate it. The three
+ * flags depend only on the record, so every node computes the same values.
  *
- * @param index from 0
- * @param bytes as in the log; do not change them
+ * @param index the position in the record, starting at 0
+ * @param bytes the entry as stored in the log; must not be modified
  * @param basisHolds whether the statement's basis, if any, is a root of this record
- * @param refersHold whether every statement that it refers to is recorded before it
- * @param isRecorded whether the statement itself is recorded before
- * @param verified an earlier check of the signature; ignored unless it used the key in force
+ * @param refersHold whether every statement that it refers to was recorded earlier
+ * @param isRecorded whether the same statement was recorded earlier
+ * @param verified the result of an earlier signature check; ignored unless it used the currently
+ *     valid key
  */
 @SuppressWarnings("ArrayRecordComponent") // Entries are never compared.
 public record Entry(
@@ -36,8 +37,8 @@ public record Entry(
   }
 
   /**
-   * The ids that a statement refers to, at most 16. They must be in the record, but need not be in
-   * the state.
+   * Returns the ids of the statements that a statement refers to, at most 16. They must be in the
+   * record, but need not be in the state.
    */
   public static List<StatementId> refers(Statement statement) {
     return Kind.ofCode(statement.header().kind())
@@ -48,9 +49,10 @@ public record Entry(
   }
 
   /**
-   * Whether the basis of a statement, ordered at {@code index}, is of this record.
+   * Returns whether the basis of the statement at {@code index}, if it has one, is a prefix of this
+   * record.
    *
-   * @param rootAt this record's root at a size from 0 to {@code index}
+   * @param rootAt returns this record's root hash at a size from 0 to {@code index}
    */
   public static boolean basisHolds(
       Statement statement, long index, LongFunction<Optional<Hash>> rootAt) {

@@ -49,7 +49,10 @@ import java.util.SequencedMap;
  * immutable.
  */
 public final class LineState {
-  /** The latest entries whose ids are known, so that a statement sent again is told its place. */
+  /**
+   * The number of recent statement ids that are remembered, so that the index of a duplicate can be
+   * reported.
+   */
   static final int RECENT_MAX = 16_384;
 
   private final LineId line;
@@ -62,24 +65,25 @@ public final class LineState {
     this.line = line;
   }
 
-  /** The state of a line before its first entry. */
+  /** Creates the state of a line before its first entry. */
   public static LineState of(LineId line) {
     return new LineState(line);
   }
 
   /**
-   * Takes one more entry.
+   * Applies the next entry and returns its outcome.
    *
-   * @throws IllegalArgumentException if it is not the next one, which is a fault of the caller
-   * @throws UnknownRules if it brings rules that this program does not know; nothing has changed
+   * @throws IllegalArgumentException if the entry's index is not the next one
+   * @throws UnknownRules if the entry introduces a rules version that this program does not
+   *     support; the state is then unchanged
    */
   public Outcome apply(Entry entry) {
     return apply(entry, Statements.parse(entry.bytes()));
   }
 
   /**
-   * As {@link #apply(Entry)}, for a caller that has parsed the entry's bytes already: reading them
-   * is a third of the work.
+   * Applies an entry that the caller has already parsed. Otherwise like {@link #apply(Entry)},
+   * where parsing is a third of the work.
    *
    * @param parsed the result of {@link Statements#parse} for the entry's bytes
    */
@@ -143,8 +147,8 @@ public final class LineState {
   }
 
   /**
-   * A bad officer's signature never refuses an urgent statement: the node's signature is enough for
-   * an alarm.
+   * Decides on a statement. An invalid officer signature causes a refusal only in the routine lane,
+   * because the node's signature is sufficient for an alarm.
    */
   private Ruling ruling(OrderedStatement ordered, OfficerCheck officer, Entry entry) {
     return officer instanceof OfficerCheck.Bad(Ruling.Refused why) && ordered.lane() == Lane.ROUTINE
@@ -157,7 +161,9 @@ public final class LineState {
     return Outcome.of(size, statement.id().hash(), verdict, code, sentence, effects);
   }
 
-  /** The only way in which the state changes. */
+  /**
+   * Applies an effect. All changes to the chains and the features' state go through this method.
+   */
   private void on(Effect effect) {
     if (effect instanceof ChainEffect.Advanced advanced) {
       chains.admit(advanced.claim(), rules.terms.rules());
@@ -169,32 +175,30 @@ public final class LineState {
     rules.on(effect);
   }
 
-  /** The line. */
   public LineId line() {
     return line;
   }
 
-  /** How many entries it has taken. */
+  /** Returns the number of entries applied so far. */
   public long size() {
     return size;
   }
 
-  /** Genesis, terms and proposals. */
+  /** Returns the genesis, the terms and the proposals. */
   public Agreement agreement() {
     return rules.terms;
   }
 
-  /** The terms in force, if there are. */
+  /** Returns the terms in force, if any. */
   public Optional<Terms> terms() {
     return rules.terms.inForce().map(TermsInForce::terms);
   }
 
-  /** Channel statuses and offers. */
+  /** Returns the channel statuses and offers. */
   public Statuses statuses() {
     return rules.statuses;
   }
 
-  /** Notices. */
   public Notices notices() {
     return rules.notices;
   }
@@ -207,7 +211,7 @@ public final class LineState {
     return rules.watches;
   }
 
-  /** The breach ledger. */
+  /** Returns the breach ledger. */
   public Breaches breaches() {
     return rules.breaches;
   }
@@ -216,12 +220,12 @@ public final class LineState {
     return rules.incidents;
   }
 
-  /** The cases of the working group. */
+  /** Returns the cases of the working group. */
   public Cases cases() {
     return rules.cases;
   }
 
-  /** Motions and tasks of incidents and cases. */
+  /** Returns the motions and tasks of incidents and cases. */
   public OpenMotions matters() {
     return rules.matters;
   }
@@ -230,7 +234,7 @@ public final class LineState {
     return rules.thirdParties;
   }
 
-  /** Where the chains stand; not to be changed. */
+  /** Returns the heads of the statement chains. The caller must not modify them. */
   public ChainHeads heads() {
     return chains.heads();
   }
@@ -239,23 +243,23 @@ public final class LineState {
     return chains;
   }
 
-  /** Enrolled and revoked keys. */
+  /** Returns the enrolled and revoked keys. */
   public KeyBook keys() {
     return rules.keys;
   }
 
-  /** The key with this name that speaks for a node of a party now, or for its root. */
+  /** Returns the key with the given id, if it is currently valid for the party's node or root. */
   public Optional<PublicKey> key(String party, String node, KeyId kid) {
     return rules.keys.key(party, node, kid);
   }
 
-  /** The place of a statement, if it was recorded lately. */
+  /** Returns the index of a statement, if it was recorded recently. */
   public OptionalLong recentIndex(StatementId id) {
     Long index = recent.get(id);
     return index == null ? OptionalLong.empty() : OptionalLong.of(index);
   }
 
-  /** The parts of the state, for the tests of this package. */
+  /** Returns the components of the state, for tests in this package. */
   Rules rules() {
     return rules;
   }

@@ -17,11 +17,12 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks a record from its line id alone: each entry must be a statement, in its chain, signed by a
- * key in force, with the outcome that the outcome log claims. Stops at the first fault. A Merkle
- * tree only proves that all parties saw the same entries; this check proves who signed them.
+ * Verifies a record, given only its line id. Each entry must be a statement that fits into its
+ * chain, is signed by a valid key, and has the outcome that the outcome log claims. Verification
+ * stops at the first fault. A Merkle tree proves only that all parties saw the same entries; this
+ * check proves who signed them.
  *
- * <p>Not thread-safe.
+ * <p>This class is not thread-safe.
  */
 public final class RecordCheck {
   private final LineState state;
@@ -32,9 +33,10 @@ public final class RecordCheck {
   private @Nullable Outcome last;
 
   /**
-   * A check from the first entry on.
+   * Creates a check that starts at the first entry.
    *
-   * @param rootAt the log's root at a size not greater than the number of entries checked so far
+   * @param rootAt returns the log's root hash at a size not greater than the number of entries
+   *     checked so far
    */
   public RecordCheck(LineId line, LongFunction<Optional<Hash>> rootAt) {
     this.state = LineState.of(line);
@@ -44,25 +46,28 @@ public final class RecordCheck {
   /**
    * The first faulty entry.
    *
-   * @param index its place, from 0
-   * @param code of a {@link Refusal}, {@code outcome-differs} or {@code rules-unknown}
+   * @param index its position in the record, starting at 0
+   * @param code the code of a {@link Refusal}, {@code outcome-differs} or {@code rules-unknown}
    */
   public record Fault(long index, String code, String sentence) {}
 
   /**
-   * The counts so far.
+   * The totals of a record check.
    *
-   * @param entries without fault
-   * @param refusals how many of them were refused, by code
+   * @param entries the number of entries that passed the check
+   * @param refusals how many of those were refused by the rules, by refusal code
    */
   public record Summary(long entries, SortedMap<String, Long> refusals) {}
 
-  /** Takes the next entry; the first fault of all, if there is one by now. */
+  /** Checks the next entry. Returns the first fault found so far, if any. */
   public Optional<Fault> next(byte[] entry) {
     return check(entry, null);
   }
 
-  /** Takes the next entry with the leaf of the outcome log that belongs to it. */
+  /**
+   * Checks the next entry and compares its outcome with the given leaf of the outcome log. Returns
+   * the first fault found so far, if any.
+   */
   public Optional<Fault> next(byte[] entry, byte[] outcome) {
     return check(entry, outcome);
   }
@@ -107,9 +112,9 @@ public final class RecordCheck {
   }
 
   /**
-   * The leaf of the outcome log for the last entry that was taken.
+   * Returns the leaf of the outcome log for the last entry checked.
    *
-   * @throws IllegalStateException if none was
+   * @throws IllegalStateException if no entry has been checked
    */
   public byte[] outcome() {
     if (last == null) {
@@ -118,12 +123,12 @@ public final class RecordCheck {
     return last.bytes();
   }
 
-  /** The counts so far. */
+  /** Returns the totals for the entries checked so far. */
   public Summary summary() {
     return new Summary(fault == null ? state.size() : fault.index(), new TreeMap<>(refusals));
   }
 
-  /** The state after the checked entries; do not change it. */
+  /** Returns the state after the checked entries. The caller must not modify it. */
   public LineState state() {
     return state;
   }

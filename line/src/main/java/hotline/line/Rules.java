@@ -71,7 +71,7 @@ import org.jspecify.annotations.Nullable;
  * so a statement changes nothing beyond its effects.
  */
 final class Rules {
-  /** Clauses of a change that one sentence lists. */
+  /** The maximum number of changed clauses that a refusal message lists. */
   private static final int CHANGES_SHOWN = 5;
 
   final SignedTimes times = new SignedTimes();
@@ -88,7 +88,7 @@ final class Rules {
   final CaseRules cases = new CaseRules(files, matters);
   final ThirdPartyRules thirdParties = new ThirdPartyRules(terms);
 
-  /** Judges a statement; changes nothing. */
+  /** Decides whether to accept a statement, without changing any state. */
   Ruling decide(OrderedStatement ordered, boolean basisHolds, boolean refersHold) {
     Header header = ordered.statement().header();
     Optional<Kind> kind =
@@ -183,14 +183,16 @@ final class Rules {
       return Optional.of(
           Refusals.STALE_TERMS.refuse(changesSince(body.kind(), named, inForce.terms())));
     }
-    // Statuses are said in the mode of the line, and suspend nothing of another.
+    // Statuses are declared in the line's mode, and do not suspend statements of another mode.
     boolean apart = terms.mode().flatMap(ordered::barredFrom).isPresent();
     return apart || body.alwaysPasses() || inForce.terms().survives(body.kind())
         ? Optional.empty()
         : statuses.suspension(ordered, about(ordered, body, inForce.terms()), inForce.terms());
   }
 
-  /** The activities that a statement is about; empty if any of them is unknown. */
+  /**
+   * Returns the activities that a statement concerns, or an empty list if any of them is unknown.
+   */
   private List<Activity> about(OrderedStatement ordered, Body body, Terms now) {
     if (body instanceof NoticeBody.Declare declare) {
       return List.of(declare.activity());
@@ -198,7 +200,7 @@ final class Rules {
     if (body instanceof NoticeBody notice) {
       return notices.meant(ordered, notice, now).map(Notice::activity).stream().toList();
     }
-    // Nothing else that a suspension may refuse lies anywhere.
+    // No other statement that a suspension can refuse has a location.
     return body instanceof MessageBody.Message message
         ? activities(message.notices().stream().map(NoticeRef::entity).toList())
         : List.of();
@@ -212,7 +214,7 @@ final class Rules {
     return live.size() == entities.size() ? live : List.of();
   }
 
-  /** The changes since the named terms that matter to this kind. */
+  /** Describes the changes since the named terms that affect this kind of statement. */
   private Sentence changesSince(Kind kind, @Nullable Hash named, Terms now) {
     if (named == null) {
       return Sentence.of("refused.terms-none");
@@ -247,18 +249,22 @@ final class Rules {
           terms.genesis().isEmpty()
               ? found(begin.genesis().get(), ordered)
               : Refusals.GENESIS_AGAIN.refuse();
-      // That the chain goes on is an effect of everything recorded.
+      // No further effect is needed: every recorded statement advances its chain.
       case ChainBody.Begin _, ChainBody.Withdraw _ -> Ruling.grant();
     };
   }
 
   private static Ruling found(Genesis genesis, OrderedStatement ordered) {
-    // Throws if this program does not know them, before anything changes.
+    // Throws UnknownRules, before anything changes, if this program does not support the rules
+    // version.
     RulesVersion _ = genesis.rules();
     return Ruling.grant(new ChainEffect.Founded(genesis, ordered.mode()));
   }
 
-  /** An exercise never changes the live state, and a live statement never changes an exercise. */
+  /**
+   * Refuses a statement whose mode differs from the line's, so that exercises and live operations
+   * never affect each other.
+   */
   private Optional<Ruling.Refused> wrongMode(OrderedStatement ordered) {
     return terms.mode().flatMap(ordered::wrongMode);
   }
@@ -291,14 +297,17 @@ final class Rules {
     return new Ruling.Granted(all);
   }
 
-  /** An exercise may have a time of its own. */
+  /**
+   * Records the signed time of a statement in the line's mode. Other modes are ignored, because an
+   * exercise may use its own clock.
+   */
   private void clock(Header header, long index) {
     if (terms.mode().filter(mode -> mode != header.mode()).isEmpty()) {
       times.add(header.chain().party(), index, header.timeUs());
     }
   }
 
-  /** Applies an effect; {@link LineState} keeps the chains. */
+  /** Applies an effect to the feature that owns it. {@link LineState} updates the chains itself. */
   void on(Effect effect) {
     switch (effect) {
       case ChainEffect.Advanced(Claim claim, long index) -> clock(claim.header(), index);

@@ -4,9 +4,12 @@ import hotline.line.base.Coded;
 
 /** The judgement on an entry. */
 public enum Verdict implements Coded {
-  /** The entry counts. */
+  /** The entry was accepted and takes effect. */
   ACCEPTED(0),
-  /** A rule refuses it: recorded, its number is used, it changes nothing else. */
+  /**
+   * A rule refused the entry. It stays in the record and uses up its sequence number, but does not
+   * take effect.
+   */
   REFUSED(1),
   /**
    * The host should not have ordered the entry. It changes nothing and is evidence against the

@@ -4,9 +4,9 @@ import hotline.record.signature.PublicKey;
 import hotline.record.statement.StatementId;
 
 /**
- * A signature check that the caller has made already, of exactly these bytes.
+ * The result of a signature check that the caller has already made on exactly these bytes.
  *
  * @param id the statement that was checked
- * @param key under which its signature held
+ * @param key the key under which its signature was valid
  */
 public record VerifiedSignature(StatementId id, PublicKey key) {}

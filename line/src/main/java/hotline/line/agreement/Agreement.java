@@ -14,52 +14,61 @@ import java.util.Optional;
 public interface Agreement extends RulesSource {
   Optional<Genesis> genesis();
 
-  /** The mode in which the line was founded: terms and statuses are said in no other. */
+  /**
+   * Returns the mode in which the line was founded. Terms and statuses are accepted only in this
+   * mode.
+   */
   Optional<Mode> mode();
 
-  /** The newest rules that each party's program knows, by party; a party that said nothing: 1. */
+  /**
+   * Returns the newest rules version that each party has announced support for. A party that is
+   * absent is assumed to support version 1.
+   */
   Map<String, Integer> rulesKnown();
 
-  /** The terms in force; empty until all parties have signed the first. */
+  /** Returns the terms in force, or empty until all parties have signed the first terms. */
   Optional<TermsInForce> inForce();
 
-  /** Terms that were in force some time ago; the latest are kept. */
+  /** Returns the former terms with the given hash. Only the most recent ones are retained. */
   Optional<Terms> earlier(Hash hash);
 
   /**
-   * The proposals that are not over, in the order in which they came: at most one of each party
-   * that can still be signed, and one that all have signed and that waits for its time.
+   * Returns the pending proposals, oldest first. There is at most one per party that is open for
+   * signing, and at most one that all have signed and that awaits its effective time.
    */
   List<Proposal> proposals();
 
-  /** The proposal that is not over with this hash. */
+  /** Returns the pending proposal with the given hash. */
   Optional<Proposal> proposal(Hash hash);
 
   /**
-   * The latest proposals that did not come into force, and how they ended: vetoes with their scope
-   * and reason are here. In the order in which they ended; at most {@value
-   * EndedProposals#ENDED_MAX} ended by each party.
+   * Returns the most recent proposals that did not come into force, in the order in which they
+   * ended. Vetoes include their scope and reason. At most {@value EndedProposals#ENDED_MAX} are
+   * retained for each party that ended them.
    */
   List<EndedProposal> ended();
 
   /**
-   * The key that the terms in force name for a node of a party, or for its root. Whether it still
-   * counts, the party says: {@link hotline.line.key.KeyBook}.
+   * Returns the key that the terms in force list for a party's node or root. The party may have
+   * revoked it since; see {@link hotline.line.key.KeyBook}.
    */
   Optional<PublicKey> key(String party, String node);
 
-  /** The terms that were in force lately, oldest first. */
+  /** Returns the most recent former terms, oldest first. */
   List<Terms> earlier();
 
-  /** Whether this was a party once and is none now. */
+  /** Returns whether the given party was once on the line and has left it. */
   boolean hasLeft(String party);
 
-  /** The names of all that are or were parties, in order: each may have said something. */
+  /**
+   * Returns the sorted names of all current and former parties, any of which may have statements in
+   * the record.
+   */
   List<String> everyParty();
 
   /**
-   * The names of the parties by the terms in force, in order; before the first terms those of the
-   * genesis, and none before the first entry.
+   * Returns the sorted names of the parties to the terms in force. Before the first terms these are
+   * the parties of the genesis, and before the first entry the list is empty.
    */
   List<String> parties();
 }

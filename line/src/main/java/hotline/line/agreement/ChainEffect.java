@@ -34,7 +34,7 @@ public sealed interface ChainEffect extends Effect {
     }
   }
 
-  /** The line exists. */
+  /** The line has been founded by its first entry. */
   @Tag("founded")
   record Founded(Genesis genesis, Mode mode) implements ChainEffect {}
 }

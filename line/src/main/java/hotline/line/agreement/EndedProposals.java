@@ -9,10 +9,13 @@ import java.util.TreeMap;
 
 /** The latest proposals that did not come into force. */
 final class EndedProposals {
-  /** Proposals ended by one party that are kept, to show its vetoes. */
+  /**
+   * The number of ended proposals retained for each party that ended them, so that its vetoes can
+   * be shown.
+   */
   static final int ENDED_MAX = 16;
 
-  /** By the party that ended them, in the order in which they ended. */
+  /** The proposals, grouped by the party that ended them, in the order in which they ended. */
   private final Map<String, Deque<EndedProposal>> byParty = new TreeMap<>();
 
   void add(EndedProposal over) {
@@ -23,7 +26,7 @@ final class EndedProposals {
     }
   }
 
-  /** In the order in which they ended. */
+  /** Returns the retained proposals in the order in which they ended. */
   List<EndedProposal> all() {
     return byParty.values().stream()
         .flatMap(Deque::stream)

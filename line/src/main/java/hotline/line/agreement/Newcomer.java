@@ -18,15 +18,15 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * A party that joins a running line, with its signature: a TERMS-SIGN of its root key, made outside
- * of the record and handed in by a party.
+ * A party that is joining a running line, with its signature on the terms. The signature is a
+ * TERMS-SIGN statement by its root key, made outside the record and submitted by an existing party.
  *
- * <p>It does not speak in the record before it is a party, or each proposal could bring names that
- * fill it. It cannot take its signature back: that holds for the same terms if they are proposed
- * again, until others are in force.
+ * <p>A newcomer cannot add statements to the record until it is a party; otherwise any proposal
+ * could introduce names that flood the record. It cannot withdraw its signature, which stays valid
+ * if the same terms are proposed again, until other terms come into force.
  */
 public record Newcomer(String party, Hash terms, Statement signature) {
-  /** Reads a hostile statement; whether its signature counts, {@link #unfit} says. */
+  /** Parses an untrusted statement as a newcomer's signature. Use {@link #unfit} to validate it. */
   public static Optional<Newcomer> read(Statement statement) {
     Header header = statement.header();
     return header.kind() == Kind.TERMS_SIGN.code()
@@ -43,7 +43,7 @@ public record Newcomer(String party, Hash terms, Statement signature) {
         : Optional.empty();
   }
 
-  /** The refusal, if this signature does not count when handed in at this time. */
+  /** Returns a refusal if this signature is not acceptable when submitted at the given time. */
   public Optional<Ruling.Refused> unfit(Agreement agreement, long timeUs) {
     Header header = signature.header();
     boolean ofLine =

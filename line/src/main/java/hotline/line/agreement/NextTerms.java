@@ -10,11 +10,14 @@ import hotline.line.terms.Terms;
 import hotline.text.Sentence;
 import java.util.Optional;
 
-/** Whether terms can follow those in force, or be a line's first. */
+/**
+ * Checks whether proposed terms are a valid successor to the terms in force, or valid first terms
+ * of a line.
+ */
 final class NextTerms {
   private NextTerms() {}
 
-  /** The refusal, if the terms cannot follow. */
+  /** Returns a refusal if the terms cannot be the line's next terms. */
   static Optional<Ruling.Refused> unfit(Terms terms, Agreement agreement) {
     if (agreement.rules().has(Correction.OPENED_VOLUMES)
         && terms.limits().volumesPerNotice() > Commitment.VOLUMES_MAX) {

@@ -7,15 +7,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Terms that some party wants.
+ * Terms that a party has proposed and that are not yet in force.
  *
- * @param party who proposed them
- * @param index of the entry that proposed them
- * @param signedBy in the order of the parties' names
- * @param lapsesUs a signature signed later comes too late, µs since 1970 UTC; null: none does
- * @param agreedIndex of the entry by which the last party signed, while their time has not come;
- *     null: some party has not signed
- * @param begunBy those by whose clocks the time of agreed terms has come, as they said it
+ * @param party the proposer
+ * @param index the index of the entry that proposed them
+ * @param signedBy the parties that have signed, sorted by name
+ * @param lapsesUs the deadline for signatures, in µs since 1970 UTC, or null if there is none
+ * @param agreedIndex for terms that await their effective time, the index of the entry with the
+ *     last signature; null while a signature is missing
+ * @param begunBy the parties that have stated that the effective time has been reached by their
+ *     clocks
  */
 public record Proposal(
     Hash hash,
@@ -31,12 +32,12 @@ public record Proposal(
     begunBy = List.copyOf(begunBy);
   }
 
-  /** Whether all have signed: they wait for their time. */
+  /** Returns whether all parties have signed, so that the terms only await their effective time. */
   public boolean isAgreed() {
     return agreedIndex != null;
   }
 
-  /** The present parties and the newcomers, sorted. */
+  /** Returns the sorted names of all who must sign: the current parties and the newcomers. */
   public List<String> signers(List<String> partiesNow) {
     return Stream.concat(partiesNow.stream(), terms.partyNames().stream())
         .distinct()
@@ -44,12 +45,12 @@ public record Proposal(
         .toList();
   }
 
-  /** The parties that the terms take into a line of these parties. */
+  /** Returns the parties in the proposed terms that are not among the given current parties. */
   public List<String> newcomers(List<String> partiesNow) {
     return terms.partyNames().stream().filter(each -> !partiesNow.contains(each)).toList();
   }
 
-  /** Whether a signature signed at this time comes too late. */
+  /** Returns whether a signature made at the given time misses the deadline. */
   public boolean isLapsedAt(long timeUs) {
     return lapsesUs != null && timeUs > lapsesUs;
   }

@@ -21,16 +21,16 @@ public record ProposalEnd(
     long timeUs,
     long index)
     implements Digested {
-  /** The ways. */
+  /** The reasons for which a proposal can end. */
   public enum Ending {
     /** A party's veto. */
     REFUSED,
     WITHDRAWN,
     /** The proposer proposed other terms, or all parties agreed on other terms for later. */
     REPLACED,
-    /** The time to sign was over when the same terms were proposed again. */
+    /** The deadline for signing had passed when the same terms were proposed again. */
     LAPSED,
-    /** Others came into force. */
+    /** Other terms came into force. */
     OVERTAKEN
   }
 

@@ -21,17 +21,18 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Which rules are in force, and up to which version each party's program knows them.
+ * Tracks the rules version in force, and the newest version that each party's program supports.
  *
- * <p>A line moves to newer rules by terms that name them. A program that knows only rules 1 refuses
- * such terms, so newer programs refuse them too, until every party has said RULES-KNOWN. Rules 1
- * refuse that statement as an unknown kind. It counts all the same, because its effect is in no
- * digest. An observer with an older program stops at such terms, so observers upgrade first.
+ * <p>A line moves to newer rules through terms that name them. A program that supports only version
+ * 1 refuses such terms, so newer programs also refuse them until every party has sent RULES-KNOWN.
+ * Version 1 refuses that statement as an unknown kind, but it still takes effect, which is safe
+ * because its effect is not part of any digest. An observer with an older program stops at such
+ * terms, so observers must upgrade first.
  */
 final class RulesAgreed {
   private RulesVersion inForce = RulesVersion.ONE;
 
-  /** By party; only those that have said so. */
+  /** The newest supported rules version of each party that has announced one. */
   private final Map<String, Integer> known = new TreeMap<>();
 
   RulesVersion inForce() {
@@ -51,8 +52,9 @@ final class RulesAgreed {
   }
 
   /**
-   * Whether terms may name these rules. A program that knows rules 1 alone refuses terms that name
-   * others as invalid, so all refuse them until every party has said that its program knows them.
+   * Returns whether terms may name the given rules version. A program that supports only version 1
+   * refuses terms that name another, so all programs refuse them until every party has announced
+   * support.
    */
   boolean mayBegin(RulesVersion rules, List<String> parties) {
     return rules == inForce || (rules.has(inForce) && allKnow(rules.number(), parties));
@@ -63,10 +65,10 @@ final class RulesAgreed {
   }
 
   /**
-   * Stops at terms with unknown rules that every party's program claims to know. This program
-   * cannot judge such terms.
+   * Throws if the terms name a rules version that every party supports but this program does not,
+   * because this program cannot evaluate such terms.
    *
-   * @throws UnknownRules if they are such terms
+   * @throws UnknownRules if the terms name such a version
    */
   void requireKnown(byte[] terms, List<String> parties) {
     if (CborReader.read(terms, Terms.BYTES_MAX) instanceof Decoded.Value<CborValue>(CborMap map)
@@ -77,7 +79,10 @@ final class RulesAgreed {
     }
   }
 
-  /** The effect of a RULES-KNOWN under rules 1, which refuse that kind as unknown. */
+  /**
+   * Returns the effect of a RULES-KNOWN statement under rules version 1, which refuses it as an
+   * unknown kind.
+   */
   Optional<RulesKnown> despiteRefusal(OrderedStatement ordered) {
     return ordered.statement().header().kind() == Kind.RULES_KNOWN.code()
             && !inForce.has(Kind.RULES_KNOWN.since())

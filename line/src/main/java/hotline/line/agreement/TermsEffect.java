@@ -21,22 +21,27 @@ public sealed interface TermsEffect extends Effect {
   @Tag("terms-agreed")
   record Agreed(Hash hash, String by, long index) implements TermsEffect {}
 
-  /** A party has said TERMS-BEGIN, but too few have to begin the terms. */
+  /** A party has sent TERMS-BEGIN, but not yet enough parties for the terms to come into force. */
   @Tag("terms-begin-said")
   record BeginSaid(Hash hash, String party) implements TermsEffect {}
 
-  /** A proposal is over and did not come into force: by a veto, or otherwise. */
+  /** A proposal has ended without coming into force, for example through a veto. */
   @Tag("terms-ended")
   record Ended(Hash hash, ProposalEnd end) implements TermsEffect {}
 
-  /** All have signed them and their time has come; every other proposal is over. */
+  /**
+   * All parties have signed the terms and their effective time has come. Every other proposal ends.
+   */
   @Tag("terms-in-force")
   record InForce(Hash hash, @Omitted Terms terms, long index, String by, long sinceUs)
       implements TermsEffect {}
 
   /** A party's program knows the rules up to this version. */
   record RulesKnown(String party, int version) implements TermsEffect {
-    /** Rules 1 refuse the statement, so their digest cannot contain this effect. */
+    /**
+     * Returns false, because rules version 1 refuses the statement and its digest cannot contain
+     * this effect.
+     */
     @Override
     public boolean isInDigest() {
       return false;

@@ -37,27 +37,32 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules of agreeing.
+ * The rules for proposing and signing terms, and the resulting state.
  *
- * <p>Terms are in force from the entry at which the last party signs the same bytes; proposing is
- * signing. Terms that name an effective time are only agreed then, and come into force when more
- * than half of the parties, and two at least, have said TERMS-BEGIN, each signed at that time or
- * later: nothing here looks at a clock. Under rules 1 one party's TERMS-BEGIN is enough. Until all
- * have signed, one refusal ends a proposal and all signatures under it; after that only its
- * proposer can take it back, until it is in force. Root keys sign the first terms, and all terms
- * that change a key.
+ * <p>Terms come into force at the entry in which the last party signs the same bytes; proposing
+ * counts as signing. Terms with an effective time are only agreed at that point. Because the rules
+ * never read a clock, they come into force when more than half of the parties, and at least two,
+ * have sent a TERMS-BEGIN signed at or after that time. Under rules version 1, one TERMS-BEGIN is
+ * enough.
  *
- * <p>Terms that take in a party, or leave one out, are signed by all before them and all after.
+ * <p>Until all have signed, any party's refusal ends a proposal and discards its signatures. After
+ * that, only the proposer can withdraw it, until it is in force. The first terms, and all terms
+ * that change a key, must be signed with root keys. Terms that add or remove a party must be signed
+ * by all old and new parties.
+ *
+ * <p>This class is not thread-safe.
  */
 public final class TermsRules implements Agreement {
-  /** How many former terms are kept, to show differences. */
+  /** The number of former terms that are retained to show differences. */
   static final int EARLIER_MAX = 64;
 
   private @Nullable Genesis genesis;
   private @Nullable Mode mode;
   private @Nullable TermsInForce inForce;
 
-  /** At most one of each party that can be signed, and one that is agreed. */
+  /**
+   * The pending proposals: at most one per party that is open for signing, and one that is agreed.
+   */
   private final Map<Hash, Proposal> proposals = new LinkedHashMap<>();
 
   private final Map<Hash, Terms> earlier = new LinkedHashMap<>();
@@ -72,7 +77,7 @@ public final class TermsRules implements Agreement {
     this.times = times;
   }
 
-  /** Judges a statement; changes nothing. */
+  /** Decides whether to accept a statement, without changing any state. */
   public Ruling decide(OrderedStatement ordered, TermsBody body) {
     return switch (body) {
       case TermsBody.KnowRules known ->
@@ -157,7 +162,10 @@ public final class TermsRules implements Agreement {
     return signed(ordered, proposal, ordered.party());
   }
 
-  /** The later time by the signer's and the proposer's clocks. */
+  /**
+   * Returns the later of the signer's and the proposer's signed times, or only the signer's under
+   * older rules.
+   */
   private long latestUs(OrderedStatement ordered, Proposal proposal) {
     return ordered.rules().has(Correction.LAPSE_BY_EITHER_CLOCK)
         ? times.latestSince(proposal.index(), ordered, proposal.party())
@@ -186,7 +194,10 @@ public final class TermsRules implements Agreement {
     return new Ruling.Granted(effects);
   }
 
-  /** Terms that all have signed for later replace terms that were waiting before. */
+  /**
+   * Returns the effects of agreeing on terms with an effective time. They replace any agreed terms
+   * that were already waiting.
+   */
   private List<Effect> agreed(OrderedStatement ordered, Proposal proposal) {
     List<Effect> effects = new ArrayList<>();
     for (Proposal other : proposals.values()) {
@@ -260,7 +271,7 @@ public final class TermsRules implements Agreement {
     return inForce == null || !terms.hasKeysOf(inForce.terms());
   }
 
-  /** The effect that a statement has although the rules refuse it. */
+  /** Returns the effect, if any, that a statement has even though the rules refuse it. */
   public Optional<RulesKnown> despiteRefusal(OrderedStatement ordered) {
     return rules.despiteRefusal(ordered);
   }

@@ -1,6 +1,6 @@
 /**
- * The rules by which terms are proposed, signed and come into force. Statements enter; effects
- * leave. Terms must never come into force without the signature of every party.
+ * The rules by which terms are proposed, signed and come into force. They turn statements into
+ * effects. Terms must never come into force without the signature of every party.
  */
 @NullMarked
 package hotline.line.agreement;

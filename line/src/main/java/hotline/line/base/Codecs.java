@@ -17,16 +17,16 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Values that many contents have. */
+/** Codecs for values that occur in many kinds of statement. */
 public final class Codecs {
-  /** The most characters of a title in the terms. */
+  /** The maximum length of a title in the terms, in characters. */
   public static final int TITLE_MAX = 64;
 
   public static final Codec<String> TITLE = text(TITLE_MAX).documentedAs("");
   public static final Codec<String> LANGUAGE =
       NAME.where(name -> name.matches("[a-z]{2,3}"), "a language as two or three letters");
 
-  /** Not negative; the record that holds the number checks its range. */
+  /** A non-negative integer. The record that holds the number checks its range. */
   public static final Codec<Long> NUMBER = integer(0, Long.MAX_VALUE);
 
   public static final Codec<StatementId> STATEMENT =
@@ -42,7 +42,7 @@ public final class Codecs {
           .as(Codecs::publicKey, PublicKey::encoded)
           .documentedAs("");
 
-  /** µs since 1970 UTC. */
+  /** A time in microseconds since 1970 UTC. */
   public static final Codec<Long> TIME_US = integer(0, Header.TIME_US_MAX);
 
   /** Ids of statements that must be in the record already. */
@@ -50,17 +50,17 @@ public final class Codecs {
 
   private Codecs() {}
 
-  /** A text that must not be blank. */
+  /** Returns a codec for text that must not be blank. */
   public static Codec<String> nonBlank(int charactersMax) {
     return text(charactersMax).where(text -> !text.isBlank(), "a text that is not empty");
   }
 
-  /** At least one byte, and at most so many: content of its own. */
+  /** Returns a codec for separately encoded content of 1 to {@code bytesMax} bytes. */
   public static Codec<CborBytes> wrapped(int bytesMax) {
     return bytes(1, bytesMax).as(CborBytes::new, CborBytes::bytes);
   }
 
-  /** One of these, by its number. */
+  /** Returns a codec that encodes one of the choices as its numeric code. */
   public static <E extends Coded> Codec<E> coded(E[] choices) {
     return new Codec<>(
         field -> Coded.read(field, choices),

@@ -2,12 +2,12 @@ package hotline.line.base;
 
 import hotline.record.cbor.Field;
 
-/** Something that stands as a small number in content. */
+/** A value that is encoded as a small integer in a statement's content. */
 public interface Coded {
-  /** The number in the encoding. */
+  /** Returns the number that represents this value in the encoding. */
   int code();
 
-  /** Reads the one of these that has the number. */
+  /** Reads a numeric code and returns the choice that has it. */
   public static <E extends Coded> E read(Field field, E[] choices) {
     long code = field.integer(0, Integer.MAX_VALUE);
     for (E choice : choices) {

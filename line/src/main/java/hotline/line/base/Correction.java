@@ -8,7 +8,7 @@ import hotline.text.Sentence;
  * force.
  */
 public enum Correction {
-  // In the order of the areas. The text correction.NAME says what the older rules do.
+  // Grouped by feature. The message correction.NAME describes the behaviour of the older rules.
   STARTS(RulesVersion.TWO),
   ROOM_TO_REVOKE(RulesVersion.TWO),
   REVOKED_FOR_GOOD(RulesVersion.TWO),
@@ -37,12 +37,12 @@ public enum Correction {
     this.since = since;
   }
 
-  /** The first version of the rules that has it. */
+  /** Returns the first rules version that includes this correction. */
   public RulesVersion since() {
     return since;
   }
 
-  /** The fault of the older rules, for an officer. */
+  /** Returns a description, for officers, of the defect in the older rules. */
   public Sentence before() {
     return Sentence.word("correction", this);
   }

@@ -7,23 +7,23 @@ import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The id of a notice through all its versions: 16 random bytes, in the order of their bytes.
+ * The id that a notice has in all its versions: 16 random bytes, compared as unsigned bytes.
  *
- * <p>Kept as two numbers: a million live notices are a million of these.
+ * <p>It is stored as two longs to save memory, because there may be a million live notices.
  */
 public final class EntityId implements Comparable<EntityId> {
   public static final int LENGTH = 16;
 
-  /** 2⁶⁴ divided by the golden ratio: spreads neighbours (Knuth, TAOCP 3, §6.4). */
+  /** 2⁶⁴ divided by the golden ratio, for multiplicative hashing (Knuth, TAOCP 3, §6.4). */
   private static final long GOLDEN_RATIO = 0x9E3779B97F4A7C15L;
 
   private final long high;
   private final long low;
 
   /**
-   * The id with these bytes.
+   * Creates an id from its bytes.
    *
-   * @throws IllegalArgumentException if there are not 16
+   * @throws IllegalArgumentException if there are not exactly 16 bytes
    */
   public EntityId(byte[] bytes) {
     if (bytes.length != LENGTH) {
@@ -35,8 +35,8 @@ public final class EntityId implements Comparable<EntityId> {
   }
 
   /**
-   * Another id, made of this one, that is reserved to a party: its last four bytes are the party's
-   * mark.
+   * Derives from this id another that is reserved to the given party. Its last four bytes come from
+   * the hash of the party's name.
    */
   public EntityId reservedTo(String party) {
     byte[] mixed = Merkle.plain((party + "/" + hex()).getBytes(StandardCharsets.UTF_8)).bytes();
@@ -47,7 +47,10 @@ public final class EntityId implements Comparable<EntityId> {
             .array());
   }
 
-  /** Whether no other party can declare a notice under this id. */
+  /**
+   * Returns whether this id is reserved to the party, so that no other party can declare a notice
+   * with it.
+   */
   public boolean isReservedTo(String party) {
     return (int) low == mark(party);
   }
@@ -56,12 +59,12 @@ public final class EntityId implements Comparable<EntityId> {
     return ByteBuffer.wrap(Merkle.plain(party.getBytes(StandardCharsets.UTF_8)).bytes()).getInt();
   }
 
-  /** A fresh array of the bytes. */
+  /** Returns the id as a new byte array. */
   public byte[] bytes() {
     return ByteBuffer.allocate(LENGTH).putLong(high).putLong(low).array();
   }
 
-  /** 32 lower-case hex digits. */
+  /** Returns the id as 32 lower-case hex digits. */
   public String hex() {
     HexFormat digits = HexFormat.of();
     return digits.toHexDigits(high) + digits.toHexDigits(low);

@@ -6,12 +6,12 @@ import hotline.record.cbor.CborArray;
 import hotline.record.cbor.Codec;
 import hotline.record.cbor.Field;
 
-/** How extents stand in content: {@code [[cell…], datum, floor, ceiling, startUs, endUs]}. */
+/** Encodes and decodes extents as {@code [[cell…], datum, floor, ceiling, startUs, endUs]}. */
 public final class ExtentCodec {
-  /** The most extents of one notice. */
+  /** The maximum number of extents in one notice. */
   public static final int COUNT_MAX = 8;
 
-  /** The most cells of one extent that are read; terms allow fewer. */
+  /** The maximum number of cells in one extent that the decoder accepts. Terms allow fewer. */
   public static final int CELLS_MAX = 128;
 
   private static final int SIZE = 6;
@@ -32,7 +32,7 @@ public final class ExtentCodec {
                     at.integer(4, 0, TimeInterval.MAX_US), at.integer(5, 0, TimeInterval.MAX_US))));
   }
 
-  /** The canonical encoding. */
+  /** Returns the canonical encoding of an extent. */
   public static CborArray encode(Extent extent) {
     return CborArray.builder()
         .add(GeometryCodecs.encode(extent.cells()))

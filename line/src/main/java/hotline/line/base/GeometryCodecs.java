@@ -13,16 +13,16 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 
-/** How places, heights and cells stand in content (docs/format.md §1 and §5). */
+/** Encodes and decodes positions, height bands and cells (docs/format.md §1 and §5). */
 public final class GeometryCodecs {
   private static final int POSITION_SIZE = 2;
   private static final int BAND_SIZE = 3;
 
-  /** {@code [lat, lng]}. */
+  /** Encodes a position as {@code [lat, lng]}. */
   public static final Codec<Position> POSITION =
       new Codec<>(GeometryCodecs::position, GeometryCodecs::encode);
 
-  /** {@code [datum, floor, ceiling]}. */
+  /** Encodes a height band as {@code [datum, floor, ceiling]}. */
   public static final Codec<HeightBand> BAND =
       new Codec<>(GeometryCodecs::band, GeometryCodecs::encode);
 
@@ -45,7 +45,7 @@ public final class GeometryCodecs {
     return new Position(lat, lng);
   }
 
-  /** {@code [lat, lng]}. */
+  /** Encodes a position as {@code [lat, lng]}. */
   public static CborArray encode(Position position) {
     return CborArray.builder()
         .add(position.latNanodegrees())
@@ -58,7 +58,9 @@ public final class GeometryCodecs {
     return field.tuple(BAND_SIZE, at -> band(at, 0));
   }
 
-  /** Reads a datum, a floor and a ceiling that stand in a row from {@code from} on. */
+  /**
+   * Reads a datum, a floor and a ceiling from three consecutive fields, starting at {@code from}.
+   */
   public static HeightBand band(Fields at, int from) {
     Datum datum = datum(at.at(from));
     return new HeightBand(
@@ -67,7 +69,7 @@ public final class GeometryCodecs {
         at.integer(from + 2, datum.least(), datum.most()));
   }
 
-  /** {@code [datum, floor, ceiling]}. */
+  /** Encodes a height band as {@code [datum, floor, ceiling]}. */
   public static CborArray encode(HeightBand band) {
     return CborArray.builder()
         .add(band.datum().code())
@@ -85,7 +87,7 @@ public final class GeometryCodecs {
     return Cells.of(raw);
   }
 
-  /** {@code [cell…]}. */
+  /** Encodes cells as {@code [cell…]}. */
   public static CborArray encode(Cells cells) {
     CborArray.Builder array = CborArray.builder();
     for (int i = 0; i < cells.count(); i++) {
@@ -94,7 +96,7 @@ public final class GeometryCodecs {
     return array.build();
   }
 
-  /** Reads the number of a datum. */
+  /** Reads a height datum from its numeric code. */
   public static Datum datum(Field field) {
     Datum[] all = Datum.values();
     return all[field.small(0, all.length - 1)];
@@ -106,7 +108,7 @@ public final class GeometryCodecs {
     }
   }
 
-  /** At most so many cells. */
+  /** Returns a codec for 1 to {@code countMax} cells. */
   public static Codec<Cells> cells(int countMax) {
     return new Codec<>(
         field -> cells(field, countMax), GeometryCodecs::encode, " 1.." + countMax + "×");

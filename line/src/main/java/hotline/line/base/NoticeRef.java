@@ -15,12 +15,12 @@ import java.util.function.Function;
  * @param version from 1, at most {@link #VERSION_MAX}
  */
 public record NoticeRef(EntityId entity, long version) implements Comparable<NoticeRef> {
-  /** More amendments of one notice than anyone makes. */
+  /** The highest version number, far more than any notice needs in practice. */
   public static final long VERSION_MAX = 1_000_000;
 
   public static final Codec<Long> VERSION = integer(1, VERSION_MAX);
 
-  /** {@code [entity, version]}. */
+  /** Encodes a reference as {@code [entity, version]}. */
   public static final Codec<NoticeRef> CODEC =
       RecordCodec.of(
               key(0, "entity", ENTITY, NoticeRef::entity),
@@ -38,7 +38,10 @@ public record NoticeRef(EntityId entity, long version) implements Comparable<Not
     }
   }
 
-  /** The codec of a record that only wraps a notice, with the keys 1 and 2. */
+  /**
+   * Returns the codec for a record that contains only a notice reference, encoded with the keys 1
+   * and 2.
+   */
   public static <T> RecordCodec<T> codec(Function<T, NoticeRef> part, Function<NoticeRef, T> make) {
     return RecordCodec.of(
         key(1, "entity", ENTITY, record -> part.apply(record).entity()),

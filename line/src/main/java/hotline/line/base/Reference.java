@@ -4,28 +4,32 @@ import hotline.record.statement.StatementId;
 import java.nio.ByteBuffer;
 
 /**
- * Short names for talk, the same at every node and in every report: a letter for the sort, and
- * letters from the id. Two things may have one; then only their ids tell them apart.
+ * Derives short references for use in conversation, which are the same at every node and in every
+ * report. A reference is a letter for the type, followed by characters derived from the id.
+ * References can collide, in which case only the full ids distinguish the items.
  */
 public final class Reference {
-  /** Without the letters and digits that are taken for one another, spoken or written. */
+  /**
+   * The alphabet of references. It omits letters and digits that are easily confused in speech or
+   * writing.
+   */
   private static final String LETTERS = "23456789ABCDEFGHJKMNPQRSTVWXYZ";
 
   private static final int LENGTH = 5;
 
   private Reference() {}
 
-  /** {@code N-2A3B4}, of a notice. */
+  /** Returns the reference of a notice, such as {@code N-2A3B4}. */
   public static String notice(EntityId entity) {
     return of('N', entity.bytes());
   }
 
-  /** {@code I-7K2MQ}, of an incident. */
+  /** Returns the reference of an incident, such as {@code I-7K2MQ}. */
   public static String incident(StatementId opened) {
     return of('I', opened.bytes());
   }
 
-  /** {@code K-3XW8D}, of a case. */
+  /** Returns the reference of a case, such as {@code K-3XW8D}. */
   public static String ofCase(StatementId opened) {
     return of('K', opened.bytes());
   }

@@ -10,14 +10,14 @@ import java.util.Set;
 public final class Require {
   private Require() {}
 
-  /** Throws the sentence with this key unless the condition holds. */
+  /** Throws {@link BadInput} with the given message key unless the condition is true. */
   public static void that(boolean holds, String key, Object... values) {
     if (!holds) {
       throw new BadInput(key, values);
     }
   }
 
-  /** Both bounds are allowed. */
+  /** Requires the list to have {@code least} to {@code most} items, both inclusive. */
   public static void count(List<?> items, int least, int most, Sentence label) {
     that(
         items.size() >= least && items.size() <= most,
@@ -28,7 +28,7 @@ public final class Require {
         items.size());
   }
 
-  /** Sorted, and without a repetition: such a list has only one encoding. */
+  /** Requires the list to be sorted and free of duplicates, so that it has only one encoding. */
   public static <T extends Comparable<T>> void sorted(List<T> items) {
     that(items.equals(items.stream().sorted().distinct().toList()), "clause.error.sorted", items);
   }

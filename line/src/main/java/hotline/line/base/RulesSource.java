@@ -1,7 +1,7 @@
 package hotline.line.base;
 
-/** Names the rules in force. */
+/** Provides the rules version in force. */
 public interface RulesSource {
-  /** The rules that judge the next entry. */
+  /** Returns the rules version that applies to the next entry. */
   RulesVersion rules();
 }

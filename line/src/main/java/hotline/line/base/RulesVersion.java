@@ -6,9 +6,9 @@ import hotline.record.cbor.Field;
 import java.util.Optional;
 
 /**
- * A version of a line's rules. The rules in force at its place judge a statement, now and at every
- * later reading of the record: a rule is corrected by a new version and never changed in an old one
- * (docs/design.md#rules-have-versions).
+ * A version of a line's rules. A statement is always evaluated under the version that was in force
+ * at its position in the record, also when the record is read again later. A rule is therefore
+ * corrected in a new version and never changed in an old one (docs/design.md#rules-have-versions).
  */
 public enum RulesVersion {
   /** The rules of a line whose genesis and terms name no others. */
@@ -28,12 +28,12 @@ public enum RulesVersion {
     this.number = number;
   }
 
-  /** Its number in the formats and for people. */
+  /** Returns the version number, as encoded and as shown to users. */
   public int number() {
     return number;
   }
 
-  /** The version with this number; empty if this program does not know it. */
+  /** Returns the version with the given number, or empty if this program does not support it. */
   public static Optional<RulesVersion> of(long number) {
     return number < 1 || number > values().length
         ? Optional.empty()
@@ -47,12 +47,12 @@ public enum RulesVersion {
                 "this program does not know these rules: install a newer"));
   }
 
-  /** Whether the corrections of a version are in this one. */
+  /** Returns whether this version is the given one or newer. */
   public boolean has(RulesVersion version) {
     return compareTo(version) >= 0;
   }
 
-  /** Whether this version has a correction. */
+  /** Returns whether this version includes the given correction. */
   public boolean has(Correction correction) {
     return has(correction.since());
   }
