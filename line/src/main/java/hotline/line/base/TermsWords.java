@@ -24,14 +24,20 @@ public final class TermsWords {
 
   private TermsWords() {}
 
-  /** {@code 5 NM}, {@code 9.3 km}: it reads back as exactly this. */
+  /**
+   * Formats a distance so that it parses back to the same value, such as {@code 5 NM} or {@code 9.3
+   * km}.
+   */
   public static String distance(long mm) {
     return mm % (NAUTICAL_MILE_MM / 4) == 0
         ? typed(mm, NAUTICAL_MILE_MM) + " NM"
         : typed(mm, KILOMETRE_MM) + " km";
   }
 
-  /** In the largest unit that it is whole in: {@code 3 days}, {@code 24 h}, {@code 1.5 s}. */
+  /**
+   * Formats a duration in the largest unit that divides it evenly, such as {@code 3 days}, {@code
+   * 24 h} or {@code 1.5 s}.
+   */
   public static String duration(long us) {
     if (us > DAY_US && us % DAY_US == 0) {
       return us / DAY_US + " days";
@@ -45,7 +51,7 @@ public final class TermsWords {
     return typed(us, SECOND_US) + " s";
   }
 
-  /** Exactly, and no longer than it has to be: {@code 47.5 N 8.3333 E}. */
+  /** Formats a position exactly and without trailing zeros, such as {@code 47.5 N 8.3333 E}. */
   public static String position(Position position) {
     return degrees(position.latNanodegrees(), " N ", " S ")
         + degrees(position.lngNanodegrees(), " E", " W");
@@ -56,12 +62,17 @@ public final class TermsWords {
     return degrees.toPlainString() + (nanodegrees < 0 ? minus : plus);
   }
 
-  /** One after the other: {@code 47.5 N 8 E; 47.5 N 9 E; 46 N 9 E}. */
+  /**
+   * Formats positions separated by semicolons, such as {@code 47.5 N 8 E; 47.5 N 9 E; 46 N 9 E}.
+   */
   public static String positions(List<Position> all) {
     return all.stream().map(TermsWords::position).collect(Collectors.joining("; "));
   }
 
-  /** In its own datum: {@code 10000 to 20000 ft STD}, {@code 300 to 600 m W84}. */
+  /**
+   * Formats a height band in its own datum, such as {@code 10000 to 20000 ft STD} or {@code 300 to
+   * 600 m W84}.
+   */
   public static Sentence heights(HeightBand band) {
     long unit = band.datum().isInFeet() ? 1 : 1_000;
     return Sentence.of(
@@ -77,7 +88,7 @@ public final class TermsWords {
         .toPlainString();
   }
 
-  /** A number that a sheet reads back in one way only. */
+  /** Formats a number so that a terms sheet parses it unambiguously. */
   private static String typed(long value, long unit) {
     return TypedNumber.write(new BigDecimal(decimal(value, unit)));
   }

@@ -1,8 +1,8 @@
 package hotline.line.base;
 
 /**
- * The line has rules that this program does not know. The program stops judging entries, because
- * its outcomes could differ from those of the other parties.
+ * Thrown when the line uses a rules version that this program does not support. The program stops
+ * evaluating entries, because its outcomes could differ from those of the other parties.
  */
 public final class UnknownRules extends RuntimeException {
   /** The advice in every message of this exception. */

@@ -5,19 +5,19 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 
-/** Times as sentences show them. */
+/** Formats UTC times for messages. */
 public final class UtcText {
   private static final DateTimeFormatter FORM =
       DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss'Z'").withZone(ZoneOffset.UTC);
 
   private UtcText() {}
 
-  /** UTC to the second, rounded down: {@code 2026-11-22 19:04:05Z}. */
+  /** Formats a time in UTC, truncated to seconds, such as {@code 2026-11-22 19:04:05Z}. */
   public static String of(long timeUs) {
     return FORM.format(instant(timeUs));
   }
 
-  /** A time as the value of a sentence. */
+  /** Converts microseconds since 1970 UTC to an instant, for use as a message argument. */
   public static Instant instant(long timeUs) {
     return Instant.EPOCH.plus(timeUs, ChronoUnit.MICROS);
   }

@@ -1,6 +1,6 @@
 /**
- * Values that every other package of the line uses: ids, versions of the rules, and the codecs of
- * common fields. Nothing here knows a statement or the terms.
+ * Basic values that the other packages of this module use: ids, rules versions, and the codecs of
+ * common fields. This package does not depend on statement bodies or terms.
  */
 @NullMarked
 package hotline.line.base;

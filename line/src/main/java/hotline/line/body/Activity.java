@@ -6,11 +6,11 @@ import java.util.List;
 /**
  * The public part of a flight, against which scopes and conditions are checked.
  *
- * @param category of activity
- * @param extents cells, heights and times, at least one
+ * @param category the activity category
+ * @param extents the cells, heights and times of the flight; at least one
  */
 public record Activity(String category, List<Extent> extents) {
-  /** Refuses an activity that is nowhere. */
+  /** Rejects an empty list of extents. */
   public Activity {
     extents = List.copyOf(extents);
     if (extents.isEmpty()) {

@@ -10,10 +10,10 @@ import java.util.Optional;
 /**
  * An addressee of a message.
  *
- * @param post a duty desk of the party; empty: every one
+ * @param post a duty desk of the party, or empty for all its posts
  */
 public record Address(String party, Optional<String> post) {
-  /** {@code [party, post | null]}. */
+  /** Encodes an address as {@code [party, post | null]}. */
   public static final Codec<Address> CODEC =
       RecordCodec.of(
               key(0, "party", NAME, Address::party),

@@ -7,7 +7,10 @@ import hotline.record.statement.StatementId;
 import java.util.List;
 import java.util.Optional;
 
-/** The content of a statement: one record for each content of docs/format.md §5. */
+/**
+ * The typed content of a statement. There is one record type for each content format in
+ * docs/format.md §5.
+ */
 public sealed interface Body
     permits ChainBody,
         TermsBody,
@@ -26,39 +29,49 @@ public sealed interface Body
     return Kind.of(getClass());
   }
 
-  /** The canonical encoding. */
+  /** Returns the canonical encoding of this body. */
   default CborMap content() {
     return kind().encode(this);
   }
 
   /**
-   * Whether the header must name the terms in force. Endings, reports and answers never need to.
+   * Returns whether the header must name the terms in force. Statements that end something, report
+   * or answer never need to.
    */
   default boolean needsTerms() {
     return false;
   }
 
-  /** Whether it passes while the channel is suspended, whatever the terms say. */
+  /**
+   * Returns whether this statement is accepted while the channel is suspended, regardless of the
+   * terms.
+   */
   default boolean alwaysPasses() {
     return kind().survival() == Kind.Survival.ALWAYS;
   }
 
-  /** The statements that must be in the record before this one. */
+  /** Returns the ids of the statements that must be in the record before this one. */
   default List<StatementId> refers() {
     return List.of();
   }
 
-  /** One line for the report in a bundle, without speaker and time; see {@link Summary}. */
+  /**
+   * Returns a one-line description, without signer and time, for the report in a bundle. See {@link
+   * Summary}.
+   */
   default String summary(Summary names) {
     return kind().word();
   }
 
-  /** Reads the content of a statement of this kind; total. */
+  /**
+   * Decodes the content of a statement of the given kind. Malformed content gives a fault, not an
+   * exception.
+   */
   static Decoded<Body> decode(Kind kind, CborMap content) {
     return kind.decode(content);
   }
 
-  /** The content of a statement, if it can be read and is of this type. */
+  /** Returns the body of a statement, if it is well formed and of the given type. */
   static <T extends Body> Optional<T> of(Statement statement, Class<T> type) {
     return Kind.ofCode(statement.header().kind())
         .map(kind ->
@@ -69,7 +82,9 @@ public sealed interface Body
         .map(type::cast);
   }
 
-  /** The content of a statement; empty if its kind is unknown or its content is malformed. */
+  /**
+   * Returns the body of a statement, or empty if its kind is unknown or its content is malformed.
+   */
   static Optional<Body> of(Statement statement) {
     return Kind.ofCode(statement.header().kind())
         .flatMap(kind -> kind.decode(statement.content()).toOptional());

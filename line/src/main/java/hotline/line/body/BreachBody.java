@@ -23,15 +23,15 @@ import java.util.Optional;
 
 /** Statements in the breach ledger. */
 public sealed interface BreachBody extends Body {
-  /** The most characters of a text. */
+  /** The maximum length of a text, in characters. */
   int WORDS_MAX = 1000;
 
   /** The subject of a breach. */
   sealed interface Against {
-    /** The most characters of a name for a track. */
+    /** The maximum length of a track's description, in characters. */
     int TRACK_MAX = 200;
 
-    /** The keys of the terms that are clauses. */
+    /** The lowest key of a clause that a breach claim can cite. */
     int CLAUSE_MIN = 4;
 
     int CLAUSE_MAX = 27;
@@ -39,17 +39,20 @@ public sealed interface BreachBody extends Body {
     /**
      * A clause of the terms.
      *
-     * @param key in docs/format.md §4
+     * @param key the clause's key, as listed in docs/format.md §4
      */
     record Clause(int key) implements Against {}
 
-    /** A notice that was not kept to. */
+    /** A notice that the flight did not conform to. */
     record Declared(NoticeRef notice) implements Against {}
 
-    /** A track that no notice is known for, as the claimant names it. */
+    /** A track without a known notice, as the claimant describes it. */
     record Track(String words) implements Against {}
 
-    /** {@code [0, clause]}, {@code [1, entity, version]} or {@code [2, track]}. */
+    /**
+     * Encodes the subject as {@code [0, clause]}, {@code [1, entity, version]} or {@code [2,
+     * track]}.
+     */
     Codec<Against> CODEC =
         Codec.oneOf(
             List.of(
@@ -69,9 +72,9 @@ public sealed interface BreachBody extends Body {
   /**
    * Claims that another party broke the agreement.
    *
-   * @param party of whom it is claimed
-   * @param time of the event
-   * @param zone of the terms
+   * @param party the accused party
+   * @param time when the event happened
+   * @param zone the name of a zone in the terms
    */
   record Claim(
       String party,
@@ -111,7 +114,7 @@ public sealed interface BreachBody extends Body {
     ACCEPTS(0),
     DISPUTES(1),
     NO_COMMENT(2),
-    /** Will answer by a time. */
+    /** The party will answer by a stated time. */
     NEEDS_TIME(3);
 
     private final int code;
@@ -127,9 +130,9 @@ public sealed interface BreachBody extends Body {
   }
 
   /**
-   * The answer of the party of whom it is claimed.
+   * The accused party's answer to a breach claim.
    *
-   * @param byUs until when it needs time; there is one if, and only if, it does
+   * @param byUs when the party will answer; present if and only if the reply is {@code NEEDS_TIME}
    */
   record Answer(StatementId breach, Reply reply, Optional<Long> byUs, Optional<String> text)
       implements BreachBody {
@@ -141,7 +144,7 @@ public sealed interface BreachBody extends Body {
             key(4, "text", Codec.text(WORDS_MAX).nullable(), Answer::text),
             Answer::new);
 
-    /** Refuses a time without a need for it, and the need without a time. */
+    /** Requires a time if and only if the reply is {@code NEEDS_TIME}. */
     public Answer {
       if (byUs.isPresent() != (reply == Reply.NEEDS_TIME)) {
         throw new IllegalArgumentException("who needs time says until when, and nobody else");
@@ -158,9 +161,9 @@ public sealed interface BreachBody extends Body {
   /** The type of a follow-up. */
   enum Step implements Coded {
     COMMENT(0),
-    /** The claimant claims less. */
+    /** The claimant has narrowed the claim. */
     NARROWED(1),
-    /** The claimant no longer claims it. */
+    /** The claimant has withdrawn the claim. */
     WITHDRAWN(2);
 
     private final int code;
@@ -175,7 +178,7 @@ public sealed interface BreachBody extends Body {
     }
   }
 
-  /** More on a breach. */
+  /** Comments on, narrows or withdraws a breach claim. */
   record FollowUp(StatementId breach, Step step, String words) implements BreachBody {
     public static final RecordCodec<FollowUp> CODEC =
         RecordCodec.of(

@@ -22,11 +22,11 @@ public sealed interface ChainBody extends Body {
   /**
    * Opens a chain.
    *
-   * @param heads the heads of chains that its signer knew, at most {@value #HEADS_MAX}
-   * @param genesis in the first entry of a line, and only there
+   * @param heads the chain heads that the signer knew, at most {@value #HEADS_MAX}
+   * @param genesis present only in the first entry of a line
    */
   record Begin(List<Head> heads, Optional<Genesis> genesis) implements ChainBody {
-    /** The most heads that are named. */
+    /** The maximum number of chain heads in one statement. */
     public static final int HEADS_MAX = 64;
 
     public static final RecordCodec<Begin> CODEC =
@@ -40,13 +40,13 @@ public sealed interface ChainBody extends Body {
     }
   }
 
-  /** Takes the place of a statement that is not ordered yet. */
+  /** Withdraws a statement that has not been recorded yet, by taking its position in the chain. */
   record Withdraw(StatementId statement) implements ChainBody {
     public static final RecordCodec<Withdraw> CODEC =
         RecordCodec.of(key(1, "id", STATEMENT, Withdraw::statement), Withdraw::new);
   }
 
-  /** The last statement of a chain that someone knows. */
+  /** The latest known statement of a chain. */
   record Head(Chain chain, long sequence, StatementId id) {
     private static final Codec<Incarnation> INCARNATION =
         bytes(Incarnation.BYTES).as(Incarnation::of, Incarnation::bytes);

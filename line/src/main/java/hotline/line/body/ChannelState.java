@@ -4,7 +4,7 @@ import hotline.line.base.Coded;
 
 /** The state that a party declares for its channel. */
 public enum ChannelState implements Coded {
-  /** The party's obligations hold. */
+  /** The party's obligations apply. */
   IN_FORCE(0),
   /** The party has paused its obligations. */
   SUSPENDED(1);

@@ -12,19 +12,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A condition on a channel status. Only the rules decide which notices it covers; the words are for
- * people.
+ * A condition on a channel status. Only the rules determine which notices it covers; the text is
+ * for people to read.
  *
- * @param rules 1 to {@value #RULES_MAX}; a notice is covered if one of them covers it
+ * @param rules 1 to {@value #RULES_MAX} rules; a notice is covered if any of them covers it
  */
 public record Condition(String words, List<Rule> rules) {
-  /** The most rules of one condition. */
+  /** The maximum number of rules in a condition. */
   public static final int RULES_MAX = 32;
 
-  /** The most characters of the words. */
+  /** The maximum length of the text, in characters. */
   public static final int WORDS_MAX = 1000;
 
-  /** {@code {1: words, 2: rules}}. */
+  /** Encodes a condition as {@code {1: words, 2: rules}}. */
   public static final Codec<Condition> CODEC =
       RecordCodec.of(
               key(1, "words", text(WORDS_MAX), Condition::words),
@@ -33,7 +33,7 @@ public record Condition(String words, List<Rule> rules) {
           .inMap()
           .documentedAs("");
 
-  /** Refuses a condition without rules: it would cover nothing and say so nowhere. */
+  /** Checks the number of rules. A condition without rules would silently cover nothing. */
   public Condition {
     rules = List.copyOf(rules);
     if (rules.isEmpty() || rules.size() > RULES_MAX) {
@@ -42,12 +42,12 @@ public record Condition(String words, List<Rule> rules) {
   }
 
   /**
-   * A sort of activity that the condition allows.
+   * A class of activities that the condition allows.
    *
-   * @param category of activity; empty: any
-   * @param zone of the terms; empty: anywhere
-   * @param times of every UTC day; empty: at any time
-   * @param band of heights; empty: at any height
+   * @param category the activity category, or empty for any
+   * @param zone the name of a zone in the terms, or empty for anywhere
+   * @param times the daily hours in UTC, or empty for any time
+   * @param band the height band, or empty for any height
    */
   public record Rule(
       Optional<String> category,
@@ -63,7 +63,7 @@ public record Condition(String words, List<Rule> rules) {
                 Rule::new)
             .inArray();
 
-    /** At any time and any height. */
+    /** Creates a rule that applies at any time and any height. */
     public Rule(Optional<String> category, Optional<String> zone) {
       this(category, zone, Optional.empty(), Optional.empty());
     }

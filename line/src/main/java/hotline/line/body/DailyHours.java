@@ -9,13 +9,14 @@ import hotline.record.cbor.RecordCodec;
 import hotline.text.Sentence;
 
 /**
- * A span of every UTC day; it may pass midnight.
+ * A period that recurs every UTC day and may span midnight.
  *
- * @param fromS seconds of the day, 0 to 86,399
- * @param toS seconds of the day, 1 to {@value #DAY_S}; below {@code fromS}: of the next day
+ * @param fromS the start, in seconds of the day, from 0 to 86,399
+ * @param toS the end, in seconds of the day, from 1 to {@value #DAY_S}; on the next day if less
+ *     than {@code fromS}
  */
 public record DailyHours(int fromS, int toS) {
-  /** Seconds of a day, without leap seconds. */
+  /** The number of seconds in a day, ignoring leap seconds. */
   public static final int DAY_S = 86_400;
 
   static final Codec<DailyHours> CODEC =
@@ -36,12 +37,15 @@ public record DailyHours(int fromS, int toS) {
     }
   }
 
-  /** Whether it is all of every day. */
+  /** Returns whether the period covers the whole day. */
   public boolean isAllDay() {
     return toS - fromS == DAY_S;
   }
 
-  /** Whether a time lies wholly in one such span; touching its ends counts as in it. */
+  /**
+   * Returns whether the interval lies entirely within one occurrence of this period, both ends
+   * included.
+   */
   public boolean holds(TimeInterval times) {
     if (isAllDay()) {
       return true;
@@ -51,7 +55,7 @@ public record DailyHours(int fromS, int toS) {
     return times.endUs() - times.startUs() <= lengthUs - afterUs;
   }
 
-  /** For example {@code 22:00 to 06:00 UTC}. */
+  /** Returns a description such as {@code 22:00 to 06:00 UTC}. */
   public Sentence words() {
     return Sentence.of("coverage.daily", clock(fromS), clock(toS));
   }

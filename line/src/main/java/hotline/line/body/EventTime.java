@@ -9,18 +9,20 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * When something happened, or will, as its author says: apart from when that was said. µs since
- * 1970 UTC, both ends included.
+ * When an event happened or will happen according to a statement's author, as opposed to when the
+ * statement was signed. Both ends are inclusive, in µs since 1970 UTC.
  */
 public record EventTime(long fromUs, long toUs) {
-  /** Refuses an end before the beginning, and times that no statement can carry. */
+  /** Rejects an end before the start, and times outside the range that statements can encode. */
   public EventTime {
     if (fromUs < 0 || fromUs > toUs || toUs > Header.TIME_US_MAX) {
       throw new IllegalArgumentException("an event does not end before it begins");
     }
   }
 
-  /** Both ends, under {@code from} and the key after it. */
+  /**
+   * Returns a codec key that stores the start under {@code from} and the end under the next key.
+   */
   static <T> Key<T, EventTime> keys(int from, Function<T, EventTime> part) {
     return new Key<>(
         at -> new EventTime(TIME_US.read(at.at(from)), TIME_US.read(at.at(from + 1))),
@@ -29,7 +31,10 @@ public record EventTime(long fromUs, long toUs) {
         from + " fromUs; " + (from + 1) + " toUs");
   }
 
-  /** The same, or null under both keys. */
+  /**
+   * Returns a codec key like {@link #keys} for an optional time, which is null under both keys if
+   * absent.
+   */
   static <T> Key<T, Optional<EventTime>> keysOrNull(
       int from, Function<T, Optional<EventTime>> part) {
     Codec<Optional<Long>> end = TIME_US.nullable();

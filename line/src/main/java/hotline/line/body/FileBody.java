@@ -16,22 +16,22 @@ import java.util.Optional;
 
 /** Statements that incidents and cases share. */
 public sealed interface FileBody extends Body {
-  /** The most characters of a fact or of the reason for a veto. */
+  /** The maximum length of a fact or of the reason for a veto, in characters. */
   int WORDS_MAX = 1000;
 
-  /** The most characters of a scope or a task. */
+  /** The maximum length of a veto's scope or of a task, in characters. */
   int SHORT_MAX = 200;
 
-  /** The most characters of a note on something done. */
+  /** The maximum length of a note or short reason, in characters. */
   int NOTE_MAX = 500;
 
-  /** The most characters of a dissent. */
+  /** The maximum length of a dissent, in characters. */
   int DISSENT_MAX = 2000;
 
   /**
-   * Words a fact for all to sign.
+   * Proposes a statement of fact for all parties to sign.
    *
-   * @param file an incident or a case
+   * @param file the incident or case
    * @param refers the supporting statements
    */
   record Fact(StatementId file, String words, List<StatementId> refers)
@@ -54,10 +54,10 @@ public sealed interface FileBody extends Body {
   }
 
   /**
-   * Says that something is due.
+   * Assigns a task with a deadline to a party.
    *
-   * @param file an incident or a case
-   * @param party for which it is
+   * @param file the incident or case
+   * @param party the party responsible for the task
    */
   record Due(StatementId file, String party, String words, long dueUs) implements FileBody {
     public static final RecordCodec<Due> CODEC =
@@ -74,7 +74,7 @@ public sealed interface FileBody extends Body {
     }
   }
 
-  /** The party for which it is has done it. */
+  /** Reports that the responsible party has completed a task. */
   record DueDone(StatementId due, String words) implements FileBody {
     public static final RecordCodec<DueDone> CODEC =
         RecordCodec.of(
@@ -92,7 +92,7 @@ public sealed interface FileBody extends Body {
    * Signs another party's motion.
    *
    * @param dissent the signer's differing opinion; only for findings and minutes
-   * @param seat of the signer in the working group; there is one in a case
+   * @param seat the signer's seat in the working group; present in a case
    */
   record Agree(StatementId item, Optional<String> dissent, Optional<String> seat)
       implements FileBody {
@@ -130,7 +130,10 @@ public sealed interface FileBody extends Body {
     }
   }
 
-  /** Takes the own claim, fact, finding, proposal or minutes back. It stays on record. */
+  /**
+   * Retracts the party's own claim, fact, finding, proposal or minutes. The original stays in the
+   * record.
+   */
   record Retract(StatementId item, String reason) implements FileBody {
     public static final RecordCodec<Retract> CODEC =
         RecordCodec.of(
@@ -145,11 +148,11 @@ public sealed interface FileBody extends Body {
   }
 
   /**
-   * Says that nothing is left to be said in a file, as it is now.
+   * Declares that the party has nothing to add to an incident or case in its current state.
    *
-   * @param file an incident or a case
-   * @param words may be empty
-   * @param seat of the speaker in the working group; there is one in a case
+   * @param file the incident or case
+   * @param words a note, which may be empty
+   * @param seat the signer's seat in the working group; present in a case
    */
   record Close(StatementId file, String words, Optional<String> seat) implements FileBody {
     public static final RecordCodec<Close> CODEC =
@@ -166,10 +169,10 @@ public sealed interface FileBody extends Body {
   }
 
   /**
-   * Says that something is left to be said in a file, and why.
+   * Reopens an incident or case, with a reason.
    *
-   * @param file an incident or a case
-   * @param seat of the speaker in the working group; there is one in a case
+   * @param file the incident or case
+   * @param seat the signer's seat in the working group; present in a case
    */
   record Reopen(StatementId file, String reason, Optional<String> seat) implements FileBody {
     public static final RecordCodec<Reopen> CODEC =

@@ -27,13 +27,13 @@ import java.util.Optional;
 
 /** Statements about an incident. */
 public sealed interface IncidentBody extends Body {
-  /** The most characters of a title. */
+  /** The maximum length of a title, in characters. */
   int TITLE_MAX = 100;
 
-  /** The most characters of a party's version, and of a finding. */
+  /** The maximum length of a party's account or of a finding, in characters. */
   int ACCOUNT_MAX = 4000;
 
-  /** The most characters of a claim, and of a reason. */
+  /** The maximum length of a claim or of a reason, in characters. */
   int WORDS_MAX = 1000;
 
   /** A statement that the other parties can assess. */
@@ -41,10 +41,10 @@ public sealed interface IncidentBody extends Body {
       permits Open, Account, Evidence, Disclosure, Claim {}
 
   /**
-   * Opens an incident, with the opener's own version.
+   * Opens an incident, with the opening party's account of it.
    *
-   * @param time of the event
-   * @param refers to statements that have to do with it
+   * @param time when the event happened
+   * @param refers the related statements
    */
   record Open(
       String title,
@@ -54,7 +54,7 @@ public sealed interface IncidentBody extends Body {
       String words,
       List<StatementId> refers)
       implements Exhibit {
-    /** The most characters of the opener's version. */
+    /** The maximum length of the opening account, in characters. */
     public static final int OPENING_MAX = 2000;
 
     public static final RecordCodec<Open> CODEC =
@@ -77,7 +77,10 @@ public sealed interface IncidentBody extends Body {
     }
   }
 
-  /** A party's version: it stands beside the others', and its own earlier ones. */
+  /**
+   * A party's account of an incident. It replaces neither the other parties' accounts nor its own
+   * earlier ones.
+   */
   record Account(StatementId incident, String words) implements Exhibit {
     public static final RecordCodec<Account> CODEC =
         RecordCodec.of(
@@ -111,12 +114,12 @@ public sealed interface IncidentBody extends Body {
   }
 
   /**
-   * Seals a thing by its digest when it arose; the thing itself stays outside of the record.
+   * Seals a piece of evidence by recording its hash. The evidence itself stays outside the record.
    *
-   * @param digest SHA-256 of the thing
-   * @param bytes how many it has, at most {@link #BYTES_MAX}
-   * @param time that it covers
-   * @param incident to whose file it belongs; it can be attached to one later
+   * @param digest the SHA-256 hash of the evidence
+   * @param bytes its size, at most {@link #BYTES_MAX}
+   * @param time the period that it covers
+   * @param incident the incident that it belongs to; it can also be attached to one later
    */
   record Evidence(
       Sort sort,
@@ -126,7 +129,7 @@ public sealed interface IncidentBody extends Body {
       Optional<EventTime> time,
       Optional<StatementId> incident)
       implements Exhibit {
-    /** More than anyone hands over: 1 PiB. */
+    /** The maximum size of evidence, 1 PiB, which is far more than is needed in practice. */
     public static final long BYTES_MAX = 1L << 50;
 
     public static final RecordCodec<Evidence> CODEC =
@@ -156,10 +159,10 @@ public sealed interface IncidentBody extends Body {
      */
     record Volume(StatementId notice, Opening opening) implements What {}
 
-    /** A sealed thing of the speaker: it is handed over outside of the record. */
+    /** Evidence that the signer sealed earlier. It is handed over outside the record. */
     record Sealed(StatementId evidence) implements What {}
 
-    /** {@code [0, NOTICE statement, opening]} or {@code [1, evidence]}. */
+    /** Encodes the subject as {@code [0, NOTICE statement, opening]} or {@code [1, evidence]}. */
     Codec<What> CODEC =
         Codec.oneOf(
             List.of(
@@ -178,7 +181,7 @@ public sealed interface IncidentBody extends Body {
 
   /** Discloses a committed volume or sealed evidence. */
   record Disclosure(StatementId incident, What what) implements Exhibit {
-    /** The NOTICE whose volume is opened. */
+    /** Returns the NOTICE statement whose volume is disclosed, if any. */
     @Override
     public List<StatementId> refers() {
       return what instanceof What.Volume(StatementId notice, Opening _)
@@ -204,11 +207,11 @@ public sealed interface IncidentBody extends Body {
   }
 
   /**
-   * Claims that something happened, or will.
+   * Claims that something happened or will happen.
    *
-   * @param incident to whose file it belongs; it can be attached to one later
-   * @param time of the event; it may lie ahead
-   * @param narrows an own claim that this one takes the place of
+   * @param incident the incident that the claim belongs to; it can also be attached to one later
+   * @param time the time of the event, which may be in the future
+   * @param narrows an earlier claim by the same party that this one replaces
    */
   record Claim(
       Optional<StatementId> incident,
@@ -234,7 +237,7 @@ public sealed interface IncidentBody extends Body {
     }
   }
 
-  /** Puts own evidence, an own claim or an own claim of a breach into the file of an incident. */
+  /** Attaches the party's own evidence, claim or breach claim to an incident. */
   record Attach(StatementId incident, StatementId item) implements IncidentBody {
     public static final RecordCodec<Attach> CODEC =
         RecordCodec.of(
@@ -268,9 +271,9 @@ public sealed interface IncidentBody extends Body {
   }
 
   /**
-   * Gives the speaker's opinion of another party's exhibit.
+   * Gives the signer's opinion of another party's exhibit.
    *
-   * @param reason not empty if it disputes
+   * @param reason must not be blank if the exhibit is disputed
    */
   record Assess(StatementId item, View view, String reason) implements IncidentBody {
     public static final RecordCodec<Assess> CODEC =
@@ -292,7 +295,7 @@ public sealed interface IncidentBody extends Body {
       return "of %s: %s".formatted(names.id(item), verdict());
     }
 
-    /** The view with its reason, for the report in a bundle. */
+    /** Returns the opinion with its reason, for the report in a bundle. */
     public String verdict() {
       String words =
           switch (view) {

@@ -16,15 +16,15 @@ import java.util.Optional;
  * every peer without the host.
  */
 public sealed interface KeyBody extends Body {
-  /** The most characters of a reason. */
+  /** The maximum length of a reason, in characters. */
   int REASON_MAX = 500;
 
-  /** The key that it is about. */
+  /** Returns the key that is enrolled or revoked. */
   PublicKey key();
 
   /**
-   * The content of a well-formed key statement that names the root key as its signer. Does not
-   * check the signature.
+   * Returns the body of a well-formed key statement that names the root key as its signer. Does not
+   * verify the signature.
    */
   static Optional<KeyBody> of(Statement statement) {
     boolean byRoot = statement.header().chain().node().equals(PartyTerms.ROOT_NODE);
@@ -34,12 +34,14 @@ public sealed interface KeyBody extends Body {
         .map(KeyBody.class::cast);
   }
 
-  /** The enrolment of a node's key, if this party's root key has signed it. */
+  /** Returns the enrolment of a node key, if the given party's root key signed the statement. */
   static Optional<Enrol> enrolment(Statement statement, PartyTerms by) {
     return signed(statement, by, Enrol.class);
   }
 
-  /** The enrolment of an officer's key, if this party's root key has signed it. */
+  /**
+   * Returns the enrolment of an officer key, if the given party's root key signed the statement.
+   */
   static Optional<EnrolOfficer> officer(Statement statement, PartyTerms by) {
     return signed(statement, by, EnrolOfficer.class);
   }
@@ -52,9 +54,9 @@ public sealed interface KeyBody extends Body {
   }
 
   /**
-   * Another key for one of the party's nodes, beside those that it has.
+   * Enrols an additional key for one of the party's nodes.
    *
-   * @param node as the terms in force name it
+   * @param node the node's name in the terms in force
    */
   record Enrol(String node, PublicKey key) implements KeyBody {
     public static final RecordCodec<Enrol> CODEC =
@@ -76,8 +78,8 @@ public sealed interface KeyBody extends Body {
   /**
    * Enrols a key with which an officer signs inside the statements of the party's nodes.
    *
-   * @param officer as the party calls the person on this line, 1 to 40 characters; several keys may
-   *     have one name, for several browsers
+   * @param officer the officer's name on this line, 1 to 40 characters; one name may have several
+   *     keys, for different browsers
    */
   record EnrolOfficer(String officer, PublicKey key) implements KeyBody {
     public static final RecordCodec<EnrolOfficer> CODEC =
@@ -101,7 +103,7 @@ public sealed interface KeyBody extends Body {
   /**
    * Revokes a key permanently, even if later terms name it.
    *
-   * @param reason for the others' people; may be empty
+   * @param reason an explanation for the other parties' staff; may be empty
    */
   record Revoke(PublicKey key, String reason) implements KeyBody {
     public static final RecordCodec<Revoke> CODEC =

@@ -26,7 +26,8 @@ public enum Kind implements Coded {
   TERMS_BEGIN(13, content(TermsBody.Begin.class, TermsBody.Begin.CODEC)),
   TERMS_WITHDRAW(14, content(TermsBody.Withdraw.class, TermsBody.Withdraw.CODEC)),
 
-  // Urgent: a stolen key is shut out where the word arrives first, with the host gone too.
+  // Urgent, so that each peer rejects a stolen key as soon as it receives the revocation, even
+  // while the host is down.
   KEY_ENROL(15, content(KeyBody.Enrol.class, KeyBody.Enrol.CODEC).urgent()),
   KEY_REVOKE(16, content(KeyBody.Revoke.class, KeyBody.Revoke.CODEC).urgent()),
   OFFICER_ENROL(17, content(KeyBody.EnrolOfficer.class, KeyBody.EnrolOfficer.CODEC).urgent()),
@@ -62,7 +63,8 @@ public enum Kind implements Coded {
   WATCH_TAKE(60, content(WatchBody.Take.class, WatchBody.Take.CODEC)),
   WATCH_HANDOVER(61, content(WatchBody.Handover.class, WatchBody.Handover.CODEC)),
 
-  // Parties in a dispute must be able to talk: all following kinds pass a suspension.
+  // Parties in a dispute must be able to communicate, so all following kinds are accepted during a
+  // suspension.
   BREACH(70, content(BreachBody.Claim.class, BreachBody.Claim.CODEC)),
   BREACH_ANSWER(71, content(BreachBody.Answer.class, BreachBody.Answer.CODEC)),
   BREACH_FOLLOW_UP(72, content(BreachBody.FollowUp.class, BreachBody.FollowUp.CODEC)),
@@ -94,18 +96,18 @@ public enum Kind implements Coded {
   CLOSE(110, content(FileBody.Close.class, FileBody.Close.CODEC)),
   REOPEN(111, content(FileBody.Reopen.class, FileBody.Reopen.CODEC));
 
-  /** The lanes that a kind may be said in. */
+  /** The lanes in which a kind of statement may be sent. */
   public enum Lanes {
     URGENT,
     ROUTINE,
-    /** An acknowledgement goes where its message went. */
+    /** A reply uses the same lane as the message that it replies to. */
     AS_THE_MESSAGE
   }
 
-  /** Whether a kind passes while the channel is suspended. */
+  /** Whether a kind of statement is accepted while the channel is suspended. */
   public enum Survival {
     ALWAYS,
-    /** If the terms list it, see {@code Terms.survives}. */
+    /** Accepted only if the terms list the kind; see {@code Terms.survives}. */
     BY_TERMS
   }
 
@@ -133,58 +135,63 @@ public enum Kind implements Coded {
     this.codec = spec.codec().apply(this);
   }
 
-  /** Its number in a statement's header. */
+  /** Returns the number that identifies this kind in a statement's header. */
   @Override
   public int code() {
     return code;
   }
 
-  /** Its name as people see it, in the formats and on the pages. */
+  /** Returns the display name, such as {@code TERMS-SIGN}. */
   public String word() {
     return name().replace('_', '-');
   }
 
-  /** Where it may be said. */
+  /** Returns the lanes in which this kind may be sent. */
   public Lanes lanes() {
     return lanes;
   }
 
-  /** Whether it passes while the channel is suspended. */
+  /** Returns whether this kind is accepted while the channel is suspended. */
   public Survival survival() {
     return survival;
   }
 
-  /** The first rules that know it; those before refuse it as unknown. */
+  /**
+   * Returns the first rules version that supports this kind. Earlier versions refuse it as unknown.
+   */
   public RulesVersion since() {
     return since;
   }
 
-  /** Whether its content is a message. */
+  /** Returns whether the body of this kind is a {@link MessageBody.Message}. */
   public boolean isMessage() {
     return type == MessageBody.Message.class;
   }
 
-  /** Whether the kind changes terms or keys. These kinds alone determine every key. */
+  /** Returns whether this kind changes terms or keys. These kinds alone determine every key. */
   public boolean isAboutTerms() {
     return code >= TERMS_PROPOSE.code && code < STATUS.code;
   }
 
-  /** Whether a party's root key says it of the party's own keys. */
+  /**
+   * Returns whether this kind enrols or revokes a party's keys, and is therefore signed by its root
+   * key.
+   */
   public boolean isAboutKeys() {
     return this == KEY_ENROL || this == KEY_REVOKE || this == OFFICER_ENROL;
   }
 
-  /** Whether it is about breaches, incidents, cases or third parties. */
+  /** Returns whether this kind concerns breaches, incidents, cases or third parties. */
   public boolean isAboutMatters() {
     return code >= BREACH.code;
   }
 
-  /** Reads a hostile content of this kind. */
+  /** Decodes untrusted content of this kind. */
   public Decoded<Body> decode(CborMap content) {
     return Fields.decode(content, codec::in);
   }
 
-  /** The canonical encoding. */
+  /** Returns the canonical encoding of a body of this kind. */
   public CborMap encode(Body body) {
     return encode(body, codec);
   }
@@ -194,17 +201,19 @@ public enum Kind implements Coded {
     return codec.encode((B) body);
   }
 
-  /** Its content as docs/format.md writes it, see {@link RecordCodec#form}. */
+  /** Returns the content format in the notation of docs/format.md; see {@link RecordCodec#form}. */
   public String form() {
     return codec.form();
   }
 
-  /** The kind of a content that is no message: a message says its kind itself. */
+  /**
+   * Returns the kind of a body type. Does not apply to messages, which carry their kind in a field.
+   */
   public static Kind of(Class<? extends Body> type) {
     return Objects.requireNonNull(BY_TYPE.get(type), () -> type + " has no kind");
   }
 
-  /** The kind with this number; nothing for a number that this version does not know. */
+  /** Returns the kind with the given number, or empty if this program does not know it. */
   public static Optional<Kind> ofCode(long code) {
     return code < 0 || code >= BY_CODE.length
         ? Optional.empty()

@@ -5,8 +5,8 @@ import hotline.record.cbor.RecordCodec;
 import java.util.function.Function;
 
 /**
- * The definition of a {@link Kind}. Unless it says otherwise, a kind is routine, passes every
- * suspension, and is known to rules 1.
+ * The definition of a {@link Kind}. By default a kind is routine, is accepted during any
+ * suspension, and exists from rules version 1.
  */
 record KindSpec(
     Class<? extends Body> type,
@@ -30,17 +30,20 @@ record KindSpec(
     return new KindSpec(type, codec, Kind.Lanes.URGENT, survival, since);
   }
 
-  /** Takes the lane of the message that it replies to. */
+  /** Returns a copy for a reply, which uses the lane of the message that it replies to. */
   KindSpec reply() {
     return new KindSpec(type, codec, Kind.Lanes.AS_THE_MESSAGE, survival, since);
   }
 
-  /** Passes a suspension only if the terms list it. */
+  /** Returns a copy for a kind that is accepted during a suspension only if the terms list it. */
   KindSpec suspendable() {
     return new KindSpec(type, codec, lanes, Kind.Survival.BY_TERMS, since);
   }
 
-  /** Every new kind needs this: released rules must go on refusing it as unknown. */
+  /**
+   * Returns a copy with the first rules version that supports the kind. Every new kind needs this,
+   * because released versions must continue to refuse it as unknown.
+   */
   KindSpec since(RulesVersion rules) {
     return new KindSpec(type, codec, lanes, survival, rules);
   }

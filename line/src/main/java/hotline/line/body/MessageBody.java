@@ -28,20 +28,20 @@ import java.util.stream.Collectors;
 
 /** Messages between posts, and the replies to them. */
 public sealed interface MessageBody extends Body {
-  /** The most characters of a text. */
+  /** The maximum length of a text, in characters. */
   int TEXT_MAX = 1000;
 
-  /** The most characters of an officer's name or sign. */
+  /** The maximum length of an officer's name or call sign, in characters. */
   int OFFICER_MAX = 40;
 
   /**
-   * A message. A STOP needs nothing but its kind.
+   * A message to other parties. A STOP requires only its kind.
    *
-   * @param to empty: every post of every other party
-   * @param language of the text, as two or three letters
-   * @param notices that it is about, at most {@value #NOTICES_MAX}
-   * @param passedUs when it was really said, by voice or on paper, if it is entered later; the
-   *     sender claims it, and nothing proves it
+   * @param to the addressees, or empty for every post of every other party
+   * @param language the language of the text, as a code of two or three letters
+   * @param notices the notices that the message concerns, at most {@value #NOTICES_MAX}
+   * @param passedUs for a message entered afterwards, when it was originally passed by voice or on
+   *     paper; this is the sender's unverified claim
    * @param again present if the message repeats earlier information
    */
   record Message(
@@ -56,13 +56,13 @@ public sealed interface MessageBody extends Body {
       Optional<Long> passedUs,
       Optional<Again> again)
       implements MessageBody {
-    /** The most notices that one message names. */
+    /** The maximum number of notices that a message refers to. */
     public static final int NOTICES_MAX = 16;
 
-    /** The most addressees. */
+    /** The maximum number of addressees. */
     public static final int TO_MAX = 64;
 
-    /** Refuses a kind that is no message. */
+    /** Rejects a kind that is not a message kind. */
     public Message {
       if (!kind.isMessage()) {
         throw new IllegalArgumentException(kind.word() + " is no message");
@@ -71,7 +71,7 @@ public sealed interface MessageBody extends Body {
       notices = List.copyOf(notices);
     }
 
-    /** A message that is said now. */
+    /** Creates a message that is neither entered afterwards nor a repetition. */
     public Message(
         Kind kind,
         List<Address> to,
@@ -94,7 +94,9 @@ public sealed interface MessageBody extends Body {
           Optional.empty());
     }
 
-    /** A message of this kind that says nothing else, to everyone. */
+    /**
+     * Returns a message of the given kind that has no other content and is addressed to everyone.
+     */
     public static Message bare(Kind kind) {
       return new Message(
           kind,
@@ -107,12 +109,18 @@ public sealed interface MessageBody extends Body {
           List.of());
     }
 
-    /** When it was said, in µs: when it was passed, if that was before {@code signedUs}. */
+    /**
+     * Returns when the message was issued, in µs: the earlier of {@code passedUs} and {@code
+     * signedUs}.
+     */
     public long saidUs(long signedUs) {
       return passedUs.map(passed -> Math.min(passed, signedUs)).orElse(signedUs);
     }
 
-    /** The fields that every page and list shows as a sentence beside the text. */
+    /**
+     * Returns the notes to display beside the text, such as that the message was entered
+     * afterwards.
+     */
     public List<Sentence> notes(long signedUs) {
       List<Sentence> notes = new ArrayList<>();
       passedUs.ifPresent(us ->
@@ -122,13 +130,13 @@ public sealed interface MessageBody extends Body {
       return notes;
     }
 
-    /** A conflict is about notices as the terms have them. */
+    /** Returns true for a CONFLICT, whose meaning depends on the terms. */
     @Override
     public boolean needsTerms() {
       return kind == Kind.CONFLICT;
     }
 
-    /** The content of a message of this kind. */
+    /** Returns the codec for messages of the given kind. */
     public static RecordCodec<Message> codec(Kind kind) {
       return RecordCodec.of(
           key(1, "to", Address.CODEC.list(0, TO_MAX), Message::to),
@@ -163,13 +171,16 @@ public sealed interface MessageBody extends Body {
 
   /** Marks a message that repeats earlier information. */
   sealed interface Again {
-    /** The words of another message, in the language of this one: an interpreter stands by them. */
+    /** An interpreter's translation of another message into the language of this one. */
     record Translation(StatementId of) implements Again {}
 
-    /** The notice that it names, at the position and heights at which the speaker has it. */
+    /**
+     * A read-back of the referenced notice, with the position and heights as the sender understood
+     * them.
+     */
     record ReadBack() implements Again {}
 
-    /** {@code [0, message id]} or {@code [1]}. */
+    /** Encodes the marker as {@code [0, message id]} or {@code [1]}. */
     Codec<Again> CODEC =
         Codec.oneOf(
             List.of(
@@ -183,11 +194,11 @@ public sealed interface MessageBody extends Body {
 
   /** A receipt or an answer from an addressed party. */
   sealed interface Reply extends MessageBody {
-    /** The message. */
+    /** Returns the id of the message that this replies to. */
     StatementId message();
   }
 
-  /** The message is safe on a node of the addressed party. */
+  /** Confirms that a node of the addressed party has stored the message durably. */
   record Delivered(StatementId message) implements Reply {
     public static final RecordCodec<Delivered> CODEC =
         RecordCodec.of(key(1, "message", STATEMENT, Delivered::message), Delivered::new);
@@ -198,7 +209,7 @@ public sealed interface MessageBody extends Body {
     }
   }
 
-  /** The message is on a screen at a post. */
+  /** Confirms that the message is displayed on a screen at a post. */
   record Displayed(StatementId message, String post) implements Reply {
     public static final RecordCodec<Displayed> CODEC =
         RecordCodec.of(
@@ -212,7 +223,9 @@ public sealed interface MessageBody extends Body {
     }
   }
 
-  /** A person at a post has it: heard, not agreed. */
+  /**
+   * Confirms that an officer at a post has acknowledged the message. This does not imply agreement.
+   */
   record Accepted(StatementId message, String post, String officer) implements Reply {
     public static final RecordCodec<Accepted> CODEC =
         RecordCodec.of(
@@ -228,7 +241,7 @@ public sealed interface MessageBody extends Body {
   }
 
   /**
-   * An answer.
+   * An answer to a message, such as WILCO or UNABLE.
    *
    * @param notice the amended notice by which the party complies
    */

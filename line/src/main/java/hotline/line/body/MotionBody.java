@@ -11,13 +11,13 @@ public sealed interface MotionBody extends Body
         IncidentBody.Finding,
         WorkingGroupBody.Proposal,
         WorkingGroupBody.Minutes {
-  /** The incident or case that it belongs to. */
+  /** Returns the incident or case that the motion belongs to. */
   StatementId file();
 
-  /** The text to sign. */
+  /** Returns the text to be signed. */
   String words();
 
-  /** Whether it can be signed with a dissent. */
+  /** Returns whether the motion can be signed with a dissent. */
   default boolean takesDissent() {
     return switch (this) {
       case IncidentBody.Finding _, WorkingGroupBody.Minutes _ -> true;
@@ -25,7 +25,10 @@ public sealed interface MotionBody extends Body
     };
   }
 
-  /** Whether it can be vetoed. A finding is its signers' own: who differs signs a dissent. */
+  /**
+   * Returns whether the motion can be vetoed. A finding cannot, because it speaks only for its
+   * signers; a party that disagrees signs with a dissent.
+   */
   default boolean takesVeto() {
     return switch (this) {
       case FileBody.Fact _, WorkingGroupBody.Proposal _, WorkingGroupBody.Minutes _ -> true;

@@ -22,20 +22,21 @@ import java.util.Optional;
 
 /** Statements about a notice. */
 public sealed interface NoticeBody extends Body {
-  /** The notice that it is about. */
+  /** Returns the id of the notice that this statement concerns. */
   EntityId entity();
 
-  /** The version that it is about. */
+  /** Returns the version of the notice that this statement concerns. */
   long version();
 
   /**
    * Declares an activity, or a new version of it.
    *
-   * @param extents 1 to {@value ExtentCodec#COUNT_MAX}: the public, rounded form of the volumes
-   * @param commitment root over the exact volumes
-   * @param leaves how many leaves the commitment has with its padding
-   * @param answers the CONFLICT that this version answers
-   * @param release third parties to whom others may hand it on, in the order of their names
+   * @param extents the public, rounded form of the volumes; 1 to {@value ExtentCodec#COUNT_MAX}
+   *     extents
+   * @param commitment the Merkle root over the exact volumes
+   * @param leaves the number of leaves in the commitment, including padding
+   * @param answers the CONFLICT message that this version answers
+   * @param release the third parties to which other parties may relay the notice, sorted by name
    */
   record Declare(
       EntityId entity,
@@ -47,10 +48,10 @@ public sealed interface NoticeBody extends Body {
       Optional<StatementId> answers,
       List<String> release)
       implements NoticeBody {
-    /** The most leaves that are read; terms allow fewer. */
+    /** The maximum number of leaves that the decoder accepts. Terms allow fewer. */
     public static final int LEAVES_MAX = 4096;
 
-    /** The most third parties that one notice is released to. */
+    /** The maximum number of third parties that a notice is released to. */
     public static final int RELEASE_MAX = 16;
 
     public static final RecordCodec<Declare> CODEC =
@@ -65,7 +66,7 @@ public sealed interface NoticeBody extends Body {
             key(8, "release", NAME.list(0, RELEASE_MAX), Declare::release),
             Declare::new);
 
-    /** Refuses a release that could be written in two ways. */
+    /** Requires the release list to be sorted and distinct, so that it has only one encoding. */
     public Declare {
       extents = List.copyOf(extents);
       release = List.copyOf(release);
@@ -76,7 +77,7 @@ public sealed interface NoticeBody extends Body {
       }
     }
 
-    /** Released to nobody. */
+    /** Creates a declaration that is not released to any third party. */
     public Declare(
         EntityId entity,
         long version,
@@ -88,7 +89,7 @@ public sealed interface NoticeBody extends Body {
       this(entity, version, category, extents, commitment, leaves, answers, List.of());
     }
 
-    /** The declared category and extents. */
+    /** Returns the declared category and extents. */
     public Activity activity() {
       return new Activity(category, extents);
     }
@@ -106,7 +107,7 @@ public sealed interface NoticeBody extends Body {
   }
 
   /**
-   * Says that the activity flies, or flies otherwise.
+   * Reports that the flight is active, or that it deviates from its notice.
    *
    * @param state activated, nonconforming or contingent
    */
@@ -125,7 +126,7 @@ public sealed interface NoticeBody extends Body {
       }
     }
 
-    /** The report of a deviation always passes. */
+    /** Returns true only for an activation, so that a deviation can always be reported. */
     @Override
     public boolean needsTerms() {
       return state == NoticeState.ACTIVATED;
@@ -175,10 +176,10 @@ public sealed interface NoticeBody extends Body {
     }
   }
 
-  /** Another party's objection to a notice: on record, without effect on it. */
+  /** Another party's objection to a notice. It is recorded, but does not affect the notice. */
   record Dispute(EntityId entity, long version, Ground ground, String reason)
       implements NoticeBody {
-    /** The most characters of the reason. */
+    /** The maximum length of the reason, in characters. */
     public static final int REASON_MAX = 500;
 
     public static final RecordCodec<Dispute> CODEC =

@@ -4,9 +4,9 @@ import hotline.line.base.Coded;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** How far a declared activity is. */
+/** The life-cycle state of a notice. */
 public enum NoticeState implements Coded {
-  /** Declared, and known to all. */
+  /** The flight has been declared to all parties and is not yet active. */
   ACCEPTED(0),
   /** The aircraft flies as declared. */
   ACTIVATED(1),
@@ -28,12 +28,15 @@ public enum NoticeState implements Coded {
     return code;
   }
 
-  /** Whether it flies, and not as declared. */
+  /** Returns whether the aircraft is deviating from its notice. */
   public boolean deviates() {
     return this == NONCONFORMING || this == CONTINGENT;
   }
 
-  /** The states that may come next (ASTM F3548-21's, without going back to accepted). */
+  /**
+   * Returns the states that may follow this one. The transitions are those of ASTM F3548-21, except
+   * that there is no return to {@code ACCEPTED}.
+   */
   public Set<NoticeState> next() {
     return switch (this) {
       case ACCEPTED -> EnumSet.of(ACTIVATED, NONCONFORMING, CONTINGENT, ENDED);

@@ -11,14 +11,14 @@ import java.util.Optional;
 /**
  * The part of the line to which a status or an offer applies.
  *
- * @param zone of the terms; empty: everywhere
- * @param category of activity; empty: any
+ * @param zone the name of a zone in the terms, or empty for everywhere
+ * @param category the activity category, or empty for any
  */
 public record Scope(Optional<String> zone, Optional<String> category) {
   /** The whole line. */
   public static final Scope WHOLE = new Scope(Optional.empty(), Optional.empty());
 
-  /** {@code [zone | null, category | null]}. */
+  /** Encodes a scope as {@code [zone | null, category | null]}. */
   public static final Codec<Scope> CODEC =
       RecordCodec.of(
               key(0, "zone", NAME.nullable(), Scope::zone),
@@ -27,18 +27,21 @@ public record Scope(Optional<String> zone, Optional<String> category) {
           .inArray()
           .documentedAs("");
 
-  /** Whether it is the whole line. */
+  /** Returns whether this scope is the whole line. */
   public boolean isWhole() {
     return zone.isEmpty() && category.isEmpty();
   }
 
-  /** Whether this scope includes the other by name; the shapes of zones are ignored. */
+  /** Returns whether this scope includes the other by name. The shapes of zones are ignored. */
   public boolean includes(Scope other) {
     return (zone.isEmpty() || zone.equals(other.zone))
         && (category.isEmpty() || category.equals(other.category));
   }
 
-  /** For example {@code the whole line}, {@code zone east}, {@code transit in zone east}. */
+  /**
+   * Returns a description such as {@code the whole line}, {@code zone east} or {@code transit in
+   * zone east}.
+   */
   public Sentence words() {
     if (category.isEmpty()) {
       return zone.map(name -> Sentence.of("coverage.zone", name))

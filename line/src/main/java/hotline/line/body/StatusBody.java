@@ -13,18 +13,18 @@ import java.util.Optional;
 
 /** A party's channel status, and offers to restore the channel. */
 public sealed interface StatusBody extends Body {
-  /** The most characters of the words. */
+  /** The maximum length of the text, in characters. */
   int WORDS_MAX = 1000;
 
-  /** The most characters of a reason. */
+  /** The maximum length of a reason, in characters. */
   int REASON_MAX = 500;
 
   /**
-   * A party's own channel status.
+   * Declares the party's own channel status.
    *
-   * @param effectiveUs from when it is so, before or after it was signed; it counts from then on,
-   *     and not before it was signed
-   * @param scope the part of the line; the status of the rest stays
+   * @param effectiveUs the declared start of the status, which may be before or after the time of
+   *     signing; the status never takes effect before it was signed
+   * @param scope the part of the line to which it applies; the status of the rest is unchanged
    */
   record State(
       ChannelState state,
@@ -47,7 +47,7 @@ public sealed interface StatusBody extends Body {
       this(state, effectiveUs, condition, words, Scope.WHOLE);
     }
 
-    /** A suspension always gets through. */
+    /** Returns false for a suspension, so that outdated terms never prevent one. */
     @Override
     public boolean needsTerms() {
       return state == ChannelState.IN_FORCE;
@@ -86,7 +86,7 @@ public sealed interface StatusBody extends Body {
             key(5, "scope", Scope.CODEC, Offer::scope),
             Offer::new);
 
-    /** An offer for the whole line that counters no other. */
+    /** Creates an offer for the whole line that is not a counter-offer. */
     public Offer(Optional<Condition> condition, String words, long lapsesUs) {
       this(condition, words, lapsesUs, Optional.empty(), Scope.WHOLE);
     }
@@ -132,7 +132,7 @@ public sealed interface StatusBody extends Body {
     }
   }
 
-  /** Takes the own offer back. */
+  /** Withdraws the party's own offer. */
   record Withdraw(StatementId offer) implements StatusBody {
     public static final RecordCodec<Withdraw> CODEC =
         RecordCodec.of(key(1, "offer", STATEMENT, Withdraw::offer), Withdraw::new);

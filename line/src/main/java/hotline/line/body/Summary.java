@@ -9,22 +9,28 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The words that {@link Body#summary} uses. They are part of the format of bundles, whose checker
- * makes the report again and compares its bytes: never change them.
+ * Formatting helpers for {@link Body#summary}. Their output must never change: it is part of the
+ * bundle format, and the verifier regenerates the report and compares it byte for byte.
  */
 public interface Summary {
-  /** A statement as people name it: {@code I-7K2MQ (4f00c1d2e3a4)}, or the digits alone. */
+  /**
+   * Returns the display name of a statement, such as {@code I-7K2MQ (4f00c1d2e3a4)}, or only the
+   * hex digits.
+   */
   String id(StatementId id);
 
-  /** The English title of a clause of the terms. */
+  /** Returns the English title of a clause of the terms. */
   String clause(int key);
 
-  /** The statement that a claim or proposal narrows, if any. */
+  /**
+   * Returns a phrase that names the statement which a claim or proposal narrows, or an empty
+   * string.
+   */
   default String inPlaceOf(Optional<StatementId> narrows) {
     return narrows.map(id -> ", in place of " + id(id)).orElse("");
   }
 
-  /** For example {@code N-2A3B4 (0a1b2c3d4e5f)}. */
+  /** Returns the display name of a notice, such as {@code N-2A3B4 (0a1b2c3d4e5f)}. */
   static String notice(EntityId entity) {
     return Reference.notice(entity) + " (" + digits(entity.hex()) + ")";
   }
@@ -37,7 +43,10 @@ public interface Summary {
     return constant.name().toLowerCase(Locale.ROOT).replace('_', ' ');
   }
 
-  /** The text in quotation marks after {@code before}; nothing without a text. */
+  /**
+   * Returns {@code before} followed by the text in quotation marks, or an empty string if there is
+   * no text.
+   */
   static String quote(String before, Optional<String> text) {
     return text.map(words -> before + "“" + words + "”").orElse("");
   }
@@ -50,7 +59,7 @@ public interface Summary {
     return quote(", on the condition ", condition.map(Condition::words));
   }
 
-  /** Degrees with five decimals, about a metre. */
+  /** Formats a position in degrees with five decimals, a precision of about one metre. */
   static String place(Position position) {
     return String.format(
         Locale.ROOT,
@@ -59,7 +68,7 @@ public interface Summary {
         position.lngNanodegrees() / 1e9);
   }
 
-  /** Metres are rounded outward. */
+  /** Formats a height band, with metres rounded outward. */
   static String band(HeightBand band) {
     long unit = band.datum().isInFeet() ? 1 : 1_000;
     return Math.floorDiv(band.floor(), unit)

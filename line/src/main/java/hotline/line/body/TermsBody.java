@@ -13,24 +13,24 @@ import hotline.record.merkle.Hash;
 import java.util.Optional;
 
 /**
- * Statements that make and end terms. Terms name their predecessor themselves, so the header need
- * not.
+ * Statements that propose, sign and end terms. Terms name their own predecessor, so the header need
+ * not name the terms in force.
  */
 public sealed interface TermsBody extends Body {
-  /** The most bytes of terms: with their envelope they are one statement. */
+  /** The maximum size of encoded terms, chosen so that they fit into one statement. */
   int BYTES_MAX = 15_000;
 
-  /** The most characters of a reason. */
+  /** The maximum length of a reason, in characters. */
   int REASON_MAX = 500;
 
-  /** The most characters of the scope of a refusal. */
+  /** The maximum length of a refusal's scope, in characters. */
   int SCOPE_MAX = 200;
 
   /**
-   * Proposes terms, and signs them by that.
+   * Proposes terms, which also counts as signing them.
    *
-   * @param terms their bytes, whether they are good terms or not
-   * @param lapsesUs a signature that is signed later comes too late; empty: none does
+   * @param terms the encoded terms, not yet validated
+   * @param lapsesUs the deadline for signatures, or empty if there is none
    */
   record Propose(CborBytes terms, Optional<Long> lapsesUs) implements TermsBody {
     public static final RecordCodec<Propose> CODEC =
@@ -39,7 +39,7 @@ public sealed interface TermsBody extends Body {
             key(2, "lapsesUs", TIME_US.nullable(), Propose::lapsesUs),
             Propose::new);
 
-    /** Without a lapse. */
+    /** Creates a proposal without a deadline. */
     public Propose(CborBytes terms) {
       this(terms, Optional.empty());
     }
@@ -62,9 +62,9 @@ public sealed interface TermsBody extends Body {
   }
 
   /**
-   * Ends the proposal of the terms with this hash: a veto, on record.
+   * Vetoes the proposed terms with this hash, which ends the proposal.
    *
-   * @param scope the refused part
+   * @param scope the part of the terms that is refused
    */
   record Refuse(Hash terms, String reason, String scope) implements TermsBody {
     public static final RecordCodec<Refuse> CODEC =
@@ -84,13 +84,16 @@ public sealed interface TermsBody extends Body {
     }
   }
 
-  /** Puts the terms with this hash in force: all have signed them, and their time has come. */
+  /**
+   * States that the effective time of the agreed terms with this hash has come, so that they can
+   * come into force.
+   */
   record Begin(Hash terms) implements TermsBody {
     public static final RecordCodec<Begin> CODEC =
         RecordCodec.of(key(1, "hash", HASH, Begin::terms), Begin::new);
   }
 
-  /** Takes the own proposal of the terms with this hash back. */
+  /** Withdraws the party's own proposal of the terms with this hash. */
   record Withdraw(Hash terms, String reason) implements TermsBody {
     public static final RecordCodec<Withdraw> CODEC =
         RecordCodec.of(
@@ -100,13 +103,13 @@ public sealed interface TermsBody extends Body {
   }
 
   /**
-   * Hands in the signature of a party that proposed terms take into the line: until they are in
-   * force, the party itself has no voice in the record.
+   * Submits the signature of a party that is joining the line. That party cannot add statements to
+   * the record itself until the terms are in force.
    *
-   * @param signature a TERMS-SIGN of the newcomer's root key, as a whole statement
+   * @param signature a complete TERMS-SIGN statement, signed by the newcomer's root key
    */
   record Join(CborBytes signature) implements TermsBody {
-    /** The most bytes of the signature with its envelope. */
+    /** The maximum size of the enclosed statement, in bytes. */
     public static final int SIGNATURE_MAX = 1_024;
 
     public static final RecordCodec<Join> CODEC =
@@ -114,10 +117,10 @@ public sealed interface TermsBody extends Body {
   }
 
   /**
-   * Says that the party's program knows the rules up to this version. Terms can name rules once
-   * every party has said so of them.
+   * Announces that the party's program supports the rules up to this version. Terms can name a
+   * version once every party has announced it.
    *
-   * @param version may be newer than any that this program knows
+   * @param version may be newer than any that this program supports
    */
   record KnowRules(int version) implements TermsBody {
     private static final int VERSION_MAX = 1_000_000;

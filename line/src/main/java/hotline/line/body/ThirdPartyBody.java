@@ -19,10 +19,10 @@ import java.util.Optional;
 
 /** Statements about third parties. */
 public sealed interface ThirdPartyBody extends Body {
-  /** The most characters of a text. */
+  /** The maximum length of a text, in characters. */
   int WORDS_MAX = 500;
 
-  /** Says whether the speaker can reach a third party. */
+  /** States whether the signing party can reach a third party. */
   record Reach(String thirdParty, boolean can, String words) implements ThirdPartyBody {
     public static final RecordCodec<Reach> CODEC =
         RecordCodec.of(
@@ -34,13 +34,13 @@ public sealed interface ThirdPartyBody extends Body {
 
   /** The subject of a relay. */
   sealed interface What {
-    /** A message. */
+    /** A relayed message. */
     record Message(StatementId id) implements What {}
 
-    /** A notice. */
+    /** A relayed notice. */
     record Declared(NoticeRef notice) implements What {}
 
-    /** {@code [0, message id]} or {@code [1, entity, version]}. */
+    /** Encodes the subject as {@code [0, message id]} or {@code [1, entity, version]}. */
     Codec<What> CODEC =
         Codec.oneOf(
             List.of(
@@ -51,18 +51,18 @@ public sealed interface ThirdPartyBody extends Body {
                 new Choice<>(1, Declared.class, NoticeRef.codec(Declared::notice, Declared::new))));
   }
 
-  /** To whom. */
+  /** The recipient of a relay. */
   sealed interface To {
-    /** The most characters of a unit's name. */
+    /** The maximum length of a unit's name, in characters. */
     int UNIT_MAX = 64;
 
     /** A third party of the terms. */
     record ThirdParty(String name) implements To {}
 
-    /** A unit of the speaker's own, as it names it. */
+    /** One of the signing party's own units, by the name that the party uses. */
     record Unit(String name) implements To {}
 
-    /** {@code [0, third party]} or {@code [1, unit]}. */
+    /** Encodes the recipient as {@code [0, third party]} or {@code [1, unit]}. */
     Codec<To> CODEC =
         Codec.oneOf(
             List.of(
@@ -76,7 +76,7 @@ public sealed interface ThirdPartyBody extends Body {
                     RecordCodec.of(key(1, "unit", nonBlank(UNIT_MAX), Unit::name), Unit::new))));
   }
 
-  /** How far it came. */
+  /** The progress of a relay. */
   enum Step implements Coded {
     HANDED_ON(0),
     /** The receiver has confirmed it. */
@@ -95,9 +95,9 @@ public sealed interface ThirdPartyBody extends Body {
     }
   }
 
-  /** Ticks off that a message or a notice was handed on. */
+  /** Records the relaying of a message or a notice to a third party or unit. */
   record Relay(What what, To to, Step step, Optional<String> words) implements ThirdPartyBody {
-    /** The most characters. */
+    /** The maximum length of the note, in characters. */
     public static final int NOTE_MAX = 200;
 
     public static final RecordCodec<Relay> CODEC =

@@ -11,10 +11,10 @@ import java.util.List;
 
 /** Statements about the watch at a post. */
 public sealed interface WatchBody extends Body {
-  /** The most characters of an officer's name or sign. */
+  /** The maximum length of an officer's name or call sign, in characters. */
   int OFFICER_MAX = 40;
 
-  /** The post of the speaker's party. */
+  /** Returns the name of the post, which belongs to the signing party. */
   String post();
 
   /** An officer takes the watch. */
@@ -32,12 +32,12 @@ public sealed interface WatchBody extends Body {
   }
 
   /**
-   * The officer on watch names the next one, who then takes it.
+   * Names the officer who is to take over the watch.
    *
-   * @param open statements that still need someone, at most {@value #OPEN_MAX}
+   * @param open the statements that still need attention, at most {@value #OPEN_MAX}
    */
   record Handover(String post, String to, List<StatementId> open) implements WatchBody {
-    /** The most open items. */
+    /** The maximum number of open items in a handover. */
     public static final int OPEN_MAX = 64;
 
     public static final RecordCodec<Handover> CODEC =

@@ -26,7 +26,7 @@ public enum Word implements Coded {
     return code;
   }
 
-  /** Whether it closes the dialogue. */
+  /** Returns whether this answer closes the dialogue. */
   public boolean isFinal() {
     return this != STANDBY;
   }

@@ -18,25 +18,25 @@ import java.util.Optional;
 
 /** Statements of the working group. They come from seats, not from the posts of the safety line. */
 public sealed interface WorkingGroupBody extends Body {
-  /** The most characters of a title. */
+  /** The maximum length of a title, in characters. */
   int TITLE_MAX = 100;
 
-  /** The most characters of a position and of a proposal. */
+  /** The maximum length of a position or a proposal, in characters. */
   int WORDS_MAX = 2000;
 
   /**
    * Opens a case.
    *
    * @param agenda 1 to {@value #AGENDA_MAX} items
-   * @param refers to statements that it is about
-   * @param seat of the speaker
+   * @param refers the statements that the case concerns
+   * @param seat the signer's seat in the working group
    */
   record Open(String title, List<String> agenda, List<StatementId> refers, String seat)
       implements WorkingGroupBody {
-    /** The most items of an agenda. */
+    /** The maximum number of agenda items. */
     public static final int AGENDA_MAX = 32;
 
-    /** The most characters of one item. */
+    /** The maximum length of an agenda item, in characters. */
     public static final int ITEM_MAX = 200;
 
     public static final RecordCodec<Open> CODEC =
@@ -59,9 +59,10 @@ public sealed interface WorkingGroupBody extends Body {
   }
 
   /**
-   * A party's position on an item of the agenda: beside the others', and its own earlier ones.
+   * A party's position on an agenda item. It replaces neither the other parties' positions nor its
+   * own earlier ones.
    *
-   * @param item from 0
+   * @param item the index of the agenda item, starting at 0
    */
   record Position(StatementId file, int item, String words, String seat)
       implements WorkingGroupBody {
@@ -82,8 +83,8 @@ public sealed interface WorkingGroupBody extends Body {
   /**
    * Proposes a decision.
    *
-   * @param narrows an earlier proposal of the same case, of whichever party; nothing happens to it
-   * @param terms that are proposed with it; they are agreed on by themselves
+   * @param narrows an earlier proposal by any party in the same case, which is itself unaffected
+   * @param terms the hash of accompanying terms, which are agreed separately
    */
   record Proposal(
       StatementId file,
@@ -115,7 +116,8 @@ public sealed interface WorkingGroupBody extends Body {
   record Minutes(StatementId file, String words, Optional<Long> nextUs, String seat)
       implements WorkingGroupBody, MotionBody {
     /**
-     * The most characters; in letters of more than one byte the size of a statement allows less.
+     * The maximum length of minutes, in characters. With multi-byte characters, the size limit of a
+     * statement may be reached first.
      */
     public static final int MINUTES_MAX = 8000;
 
@@ -134,13 +136,13 @@ public sealed interface WorkingGroupBody extends Body {
   }
 
   /**
-   * Says that a message which came in on the safety line belongs to the working group.
+   * Refers a message that arrived on the safety line to the working group.
    *
-   * @param file the case that it belongs to; empty: none yet
+   * @param file the case that it belongs to, or empty if there is none yet
    */
   record HandOff(StatementId message, Optional<StatementId> file, String words)
       implements WorkingGroupBody {
-    /** The most characters. */
+    /** The maximum length of the note, in characters. */
     public static final int NOTE_MAX = 500;
 
     public static final RecordCodec<HandOff> CODEC =
