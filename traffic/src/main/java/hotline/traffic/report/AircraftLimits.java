@@ -7,13 +7,16 @@ import java.util.Optional;
  * known.
  */
 public final class AircraftLimits {
-  /** Speed over ground. */
+  /** The maximum ground speed, in metres per second. */
   public static final double FASTEST_MPS = 600;
 
   private static final int LOWEST_FT = -2_000;
   private static final int HIGHEST_FT = 60_000;
 
-  /** Below 32,640 ft/min, which a transponder sends when all bits of the rate are set. */
+  /**
+   * The maximum vertical rate. It is below the 32,640 ft/min that a transponder sends when all bits
+   * of the rate are set.
+   */
   private static final int STEEPEST_FPM = 30_000;
 
   public static final double MPS_PER_KNOT = 1852 / 3600.0;
@@ -21,29 +24,29 @@ public final class AircraftLimits {
 
   private AircraftLimits() {}
 
-  /** The value of a report that is beyond its limit. The rest of the report is used. */
+  /** The value of a report that exceeds its limit. The rest of the report is still used. */
   public enum Excess implements Reason {
     IMPOSSIBLE_HEIGHT,
     IMPOSSIBLE_RATE,
     IMPOSSIBLE_SPEED
   }
 
-  /** Whether an aircraft can be at this height. */
+  /** Returns whether the height is plausible for an aircraft. */
   public static boolean isHeight(double feet) {
     return feet >= LOWEST_FT && feet <= HIGHEST_FT;
   }
 
-  /** Whether an aircraft can climb or descend so fast. */
+  /** Returns whether the vertical rate is plausible for an aircraft. */
   public static boolean isRate(double feetPerMinute) {
     return Math.abs(feetPerMinute) <= STEEPEST_FPM;
   }
 
-  /** Whether an aircraft can fly so fast. */
+  /** Returns whether the ground speed is plausible for an aircraft. */
   public static boolean isSpeed(double knots) {
     return knots >= 0 && knots * 1852 / 3600 <= FASTEST_MPS;
   }
 
-  /** The first value of a report that is beyond its limit. */
+  /** Returns the first limit that the report exceeds, if any. */
   public static Optional<Excess> excess(TargetReport report) {
     if ((report.pressureFt() != null && !isHeight(report.pressureFt()))
         || (report.geometricFt() != null && !isHeight(report.geometricFt()))) {

@@ -10,7 +10,7 @@ public record Place(long latNanodegrees, long lngNanodegrees) {
   private static final long LAT_LIMIT = 90_000_000_000L;
   private static final long LNG_LIMIT = 180_000_000_000L;
 
-  /** Refuses a position that is not on the globe. */
+  /** Rejects a latitude or longitude that is out of range. */
   public Place {
     if (!onTheGlobe(latNanodegrees, lngNanodegrees)) {
       throw new IllegalArgumentException(
@@ -18,7 +18,7 @@ public record Place(long latNanodegrees, long lngNanodegrees) {
     }
   }
 
-  /** Whether these are a latitude and a longitude. */
+  /** Returns whether the latitude and longitude are within their valid ranges. */
   public static boolean onTheGlobe(long latNanodegrees, long lngNanodegrees) {
     return latNanodegrees >= -LAT_LIMIT
         && latNanodegrees <= LAT_LIMIT

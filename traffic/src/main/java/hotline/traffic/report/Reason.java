@@ -1,11 +1,14 @@
 package hotline.traffic.report;
 
-/** Why a record of a feed was not used. */
+/** The reason why a record of a feed was not used. */
 public interface Reason {
-  /** The name under which it is counted. */
+  /** Returns the name under which this reason is counted. */
   String name();
 
-  /** Whether an aircraft may be missing because of it. Healthy sources send the other kinds too. */
+  /**
+   * Returns whether this reason may cause an aircraft to be missed. The other reasons also occur
+   * with healthy sources.
+   */
   default boolean isFault() {
     return true;
   }

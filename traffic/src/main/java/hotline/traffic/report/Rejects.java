@@ -5,31 +5,29 @@ import java.util.EnumMap;
 import java.util.Map;
 
 /**
- * A count of unused records, by reason.
+ * Counts rejected records by reason. This class is not thread-safe.
  *
- * <p>Not thread-safe.
- *
- * @param <R> the reasons
+ * @param <R> the enum of reasons
  */
 public final class Rejects<R extends Enum<R>> {
   private final Map<R, Long> counts;
 
-  /** Nothing yet. */
+  /** Creates a counter with no rejects. */
   public Rejects(Class<R> reasons) {
     counts = new EnumMap<>(reasons);
   }
 
-  /** One more. */
+  /** Counts one reject for the given reason. */
   public void add(R reason) {
     counts.merge(reason, 1L, Long::sum);
   }
 
-  /** The counts so far, in the order of the enum; reasons that did not occur are absent. */
+  /** Returns a snapshot of the counts in enum order, omitting reasons that did not occur. */
   public Map<R, Long> counts() {
     return Collections.unmodifiableMap(new EnumMap<>(counts));
   }
 
-  /** All together. */
+  /** Returns the number of rejects for all reasons. */
   public long total() {
     return counts.values().stream().mapToLong(Long::longValue).sum();
   }

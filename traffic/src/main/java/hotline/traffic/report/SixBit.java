@@ -1,8 +1,10 @@
 package hotline.traffic.report;
 
-/** Call signs as ICAO Annex 10 vol. IV 3.1.2.9 packs them: eight characters of six bits. */
+/**
+ * Decodes call signs of eight six-bit characters, as specified in ICAO Annex 10 vol. IV 3.1.2.9.
+ */
 public final class SixBit {
-  /** Place 0 stands for “no character”, '#' for a code that means nothing. */
+  /** The character for each code. '#' marks an unassigned code. */
   private static final String CHARACTERS =
       "#ABCDEFGHIJKLMNOPQRSTUVWXYZ##### ###############0123456789######";
 
@@ -11,8 +13,8 @@ public final class SixBit {
   private SixBit() {}
 
   /**
-   * The call sign of 48 bits, without trailing blanks; empty if a character means nothing: a call
-   * sign is right or it is not used.
+   * Decodes a 48-bit call sign, without trailing spaces. Returns an empty string if it contains an
+   * invalid character or another space.
    */
   public static String text(long bits) {
     StringBuilder text = new StringBuilder(LENGTH);

@@ -5,24 +5,25 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One message's data about one aircraft; null means not reported.
+ * The data about one aircraft in one message. A null component was not reported.
  *
- * @param timeUs µs since 1970 UTC of the measurement; of the message where that is not said; of the
- *     day or of the receiver's counter where the format has no date; 0 where nothing is said
- * @param trackNumber of the tracker that sent it
- * @param aircraft address, six lower-case hex digits; after {@code ~} if it is not an ICAO address
- * @param callsign capital letters and digits, without trailing blanks, not empty
+ * @param timeUs the time of the measurement, or else of the message, in µs since 1970 UTC; a time
+ *     of day or a receiver's counter if the format has no date; 0 if there is no time
+ * @param trackNumber the number that the sending tracker assigned to the track
+ * @param aircraft the address as six lower-case hexadecimal digits, prefixed with {@code ~} if it
+ *     is not an ICAO address
+ * @param callsign one or more capital letters and digits
  * @param squawk four octal digits
- * @param place where
- * @param pressureFt height on 1013.25 hPa, feet
- * @param geometricFt height above the W84 ellipsoid, feet
- * @param clearedFt the level that the aircraft is cleared for, or has selected, feet
- * @param speedMilliknots over ground, thousandths of a knot
- * @param trackMillidegrees over ground, clockwise from true north, 0 up to 360,000
- * @param climbFpm feet a minute, up is positive
- * @param onGround whether it is on the ground
- * @param tracker the system that gave the track number (ASTERIX SAC and SIC); 0 if not said
- * @param endsTrack whether the tracker gives up this track number; such a report has no other data
+ * @param place the position
+ * @param pressureFt the pressure altitude on 1013.25 hPa, in feet
+ * @param geometricFt the height above the W84 ellipsoid, in feet
+ * @param clearedFt the cleared or selected level, in feet
+ * @param speedMilliknots the ground speed, in thousandths of a knot
+ * @param trackMillidegrees the ground track, clockwise from true north, from 0 to below 360,000
+ * @param climbFpm the vertical rate in feet per minute, positive upwards
+ * @param onGround whether the aircraft is on the ground
+ * @param tracker the system that assigned the track number (ASTERIX SAC and SIC); 0 if not reported
+ * @param endsTrack whether the tracker releases this track number; such a report has no other data
  */
 public record TargetReport(
     long timeUs,
@@ -40,10 +41,13 @@ public record TargetReport(
     @Nullable Boolean onGround,
     int tracker,
     boolean endsTrack) {
-  /** Added to the 24 bits of an address that is anonymous, or made up by a ground station. */
+  /**
+   * A flag above the 24 address bits, set if the address is anonymous or was assigned by a ground
+   * station.
+   */
   public static final int NOT_ICAO = 1 << 24;
 
-  /** A report that names no tracker. */
+  /** Creates a report that does not identify a tracker. */
   public TargetReport(
       long timeUs,
       @Nullable Integer trackNumber,
@@ -76,7 +80,7 @@ public record TargetReport(
         false);
   }
 
-  /** A report in the making: a field that is not set stays absent. */
+  /** Builds a report. Fields that are not set remain null. */
   public static final class Builder {
     private static final double FASTEST_KNOTS = 100_000;
     private static final Pattern CALLSIGN = Pattern.compile("[A-Z0-9]{1,8}");
@@ -97,7 +101,7 @@ public record TargetReport(
     private int tracker;
     private boolean endsTrack;
 
-    /** A report of this time that says nothing yet. */
+    /** Creates a builder for a report with the given time. */
     public Builder(long timeUs) {
       this.timeUs = timeUs;
     }
@@ -114,7 +118,7 @@ public record TargetReport(
       return this;
     }
 
-    /** Says that the tracker gives up the track number. */
+    /** Marks the report as releasing its track number. */
     public Builder endsTrack() {
       endsTrack = true;
       return this;
@@ -134,7 +138,7 @@ public record TargetReport(
       return this;
     }
 
-    /** Sets the call sign; one that is not of letters and digits changes nothing. */
+    /** Sets the call sign, unless it is not one to eight letters and digits. */
     public Builder callsign(String text) {
       String bare = text.strip().toUpperCase(Locale.ROOT);
       callsign = CALLSIGN.matcher(bare).matches() ? bare : callsign;
@@ -147,7 +151,7 @@ public record TargetReport(
       return this;
     }
 
-    /** Sets where. */
+    /** Sets the position. */
     public Builder place(@Nullable Place where) {
       place = where;
       return this;
@@ -171,21 +175,21 @@ public record TargetReport(
       return this;
     }
 
-    /** Sets speed and track over ground from knots and degrees; any turn is taken off. */
+    /** Sets the ground speed and the ground track, which is reduced modulo 360°. */
     public Builder motion(double knots, double degrees) {
       speedKnots(knots);
       trackDegrees(degrees);
       return this;
     }
 
-    /** Sets the speed over ground; one that nothing in the air has says nothing. */
+    /** Sets the ground speed. A negative or absurdly large value is treated as not reported. */
     public Builder speedKnots(double knots) {
       boolean flown = knots >= 0 && knots <= FASTEST_KNOTS;
       speedMilliknots = flown ? (int) Math.round(knots * 1000) : null;
       return this;
     }
 
-    /** Sets the track over ground; any turn is taken off. */
+    /** Sets the ground track, reduced modulo 360°. */
     public Builder trackDegrees(double degrees) {
       trackMillidegrees = Math.floorMod(Math.round(degrees * 1000), 360_000);
       return this;
@@ -203,7 +207,6 @@ public record TargetReport(
       return this;
     }
 
-    /** The report. */
     public TargetReport build() {
       return new TargetReport(
           timeUs,
@@ -224,7 +227,7 @@ public record TargetReport(
     }
   }
 
-  /** The same, of another time. */
+  /** Returns a copy of this report with a different time. */
   public TargetReport at(long otherUs) {
     return new TargetReport(
         otherUs,
@@ -244,12 +247,15 @@ public record TargetReport(
         endsTrack);
   }
 
-  /** An address as six lower-case hex digits, after {@code ~} with {@link #NOT_ICAO}. */
+  /**
+   * Formats an address as six lower-case hexadecimal digits, prefixed with {@code ~} if it has
+   * {@link #NOT_ICAO}.
+   */
   public static String hex(int address) {
     return address >> 24 == 1 ? "~" + digits(address, 6, 4) : digits(address, 6, 4);
   }
 
-  /** A squawk as four octal digits. */
+  /** Formats a squawk as four octal digits. */
   public static String octal(int code) {
     return digits(code, 4, 3);
   }

@@ -1,10 +1,10 @@
 /**
- * A feed's report of an aircraft: one shape for every wire format.
+ * The common representation of surveillance data for all feed formats.
  *
- * <p>Decoded messages of any format enter as {@link hotline.traffic.report.TargetReport}; a missing
- * value is absent, and never guessed. Pressure height and geometric height are two fields and never
- * stand for each other. Integers only: µs, 10⁻⁹ degree, feet, thousandths of a knot and of a
- * degree.
+ * <p>Every decoder produces {@link hotline.traffic.report.TargetReport}s. Missing values are null
+ * and are never guessed. Pressure altitude and geometric height are separate fields, and one is
+ * never substituted for the other. All values are integers: µs, 10⁻⁹ degree, feet, and thousandths
+ * of a knot and of a degree.
  */
 @NullMarked
 package hotline.traffic.report;

@@ -14,32 +14,32 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * One line of the BaseStation format: {@code MSG,type,…} with 22 columns
+ * Parses one line of the BaseStation format: {@code MSG,type,…} with 22 columns
  * (http://woodair.net/sbs/Article/Barebones42_Socket_Data.htm).
  *
- * <p>The time is that of the message's generation, taken as UTC: receivers say local time unless
- * they are told otherwise. Some (the first dump1090) say none, which is 0. Heights are pressure
- * heights, or geometric with {@code H} behind them.
+ * <p>The time is that of the message's generation. It is interpreted as UTC, although receivers
+ * send local time unless configured otherwise. Some, such as the original dump1090, send no time,
+ * which yields 0. Heights are pressure altitudes, or geometric heights if followed by {@code H}.
  *
- * <p>Multilateration servers begin a line with {@code MLAT}, add columns, or write the number of
- * receivers and the error into columns 19 and 20.
+ * <p>The variants of multilateration servers are also accepted. They begin a line with {@code
+ * MLAT}, add columns, or write the number of receivers and the error into columns 19 and 20.
  */
 public sealed interface SbsLine {
-  /** A message. */
+  /** A valid line and its report. */
   record Message(TargetReport report) implements SbsLine {}
 
-  /** A line that is not used. */
+  /** A rejected line. */
   record Rejected(Reject reason) implements SbsLine {}
 
-  /** Why a line is not used. */
+  /** The reason why a line was rejected. */
   enum Reject implements Reason {
-    /** Longer than any line of the format. */
+    /** The line exceeds {@link #LENGTH_LIMIT}. */
     TOO_LONG,
-    /** Selections, new aircraft, status, clicks. */
+    /** The line is of another type: selection, identification, new aircraft, status or click. */
     NO_MESSAGE,
-    /** A number of columns, or a column, that is not of the format. */
+    /** The line has the wrong number of columns or an invalid value. */
     MALFORMED,
-    /** A place off the globe or a day that is none. */
+    /** The position is out of range, or the date or time does not exist. */
     IMPOSSIBLE;
 
     @Override
@@ -48,13 +48,13 @@ public sealed interface SbsLine {
     }
   }
 
-  /** Longer lines are not looked at. */
+  /** The maximum length of a line, in characters. */
   int LENGTH_LIMIT = 256;
 
-  /** Receivers differ in how they write numbers; none needs more than this. */
+  /** The pattern of an optional number, which covers the formats of all known receivers. */
   String NUMBER = "(-?\\d{1,7}(?:\\.\\d{1,20})?)?";
 
-  /** A flag: −1 (as BaseStation writes it) or 1 is set. */
+  /** The pattern of an optional flag. Both −1, which BaseStation writes, and 1 mean true. */
   String FLAG = "(-1|0|1)?";
 
   /** The 22 columns, one group for each that is read. */
@@ -80,7 +80,7 @@ public sealed interface SbsLine {
               FLAG,
               FLAG + "(?:,[-.\\d]*){0,8}"));
 
-  /** Reads one line, without its end. Total. */
+  /** Parses one line without its terminator. Invalid input never causes an exception. */
   static SbsLine parse(String line) {
     if (line.length() > LENGTH_LIMIT) {
       return new Rejected(Reject.TOO_LONG);
@@ -102,7 +102,9 @@ public sealed interface SbsLine {
     }
   }
 
-  /** A source that writes {@code 47,5,8,5} shifts its columns: this would be 47 N 5 E. */
+  /**
+   * Detects decimal commas, which shift the columns: {@code 47,5,8,5} would be misread as 47 N 5 E.
+   */
   private static boolean hasDecimalCommas(String line, Matcher columns) {
     boolean moreColumns = line.chars().filter(each -> each == ',').count() >= 22;
     return moreColumns && columns.group(13) != null && !columns.group(13).contains(".");

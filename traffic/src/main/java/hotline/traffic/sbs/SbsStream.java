@@ -5,17 +5,19 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The BaseStation stream cut into lines. Bytes may come in any pieces.
+ * Splits a BaseStation stream into lines. The input may arrive in chunks of any size.
  *
- * <p>A line that is too long comes out cut to one byte more than {@link SbsLine#LENGTH_LIMIT}, so
- * that {@link SbsLine#parse} rejects and counts it; the rest of it is passed over. Not thread-safe;
- * keeps at most one line.
+ * <p>An overlong line is truncated to one byte more than {@link SbsLine#LENGTH_LIMIT}, so that
+ * {@link SbsLine#parse} rejects it. At most one line is buffered. This class is not thread-safe.
  */
 public final class SbsStream {
   private final byte[] held = new byte[SbsLine.LENGTH_LIMIT + 1];
   private int count;
 
-  /** The lines, without their ends, that the first {@code length} bytes complete. */
+  /**
+   * Consumes the first {@code length} bytes and returns the lines that they complete, without
+   * terminators.
+   */
   public List<String> add(byte[] bytes, int length) {
     List<String> lines = new ArrayList<>();
     for (int i = 0; i < length; i++) {

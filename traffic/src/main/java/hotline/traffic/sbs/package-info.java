@@ -1,7 +1,7 @@
 /**
- * Traffic as text: lines of the BaseStation format (port 30003 of receivers) enter; reports leave.
+ * Decodes the BaseStation text format, which receivers serve on port 30003, into target reports.
  *
- * <p>Strict and total: a line that is not wholly understood is counted and not used.
+ * <p>Parsing is strict and never throws: a line that is not fully understood is rejected.
  */
 @NullMarked
 package hotline.traffic.sbs;

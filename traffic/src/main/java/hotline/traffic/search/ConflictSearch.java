@@ -9,19 +9,27 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /**
- * Every pair of aircraft that straight motion brings inside the minima within a look-ahead.
+ * Finds all pairs of aircraft that will lose separation within the look-ahead time if they continue
+ * straight.
  *
- * <p>The look-ahead is cut into slices. Only pairs whose {@link SweptBoxes} of a slice overlap are
- * judged, in closed form; a loss is told in the slice in which it begins, so once. Thread-safe.
+ * <p>The look-ahead is divided into slices. In each slice, only pairs whose {@link SweptBoxes}
+ * overlap are tested, in closed form. Each loss is reported once, in the slice in which it begins.
+ * This class is thread-safe.
  */
 public final class ConflictSearch {
-  /** Shorter slices are sorted more often, longer ones have more pairs to judge. */
+  /**
+   * The length of a slice. Shorter slices need more sorting, and longer ones produce more candidate
+   * pairs.
+   */
   private static final double SLICE_S = 150;
 
-  /** A millimetre: more than all rounding. */
+  /** A margin of one millimetre, which exceeds all rounding errors. */
   private static final double ROUNDING_M = 0.001;
 
-  /** Each found pair costs memory too. */
+  /**
+   * At most one result is allowed for this many permitted comparisons, which bounds the memory
+   * used.
+   */
   private static final int LOOKS_PER_FOUND = 20;
 
   private final Minima minima;
@@ -32,14 +40,14 @@ public final class ConflictSearch {
   private final int slices;
 
   /**
-   * A search.
+   * Creates a search.
    *
-   * @param minima how near aircraft may come
-   * @param lookAheadS seconds, 1 to 3,600
+   * @param minima the separation minima
+   * @param lookAheadS the look-ahead in seconds, 1 to 3,600
    */
   public ConflictSearch(Minima minima, int lookAheadS) {
     if (lookAheadS < 1 || lookAheadS > 3_600) {
-      throw new IllegalArgumentException("not a look-ahead: " + lookAheadS + " s");
+      throw new IllegalArgumentException("invalid look-ahead: " + lookAheadS + " s");
     }
     this.minima = minima;
     ahead = new Interval(0, lookAheadS);
@@ -49,46 +57,46 @@ public final class ConflictSearch {
     slices = (int) Math.ceil(lookAheadS / SLICE_S);
   }
 
-  /** The same with the released minima. */
+  /** Creates a search with the older minima class. This overload is retained for compatibility. */
   public ConflictSearch(hotline.traffic.Minima minima, int lookAheadS) {
     this(minima.asMinima(), lookAheadS);
   }
 
   /**
-   * A pair that is, or will be, inside the minima.
+   * A pair of aircraft that have lost separation or will lose it.
    *
-   * @param first number of the one that was added first
-   * @param second number of the other
-   * @param fromS when it begins, 0 if it has
-   * @param untilS when it ends, at most the look-ahead
+   * @param first the index of the aircraft that was added first
+   * @param second the index of the other
+   * @param fromS when the loss begins; 0 if it has begun
+   * @param untilS when it ends, limited to the look-ahead
    */
   public record Found(int first, int second, double fromS, double untilS) {}
 
   /** The found pairs, and whether all pairs were checked. */
   public record Result(List<Found> found, boolean isWhole) {
-    /** Keeps an unmodifiable copy. */
+    /** Makes an unmodifiable copy. */
     public Result {
       found = List.copyOf(found);
     }
   }
 
-  /** The pairs, by no order that means anything but always the same. */
+  /** Returns all conflicting pairs, in an unspecified but deterministic order. */
   public List<Found> search(Movers movers) {
     return search(movers, Long.MAX_VALUE).found();
   }
 
   /**
-   * The same, giving up after so many looks at a pair: aircraft can be invented, as many and as
-   * near to each other as a liar likes.
+   * Searches, but gives up after {@code looksMax} comparisons. The limit protects against a feed
+   * that is flooded with fake aircraft close together.
    */
   public Result search(Movers movers, long looksMax) {
     return search(movers, looksMax, UnaryOperator.identity());
   }
 
   /**
-   * The same, with the same result, on the threads that the caller allows.
+   * Searches like {@link #search(Movers, long)}, with the same result, optionally in parallel.
    *
-   * @param threads gets the slices: {@code IntStream::parallel} uses all cores
+   * @param threads is applied to the stream of slices; {@code IntStream::parallel} uses all cores
    */
   public Result search(Movers movers, long looksMax, UnaryOperator<IntStream> threads) {
     List<Result> parts =
@@ -123,7 +131,10 @@ public final class ConflictSearch {
     return new Result(found, whole);
   }
 
-  /** The same by looking at every pair: the yardstick. */
+  /**
+   * Finds the conflicting pairs by testing every pair. It is the reference for testing {@link
+   * #search(Movers)}.
+   */
   public List<Found> exhaustive(Movers movers) {
     List<Found> found = new ArrayList<>();
     for (int i = 0; i < movers.size(); i++) {
@@ -134,7 +145,7 @@ public final class ConflictSearch {
     return found;
   }
 
-  /** Adds the pair if it loses separation, beginning in {@code fromS ≤ t < untilS}. */
+  /** Adds the pair if it has a loss of separation that begins in {@code fromS ≤ t < untilS}. */
   private void judge(
       Movers movers, int first, int second, double fromS, double untilS, List<Found> found) {
     movers

@@ -6,15 +6,15 @@ import hotline.traffic.separation.RelativeMotion;
 import java.util.Arrays;
 
 /**
- * Many aircraft at one instant, as columns of numbers.
+ * The positions and velocities of many aircraft at one instant, stored in one flat array.
  *
- * <p>A place is the point of the W84 ellipsoid below the aircraft in the earth-centred frame;
- * motion is straight in that frame. Over 300 s at 300 m/s that rises 0.7 km above the curved earth;
- * for two aircraft that come within 5 NM of each other it changes their distance by less than 30 m.
- * Not thread-safe.
+ * <p>A position is the point of the W84 ellipsoid below the aircraft, in the Earth-centred frame,
+ * and motion is straight in that frame. After 300 s at 300 m/s, such a line is 0.7 km above the
+ * curved Earth. For two aircraft that come within 5 NM of each other, this changes their distance
+ * by less than 30 m. This class is not thread-safe.
  */
 public final class Movers {
-  /** The sum of all places. */
+  /** The sum of all positions, from which their mean direction is computed. */
   private final double[] sum = new double[3];
 
   private int size;
@@ -32,26 +32,26 @@ public final class Movers {
   static final int CLIMB = 7;
   static final int COLUMNS = 8;
 
-  /** None yet, with room for so many. */
+  /** Creates an empty list with the given initial capacity. */
   public Movers(int room) {
     numbers = new double[COLUMNS * Math.max(1, room)];
   }
 
   /**
-   * Adds an aircraft; its number is that of those before it.
+   * Appends an aircraft. Its index is the number of aircraft added before it.
    *
-   * @param place where
-   * @param heightFt pressure height
-   * @param eastMps metres a second, finite, below 2,000
-   * @param northMps the same to the north
-   * @param climbFps feet a second, finite, below 1,000
+   * @param place the position
+   * @param heightFt the pressure altitude
+   * @param eastMps the eastward speed in m/s, of magnitude below 2,000
+   * @param northMps the northward speed in m/s, of magnitude below 2,000
+   * @param climbFps the vertical rate in ft/s, of magnitude below 1,000
    */
   public void add(Place place, double heightFt, double eastMps, double northMps, double climbFps) {
     if (!(Math.abs(eastMps) < 2_000 && Math.abs(northMps) < 2_000 && Math.abs(climbFps) < 1_000)) {
-      throw new IllegalArgumentException("no aircraft moves so fast");
+      throw new IllegalArgumentException("the speed or vertical rate is out of range");
     }
     if (!(Math.abs(heightFt) < 1e6)) {
-      throw new IllegalArgumentException("no aircraft is so high: " + heightFt + " ft");
+      throw new IllegalArgumentException("the height is out of range: " + heightFt + " ft");
     }
     int at = COLUMNS * size++;
     if (at == numbers.length) {
@@ -60,7 +60,7 @@ public final class Movers {
     double lat = Math.toRadians(place.latNanodegrees() * 1e-9);
 
     Ellipsoid.put(place.latNanodegrees() * 1e-9, place.lngNanodegrees() * 1e-9, numbers, at);
-    // Not 0 at a pole either: no double is a right angle.
+    // This is nonzero even at a pole, because no double is exactly a right angle.
     double fromAxis =
         Math.sqrt(numbers[at + X] * numbers[at + X] + numbers[at + Y] * numbers[at + Y]);
     double sinLng = numbers[at + Y] / fromAxis;
@@ -76,12 +76,12 @@ public final class Movers {
     }
   }
 
-  /** How many. */
+  /** Returns the number of aircraft. */
   public int size() {
     return size;
   }
 
-  /** The second as seen from the first. */
+  /** Returns the motion of the second aircraft relative to the first. */
   public RelativeMotion seen(int first, int second) {
     return new RelativeMotion(
         get(second, X) - get(first, X),
@@ -94,7 +94,7 @@ public final class Movers {
         get(second, CLIMB) - get(first, CLIMB));
   }
 
-  /** East and north at the mean direction of all movers. */
+  /** Returns the east and north unit vectors at the mean position of all aircraft. */
   double[][] axes() {
     double lng = Math.atan2(sum[Y], sum[X]);
     double lat = Math.atan2(sum[Z], Math.hypot(sum[X], sum[Y]));
@@ -104,7 +104,10 @@ public final class Movers {
     };
   }
 
-  /** The place ({@link #X}) or velocity ({@link #VX}) of a mover along an axis. */
+  /**
+   * Returns the component along an axis of an aircraft's position ({@link #X}) or velocity ({@link
+   * #VX}).
+   */
   double along(double[] axis, int mover, int column) {
     return axis[0] * get(mover, column)
         + axis[1] * get(mover, column + 1)

@@ -4,23 +4,23 @@ import java.util.Arrays;
 import java.util.IntSummaryStatistics;
 
 /**
- * A box around the way of each aircraft, and the pairs of boxes that overlap.
+ * Bounds the path of each aircraft by a box, and finds the pairs of boxes that overlap.
  *
- * <p>The boxes stand on a plane square to the mean direction of all aircraft. Such a projection
- * never makes a distance longer, so no pair is lost, wherever on the globe it is. The plane is cut
- * into strips from west to east; each strip is sorted and swept. For a given density the cost grows
- * with the number of aircraft. Not thread-safe.
+ * <p>The boxes lie in a plane perpendicular to the mean direction of all aircraft. This projection
+ * never lengthens a distance, so no pair is missed anywhere on the globe. The plane is divided into
+ * west-to-east strips, and each strip is sorted and swept. At a given traffic density, the cost is
+ * proportional to the number of aircraft. This class is not thread-safe.
  */
 public final class SweptBoxes {
-  /** A strip is so many mean boxes wide, and a cell of its order such a part of one. */
+  /** The width of a strip, as a multiple of the mean box size. */
   private static final int STRIP_BOXES = 2;
 
   private static final int CELLS_IN_BOX = 4;
 
-  /** More than any two heights differ, and far from the limit of an int. */
+  /** Caps the vertical margin. It exceeds any height difference, but cannot overflow an int. */
   private static final double MARGIN_MAX = 1e8;
 
-  /** Wider than all rounding, in seconds and in metres. */
+  /** A margin, in seconds and in metres, that exceeds all rounding errors. */
   private static final double ROUNDING = 0.001;
 
   /** A packed side has 15 bits, and one above them for the borrow of a subtraction. */
@@ -28,13 +28,13 @@ public final class SweptBoxes {
 
   private static final long BORROWS = 0x8000_8000_8000_8000L;
 
-  /** Pairs are handed over in batches of about so many. */
+  /** The approximate number of pairs that are collected before they are passed to the caller. */
   private static final int BATCH = 256;
 
   private final Movers movers;
   private final double[][] axes;
 
-  // The sides of the boxes by number, in whole metres and feet, each side included.
+  // The inclusive bounds of each aircraft's box, in whole metres and feet.
   private final int[] west;
   private final int[] east;
   private final int[] south;
@@ -42,14 +42,14 @@ public final class SweptBoxes {
   private final int[] bottom;
   private final int[] top;
 
-  /** Takes two movers whose boxes overlap, the lower number first. */
+  /** Receives pairs of aircraft whose boxes overlap, the lower index first. */
   @FunctionalInterface
   public interface Pairs {
-    /** False ends the search. */
+    /** Receives one pair, and returns false to stop the search. */
     boolean take(int first, int second);
   }
 
-  /** Room for the boxes of these movers; each has to be {@link #set}. */
+  /** Allocates boxes for the given aircraft. The caller must {@link #set} each of them. */
   public SweptBoxes(Movers movers) {
     this.movers = movers;
     axes = movers.axes();
@@ -61,7 +61,7 @@ public final class SweptBoxes {
     top = new int[movers.size()];
   }
 
-  /** The box of all that is nearer than the margins to a mover between two times. */
+  /** Sets an aircraft's box to contain its path between two times, widened by the margins. */
   public void set(int mover, double fromS, double untilS, double marginM, double marginFt) {
     double middleS = (fromS + untilS) / 2;
     double halfS = (untilS - fromS) / 2 + ROUNDING;
@@ -74,7 +74,7 @@ public final class SweptBoxes {
     double reachX = halfS * Math.abs(vx) + marginM + ROUNDING;
     double reachY = halfS * Math.abs(vy) + marginM + ROUNDING;
     double reachFt = halfS * Math.abs(climb) + Math.min(marginFt, MARGIN_MAX);
-    // A cast keeps the order of numbers, so sides that overlap still do.
+    // Casting is monotonic, so bounds that overlap still do afterwards.
     west[mover] = (int) (x - reachX);
     east[mover] = (int) (x + reachX);
     south[mover] = (int) (y - reachY);
@@ -85,9 +85,11 @@ public final class SweptBoxes {
   }
 
   /**
-   * Gives each overlapping pair once, and some that nearly overlap, always in the same order.
+   * Reports each overlapping pair once, in a deterministic order. Some pairs that nearly overlap
+   * are also reported.
    *
-   * @return false if it gave up: after so many looks at a pair, or because it was told to
+   * @return false if the search stopped early, because it exceeded {@code looksMax} comparisons or
+   *     the receiver returned false
    */
   public boolean overlaps(long looksMax, Pairs pairs) {
     return movers.size() < 2 || new Strips().sweep(looksMax, pairs);
@@ -104,7 +106,10 @@ public final class SweptBoxes {
     private final int strips;
     private final int cells;
 
-    /** Where the entries of each cell begin; they end where those of the next begin. */
+    /**
+     * The index of each cell's first entry. A cell's entries end where those of the next cell
+     * begin.
+     */
     private final int[] starts;
 
     /** The mover of each entry. */
@@ -158,7 +163,7 @@ public final class SweptBoxes {
       return strip * cells + ((x - leastX) >> cellBits);
     }
 
-    /** First half of a counting sort; gives the number of entries. */
+    /** Performs the counting pass of a counting sort, and returns the number of entries. */
     private int count() {
       for (int i = 0; i < west.length; i++) {
         for (int strip = strip(south[i]); strip <= strip(north[i]); strip++) {
@@ -183,8 +188,9 @@ public final class SweptBoxes {
     }
 
     /**
-     * South, bottom, and the complements of north and top, so that one subtraction compares all
-     * four. Heights have steps of 4 ft. South is 0 only if the box begins in an earlier strip.
+     * Packs the south and bottom bounds and the complements of north and top, so that one
+     * subtraction compares all four. Heights are in steps of 4 ft. South is 0 only if the box
+     * begins in an earlier strip.
      */
     private long pack(int box, int edgeY) {
       int shift = Math.max(0, stripBits - 14);
@@ -194,7 +200,7 @@ public final class SweptBoxes {
           | (SIDE_MAX - side(top[box] >> 2));
     }
 
-    /** Keeps the order of values, so sides that overlap still do. */
+    /** Clamps a bound to 15 bits. Clamping is monotonic, so bounds that overlap still do. */
     private static long side(int value) {
       return Math.max(0, Math.min(value, SIDE_MAX));
     }

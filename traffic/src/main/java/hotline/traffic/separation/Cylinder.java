@@ -1,16 +1,16 @@
 package hotline.traffic.separation;
 
 /**
- * The upright cylinder around an aircraft that another must stay out of. Its surface is outside:
- * exactly at a minimum they still are separated.
+ * The protected vertical cylinder around an aircraft. Its surface is excluded: aircraft exactly at
+ * a minimum are still separated.
  *
- * @param radiusM more than 0
- * @param halfHeightM more than 0: above as well as below
+ * @param radiusM the horizontal minimum, above 0
+ * @param halfHeightM the vertical minimum, above 0, which applies both upwards and downwards
  */
 public record Cylinder(double radiusM, double halfHeightM) {
   private static final double LIMIT_M = 1e8;
 
-  /** Refuses sizes that separate nothing. */
+  /** Rejects sizes that are not positive or are too large. */
   public Cylinder {
     if (!(radiusM > 0 && radiusM <= LIMIT_M && halfHeightM > 0 && halfHeightM <= LIMIT_M)) {
       throw new IllegalArgumentException("not a cylinder: " + radiusM + ", " + halfHeightM);

@@ -3,34 +3,34 @@ package hotline.traffic.separation;
 import java.util.Optional;
 
 /**
- * State-based detection of a loss of separation: when a point that moves straight at a constant
- * speed is inside an upright cylinder, by the closed form of {@link RelativeMotion}.
+ * State-based conflict detection: computes when a point that moves at constant velocity is inside a
+ * vertical cylinder, using the closed form of {@link RelativeMotion}.
  *
- * <p>A touch is no loss: an interval without length counts as none. Over 1,000 encounters the
- * verdicts are those of NASA's DAIDALUS 2.0.4 and the times within the rounding of its print, 10⁻⁶
- * s.
+ * <p>Merely touching the cylinder is not a loss of separation. On 1,000 test encounters, the
+ * verdicts equal those of NASA's DAIDALUS 2.0.4, and the times agree to its printed precision of
+ * 10⁻⁶ s.
  */
 public final class CylinderDetection {
   private CylinderDetection() {}
 
   /**
-   * How close two aircraft come horizontally.
+   * The horizontal closest approach of two aircraft.
    *
-   * @param atS when, within the look-ahead, the earliest such
-   * @param horizontalM how far apart then
+   * @param atS the earliest time within the look-ahead at which they are closest
+   * @param horizontalM their distance at that time
    */
   public record Closest(double atS, double horizontalM) {}
 
-  /** Whether they have lost separation at time 0. */
+  /** Returns whether the aircraft have lost separation at time 0. */
   public static boolean inside(RelativeState state, Cylinder cylinder) {
     RelativeMotion now = state.motion();
     return now.horizontalM(0) < cylinder.radiusM() && now.vertical(0) < cylinder.halfHeightM();
   }
 
   /**
-   * When they have lost separation, cut to the look-ahead.
+   * Returns the period without separation, limited to the look-ahead.
    *
-   * @param lookAheadS seconds, not negative
+   * @param lookAheadS the look-ahead in seconds, not negative
    */
   public static Optional<Interval> within(
       RelativeState state, Cylinder cylinder, double lookAheadS) {
@@ -40,17 +40,20 @@ public final class CylinderDetection {
         .flatMap(loss -> Interval.of(0, lookAhead(lookAheadS)).flatMap(loss::meet));
   }
 
-  /** When and how close they come horizontally within the look-ahead, heights left aside. */
+  /** Returns the horizontal closest approach within the look-ahead, ignoring heights. */
   public static Closest closest(RelativeState state, double lookAheadS) {
     RelativeMotion motion = state.motion();
     double atS = motion.nearest(0, lookAhead(lookAheadS));
     return new Closest(atS, motion.horizontalM(atS));
   }
 
-  /** Refuses an invalid look-ahead. One of 0 gets the least length there is: now lies in it. */
+  /**
+   * Validates a look-ahead. Zero is replaced by the smallest positive value, so that the interval
+   * contains the present.
+   */
   static double lookAhead(double seconds) {
     if (!(seconds >= 0 && seconds <= 1e6)) {
-      throw new IllegalArgumentException("not a look-ahead: " + seconds + " s");
+      throw new IllegalArgumentException("invalid look-ahead: " + seconds + " s");
     }
     return Math.max(seconds, Double.MIN_VALUE);
   }

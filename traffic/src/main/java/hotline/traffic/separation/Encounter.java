@@ -3,19 +3,19 @@ package hotline.traffic.separation;
 import java.util.Optional;
 
 /**
- * One encounter to be judged: two aircraft, a cylinder, a look-ahead.
+ * An encounter of two aircraft, with the parameters for evaluating it.
  *
- * @param state own aircraft as seen from the intruder
- * @param cylinder the volume that they must stay out of
- * @param lookAheadS seconds, not negative
+ * @param state the own aircraft relative to the intruder
+ * @param cylinder the separation minima
+ * @param lookAheadS the look-ahead in seconds, not negative
  */
 public record Encounter(RelativeState state, Cylinder cylinder, double lookAheadS) {
-  /** Refuses an invalid look-ahead. */
+  /** Rejects an invalid look-ahead. */
   public Encounter {
     CylinderDetection.lookAhead(lookAheadS);
   }
 
-  /** Its verdict by the closed formulas. */
+  /** Evaluates this encounter in closed form. */
   public Verdict verdict() {
     return new Verdict(
         CylinderDetection.inside(state, cylinder),
@@ -37,7 +37,7 @@ public record Encounter(RelativeState state, Cylinder cylinder, double lookAhead
       Optional<Interval> loss,
       CylinderDetection.Closest closest,
       Optional<Interval> notWellClear) {
-    /** Whether the well-clear volume is violated at time 0. */
+    /** Returns whether the well-clear volume is violated at time 0. */
     public boolean notWellClearNow() {
       return notWellClear.filter(violation -> violation.fromS() == 0).isPresent();
     }

@@ -10,14 +10,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Encounters as a table in text: a heading that names the columns, then one encounter a line.
+ * Parses a CSV table with a heading and one encounter per line.
  *
- * <p>Read are {@code id, sx_m, sy_m, sz_m} (own position minus the intruder's), {@code vox_mps,
- * voy_mps, voz_mps} (own velocity), {@code vix_mps, viy_mps, viz_mps} (the intruder's), {@code D_m,
- * H_m, T_s}, in any order; other columns are not looked at.
+ * <p>The required columns, in any order, are {@code id}; {@code sx_m, sy_m, sz_m} (own position
+ * minus the intruder's); {@code vox_mps, voy_mps, voz_mps} (own velocity); {@code vix_mps, viy_mps,
+ * viz_mps} (the intruder's velocity); and {@code D_m, H_m, T_s}. Other columns are ignored.
  */
 public final class EncounterCsv {
-  /** More rows than this are refused. */
+  /** The maximum number of rows in a table. */
   public static final int ROWS_LIMIT = 1_000_000;
 
   private static final int ID_LIMIT = 64;
@@ -34,19 +34,19 @@ public final class EncounterCsv {
   /** The result of reading a table. */
   public sealed interface Result {}
 
-  /** All of it holds. */
+  /** A table in which every row is valid. */
   public record Table(List<Case> cases) implements Result {
-    /** Keeps an unmodifiable copy. */
+    /** Makes an unmodifiable copy. */
     public Table {
       cases = List.copyOf(cases);
     }
   }
 
   /**
-   * The table is not used.
+   * A rejected table.
    *
-   * @param line the first line at fault, from 1
-   * @param reason one sentence
+   * @param line the one-based number of the first invalid line
+   * @param reason a description of the error
    */
   public record Bad(int line, String reason) implements Result {}
 
@@ -58,12 +58,15 @@ public final class EncounterCsv {
    */
   public record Case(String id, Encounter encounter) {}
 
-  /** Reads a table. Total: a bad line is named, never guessed at; empty lines are passed over. */
+  /**
+   * Parses a table, skipping empty lines. An invalid line yields {@link Bad} rather than an
+   * exception.
+   */
   public static Result read(String text) {
     return read(text.lines().iterator());
   }
 
-  /** The same of lines without their ends. */
+  /** Parses a table from lines without terminators; see {@link #read(String)}. */
   public static Result read(Iterator<String> lines) {
     CsvReader csv = new CsvReader(lines, Stream.concat(Stream.of(ID), NUMBERS.stream()).toList());
     List<Case> cases = new ArrayList<>();
@@ -93,7 +96,10 @@ public final class EncounterCsv {
     }
   }
 
-  /** A spreadsheet may round its totals to whole numbers. */
+  /**
+   * Returns whether a row equals the column totals, which a spreadsheet may have rounded to whole
+   * numbers.
+   */
   private static boolean areNear(double[] numbers, double[] sums) {
     return IntStream.range(0, sums.length).allMatch(i -> Math.abs(numbers[i] - sums[i]) <= 0.5);
   }

@@ -3,37 +3,36 @@ package hotline.traffic.separation;
 import java.util.Optional;
 
 /**
- * A stretch of time that has a length.
+ * A non-empty interval of time, relative to a given state.
  *
- * @param fromS from the state that was given, in seconds or whatever its rates are of; may be
- *     infinite before it is cut
- * @param untilS later than {@code fromS}
+ * @param fromS the start, in seconds or in the time unit of the state's rates; it may be infinite
+ * @param untilS the end, later than {@code fromS}
  */
 public record Interval(double fromS, double untilS) {
   static final Interval ALWAYS = new Interval(Double.NEGATIVE_INFINITY, Double.POSITIVE_INFINITY);
 
-  /** Refuses an interval without length. */
+  /** Rejects an empty interval. */
   public Interval {
     if (!(fromS < untilS)) {
-      throw new IllegalArgumentException("no stretch of time: " + fromS + " to " + untilS);
+      throw new IllegalArgumentException("empty interval: " + fromS + " to " + untilS);
     }
   }
 
-  /** From one to the other, if that has a length. */
+  /** Returns the interval between the two times, or empty unless {@code fromS} is the earlier. */
   public static Optional<Interval> of(double fromS, double untilS) {
     return fromS < untilS ? Optional.of(new Interval(fromS, untilS)) : Optional.empty();
   }
 
-  /** The common interval, if it has a length. */
+  /** Returns the intersection of the two intervals, or empty if they do not overlap. */
   public Optional<Interval> meet(Interval other) {
     return of(Math.max(fromS, other.fromS), Math.min(untilS, other.untilS));
   }
 
   /**
-   * When {@code a t² + 2 b t + c < 0}, for {@code a ≥ 0}.
+   * Returns the interval in which {@code a t² + 2 b t + c < 0}, for {@code a ≥ 0}.
    *
-   * <p>The root of the larger magnitude is found first and the other from the product of both, so
-   * that nothing cancels.
+   * <p>To avoid cancellation, the root of larger magnitude is computed first, and the other is
+   * derived from their product.
    */
   public static Optional<Interval> whereNegative(double a, double b, double c) {
     if (a == 0) {
@@ -49,7 +48,7 @@ public record Interval(double fromS, double untilS) {
     return of(Math.min(one, other), Math.max(one, other));
   }
 
-  /** When {@code |start + rate t| < limit}. */
+  /** Returns the interval in which {@code |start + rate t| < limit}. */
   public static Optional<Interval> whereWithin(double start, double rate, double limit) {
     if (rate == 0) {
       return Math.abs(start) < limit ? Optional.of(ALWAYS) : Optional.empty();

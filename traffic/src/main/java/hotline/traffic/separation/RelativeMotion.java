@@ -4,23 +4,24 @@ import hotline.airspace.Minima;
 import java.util.Optional;
 
 /**
- * How one aircraft moves as seen from another while both go straight on, each at its speed. Says
- * when the two lose separation, and when they are nearest.
+ * The motion of one aircraft relative to another, both at constant velocity. It computes when they
+ * lose separation and when they are closest.
  *
- * <p>Horizontally {@code |s + t v| < D} is the quadratic inequality {@code v² t² + 2 (s·v) t + s² −
- * D² < 0}; its discriminant is D²v² − (s×v)², Δ in the literature. Vertically {@code |h + t w| < H}
- * is an interval. Separation is lost in the common part of both. Source: G. Dowek, A. Geser, C.
- * Muñoz, “Tactical Conflict Detection and Resolution in a 3-D Airspace”, ICASE Report 2001-7
- * (NASA/CR-2001-210853).
+ * <p>The horizontal condition {@code |s + t v| < D} is the quadratic inequality {@code v² t² + 2
+ * (s·v) t + s² − D² < 0}, whose discriminant D²v² − (s×v)² is called Δ in the literature. The
+ * vertical condition {@code |h + t w| < H} also holds in an interval. Separation is lost in the
+ * intersection of the two. Source: G. Dowek, A. Geser, C. Muñoz, “Tactical Conflict Detection and
+ * Resolution in a 3-D Airspace”, ICASE Report 2001-7 (NASA/CR-2001-210853).
  *
- * @param xM metres apart over the ground, in a plane or in the earth-centred frame
- * @param yM the same along the second axis
- * @param zM the same along the third; 0 in a plane
- * @param vxM how each changes in a unit of time, which may be a second or any other
- * @param vyM the same along the second axis
- * @param vzM the same along the third
- * @param above difference in height, in feet wherever {@link Minima} are asked for
- * @param climb how that changes in a unit of time
+ * @param xM the relative ground position along the first axis, in metres, in a plane or in the
+ *     Earth-centred frame
+ * @param yM the relative position along the second axis
+ * @param zM the relative position along the third axis; 0 in a plane
+ * @param vxM the change of {@code xM} per unit of time, which need not be a second
+ * @param vyM the change of {@code yM} per unit of time
+ * @param vzM the change of {@code zM} per unit of time
+ * @param above the height difference, which must be in feet for use with {@link Minima}
+ * @param climb the change of the height difference per unit of time
  */
 public record RelativeMotion(
     double xM,
@@ -31,13 +32,13 @@ public record RelativeMotion(
     double vzM,
     double above,
     double climb) {
-  /** In a plane. */
+  /** Creates a relative motion in a plane. */
   public RelativeMotion(
       double eastM, double northM, double vEastM, double vNorthM, double above, double climb) {
     this(eastM, northM, 0, vEastM, vNorthM, 0, above, climb);
   }
 
-  /** When separation is lost, if ever; a touch is no loss. */
+  /** Returns the period in which separation is lost, if any. Touching a minimum is not a loss. */
   public Optional<Interval> lost(Minima minima) {
     return within(minima.horizontalMm() / 1000.0, (double) minima.verticalFeet());
   }
@@ -47,13 +48,15 @@ public record RelativeMotion(
         .flatMap(level -> Interval.whereWithin(above, climb, height).flatMap(level::meet));
   }
 
-  /** When they are horizontally nearest between two times, the earliest such. */
+  /**
+   * Returns the earliest time in the given range at which the aircraft are horizontally closest.
+   */
   public double nearest(double from, double until) {
     double square = speedSquared();
     return square == 0 ? from : Math.clamp(-closing() / square, from, until);
   }
 
-  /** How far apart they are horizontally at a time. */
+  /** Returns the horizontal distance at the given time. */
   public double horizontalM(double at) {
     double x = xM + at * vxM;
     double y = yM + at * vyM;
@@ -61,22 +64,25 @@ public record RelativeMotion(
     return Math.sqrt(x * x + y * y + z * z);
   }
 
-  /** Their difference in height at a time. */
+  /** Returns the vertical distance at the given time. */
   public double vertical(double at) {
     return Math.abs(above + at * climb);
   }
 
-  /** The square of the horizontal distance. */
+  /** Returns the square of the horizontal distance at time 0. */
   double distanceSquared() {
     return xM * xM + yM * yM + zM * zM;
   }
 
-  /** The square of the horizontal speed. */
+  /** Returns the square of the relative horizontal speed. */
   double speedSquared() {
     return vxM * vxM + vyM * vyM + vzM * vzM;
   }
 
-  /** Place times speed, horizontally: below 0 while they close. */
+  /**
+   * Returns the dot product of relative position and velocity, which is negative if the aircraft
+   * are converging.
+   */
   double closing() {
     return xM * vxM + yM * vyM + zM * vzM;
   }

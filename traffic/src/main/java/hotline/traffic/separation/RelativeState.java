@@ -13,7 +13,7 @@ package hotline.traffic.separation;
  */
 public record RelativeState(
     double xM, double yM, double zM, double vxMps, double vyMps, double vzMps) {
-  /** No aircraft is farther from another, or faster, than this many metres (a second). */
+  /** The maximum magnitude of a component, in metres or metres per second. */
   private static final double LIMIT = 1e8;
 
   /** Refuses values that are not finite, or impossible for two aircraft near the earth. */
@@ -25,7 +25,7 @@ public record RelativeState(
     }
   }
 
-  /** The same as a motion in a plane, heights in metres. */
+  /** Returns this state as a relative motion in a plane, with heights in metres. */
   RelativeMotion motion() {
     return new RelativeMotion(xM, yM, vxMps, vyMps, zM, vzMps);
   }

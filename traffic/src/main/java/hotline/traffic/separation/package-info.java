@@ -1,10 +1,10 @@
 /**
- * Predicted loss of separation in closed form: how two aircraft move as seen from each other and a
- * volume enter; the times at which one is inside the volume of the other leave.
+ * Predicts losses of separation in closed form. Given the relative motion of two aircraft and a
+ * protected volume, it computes when one is inside the other's volume.
  *
- * <p>This is geometry: metres and seconds as doubles, in a flat frame, straight motion at a
- * constant speed. The caller that sets up the frame accounts for a curved earth, turns and
- * level-offs. Numbers that are not finite are refused at the door.
+ * <p>It uses metres and seconds as doubles, a flat frame and constant velocities. The caller must
+ * account for the Earth's curvature, turns and level-offs. Invalid states and volumes are rejected
+ * by their constructors.
  */
 @NullMarked
 package hotline.traffic.separation;

@@ -7,21 +7,27 @@ import hotline.traffic.report.TargetReport;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The estimated state of one aircraft while reports come. */
+/** Estimates the state of one aircraft from successive reports. This class is not thread-safe. */
 final class Aircraft {
-  /** Another feed takes the place over when it is that much newer: feeds are never mixed closer. */
+  /**
+   * Another feed takes over the position only if its report is this much newer, so that feeds are
+   * not interleaved.
+   */
   static final long TAKEOVER_US = 4_000_000;
 
   static final double SLACK_M = 500;
   static final int FASTEST_CLIMB_FPS = 300;
   static final int SLACK_FT = 300;
 
-  /** No airfield is higher and nothing rolls faster: above both, a ground switch is stuck. */
+  /**
+   * No airfield is higher and no aircraft rolls faster. If both limits are exceeded, the ground
+   * switch is assumed to be stuck.
+   */
   private static final int AIRFIELD_MAX_FT = 16_000;
 
   private static final int ROLLING_MAX_MILLIKNOTS = 200_000;
 
-  /** This many in a row that agree with each other are believed. */
+  /** An implausible jump is accepted after this many consecutive reports confirm it. */
   private static final int BELIEVED_AFTER = 3;
 
   /** No degree of latitude or longitude on the ellipsoid is longer. */
@@ -47,7 +53,7 @@ final class Aircraft {
   private @Nullable Place place;
   private long placeUs;
 
-  /** The last number of a tracker that has told a place of this aircraft that can be true. */
+  /** The last track number under which a plausible position of this aircraft was reported. */
   private Tracks.@Nullable Numbered numbered;
 
   private @Nullable Place doubted;
@@ -77,7 +83,7 @@ final class Aircraft {
     }
   }
 
-  /** A height that must be one that can be, and be reached. */
+  /** A height that ignores impossible values and implausible jumps. */
   private final class Height {
     private final TimedValue believed = new TimedValue();
     private int doubts;
@@ -135,8 +141,9 @@ final class Aircraft {
   }
 
   /**
-   * Whether a tracker's report is of another aircraft with the same address: the tracker has told
-   * this one by another number, and it cannot be where the report says.
+   * Returns whether a report belongs to a different aircraft with the same address. That is the
+   * case if the same feed has reported this aircraft under another track number, and it cannot have
+   * reached the reported position.
    */
   boolean isOther(Tracks.Numbered own, TargetReport report) {
     Place reported = report.place();
@@ -150,7 +157,7 @@ final class Aircraft {
     return numbered != null && numbered.feed().equals(own.feed());
   }
 
-  /** Its only tracker has given it up: it is lost until a new place comes. */
+  /** Marks the track as ended by its tracker. It counts as lost until a new position arrives. */
   void end() {
     ended = true;
   }
@@ -190,7 +197,7 @@ final class Aircraft {
     return known != null && known > MOVING_MILLIKNOTS;
   }
 
-  /** Whether an aircraft can have flown from one place to the other in that time. */
+  /** Returns whether an aircraft could have flown between the two positions in the given time. */
   private static boolean reaches(Place from, long fromUs, Place to, long toUs) {
     double limitM = SLACK_M + AircraftLimits.FASTEST_MPS * Math.abs(toUs - fromUs) / 1e6;
     long degrees =
@@ -209,7 +216,9 @@ final class Aircraft {
     return count == Integer.MAX_VALUE ? count : count + 1;
   }
 
-  /** When it was heard of for the state that is shown: its place, if it ever had one. */
+  /**
+   * Returns the time of the last accepted position or, if there has been none, of the last report.
+   */
   long freshUs() {
     return place == null ? lastUs : placeUs;
   }

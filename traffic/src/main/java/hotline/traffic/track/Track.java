@@ -4,19 +4,20 @@ import hotline.traffic.report.Place;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One aircraft as the feeds together show it. Heights, speed, track and rate are absent when they
- * were not reported for {@link Tracks#HELD_US}.
+ * The state of one aircraft, fused from all feeds. Heights, speed, track and vertical rate are null
+ * if they have not been reported within {@link Tracks#HELD_US}.
  *
- * @param id transponder address; {@code feed/number} where the feed's tracker tells none
- * @param source the feed that the place is of
- * @param lastUs when anything was heard last, µs since 1970 UTC
- * @param place the last that was believed; null if none was
- * @param placeUs when it was there
- * @param pressureFt height on 1013.25 hPa
- * @param geometricFt height above the W84 ellipsoid
- * @param clearedFt cleared or selected level
- * @param leftOut places and heights that could not be true
- * @param repeated places that repeated the one before while it flew
+ * @param id the transponder address, or {@code feed/number} if the feed's tracker reports none
+ * @param source the feed that supplied the position
+ * @param lastUs the time of the last report of any kind, in µs since 1970 UTC
+ * @param place the last accepted position; null if there has been none
+ * @param placeUs the time of that position
+ * @param pressureFt the pressure altitude on 1013.25 hPa
+ * @param geometricFt the height above the W84 ellipsoid
+ * @param clearedFt the cleared or selected level
+ * @param leftOut the number of positions and heights that were discarded as implausible
+ * @param repeated the number of positions that merely repeated the previous one while the aircraft
+ *     was moving
  */
 public record Track(
     String id,
@@ -36,13 +37,18 @@ public record Track(
     boolean onGround,
     int leftOut,
     int repeated) {
-  /** How fresh it is. */
+  /** How recently the aircraft was reported. */
   public enum State {
-    /** Heard within {@link Tracks#HELD_US}. */
+    /** Reported within {@link Tracks#HELD_US}. */
     LIVE,
-    /** Not heard since, for less than {@link Tracks#LOST_US}: it is thought to go on. */
+    /**
+     * Not reported recently, but within {@link Tracks#LOST_US}. It is assumed to be still flying.
+     */
     COASTING,
-    /** Not heard for longer: it was there last. */
+    /**
+     * Not reported within {@link Tracks#LOST_US}, or ended by its tracker. The position is the last
+     * known one.
+     */
     LOST
   }
 }

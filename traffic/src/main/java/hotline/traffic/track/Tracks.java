@@ -12,40 +12,48 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tracks of all aircraft that any feed has told of.
+ * Fuses the reports of all feeds into one track per aircraft.
  *
  * <ul>
- *   <li>Reports with one transponder address are of one aircraft, whatever feed they come by; a
- *       tracker's number stands for the address that it was last told with, until the number is
- *       ended, or silent for {@link #LOST_US}. Two numbers of one feed with one address, so far
- *       apart that no aircraft can be at both places, are two aircraft.
- *   <li>The place follows one feed, and another only when that is {@link Aircraft#TAKEOVER_US}
- *       newer: two receivers that disagree by a little do not make an aircraft that jumps.
- *   <li>A place that cannot have been flown to is left out, until three in a row agree with each
- *       other; a height that cannot be, or cannot be reached, likewise. A place repeated to the
- *       last digit by an aircraft that flies is no news.
- *   <li>At most {@link #LIMIT} are kept. When there is no room the longest lost go, then the
- *       longest coasting, and that is counted; live ones never make room, a new track is refused.
+ *   <li>Reports with the same transponder address belong to one aircraft, regardless of their feed.
+ *       A track number stands for the address last reported with it, until the number is released
+ *       or has been silent for {@link #LOST_US}. If two numbers of one feed share an address but
+ *       are too far apart to be one aircraft, they are tracked separately.
+ *   <li>The position follows one feed, and switches only to a feed that is {@link
+ *       Aircraft#TAKEOVER_US} newer, so that small disagreements between receivers do not make the
+ *       aircraft jump.
+ *   <li>An unreachable position or height is discarded until three consecutive reports confirm the
+ *       jump. An impossible height is always discarded, as is an exactly repeated position of a
+ *       moving aircraft.
+ *   <li>At most {@link #LIMIT} tracks are retained. When the table is full, the tracks that have
+ *       been silent longest are evicted and counted. Live tracks are never evicted; the new track
+ *       is refused instead.
  * </ul>
  *
- * <p>Not thread-safe.
+ * <p>This class is not thread-safe.
  */
 public final class Tracks {
-  /** More than fly over a continent. */
+  /** The maximum number of tracks. It exceeds the traffic over a continent. */
   public static final int LIMIT = 120_000;
 
-  /** Heights, speed, track and rate count this long after their report. */
+  /** How long heights, speed, track and vertical rate remain valid after they were reported. */
   public static final long HELD_US = 15_000_000;
 
-  /** An aircraft not heard of for so long is lost. */
+  /** How long an aircraft must be silent to count as lost. */
   public static final long LOST_US = 60_000_000;
 
-  /** When room is made, it is made for a tenth at once: to look for the silent ones takes time. */
+  /**
+   * One eviction frees up to this fraction (a tenth) of the table, because finding the silent
+   * tracks is expensive.
+   */
   private static final int ROOM = 10;
 
   private static final long FULL_US = 1_000_000;
 
-  /** No aircraft has these (ICAO Annex 10 vol. III, chapter 9); trackers fill them in. */
+  /**
+   * Placeholder addresses that trackers send, which no aircraft has (ICAO Annex 10 vol. III,
+   * chapter 9).
+   */
   private static final Set<String> NO_ADDRESSES = Set.of("000000", "ffffff");
 
   private final int limit;
@@ -57,7 +65,7 @@ public final class Tracks {
     /** The transponder's address; null if there was none. */
     private final @Nullable String address;
 
-    /** The track that it went to. */
+    /** The ID of the track to which the number's reports were assigned. */
     private final String id;
 
     private long timeUs;
@@ -75,7 +83,7 @@ public final class Tracks {
   /** A track number belongs to one tracker of one feed. */
   record Numbered(String feed, int tracker, int number) {}
 
-  /** The first tracker of each feed: the ids of its tracks do not name it. */
+  /** The first tracker seen on each feed. The IDs of its tracks omit the tracker's code. */
   private final Map<String, Integer> firstTrackers = new HashMap<>();
 
   private long fullUs = Long.MIN_VALUE / 2;
@@ -83,17 +91,17 @@ public final class Tracks {
   private long refused;
   private long nameless;
 
-  /** None yet. */
+  /** Creates an empty table for up to {@link #LIMIT} tracks. */
   public Tracks() {
     this(LIMIT);
   }
 
-  /** None yet, and never more than so many. */
+  /** Creates an empty table for up to {@code limit} tracks. */
   Tracks(int limit) {
     this.limit = limit;
   }
 
-  /** Takes a report that came by this feed. */
+  /** Applies a report from the given feed. */
   public void hear(String feed, TargetReport report) {
     if (report.endsTrack() && report.trackNumber() != null) {
       end(new Numbered(feed, report.tracker(), report.trackNumber()));
@@ -116,7 +124,10 @@ public final class Tracks {
     known.update(feed, report);
   }
 
-  /** Frees a number. An aircraft with an address stays: another source may still see it. */
+  /**
+   * Releases a track number. An aircraft with an address is unaffected, because another source may
+   * still see it.
+   */
   private void end(Numbered number) {
     assignments.remove(number);
     Aircraft unnamed = aircraft.get(id(number));
@@ -125,7 +136,7 @@ public final class Tracks {
     }
   }
 
-  /** The id of a track without an address: {@code feed/77}, or {@code feed/SAC-SIC-77}. */
+  /** Returns the ID of a track without an address: {@code feed/77} or {@code feed/SAC-SIC-77}. */
   private String id(Numbered own) {
     int tracker = own.tracker();
     boolean first = firstTrackers.computeIfAbsent(own.feed(), _ -> tracker) == tracker;
@@ -143,7 +154,7 @@ public final class Tracks {
     Numbered own = new Numbered(feed, report.tracker(), number);
     Assignment before = assignments.get(own);
     if (before == null || report.timeUs() - before.timeUs > LOST_US) {
-      // Trackers use their numbers again: the aircraft that had this one is gone.
+      // Trackers reuse their numbers, so remove the aircraft that had this one before.
       aircraft.remove(id(own));
       before = null;
     }
@@ -156,7 +167,8 @@ public final class Tracks {
         address == null || (known != null && known.isOther(own, report)) ? id(own) : address;
     if (before == null || !before.is(address, id)) {
       if (before != null && !before.id.equals(id) && !before.id.equals(before.address)) {
-        // It was a track of its own until now: left behind, it would be a second aircraft there.
+        // The aircraft had a separate track until now. Remove it, or it would appear as a second
+        // aircraft.
         aircraft.remove(before.id);
       }
       before = new Assignment(address, id);
@@ -169,7 +181,10 @@ public final class Tracks {
     return id;
   }
 
-  /** Looks for room at most once a second: a flood of invented aircraft costs no more than that. */
+  /**
+   * Tries to make room. After a failure it waits a second before trying again, which limits the
+   * cost of a flood of fake aircraft.
+   */
   private boolean hasRoom(long nowUs) {
     if (Math.abs(nowUs - fullUs) < FULL_US) {
       return false;
@@ -179,7 +194,10 @@ public final class Tracks {
     return made;
   }
 
-  /** Forgets the tracks that were silent longest, a tenth of all at most; false: all are live. */
+  /**
+   * Evicts the tracks that have been silent longest, up to a tenth of the limit. Returns false if
+   * all tracks are live.
+   */
   private boolean makeRoom(long nowUs) {
     List<Map.Entry<String, Aircraft>> silent =
         aircraft.entrySet().stream()
@@ -192,24 +210,24 @@ public final class Tracks {
     return !silent.isEmpty();
   }
 
-  /** All of them as of this time, in the order in which they were first heard of. */
+  /** Returns all tracks as of the given time, in the order in which they were first reported. */
   public List<Track> at(long nowUs) {
     List<Track> all = new ArrayList<>(aircraft.size());
     aircraft.values().forEach(each -> all.add(each.view(nowUs)));
     return all;
   }
 
-  /** Silent tracks that made room for others. */
+  /** Returns the number of silent tracks that were evicted. */
   public long forgotten() {
     return forgotten;
   }
 
-  /** Reports of new aircraft for which there was no room. */
+  /** Returns the number of reports of new aircraft that were refused because the table was full. */
   public long refused() {
     return refused;
   }
 
-  /** Reports that name no aircraft. */
+  /** Returns the number of reports that did not identify an aircraft. */
   public long nameless() {
     return nameless;
   }

@@ -1,10 +1,10 @@
 /**
- * One track an aircraft, across all feeds: reports enter in any order, tracks leave.
+ * Fuses reports from all feeds, which may arrive in any order, into one track per aircraft.
  *
- * <p>An unreported value is absent. Impossible and repeated reports are left out and counted.
- * Pressure height and geometric height are two things and neither ever stands for the other. A
- * track whose data stops is coasting, then lost, and stays until its room is needed. No clock, no
- * I/O, no chance; time comes with each call.
+ * <p>Unreported values are null. Impossible and repeated values are discarded and counted. Pressure
+ * altitude and geometric height are never substituted for each other. A track whose data stops is
+ * first coasting and then lost, and is retained until its space is needed. The package uses no
+ * clock, I/O or randomness; the time is passed in with each call.
  */
 @NullMarked
 package hotline.traffic.track;

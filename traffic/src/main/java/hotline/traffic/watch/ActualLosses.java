@@ -12,12 +12,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The real losses of separation, from the rows themselves: every pair at every instant.
+ * Finds the actual losses of separation in a recording, by comparing the rows of each instant.
  *
- * <p>The horizontal distance is the straight chord between the points of the W84 ellipsoid below
- * the aircraft; at 5 NM it is shorter than the geodesic by less than 1 mm. Both comparisons are
- * strict. Rows count as they are recorded: without a height they are in no loss; jumps and repeated
- * positions are not mended.
+ * <p>The horizontal distance is the chord between the points of the W84 ellipsoid below the
+ * aircraft, which at 5 NM is less than 1 mm shorter than the geodesic. Both comparisons are strict.
+ * Rows are used as recorded: rows without a height are ignored, and jumps and repeated positions
+ * are not corrected.
  */
 final class ActualLosses {
   private final List<Flight> flights;
@@ -26,7 +26,7 @@ final class ActualLosses {
   private final SortedMap<PairKey, Open> open = new TreeMap<>();
   private final List<PairLoss> closed = new ArrayList<>();
 
-  /** For aircraft that are both higher than {@code aboveFt}. */
+  /** Creates a search that considers only aircraft above {@code aboveFt}. */
   ActualLosses(List<Flight> flights, Minima minima, int aboveFt) {
     this.flights = flights;
     this.minima = minima;
@@ -44,7 +44,10 @@ final class ActualLosses {
     }
   }
 
-  /** All losses, by their first instant, then by pair. Called once, after the last instant. */
+  /**
+   * Returns all losses, sorted by start time and then by pair. Call this once, after the last
+   * instant.
+   */
   List<PairLoss> finish() {
     open.forEach(this::close);
     closed.sort(

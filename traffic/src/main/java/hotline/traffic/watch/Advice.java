@@ -4,16 +4,17 @@ import hotline.traffic.report.Place;
 import java.util.List;
 
 /**
- * The effect of one aircraft's manoeuvre on a situation, if the others go on as they may. It is for
- * an officer, who then asks the other side or the own unit; never an order to a pilot.
+ * The predicted effect of one aircraft's manoeuvre on a situation, allowing for the likely paths of
+ * the others. It is advice for an officer, who then contacts the other party or their own unit; it
+ * is never an instruction to a pilot.
  *
- * @param aircraft which of the two
- * @param trackDegrees the track that it would then have, 1 to 360
- * @param levelFt the level it would then keep; of one that goes on climbing or descending, its
- *     height at the end of the look-ahead
- * @param meets who else it would then lose separation with, whether it would so anyhow or not; at
- *     most {@link Scene#MEETS_MAX}
- * @param way where it would then be, every {@link Ways#STEP_S} seconds
+ * @param aircraft the aircraft that would manoeuvre
+ * @param trackDegrees its resulting track, 1 to 360
+ * @param levelFt its resulting level or, if it continues to climb or descend, its height at the end
+ *     of the look-ahead
+ * @param meets the other aircraft with which it would lose separation, whether or not the manoeuvre
+ *     is the cause; at most {@link Scene#MEETS_MAX}
+ * @param way its resulting path, with a point every {@link Ways#STEP_S} seconds
  */
 public record Advice(
     String aircraft,
@@ -23,27 +24,27 @@ public record Advice(
     Effect effect,
     List<String> meets,
     List<Point> way) {
-  /** Keeps unmodifiable copies. */
+  /** Makes unmodifiable copies. */
   public Advice {
     meets = List.copyOf(meets);
     way = List.copyOf(way);
   }
 
-  /** Its effect on the situation itself. */
+  /** The effect of a manoeuvre on the situation itself. */
   public enum Effect {
-    /** However the other goes on, separation is not lost. */
+    /** Separation is maintained on every likely path of the other aircraft. */
     SOLVES,
-    /** It is lost for a shorter time than if nothing is asked for. */
+    /** Separation is lost for a shorter time than without the manoeuvre. */
     SHORTENS,
-    /** Neither. */
+    /** The manoeuvre neither prevents nor shortens the loss. */
     NONE
   }
 
   /**
-   * A place on the way.
+   * A point of the predicted path.
    *
    * @param timeUs µs since 1970 UTC
-   * @param heightFt pressure height
+   * @param heightFt the pressure altitude
    */
   public record Point(long timeUs, Place place, int heightFt) {}
 }

@@ -1,15 +1,15 @@
 package hotline.traffic.watch;
 
 /**
- * One situation that was warned of, over its whole life.
+ * An alert that was raised during a replay, from its beginning to its end.
  *
- * @param first the aircraft with the lower name
- * @param second the other
- * @param firstUs when it was raised, µs since 1970 UTC
- * @param lastUs when the prediction last held; a prediction that comes back within {@link
+ * @param first the aircraft whose name sorts first
+ * @param second the other aircraft
+ * @param firstUs when it was raised, in µs since 1970 UTC
+ * @param lastUs when a loss was last predicted; a prediction that recurs within {@link
  *     PairLoss#GAP_US} belongs to the same alert
- * @param predictedUs when the loss was to begin, as predicted when it was raised
- * @param cause the motion that would have led there
+ * @param predictedUs the start of the loss, as predicted when the alert was raised
+ * @param cause the motion that was predicted to cause the loss
  */
 public record Alert(
     Flight first, Flight second, long firstUs, long lastUs, long predictedUs, Cause cause) {}

@@ -1,10 +1,10 @@
 package hotline.traffic.watch;
 
 /**
- * How near two aircraft come if both go straight on, each at its rate.
+ * The closest approach of two aircraft if both continue at constant velocity.
  *
- * @param atUs when they are horizontally nearest within the look-ahead, µs since 1970 UTC
- * @param horizontalMm how far apart they then are
- * @param verticalFt how far apart in height then
+ * @param atUs when they are horizontally closest within the look-ahead, in µs since 1970 UTC
+ * @param horizontalMm their horizontal distance at that time
+ * @param verticalFt their vertical distance at that time
  */
 public record Approach(long atUs, long horizontalMm, int verticalFt) {}
