@@ -9,32 +9,35 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The pairs that {@link WayPredictor} has to look at: every pair for which it may predict a loss,
- * and not many more.
+ * Selects the pairs of aircraft that {@link WayPredictor} must examine: every pair for which it
+ * could predict a loss, and few others.
  *
- * <p>A way in plan is straight, unless the aircraft turns or is declared to; and a height on a way
- * lies between that of now and that of its rate at the end, or of the rate at which it will leave
- * its level, or is as far off as was declared. So the box of an aircraft holds its straight way, or
- * all that it can reach if it turns, and the heights that it can reach.
+ * <p>A predicted path is straight unless the aircraft is turning or has declared a turn. Its height
+ * is bounded by the present rate, the rate at which it is expected to leave its level, or its
+ * declared path. Each aircraft's box therefore contains its straight path, or everything it can
+ * reach if it turns, and all heights that it can reach.
  *
- * <p>The margin covers where a prediction still stands outside of the minima, a declared way that
- * is taken as straight, and by how much a plane differs from the globe over 75 s and 60 NM below
- * 80° of latitude.
+ * <p>The margin covers the hysteresis of predictions beyond the minima, declared paths that are
+ * treated as straight, and the error of the flat projection over 75 s and 60 NM below 80° of
+ * latitude.
  */
 final class Candidates {
-  /** No way is followed farther. */
+  /** The maximum time for which a path is predicted, in seconds. */
   static final int AHEAD_S = 77;
 
   static final double MARGIN_M = 2_200 + 2 * Snapshot.STRAIGHT_M;
   static final double MARGIN_FT = 100;
 
-  /** Looks at pairs in one update: a bound for aircraft that somebody has invented. */
+  /**
+   * The maximum number of comparisons per update, which limits the cost of a flood of fake
+   * aircraft.
+   */
   private static final long LOOKS_MAX = 40_000_000;
 
-  /** Pairs that are judged in one update. */
+  /** The maximum number of candidate pairs per update. */
   private static final int PAIRS_MAX = 100_000;
 
-  /** Faster, and higher, is nothing that is watched for. */
+  /** Velocity components are clamped to this value, in metres per second. */
   private static final double SPEED_MAX_MPS = 1_500;
 
   private final double turningRadiansPerS;
@@ -48,9 +51,9 @@ final class Candidates {
   }
 
   /**
-   * The pairs to judge.
+   * The candidate pairs.
    *
-   * @param isWhole whether none was left out because there were too many
+   * @param isWhole false if some pairs were omitted because a limit was reached
    */
   record Pairs(List<int[]> all, boolean isWhole) {}
 
@@ -126,7 +129,9 @@ final class Candidates {
     return place(at.latDegrees(), at.lngDegrees());
   }
 
-  /** The place on the globe that degrees which may go past its edges stand for. */
+  /**
+   * Returns the position for the given degrees, clamping the latitude and wrapping the longitude.
+   */
   static Place place(double latDegrees, double lngDegrees) {
     double lng = Math.abs(lngDegrees) <= 180 ? lngDegrees : Math.IEEEremainder(lngDegrees, 360);
     return new Place(

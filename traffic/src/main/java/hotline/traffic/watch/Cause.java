@@ -2,23 +2,20 @@ package hotline.traffic.watch;
 
 import java.util.Locale;
 
-/** Which of the ways that two aircraft may go on leads to a predicted loss. */
+/** The assumed motion that leads to a predicted loss of separation. */
 public enum Cause {
-  /** They have lost separation already when both are first seen. */
+  /** Separation was already lost when the alert was raised. */
   CURRENT,
-  /** Both go on as they do. */
+  /** Both aircraft continue at their present velocity. */
   STRAIGHT,
-  /** One goes on turning. */
+  /** One aircraft continues its turn. */
   TURN,
-  /** One levels off at the next level, or the one after it. */
+  /** One aircraft levels off at the next level or the one after it. */
   LEVEL_OFF,
-  /**
-   * One goes to the level that it is cleared for, or has selected, or on by what was declared of
-   * it.
-   */
+  /** One aircraft proceeds to its cleared or selected level, or follows its declared path. */
   INTENT;
 
-  /** As it is printed. */
+  /** Returns the name for display, such as {@code level-off}. */
   public String words() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }

@@ -5,26 +5,32 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The declared ways of the aircraft that a watch sees.
+ * The declared paths that the watch uses for prediction.
  *
- * @param own the ways of this party's own notices, by the track that flies each
- * @param others the ways that other parties have opened, which name no aircraft: a track that keeps
- *     to one is taken to fly it. At most {@link #OTHERS_MAX} are looked at
+ * @param own the paths of this party's notices, by the track that flies each
+ * @param others the paths that other parties have disclosed. They do not identify an aircraft, so
+ *     any track that follows one is assumed to be flying it. At most {@link #OTHERS_MAX} are used
  */
 public record Declarations(Map<String, List<DeclaredWay>> own, List<DeclaredWay> others) {
-  /** Every track that is not an own one is held against all of them once a second. */
+  /**
+   * The maximum number of other parties' paths. Every foreign track is compared with all of them on
+   * each update.
+   */
   public static final int OTHERS_MAX = 1_000;
 
-  /** Nothing was declared. */
+  /** The instance without any declared paths. */
   public static final Declarations NONE = new Declarations(Map.of(), List.of());
 
-  /** Keeps unmodifiable copies. */
+  /** Makes unmodifiable copies. */
   public Declarations {
     own = Map.copyOf(own);
     others = others.stream().limit(OTHERS_MAX).toList();
   }
 
-  /** How a track goes on by what was declared of it; null if it keeps to none of it. */
+  /**
+   * Returns the prediction from the declared path that best matches the track, or null if it
+   * follows none.
+   */
   @Nullable Declared of(String track, Snapshot now, long nowUs) {
     List<DeclaredWay> flown = own.get(track);
     Declared nearest = null;

@@ -1,31 +1,34 @@
 package hotline.traffic.watch;
 
 /**
- * The declared way as one aircraft will fly it from where it is: at every step of {@link
- * DeclaredWay#STEP_S}, the first being now.
+ * An aircraft's future path according to its declaration, sampled every {@link DeclaredWay#STEP_S}
+ * seconds from now.
  *
- * @param eastM from where the aircraft is
- * @param northM likewise
- * @param heightFt pressure height
- * @param own whether this party declared it
- * @param offM how far the aircraft is from its place on it now, and a metre for each second that it
- *     is early or late
- * @param steps how many steps lie before the end of the way; the others go on as its last leg
+ * @param eastM the eastward offsets from its present position
+ * @param northM the northward offsets from its present position
+ * @param heightFt the pressure altitudes
+ * @param own whether this party declared the path
+ * @param offM the aircraft's distance from the path, plus one metre for each second that it is
+ *     early or late
+ * @param steps the number of samples before the path ends; later ones extrapolate its last leg
  */
 @SuppressWarnings("ArrayRecordComponent") // made once, never compared
 record Declared(
     double[] eastM, double[] northM, double[] heightFt, boolean own, double offM, int steps) {
-  /** Whether it may outweigh a doubtful prediction: not another party's way, nor one that ends. */
+  /**
+   * Returns whether this path may override an uncertain prediction. It must be this party's own,
+   * and must cover the whole look-ahead.
+   */
   boolean mayOutweigh() {
     return own && steps == DeclaredWay.STEPS;
   }
 
-  /** The same as declared by this party itself, or by another. */
+  /** Returns this path, marked as declared by this party or by another. */
   Declared by(boolean ours) {
     return own == ours ? this : new Declared(eastM, northM, heightFt, ours, offM, steps);
   }
 
-  /** Whether it leaves the straight way on at this speed. */
+  /** Returns whether this path deviates from straight flight at the given velocity. */
   boolean bends(double eastMps, double northMps) {
     for (int step = 0; step < eastM.length; step++) {
       double seconds = (double) step * DeclaredWay.STEP_S;
@@ -37,7 +40,7 @@ record Declared(
     return false;
   }
 
-  /** How far its height goes from {@code feet}. */
+  /** Returns the maximum deviation of this path's height from {@code feet}. */
   double mostFtFrom(double feet) {
     double most = 0;
     for (double each : heightFt) {

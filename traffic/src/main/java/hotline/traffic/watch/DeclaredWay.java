@@ -7,42 +7,45 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way that a flight is declared to go: its places and pressure heights in the order of time,
- * between which it goes straight and evenly.
+ * A flight's declared path: positions and pressure altitudes in time order, with linear
+ * interpolation between them.
  *
- * <p>It counts for a track as long as the track keeps to it: an aircraft that is late, early or
- * beside its way is taken to stay so; one that is farther off than {@link #OFF_M} or {@link
- * #OFF_FT}, or goes another way, has given up the declared way, and its intent is unknown.
+ * <p>It applies to a track as long as the track follows it. An aircraft that is early, late or
+ * laterally offset is assumed to remain so. One that is farther off than {@link #OFF_M} or {@link
+ * #OFF_FT}, or is heading in another direction, has left the path, and its intent is unknown.
  */
 public final class DeclaredWay {
-  /** So early or late an aircraft may be on its way. */
+  /** How early or late an aircraft may be and still count as following the path. */
   static final long OFF_US = 60_000_000;
 
-  /** 2.5 NM: the buffer of the default terms. */
+  /** The maximum lateral deviation: 2.5 NM, the buffer of the default terms. */
   static final double OFF_M = 4_630;
 
   static final double OFF_FT = 500;
 
-  /** The steps of {@link WayPredictor}, seconds. */
+  /** The time step of {@link WayPredictor}, in seconds. */
   static final int STEP_S = 5;
 
-  /** Steps to the end of the look-ahead, the first included. */
+  /** The number of samples in the look-ahead, including the present. */
   static final int STEPS = 16;
 
-  /** The most points that a way has. */
+  /** The maximum number of points in a path. */
   public static final int POINTS_MAX = 20_000;
 
   private static final long STEP_US = STEP_S * 1_000_000L;
 
-  /** How far its track may point away from the way. */
+  /** The cosine of the maximum angle between the aircraft's track and the path. */
   private static final double ASIDE = Math.cos(Math.toRadians(45));
 
-  /** A way that asks for more than this part of the speed that is flown is not flown so. */
+  /** A path that requires more than this multiple of the aircraft's speed is not being followed. */
   private static final double FASTER = 1.3;
 
   private static final double FASTER_M = 1_000;
 
-  /** An offset in height is flown off within this time: levels are kept exactly. */
+  /**
+   * A vertical offset is assumed to be corrected within this time, because levels are held
+   * accurately.
+   */
   private static final double OFFSET_S = 30;
 
   private final long[] timesUs;
@@ -54,24 +57,24 @@ public final class DeclaredWay {
   private final boolean own;
 
   /**
-   * A point of it.
+   * A point of a declared path.
    *
-   * @param timeUs since 1970 UTC
-   * @param heightFt pressure height
+   * @param timeUs µs since 1970 UTC
+   * @param heightFt the pressure altitude
    */
   public record Point(long timeUs, Place place, int heightFt) {}
 
   /**
-   * A way.
+   * Creates a path.
    *
-   * @param points 2 or more, their times rising strictly
-   * @param own whether this party itself declared it: what another declares may add an alert, and
-   *     never keeps one back
+   * @param points two or more, with strictly increasing times
+   * @param own whether this party declared it; another party's path may add an alert, but never
+   *     suppresses one
    */
   public DeclaredWay(List<Point> points, boolean own) {
     if (points.size() < 2 || points.size() > POINTS_MAX) {
       throw new IllegalArgumentException(
-          "a way has 2 to " + POINTS_MAX + " points, not " + points.size());
+          "a path must have 2 to " + POINTS_MAX + " points, not " + points.size());
     }
     this.own = own;
     timesUs = new long[points.size()];
@@ -81,12 +84,12 @@ public final class DeclaredWay {
     for (int i = 0; i < timesUs.length; i++) {
       Point point = points.get(i);
       if (i > 0 && point.timeUs() <= timesUs[i - 1]) {
-        throw new IllegalArgumentException("the times of a way rise strictly");
+        throw new IllegalArgumentException("the times of a path must be strictly increasing");
       }
       timesUs[i] = point.timeUs();
       latDegrees[i] = point.place().latNanodegrees() * 1e-9;
       double lng = point.place().lngNanodegrees() * 1e-9;
-      // Over the antimeridian longitudes go on beyond 180°.
+      // Unwrap longitudes, so that they continue beyond 180° across the antimeridian.
       lngDegrees[i] = i == 0 ? lng : lngDegrees[i - 1] + shortWay(lng - lngDegrees[i - 1]);
       heightsFt[i] = point.heightFt();
     }
@@ -99,8 +102,8 @@ public final class DeclaredWay {
   }
 
   /**
-   * How the aircraft goes on by it from where it is; null if it does not keep to it, or not yet, or
-   * its end has passed.
+   * Returns the aircraft's future path according to this declaration, or null if it is not
+   * following it at this time.
    */
   @Nullable Declared from(Snapshot now, long nowUs) {
     double best = OFF_M;
@@ -112,7 +115,7 @@ public final class DeclaredWay {
       }
       double[] at = at(atUs);
       double off = Math.hypot(east(now, at[1], now.lngDegrees()), north(now, at[0]));
-      // Of two places as near the one that is nearer in time.
+      // Among equally near points, prefer the one that is nearer in time.
       if (off + Math.abs(offUs) * 1e-6 < best) {
         best = off + Math.abs(offUs) * 1e-6;
         bestUs = atUs;
@@ -121,17 +124,22 @@ public final class DeclaredWay {
     return bestUs == Long.MIN_VALUE ? null : along(now, bestUs, best);
   }
 
-  /** How far a declared way may lead in the time in which going straight on leads so far. */
+  /**
+   * Returns the maximum distance along a declared path in the time that straight flight takes for
+   * {@code straightM}.
+   */
   static double reachM(double straightM) {
     return FASTER_M + FASTER * straightM;
   }
 
-  /** Whether an aircraft that is as early or late as it may be can be on it now. */
+  /**
+   * Returns whether the time is within the path's times, allowing for an early or late aircraft.
+   */
   public boolean isAt(long nowUs) {
     return nowUs >= timesUs[0] - OFF_US && nowUs <= timesUs[timesUs.length - 1] + OFF_US;
   }
 
-  /** The cheap question first: whether its time and latitudes let this aircraft be on it. */
+  /** A cheap pre-check: returns whether the path's times and latitudes could match the aircraft. */
   boolean mayFly(Snapshot now, long nowUs) {
     double around = OFF_M / Ellipsoid.northPerDegree(now.latDegrees());
     return isAt(nowUs)
@@ -157,7 +165,7 @@ public final class DeclaredWay {
         return null;
       }
     }
-    // On its last leg it is taken to go on where more is looked ahead.
+    // The last step is extrapolated for longer look-aheads, so its speed must be plausible too.
     int last = STEPS - 1;
     if (Math.hypot(east[last] - east[last - 1], north[last] - north[last - 1])
         > FASTER * now.speedMps() * STEP_S) {
@@ -171,7 +179,7 @@ public final class DeclaredWay {
         : new Declared(east, north, feet, own, offM, steps);
   }
 
-  /** Metres from where the aircraft is. */
+  /** Returns the distance north of the aircraft, in metres. */
   private static double north(Snapshot now, double lat) {
     return (lat - now.latDegrees()) * Ellipsoid.northPerDegree(now.latDegrees());
   }
@@ -180,7 +188,10 @@ public final class DeclaredWay {
     return shortWay(lng - from) * Ellipsoid.eastPerDegree(now.latDegrees());
   }
 
-  /** Latitude, longitude, height at a time; after the last point it goes on as on its last leg. */
+  /**
+   * Returns latitude, longitude and height at the given time. After the last point, the last leg is
+   * extrapolated.
+   */
   private double[] at(long timeUs) {
     int low = 0;
     int high = timesUs.length - 2;
@@ -196,7 +207,7 @@ public final class DeclaredWay {
     return new double[] {
       latDegrees[low] + part * (latDegrees[low + 1] - latDegrees[low]),
       lngDegrees[low] + part * (lngDegrees[low + 1] - lngDegrees[low]),
-      // Its height after the end of the way is not declared.
+      // The height is not extrapolated beyond the end of the path.
       heightsFt[low] + Math.min(1, part) * (heightsFt[low + 1] - heightsFt[low])
     };
   }

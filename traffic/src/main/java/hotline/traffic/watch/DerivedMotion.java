@@ -5,24 +5,24 @@ import hotline.traffic.report.AircraftLimits;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How an aircraft moves by its places and heights alone, for values that no feed reports: some
- * aircraft never report a vertical rate, and one that hovers has no track.
+ * Derives speed, track and vertical rate from successive positions and heights when no feed reports
+ * them. Some aircraft never report a vertical rate, and a hovering aircraft has no track.
  *
- * <p>Places and heights have steps, so they are compared with those of ten seconds or more ago, and
- * a height that has changed by less than {@link Snapshot#ON_LEVEL_FT} since has not changed. Not
- * thread-safe.
+ * <p>Positions and heights are quantised, so they are compared with values at least ten seconds
+ * old, and a change in height of less than {@link Snapshot#ON_LEVEL_FT} is ignored. This class is
+ * not thread-safe.
  */
 final class DerivedMotion {
   private static final long LEAST_US = 10_000_000;
   private static final long MOST_US = 40_000_000;
 
-  /** The sight that a new one is compared with. */
+  /** The earlier observation with which a new one is compared. */
   private Tracker.@Nullable Sight before;
 
-  /** The next sight to compare with, once it is {@link #LEAST_US} old. */
+  /** The observation that replaces {@link #before} once it is {@link #LEAST_US} old. */
   private Tracker.@Nullable Sight next;
 
-  /** The same with the unreported values that can be derived. */
+  /** Returns the observation with its missing values filled in, where they can be derived. */
   Tracker.Sight added(Tracker.Sight sight) {
     if (next == null || sight.timeUs() - next.timeUs() >= LEAST_US) {
       before = next;

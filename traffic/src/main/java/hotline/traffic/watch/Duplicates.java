@@ -12,7 +12,10 @@ final class Duplicates {
 
   private Duplicates() {}
 
-  /** Different sources, one individual squawk, and no call signs or addresses that differ. */
+  /**
+   * Returns whether the tracks come from different sources, share a discrete squawk, and have no
+   * conflicting call signs or addresses.
+   */
   static boolean shareIdentity(Track one, Track other) {
     String squawk = one.squawk();
     // Many aircraft share the codes that end in 00, those for visual flight, and 7777.
@@ -29,7 +32,9 @@ final class Duplicates {
         : isNumbered(one) != isNumbered(other) && !one.source().equals(other.source());
   }
 
-  /** At one place and height, and staying so. */
+  /**
+   * Returns whether the two are at nearly the same position and height, and are moving together.
+   */
   static boolean moveAsOne(Snapshot one, Snapshot other, long datumMarginFt) {
     RelativeMotion motion = one.alignedWith(other).seenFrom(other.alignedWith(one));
     long marginFt = one.basis(other) == HeightBasis.MIXED ? datumMarginFt : 0;

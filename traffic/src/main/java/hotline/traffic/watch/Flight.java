@@ -9,11 +9,11 @@ public final class Flight {
   private final long earlierUs;
 
   /**
-   * A flight.
+   * Creates a flight.
    *
-   * @param party whose controllers keep it apart from others of the same
-   * @param rows its numbers in {@code all}: at least one, each later than the one before
-   * @param earlierUs what is taken off their times
+   * @param party the party whose controllers separate it from that party's other flights
+   * @param rows its indices in {@code all}: at least one, in strictly increasing order of time
+   * @param earlierUs the offset that is subtracted from their times
    */
   Flight(String name, String party, RecordedRows all, int[] rows, long earlierUs) {
     this.name = name;
@@ -23,30 +23,30 @@ public final class Flight {
     this.earlierUs = earlierUs;
   }
 
-  /** Its id in the recording, with {@code -HH} where hours were folded. */
+  /** Returns its ID in the recording, with the suffix {@code -HH} if hours were folded. */
   public String name() {
     return name;
   }
 
   /**
-   * Whether both are of one party, whose controllers keep them apart: they are of one hour. In a
-   * recording that is not folded all are.
+   * Returns whether both flights belong to one party, whose controllers separate them. In a folded
+   * recording each hour is a party; otherwise all flights belong to one.
    */
   boolean sameParty(Flight other) {
     return party.equals(other.party);
   }
 
-  /** How many rows. */
+  /** Returns the number of rows. */
   public int size() {
     return rows.length;
   }
 
-  /** When a row is of, µs since 1970 UTC. */
+  /** Returns the time of a row, in µs since 1970 UTC. */
   public long timeUs(int row) {
     return all.timeUs(rows[row]) - earlierUs;
   }
 
-  /** A row as it is heard. */
+  /** Returns a row as an observation for the tracker. */
   Tracker.Sight sight(int row) {
     return all.sight(rows[row], timeUs(row), row == 0 ? null : all.sight(rows[row - 1], 0, null));
   }

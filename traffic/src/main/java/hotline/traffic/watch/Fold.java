@@ -1,20 +1,20 @@
 package hotline.traffic.watch;
 
 /**
- * Which hours of a recording are laid over each other, counted from its first row.
+ * Selects which hours of a recording are superimposed, counting from its first row.
  *
- * <p>Recorded traffic is kept apart by its controllers. Hours laid over each other are many flights
- * that were really flown, of parties that do not coordinate. An aircraft of another hour is another
- * aircraft, named {@code icao24-HH}.
+ * <p>Recorded traffic has been separated by controllers, so it contains few conflicts.
+ * Superimposing its hours gives real flights of parties that do not coordinate with each other. The
+ * same aircraft in a different hour counts as a different aircraft, named {@code icao24-HH}.
  */
 public enum Fold {
-  /** None: the recording as it is. */
+  /** No hours are superimposed; the recording is used as it is. */
   NONE,
   /** All hours. */
   ALL,
   /** The hours 0, 2, 4 …: predictors are tuned on these. */
   EVEN,
-  /** The hours 1, 3, 5 …: what predictors reach is reported on these. */
+  /** The hours 1, 3, 5 …, on which the performance of predictors is reported. */
   ODD;
 
   boolean takes(long hour) {

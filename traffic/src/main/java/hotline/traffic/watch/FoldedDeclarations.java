@@ -6,12 +6,12 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The declarations of recorded flights, as if each had declared the way that it was to fly, and
- * then kept it within the time buffer of the default terms: up to {@link #OFF_S} early or late, by
- * chance from one fixed seed.
+ * Synthesises declarations for recorded flights. Each is assumed to have declared the path that it
+ * flew, shifted in time by up to {@link #OFF_S} seconds, the time buffer of the default terms. The
+ * shifts are random, with a fixed seed.
  *
- * <p>That is more than flights declare that change their minds, and less than the notices of the
- * demo, which are declared from the very track that is flown.
+ * <p>These declarations are more accurate than those of flights that change their plans, and less
+ * accurate than the notices of the demo, which match the flown track exactly.
  */
 final class FoldedDeclarations {
   static final int OFF_S = 30;
@@ -20,7 +20,10 @@ final class FoldedDeclarations {
 
   private FoldedDeclarations() {}
 
-  /** A way for each flight, in their order; null where too little is known of its heights. */
+  /**
+   * Returns a path for each flight, in order, or null for a flight with fewer than two known
+   * heights.
+   */
   static List<@Nullable DeclaredWay> of(List<Flight> flights) {
     Random random = new Random(SEED);
     List<@Nullable DeclaredWay> ways = new ArrayList<>();

@@ -9,14 +9,14 @@ import java.util.function.BiConsumer;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 
-/** The rows of a recording, instant by instant. */
+/** Iterates over the rows of a recording, grouped by time. */
 final class Instants {
   /** A row of the flight with this index. */
   record Sighting(int flight, Tracker.Sight sight, boolean isLast) {}
 
   private Instants() {}
 
-  /** Gives the rows of each time in the recording, in the order of time and then of flights. */
+  /** Passes the rows of each instant to the consumer, in time order and sorted by flight. */
   static void walk(List<Flight> flights, BiConsumer<Long, List<Sighting>> instant) {
     int[] nextRow = new int[flights.size()];
     TreeMap<Long, List<Sighting>> waiting = new TreeMap<>();

@@ -16,22 +16,25 @@ final class LevelUsage {
 
   private static final double HIGHEST_FT = 41_500;
 
-  /** About so many sightings are remembered. */
+  /** The approximate number of recent sightings that the moving average reflects. */
   private static final int MEMORY = 20;
 
   private final double[] oddness = new double[REGIONS_AROUND * REGIONS_AROUND * SECTORS];
 
-  /** 1 for an odd thousand of feet, −1 for an even one. */
+  /** Returns 1 for an odd thousand of feet, and −1 for an even one. */
   static int oddness(double feet) {
     return Math.round(feet / 1_000) % 2 == 0 ? -1 : 1;
   }
 
-  /** From 1, if all such aircraft fly at odd levels, to −1; 0 if that is not known. */
+  /**
+   * Returns a value from 1, if all comparable aircraft fly at odd levels, to −1 if all fly at even
+   * levels; 0 if unknown.
+   */
   double oddness(double lat, double lng, double trackDegrees, double feet) {
     return isCruising(feet) ? oddness[index(lat, lng, trackDegrees)] : 0;
   }
 
-  /** Takes a sighting of a level aircraft. */
+  /** Records a sighting of an aircraft in level flight. */
   void add(double lat, double lng, double trackDegrees, double feet) {
     if (isCruising(feet)) {
       int at = index(lat, lng, trackDegrees);

@@ -21,29 +21,34 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * The watch over live tracks: predicts as {@link Replay} does, update by update, and keeps one
- * situation a pair over its life.
+ * Monitors live tracks for conflicts. It uses the same prediction as {@link Replay}, and maintains
+ * one situation for each pair from its first alert to its end.
  *
- * <p>Watched are tracks that fly, with a pressure or a geometric height ({@link HeightBasis}).
- * Their motion is the reported one, else derived from their places and heights ({@link
- * DerivedMotion}). A track's place is moved on straight to the time of the update, for at most
- * {@link Tracker#CARRY_US}. At most {@link #SITUATIONS_MAX} situations stand at a time, those that
- * begin soonest, and as many that are over are kept for {@link #KEPT_US}. Not thread-safe.
+ * <p>It watches airborne tracks that have a pressure altitude or a geometric height ({@link
+ * HeightBasis}). It uses their reported motion, or else derives it ({@link DerivedMotion}). Each
+ * position is extrapolated to the time of the update, by at most {@link Tracker#CARRY_US}. At most
+ * {@link #SITUATIONS_MAX} situations are open at once, with priority for those that begin soonest.
+ * The same number of ended situations is retained for {@link #KEPT_US}.
+ *
+ * <p>This class is not thread-safe.
  */
 public final class LiveWatch {
-  /** More than any desk could look at. */
+  /**
+   * The maximum number of open situations, and also of ended ones. It is more than an officer could
+   * review.
+   */
   public static final int SITUATIONS_MAX = 1_000;
 
-  /** A situation that is over is shown for so long. */
+  /** How long an ended situation continues to be shown. */
   public static final long KEPT_US = 1_800_000_000;
 
   /** The margin between datums until another is set: that of the default terms, in feet. */
   public static final long DATUM_MARGIN_FT = 3_000;
 
-  /** A prediction that fails for a moment does not make a situation past. */
+  /** How long a prediction may lapse before its situation becomes past. */
   private static final long MOMENT_US = 5_000_000;
 
-  /** Areas have fewer minima than that; a predictor is kept for each. */
+  /** The maximum number of cached predictors, one for each distinct set of minima. */
   private static final int MINIMA_MAX = 256;
 
   private final int lookAheadS;
@@ -65,9 +70,9 @@ public final class LiveWatch {
   private Declarations declarations = Declarations.NONE;
 
   /**
-   * A watch that has seen nothing.
+   * Creates a watch with no tracks.
    *
-   * @param lookAheadS 10 to 600
+   * @param lookAheadS the look-ahead in seconds, 10 to 600
    */
   public LiveWatch(Minima minima, int lookAheadS) {
     if (lookAheadS < 10 || lookAheadS > 600) {
@@ -79,26 +84,32 @@ public final class LiveWatch {
     areas = (_, _) -> minima;
   }
 
-  /** With the released minima. */
+  /** Creates a watch with the older minima class. This overload is retained for compatibility. */
   public LiveWatch(hotline.traffic.Minima minima, int lookAheadS) {
     this(minima.asMinima(), lookAheadS);
   }
 
-  /** How near aircraft may come, by where they are. Pure: the same there until it is replaced. */
+  /**
+   * Supplies the separation minima for each location. It must always return the same result for the
+   * same arguments.
+   */
   @FunctionalInterface
   public interface MinimaByPlace {
-    /** The minima at a place and a pressure height. */
+    /** Returns the minima at the given position and pressure altitude. */
     Minima at(Position place, int pressureFt);
   }
 
-  /** {@link MinimaByPlace} by its released name, with nanodegrees. */
+  /** The older form of {@link MinimaByPlace}, retained for compatibility. */
   @FunctionalInterface
   public interface Areas {
-    /** As there. */
+    /** Returns the minima at the given position and pressure altitude. */
     hotline.traffic.Minima at(long latNanodegrees, long lngNanodegrees, int pressureFt);
   }
 
-  /** {@link #minima} with the released classes. */
+  /**
+   * Sets the minima like {@link #minima}, using the older types. This method is retained for
+   * compatibility.
+   */
   public void areas(hotline.traffic.Minima most, Areas by) {
     minima(
         most.asMinima(),
@@ -107,12 +118,12 @@ public final class LiveWatch {
   }
 
   /**
-   * From the next update on each pair is judged by the minima of the place in which it comes
-   * nearest to each other if both go straight on, within the look-ahead; where the two are in
-   * different areas then, or the minima differ with height, by the larger of both in each
-   * direction. Whether they have lost separation is judged so by where they are.
+   * Sets location-dependent minima for subsequent updates. A prediction uses the minima at the
+   * pair's straight-line closest approach within the look-ahead. A current loss is judged by the
+   * minima at their present positions. If different minima apply to the two aircraft, the larger
+   * value is used in each dimension.
    *
-   * @param most no place has larger ones
+   * @param most an upper bound on the minima at any location
    */
   public void minima(Minima most, MinimaByPlace by) {
     widest = most;
@@ -155,7 +166,7 @@ public final class LiveWatch {
     return predictors.computeIfAbsent(minima, each -> new WayPredictor(each, lookAheadS));
   }
 
-  /** Two tracks by their names, in their order. */
+  /** The IDs of two tracks, in sorted order. */
   private record Pair(String first, String second) implements Comparable<Pair> {
     static Pair of(String one, String other) {
       return one.compareTo(other) < 0 ? new Pair(one, other) : new Pair(other, one);
@@ -169,9 +180,10 @@ public final class LiveWatch {
   }
 
   /**
-   * Looks at all pairs as of a time that is later than that of the last update.
+   * Checks all pairs at the given time, which must be later than that of the previous update.
    *
-   * @param own whether a track is this party's: its own controllers keep those apart
+   * @param own tests whether a track belongs to this party, whose own controllers separate such
+   *     tracks from each other
    */
   public void update(long nowUs, List<Track> tracks, Predicate<Track> own) {
     List<Track> flying = new ArrayList<>(tracks.size());
@@ -213,7 +225,7 @@ public final class LiveWatch {
       Track one = flying.get(pair[0]);
       Track other = flying.get(pair[1]);
       Pair names = Pair.of(one.id(), other.id());
-      // Two that were seen to approach each other are two, however alike they look now.
+      // Two tracks that were seen to converge are distinct aircraft, however similar they look now.
       if (Duplicates.shareIdentity(one, other)
           && !open.containsKey(names)
           && Duplicates.moveAsOne(now.get(pair[0]), now.get(pair[1]), datumMarginFt)) {
@@ -225,7 +237,10 @@ public final class LiveWatch {
     lastUpdateUs = nowUs;
   }
 
-  /** Silence is no all-clear: what stands of an aircraft stands on until it is heard, or lost. */
+  /**
+   * Keeps the alerts of silent aircraft active until they are reported again or lost, because
+   * silence does not mean that the conflict has ended.
+   */
   private void hold(Set<String> silent, long nowUs) {
     open.forEach((pair, each) -> {
       boolean stands = each.standing.isRaised() && each.state != Situation.State.PAST;
@@ -272,8 +287,8 @@ public final class LiveWatch {
   }
 
   /**
-   * An alert that has not stood for a moment is past; one that no prediction can bring back is
-   * over.
+   * Marks lapsed alerts as past, closes those that can no longer resume, and enforces the limits on
+   * their number and age.
    */
   private void settle(long nowUs) {
     Iterator<Map.Entry<Pair, OpenSituation>> all = open.entrySet().iterator();
@@ -308,7 +323,7 @@ public final class LiveWatch {
     }
   }
 
-  /** The raised alerts, latest first. */
+  /** Returns the situations for which an alert was raised, latest first. */
   public List<Situation> situations() {
     List<Situation> all = new ArrayList<>(over);
     open.forEach((pair, each) -> {
@@ -320,17 +335,20 @@ public final class LiveWatch {
     return all;
   }
 
-  /** All aircraft at the last update, to predict a situation's outcome. */
+  /**
+   * Returns the state of all aircraft at the last update, for predicting the outcome of a
+   * situation.
+   */
   public Scene scene() {
     return scene;
   }
 
-  /** Whether the last update looked at every pair: not if there were too many, or too near. */
+  /** Returns whether the last update checked every pair. It is false if a limit was reached. */
   public boolean isWhole() {
     return whole;
   }
 
-  /** How many tracks the last update could predict from. */
+  /** Returns the number of tracks for which the last update could make predictions. */
   public int watched() {
     return watchedNow;
   }

@@ -1,17 +1,17 @@
 package hotline.traffic.watch;
 
-/** A change of one aircraft's way that a person can ask its side for. */
+/** A change to one aircraft's path that an officer can request from its party. */
 public enum Manoeuvre {
-  /** 30° to the left of the present track. */
+  /** Turn 30° to the left of the present track. */
   TURN_LEFT,
-  /** 30° to the right of it. */
+  /** Turn 30° to the right of the present track. */
   TURN_RIGHT,
-  /** To the next thousand of feet that is some 1,000 ft higher; above FL 410 an odd one. */
+  /** Climb about 1,000 ft to a whole thousand of feet; above FL 410, to an odd one. */
   CLIMB,
-  /** To the next that is some 1,000 ft lower. */
+  /** Descend about 1,000 ft to a whole thousand of feet. */
   DESCEND,
-  /** Level, where it climbs or descends now. */
+  /** Level off from the present climb or descent. */
   STOP_CLIMB_OR_DESCENT,
-  /** Present track, and on at the rate or the level that it has. */
+  /** Maintain the present track, and the present level or vertical rate. */
   MAINTAIN
 }

@@ -2,21 +2,22 @@ package hotline.traffic.watch;
 
 import java.util.Optional;
 
-/** Says whether two aircraft are about to lose separation. */
+/** Predicts whether two aircraft are about to lose separation. */
 interface Predictor {
   /**
-   * A loss that is predicted.
+   * A predicted loss of separation.
    *
-   * @param inS seconds until it begins, not negative
-   * @param cause which way of going on leads there
+   * @param inS the seconds until it begins, not negative
+   * @param cause the assumed motion that leads to it
    */
   record Prediction(double inS, Cause cause) {}
 
   /**
-   * Looks at a pair.
+   * Returns the predicted loss for a pair, if any.
    *
-   * @param sameParty whether one party's controllers keep the two apart
-   * @param standing whether an alert stands for it: it is held more easily than it is raised
+   * @param sameParty whether one party's controllers separate the two
+   * @param standing whether an alert is already active for the pair; less evidence is needed to
+   *     maintain an alert than to raise one
    */
   Optional<Prediction> predict(Snapshot one, Snapshot other, boolean sameParty, boolean standing);
 }

@@ -1,49 +1,52 @@
 package hotline.traffic.watch;
 
 /**
- * The heights and tracks of one aircraft over the last half minute, for the rates at which they
- * change. It is asked at each report of each aircraft, so it walks through nothing: what is old
- * enough is found where it was found before, or a little later.
+ * Stores an aircraft's heights and tracks over the last half minute, to compute its rates of turn
+ * and climb. It is queried for every report of every aircraft, so it uses cursors that only advance
+ * instead of searching.
  *
- * <p>Not thread-safe.
+ * <p>This class is not thread-safe.
  */
 final class RecentMotion {
-  /** The rate of turn is taken over ten to fifteen seconds, or it is not known. */
+  /** The rate of turn is measured over ten to fifteen seconds, and is otherwise unknown. */
   private static final long TURN_US = 10_000_000;
 
   private static final long TURN_LIMIT_US = 15_000_000;
 
-  /** The mean rate of climb is taken over twenty to thirty. */
+  /** The mean rate of climb is measured over twenty to thirty seconds. */
   private static final long CLIMB_US = 20_000_000;
 
   private static final long CLIMB_LIMIT_US = 30_000_000;
 
-  /** Of a faster feed not every report is kept. */
+  /** The minimum interval between stored samples. Faster feeds are downsampled. */
   private static final long APART_US = 250_000;
 
-  /** Room for all of {@link #CLIMB_LIMIT_US}, and a power of two. */
+  /** The maximum capacity: a power of two that holds all samples within {@link #CLIMB_LIMIT_US}. */
   private static final int ROOM_MAX = 128;
 
   private static final int ROOM_FIRST = 16;
 
-  /** A ring: what was kept as number n is at n modulo the length, a power of two. */
+  /** Ring buffers: sample n is at index n modulo the length, which is a power of two. */
   private long[] timesUs = new long[ROOM_FIRST];
 
   private double[] heightsFt = new double[ROOM_FIRST];
   private double[] tracksDegrees = new double[ROOM_FIRST];
 
-  /** Numbers of the first that is kept, and of the next one. */
+  /** The sequence numbers of the oldest retained sample and of the next sample. */
   private long first;
 
   private long next;
 
-  /** Numbers of the first that are not old enough yet. */
+  /**
+   * The sequence numbers of the first samples that are still too recent for the turn and climb
+   * rates.
+   */
   private long turning;
 
   private long climbing;
   private long nowUs = Long.MIN_VALUE;
 
-  /** From now on it is this time, not earlier than before. */
+  /** Advances to the given time, which must not be earlier than the previous one. */
   void at(long timeUs) {
     nowUs = timeUs;
     while (first < next && timeUs - timesUs[slot(first)] > CLIMB_LIMIT_US) {
@@ -61,7 +64,10 @@ final class RecentMotion {
     return number;
   }
 
-  /** Degrees a second, clockwise, to this track over ground; 0 where that is not known. */
+  /**
+   * Returns the clockwise rate of turn in degrees per second, given the present track, or 0 if it
+   * is unknown.
+   */
   double turnedDegrees(double trackDegrees) {
     if (turning == first) {
       return 0;
@@ -75,7 +81,10 @@ final class RecentMotion {
     return (Math.abs(turned) <= 180 ? turned : Math.IEEEremainder(turned, 360)) / (agoUs / 1e6);
   }
 
-  /** Feet a minute to this height; NaN where that is not known. */
+  /**
+   * Returns the mean rate of climb in feet per minute, given the present height, or NaN if it is
+   * unknown.
+   */
   double climbedFpm(double heightFt) {
     if (climbing == first) {
       return Double.NaN;
@@ -84,7 +93,7 @@ final class RecentMotion {
     return (heightFt - heightsFt[slot]) / ((nowUs - timesUs[slot]) / 60e6);
   }
 
-  /** Keeps what is known now. */
+  /** Stores a sample for the present time. */
   void add(double heightFt, double trackDegrees) {
     if (first < next && nowUs - timesUs[slot(next - 1)] < APART_US) {
       return;
@@ -104,7 +113,7 @@ final class RecentMotion {
 
   private void grow() {
     if (timesUs.length == ROOM_MAX) {
-      throw new IllegalStateException("more than half a minute is kept");
+      throw new IllegalStateException("the buffer of recent samples exceeded its maximum capacity");
     }
     int kept = (int) (next - first);
     long[] times = new long[2 * kept];

@@ -7,7 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The rows of a recording by their numbers, 40 bytes each: a day may have 70 million. */
+/**
+ * Stores the rows of a recording compactly, in 40 bytes each, because one day may have 70 million.
+ */
 final class RecordedRows {
   private static final int BLOCK_ROWS = 1 << 10;
 
@@ -23,7 +25,7 @@ final class RecordedRows {
   private final List<ByteBuffer> blocks = new ArrayList<>();
   private int size;
 
-  /** Keeps a row, and gives its number. */
+  /** Appends a row and returns its index. */
   int add(RecordingReader.Row row) {
     if (size % BLOCK_ROWS == 0) {
       blocks.add(ByteBuffer.allocate(BLOCK_ROWS * ROW_BYTES));
@@ -48,7 +50,10 @@ final class RecordedRows {
     return blocks.get(number / BLOCK_ROWS).getLong(number % BLOCK_ROWS * ROW_BYTES);
   }
 
-  /** A row as it is heard at a time, after another of the same aircraft. */
+  /**
+   * Returns a row as an observation at the given time. {@code before} is the same aircraft's
+   * previous observation.
+   */
   Tracker.Sight sight(int number, long timeUs, Tracker.@Nullable Sight before) {
     ByteBuffer block = blocks.get(number / BLOCK_ROWS);
     int at = number % BLOCK_ROWS * ROW_BYTES;

@@ -26,47 +26,50 @@ public record Recording(List<Flight> flights, Map<Reject, Long> rejects) {
 
   private static final long HOUR_US = 3_600_000_000L;
 
-  /** As {@link Fold} names aircraft, and as a recording may that was folded before. */
+  /**
+   * Matches the names that {@link Fold} gives to aircraft, which may also occur in a previously
+   * folded recording.
+   */
   private static final Pattern FOLDED = Pattern.compile(".*-\\d\\d");
 
-  /** Why a row was not used. */
+  /** The reason why a row was rejected. */
   public enum Reject {
     /** The heading lacks a column that is needed: nothing was read. */
     HEADER,
-    /** Not as many columns as the heading, or a column that is not what it should be. */
+    /** The row has the wrong number of columns or an invalid value. */
     MALFORMED,
-    /** A latitude or longitude beyond the globe. */
+    /** The latitude or longitude is out of range. */
     OFF_THE_GLOBE,
-    /** On the ground. */
+    /** The aircraft is on the ground. */
     ON_GROUND,
     /** The aircraft has a row of that time already. */
     REPEATED,
-    /** Beyond the limit of rows. */
+    /** The recording exceeds the limit on rows. */
     TOO_MANY,
     /** Latitude or longitude is not known. */
     NO_PLACE
   }
 
-  /** Keeps unmodifiable copies. */
+  /** Makes unmodifiable copies. */
   public Recording {
     flights = List.copyOf(flights);
     rejects = Map.copyOf(rejects);
   }
 
   /**
-   * Reads a recording. Total: rows come back as flights, or are counted.
+   * Parses a recording. Invalid rows are counted and never cause an exception.
    *
-   * @param csv as {@link RecordingReader} reads it, rows in any order
-   * @param fold whether the hours since the earliest row's are laid over each other
+   * @param csv text in the format of {@link RecordingReader}, with rows in any order
+   * @param fold which hours, counted from the earliest row, are superimposed
    */
   public static Recording read(String csv, Fold fold) {
     return read(csv.lines().iterator(), fold, ROWS_LIMIT, _ -> {});
   }
 
   /**
-   * The same of lines as they come. A row takes about 50 bytes.
+   * Parses a recording line by line, using about 50 bytes of memory per row.
    *
-   * @param problems is told of each row that cannot be read
+   * @param problems receives each row that cannot be parsed
    */
   public static Recording read(
       Iterator<String> lines, Fold fold, int rowsMax, Consumer<RecordingReader.Problem> problems) {
@@ -108,9 +111,9 @@ public record Recording(List<Flight> flights, Map<Reject, Long> rejects) {
     };
   }
 
-  /** The numbers of one aircraft's rows, in the order of the file. */
+  /** The indices of one aircraft's rows, in the order of the file. */
   private record Aircraft(String name, IntStream.Builder rows) {
-    /** One flight, or one for each hour that is folded. */
+    /** Returns the aircraft's flight or, if hours are folded, one flight for each hour. */
     List<Flight> flights(RecordedRows all, Fold fold, long firstUs, Rejects<Reject> rejects) {
       Map<Long, IntStream.Builder> hours = new HashMap<>();
       long beforeUs = -1;

@@ -9,15 +9,15 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The whole watch over a recording.
+ * The result of running the conflict watch over a recording.
  *
- * @param flights how many
- * @param rows how many rows they have
- * @param losses what was lost, by its beginning
- * @param alerts what was warned of, by when
- * @param score how good that was
- * @param baseline how good straight-line prediction would have been
- * @param hours from the first to the last instant
+ * @param flights the number of flights
+ * @param rows their total number of rows
+ * @param losses the actual losses of separation, by start time
+ * @param alerts the alerts, by the time they were raised
+ * @param score the quality of the alerts
+ * @param baseline the quality that straight-line prediction would have achieved
+ * @param hours the time from the first to the last instant
  */
 public record Replay(
     int flights,
@@ -29,32 +29,32 @@ public record Replay(
     double hours) {
   private static final double HOUR_US = 3.6e9;
 
-  /** Keeps unmodifiable copies. */
+  /** Makes unmodifiable copies. */
   public Replay {
     losses = List.copyOf(losses);
     alerts = List.copyOf(alerts);
   }
 
   /**
-   * The settings of the watch.
+   * The settings of a replay.
    *
-   * @param minima how near aircraft may come
-   * @param lookAheadS how far ahead is predicted, 10 s to 600 s
-   * @param aboveFt only aircraft strictly above this pressure height are looked at
-   * @param declared whether the watch knows what each flight has declared, which is taken to be the
-   *     way that it flies, up to {@link FoldedDeclarations#OFF_S} s early or late; straight-line
-   *     prediction never does
+   * @param minima the separation minima
+   * @param lookAheadS the look-ahead in seconds, 10 to 600
+   * @param aboveFt only aircraft strictly above this pressure altitude are considered
+   * @param declared whether the watch uses a declaration for each flight, synthesised from the
+   *     flown path and shifted by up to {@link FoldedDeclarations#OFF_S} s; the straight-line
+   *     baseline never does
    */
   public record Settings(
       hotline.traffic.Minima minima, int lookAheadS, int aboveFt, boolean declared) {
-    /** Refuses what is no look-ahead. */
+    /** Rejects a look-ahead that is out of range. */
     public Settings {
       if (lookAheadS < 10 || lookAheadS > 600) {
         throw new IllegalArgumentException("a look-ahead is 10 s to 600 s, not " + lookAheadS);
       }
     }
 
-    /** By the minima that the watch goes by. */
+    /** Creates settings from {@link hotline.airspace.Minima}. */
     public Settings(Minima minima, int lookAheadS, int aboveFt, boolean declared) {
       this(
           new hotline.traffic.Minima(minima.horizontalMm(), Math.toIntExact(minima.verticalFeet())),
@@ -64,7 +64,7 @@ public record Replay(
     }
   }
 
-  /** Runs it. */
+  /** Runs the watch over a recording and scores its alerts. */
   public static Replay of(Recording recording, Settings settings) {
     List<Flight> flights = recording.flights();
     Run run = new Run(flights, settings);
@@ -108,13 +108,13 @@ public record Replay(
         });
   }
 
-  /** One walk through a recording. */
+  /** The state of one pass through a recording. */
   private static final class Run {
     private final Settings settings;
 
     private final LevelUsage usage = new LevelUsage();
 
-    /** Of the flights that have begun and not ended. */
+    /** The trackers of the flights that are in progress. */
     private final Map<Integer, Tracker> trackers = new HashMap<>();
 
     private final List<@Nullable DeclaredWay> ways;

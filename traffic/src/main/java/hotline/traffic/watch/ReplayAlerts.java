@@ -10,10 +10,10 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
 /**
- * The alerts of a recording: every instant's pairs judged with the data known then.
+ * Computes the alerts of a recording, using at each instant only the data available by then.
  *
- * <p>One alert for a pair as long as its prediction holds, gaps of up to a minute included. A
- * prediction is confirmed before it is raised: {@link Standing}.
+ * <p>A pair has one alert for as long as its prediction holds, including gaps of up to a minute. A
+ * prediction must be confirmed before the alert is raised; see {@link Standing}.
  */
 final class ReplayAlerts {
   private final List<Flight> flights;
@@ -27,7 +27,9 @@ final class ReplayAlerts {
     this.predictor = predictor;
   }
 
-  /** All alerts, by when they were raised. Called once, after the last instant. */
+  /**
+   * Returns all alerts, sorted by when they were raised. Call this once, after the last instant.
+   */
   List<Alert> finish() {
     open.forEach(this::close);
     closed.sort(
@@ -38,10 +40,10 @@ final class ReplayAlerts {
   }
 
   /**
-   * Judges one instant.
+   * Evaluates one instant.
    *
-   * @param indexes of the flights of {@code now}
-   * @param pairs to look at; if they are not whole, every pair is looked at
+   * @param indexes the flight index of each element of {@code now}
+   * @param pairs the candidate pairs; if they are incomplete, every pair is checked
    */
   void at(long timeUs, List<Integer> indexes, List<Snapshot> now, Candidates.Pairs pairs) {
     BiConsumer<Integer, Integer> look =
@@ -65,7 +67,8 @@ final class ReplayAlerts {
       open.remove(pair);
       alert = null;
     }
-    // The watch is that of the first one's party: the other's word is another's, if it is.
+    // Take the view of the first flight's party: the second flight's declaration is its own only if
+    // they share a party.
     boolean sameParty = flights.get(pair.first()).sameParty(flights.get(pair.second()));
     Optional<Prediction> predicted =
         predictor.predict(

@@ -4,18 +4,19 @@ import hotline.traffic.report.AircraftLimits;
 import java.util.List;
 
 /**
- * How much of a recording a {@link Replay} compares: only rows of one instant that have a pressure
- * height. Without this, a recording that cannot be compared looks like a day without a loss.
+ * Measures how much of a recording a {@link Replay} can compare, since it compares only
+ * simultaneous rows with a pressure altitude. Without this measure, an unsuitable recording would
+ * look like a day without any loss.
  *
- * @param rowsWithoutHeight rows whose pressure height is not known, or cannot be
- * @param pairsComparedPercent of the pairs that fly at the same time, those with rows of the same
- *     instant; from a sample of the rows, and 100 if there is no pair
+ * @param rowsWithoutHeight the number of rows whose pressure altitude is unknown or impossible
+ * @param pairsComparedPercent the share of concurrently flying pairs that have simultaneous rows,
+ *     estimated from a sample; 100 if there is no pair
  */
 public record ReplayCoverage(long rowsWithoutHeight, int pairsComparedPercent) {
-  /** Enough for a share that is right to a few percent. */
+  /** The sample size, which gives a share that is accurate to a few per cent. */
   private static final int SAMPLE_ROWS = 1_000;
 
-  /** Counts it. */
+  /** Measures the coverage of a recording. */
   public static ReplayCoverage of(Recording recording) {
     List<Flight> flights = recording.flights();
     long step = 1 + flights.stream().mapToLong(Flight::size).sum() / SAMPLE_ROWS;
@@ -39,7 +40,10 @@ public record ReplayCoverage(long rowsWithoutHeight, int pairsComparedPercent) {
     return new ReplayCoverage(withoutHeight, pairs == 0 ? 100 : (int) (100 * compared / pairs));
   }
 
-  /** How far apart a flight's rows are around a time: 0 on a row, most outside the flight. */
+  /**
+   * Returns the gap between a flight's rows around a time: 0 on a row, and {@link Long#MAX_VALUE}
+   * outside the flight.
+   */
   private static long gapUs(Flight flight, long timeUs) {
     int before = 0;
     int after = flight.size() - 1;

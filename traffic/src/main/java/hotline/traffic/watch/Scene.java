@@ -15,32 +15,31 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All aircraft as one update of the watch knew them: predicts a situation's outcome, and tries each
- * possible manoeuvre against every other aircraft.
+ * A snapshot of all aircraft at one update of the watch. It predicts the outcome of a situation,
+ * and tests each possible manoeuvre against all other aircraft.
  *
- * <p>A manoeuvre begins {@link Ways#REACTION_S} after the update. The others are taken to go
- * straight on or to turn on for 30 s if they turn, at their rate or levelling off at the next
- * thousand of feet: whatever one of these ways leads to counts against the manoeuvre. Two ways are
- * inside the minima where the intervals of {@link Interval} meet, leg by leg: exact for these ways
- * in a plane round the aircraft that manoeuvres, which is off by less than 0.1 % up to 100 km. Each
- * leg has the largest minima of the places and heights at which the two begin and end it. Weather,
- * terrain and aircraft performance are not known here.
+ * <p>A manoeuvre begins {@link Ways#REACTION_S} seconds after the update. Each other aircraft may
+ * continue straight or, if it is turning, turn for another 30 s, and may maintain its vertical rate
+ * or level off at the next thousand of feet. A conflict on any of these paths counts against the
+ * manoeuvre. Paths are compared leg by leg in a plane around the manoeuvring aircraft, whose error
+ * is below 0.1 % within 100 km. Each leg uses the largest minima at its ends. Weather, terrain and
+ * aircraft performance are not considered.
  *
- * <p>Nothing changes after it is made; any thread may ask.
+ * <p>This class is thread-safe, and its state does not change after construction.
  */
 public final class Scene {
-  /** More than a person would read. */
+  /** The maximum number of conflicting aircraft that are listed for one manoeuvre. */
   public static final int MEETS_MAX = 8;
 
-  /** Farther ahead no way that is only guessed is worth asking anyone for. */
+  /** The maximum look-ahead. Beyond it, predicted paths are too uncertain to base advice on. */
   private static final int AHEAD_MAX_S = 180;
 
   private static final double LOWEST_FT = 1_000;
 
-  /** A way is shorter than another if it is so by at least this. */
+  /** The number of seconds by which a manoeuvre must reduce a loss to count as shortening it. */
   private static final double SHORTER_S = 5;
 
-  /** Of a watch that has seen nothing. */
+  /** The scene without any aircraft. */
   public static final Scene EMPTY =
       new Scene(0, List.of(), List.of(), new Minima(1, 1), (_, _) -> new Minima(1, 1), 10);
 
@@ -54,10 +53,16 @@ public final class Scene {
   private final long datumMarginFt;
   private final Ways ways;
 
-  /** Made when first asked for: most updates are never asked. Guarded by this. */
+  /**
+   * The index of each track ID. It is built lazily, because most scenes are never queried. Guarded
+   * by this.
+   */
   private @Nullable Map<String, Integer> numbers;
 
-  /** Of aircraft by their track ids, in the same order. No area has minima above the widest. */
+  /**
+   * Creates a scene. {@code ids} and {@code aircraft} correspond by index, and no area may have
+   * minima above {@code widest}.
+   */
   Scene(
       long nowUs,
       List<String> ids,
@@ -116,7 +121,10 @@ public final class Scene {
     return at == null ? null : aircraft.get(at);
   }
 
-  /** How near the two come if they go straight on; empty if one is not predicted from any more. */
+  /**
+   * Returns the straight-line closest approach of two aircraft, or empty if either is no longer
+   * watched.
+   */
   public Optional<Approach> approach(String first, String second) {
     Snapshot one = find(first);
     Snapshot other = find(second);
@@ -133,9 +141,9 @@ public final class Scene {
   }
 
   /**
-   * The manoeuvres of either aircraft, best first: those that solve the loss and meet no other
-   * aircraft come before those that do only one of the two. Empty if one is not predicted from any
-   * more.
+   * Returns the manoeuvres of both aircraft, best first: sorted by their effect on the loss, and
+   * then by the number of other aircraft that they conflict with. The list is empty if either
+   * aircraft is no longer watched.
    */
   public List<Advice> advice(String first, String second) {
     Snapshot one = find(first);
@@ -209,14 +217,15 @@ public final class Scene {
     return new Near(id, ways.of(other, apart[0], apart[1]), other.basis(self), other.shiftFt(self));
   }
 
-  /** All that may come inside the minima, whatever both do: the rest is out of reach. */
+  /** Returns the other aircraft that are close enough to lose separation under some manoeuvre. */
   private List<Near> near(String id, Snapshot self, String otherId) {
     int untilS = lookAheadS + Ways.STEP_S;
     List<Near> near = new ArrayList<>();
     for (int i = 0; i < aircraft.size(); i++) {
       Snapshot each = aircraft.get(i);
       double reachM = horizontalM + self.speedMps() * untilS + each.reachM(untilS);
-      // A degree of latitude is nowhere shorter: the cheap question first, there are many.
+      // Check the latitude first, because it is cheap. A degree of latitude is never shorter than
+      // 110.5 km.
       if (Math.abs(each.latDegrees() - self.latDegrees()) * 110_500 > reachM * 1.01
           || ids.get(i).equals(id)
           || ids.get(i).equals(otherId)) {
@@ -230,7 +239,9 @@ public final class Scene {
     return near;
   }
 
-  /** For how long, at most, separation is lost along one of the other's ways. */
+  /**
+   * Returns the longest duration of a loss of separation over the other aircraft's possible paths.
+   */
   private double lostS(Snapshot self, Ways.Way one, Near near) {
     double most = 0;
     for (Ways.Way other : near.ways()) {

@@ -7,24 +7,23 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * How good alerts were, against what was lost.
+ * The quality of the alerts in a replay, measured against the actual losses of separation.
  *
- * <p>A loss is <b>judged</b> if both aircraft had been heard for at least {@link #HISTORY_S} when
- * it began, and is at first sight if it began with the first instant that both have a row for. It
- * is <b>foreseen</b> if an alert of its pair that was raised at least {@link #LEAD_S} before it
- * began still stood within the look-ahead before it. An alert is a <b>nuisance</b> if no loss of
- * its pair begins after it is raised and no later than the look-ahead after it last stood; alerts
- * raised when the loss has begun, or within a minute after it, are counted apart.
+ * <p>A loss is <b>judged</b> if both aircraft had been tracked for at least {@link #HISTORY_S} when
+ * it began. It is <b>foreseen</b> if an alert for its pair was raised at least {@link #LEAD_S}
+ * before it, and was still active within the look-ahead before it. An alert is a <b>nuisance</b> if
+ * no loss of its pair begins between its raising and one look-ahead after its end. Alerts raised
+ * during a loss, or within a minute after it, are counted separately.
  *
- * @param losses all
- * @param atFirstSight already there when both are first heard
- * @param judged with enough history
- * @param foreseen of the judged, at least {@link #LEAD_S} ahead
- * @param missed of the judged, no alert at all before they began
- * @param leadsS seconds from alert to loss, of the judged that were alerted, ascending
- * @param alerts all
- * @param current alerts raised when the loss was already there
- * @param nuisance of the others
+ * @param losses the total number of losses
+ * @param atFirstSight the losses that already existed when both aircraft were first tracked
+ * @param judged the losses with enough history
+ * @param foreseen the judged losses that were alerted at least {@link #LEAD_S} in advance
+ * @param missed the judged losses without any prior alert
+ * @param leadsS the seconds from alert to loss for each alerted, judged loss, in ascending order
+ * @param alerts the total number of alerts
+ * @param current the alerts that were raised when the loss had already begun
+ * @param nuisance the other alerts that no loss followed
  */
 public record Score(
     int losses,
@@ -36,31 +35,37 @@ public record Score(
     int alerts,
     int current,
     int nuisance) {
-  /** The time that a person needs to act, seconds. */
+  /** The warning time that a person needs in order to act, in seconds. */
   public static final int LEAD_S = 60;
 
-  /** Of both aircraft, seconds. */
+  /** How long both aircraft must have been tracked for a loss to be judged, in seconds. */
   public static final int HISTORY_S = 120;
 
   private static final long SECOND_US = 1_000_000;
 
-  /** Keeps an unmodifiable copy. */
+  /** Makes an unmodifiable copy. */
   public Score {
     leadsS = List.copyOf(leadsS);
   }
 
-  /** Foreseen of the judged, per cent, to the nearest tenth; 100 if there were none. */
+  /**
+   * Returns the percentage of judged losses that were foreseen, to the nearest tenth; 100 if there
+   * were none.
+   */
   public double foreseenPercent() {
     return judged == 0 ? 100 : Math.round(1000.0 * foreseen / judged) / 10.0;
   }
 
-  /** Nuisance of the alerts that were not current, per cent, to the nearest tenth; 0 of none. */
+  /**
+   * Returns the percentage of predictive alerts that were a nuisance, to the nearest tenth; 0 if
+   * there were none.
+   */
   public double nuisancePercent() {
     int warned = alerts - current;
     return warned == 0 ? 0 : Math.round(1000.0 * nuisance / warned) / 10.0;
   }
 
-  /** The middle lead time, seconds; 0 if there is none. */
+  /** Returns the median lead time in seconds, or 0 if there is none. */
   public long medianLeadS() {
     return leadsS.isEmpty() ? 0 : leadsS.get(leadsS.size() / 2);
   }

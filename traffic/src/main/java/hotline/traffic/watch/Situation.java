@@ -1,16 +1,17 @@
 package hotline.traffic.watch;
 
 /**
- * Two aircraft that will be, are, or were too near to each other: one alert over its whole life.
+ * A predicted, current or past loss of separation between two aircraft. It represents one alert
+ * from beginning to end.
  *
- * @param number of this alert, from 1; the same over its life
- * @param first the track that was heard of first
- * @param second the other
- * @param firstUs when it was raised, µs since 1970 UTC
- * @param lastUs when it last stood
- * @param beginsUs when the loss begins, as predicted last; when it began, once it has
- * @param closestMm the least horizontal distance while it stood
- * @param closestFt the difference in height at that moment
+ * @param number the alert's number, which starts at 1 and never changes
+ * @param first the track whose ID sorts first
+ * @param second the other track
+ * @param firstUs when the alert was raised, in µs since 1970 UTC
+ * @param lastUs when it last applied
+ * @param beginsUs the latest prediction of when the loss begins, or its actual start
+ * @param closestMm the minimum horizontal distance while the alert applied
+ * @param closestFt the vertical distance at that moment
  * @param heights how the heights were compared when the alert last applied
  */
 public record Situation(
@@ -51,13 +52,16 @@ public record Situation(
         HeightBasis.PRESSURE);
   }
 
-  /** Where in its life it is. */
+  /** The phase of a situation. */
   public enum State {
     /** A loss is predicted. */
     PREDICTED,
-    /** They are nearer than the minima. */
+    /** The aircraft are closer than the minima. */
     CURRENT,
-    /** Neither; if it comes back within a minute it is the same alert. */
+    /**
+     * The loss is neither predicted nor current. If it recurs within a minute, the same alert
+     * resumes.
+     */
     PAST
   }
 }
