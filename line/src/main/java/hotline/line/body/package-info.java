@@ -1,7 +1,7 @@
 /**
- * The kinds and contents of statements (docs/format.md §5). Each content is one record with its
- * codec and its summary. Hostile content enters; a record or a fault leaves. Only shapes, lengths
- * and ranges are checked here, never whether a statement is allowed now.
+ * The kinds and contents of statements (docs/format.md §5). Each content type is a record with a
+ * codec and a summary. Decoding untrusted content yields a record or a fault. This package checks
+ * only structure, lengths and ranges, never whether a statement is allowed in the current state.
  */
 @NullMarked
 package hotline.line.body;

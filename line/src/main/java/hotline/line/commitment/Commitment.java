@@ -8,19 +8,21 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One hash in the record that binds a party to its exact volumes. The party keeps the volumes and
- * can open each alone.
+ * A cryptographic commitment that binds a party to the exact volumes of a notice through one hash
+ * in the record. The party retains the volumes and can disclose each one separately.
  *
- * <p>The tree has one leaf for each volume and is filled up to a power of two, at least {@link
- * #LEAVES_MIN}, with leaves that look like any other: the count says little, and a proof says
- * nothing of its neighbours but hashes of salted bytes. Made afresh from the volumes and the secret
- * whenever something is to be opened; the same inputs give the same tree.
+ * <p>The Merkle tree has one leaf per volume. It is padded to a power of two, at least {@link
+ * #LEAVES_MIN}, with leaves that are indistinguishable from real ones. The leaf count therefore
+ * reveals little, and a proof reveals only salted hashes of other volumes. The tree is
+ * deterministic, and is rebuilt from the volumes and the secret for each disclosure.
  */
 public final class Commitment {
-  /** A notice of one volume looks like one of four. */
+  /**
+   * The minimum number of leaves, so that a notice with one volume looks like a notice with four.
+   */
   public static final int LEAVES_MIN = 4;
 
-  /** The most volumes one commitment holds; the terms set less. */
+  /** The maximum number of volumes in a commitment. The terms may set a lower limit. */
   public static final int VOLUMES_MAX = 1024;
 
   private final List<byte[]> volumes;
@@ -33,9 +35,10 @@ public final class Commitment {
   }
 
   /**
-   * The commitment to these volumes, in this order: the item of each is its place, from 0.
+   * Creates the commitment to the given volumes. Each volume's item number is its index in the
+   * list.
    *
-   * @throws IllegalArgumentException unless there are 1 to {@link #VOLUMES_MAX}
+   * @throws IllegalArgumentException unless there are 1 to {@link #VOLUMES_MAX} volumes
    */
   public static Commitment of(Subject subject, List<ExactVolume> volumes, DisclosureSecret secret) {
     if (volumes.isEmpty() || volumes.size() > VOLUMES_MAX) {
@@ -56,27 +59,27 @@ public final class Commitment {
     return commitment;
   }
 
-  /** How many leaves so many volumes are filled up to. */
+  /** Returns the number of leaves, including padding, for the given number of volumes. */
   public static int leaves(int volumes) {
     return Math.max(LEAVES_MIN, volumes == 1 ? 1 : Integer.highestOneBit(volumes - 1) << 1);
   }
 
-  /** Whether this can be the padded count of a commitment. */
+  /** Returns whether the number is a valid padded leaf count. */
   public static boolean isLeafCount(long leaves) {
     return leaves >= LEAVES_MIN && leaves <= VOLUMES_MAX && Long.bitCount(leaves) == 1;
   }
 
-  /** The one hash that goes into the record. */
+  /** Returns the root hash, which goes into the record. */
   public Hash root() {
     return tree.root();
   }
 
-  /** The padded count that goes with it. */
+  /** Returns the number of leaves, including padding. */
   public int leaves() {
     return Math.toIntExact(tree.size());
   }
 
-  /** Volume {@code item} alone, with its proof. */
+  /** Returns the volume with the given item number, together with its inclusion proof. */
   public Opening open(int item) {
     return new Opening(
         item, salts.get(item), volumes.get(item), MerkleProofs.inclusion(tree, item, tree.size()));

@@ -6,10 +6,9 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * The secret from which a party derives its salts. A backup of this value and the volumes can open
- * a commitment years later.
- *
- * <p>HMAC-SHA256 (RFC 2104) by the platform. Never printed.
+ * The secret from which a party derives its salts, using HMAC-SHA256 (RFC 2104). With a backup of
+ * this secret and the volumes, a commitment can be opened years later. {@link #toString} does not
+ * reveal it.
  */
 public final class DisclosureSecret {
   public static final int LENGTH = 32;
@@ -19,7 +18,9 @@ public final class DisclosureSecret {
 
   private final SecretKeySpec key;
 
-  /** Refuses any other length than 32 bytes; they must be random and kept. */
+  /**
+   * Creates a secret from exactly 32 bytes, which the caller must generate randomly and persist.
+   */
   public DisclosureSecret(byte[] bytes) {
     if (bytes.length != LENGTH) {
       throw new IllegalArgumentException("a disclosure secret has 32 bytes, not " + bytes.length);
@@ -27,12 +28,14 @@ public final class DisclosureSecret {
     key = new SecretKeySpec(bytes, "HmacSHA256");
   }
 
-  /** The salt that hides volume {@code item} until it is opened. */
+  /** Returns the salt that hides volume {@code item} until it is disclosed. */
   public Salt salt(Subject subject, int item) {
     return new Salt(derive(SALT, subject, item));
   }
 
-  /** The leaf that stands where no volume is: to others it looks like any other. */
+  /**
+   * Returns the content of a padding leaf, which others cannot distinguish from that of a volume.
+   */
   public byte[] padding(Subject subject, int item) {
     return derive(PADDING, subject, item);
   }

@@ -19,10 +19,13 @@ import org.jspecify.annotations.Nullable;
  *     Nothing checks that it lies within the footprint
  */
 public record ExactVolume(Volume volume, @Nullable FlightPath path) {
-  /** The most points a piece of path has. */
+  /** The maximum number of points in the path of one volume. */
   public static final int POINTS_MAX = 32;
 
-  /** Refuses a path that is not of this volume. */
+  /**
+   * Rejects a path that has too many points or does not match the volume's datum, times and
+   * heights.
+   */
   public ExactVolume {
     if (path != null) {
       Sentence fault = fault(volume, path);
@@ -42,12 +45,15 @@ public record ExactVolume(Volume volume, @Nullable FlightPath path) {
     return path == null ? volume.times() : volume.times().including(path.times().endUs());
   }
 
-  /** Returns the path if it leaves the footprint, so that the footprint does not stand for it. */
+  /**
+   * Returns the path if it leaves the footprint, in which case the footprint alone does not
+   * describe the flight.
+   */
   public Optional<FlightPath> strayingPath() {
     return Optional.ofNullable(path).filter(flown -> !flown.staysWithin(volume.footprint()));
   }
 
-  /** This volume shifted in time and height; empty if the result is out of range. */
+  /** Returns this volume shifted in time and height, or empty if the result is out of range. */
   public Optional<ExactVolume> moved(long laterUs, long higher) {
     HeightBand heights = volume.heights();
     TimeInterval times = volume.times();

@@ -14,9 +14,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One volume of a commitment with the proof that it is the one promised.
+ * One disclosed volume, with the proof that it is part of a commitment.
  *
- * <p>An opening from another party proves nothing before {@link #verify}.
+ * <p>An opening received from another party must be checked with {@link #verify} before it is
+ * trusted.
  */
 public final class Opening {
   private static final int PROOF_MAX = Integer.numberOfTrailingZeros(Commitment.VOLUMES_MAX);
@@ -47,17 +48,20 @@ public final class Opening {
     this.proof = List.copyOf(proof);
   }
 
-  /** Which of the notice's volumes it is, from 0. */
+  /** Returns the index of this volume in its notice, starting at 0. */
   public int item() {
     return item;
   }
 
-  /** The volume's bytes as committed. */
+  /** Returns a copy of the encoded volume, as it was committed to. */
   public byte[] volumeBytes() {
     return volume.clone();
   }
 
-  /** The volume, if the proof leads to {@code root} and the bytes are a valid volume. */
+  /**
+   * Verifies the proof against {@code root} and decodes the volume. Returns a fault if either step
+   * fails.
+   */
   public Decoded<ExactVolume> verify(Subject subject, Hash root, long leaves) {
     if (!Commitment.isLeafCount(leaves)
         || !MerkleProofs.verifyInclusion(
@@ -68,12 +72,15 @@ public final class Opening {
     return VolumeCodec.decode(volume);
   }
 
-  /** The most bytes that {@link #encoded} takes: each part with the longest head it can have. */
+  /**
+   * Returns an upper bound for the size of {@link #encoded}, assuming the longest CBOR header for
+   * each part.
+   */
   public int sizeBytes() {
     return 16 + Salt.LENGTH + volume.length + proof.size() * (Hash.LENGTH + 2);
   }
 
-  /** The canonical encoding. */
+  /** Returns the canonical encoding. */
   public CborValue encoded() {
     return CODEC.write(this);
   }

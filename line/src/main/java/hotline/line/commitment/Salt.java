@@ -3,7 +3,9 @@ package hotline.line.commitment;
 import hotline.record.cbor.CborBytes;
 import java.util.HexFormat;
 
-/** 32 bytes that nobody can guess, which hide one volume in its leaf until they are told. */
+/**
+ * An unpredictable 32-byte value that hides a volume in its leaf hash until the salt is disclosed.
+ */
 public record Salt(CborBytes value) {
   public static final int LENGTH = 32;
 
@@ -17,7 +19,7 @@ public record Salt(CborBytes value) {
     this(new CborBytes(bytes));
   }
 
-  /** A copy of the bytes. */
+  /** Returns a copy of the bytes. */
   public byte[] bytes() {
     return value.bytes();
   }

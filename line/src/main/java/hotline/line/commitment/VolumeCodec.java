@@ -27,7 +27,10 @@ import java.util.Optional;
  * <p>Never throws for hostile bytes. The encoding is canonical.
  */
 public final class VolumeCodec {
-  /** The largest volume: 128 vertices and 32 points of path, each number at its longest. */
+  /**
+   * The maximum size of an encoded volume: 128 vertices and 32 path points, with every number at
+   * its longest.
+   */
   public static final int BYTES_MAX = 4_096;
 
   private static final long ANY_LEAST = Long.MIN_VALUE;
@@ -37,7 +40,7 @@ public final class VolumeCodec {
 
   private VolumeCodec() {}
 
-  /** The bytes of a volume. */
+  /** Returns the canonical encoding of a volume. */
   public static byte[] encode(ExactVolume exact) {
     Volume volume = exact.volume();
     return CborArray.builder()
@@ -53,7 +56,7 @@ public final class VolumeCodec {
         .encode();
   }
 
-  /** Reads hostile bytes. */
+  /** Decodes a volume from untrusted bytes. */
   public static Decoded<ExactVolume> decode(byte[] bytes) {
     return CborReader.read(bytes, BYTES_MAX)
         .then(value -> Field.decode(value, field -> field.tuple(4, VolumeCodec::read)));

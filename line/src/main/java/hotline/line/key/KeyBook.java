@@ -9,35 +9,36 @@ import java.util.Optional;
 /** Read-only view of the parties' keys. */
 public interface KeyBook {
   /**
-   * The key with this name that speaks for a node of a party, or for its root: named by the terms
-   * in force (before the first, a root key by the genesis) or enrolled, and not revoked.
+   * Returns the key with the given id if it is valid for the party's node or root. A key is valid
+   * if it is enrolled or listed in the terms in force, and has not been revoked. Before the first
+   * terms, root keys come from the genesis.
    */
   Optional<PublicKey> key(String party, String node, KeyId kid);
 
-  /** The revocation of a party's key. */
+  /** Returns the revocation of a party's key, if there is one. */
   Optional<Revocation> revoked(String party, KeyId kid);
 
-  /** Whether a party has ended this very key. */
+  /** Returns whether the party has revoked exactly this key, and not only one with the same id. */
   boolean isRevoked(String party, PublicKey key);
 
-  /** The keys that a party has enrolled, revoked ones too, in their order. */
+  /** Returns the node keys that a party has enrolled, including revoked ones, oldest first. */
   List<Enrolment> enrolled(String party);
 
-  /** The officers' keys that a party has enrolled, revoked ones too, in their order. */
+  /** Returns the officer keys that a party has enrolled, including revoked ones, oldest first. */
   List<OfficerKey> officers(String party);
 
   /**
-   * Checks the officer's signature at the statement's place; a later revocation does not matter. An
-   * unrecorded statement has the record's size as its place.
+   * Checks the officer's signature as of the statement's index, so a later revocation has no
+   * effect. For a statement that is not yet recorded, the index is the size of the record.
    */
   OfficerCheck officer(OrderedStatement ordered);
 
   /**
-   * How many more keys a party can at least enrol for its nodes, or for its officers, or revoke
-   * without having had them.
+   * Returns the party's remaining key quota: the smallest of its allowances for enrolling node
+   * keys, enrolling officer keys, and revoking keys that it never had.
    */
   int keysLeft(String party);
 
-  /** The keys that a party has revoked, in their order. */
+  /** Returns the party's revocations, oldest first. */
   List<Revocation> revoked(String party);
 }

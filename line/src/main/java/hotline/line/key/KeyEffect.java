@@ -5,18 +5,18 @@ import hotline.record.cbor.CborArray;
 
 /** A change in a party's keys. */
 public sealed interface KeyEffect extends Effect {
-  /** A node of a party has one more key. */
+  /** A key has been enrolled for a party's node. */
   @Tag("key-enrolled")
   record Enrolled(Enrolment enrolment) implements KeyEffect {}
 
-  /** An officer of a party has one more key. */
+  /** A key has been enrolled for a party's officer. */
   @Tag("officer-enrolled")
   record OfficerEnrolled(OfficerKey officer) implements KeyEffect {}
 
   /**
-   * An officer's signature inside a statement holds, and is used up.
+   * An officer's signature in a statement was valid, and cannot be used again.
    *
-   * @param use the nonce and time, which must not be used again
+   * @param use the nonce and time of the signature
    */
   record OfficerSigned(OfficerKey officer, OfficerUse use) implements KeyEffect {
     @Override
@@ -33,7 +33,7 @@ public sealed interface KeyEffect extends Effect {
     }
   }
 
-  /** A key never counts again. */
+  /** A key has been revoked permanently. */
   @Tag("key-revoked")
   record Revoked(Revocation revocation) implements KeyEffect {}
 }

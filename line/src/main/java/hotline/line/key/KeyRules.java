@@ -27,25 +27,32 @@ import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The rules of a party's own keys, over those that the terms name. */
+/**
+ * The rules by which a party enrols and revokes keys on top of those listed in the terms, and the
+ * resulting state. This class is not thread-safe.
+ */
 public final class KeyRules implements KeyBook {
   /**
-   * The most revocations of keys that a party never had. Under rules 1: the most node keys, the
-   * most officer keys, and the most revocations except those of officer keys.
+   * The maximum number of keys that a party may revoke without ever having had them. Under rules
+   * version 1, it is instead the limit for each of node keys, officer keys, and revocations other
+   * than of officer keys.
    */
   public static final int KEYS_MAX = 1_024;
 
-  /** The most enrolments from rules 2 on: a new key each month for 15 nodes lasts 11 years. */
+  /**
+   * The maximum number of enrolments from rules version 2. It allows a new key each month for 15
+   * nodes for 11 years.
+   */
   static final int ENROLLED_MAX = 2 * KEYS_MAX;
 
   private final Agreement agreement;
 
-  /** By party and key id. Two keys with one id would be ambiguous. */
+  /** The enrolments by party and key id. Ids are unique within a party, to avoid ambiguity. */
   private final Map<String, SequencedMap<KeyId, Enrolment>> enrolled = new TreeMap<>();
 
   private final Map<String, SequencedMap<KeyId, Revocation>> revoked = new TreeMap<>();
 
-  /** By party: how many keys it has revoked that it did not have then. */
+  /** For each party, the number of keys that it revoked without having had them. */
   private final Map<String, Integer> revokedUnknown = new TreeMap<>();
 
   private final OfficerRules officers = new OfficerRules(this);
@@ -54,7 +61,7 @@ public final class KeyRules implements KeyBook {
     this.agreement = agreement;
   }
 
-  /** Judges a statement; terms must be in force. */
+  /** Decides whether to accept a statement. Terms must be in force. */
   public Ruling decide(OrderedStatement ordered, KeyBody body) {
     if (!ordered.byRoot()) {
       return Refusals.KEYS_BY_ROOT.refuse(ordered.party());
@@ -109,7 +116,10 @@ public final class KeyRules implements KeyBook {
                 ordered.party(), body.officer(), body.key(), ordered.index(), ordered.timeUs())));
   }
 
-  /** A party cannot undo agreed terms by revoking one of their keys. */
+  /**
+   * Returns whether the key can change only through terms and is listed in agreed terms. Revoking
+   * it would let one party undo those terms.
+   */
   private boolean isAgreed(OrderedStatement ordered, PublicKey key) {
     return ordered.rules().has(Correction.REVOKED_FOR_GOOD)
         && agreement.proposals().stream()
@@ -129,7 +139,10 @@ public final class KeyRules implements KeyBook {
         || terms.keys().anyMatch(each -> each.id().equals(kid));
   }
 
-  /** A key that is not known is revoked as well: its enrolment may be on its way. */
+  /**
+   * Decides on a revocation. An unknown key can be revoked too, because its enrolment may still be
+   * in transit.
+   */
   private Ruling revoke(OrderedStatement ordered, KeyBody.Revoke body, PartyTerms terms) {
     if (terms.byTermsAlone().anyMatch(body.key()::equals) || isAgreed(ordered, body.key())) {
       return Refusals.KEY_BY_TERMS.refuse();
@@ -143,7 +156,10 @@ public final class KeyRules implements KeyBook {
                 ordered.party(), body.key(), body.reason(), ordered.index(), ordered.timeUs())));
   }
 
-  /** From rules 2 on a party can always revoke a key that it has or had. */
+  /**
+   * Returns whether the revocation would exceed the party's quota. From rules version 2, a party
+   * can always revoke a key that it has or had.
+   */
   private boolean isRevocationFull(OrderedStatement ordered, PublicKey key) {
     boolean hasRoom =
         ordered.rules().has(Correction.ROOM_TO_REVOKE)
@@ -152,7 +168,7 @@ public final class KeyRules implements KeyBook {
     return !hasRoom && counted(ordered.party(), ordered.rules()) >= KEYS_MAX;
   }
 
-  /** How many revocations of a party count against its room. */
+  /** Returns how many of a party's revocations count against its quota. */
   private int counted(String party, RulesVersion rules) {
     return rules.has(Correction.ROOM_TO_REVOKE)
         ? revokedUnknown.getOrDefault(party, 0)
@@ -175,8 +191,8 @@ public final class KeyRules implements KeyBook {
   }
 
   /**
-   * Why these terms cannot be agreed on from rules 2 on: they name a revoked key. A node's or
-   * cosigner's key that the terms in force name already may stay, and counts for nothing.
+   * Returns a refusal if the terms list a revoked key, from rules version 2. A revoked node or
+   * cosigner key that is already in the terms in force may remain listed, but is not valid.
    */
   public Optional<Ruling.Refused> namesRevoked(Terms terms) {
     if (!terms.rules().orElse(agreement.rules()).has(Correction.REVOKED_FOR_GOOD)) {
@@ -190,7 +206,7 @@ public final class KeyRules implements KeyBook {
                         each.byTermsAlone().anyMatch(gone.key()::equals)
                             || (each.keys().anyMatch(gone.key()::equals)
                                 && !isNamed(each.party(), gone.key()))));
-    // A witness or an observer has no root key: any party can end its key.
+    // Witnesses and observers have no root key, so any party can revoke their keys.
     List<PublicKey> others =
         Stream.concat(
                 terms.witnesses().stream().map(WitnessParty::cosignerKey),
@@ -240,12 +256,12 @@ public final class KeyRules implements KeyBook {
   @Override
   public Optional<PublicKey> key(String party, String node, KeyId kid) {
     Optional<PublicKey> named = agreement.key(party, node).filter(key -> key.id().equals(kid));
-    // Most parties have neither, and this is asked of every statement.
+    // Fast path: this runs for every statement, and most lines have no enrolments or revocations.
     if (enrolled.isEmpty() && revoked.isEmpty()) {
       return named;
     }
     if (node.equals(PartyTerms.ROOT_NODE)) {
-      // Terms of rules 1 can name a revoked key as root key, and it speaks there.
+      // Under rules version 1, terms can list a revoked key as a root key, and it is then valid.
       return named.filter(
           key -> !agreement.rules().has(Correction.REVOKED_FOR_GOOD) || !isRevoked(party, key));
     }

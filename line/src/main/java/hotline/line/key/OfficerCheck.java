@@ -10,6 +10,6 @@ public sealed interface OfficerCheck {
   /** The signature is valid. */
   record Signed(OfficerKey by, OfficerUse use) implements OfficerCheck {}
 
-  /** The signature is invalid. At most the node's signature counts. */
+  /** The officer's signature is invalid. The statement can rely only on the node's signature. */
   record Bad(Ruling.Refused why) implements OfficerCheck {}
 }

@@ -14,8 +14,8 @@ import java.util.SequencedMap;
 import java.util.TreeMap;
 
 /**
- * Keeps the officers' keys and refuses replayed signatures. The latest nonces of each key are kept;
- * a signature that is not newer than a forgotten one is refused.
+ * Stores the officers' keys and rejects replayed signatures. The most recent nonces of each key are
+ * retained, and a signature that is not newer than an evicted one is refused.
  */
 final class OfficerRules {
   /** The longest time between the officer's and the node's signature. */
@@ -29,7 +29,7 @@ final class OfficerRules {
     this.keys = keys;
   }
 
-  /** Checks the signature at the statement's place, ignoring later entries. */
+  /** Checks the officer's signature as of the statement's index, ignoring later entries. */
   OfficerCheck check(OrderedStatement ordered) {
     Officer officer = ordered.statement().officer().orElse(null);
     if (officer == null) {
@@ -59,7 +59,10 @@ final class OfficerRules {
         : new OfficerCheck.Signed(key, use);
   }
 
-  /** As {@link #check}, but also refuses a signature whose nonce may have been forgotten. */
+  /**
+   * Checks like {@link #check}, but also refuses a signature so old that its nonce may have been
+   * evicted.
+   */
   OfficerCheck recorded(OrderedStatement ordered) {
     OfficerCheck check = check(ordered);
     if (check instanceof OfficerCheck.Signed(OfficerKey by, OfficerUse use)) {

@@ -5,11 +5,12 @@ import hotline.record.merkle.Merkle;
 import hotline.record.statement.Officer;
 
 /**
- * One use of an officer's signature: the same may not come again.
+ * One use of an officer's signature, retained to detect replays.
  *
- * @param timeUs when it was made, by the officer's device, µs since 1970 UTC
- * @param nonce SHA-256 of its nonce
- * @param index the entry that carries it
+ * @param timeUs when the signature was made, by the clock of the officer's device, in µs since 1970
+ *     UTC
+ * @param nonce the SHA-256 hash of its nonce
+ * @param index the index of the entry that contains it
  */
 public record OfficerUse(long timeUs, Hash nonce, long index) {
   static OfficerUse of(Officer officer, long index) {

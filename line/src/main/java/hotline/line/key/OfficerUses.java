@@ -6,16 +6,19 @@ import java.util.Arrays;
 import java.util.OptionalLong;
 
 /**
- * The latest {@value #KEPT_MAX} signatures of one officer's key, in 32 bytes each: a party may have
- * thousands of keys.
+ * The latest {@value #KEPT_MAX} signatures of one officer key. Each is packed into 32 bytes,
+ * because a party may have thousands of keys.
  */
 final class OfficerUses {
   private static final int KEPT_MAX = 256;
 
-  /** The columns of each use: time, the first 16 bytes of the nonce's hash, entry. */
+  /**
+   * The number of longs per row: the time, two for the first 16 bytes of the nonce's hash, and the
+   * entry index.
+   */
   private static final int COLUMNS = 4;
 
-  /** By time, then by nonce. */
+  /** The rows, sorted by time and then by nonce. */
   private long[] rows = new long[4 * COLUMNS];
 
   private int size;
@@ -55,7 +58,7 @@ final class OfficerUses {
     return byTime > 0 || (byTime == 0 && (byHigh > 0 || (byHigh == 0 && byLow > 0)));
   }
 
-  /** The entry that used a nonce, if that is still known. */
+  /** Returns the index of the entry that used a nonce, if it is still retained. */
   OptionalLong entry(Hash nonce) {
     long[] row = row(nonce);
     for (int i = 0; i < size * COLUMNS; i += COLUMNS) {
@@ -66,7 +69,7 @@ final class OfficerUses {
     return OptionalLong.empty();
   }
 
-  /** Whether a signature of that time may be among those that were forgotten. */
+  /** Returns whether a signature made at the given time may have been evicted. */
   boolean mayHaveForgotten(long timeUs) {
     return timeUs <= forgottenUs;
   }

@@ -1,9 +1,9 @@
 /**
- * Enrolment and revocation of keys. Statements of root keys enter; effects leave. A revocation does
- * not affect earlier statements.
+ * The enrolment and revocation of keys. The rules turn statements signed by root keys into effects.
+ * A revocation does not affect earlier statements.
  *
- * <p>What must never happen here: another key than a party's root key adds or revokes its keys; a
- * revoked key counts again.
+ * <p>Only a party's root key may add or revoke its keys, and a revoked key must never become valid
+ * again.
  */
 @NullMarked
 package hotline.line.key;

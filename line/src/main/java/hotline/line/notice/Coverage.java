@@ -15,9 +15,10 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * Whether a condition covers an activity: the same answer at every node, from the record alone.
+ * The result of checking whether a condition covers an activity. It depends only on the record, so
+ * every node gets the same result.
  *
- * @param why for people: the rule that covers it, or what each rule lacks
+ * @param why an explanation that names the covering rule, or what fails for each rule
  * @param rules the result for each rule, up to the first that covers the notice
  */
 public record Coverage(boolean covered, Sentence why, List<Finding> rules) {
@@ -28,30 +29,32 @@ public record Coverage(boolean covered, Sentence why, List<Finding> rules) {
   /**
    * The result for one rule.
    *
-   * @param rule in words
-   * @param lacks everything that is not as the rule asks; empty iff it covers
-   * @param note how heights were compared, if that is not as plain as the rule reads, or empty
+   * @param rule a description of the rule
+   * @param lacks the requirements of the rule that are not met; empty if and only if it covers the
+   *     activity
+   * @param note how heights in different datums were compared, or empty
    */
   public record Finding(Sentence rule, List<Sentence> lacks, Sentence note) {
     public Finding {
       lacks = List.copyOf(lacks);
     }
 
-    /** Whether the rule covers it. */
+    /** Returns whether the rule covers the activity. */
     public boolean covers() {
       return lacks.isEmpty();
     }
   }
 
-  /** Whether it covers a notice as it is now. */
+  /** Checks whether a condition covers the current version of a notice. */
   public static Coverage of(Notice notice, Condition condition, Terms terms) {
     return of(notice.activity(), condition, terms);
   }
 
   /**
-   * Covered iff for one rule the category is the rule's, every cell lies inside the zone's cells,
-   * every interval in one of the daily times and every band inside the rule's (docs/format.md §5).
-   * A zone that the terms no longer have covers nothing.
+   * Checks whether a condition covers an activity. It does if, for some rule, the category matches,
+   * every cell is inside the zone, every interval is within the daily hours, and every height band
+   * is inside the rule's band (docs/format.md §5). A zone that has been removed from the terms
+   * covers nothing.
    */
   public static Coverage of(Activity activity, Condition condition, Terms terms) {
     List<Finding> findings = new ArrayList<>();
@@ -119,7 +122,10 @@ public record Coverage(boolean covered, Sentence why, List<Finding> rules) {
     return new Finding(words(rule), lacks, note(activity, rule, terms));
   }
 
-  /** Names the extents that do not hold, by their places from 1, if there are several. */
+  /**
+   * Adds a message to {@code lacks} if any extent fails the test. If the activity has several
+   * extents, the message lists the failing ones, numbered from 1.
+   */
   private static void unless(
       Activity activity, Predicate<Extent> holds, Sentence lack, List<Sentence> lacks) {
     List<Extent> extents = activity.extents();
@@ -149,7 +155,7 @@ public record Coverage(boolean covered, Sentence why, List<Finding> rules) {
         : Sentence.EMPTY;
   }
 
-  /** For example {@code category transit in zone east, 22:00 to 06:00 UTC}. */
+  /** Returns a description such as {@code category transit in zone east, 22:00 to 06:00 UTC}. */
   public static Sentence words(Condition.Rule rule) {
     Sentence category =
         rule.category()

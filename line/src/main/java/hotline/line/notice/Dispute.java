@@ -6,10 +6,10 @@ import hotline.record.statement.Mode;
 import hotline.record.statement.StatementId;
 
 /**
- * A party's objection to another's notice.
+ * A party's objection to another party's notice.
  *
- * @param version that it objects to
- * @param mode in which it was said
+ * @param version the disputed version of the notice
+ * @param mode the mode of the disputing statement
  */
 public record Dispute(
     String party,

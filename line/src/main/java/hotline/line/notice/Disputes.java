@@ -8,12 +8,15 @@ import hotline.line.rule.RecentStatements;
 import hotline.record.statement.StatementId;
 import java.util.Map;
 
-/** Puts disputes on live notices, and keeps the newest of each party. */
+/**
+ * Attaches disputes to live notices. From rules version 2, retains only the most recent disputes of
+ * each party.
+ */
 final class Disputes {
-  /** Disputes of one party on all notices that are known. */
+  /** The maximum number of disputes retained per party, across all notices. */
   static final int KEPT_MAX = 5_000;
 
-  /** Memory that they take. */
+  /** The maximum memory for the retained disputes of one party, in bytes. */
   private static final long KEPT_BYTES = 1 << 20;
 
   private final Agreement agreement;

@@ -4,13 +4,13 @@ import hotline.line.base.EntityId;
 import hotline.record.statement.Mode;
 
 /**
- * The summary that the state keeps of an ended notice.
+ * The summary that the state retains of an ended notice.
  *
- * @param version its last
- * @param index the entry of its last version
- * @param endIndex the entry that ended it
- * @param endedUs when that was signed, µs since 1970 UTC
- * @param mode in which it was declared
+ * @param version its last version
+ * @param index the index of the entry that declared its last version
+ * @param endIndex the index of the entry that ended it
+ * @param endedUs when that entry was signed, in µs since 1970 UTC
+ * @param mode the mode in which it was declared
  */
 public record EndedNotice(
     EntityId entity,

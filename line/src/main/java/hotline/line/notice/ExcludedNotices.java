@@ -17,24 +17,24 @@ import java.util.function.Function;
 
 /**
  * The running and imminent notices that a suspension or condition excludes, with the reasons. The
- * same at every node.
+ * result is the same at every node.
  *
- * <p>A notice is outside for a party if that party's status suspends its channel, or is bound to a
- * condition, and no rule of the condition covers the notice. No party decides this for another:
- * each party's reason stands by itself.
+ * <p>A party's status excludes a notice if it is suspended or conditional, and no rule of its
+ * condition covers the notice. No party decides this for another, so each party's reason is listed
+ * separately.
  *
- * @param sinceUs when the latest of the parties' words that are in effect took effect, µs since
- *     1970 UTC; empty: there is none
- * @param outside soonest first, at most {@value #LISTED_MAX}
- * @param more how many are outside besides those
- * @param again the notices that were excluded until {@code sinceUs} and are allowed again
+ * @param sinceUs when the most recent status took effect, in µs since 1970 UTC, or empty if there
+ *     is none
+ * @param outside the excluded notices, earliest first, at most {@value #LISTED_MAX}
+ * @param more the number of excluded notices that are not listed
+ * @param again the notices that were excluded until {@code sinceUs} and are now allowed again
  */
 public record ExcludedNotices(
     OptionalLong sinceUs, List<Item> outside, long more, List<Item> again) {
-  /** A notice that begins within this of a time is told of, as one that runs is. */
+  /** A notice that starts within this time is imminent, and is reported like a running one. */
   public static final long SOON_US = 2 * 3_600_000_000L;
 
-  /** The most notices in one list. */
+  /** The maximum number of notices in each list. */
   public static final int LISTED_MAX = 1_000;
 
   private static final Comparator<Notice> SOONEST =
@@ -53,19 +53,19 @@ public record ExcludedNotices(
   }
 
   /**
-   * Why a notice is outside for one party.
+   * Why one party's status excludes a notice.
    *
-   * @param word of that party, that counts for the notice
-   * @param why for people
+   * @param word the party's status that applies to the notice
+   * @param why an explanation for users
    */
   public record Reason(ChannelStatus word, Sentence why) {}
 
   /**
-   * The excluded notices at a time.
+   * Returns the notices that are excluded at the given time.
    *
-   * @param timeUs µs since 1970 UTC
-   * @param terms in force
-   * @param mode of the line; statuses do not apply to other modes
+   * @param timeUs the time in µs since 1970 UTC
+   * @param terms the terms in force
+   * @param mode the line's mode; statuses do not apply to other modes
    */
   public static ExcludedNotices at(
       long timeUs, Notices notices, Statuses statuses, Terms terms, Mode mode) {
@@ -119,14 +119,16 @@ public record ExcludedNotices(
         .anyMatch(party -> !statuses.standingNow(party, timeUs).isEmpty());
   }
 
-  /** Whether any party's current status is suspended or conditional. */
+  /** Returns whether any party has a status in effect that is suspended or conditional. */
   private static boolean restricts(Function<String, List<ChannelStatus>> standing, Terms terms) {
     return terms.partyNames().stream()
         .flatMap(party -> standing.apply(party).stream())
         .anyMatch(word -> word.state() == ChannelState.SUSPENDED || word.condition() != null);
   }
 
-  /** The notices that run or begin soon. An activated notice runs until it is ended. */
+  /**
+   * Returns the notices that are running or start soon. An activated notice runs until it is ended.
+   */
   private static List<Notice> runningOrImminent(long timeUs, Notices notices, Mode mode) {
     return notices.live().stream()
         .filter(notice -> notice.mode() == mode)

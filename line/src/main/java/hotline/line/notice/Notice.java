@@ -18,14 +18,14 @@ import org.jspecify.annotations.Nullable;
  * A live notice in its newest version.
  *
  * @param extents the public, rounded form of the volumes
- * @param commitment root over the exact volumes
- * @param leaves of the commitment, with its padding
- * @param answers the CONFLICT that this version answers; null if none
- * @param release third parties to whom others may hand it on, in the order of their names
- * @param saidUs when this version was signed, µs since 1970 UTC
- * @param index the entry of this version
- * @param stateIndex the entry of its state
- * @param disputes the latest {@value #DISPUTES_MAX} of each party, in the order in which they came
+ * @param commitment the Merkle root over the exact volumes
+ * @param leaves the number of leaves in the commitment, including padding
+ * @param answers the CONFLICT message that this version answers, or null
+ * @param release the third parties to which other parties may relay the notice, sorted by name
+ * @param saidUs when this version was signed, in µs since 1970 UTC
+ * @param index the index of the entry that declared this version
+ * @param stateIndex the index of the entry that set its state
+ * @param disputes the latest {@value #DISPUTES_MAX} disputes of each party, oldest first
  */
 public record Notice(
     EntityId entity,
@@ -44,7 +44,10 @@ public record Notice(
     long stateIndex,
     List<Dispute> disputes)
     implements Digested {
-  /** Disputes of one notice by one party that it holds; rules 1 refuse more by all together. */
+  /**
+   * The number of disputes per party that a notice retains. Under rules version 1 it is the limit
+   * for all parties together, and further disputes are refused.
+   */
   public static final int DISPUTES_MAX = 32;
 
   private static final long BYTES_MIN = 700;
@@ -57,11 +60,11 @@ public record Notice(
   }
 
   /**
-   * The notice after a declaration.
+   * Returns the notice that results from a declaration.
    *
-   * @param saidUs when it was signed, µs since 1970 UTC
-   * @param index its entry
-   * @param before the version before; null if it is the first
+   * @param saidUs when the declaration was signed, in µs since 1970 UTC
+   * @param index the index of its entry
+   * @param before the previous version, or null if this is the first
    */
   public static Notice declared(
       NoticeBody.Declare body,
@@ -88,27 +91,27 @@ public record Notice(
         before == null ? List.of() : before.disputes());
   }
 
-  /** Its newest version. */
+  /** Returns a reference to this version of the notice. */
   public NoticeRef ref() {
     return new NoticeRef(entity, version);
   }
 
-  /** The declared category and extents. */
+  /** Returns the declared category and extents. */
   public Activity activity() {
     return new Activity(category, extents);
   }
 
-  /** When it starts, coarsely, µs since 1970 UTC. */
+  /** Returns the earliest start of the rounded extents, in µs since 1970 UTC. */
   public long startUs() {
     return extents.stream().mapToLong(extent -> extent.times().startUs()).min().orElseThrow();
   }
 
-  /** When it ends, coarsely, µs since 1970 UTC. */
+  /** Returns the latest end of the rounded extents, in µs since 1970 UTC. */
   public long endUs() {
     return extents.stream().mapToLong(extent -> extent.times().endUs()).max().orElseThrow();
   }
 
-  /** An upper bound of the notice's memory, including the index. */
+  /** Returns an upper bound for the memory that this notice uses, including its index entries. */
   long bytes() {
     long bytes = BYTES_MIN;
     for (Extent extent : extents) {
@@ -117,7 +120,9 @@ public record Notice(
     return bytes;
   }
 
-  /** A copy with another id, and with shared instances of the two strings. */
+  /**
+   * Returns a copy with the given id, and with shared instances of the party and category strings.
+   */
   Notice called(EntityId other, String sameParty, String sameCategory) {
     return new Notice(
         other,

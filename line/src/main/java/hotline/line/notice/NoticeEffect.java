@@ -8,21 +8,22 @@ import java.util.List;
 
 /** A change in the notices. */
 public sealed interface NoticeEffect extends Effect {
-  /** A notice is there, or has a new version. */
+  /** A notice, or a new version of one, has been declared. */
   @Tag("notice")
   record Declared(Notice notice) implements NoticeEffect {}
 
   /**
-   * A notice or its activation was refused as stale. The next try whose basis includes this entry
-   * cannot be stale.
+   * A declaration or activation was refused as stale. The next attempt cannot be refused as stale
+   * if its basis includes this entry.
    */
   @Tag("notice-next-counts")
   record NextCounts(String party, EntityId entity, long index) implements NoticeEffect {}
 
   /**
-   * The live notices of other parties whose extents a notice meets. Only rules 1 have this effect.
+   * Lists the other parties' live notices whose extents overlap a notice. Only rules version 1 has
+   * this effect.
    *
-   * @param others in the order of their entities
+   * @param others the overlapping notices, sorted by id
    */
   @Tag("meets")
   record NoticeMeets(NoticeRef notice, List<NoticeRef> others) implements NoticeEffect {
@@ -31,11 +32,11 @@ public sealed interface NoticeEffect extends Effect {
     }
   }
 
-  /** A notice is in another state. */
+  /** A notice has changed its state. */
   @Tag("notice-state")
   record Moved(EntityId entity, NoticeState state, long index) implements NoticeEffect {}
 
-  /** A notice is over. */
+  /** A notice has ended. */
   @Tag("notice-end")
   record Ended(EntityId entity, long index, long timeUs) implements NoticeEffect {}
 

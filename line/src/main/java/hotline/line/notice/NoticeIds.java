@@ -17,39 +17,42 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which notice a party means by an id, and which notices are over.
+ * Resolves the notice ids in statements, and tracks ended notices.
  *
  * <p>An id belongs to the first party that declares it, unless it is reserved to another party. A
  * second party's notice with the same id gets a new id, derived from the id and the party. That
  * party can still use its original id.
  */
 final class NoticeIds {
-  /** Notices of one party that are over and still known: the latest. */
+  /** The number of recently ended notices that are retained per party. */
   static final int ENDED_MAX = 50_000;
 
-  /** The same under rules 1. */
+  /** The number of ended notices retained per party under rules version 1. */
   static final int ENDED_MAX_RULES_ONE = 250_000;
 
   private final Agreement agreement;
   private final Map<EntityId, Notice> live;
 
-  /** By party; the notices of each in the order in which they ended. */
+  /** The ended notices of each party, in the order in which they ended. */
   private final Map<String, SequencedMap<EntityId, EndedNotice>> ended = new TreeMap<>();
 
-  /** The caller keeps the live notices up to date. */
+  /** Creates an instance over the map of live notices, which the caller maintains. */
   NoticeIds(Agreement agreement, Map<EntityId, Notice> live) {
     this.agreement = agreement;
     this.live = live;
   }
 
-  /** The party whose live or ended notice has this id. */
+  /** Returns the party whose live or ended notice has this id. */
   Optional<String> holder(EntityId entity) {
     return Optional.ofNullable(live.get(entity))
         .map(Notice::party)
         .or(() -> ended(entity).map(EndedNotice::party));
   }
 
-  /** The id under which a party's own notice stands, or is to stand, that it calls so. */
+  /**
+   * Returns the id under which the signing party's notice is or will be stored, given the id in its
+   * statement.
+   */
   EntityId own(OrderedStatement ordered, EntityId said) {
     Optional<String> holder = holder(said);
     if (!ordered.rules().has(Correction.OWN_NOTICE_IDS)
@@ -60,7 +63,7 @@ final class NoticeIds {
     return holder.isPresent() || holder(reserved).isPresent() ? reserved : said;
   }
 
-  /** The other party to which this id is reserved, if any. */
+  /** Returns the other party to which this id is reserved, if any. */
   static Optional<String> reserved(OrderedStatement ordered, EntityId said, Terms terms) {
     return ordered.rules().has(Correction.OWN_NOTICE_IDS)
         ? terms.partyNames().stream()
@@ -71,8 +74,9 @@ final class NoticeIds {
   }
 
   /**
-   * The live notice that a statement is about; null if there is none. Of an own notice it is the
-   * party's own, of a dispute another party's, if there is such a one.
+   * Returns the live notice that a statement refers to, or null if there is none. If the id is
+   * ambiguous, a dispute refers to another party's notice and any other statement to the signing
+   * party's own.
    */
   @Nullable Notice meant(OrderedStatement ordered, NoticeBody body, Terms terms) {
     EntityId said = body.entity();

@@ -14,8 +14,9 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Finds the notices of other parties that extents meet. One index for each party and mode, so that
- * a party's own traffic, however dense, costs its queries nothing.
+ * A spatial index that finds the other parties' notices that overlap given extents. There is one
+ * index per party and mode, so a party's own traffic, however dense, does not slow down its
+ * queries.
  */
 final class NoticeIndex {
   private record Shelf(String party, Mode mode) implements Comparable<Shelf> {
@@ -43,7 +44,7 @@ final class NoticeIndex {
     }
   }
 
-  /** Entities of other parties, in their order. */
+  /** Returns the sorted ids of the other parties' notices that overlap the extents. */
   SortedSet<EntityId> meeting(String party, Mode mode, List<Extent> extents, long datumMarginFeet) {
     SortedSet<EntityId> found = new TreeSet<>();
     indexes.forEach((shelf, index) -> {
@@ -54,7 +55,10 @@ final class NoticeIndex {
     return found;
   }
 
-  /** A wanted notice of another party that a notice meets. */
+  /**
+   * Returns the id of any notice of another party that overlaps the given notice and matches the
+   * predicate.
+   */
   Optional<EntityId> anyMeeting(Notice notice, long datumMarginFeet, Predicate<EntityId> isWanted) {
     return indexes.entrySet().stream()
         .filter(each -> !each.getKey().party().equals(notice.party()))

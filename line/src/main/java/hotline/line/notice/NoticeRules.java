@@ -33,26 +33,31 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules of notices.
+ * The rules for notices, and the resulting state.
  *
- * <p><b>Basis.</b> A version, or an activation, is refused as stale, once, if something that its
- * signer had to know was recorded at or after its basis; see {@link Staleness}. The signer's own
+ * <p><b>Staleness.</b> A declaration or activation is refused as stale, once, if something that its
+ * signer needed to know was recorded at or after its basis; see {@link Staleness}. The signer's own
  * statements never make it stale.
  *
- * <p><b>Bounds.</b> The live notices of a party have {@link #BYTES_MAX} bytes of memory; the latest
- * that are over are known by their names. Under rules 1 it is a number of notices and extents.
+ * <p><b>Limits.</b> A party's live notices may use {@link #BYTES_MAX} bytes of memory, and only
+ * summaries of recently ended notices are retained. Rules version 1 limits the numbers of notices
+ * and extents instead.
+ *
+ * <p>This class is not thread-safe.
  */
 public final class NoticeRules implements Notices {
   /** Memory for the live notices of one party: room for 40,000 ordinary ones. */
   static final long BYTES_MAX = 40L << 20;
 
-  /** Live notices of one party under rules 1. */
+  /** The maximum number of live notices per party under rules version 1. */
   static final int LIVE_MAX = 1_000_000;
 
-  /** Extents of the live notices of one party under rules 1. */
+  /** The maximum number of extents in one party's live notices under rules version 1. */
   static final int EXTENTS_MAX = 8_000_000;
 
-  /** Notices of others that one notice may meet under rules 1. */
+  /**
+   * The maximum number of other parties' notices that one notice may overlap under rules version 1.
+   */
   static final int MEETS_MAX = 10_000;
 
   private final SequencedMap<EntityId, Notice> live = new LinkedHashMap<>();
@@ -86,7 +91,7 @@ public final class NoticeRules implements Notices {
     this.names = new NoticeIds(agreement, live);
   }
 
-  /** Judges a statement; changes nothing. */
+  /** Decides whether to accept a statement, without changing any state. */
   public Ruling decide(
       OrderedStatement ordered, NoticeBody body, TermsInForce terms, Statuses statuses) {
     return switch (body) {
@@ -125,12 +130,18 @@ public final class NoticeRules implements Notices {
         : declaredByRulesOne(ordered, notice, terms, statuses);
   }
 
-  /** The string that is known already: a million notices need no copies of a party's name. */
+  /**
+   * Returns the known instance of an equal string, so that a million notices share one copy of a
+   * party's name.
+   */
   private static String same(Collection<String> known, String text) {
     return known.stream().filter(text::equals).findFirst().orElse(text);
   }
 
-  /** Rules 1 list all that a notice meets, and refuse one that meets too many. */
+  /**
+   * Decides on a declaration under rules version 1, which lists all overlapping notices and refuses
+   * a notice that overlaps too many.
+   */
   private Ruling declaredByRulesOne(
       OrderedStatement ordered, Notice notice, TermsInForce terms, Statuses statuses) {
     List<Notice> met = meeting(notice, margin(terms.terms()));
@@ -286,8 +297,8 @@ public final class NoticeRules implements Notices {
   }
 
   /**
-   * The live notice that a statement is about: another party's for a dispute, otherwise the
-   * speaker's own.
+   * Returns the live notice that a statement refers to: another party's for a dispute, otherwise
+   * the signing party's own.
    */
   public Optional<Notice> meant(OrderedStatement ordered, NoticeBody body, Terms terms) {
     return Optional.ofNullable(names.meant(ordered, body, terms));
@@ -304,7 +315,7 @@ public final class NoticeRules implements Notices {
         load(notice.party(), Load.of(notice).minus(Load.of(before)));
       }
       case NoticeMeets _ -> {
-        // The state finds it again when it is asked.
+        // Nothing is stored: overlaps are recomputed on demand.
       }
       case NextCounts refused -> staleness.refused(refused);
       case Moved(EntityId entity, NoticeState state, long at) ->

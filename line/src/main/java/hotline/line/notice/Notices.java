@@ -10,35 +10,43 @@ import java.util.Optional;
 
 /** Read-only view of the notices. */
 public interface Notices {
-  /** A live notice. */
+  /** Returns the live notice with the given id. */
   Optional<Notice> live(EntityId entity);
 
-  /** A notice that is over; the latest of each party are known. */
+  /**
+   * Returns the ended notice with the given id. Only each party's most recent ones are retained.
+   */
   Optional<EndedNotice> ended(EntityId entity);
 
-  /** The live notices, in the order in which they were first declared; a view, not a copy. */
+  /**
+   * Returns a view, not a copy, of the live notices, in the order in which they were first
+   * declared.
+   */
   Collection<Notice> live();
 
-  /** The latest notices of a party that are over, newest first. */
+  /** Returns a party's most recently ended notices, newest first. */
   List<EndedNotice> endedOf(String party, int limit);
 
-  /** The party of a live or ended notice; empty if that version is unknown. */
+  /** Returns the party that owns a live or ended notice, or empty if that version is unknown. */
   Optional<String> owner(NoticeRef notice);
 
-  /** In which mode a notice was declared, live or over; empty if none is known. */
+  /**
+   * Returns the mode in which a live or ended notice was declared, or empty if the notice is
+   * unknown.
+   */
   default Optional<Mode> mode(EntityId entity) {
     return live(entity).map(Notice::mode).or(() -> ended(entity).map(EndedNotice::mode));
   }
 
   /**
-   * The live notices of other parties that these extents meet, coarsely and in this mode, in the
-   * order of their entities.
+   * Returns the other parties' live notices in the given mode whose extents overlap these, sorted
+   * by id.
    *
-   * @param datumMarginFeet the terms' margin, used where the height datums differ
+   * @param datumMarginFeet the margin from the terms, applied where the height datums differ
    */
   List<Notice> meeting(String party, Mode mode, List<Extent> extents, long datumMarginFeet);
 
-  /** The live notices of other parties that a live notice meets now. */
+  /** Returns the other parties' live notices whose extents overlap those of the given notice. */
   default List<Notice> meeting(Notice notice, long datumMarginFeet) {
     return meeting(notice.party(), notice.mode(), notice.extents(), datumMarginFeet);
   }

@@ -16,34 +16,39 @@ import org.jspecify.annotations.Nullable;
  * entries.
  */
 final class RecentNoticeChanges {
-  /** How many changes are kept; a check with an older basis uses the index. */
+  /**
+   * The number of changes that are retained. A check with an older basis uses the spatial index.
+   */
   static final int LATEST_MAX = 1_024;
 
-  /** A notice and the entry since which its extents are as they are. */
+  /** A notice, with the index of the entry that set its current extents. */
   private record News(long index, EntityId entity) {}
 
   private final Map<EntityId, Notice> live;
   private final NoticeIndex index;
 
-  /** In the order of the entries. */
+  /** The retained changes, oldest first. */
   private final Deque<News> latest = new ArrayDeque<>();
 
-  /** The newest entry that fell out of {@link #latest}; -1: none did. */
+  /** The index of the newest entry evicted from {@link #latest}, or -1 if there is none. */
   private long forgotten = -1;
 
-  /** Notices whose newest version has the extents of an earlier one: the entry of that one. */
+  /**
+   * For each notice whose newest version did not change its extents, the index of the entry that
+   * set them.
+   */
   private final Map<EntityId, Long> unchangedSince = new HashMap<>();
 
-  /** The caller keeps the live notices and their index up to date. */
+  /** Creates an instance over the live notices and their index, which the caller maintains. */
   RecentNoticeChanges(Map<EntityId, Notice> live, NoticeIndex index) {
     this.live = live;
     this.index = index;
   }
 
   /**
-   * A notice has a new version.
+   * Records a new version of a notice.
    *
-   * @param before the version before; null if this is the first
+   * @param before the previous version, or null if this is the first
    */
   void declared(Notice notice, @Nullable Notice before) {
     if (before != null && before.extents().equals(notice.extents())) {
@@ -61,14 +66,14 @@ final class RecentNoticeChanges {
     unchangedSince.remove(entity);
   }
 
-  /** The entry since which the extents of a live notice are as they are. */
+  /** Returns the index of the entry that set a live notice's current extents. */
   private long since(Notice notice) {
     return unchangedSince.getOrDefault(notice.entity(), notice.index());
   }
 
   /**
-   * A notice of another party that a notice meets and that came to lie there at entry {@code size}
-   * or later; empty if there is none.
+   * Returns another party's notice that overlaps the given one and whose extents were set at index
+   * {@code size} or later, if there is one.
    */
   Optional<Notice> met(Notice notice, long size, long datumMarginFeet) {
     if (forgotten >= size) {
@@ -94,7 +99,10 @@ final class RecentNoticeChanges {
     return Objects.requireNonNull(live.get(entity));
   }
 
-  /** Loops and no streams: a notice is held against up to {@value #LATEST_MAX} others. */
+  /**
+   * Returns whether notices of different parties overlap in the same mode. Uses loops instead of
+   * streams for speed, because a notice is compared with up to {@value #LATEST_MAX} others.
+   */
   private static boolean meet(Notice one, Notice other, long datumMarginFeet) {
     if (one.mode() != other.mode() || one.party().equals(other.party())) {
       return false;
