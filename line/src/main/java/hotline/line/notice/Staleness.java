@@ -21,29 +21,33 @@ import java.util.TreeMap;
 import java.util.function.LongFunction;
 
 /**
- * Whether something that the signer of a notice had to know was recorded at or after its basis: the
- * terms, another party's status or decision on an offer, another party's notice that meets it.
+ * Detects stale notices. A notice is stale if something that its signer needed to know was recorded
+ * at or after its basis: new terms, another party's status or decision on an offer, or another
+ * party's overlapping notice.
  *
- * <p><b>Two tries are enough.</b> A notice that was refused as stale counts at the next try that
- * has seen this refusal, whatever others say meanwhile. So nobody can keep a party from planning by
- * speaking fast. Every node still finds the notice's conflicts when it counts. A limit on
- * amendments would not help: a slow flood is enough, and an honest party in a storm needs them.
+ * <p><b>Two attempts are enough.</b> After a refusal as stale, the next attempt whose basis
+ * includes that refusal is exempt from the check, whatever others have submitted meanwhile. No
+ * party can therefore stop another from planning by submitting statements rapidly. Every node still
+ * detects the notice's conflicts once it is accepted. A limit on amendments would not help: a slow
+ * flood would be enough, and an honest party needs many amendments in a storm.
  */
 final class Staleness {
-  /** Refused notices of one party whose next try counts; the latest. */
+  /** The maximum number of refused notices per party that are remembered for a second attempt. */
   static final int NEXT_MAX = 10_000;
 
   private static final SequencedMap<EntityId, Long> NONE =
       Collections.unmodifiableSequencedMap(new LinkedHashMap<>());
 
-  /** By party: its refused notices, and the entry of the first refusal. */
+  /**
+   * For each party, its notices that were refused as stale, with the index of the first refusal.
+   */
   private final Map<String, SequencedMap<EntityId, Long>> next = new TreeMap<>();
 
   /**
-   * Refuses a stale notice.
+   * Returns a refusal if the notice is stale.
    *
-   * @param notice as it would be if it counted
-   * @param met another party's notice that it meets and that is new since a size of the record
+   * @param notice the notice as it would be if accepted
+   * @param met given a record size, finds another party's overlapping notice that is new since then
    */
   Optional<Ruling.Refused> check(
       OrderedStatement ordered,
@@ -108,7 +112,7 @@ final class Staleness {
     }
   }
 
-  /** A notice of a party counts, is activated or is over. */
+  /** Forgets the refusal of a notice once it has been accepted, activated or ended. */
   void done(String party, EntityId entity) {
     SequencedMap<EntityId, Long> own = next.get(party);
     if (own != null) {

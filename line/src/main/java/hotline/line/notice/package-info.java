@@ -1,6 +1,6 @@
 /**
- * Declared flights, their states and disputes. Statements enter; effects leave. Exact volumes never
- * come here: the record holds only the extents, which every party may see.
+ * The rules and state of declared flights and their disputes. This package never sees exact
+ * volumes: the record holds only the extents, which every party may see.
  */
 @NullMarked
 package hotline.line.notice;

@@ -29,24 +29,24 @@ import org.jspecify.annotations.Nullable;
  * voice compares all of it.
  */
 public final class Genesis {
-  /** The fewest parties of a line. */
+  /** The minimum number of parties on a line. */
   public static final int PARTIES_MIN = 2;
 
-  /** The most parties of a line. */
+  /** The maximum number of parties on a line. */
   public static final int PARTIES_MAX = 10;
 
-  /** The most characters of the name. */
+  /** The maximum length of a line's name, in characters. */
   public static final int NAME_MAX = 64;
 
-  /** Bytes of the nonce. */
+  /** The length of the nonce, in bytes. */
   public static final int NONCE_BYTES = 16;
 
-  /** No genesis has more bytes. */
+  /** The maximum size of an encoded genesis, in bytes. */
   private static final int BYTES_MAX = 4096;
 
   private static final int ID_DIGITS = 16;
 
-  /** Greater numbers of rules are none. */
+  /** The highest rules version number that the decoder accepts. */
   private static final int RULES_MAX = 1_000_000;
 
   public static final Codec<Genesis> CODEC =
@@ -58,24 +58,24 @@ public final class Genesis {
               Genesis::new)
           .inArray();
 
-  /** May be newer than any that this program knows. */
+  /** The initial rules version, which may be newer than any that this program supports. */
   private final int rules;
 
   private final String name;
   private final List<Founder> founders;
   private final byte[] nonce;
 
-  /** A line of these parties under the newest rules; see the other constructor. */
+  /** Creates the genesis of a line that starts under the newest rules version. */
   public Genesis(String name, List<Founder> founders, byte[] nonce) {
     this(RulesVersion.NEWEST, name, founders, nonce);
   }
 
   /**
-   * A line of these parties.
+   * Creates the genesis of a line.
    *
-   * @param rules that the line begins with
-   * @param founders in the order of their names
-   * @throws IllegalArgumentException if there is not a line in it
+   * @param rules the rules version that the line starts with
+   * @param founders the first parties, sorted by name
+   * @throws IllegalArgumentException if the name, the founders or the nonce are invalid
    */
   public Genesis(RulesVersion rules, String name, List<Founder> founders, byte[] nonce) {
     this(rules.number(), name, founders, nonce);
@@ -110,41 +110,41 @@ public final class Genesis {
             .inArray();
   }
 
-  /** Reads the bytes of a genesis; total. */
+  /** Decodes a genesis. Malformed input gives a fault, not an exception. */
   public static Decoded<Genesis> decode(byte[] bytes) {
     return CborReader.read(bytes, BYTES_MAX).then(value -> Field.decode(value, CODEC::read));
   }
 
-  /** The canonical encoding. */
+  /** Returns the canonical encoding. */
   public CborValue encoded() {
     return CODEC.write(this);
   }
 
   /**
-   * The rules that the line begins with.
+   * Returns the rules version that the line starts with.
    *
-   * @throws UnknownRules if this program does not know them
+   * @throws UnknownRules if this program does not support it
    */
   public RulesVersion rules() {
     return RulesVersion.of(rules).orElseThrow(() -> new UnknownRules(rules));
   }
 
-  /** The name of the line for people. */
+  /** Returns the display name of the line. */
   public String name() {
     return name;
   }
 
-  /** The parties, in the order of their names. */
+  /** Returns the founding parties, sorted by name. */
   public List<Founder> founders() {
     return founders;
   }
 
-  /** The names of the parties, in order. */
+  /** Returns the sorted names of the founding parties. */
   public List<String> parties() {
     return founders.stream().map(Founder::party).toList();
   }
 
-  /** The root key of a party at the beginning. */
+  /** Returns a founding party's initial root key. */
   public Optional<PublicKey> rootKey(String party) {
     return founders.stream()
         .filter(founder -> founder.party().equals(party))
@@ -152,44 +152,46 @@ public final class Genesis {
         .findFirst();
   }
 
-  /** SHA-256 of its bytes. */
+  /** Returns the line id, which is the SHA-256 hash of the encoded genesis. */
   public LineId lineId() {
     return new LineId(Merkle.plain(encoded().encode()));
   }
 
-  /** The stable name of the line's log, as its checkpoints give it. */
+  /** Returns the stable name of the line's log, as it appears in checkpoints. */
   public String origin() {
     return "hotline/" + slug() + "/" + lineId().toString().substring(0, ID_DIGITS);
   }
 
-  /** The stable name of the outcome log. */
+  /** Returns the stable name of the outcome log. */
   public String outcomesOrigin() {
     return origin() + "/outcomes";
   }
 
-  /** The key of the record's checkpoints while this party hosts. */
+  /** Returns the key that verifies the record's checkpoints while the given party is the host. */
   public VerifierKey recordKey(PartyTerms host) {
     return new VerifierKey(origin(), VerifierKey.Type.SIGNATURE, host.logKey());
   }
 
-  /** The key of the outcome log's checkpoints while this party hosts. */
+  /**
+   * Returns the key that verifies the outcome log's checkpoints while the given party is the host.
+   */
   public VerifierKey outcomesKey(PartyTerms host) {
     return new VerifierKey(outcomesOrigin(), VerifierKey.Type.SIGNATURE, host.outcomeKey());
   }
 
-  /** The key with which a party cosigns both logs. */
+  /** Returns the key that verifies a party's cosignatures on both logs. */
   public VerifierKey cosignerKey(PartyTerms party) {
     return new VerifierKey(
         cosigner(party.party()), VerifierKey.Type.COSIGNATURE, party.cosignerKey());
   }
 
-  /** The key with which a witness cosigns both logs. */
+  /** Returns the key that verifies a witness's cosignatures on both logs. */
   public VerifierKey cosignerKey(WitnessParty witness) {
     return new VerifierKey(
         cosigner(witness.name()), VerifierKey.Type.COSIGNATURE, witness.cosignerKey());
   }
 
-  /** The name under which a party or a witness cosigns both logs. */
+  /** Returns the name under which a party or a witness cosigns both logs. */
   public String cosigner(String party) {
     return origin() + "/cosigner/" + party;
   }

@@ -10,9 +10,9 @@ import hotline.record.cbor.RecordCodec;
 import hotline.record.signature.PublicKey;
 
 /**
- * Someone who sees the record and does not speak.
+ * A member of a line that can read the record but cannot submit statements.
  *
- * @param key by which it is told from a stranger; it signs no statement
+ * @param key the key that authenticates the observer; it is not valid for signing statements
  */
 public record Observer(String name, String title, PublicKey key) {
   public static final Codec<Observer> CODEC =

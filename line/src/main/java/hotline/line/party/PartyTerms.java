@@ -15,14 +15,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * One party in the terms: the keys that speak for it and the posts where it is reached.
+ * One party's section of the terms: its keys and the posts at which it can be reached.
  *
- * @param rootKey signs terms that change keys; kept away from the nodes
- * @param nodes its nodes in the order of their names
- * @param logKey signs the log's checkpoints while this party hosts; Ed25519
- * @param outcomeKey signs the outcome log's; Ed25519
- * @param cosignerKey cosigns both; Ed25519
- * @param posts its duty desks, in the order in which they are shown
+ * @param rootKey signs terms that change keys; it is stored away from the nodes
+ * @param nodes the party's nodes, sorted by name
+ * @param logKey the Ed25519 key that signs the record's checkpoints while this party is the host
+ * @param outcomeKey the Ed25519 key that signs the outcome log's checkpoints
+ * @param cosignerKey the Ed25519 key that cosigns both logs
+ * @param posts the party's duty desks, in display order
  */
 public record PartyTerms(
     String party,
@@ -32,13 +32,13 @@ public record PartyTerms(
     PublicKey outcomeKey,
     PublicKey cosignerKey,
     List<String> posts) {
-  /** The most nodes of one party. */
+  /** The maximum number of nodes per party. */
   public static final int NODES_MAX = 15;
 
-  /** The most posts of one party. */
+  /** The maximum number of posts per party. */
   public static final int POSTS_MAX = 32;
 
-  /** The name that stands for a party's root key in a chain; no node has it. */
+  /** The reserved node name that identifies a party's root key in a chain. */
   public static final String ROOT_NODE = "root";
 
   public static final Codec<PartyTerms> CODEC =
@@ -80,12 +80,12 @@ public record PartyTerms(
             .inArray();
   }
 
-  /** The key that signs for a node, or for {@link #ROOT_NODE}. */
+  /** Returns the signing key of a node, or the root key for {@link #ROOT_NODE}. */
   public Optional<PublicKey> key(String node) {
     if (node.equals(ROOT_NODE)) {
       return Optional.of(rootKey);
     }
-    // Asked of every statement: without the price of a stream.
+    // A loop is cheaper than a stream, and this runs for every statement.
     for (NodeKey each : nodes) {
       if (each.node().equals(node)) {
         return Optional.of(each.key());
@@ -94,12 +94,12 @@ public record PartyTerms(
     return Optional.empty();
   }
 
-  /** The keys that only new terms can end. */
+  /** Returns the keys that cannot be revoked, but only replaced by new terms. */
   public Stream<PublicKey> byTermsAlone() {
     return Stream.of(rootKey, logKey, outcomeKey);
   }
 
-  /** Every key of the party. */
+  /** Returns all keys that the terms list for the party. */
   public Stream<PublicKey> keys() {
     return Stream.concat(
         Stream.of(rootKey, logKey, outcomeKey, cosignerKey), nodes.stream().map(NodeKey::key));

@@ -8,7 +8,10 @@ import hotline.line.base.Require;
 import hotline.record.cbor.Codec;
 import hotline.record.cbor.RecordCodec;
 
-/** Someone outside the line to whom a notice may be handed on: an ally, a civil service, aid. */
+/**
+ * An organisation outside the line to which notices may be relayed, such as an ally, a civil
+ * authority or an aid agency.
+ */
 public record ThirdParty(String name, String title) {
   public static final Codec<ThirdParty> CODEC =
       RecordCodec.of(

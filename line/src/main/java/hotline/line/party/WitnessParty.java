@@ -11,9 +11,10 @@ import hotline.record.signature.Algorithm;
 import hotline.record.signature.PublicKey;
 
 /**
- * Someone who holds digests of the record and cosigns them; never counted for a receipt.
+ * An outside member that stores and cosigns checkpoints of the record. Its cosignatures never count
+ * towards a receipt.
  *
- * @param cosignerKey Ed25519
+ * @param cosignerKey an Ed25519 key
  */
 public record WitnessParty(String name, String title, PublicKey cosignerKey) {
   public static final Codec<WitnessParty> CODEC =

@@ -1,6 +1,6 @@
 package hotline.line.rule;
 
-/** The refusals of breaches, incidents, cases and third parties. */
+/** The reasons for refusing statements about breaches, incidents, cases and third parties. */
 public enum CaseRefusals implements Refusal {
   // The breach ledger.
   PARTY_UNKNOWN,

@@ -33,8 +33,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes a {@link Digested} record as an array, by the declared types of its components.
- * Immutable; made once for each class.
+ * Encodes a {@link Digested} record as a CBOR array, according to the declared types of its
+ * components. Instances are immutable and are cached per class.
  */
 public final class DigestLayout {
   private static final Map<Class<?>, Function<Object, CborValue>> VALUES =
@@ -59,7 +59,7 @@ public final class DigestLayout {
         }
       };
 
-  /** Writes one value; {@code form} describes it in the documents. */
+  /** Encodes one value. {@code form} describes the encoding for the documentation. */
   private record Writer(Function<Object, CborValue> function, String form) {
     CborValue write(@Nullable Object value) {
       return value == null ? CborNull.NULL : function.apply(value);
@@ -81,12 +81,12 @@ public final class DigestLayout {
     }
   }
 
-  /** The layout of a record; throws if one of its components has no encoding. */
+  /** Returns the layout of a record class. Throws if one of its components has no encoding. */
   public static DigestLayout of(Class<?> type) {
     return LAYOUTS.get(type);
   }
 
-  /** The items as docs/format.md writes them. */
+  /** Returns the array's items in the notation of docs/format.md. */
   public List<String> form() {
     return items.stream().map(Writer::form).toList();
   }
@@ -98,7 +98,7 @@ public final class DigestLayout {
   private void add(RecordComponent component) {
     Class<?> type = component.getType();
     Method getter = component.getAccessor();
-    // A content follows its kind, unless its type allows only one kind.
+    // A body is preceded by its kind, unless its type allows only one kind.
     if (Body.class.isAssignableFrom(type)
         && (type.isInterface() || type == MessageBody.Message.class)) {
       items.add(

@@ -23,7 +23,7 @@ public interface Digested {
   @Target(ElementType.RECORD_COMPONENT)
   @interface Omitted {}
 
-  /** The canonical encoding. */
+  /** Returns the canonical encoding. */
   default CborArray encoded() {
     return DigestLayout.of(getClass()).write(this);
   }

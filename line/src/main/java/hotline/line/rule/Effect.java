@@ -5,17 +5,23 @@ import hotline.record.merkle.Hash;
 import hotline.record.merkle.Merkle;
 import java.util.List;
 
-/** One change. Immutable; equal when its encoded forms are. */
+/**
+ * A single change to a line's state. Effects are immutable, and are equal when their encodings are.
+ */
 public interface Effect extends Digested {
 
   /**
-   * Whether the effect is in the outcome's digest. Other effects must follow from the entry alone.
+   * Returns whether this effect is included in the outcome's digest. An effect that is not must be
+   * derivable from the entry alone.
    */
   default boolean isInDigest() {
     return true;
   }
 
-  /** SHA-256 over the encoded effects that belong to it, in their order. */
+  /**
+   * Returns the SHA-256 hash of the encoded effects, in order, omitting those that are not part of
+   * the digest.
+   */
   static Hash digest(List<Effect> effects) {
     List<Effect> digested = effects.stream().filter(Effect::isInDigest).toList();
 

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * and an upper bound on a 64-bit JVM.
  */
 public final class HeapBytes {
-  /** The fixed part: id, speaker, times, and entries in maps and lists. */
+  /** The fixed overhead of a statement: its id, signer, times, and entries in maps and lists. */
   public static final int STATEMENT = 450;
 
   private static final int OBJECT = 48;
@@ -24,12 +24,12 @@ public final class HeapBytes {
 
   private HeapBytes() {}
 
-  /** The bytes of a statement with this content. */
+  /** Returns the estimated memory of a statement with the given content, in bytes. */
   public static long ofStatement(CborMap content) {
     return STATEMENT + of(content);
   }
 
-  /** The bytes of a text; 0 for null. */
+  /** Returns the estimated memory of a string in bytes, or 0 for null. */
   public static long ofText(@Nullable String text) {
     if (text == null) {
       return 0;

@@ -12,10 +12,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A statement with its place in the record and the rules in force there.
+ * A statement together with its position in the record.
  *
- * @param index its place in the record, from 0
- * @param rules those in force there
+ * @param index the index of its entry, starting at 0
+ * @param rules the rules version in force at that index
  */
 public record OrderedStatement(long index, Statement statement, RulesVersion rules) {
   public StatementId id() {
@@ -26,7 +26,7 @@ public record OrderedStatement(long index, Statement statement, RulesVersion rul
     return statement.header().chain().party();
   }
 
-  /** Whether the party's root key speaks. */
+  /** Returns whether the statement names the party's root key as its signer. */
   public boolean byRoot() {
     return statement.header().chain().node().equals(PartyTerms.ROOT_NODE);
   }
@@ -35,29 +35,35 @@ public record OrderedStatement(long index, Statement statement, RulesVersion rul
     return statement.header().chain().lane();
   }
 
-  /** Whether it is meant. */
+  /** Returns the statement's mode, which distinguishes live operations from exercises. */
   public Mode mode() {
     return statement.header().mode();
   }
 
-  /** Refuses the statement if its subject has another mode. */
+  /** Returns a refusal if the statement's mode differs from the given mode of its subject. */
   public Optional<Ruling.Refused> wrongMode(Mode other) {
     return mode() == other
         ? Optional.empty()
         : Optional.of(Refusals.WRONG_MODE.refuse(mode(), other));
   }
 
-  /** As {@link #wrongMode}, but only under {@link Correction#MODES_APART}. */
+  /**
+   * Checks the mode like {@link #wrongMode}, but only if the rules include {@link
+   * Correction#MODES_APART}.
+   */
   public Optional<Ruling.Refused> barredFrom(Mode other) {
     return rules.has(Correction.MODES_APART) ? wrongMode(other) : Optional.empty();
   }
 
-  /** When it was signed, by the signer's clock, µs since 1970 UTC. */
+  /** Returns when the statement was signed, by the signer's clock, in µs since 1970 UTC. */
   public long timeUs() {
     return statement.header().timeUs();
   }
 
-  /** The record that the signer had verified. */
+  /**
+   * Returns the prefix of the record that the signer had verified, or null if the statement names
+   * none.
+   */
   public @Nullable Basis basis() {
     return statement.header().basis();
   }

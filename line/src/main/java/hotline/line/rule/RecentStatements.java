@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.SequencedMap;
 
 /**
- * Limits the memory of each party's statements by dropping the oldest, which stay in the record.
- * Rules 1 limit only their number.
+ * Limits the memory that each party's statements use in the state by evicting the oldest, which
+ * remain in the record. Rules version 1 limits only their number. This class is not thread-safe.
  *
  * @param <K> the key of a statement
  */
@@ -22,17 +22,17 @@ public final class RecentStatements<K> {
   private final Map<String, Room<K>> rooms = new HashMap<>();
 
   private static final class Room<K> {
-    /** With the bytes of each, the oldest first. */
+    /** The statements with their sizes in bytes, oldest first. */
     private final SequencedMap<K, Long> statements = new LinkedHashMap<>();
 
     private long bytes;
   }
 
   /**
-   * For words that the state keeps.
+   * Creates an empty instance with the given limits.
    *
-   * @param countMax how many one party has
-   * @param bytesMax how much of a node's memory they take, by {@link HeapBytes}
+   * @param countMax the maximum number of statements per party
+   * @param bytesMax the maximum memory per party, as estimated by {@link HeapBytes}
    */
   public RecentStatements(RulesSource source, int countMax, long bytesMax) {
     this.source = source;
@@ -55,7 +55,7 @@ public final class RecentStatements<K> {
     return over;
   }
 
-  /** Removes a statement that has left the memory for another reason. */
+  /** Stops tracking a statement that has left the state for another reason. */
   public void remove(String party, K statement) {
     Room<K> room = rooms.get(party);
     if (room == null) {
@@ -67,7 +67,7 @@ public final class RecentStatements<K> {
     }
   }
 
-  /** How many statements of a party are kept. */
+  /** Returns the number of a party's statements that are retained. */
   public int size(String party) {
     Room<K> room = rooms.get(party);
     return room == null ? 0 : room.statements.size();

@@ -7,36 +7,42 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * A reason for which a line refuses a statement: a stable code, and the sentence that a person is
- * shown.
- *
- * <p>A sentence says what is wrong and what to do.
+ * A reason for refusing a statement. It has a stable code, and a message that tells the user what
+ * is wrong and what to do.
  */
 public sealed interface Refusal permits Refusals, CaseRefusals {
-  /** The name of the constant. Outcomes hold it as their code, so it never changes. */
+  /**
+   * Returns the name of the constant. It must never change, because the code in outcomes is derived
+   * from it.
+   */
   String name();
 
-  /** The code in outcomes, answers and logs: {@code wrong-line}. */
+  /** Returns the code used in outcomes, replies and logs, such as {@code wrong-line}. */
   default String code() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /** The text {@code refusal.CODE} with its values. */
+  /** Returns the message {@code refusal.CODE} with the given arguments. */
   default Sentence sentence(Object... details) {
     return Sentence.of("refusal." + code(), details);
   }
 
-  /** The sentence where only the code is known, as in the outcome log. */
+  /**
+   * Returns the message with ellipses for its arguments, for use where only the code is known, as
+   * in the outcome log.
+   */
   default Sentence withoutDetails() {
     return sentence("…", "…", "…");
   }
 
-  /** Refuses, with as many details as the sentence asks for. */
+  /**
+   * Returns a ruling that refuses a statement for this reason, with the given message arguments.
+   */
   default Ruling.Refused refuse(Object... details) {
     return new Ruling.Refused(this, sentence(details));
   }
 
-  /** Every one. */
+  /** Returns all refusal reasons. */
   static List<Refusal> all() {
     return Stream.<Refusal>concat(
             Arrays.stream(Refusals.values()), Arrays.stream(CaseRefusals.values()))

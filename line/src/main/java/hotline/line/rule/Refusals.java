@@ -1,8 +1,12 @@
 package hotline.line.rule;
 
-/** The refusals of admission, terms, keys, statuses, notices, messages and the watch. */
+/**
+ * The reasons for refusal that concern admission, terms, keys, statuses, notices, messages and the
+ * watch.
+ */
 public enum Refusals implements Refusal {
-  // Before a statement is ordered: not recorded, uses no number up. In a record: void.
+  // Admission. The statement is not recorded and uses no sequence number. If it is in a record
+  // anyway, its entry is void.
   WRONG_LINE,
   NOT_FOUNDED,
   UNKNOWN_KEY,
@@ -12,7 +16,7 @@ public enum Refusals implements Refusal {
   PARTY_LEFT,
   BAD_SIGNATURE,
 
-  // Every statement that is recorded.
+  // Checks that apply to every recorded statement.
   UNKNOWN_KIND,
   BAD_CONTENT,
   OFFICER_UNKNOWN,

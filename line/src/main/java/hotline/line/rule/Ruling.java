@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** The judgement on one statement. Computing it changes nothing. */
+/** The rules' decision on one statement. Computing it does not change the state. */
 public sealed interface Ruling {
-  /** The statement counts, with these effects in this order. */
+  /** The statement is accepted and has these effects, in this order. */
   record Granted(List<Effect> effects) implements Ruling {
     public Granted {
       effects = List.copyOf(effects);
@@ -15,7 +15,7 @@ public sealed interface Ruling {
   }
 
   /**
-   * The statement does not count.
+   * The statement is refused.
    *
    * @param changes the effects of the refusal itself
    */
@@ -24,18 +24,18 @@ public sealed interface Ruling {
       changes = List.copyOf(changes);
     }
 
-    /** Changes nothing. */
+    /** Creates a refusal without effects. */
     public Refused(Refusal refusal, Sentence sentence) {
       this(refusal, sentence, List.of());
     }
   }
 
-  /** Accepts with these effects. */
+  /** Returns a ruling that accepts a statement with the given effects. */
   static Granted grant(Effect... effects) {
     return new Granted(List.of(effects));
   }
 
-  /** The refusal if there is one; otherwise the supplied ruling. */
+  /** Returns the refusal if there is one, and otherwise the supplied ruling. */
   static Ruling unless(Optional<Refused> refused, Supplier<Ruling> otherwise) {
     return refused.isPresent() ? refused.get() : otherwise.get();
   }

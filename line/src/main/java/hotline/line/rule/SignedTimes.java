@@ -6,63 +6,73 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The times that each party has signed, in the mode of the line. An entry has no other time, and
- * its signer may choose any (docs/design.md#a-partys-time-counts-for-that-party).
+ * Tracks the times in each party's statements, in the line's mode. The signed time is the only time
+ * that an entry has, and its signer can choose it freely
+ * (docs/design.md#a-partys-time-counts-for-that-party).
  *
- * <p><b>Limits.</b> A wrong clock harms its own party: a year ahead, it lets that party's open
- * offers lapse. Two of three parties that lie together can begin agreed terms early. While a
- * party's node is away, the restoration that it announced does not begin, and between two parties
- * agreed terms do not either.
+ * <p><b>Limitations.</b> A wrong clock harms its own party: if it is a year ahead, that party's
+ * open offers lapse. Two of three parties can collude to bring agreed terms into force early. While
+ * a party's node is offline, a restoration that it announced does not begin, and on a line of two
+ * parties neither do agreed terms.
  *
- * <p><b>Not chosen.</b> The host's time, because the host would decide alone. The middle of all
- * clocks, because two parties have none. The latest time that a party ever signed, because one
- * wrong clock would count for ever.
+ * <p><b>Rejected alternatives.</b> With the host's time, the host would decide alone. The median of
+ * all clocks does not exist for two parties. With the latest time that a party ever signed, one
+ * wrong clock would have a permanent effect.
  */
 public final class SignedTimes {
-  /** The time of a party that has signed nothing. */
+  /** The value returned for a party that has not signed anything. */
   public static final long NONE = -1;
 
-  /** Times of one party that are kept; one whose clock goes forward needs one. */
+  /**
+   * The maximum number of times retained per party. A party whose clock never goes back needs only
+   * one.
+   */
   private static final int KEPT_MAX = 64;
 
   private static final long DATED_WITHIN_US = 24 * 3_600_000_000L;
 
-  /** The latest time that was signed from the entry before, exclusive, to this one. */
+  /**
+   * The maximum time signed after the previous peak's entry, up to and including the entry at
+   * {@code index}.
+   */
   private record Peak(long index, long timeUs) {}
 
-  /** By party: later entries last and later times first. */
+  /** The peaks of each party, in order of increasing index and decreasing time. */
   private final Map<String, Deque<Peak>> peaks = new TreeMap<>();
 
   private final Map<String, Long> last = new TreeMap<>();
 
   /**
-   * The time of a change that another party's statement made for a party: as that is signed, unless
-   * it is later than the party's own clock by more than a day.
+   * Returns the time to assign to a change that another party's statement causes for a party. This
+   * is the signed time, unless that is more than a day ahead of the affected party's own last
+   * signed time.
    *
-   * @param saidUs as it is signed
-   * @param ownUs the party's last signed time
+   * @param saidUs the signed time of the change
+   * @param ownUs the affected party's last signed time
    */
   public static long dated(long saidUs, long ownUs) {
     return saidUs - ownUs <= DATED_WITHIN_US ? saidUs : ownUs;
   }
 
-  /** Notes a time that a party has signed. */
+  /** Records the signed time of a party's statement. */
   public void add(String party, long index, long timeUs) {
     last.put(party, timeUs);
     Deque<Peak> own = peaks.computeIfAbsent(party, _ -> new ArrayDeque<>());
     while (!own.isEmpty() && own.getLast().timeUs() <= timeUs) {
       own.removeLast();
     }
-    // Where there is no room, the later time stands for both.
+    // If the deque is full, merge with the last peak and retain the later time.
     own.addLast(new Peak(index, own.size() < KEPT_MAX ? timeUs : own.removeLast().timeUs()));
   }
 
-  /** The time that a party signed last, µs since 1970 UTC. */
+  /** Returns the time in a party's most recent statement, in µs since 1970 UTC. */
   public long last(String party) {
     return last.getOrDefault(party, NONE);
   }
 
-  /** The latest time that a party signed in this entry or after it, µs since 1970 UTC. */
+  /**
+   * Returns the maximum time that a party signed at or after the given index, in µs since 1970 UTC.
+   */
   public long latestSince(String party, long index) {
     Deque<Peak> own = peaks.get(party);
     return own == null
@@ -75,7 +85,8 @@ public final class SignedTimes {
   }
 
   /**
-   * The latest time since an entry that the speaker, now included, or the other party has signed.
+   * Returns the maximum time signed since the given index by the other party or by the statement's
+   * party, including the statement itself.
    */
   public long latestSince(long index, OrderedStatement ordered, String other) {
     return Math.max(

@@ -1,7 +1,7 @@
 /**
- * The types that all rules share: a statement in its place enters, a ruling with its effects or its
- * refusal leaves. Only effects change the state. Each effect holds the new value in full, so equal
- * outcome logs mean equal states.
+ * The types that all rules share. A rule takes an ordered statement and returns a ruling, which
+ * holds effects or a refusal. Only effects change the state. Each effect holds the new value in
+ * full, so equal outcome logs imply equal states.
  */
 @NullMarked
 package hotline.line.rule;

@@ -20,7 +20,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Terms as a form with every clause. Pages, files and options all draft terms through this class.
+ * Presents terms as a form with a field for each clause. Web pages, files and command-line options
+ * all draft terms through this class.
  */
 public final class Sheet {
   private final Terms terms;
@@ -33,18 +34,21 @@ public final class Sheet {
         .forEach(clause -> clauses.put(clause.name(), clause));
   }
 
-  /** The first terms of a line, to be filled in. */
+  /** Returns a sheet for the first terms of a line, with the given initial values. */
   public static Sheet first(Terms terms) {
     return new Sheet(terms);
   }
 
-  /** The terms after those in force: the same, with the next number, in force at once. */
+  /**
+   * Returns a sheet for the successor of the terms in force. It has the same clauses, the next
+   * number and no effective time.
+   */
   public static Sheet next(Terms inForce) {
     return new Sheet(inForce.next().build());
   }
 
   /**
-   * The next terms, with parties that join or leave.
+   * Returns a sheet for the next terms, with the given parties joining or leaving.
    *
    * @throws IllegalArgumentException if a party cannot leave
    */
@@ -59,26 +63,26 @@ public final class Sheet {
     return new Sheet(terms);
   }
 
-  /** Every clause, in the order of their numbers. */
+  /** Returns all clauses, ordered by number. */
   public List<SheetClause> clauses() {
     return List.copyOf(clauses.values());
   }
 
-  /** The clause of this name. */
+  /** Returns the clause with the given name. */
   public Optional<SheetClause> clause(String name) {
     return Optional.ofNullable(clauses.get(name));
   }
 
-  /** The terms as nothing has been filled in. */
+  /** Returns the terms with the sheet's initial values. */
   public Terms blank() {
     return terms;
   }
 
   /**
-   * The terms with these clauses, and all others as they stand on the sheet.
+   * Builds terms from the given values, using the sheet's initial values for all other clauses.
    *
-   * @param filled the values of each clause by its name; blank ones do not count
-   * @param nowUs decides which day is meant where only a time of day is given
+   * @param filled the values of each clause, by name; blank values are ignored
+   * @param nowUs the current time, which determines the date when only a time of day is given
    */
   public SheetResult fill(Map<String, List<String>> filled, long nowUs) {
     Map<String, List<String>> given = new LinkedHashMap<>();
@@ -131,7 +135,10 @@ public final class Sheet {
               .toList());
     }
 
-    /** Two that stand only together: a step and the limit that is a multiple of it. */
+    /**
+     * Accepts one pair of fields that are valid only together, such as a step and a limit that must
+     * be a multiple of it. Returns whether it found one.
+     */
     private boolean addPair(Set<String> good, List<String> left) {
       for (String one : left) {
         for (String other : left) {
@@ -150,7 +157,7 @@ public final class Sheet {
       return number(one).split("\\.", -1)[0].equals(number(other).split("\\.", -1)[0]);
     }
 
-    /** The error in the terms with these fields; null if they are valid. */
+    /** Returns the error in the terms built from these fields, or null if they are valid. */
     private @Nullable Sentence sentence(Set<String> names) {
       try {
         var _ = build(values.only(names));

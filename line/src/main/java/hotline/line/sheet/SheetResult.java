@@ -6,7 +6,10 @@ import java.util.List;
 
 /** The result of filling in a sheet. */
 public sealed interface SheetResult {
-  /** Terms, good in themselves. */
+  /**
+   * Terms that are valid in themselves. Whether they can follow the terms in force has not been
+   * checked.
+   */
   record Good(Terms terms) implements SheetResult {}
 
   /** At least one error, in the order of the clauses. */
@@ -19,9 +22,9 @@ public sealed interface SheetResult {
   /**
    * The error in one field.
    *
-   * @param name of the clause; of one that is not on the sheet, as it was given
-   * @param number empty if there is no such clause
-   * @param sentence what to write instead
+   * @param name the clause's name, or the name as given if the sheet has no such clause
+   * @param number the clause's number, or empty if there is no such clause
+   * @param sentence a message that tells the user what to enter instead
    */
   record Wrong(String name, String number, Sentence sentence) {}
 }

@@ -1,7 +1,8 @@
 /**
- * Terms as a sheet that a person fills in, from TOML, a form or JSON. Terms and typed fields enter;
- * new terms, or an error for each faulty field, leave. A field that is not changed must keep its
- * bytes. A title with an equals sign can be kept, but not typed.
+ * Terms as a sheet that a user fills in, through TOML, a web form or JSON. Filling in a sheet
+ * yields new terms, or an error for each invalid field. An unchanged field must keep its exact
+ * encoding. An existing title that contains an equals sign is preserved, but such a title cannot be
+ * entered.
  */
 @NullMarked
 package hotline.line.sheet;

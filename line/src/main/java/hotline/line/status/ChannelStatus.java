@@ -13,14 +13,14 @@ import org.jspecify.annotations.Nullable;
  * The status that one party has declared for its channel, or a part of it.
  *
  * @param scope the part of the line to which it applies
- * @param claimedUs from when it is so, as the party says, µs since 1970 UTC
- * @param effectiveUs from when it counts: as claimed, but not before it was said
+ * @param claimedUs the start that the party declared, in µs since 1970 UTC
+ * @param effectiveUs when it takes effect: the declared start, but not before it was signed
  * @param saidUs when the party signed it
- * @param condition that it binds itself to; null if none
- * @param statement of this party by which it is so: a STATUS, an OFFER or an OFFER-ACCEPT
- * @param index the entry at which it became so
- * @param contradicts this party's own earlier statements that say otherwise of a time that this one
- *     speaks of too; both texts stand in {@link Statuses#contradictions}
+ * @param condition the condition to which the party commits itself, or null
+ * @param statement the party's STATUS, OFFER or OFFER-ACCEPT statement that set it
+ * @param index the index of the entry at which it was set
+ * @param contradicts the party's earlier statements that declare a different status for an
+ *     overlapping period; both texts are in {@link Statuses#contradictions}
  */
 public record ChannelStatus(
     String party,
@@ -39,19 +39,23 @@ public record ChannelStatus(
     contradicts = List.copyOf(contradicts);
   }
 
-  /** Whether the status begins later than it was signed. Otherwise it counts from its entry. */
+  /**
+   * Returns whether the status starts later than it was signed. Otherwise it takes effect at its
+   * entry.
+   */
   boolean isAnnounced() {
     return claimedUs > saidUs;
   }
 
   /**
-   * The start of the time that the status covers; a restoration by an offer covers no earlier time.
+   * Returns the start of the period that the status covers. A restoration by an offer does not
+   * cover any earlier time.
    */
   long speaksFromUs() {
     return effectiveUs > saidUs ? effectiveUs : claimedUs;
   }
 
-  /** Whether state and condition are equal; scope and time are ignored. */
+  /** Returns whether the state and the condition are equal, ignoring scope and time. */
   boolean agreesWith(ChannelStatus other) {
     return state == other.state
         && Optional.ofNullable(condition).equals(Optional.ofNullable(other.condition));

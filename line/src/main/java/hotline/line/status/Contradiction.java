@@ -4,15 +4,16 @@ import hotline.line.rule.Digested;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Two statuses of one party that differ about the same time. People see both texts and judge them.
+ * Two statuses of one party that disagree about the same period. Both texts are shown so that users
+ * can judge them.
  *
- * @param fromUs from when both speak, µs since 1970 UTC
- * @param toUs until when; null: without end
+ * @param fromUs the start of the period, in µs since 1970 UTC
+ * @param toUs its end, or null if it is open-ended
  */
 public record Contradiction(
     ChannelStatus earlier, ChannelStatus later, long fromUs, @Nullable Long toUs)
     implements Digested {
-  /** The party that contradicts itself. */
+  /** Returns the party that declared both statuses. */
   public String party() {
     return later.party();
   }

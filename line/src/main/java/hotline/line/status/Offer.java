@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * An offer to restore the channel, or a part of it, with its acceptances.
  *
- * @param id the OFFER
- * @param condition that would bind all; null: none
- * @param lapsesUs an answer signed later than this comes too late
- * @param counters the other party's offer that it answers; null: none
+ * @param id the id of the OFFER statement
+ * @param condition the condition that would bind the parties, or null
+ * @param lapsesUs the deadline for answers
+ * @param counters the other party's offer to which this is a counter-offer, or null
  * @param scope the part of the line to restore
- * @param acceptances so far, in the order of the parties' names
- * @param end how it ended; null while it is open
+ * @param acceptances the acceptances so far, sorted by party
+ * @param end how the offer ended, or null while it is open
  */
 public record Offer(
     StatementId id,
@@ -43,7 +43,7 @@ public record Offer(
 
   /** How an offer can end. */
   public enum Ending {
-    /** All asked parties have accepted; the offer binds. */
+    /** All required parties have accepted, so the offer is binding. */
     ACCEPTED,
     REFUSED,
     WITHDRAWN,
@@ -57,24 +57,27 @@ public record Offer(
   }
 
   /**
-   * How it ended.
+   * How an offer ended.
    *
    * @param by the party whose statement ended it
-   * @param reason as given, or empty
+   * @param reason the reason given, or empty
    */
   public record End(Ending ending, String by, String reason, long timeUs, long index) {}
 
-  /** Whether it can still be answered; a lapse is told by the time of the answer. */
+  /**
+   * Returns whether the offer has not ended. It may still have lapsed, which depends on the time of
+   * the answer.
+   */
   public boolean isOpen() {
     return end == null;
   }
 
-  /** Whether a statement signed at this time comes too late for it. */
+  /** Returns whether an answer signed at the given time misses the deadline. */
   public boolean isLapsedAt(long timeUs) {
     return timeUs > lapsesUs;
   }
 
-  /** A party's acceptance. */
+  /** Returns the given party's acceptance, if any. */
   public Optional<Acceptance> acceptance(String by) {
     return acceptances.stream().filter(each -> each.party().equals(by)).findFirst();
   }

@@ -30,17 +30,18 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The rules of offers.
+ * The rules for offers to restore the channel, and the resulting state.
  *
- * <p>An offer binds when every party that it asks has accepted it: then its party and each that
- * accepted are in force on its condition, in its scope, each by a statement of its own. That ends
- * their other open offers of the same scope. One refusal by a party that it asks ends it.
+ * <p>An offer becomes binding when every required party has accepted it. The status of the offering
+ * party and of each accepting party is then in force, with the offer's condition and scope, each
+ * based on that party's own statement. Their other open offers of the same scope end. A refusal by
+ * any required party ends the offer.
  */
 final class OfferBook {
-  /** Open offers of one party. */
+  /** The maximum number of open offers per party. */
   static final int OPEN_MAX = 8;
 
-  /** Offers of one party that are kept, open or over. */
+  /** The maximum number of offers retained per party, open or ended. */
   static final int KEPT_MAX = 64;
 
   private final Map<StatementId, Offer> offers = new LinkedHashMap<>();
@@ -97,7 +98,10 @@ final class OfferBook {
         : Optional.empty();
   }
 
-  /** Grants nothing, or says why this is no offer that the speaker could answer. */
+  /**
+   * Returns a refusal unless the id identifies another party's offer, and otherwise a grant without
+   * effects.
+   */
   private Ruling othersOffer(OrderedStatement ordered, StatementId id) {
     Offer offer = offers.get(id);
     if (offer == null) {
@@ -107,9 +111,9 @@ final class OfferBook {
   }
 
   /**
-   * Judges an acceptance.
+   * Decides on an acceptance.
    *
-   * @param fits whether there is room for a status
+   * @param fits tests whether a party's history has room for a status
    */
   Ruling accept(
       OrderedStatement ordered, StatementId id, Terms terms, Predicate<ChannelStatus> fits) {
@@ -154,7 +158,7 @@ final class OfferBook {
         .orElseGet(() -> new Ruling.Granted(binding(accepted, words, ordered)));
   }
 
-  /** The effects of the last needed acceptance. */
+  /** Returns the effects of the acceptance that makes an offer binding. */
   private List<Effect> binding(Offer offer, List<ChannelStatus> words, OrderedStatement last) {
     List<Effect> effects = new ArrayList<>();
     effects.add(new OfferDecided(offer.ended(end(Ending.ACCEPTED, last, ""))));
@@ -169,7 +173,7 @@ final class OfferBook {
     return effects;
   }
 
-  /** The new status of each bound party, based on that party's own statement. */
+  /** Returns the new status of each bound party, based on that party's own statement. */
   private List<ChannelStatus> restored(Offer offer, OrderedStatement last) {
     boolean ownClocks = last.rules().has(Correction.RESTORED_AT_ONCE);
     long latestUs =
@@ -237,7 +241,10 @@ final class OfferBook {
         .map(end -> Refusals.OFFER_ENDED.refuse(Sentence.word("refused.offer", end.ending())));
   }
 
-  /** Too late by the speaker's clock, or by that of the party that made the offer. */
+  /**
+   * Returns a refusal if the offer has lapsed by the signer's clock or, from rules version 2, by
+   * the offering party's.
+   */
   private Optional<Ruling.Refused> lapsed(Offer offer, OrderedStatement ordered) {
     long latestUs =
         ordered.rules().has(Correction.LAPSE_BY_EITHER_CLOCK)
@@ -248,7 +255,10 @@ final class OfferBook {
         : Optional.empty();
   }
 
-  /** A party's new status ends its offers and acceptances whose scope it meets. */
+  /**
+   * Returns the effects by which a party's new status ends its offers and acceptances of
+   * overlapping scope.
+   */
   List<Effect> overtakenBy(OrderedStatement ordered, Scope scope, Terms terms) {
     List<Effect> effects = new ArrayList<>();
     for (Offer open : open()) {
@@ -298,7 +308,10 @@ final class OfferBook {
     return open().stream().filter(each -> each.party().equals(party)).toList();
   }
 
-  /** Takes an offer as it is now. */
+  /**
+   * Stores the current state of an offer, and evicts the party's oldest ended offer if it has too
+   * many.
+   */
   void put(Offer offer) {
     offers.put(offer.id(), offer);
     List<Offer> own =

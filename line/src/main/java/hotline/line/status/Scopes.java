@@ -16,8 +16,8 @@ final class Scopes {
   private Scopes() {}
 
   /**
-   * Whether all these activities lie wholly in a scope. An empty list lies only in the whole line.
-   * Nothing lies in a zone that the terms lack.
+   * Returns whether all the activities lie entirely within a scope. An empty list lies only within
+   * the whole line. Nothing lies within a zone that the terms do not define.
    */
   static boolean holds(Scope scope, List<Activity> about, Terms terms) {
     return scope.isWhole()
@@ -37,7 +37,7 @@ final class Scopes {
             .allMatch(extent -> zone.get().cells().contains(extent.cells()));
   }
 
-  /** Whether something could lie in both; every doubt is yes. */
+  /** Returns whether two scopes may overlap. In case of doubt, returns true. */
   static boolean meet(Scope one, Scope other, Terms terms) {
     if (one.category().isPresent()
         && other.category().isPresent()

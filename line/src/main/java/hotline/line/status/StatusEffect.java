@@ -6,7 +6,7 @@ import hotline.record.cbor.CborArray;
 
 /** A change in the statuses or offers. */
 public sealed interface StatusEffect extends Effect {
-  /** A party's status is another one. */
+  /** A party's status has changed. */
   @Tag("status")
   record StatusChanged(ChannelStatus status) implements StatusEffect {}
 
@@ -14,19 +14,19 @@ public sealed interface StatusEffect extends Effect {
   @Tag("contradiction")
   record Contradicted(Contradiction contradiction) implements StatusEffect {}
 
-  /** An offer was made, or a party's acceptance of it came or was taken back. */
+  /** An offer was made, or an acceptance of it was added or removed. */
   @Tag("offer")
   record OfferChanged(Offer offer) implements StatusEffect {}
 
-  /** An offer is over, one way or another. */
+  /** An offer has ended, for any reason. */
   @Tag("offer-decided")
   record OfferDecided(Offer offer) implements StatusEffect {}
 
   /**
    * A status has changed, which can make other parties' notices stale.
    *
-   * @param speaker whose statement it was: never stale for itself
-   * @param scope of the affected notices; under rules 1 always the whole line
+   * @param speaker the party that signed the statement, whose own notices do not become stale
+   * @param scope the scope of the affected notices; always the whole line under rules version 1
    */
   record Decided(String speaker, long index, Scope scope) implements StatusEffect {
     @Override

@@ -11,18 +11,19 @@ import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
 /**
- * One party's statuses that may still count, oldest first. Immutable.
+ * An immutable list of one party's statuses that may still apply, oldest first.
  *
- * <p>For an activity, the last status counts that is in effect and whose scope contains it. A
- * status of a zone leaves the rest alone, a later one of the whole line covers the zone too, and a
- * later status cancels one that was announced for still later.
+ * <p>The status that applies to an activity is the last one that is in effect and whose scope
+ * contains the activity. A status for a zone does not affect the rest of the line, a later status
+ * for the whole line overrides it, and a later status cancels one that was announced for a still
+ * later time.
  *
- * <p>At most {@value #KEPT_MAX} are kept. First those are dropped that can never count again, then
- * the oldest replaced ones. A status that still counts is never dropped; the new one is refused
- * instead.
+ * <p>At most {@value #KEPT_MAX} statuses are retained. Those that can never apply again are dropped
+ * first, then the oldest replaced ones. A status that still applies is never dropped; the new one
+ * is refused instead.
  */
 record StatusHistory(List<ChannelStatus> said) {
-  /** The most statuses that are kept. */
+  /** The maximum number of statuses that are retained. */
   static final int KEPT_MAX = 64;
 
   static final StatusHistory EMPTY = new StatusHistory(List.of());
@@ -31,7 +32,7 @@ record StatusHistory(List<ChannelStatus> said) {
     said = List.copyOf(said);
   }
 
-  /** Adds a status; empty if there is no room. */
+  /** Returns this history with a status added, or empty if there is no room for it. */
   Optional<StatusHistory> with(ChannelStatus next, RulesVersion rules) {
     List<ChannelStatus> kept = new ArrayList<>();
     for (ChannelStatus earlier : said) {
@@ -55,10 +56,10 @@ record StatusHistory(List<ChannelStatus> said) {
   }
 
   /**
-   * Whether a status changes nothing: the last one that meets its scope includes that scope, agrees
-   * with it and begins no later.
+   * Returns whether a new status changes nothing. That is so if the last status with an overlapping
+   * scope includes its scope, agrees with it and starts no later.
    *
-   * @param meet whether two scopes have anything in common
+   * @param meet tests whether two scopes overlap
    */
   boolean isRepeatedBy(ChannelStatus next, BiPredicate<Scope, Scope> meet) {
     return said.reversed().stream()
@@ -69,13 +70,18 @@ record StatusHistory(List<ChannelStatus> said) {
         .isPresent();
   }
 
-  /** When a status stops counting for its whole scope; {@link Long#MAX_VALUE}: never. */
+  /**
+   * Returns when a status stops applying to its entire scope, or {@link Long#MAX_VALUE} if it never
+   * does.
+   */
   private static long endUs(List<ChannelStatus> said, int place) {
     Scope scope = said.get(place).scope();
     return endUs(said, place, later -> later.includes(scope));
   }
 
-  /** When a later status with a matching scope replaces a status. */
+  /**
+   * Returns when the status at the given index is replaced by a later one with a matching scope.
+   */
   private static long endUs(List<ChannelStatus> said, int place, Predicate<Scope> covers) {
     return LongStream.concat(
             LongStream.of(Long.MAX_VALUE),
@@ -86,22 +92,22 @@ record StatusHistory(List<ChannelStatus> said) {
         .orElseThrow();
   }
 
-  /** The status that counts at a time, among those with a matching scope. */
+  /** Returns the status in effect at the given time, among those with a matching scope. */
   Optional<ChannelStatus> at(long timeUs, Predicate<Scope> isIn) {
     return last(each -> each.effectiveUs() <= timeUs && isIn.test(each.scope()));
   }
 
-  /** The last matching status. */
+  /** Returns the last status that matches the predicate. */
   Optional<ChannelStatus> last(Predicate<ChannelStatus> counts) {
     return said.reversed().stream().filter(counts).findFirst();
   }
 
-  /** The statuses that count at a time, for any scope. */
+  /** Returns the statuses of all scopes that are in effect at the given time. */
   List<ChannelStatus> standing(long timeUs) {
     return standing(each -> each.effectiveUs() <= timeUs);
   }
 
-  /** The matching statuses that no later one has replaced. */
+  /** Returns the matching statuses that no later one has replaced. */
   List<ChannelStatus> standing(Predicate<ChannelStatus> counts) {
     List<ChannelStatus> counting = said.stream().filter(counts).toList();
     List<ChannelStatus> standing = new ArrayList<>();
@@ -116,12 +122,12 @@ record StatusHistory(List<ChannelStatus> said) {
   }
 
   /**
-   * The earlier statuses that a new one contradicts. A status covers the time from its claimed
-   * start until it is replaced. A change from now on is no contradiction; a claim about the past or
-   * a cancelled announcement is one.
+   * Returns the contradictions between a new status and earlier ones. A status covers the period
+   * from its declared start until it is replaced. A change for the future is not a contradiction,
+   * but a claim about the past or a cancelled announcement is.
    *
-   * @param begun whether a status has begun
-   * @param meet whether two scopes have anything in common
+   * @param begun tests whether a status has begun
+   * @param meet tests whether two scopes overlap
    */
   List<Contradiction> contradictedBy(
       ChannelStatus next, Predicate<ChannelStatus> begun, BiPredicate<Scope, Scope> meet) {

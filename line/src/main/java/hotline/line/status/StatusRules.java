@@ -30,24 +30,29 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The rules of channel status.
+ * The rules for channel statuses, and the resulting state.
  *
- * <p>A party sets its own status for the whole line or a part. {@link StatusHistory} decides which
- * status counts; {@link OfferBook} restores the channel jointly. A party's later status overrides
- * its earlier acceptance.
+ * <p>A party sets its own status for the whole line or a part of it. {@link StatusHistory}
+ * determines which status applies, and {@link OfferBook} handles joint restoration. A party's later
+ * status overrides its earlier acceptance of an offer.
+ *
+ * <p>This class is not thread-safe.
  */
 public final class StatusRules implements Statuses {
-  /** Contradictions of one party that are kept. */
+  /** The maximum number of contradictions retained per party. */
   static final int CONTRADICTIONS_MAX = 32;
 
-  /** Scopes of one party's last decisions; with more, they are taken as one of the whole line. */
+  /**
+   * The maximum number of scopes for which a party's last change is tracked. Beyond that, they are
+   * merged into one for the whole line.
+   */
   private static final int DECIDED_MAX = 64;
 
   private final Map<String, StatusHistory> histories = new TreeMap<>();
   private final Map<String, Deque<Contradiction>> contradictions = new TreeMap<>();
   private final OfferBook book;
 
-  /** By party and scope: the entry of the last change. */
+  /** The index of the last status change, by party and scope. */
   private final Map<String, Map<Scope, Long>> decisions = new TreeMap<>();
 
   private final Agreement agreement;
@@ -59,7 +64,7 @@ public final class StatusRules implements Statuses {
     this.book = new OfferBook(times);
   }
 
-  /** Judges a statement; changes nothing. */
+  /** Decides whether to accept a statement, without changing any state. */
   public Ruling decide(OrderedStatement ordered, StatusBody body, Terms terms) {
     return switch (body) {
       case StatusBody.State state -> status(ordered, state, terms);
@@ -128,14 +133,17 @@ public final class StatusRules implements Statuses {
     return history(status.party()).with(status, agreement.rules());
   }
 
-  /** Whether the signer's time does not alone decide which statuses count. */
+  /**
+   * Returns whether the rules include the correction under which the signer's time does not alone
+   * determine which statuses apply.
+   */
   private boolean correctsTimes() {
     return agreement.rules().has(Correction.SUSPENSION_FROM_ENTRY);
   }
 
   /**
-   * Whether a status has begun by its own party's clock. One that was not announced has always
-   * begun.
+   * Returns whether a status has begun by its own party's clock. A status that was not announced in
+   * advance has always begun.
    */
   private boolean hasBegun(ChannelStatus status) {
     return !status.isAnnounced()
@@ -143,8 +151,8 @@ public final class StatusRules implements Statuses {
   }
 
   /**
-   * Whether a status counts for the speaker's next statement. The speaker's clock can begin another
-   * party's suspension, but never end it.
+   * Returns whether a status is in effect for a statement by the given party. That party's clock
+   * can start another party's suspension, but never end it.
    */
   private boolean counts(ChannelStatus status, String speaker, long timeUs) {
     boolean due = status.effectiveUs() <= timeUs;
@@ -155,10 +163,10 @@ public final class StatusRules implements Statuses {
   }
 
   /**
-   * Refuses a planning statement whose activities lie wholly in a scope that its own party, or
-   * every other party, has suspended.
+   * Returns a refusal if a planning statement's activities lie entirely within a scope that its own
+   * party, or every other party, has suspended.
    *
-   * @param about the statement's activities; if empty, only statuses of the whole line count
+   * @param about the statement's activities; if empty, only statuses of the whole line apply
    */
   public Optional<Ruling.Refused> suspension(
       OrderedStatement ordered, List<Activity> about, Terms terms) {

@@ -8,77 +8,88 @@ import java.util.Optional;
 
 /** Read-only view of each party's statuses and of the offers. */
 public interface Statuses {
-  /** A party's last status of the whole line, even if it begins later. */
+  /** Returns a party's last status for the whole line, even if it starts in the future. */
   Optional<ChannelStatus> latest(String party);
 
-  /** A party's status of the whole line at a time. */
+  /** Returns a party's status for the whole line at the given time. */
   Optional<ChannelStatus> at(String party, long timeUs);
 
   /**
-   * A party's last status at a time whose scope contains all these activities. Without activities,
-   * as {@link #at(String, long)}.
+   * Returns a party's status at the given time whose scope contains all the activities. Without
+   * activities, this is equivalent to {@link #at(String, long)}.
    *
-   * @param terms whose zones count
+   * @param terms the terms that define the zones
    */
   Optional<ChannelStatus> at(String party, long timeUs, List<Activity> about, Terms terms);
 
   /**
-   * A party's present status of the whole line. Unlike {@link #at(String, long)}, this counts an
-   * immediate status from its entry, even if its party's clock is ahead.
+   * Returns a party's current status for the whole line. Unlike {@link #at(String, long)}, this
+   * treats an immediate status as in effect from its entry, even if its party's clock is ahead.
    *
-   * @param nowUs by the reader's clock, µs since 1970 UTC
+   * @param nowUs the time by the reader's clock, in µs since 1970 UTC
    */
   Optional<ChannelStatus> now(String party, long nowUs);
 
-  /** As {@link #now(String, long)}, for these activities together. */
+  /**
+   * Returns a party's current status whose scope contains all the activities. See {@link
+   * #now(String, long)}.
+   */
   Optional<ChannelStatus> now(String party, long nowUs, List<Activity> about, Terms terms);
 
-  /** As {@link #now(String, long)}, for all scopes. */
+  /** Returns a party's current statuses of all scopes. See {@link #now(String, long)}. */
   List<ChannelStatus> standingNow(String party, long nowUs);
 
   /**
-   * Whether a status that a party announced is to begin by this time, and the party has signed no
-   * time since that shows it.
+   * Returns whether a status that the party announced is due by the given time, but the party has
+   * not yet signed a time that confirms its start.
    */
   boolean isAnyDue(String party, long timeUs);
 
   /**
-   * A party's statuses of all scopes at a time, oldest first. A later one overrides an earlier one
-   * where they meet.
+   * Returns a party's statuses of all scopes that are in effect at the given time, oldest first. A
+   * later one overrides an earlier one where they overlap.
    */
   List<ChannelStatus> standing(String party, long timeUs);
 
-  /** All kept statuses of a party, including announced ones, oldest first. */
+  /** Returns all retained statuses of a party, including announced ones, oldest first. */
   List<ChannelStatus> said(String party);
 
-  /** Whether a party's channel is suspended as a whole; one that has said nothing is not. */
+  /**
+   * Returns whether a party has suspended its whole channel. A party that has declared no status
+   * has not.
+   */
   boolean isSuspended(String party, long timeUs);
 
   /**
-   * Where a party's STATUS said otherwise than its own earlier words of the same time: both texts,
-   * the latest {@value StatusRules#CONTRADICTIONS_MAX}, in the order in which they were found.
+   * Returns the latest {@value StatusRules#CONTRADICTIONS_MAX} contradictions between a party's own
+   * statuses, in the order in which they were found.
    */
   List<Contradiction> contradictions(String party);
 
-  /** One offer. */
+  /** Returns the offer with the given id. */
   Optional<Offer> offer(StatementId id);
 
-  /** The offers that are open and the latest that are over, in the order in which they came. */
+  /** Returns the open and the recently ended offers, oldest first. */
   List<Offer> offers();
 
   /**
-   * The parties whose acceptance makes an offer bind, and whose refusal ends it: those that the
-   * terms ask for offers, without the one that made it; all others if that leaves nobody.
+   * Returns the parties that must accept an offer for it to become binding, any of which can end it
+   * by refusing. These are the parties whose consent the terms require, except the offering party,
+   * or all other parties if that leaves none.
    */
   List<String> asked(Offer offer, Terms terms);
 
   /**
-   * Another party's change of status, from entry {@code size} on, that applies to an activity.
+   * Returns a status change by another party, at index {@code size} or later, that applies to the
+   * activity.
    *
-   * @param terms whose zones count
+   * @param terms the terms that define the zones
    */
   Optional<Decision> decidedSince(long size, String exceptBy, Activity about, Terms terms);
 
-  /** A party's statement by which a status, its own or by an offer, became another. */
+  /**
+   * The party and entry index of a statement that changed a status, directly or by accepting an
+   * offer.
+   */
   record Decision(String party, long index) {}
 }
