@@ -62,7 +62,7 @@ class TracksTest {
     return tracks.at(START + second * SECOND).stream().map(Track::id).toList();
   }
 
-  /** Two tracks of one aircraft at one place would be a loss of separation. */
+  /** A leftover second track of the same aircraft would appear as a loss of separation. */
   @Test
   void anAddressThatIsToldLaterLeavesNoSecondTrackBehind() {
     tracks.hear("r", numbered(7, 0).place(place(0)).build());
@@ -93,7 +93,9 @@ class TracksTest {
     assertThat(ids(0)).containsExactly("r/1", "r/11", "r/2", "r/12", "r/3", "r/13");
   }
 
-  /** It happens; whoever is left out then is an aircraft that nobody is warned of. */
+  /**
+   * Duplicate addresses do occur, and merging the tracks would hide one aircraft from all warnings.
+   */
   @Test
   void twoAircraftWithOneAddressAreTwoTracksWhereTheTrackerTellsThemApart() {
     for (int second = 0; second < 20; second++) {
@@ -105,7 +107,7 @@ class TracksTest {
     assertThat(tracks.at(START + 19 * SECOND).getLast().place()).isEqualTo(place(980));
   }
 
-  /** A tracker that gives its track a new number, and an aircraft that is told twice, are one. */
+  /** An aircraft remains one track if its tracker renumbers it or reports it twice. */
   @Test
   void oneAircraftWithTwoNumbersIsOneTrack() {
     for (int second = 0; second < 20; second++) {
@@ -116,7 +118,10 @@ class TracksTest {
     assertThat(ids(20)).containsExactly("4b1805");
   }
 
-  /** Unknown is never “on the ground”: who is there is not watched. */
+  /**
+   * An unknown status must not count as "on the ground", because aircraft on the ground are not
+   * watched.
+   */
   @Test
   void whoWasOnTheGroundIsThereOnlyWhileItIsSaid() {
     tracks.hear("a", report(0).place(place(0)).onGround(true).build());

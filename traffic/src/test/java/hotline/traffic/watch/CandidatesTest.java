@@ -11,7 +11,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** No pair is passed over that the predictor would tell of. */
+/** Tests that the candidate search never omits a pair for which a predictor would report a loss. */
 class CandidatesTest {
   private static final Minima MINIMA = new Minima(9_260_000, 800);
 
@@ -73,7 +73,7 @@ class CandidatesTest {
     return all;
   }
 
-  /** Any way at all that its speed lets it fly, from here on. */
+  /** Returns a random declared path that starts at the aircraft's position and suits its speed. */
   private static @Nullable Declared declared(Snapshot now, Chance chance) {
     List<DeclaredWay.Point> points = new ArrayList<>();
     Snapshot at = now;

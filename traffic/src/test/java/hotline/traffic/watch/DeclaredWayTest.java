@@ -15,7 +15,10 @@ import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What was declared of an aircraft counts as long as it keeps to it, and whose word it is. */
+/**
+ * Tests when a declared path applies to an aircraft, and how own and foreign declarations affect
+ * alerts.
+ */
 class DeclaredWayTest {
   private static final long NOW_US = 1_000_000_000;
   private static final double SPEED_MPS = 240;
@@ -39,7 +42,10 @@ class DeclaredWayTest {
     return new Snapshot(lat, 7, feet, SPEED_MPS, 0, 0, 0, 0, Double.NaN);
   }
 
-  /** Level at 34,000 ft, northwards through 46° N now, and after 20 s up by {@code feet}. */
+  /**
+   * Returns a northbound path that passes 46° N now at 34,000 ft, and climbs by {@code feet} after
+   * 20 s.
+   */
   private static DeclaredWay climbs(int feet, boolean own) {
     return new DeclaredWay(
         List.of(
@@ -55,7 +61,7 @@ class DeclaredWayTest {
   }
 
   private static Declared kept(DeclaredWay way, Snapshot now) {
-    return Objects.requireNonNull(way.from(now, NOW_US), () -> "does not keep to it: " + now);
+    return Objects.requireNonNull(way.from(now, NOW_US), () -> "the aircraft does not follow the declared path: " + now);
   }
 
   private static Snapshot southbound(double feet) {
@@ -93,7 +99,9 @@ class DeclaredWayTest {
     assertThat(predicted(declared(northbound(46, 34_000), ends), 34_000)).contains(Cause.STRAIGHT);
   }
 
-  /** Another's word never takes an alert away, whatever the two fly and declare. */
+  /**
+   * Another party's declaration never suppresses an alert, whatever the aircraft fly and declare.
+   */
   @Test
   void anothersDeclarationOnlyAdds() {
     long silenced = 0;
@@ -121,7 +129,7 @@ class DeclaredWayTest {
         silenced += predicted(declared(plain, climbs(feet, true)), there).isEmpty() ? 1 : 0;
       }
     }
-    // One's own word does, where the motion leaves it open.
+    // The party's own declaration does suppress alerts where the motion alone is inconclusive.
     assertThat(silenced).isPositive();
   }
 
@@ -130,7 +138,7 @@ class DeclaredWayTest {
     for (long offS : new long[] {-55, -20, 0, 20, 55}) {
       Snapshot now = northbound(north((double) offS), 34_000 + 50.0 * Math.max(0, offS - 20));
       Declared by = kept(climbs(2_000, true), now);
-      // At 40 s on the way it is half up: that is so many seconds from here.
+      // The climb is half complete at 40 s along the path, which is this many seconds from now.
       double halfUpS = 40 - offS;
       if (halfUpS >= 5 && halfUpS <= 70) {
         int step = (int) Math.round(halfUpS / 5);
@@ -157,7 +165,7 @@ class DeclaredWayTest {
             way.from(
                 new Snapshot(46, 7, 34_000, SPEED_MPS, Math.PI / 2, 0, 0, 0, Double.NaN), NOW_US))
         .isNull();
-    // Half as fast as declared: it will not be where that says.
+    // At half the declared speed, the aircraft cannot follow the path.
     assertThat(way.from(new Snapshot(46, 7, 34_000, 120, 0, 0, 0, 0, Double.NaN), NOW_US)).isNull();
     assertThat(way.from(northbound(46, 34_000), NOW_US - 300_000_000)).isNull();
     assertThat(way.from(northbound(north(200), 36_000), NOW_US + 300_000_000)).isNull();
@@ -185,11 +193,12 @@ class DeclaredWayTest {
         .hasMessageContaining("2 to");
     assertThatThrownBy(
             () -> new DeclaredWay(List.of(point(0, 46, 7, 30_000), point(0, 46, 7, 30_000)), true))
-        .hasMessageContaining("rise");
+        .hasMessageContaining("strictly increasing");
   }
 
   /**
-   * Another party's opened way names no aircraft: the track that keeps to it is taken to fly it.
+   * Another party's disclosed path does not identify an aircraft, so it is assigned to the track
+   * that follows it.
    */
   @Test
   void anOpenedWayFindsItsTrack() {
@@ -202,7 +211,7 @@ class DeclaredWayTest {
     assertThat(all.of("theirs", now, NOW_US)).isNotNull().matches(each -> !each.own());
     assertThat(all.of("theirs", northbound(47, 34_000), NOW_US)).isNull();
     Snapshot gone = northbound(46, 30_000);
-    // An own one that has left its way is not looked for among the others.
+    // An own aircraft that has left its path is not matched against other parties' paths.
     assertThat(all.of("own", gone, NOW_US)).isNull();
   }
 }

@@ -17,13 +17,16 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Whatever the other feeds say, the two that will be too near to each other are told of. */
+/** Tests that a real conflict is reported no matter what other feeds send. */
 class HostileTrafficTest {
   private static final long START = 1_700_000_000_000_000L;
   private static final long SECOND = 1_000_000L;
   private static final int SECONDS = 100;
 
-  /** Ninety seconds before two meet at 240 m/s each, in the middle of the Atlantic. */
+  /**
+   * Flies two aircraft head-on over the Atlantic, meeting after 90 s, and asserts an alert despite
+   * the hostile feed.
+   */
   private static void watch(String what, IntFunction<List<TargetReport>> hostile) {
     Tracks tracks = new Tracks();
     LiveWatch watch = new LiveWatch(new Minima(9_260_000, 800), 120);
@@ -48,7 +51,7 @@ class HostileTrafficTest {
     assertThat(watch.situations()).as(what).anyMatch(each -> each.first().equals("000001"));
   }
 
-  /** Each second the next part of a recording, with some of its bytes changed. */
+  /** Each second, feeds the next part of a recording with some of its bytes changed. */
   @Test
   void changedBytesOfAnyFeedEndNoWatch() {
     List<String> lines = Samples.lines("swiss_10min_sbs.txt.gz");
@@ -66,7 +69,7 @@ class HostileTrafficTest {
         });
   }
 
-  /** Digits in the place of others: most lines can be read, and say what nothing flies. */
+  /** Replaces random digits, so that most lines still parse but describe impossible flights. */
   private static List<TargetReport> lines(Chance chance, List<String> lines, int second) {
     List<TargetReport> reports = new ArrayList<>();
     int each = lines.size() / SECONDS;
@@ -95,7 +98,10 @@ class HostileTrafficTest {
     return Asterix.decode(bytes, each.timeUs(), 0).reports();
   }
 
-  /** They stay what they are, and so are believed: on the poles, at any speed and rate. */
+  /**
+   * The fake aircraft are self-consistent and therefore accepted, even at the poles and at any
+   * speed and rate.
+   */
   @Test
   void inventedAircraftThatNothingFliesLikeEndNoWatch() {
     Chance.seeds()

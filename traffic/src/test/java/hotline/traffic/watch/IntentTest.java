@@ -8,16 +8,16 @@ import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What it changes that the level is known for which an aircraft is cleared. */
+/** Tests how a known cleared level affects the prediction. */
 class IntentTest {
   private static final Minima MINIMA = new Minima(9_260_000, 800);
 
-  /** Metres a degree of latitude has here, near enough. */
+  /** The approximate length of one degree of latitude here, in metres. */
   private static final double M_PER_DEGREE = 111_130;
 
   private final Predictor predictor = new WayPredictor(MINIMA, 120);
 
-  /** Northbound, its minute before it meets {@link #southbound}. */
+  /** Returns a northbound aircraft that meets {@link #southbound} in one minute. */
   private static Snapshot northbound(double feet, double fpm, double clearedFt) {
     return new Snapshot(46, 7, feet, 240, 0, fpm / 60, fpm / 60, 0, clearedFt);
   }
@@ -29,7 +29,7 @@ class IntentTest {
 
   private Optional<Prediction> predicted(Snapshot one) {
     Optional<Prediction> found = predictor.predict(one, southbound(35_000), false, false);
-    // Whoever comes first.
+    // The result must not depend on the order of the two aircraft.
     assertThat(predictor.predict(southbound(35_000), one, false, false)).isEqualTo(found);
     return found;
   }
@@ -41,7 +41,8 @@ class IntentTest {
     assertThat(predicted(northbound(33_700, 1_500, 35_000)))
         .map(Prediction::cause)
         .contains(Cause.INTENT);
-    // One that is cleared beyond all that is looked at goes on as it does.
+    // If the cleared level is beyond the look-ahead, the aircraft is assumed to continue at its
+    // rate.
     assertThat(predicted(northbound(33_700, 1_500, 41_000)))
         .map(Prediction::cause)
         .contains(Cause.STRAIGHT);
@@ -57,7 +58,7 @@ class IntentTest {
         .contains(Cause.INTENT);
   }
 
-  /** A descent that is flown says more than a climb that somebody has selected. */
+  /** An actual descent outweighs a selected level above the aircraft. */
   @Test
   void whoGoesTheOtherWayIsNotBelievedToTurnBack() {
     assertThat(predicted(northbound(34_000, -1_500, 36_000)))

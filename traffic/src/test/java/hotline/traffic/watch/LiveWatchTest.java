@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The life of a situation, from reports to its end. */
+/** Tests the life cycle of a situation, from the first reports to its end. */
 class LiveWatchTest {
   private static final long START = 1_700_000_000_000_000L;
   private static final long SECOND = 1_000_000L;
@@ -29,7 +29,10 @@ class LiveWatchTest {
 
   private record Seen(int second, List<Situation> situations) {}
 
-  /** Two that fly at each other from 60 km, second by second; what each update shows. */
+  /**
+   * Flies two aircraft head-on from 60 km apart, and returns the situations after each second's
+   * update.
+   */
   private List<Seen> fly(int from, int until, IntFunction<Integer> heightOfSecond) {
     List<Seen> seen = new ArrayList<>();
     for (int second = from; second < until; second++) {
@@ -116,7 +119,9 @@ class LiveWatchTest {
     assertThat(lost - raised).isGreaterThan(60);
   }
 
-  /** 2,000 ft apart and level; the feed says for which level one of them is cleared. */
+  /**
+   * The two are level and 2,000 ft apart, and the feed reports the cleared level of one of them.
+   */
   @Test
   void whoIsClearedThroughTheOtherIsToldOf() {
     for (int cleared : new int[] {30_000, 34_000}) {
@@ -143,7 +148,7 @@ class LiveWatchTest {
     assertThat(fly(0, 200, _ -> 31_000).getLast().situations()).isEmpty();
   }
 
-  /** They meet at 46.27 N with 900 ft between them. */
+  /** Returns whether an alert is raised for two aircraft that meet at 46.27 N, 900 ft apart. */
   private boolean isToldOf(long borderNanodegrees, int south, int north) {
     LiveWatch byArea = new LiveWatch(new Minima(9_260_000, 800), 120);
     byArea.minima(
@@ -168,7 +173,10 @@ class LiveWatchTest {
     assertThat(isToldOf(meeting + 100_000_000L, 800, 1_000)).isFalse();
   }
 
-  /** Nothing new is predicted from it; what was stands until it is lost. */
+  /**
+   * A silent track yields no new predictions, but its existing alert remains until the track is
+   * lost.
+   */
   @Test
   void aTrackThatFallsSilentKeepsWhatWasPredictedOfIt() {
     fly(0, 60, _ -> 30_000);
@@ -187,8 +195,8 @@ class LiveWatchTest {
   }
 
   /**
-   * Level, 60 km apart and closing: the second says of its motion only what is asked for here. 240
-   * m/s is what its places tell.
+   * Flies two level aircraft head-on from 60 km apart. The second reports only the motion that
+   * {@code said} sets; its positions imply 240 m/s.
    */
   private List<Situation> against(Consumer<TargetReport.Builder> said, long stepOfSecond) {
     for (int second = 0; second < 90; second++) {
@@ -218,7 +226,7 @@ class LiveWatchTest {
     assertThat(watch.situations().getFirst().firstUs()).isLessThan(START + 60 * SECOND);
   }
 
-  /** Who hovers has a speed, 0, and no track. */
+  /** A hovering aircraft has a speed of 0 and no track. */
   @Test
   void whoHoversIsWatched() {
     for (int second = 0; second < 250; second++) {
@@ -239,7 +247,7 @@ class LiveWatchTest {
     assertThat(watch.situations()).hasSize(1);
   }
 
-  /** A radar tells of each aircraft once in twelve seconds. */
+  /** The aircraft is reported once every twelve seconds, as by a radar. */
   @Test
   void whoCrossesTheAntimeridianIsWatchedAllTheWay() {
     for (int second = 0; second < 240; second++) {
@@ -261,7 +269,9 @@ class LiveWatchTest {
     }
   }
 
-  /** Invented ones may be as many: what is over makes room for what is to come. */
+  /**
+   * Fake aircraft can fill the table of situations, so past situations must make room for new ones.
+   */
   @Test
   void aThousandSituationsThatAreOverHideNoNewOne() {
     for (int second = 0; second < 100; second++) {
@@ -280,7 +290,10 @@ class LiveWatchTest {
     assertThat(watch.situations()).extracting(Situation::first).contains("00000a");
   }
 
-  /** One line of a feed can say it; the watch over all others must outlive that. */
+  /**
+   * A single bad line of a feed can carry such a rate, and must not stop the watch over other
+   * aircraft.
+   */
   @Test
   void aRateThatNothingFliesEndsNoWatch() {
     for (int second = 0; second < 60; second++) {

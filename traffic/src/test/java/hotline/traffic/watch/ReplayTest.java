@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 import net.sf.geographiclib.Geodesic;
 import org.junit.jupiter.api.Test;
 
-/** The watch over recordings: hand-made encounters, and ten minutes of real traffic. */
+/** Tests replays of synthetic encounters and of ten minutes of real traffic. */
 class ReplayTest {
   private static final String HEADING =
       "time_s,icao24,callsign,lat_deg,lon_deg,baro_alt_ft,ground_speed_kt,track_deg,"
@@ -29,7 +29,7 @@ class ReplayTest {
   private static final Replay.Settings SETTINGS =
       new Replay.Settings(new Minima(9_260_000, 800), 120, -2_000, false);
 
-  /** A flight along a parallel, a row every ten seconds. */
+  /** Appends the rows of a flight along a parallel, one every ten seconds. */
   private static void fly(
       List<String> rows, String name, double lng, double knots, int fromS, int untilS, int[] feet) {
     for (int at = fromS; at <= untilS; at += 10) {
@@ -129,12 +129,12 @@ class ReplayTest {
     List<String> rows = new ArrayList<>();
     fly(rows, "aaaaaa", 7, 450, 0, 300, level(35_000));
     fly(rows, "bbbbbb", 9, 450, 0, 300, level(35_500));
-    // One row of bbbbbb lies 150 km off its way, right before aaaaaa.
+    // One row of bbbbbb is displaced far from its path, to just ahead of aaaaaa.
     rows.replaceAll(row ->
         row.startsWith("150,bbbbbb") ? row.replaceFirst(",47,[0-9.]+", ",47,7.6500000") : row);
     Replay jumped = Replay.of(recording(rows), SETTINGS);
     assertThat(jumped.alerts()).isEmpty();
-    // As recorded it is near another all the same: losses are counted on the rows as they are.
+    // Losses are counted on the rows as recorded, and even the displaced row is outside the minima.
     assertThat(jumped.losses()).isEmpty();
     rows.clear();
     fly(rows, "aaaaaa", 7, 450, 0, 300, level(35_000));
@@ -158,7 +158,7 @@ class ReplayTest {
     assertThat(Recording.read(csv, Fold.ODD).flights().getFirst().timeUs(0)).isZero();
   }
 
-  /** Rows in any order, twice, with other columns and names, are the same recording. */
+  /** Shuffled and duplicated rows, with reordered columns and other names, give the same result. */
   @Test
   void theOrderOfRowsAndColumnsDoesNotMatter() {
     List<String> rows = new ArrayList<>();
@@ -215,7 +215,7 @@ class ReplayTest {
         });
   }
 
-  /** Ten real minutes, with another geodesic program as the judge of every pair. */
+  /** Checks every pair in ten minutes of real traffic against GeographicLib. */
   @Test
   void theLossesOfTenRealMinutesAreThoseOfAnotherProgram() {
     Recording recording = tenMinutes();

@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What could be asked for, against an oracle that flies every aircraft in small steps. */
+/**
+ * Tests manoeuvre advice, partly against an oracle that simulates every aircraft in small steps.
+ */
 class SceneTest {
   private static final Minima MINIMA = new Minima(9_260_000, 800);
   private static final Minima HIGH = new Minima(9_260_000, 1_800);
@@ -76,7 +78,7 @@ class SceneTest {
         });
   }
 
-  /** A turn that solves one conflict by making another is not sold as good advice. */
+  /** A manoeuvre that solves one conflict but causes another is not ranked first. */
   @Test
   void theOneWhomAnAdvisedClimbWouldMeetIsNamed() {
     Scene scene =
@@ -145,7 +147,10 @@ class SceneTest {
     return all;
   }
 
-  /** Whether samples of the ways come inside the minima, made wider by so much. */
+  /**
+   * Returns whether sampled points of the paths come inside the minima, widened by the given
+   * margins.
+   */
   private static boolean lost(
       double[][] way, Snapshot self, Snapshot other, double metres, double feet) {
     double[] there = other.from(self);
@@ -173,7 +178,7 @@ class SceneTest {
     return way[leg][axis] + share * (way[leg + 1][axis] - way[leg][axis]);
   }
 
-  /** Another's way, place by place. */
+  /** Simulates the path of an aircraft that does not manoeuvre. */
   private static double[][] free(Snapshot from, double[] there, double turnS, String going) {
     double[][] way = new double[AHEAD_S / 5 + 1][];
     way[0] = new double[] {there[0], there[1], from.heightFt()};
@@ -212,7 +217,7 @@ class SceneTest {
     return way;
   }
 
-  /** The way of the one that is asked, place by place. */
+  /** Simulates the path of the aircraft that performs the manoeuvre. */
   private static double[][] asked(Snapshot from, Manoeuvre asked) {
     double[][] way = new double[AHEAD_S / 5 + 1][];
     way[0] = new double[] {0, 0, from.heightFt()};
