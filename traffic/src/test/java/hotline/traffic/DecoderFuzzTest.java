@@ -19,10 +19,10 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Any bytes of any format give reports and counted rejects, and what is reported can be kept as
- * tracks. Replays kept inputs in the build; the long suite searches for new ones for a short time,
- * and {@link DecoderLongFuzzTest} for a long one. The first byte says which format the rest is read
- * as, so that one search finds its way into all of them.
+ * Checks that every decoder accepts arbitrary bytes without throwing, and that its reports can be
+ * tracked. The first byte selects the format, so that one fuzzer reaches all decoders. The build
+ * replays the stored corpus, the long suite fuzzes briefly, and {@link DecoderLongFuzzTest} fuzzes
+ * for an hour.
  */
 class DecoderFuzzTest {
   private static final long NOW_US = 1_700_000_000_000_000L;

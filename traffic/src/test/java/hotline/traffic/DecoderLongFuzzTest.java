@@ -2,7 +2,9 @@ package hotline.traffic;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 
-/** The search of {@link DecoderFuzzTest} for an hour, when asked for: {@code traffic/pom.xml}. */
+/**
+ * Runs the fuzzer of {@link DecoderFuzzTest} for an hour, on request; see {@code traffic/pom.xml}.
+ */
 class DecoderLongFuzzTest {
   @FuzzTest(maxDuration = "1h")
   void everyFormatIsTotal(byte[] bytes) {

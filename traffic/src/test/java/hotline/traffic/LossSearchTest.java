@@ -9,13 +9,14 @@ import java.util.List;
 import net.sf.geographiclib.Geodesic;
 import org.junit.jupiter.api.Test;
 
-/** The search against hand-made encounters and against sampling with another geodesic program. */
+/** Tests the search with synthetic encounters, and against sampling with GeographicLib. */
 class LossSearchTest {
   private static final Minima FIVE_NM = new Minima(9_260_000, 1_000);
   private static final long SECOND_US = 1_000_000;
 
   /**
-   * How far the closed form and the geodesic of evenly moved aircraft may differ; see the class.
+   * The allowed difference between the closed form and the geodesic distance; see {@link
+   * LossSearch#continuous}.
    */
   private static final double BOUND_MM = 1_000;
 

@@ -31,7 +31,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What real receivers and trackers send, from the bytes to tracks and alerts. */
+/** Tests the output of real receivers and trackers end to end, from bytes to tracks and alerts. */
 class ReceiversTest {
   private static final long NOW_US = 1_800_000_000_000_000L;
   private static final HexFormat HEX = HexFormat.of();
@@ -57,7 +57,7 @@ class ReceiversTest {
     return watch.situations();
   }
 
-  /** Id, place, pressure height and knots. */
+  /** Formats each track as its ID, position, pressure altitude and speed in knots. */
   private static List<String> seen(List<TargetReport> reports) {
     return tracks(reports).stream()
         .map(each -> {
@@ -78,7 +78,7 @@ class ReceiversTest {
     return beast(name, _ -> {});
   }
 
-  /** The frames of a sample, each changed and given its new parity. */
+  /** Decodes a Beast sample after modifying each frame and recomputing its parity. */
   private static List<TargetReport> beast(String name, Consumer<byte[]> change) {
     List<BeastStream.Frame> frames = new BeastStream().add(sample(name));
     BeastClock clock = new BeastClock(frames);
@@ -225,8 +225,8 @@ class ReceiversTest {
         .isEqualTo(new Asterix(List.of(), Map.of(Asterix.Reject.COASTED, 1L)));
     assertThat(systemTrack("004d", "0101010102"))
         .isEqualTo(new Asterix(List.of(), Map.of(Asterix.Reject.FLIGHT_PLAN_ONLY, 1L)));
-    // Tentative, correlated with a plan, not seen by every kind of sensor: an aircraft all the
-    // same.
+    // A track that is tentative, correlated with a plan, or not seen by every sensor is still an
+    // aircraft.
     assertThat(systemTrack("004d", "03110160").reports()).hasSize(1);
   }
 

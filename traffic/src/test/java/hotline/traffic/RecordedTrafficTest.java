@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Reading recordings: strict, total, counted. */
+/**
+ * Tests that recordings are parsed strictly, that invalid rows are counted, and that parsing never
+ * throws.
+ */
 class RecordedTrafficTest {
   private static final String HEADING = "time_s,icao24,callsign,lat_deg,lon_deg,baro_alt_ft\n";
   private static final long SECOND_US = 1_000_000;

@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.zip.GZIPInputStream;
 
-/** The wire samples of others among the test resources; see the README beside them. */
+/** Loads third-party sample feeds from the test resources; see the README beside them. */
 public final class Samples {
   private Samples() {}
 
-  /** A sample, unpacked. */
+  /** Returns the bytes of a sample, decompressed if necessary. */
   public static byte[] bytes(String name) {
     try (InputStream in =
             Objects.requireNonNull(Samples.class.getResourceAsStream("/hotline/traffic/" + name));
@@ -24,12 +24,12 @@ public final class Samples {
     }
   }
 
-  /** The lines of a sample. */
+  /** Returns the lines of a sample. */
   public static List<String> lines(String name) {
     return new String(bytes(name), StandardCharsets.US_ASCII).lines().toList();
   }
 
-  /** The rows of a table below its heading, cut at the commas. */
+  /** Returns the rows of a CSV sample without its heading, split at the commas. */
   public static List<List<String>> rows(String name) {
     return lines(name).stream().skip(1).map(line -> Arrays.asList(line.split(",", -1))).toList();
   }

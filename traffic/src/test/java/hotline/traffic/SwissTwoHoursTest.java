@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 
-/** The demo's two hours of real traffic, laid over each other. */
+/** Tests the loss search on the demo's two hours of real traffic, superimposed on each other. */
 class SwissTwoHoursTest {
   private static final Path EXTRACT =
       Path.of("../cli/src/main/resources/hotline/cli/demo/swiss-two-hours.csv.gz");

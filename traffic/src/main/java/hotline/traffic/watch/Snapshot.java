@@ -5,20 +5,19 @@ import hotline.traffic.separation.RelativeMotion;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of one aircraft at one instant, ready for predicting.
+ * The estimated state of one aircraft at one instant, used as the input for prediction.
  *
- * @param latDegrees W84
- * @param lngDegrees W84
- * @param heightFt pressure height, or geometric height if {@code geometricOnly}
- * @param speedMps over ground
- * @param trackRadians over ground, clockwise from true north
- * @param climbFps reported vertical rate, feet a second
- * @param steadyClimbFps the same, 0 where the heights of the last seconds say that it is level
- * @param turnRadiansPerS rate of turn over the last seconds, clockwise; 0 where that is not known
- * @param clearedFt pressure height that it is cleared for, or has selected; NaN where that is not
- *     known
- * @param declared how it goes on by what was declared, if it keeps to that
- * @param geometricOnly whether the aircraft reports no pressure height
+ * @param latDegrees the W84 latitude
+ * @param lngDegrees the W84 longitude
+ * @param heightFt the pressure altitude, or the geometric height if {@code geometricOnly}
+ * @param speedMps the ground speed
+ * @param trackRadians the ground track, clockwise from true north
+ * @param climbFps the reported vertical rate, in feet per second
+ * @param steadyClimbFps the filtered vertical rate, which is 0 if recent heights show level flight
+ * @param turnRadiansPerS the recent rate of turn, clockwise; 0 if unknown
+ * @param clearedFt the cleared or selected pressure altitude; NaN if unknown
+ * @param declared its future path according to its declaration; null if it follows none
+ * @param geometricOnly whether the aircraft reports no pressure altitude
  * @param geometricOffsetFt the geometric height minus {@code heightFt}; NaN if it reports none
  */
 record Snapshot(
@@ -36,22 +35,26 @@ record Snapshot(
     boolean geometricOnly,
     double geometricOffsetFt) {
   /**
-   * The trend from earlier reports.
+   * Information derived from earlier reports.
    *
-   * @param levelFt the height at which it last flew level; NaN if it has not
-   * @param oddness how far aircraft of its direction prefer odd levels here: see {@link LevelUsage}
+   * @param levelFt the height at which the aircraft last flew level; NaN if it has not
+   * @param oddness how strongly aircraft in its direction prefer odd levels here; see {@link
+   *     LevelUsage}
    */
   record Trend(double levelFt, double oddness) {
     static final Trend NONE = new Trend(Double.NaN, 0);
   }
 
-  /** One that leaves its level for another climbs or descends so fast: 1,500 ft/min. */
+  /** The assumed vertical rate of an aircraft that leaves its level: 1,500 ft/min. */
   static final double LEAVING_FPS = 1_500 / 60.0;
 
-  /** An aircraft within so much of a level is on it: reported heights jitter by 100 ft. */
+  /**
+   * An aircraft within this distance of a level counts as being at it, because reported heights
+   * jitter by 100 ft.
+   */
   static final double ON_LEVEL_FT = 200;
 
-  /** One of which nothing was declared. */
+  /** Creates a snapshot without a declared path, trend or geometric height. */
   Snapshot(
       double latDegrees,
       double lngDegrees,
@@ -78,7 +81,7 @@ record Snapshot(
         Double.NaN);
   }
 
-  /** The same with its declaration. */
+  /** Returns a copy with the given declared path. */
   Snapshot declared(@Nullable Declared by) {
     return new Snapshot(
         latDegrees,
@@ -150,28 +153,34 @@ record Snapshot(
         steadyClimbFps);
   }
 
-  /** The same with its declaration taken as this party's own word, or as another's. */
+  /** Returns a copy whose declared path is marked as this party's own, or as another party's. */
   Snapshot declaredBy(boolean own) {
     return declared == null || declared.own() == own ? this : declared(declared.by(own));
   }
 
-  /** Whether it is level, and cleared for another level. */
+  /** Returns whether the aircraft is level but cleared to another level. */
   boolean isToLeave() {
     return steadyClimbFps == 0 && Math.abs(clearedFt - heightFt) > ON_LEVEL_FT;
   }
 
-  /** Whether it climbs or descends to the level that it is cleared for. */
+  /** Returns whether the aircraft is climbing or descending towards its cleared level. */
   boolean isOnTheWay() {
     return steadyClimbFps != 0
         && (clearedFt - heightFt) * Math.signum(steadyClimbFps) > ON_LEVEL_FT;
   }
 
-  /** The rate at which its height changes, or will; signed. */
+  /**
+   * Returns the signed vertical rate that the aircraft has, or is expected to have when it leaves
+   * its level.
+   */
   double intendedClimbFps() {
     return isToLeave() ? Math.copySign(LEAVING_FPS, clearedFt - heightFt) : steadyClimbFps;
   }
 
-  /** The same so much later, if it goes straight on. */
+  /**
+   * Returns this state extrapolated in a straight line by the given time, without its declared
+   * path.
+   */
   Snapshot moved(double seconds) {
     return new Snapshot(
         latDegrees + seconds * northMps() / Ellipsoid.northPerDegree(latDegrees),
@@ -189,21 +198,24 @@ record Snapshot(
         geometricOffsetFt);
   }
 
-  /** A declared way that stays this near to going straight on is as good as that. */
+  /**
+   * A declared path that deviates from straight flight by at most this distance is treated as
+   * straight.
+   */
   static final double STRAIGHT_M = 200;
 
-  /** Whether it is declared to go otherwise than straight on. */
+  /** Returns whether the aircraft has a declared path that is not straight. */
   boolean bends() {
     return declared != null && declared.bends(eastMps(), northMps());
   }
 
-  /** How far it may go over the ground within a time. */
+  /** Returns the maximum ground distance that the aircraft may cover in the given time. */
   double reachM(double seconds) {
     double straight = speedMps * seconds;
     return declared == null ? straight : DeclaredWay.reachM(straight);
   }
 
-  /** By how much its height may change within a time. */
+  /** Returns the maximum change in height in the given time. */
   double reachFt(double seconds) {
     double climbs = Math.abs(intendedClimbFps()) * seconds;
     return declared == null ? climbs : Math.max(climbs, declared.mostFtFrom(heightFt));
@@ -218,8 +230,9 @@ record Snapshot(
   }
 
   /**
-   * Metres east and north from the other aircraft to this one, in a plane through the middle
-   * latitude: off by less than 0.1 % up to 100 km below 60° of latitude.
+   * Returns the offset from the other aircraft to this one, in metres east and north. It uses a
+   * plane at their mean latitude, whose error is below 0.1 % within 100 km and below 60° of
+   * latitude.
    */
   double[] from(Snapshot other) {
     double middle = (latDegrees + other.latDegrees) / 2;
@@ -229,7 +242,10 @@ record Snapshot(
     };
   }
 
-  /** How this one moves as seen from the other if both go straight on, in the same plane. */
+  /**
+   * Returns this aircraft's straight-line motion relative to the other, in the plane of {@link
+   * #from}.
+   */
   RelativeMotion seenFrom(Snapshot other) {
     double[] apart = from(other);
     return new RelativeMotion(
@@ -241,7 +257,7 @@ record Snapshot(
         steadyClimbFps - other.steadyClimbFps);
   }
 
-  /** A difference of longitudes, not around the earth the other way. */
+  /** Wraps a difference of longitudes into the range −180° to 180°. */
   static double shortWay(double lngDegrees) {
     return lngDegrees > 180 ? lngDegrees - 360 : lngDegrees < -180 ? lngDegrees + 360 : lngDegrees;
   }

@@ -3,12 +3,12 @@ package hotline.traffic.watch;
 import hotline.traffic.watch.Predictor.Prediction;
 
 /**
- * A pair whose loss is, or was lately, predicted.
+ * The alert state of a pair for which a loss of separation is, or was recently, predicted.
  *
- * <p>A prediction is confirmed before it is raised: it must have held for {@link #CONFIRM_US} or at
- * two updates, if updates come more seldom than that; a loss that is nearer than {@link #AT_ONCE_S}
- * is raised at once. It is one alert as long as the prediction holds, gaps of up to {@link #GAP_US}
- * included.
+ * <p>An alert is raised only once the prediction is confirmed: after it has held for {@link
+ * #CONFIRM_US}, or immediately if updates are at least that far apart or the loss is within {@link
+ * #AT_ONCE_S}. The same alert continues as long as the prediction holds, including gaps of up to
+ * {@link #GAP_US}. This class is not thread-safe.
  */
 final class Standing {
   private static final long GAP_US = 60_000_000;
@@ -21,16 +21,16 @@ final class Standing {
   private long predictedUs;
   private Cause cause = Cause.STRAIGHT;
 
-  /** Nothing is raised yet. */
+  /** Creates the state for a prediction first made at the given time. No alert is raised yet. */
   Standing(long sinceUs) {
     this.sinceUs = sinceUs;
     lastUs = sinceUs;
   }
 
   /**
-   * Takes a prediction.
+   * Records a prediction, and raises the alert if that confirms it.
    *
-   * @param updateUs when all pairs were looked at before
+   * @param updateUs the time of the previous update
    */
   void update(Prediction predicted, long timeUs, long updateUs) {
     lastUs = timeUs;
@@ -43,7 +43,7 @@ final class Standing {
     }
   }
 
-  /** Raises it, for a loss that begins at {@code beginsUs}. */
+  /** Raises the alert for a loss that begins at {@code beginsUs}. */
   void raise(long timeUs, long beginsUs, Cause why) {
     firstUs = timeUs;
     lastUs = timeUs;
@@ -51,7 +51,7 @@ final class Standing {
     cause = why;
   }
 
-  /** It stands at this time. */
+  /** Records that the alert still applies at the given time. */
   void hold(long timeUs) {
     lastUs = timeUs;
   }
@@ -60,22 +60,24 @@ final class Standing {
     return firstUs >= 0;
   }
 
-  /** Whether what is predicted now belongs to another alert. */
+  /**
+   * Returns whether the alert has lapsed for so long that a new prediction would be a new alert.
+   */
   boolean isOver(long timeUs) {
     return timeUs - lastUs > GAP_US;
   }
 
-  /** When it was raised, −1 if it was not. */
+  /** Returns when the alert was raised, or −1 if it has not been. */
   long firstUs() {
     return firstUs;
   }
 
-  /** When the prediction last held. */
+  /** Returns when the prediction last held. */
   long lastUs() {
     return lastUs;
   }
 
-  /** When the loss was to begin, as predicted when it was raised. */
+  /** Returns the start of the loss, as predicted when the alert was raised. */
   long predictedUs() {
     return predictedUs;
   }

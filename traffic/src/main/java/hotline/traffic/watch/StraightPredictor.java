@@ -8,16 +8,20 @@ import hotline.traffic.separation.RelativeMotion;
 import java.util.List;
 import java.util.Optional;
 
-/** The baseline: both go straight on as their last report says, through the closed form. */
+/**
+ * The baseline predictor, which assumes that both aircraft continue at their last reported
+ * velocity.
+ */
 record StraightPredictor(Minima minima, int lookAheadS) implements Predictor {
-  /** No two aircraft close faster than this. */
+  /** The assumed maximum closing speed of two aircraft. */
   private static final double CLOSING_MPS = 700;
 
   private static final double EARTH_RADIUS_M = 6_350_000;
 
   /**
-   * The pairs for which it may predict a loss. It computes in a plane and the search on the globe:
-   * over a way of length L they differ by less than 2 L² (1 + tan latitude) / R.
+   * Returns the pairs for which this predictor could report a loss. It computes in a plane, whereas
+   * the search works on the globe; over a path of length L, the two differ by less than 2 L² (1 +
+   * tan latitude) / R.
    */
   Candidates.Pairs candidates(List<Snapshot> now) {
     Movers movers = new Movers(now.size());

@@ -5,27 +5,28 @@ import hotline.traffic.report.AircraftLimits;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows one aircraft while its rows come: bridges short gaps, and leaves out impossible values.
+ * Filters the reports of one aircraft into a state for prediction, bridging short gaps and
+ * discarding impossible values.
  *
  * <ul>
- *   <li>A position that the aircraft cannot have flown to ({@link AircraftLimits#FASTEST_MPS}) is
- *       left out, until three in a row agree with each other.
- *   <li>A position that is repeated to the last digit while the aircraft flies is stale: it is
- *       moved on from the last fresh one for at most {@link #CARRY_US}.
- *   <li>A height beyond {@link AircraftLimits}, or reached faster than {@link #FASTEST_CLIMB_FPS},
- *       is unknown. Unknown heights, speeds, tracks and rates are those last heard, for at most
- *       {@link #CARRY_US}; after that nothing is predicted, unless only the rate is missing: such
- *       an aircraft counts as level.
+ *   <li>A position that the aircraft cannot have reached ({@link AircraftLimits#FASTEST_MPS}) is
+ *       discarded, until the third such position in a row.
+ *   <li>A position that is repeated exactly while the aircraft is moving is stale. The last fresh
+ *       position is then extrapolated for at most {@link #CARRY_US}.
+ *   <li>A height that is outside {@link AircraftLimits}, or implies a rate above {@link
+ *       #FASTEST_CLIMB_FPS}, is treated as unknown. For an unknown height, speed, track or rate,
+ *       the last known value is used for at most {@link #CARRY_US}. After that no prediction is
+ *       made, unless only the rate is missing, in which case the aircraft counts as level.
  * </ul>
  *
- * <p>Not thread-safe.
+ * <p>This class is not thread-safe.
  */
 final class Tracker {
   static final long CARRY_US = 15_000_000;
 
   /**
-   * A lower selected level may be a height above the sea by the local pressure, where transition
-   * altitudes are highest; that is no pressure height.
+   * The lowest selected level that is used. Where transition altitudes are highest, a lower one may
+   * be a QNH altitude rather than a pressure altitude.
    */
   static final double CLEARED_LOWEST_FT = 18_000;
 
@@ -38,10 +39,10 @@ final class Tracker {
 
   private static final double LEVEL_FPM = 150;
 
-  /** A level aircraft counts for the usage of levels once in this time. */
+  /** The interval at which a level aircraft is counted in the {@link LevelUsage}. */
   private static final long COUNTED_US = 60_000_000;
 
-  /** A value and when it was heard. */
+  /** A value and when it was reported. */
   private static final class TimedValue {
     private double value = Double.NaN;
     private long timeUs;
@@ -72,17 +73,17 @@ final class Tracker {
   private long countedUs = -COUNTED_US;
   private final LevelUsage usage;
 
-  /** All aircraft of one sky share the usage of levels. */
+  /** Creates a tracker. All aircraft of one watch share the same {@code usage}. */
   Tracker(LevelUsage usage) {
     this.usage = usage;
   }
 
   /**
-   * The reported values of an aircraft at one instant; NaN is not known.
+   * The reported values of an aircraft at one instant. Unknown values are NaN.
    *
-   * @param samePlace whether the place is that before it to the last digit
-   * @param heightFt pressure height
-   * @param clearedFt level that the aircraft is cleared for, or has selected
+   * @param samePlace whether the position exactly equals the previous one
+   * @param heightFt the pressure altitude
+   * @param clearedFt the cleared or selected level
    */
   record Sight(
       long timeUs,
@@ -95,7 +96,9 @@ final class Tracker {
       double climbFpm,
       double clearedFt) {}
 
-  /** Takes a report; returns the new state, or null if it is not enough for a prediction. */
+  /**
+   * Applies a report and returns the new state, or null if too little is known for a prediction.
+   */
   @Nullable Snapshot update(Sight reported) {
     Sight sight = derived.added(reported);
     long timeUs = sight.timeUs();
@@ -160,7 +163,9 @@ final class Tracker {
     }
   }
 
-  /** Whether the place is believed. */
+  /**
+   * Updates the position and returns true, unless the new one is rejected as an implausible jump.
+   */
   private boolean updatePlace(double lat, double lng, long timeUs) {
     double north = (lat - latDegrees) * Ellipsoid.northPerDegree(lat);
     double east = Snapshot.shortWay(lng - lngDegrees) * Ellipsoid.eastPerDegree(lat);
@@ -177,8 +182,8 @@ final class Tracker {
   }
 
   /**
-   * The rate of climb, 0 where the aircraft is level: heights have steps of 25 ft and jitter, and a
-   * reported rate lags behind a level-off.
+   * Returns the filtered vertical rate, which is 0 in level flight. Filtering is needed because
+   * heights have steps of 25 ft and jitter, and the reported rate lags behind a level-off.
    */
   private static double steadyFpm(double meanFpm, double reportedFpm) {
     if (!Double.isNaN(meanFpm)) {

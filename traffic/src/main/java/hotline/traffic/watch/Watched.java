@@ -14,7 +14,7 @@ final class Watched {
 
   private long placeUs = Long.MIN_VALUE;
 
-  /** The last update in which it flew. */
+  /** The time of the last update in which the track was live and airborne. */
   private long seenUs;
 
   private @Nullable Snapshot known;
@@ -25,7 +25,9 @@ final class Watched {
     this.geometricUsage = geometricUsage;
   }
 
-  /** Its state now, its place moved on straight; null if nothing can be predicted. */
+  /**
+   * Returns the track's state extrapolated to the given time, or null if no prediction is possible.
+   */
   @Nullable Snapshot at(long nowUs, Track track, Place place) {
     seenUs = nowUs;
     if (track.placeUs() > placeUs) {

@@ -6,40 +6,43 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Several ways in which each aircraft may go on, each with a weight: the share of the weight that
- * leads to a loss decides.
+ * Predicts losses of separation from several weighted hypotheses about each aircraft's path. An
+ * alert depends on the total weight of the combinations that lead to a loss.
  *
- * <p>In plan: straight; or, while it turns, straight at once, after a short and after a longer turn
- * at the same rate. In height: level; or on at its rate, or levelling off at one of the next
- * thousands of feet, the likelier the slower it climbs or descends, and likelier still where one
- * party's controllers keep both apart: they level aircraft off below each other. Where the level is
- * known that an aircraft is cleared for or has selected, that way has most of the weight: it goes
- * there, or leaves its level for it. An aircraft that keeps to its declaration has that as a way of
- * its own, in plan and height at once. Each way of one aircraft meets each way of the other; along
- * both, at steps of {@link #STEP_S}, the chance that they are inside the minima is that of two
- * normal deviates, taken by their logistic approximation; the greatest along the way counts.
+ * <p>Horizontally, an aircraft flies straight. If it is turning, it may roll out at once, or after
+ * a short or a long turn at the same rate. Vertically, it stays level, continues at its rate, or
+ * levels off at one of the next thousands of feet. A level-off is more likely at a low rate, and
+ * more likely still if one party's controllers separate both aircraft. If the cleared or selected
+ * level is known, reaching it gets most of the weight. A declared path that the aircraft is
+ * following is one more hypothesis, both horizontal and vertical.
  *
- * <p>The ways are not followed to the end of a long look-ahead: farther ahead than little more than
- * a minute they spread so far that most alerts would be wrong. Numbers: {@link Tuning}. Not
- * thread-safe.
+ * <p>Every hypothesis of one aircraft is combined with every hypothesis of the other. At steps of
+ * {@link #STEP_S}, the probability of being inside the minima is computed from two normal errors,
+ * using the logistic approximation, and the maximum along the path is taken. Paths are followed for
+ * little more than a minute, even with a longer look-ahead, because beyond that most alerts would
+ * be false. The parameters are in {@link Tuning}.
  *
- * <p>These gained nothing on the even hours: to look farther ahead where the ways agree, to smooth
- * places or rates, to take a falling rate for the sign of a level-off.
+ * <p>On the tuning data, nothing was gained by looking farther ahead where the hypotheses agree, by
+ * smoothing positions or rates, or by treating a decreasing rate as a sign of a level-off.
+ *
+ * <p>This class is not thread-safe.
  */
 final class WayPredictor implements Predictor {
   private static final double STEP_S = 5;
   private static final double CLOSING_MPS = 1_100 * AircraftLimits.MPS_PER_KNOT;
   private static final int LEVELS = 3;
 
-  /** How likely it is that an aircraft on its way to a cleared level ends there. */
+  /** The probability that an aircraft moving towards its cleared level stops there. */
   private static final double KEEPS_CLEARANCE = 0.9;
 
-  /** How likely it is that one that is still level leaves for its cleared level now. */
+  /** The probability that an aircraft that is still level leaves for its cleared level now. */
   private static final double LEAVES_NOW = 0.5;
 
   private static final double LEVEL_FT = 1_000;
 
-  /** A normal deviate's distribution is within 0.01 of a logistic one with this slope. */
+  /**
+   * The slope at which the logistic function is within 0.01 of the normal distribution function.
+   */
   private static final double LOGISTIC = 1.7;
 
   private final double horizontalM;
@@ -59,8 +62,9 @@ final class WayPredictor implements Predictor {
   }
 
   /**
-   * The ways of one aircraft: places relative to now, heights, weights; the first in plan and the
-   * last in height go on as it does, the first in height as it is cleared to if {@code intent}.
+   * The path hypotheses of one aircraft: horizontal offsets ("plans"), height profiles ("bands"),
+   * and their weights. The first plan and the last band continue straight at the present rate. If
+   * {@code intent} is set, the first band leads to the cleared level.
    */
   private static final class Ways {
     private int plans;
@@ -84,7 +88,10 @@ final class WayPredictor implements Predictor {
       return isDeclared(plan) || (intent && band == 0);
     }
 
-    /** A declared way is one in plan and height together: the last plan, with the last band. */
+    /**
+     * Returns whether the plan is the declared path, which is the last plan and has a band of its
+     * own.
+     */
     boolean isDeclared(int plan) {
       return declared && plan == plans - 1;
     }
@@ -101,7 +108,10 @@ final class WayPredictor implements Predictor {
       return isDeclared(plan) ? bands + 1 : bands;
     }
 
-    /** Adds a declared way if there is one of this kind; whether it did. */
+    /**
+     * Adds the declared path if its {@link Declared#mayOutweigh} equals {@code own}, and returns
+     * whether it did.
+     */
     boolean declare(@Nullable Declared by, boolean own) {
       if (by == null || by.mayOutweigh() != own) {
         return false;
@@ -134,7 +144,7 @@ final class WayPredictor implements Predictor {
     double needed = standing ? Tuning.HOLD : Tuning.RAISE;
     declare(one, other, true);
     Meeting meeting = new Meeting(apart);
-    // Another party's declaration may add an alert, and never keeps one back.
+    // Another party's declaration may add an alert, but never suppresses one.
     if (meeting.share < needed && declare(one, other, false)) {
       meeting = new Meeting(apart);
     }
@@ -148,7 +158,7 @@ final class WayPredictor implements Predictor {
     return theirs.declare(other.declared(), own) || added;
   }
 
-  /** The meeting of two aircraft's ways. */
+  /** Evaluates all combinations of the two aircraft's hypotheses. */
   private final class Meeting {
     private final double[] apart;
     private final double[] chance = new double[steps];
@@ -220,7 +230,8 @@ final class WayPredictor implements Predictor {
   }
 
   /**
-   * How far a way has climbed or descended; 0 once it is level, because levels are kept exactly.
+   * Returns the height change of a profile so far, or 0 once it has levelled off, because levels
+   * are held accurately.
    */
   private static double underWayFt(double[] heights, int step) {
     return step == 0 || heights[step] == heights[step - 1]
@@ -235,7 +246,10 @@ final class WayPredictor implements Predictor {
     return levels ? Cause.LEVEL_OFF : Cause.STRAIGHT;
   }
 
-  /** The chance of a normal deviate to be below 0 whose mean is so many deviations above. */
+  /**
+   * Returns the probability that a normal variable is negative, given its mean in standard
+   * deviations.
+   */
   private static double below(double deviations) {
     return deviations > 8 ? 0 : 1 / (1 + Math.exp(LOGISTIC * deviations));
   }
@@ -280,7 +294,7 @@ final class WayPredictor implements Predictor {
     band(ways, from, rate, rate > 0 ? Double.MAX_VALUE : -Double.MAX_VALUE, left + goesOn);
   }
 
-  /** Log-odds that an aircraft that gets to a level stays there. */
+  /** Returns the log-odds that the aircraft levels off on reaching the given level. */
   private static double levelOdds(Snapshot from, double level, boolean sameParty) {
     double rate = from.steadyClimbFps();
     double odds =
@@ -296,7 +310,10 @@ final class WayPredictor implements Predictor {
     return Double.isNaN(changeFt) ? odds : odds - Tuning.EVEN_ODDS * LevelUsage.oddness(changeFt);
   }
 
-  /** The level that lies so many after the next on the way. */
+  /**
+   * Returns the level that lies {@code later} levels beyond the next one in the direction of
+   * travel.
+   */
   private double level(double heightFt, double rate, int later) {
     double passed = -Tuning.PASSED_FT / LEVEL_FT;
     double next =

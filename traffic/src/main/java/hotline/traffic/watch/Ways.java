@@ -4,49 +4,49 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The ways that aircraft may go, in the plane round one of them: a way is the chain of straight
- * legs between its places every {@link #STEP_S} seconds, so what two ways come to is found leg by
- * leg in closed form.
+ * Generates the possible paths of aircraft in a plane centred on one of them. A path consists of
+ * straight legs of {@link #STEP_S} seconds each, so two paths can be compared leg by leg in closed
+ * form.
  */
 final class Ways {
   /** Length of a leg, seconds. */
   static final int STEP_S = 5;
 
   /**
-   * So long passes before an aircraft does what is asked for: an officer asks by message or voice,
-   * and the other side's relay asks the pilot. It is an assumption; a relay of two hops takes
+   * The assumed delay before an aircraft begins a requested manoeuvre: an officer asks by message
+   * or voice, and the other party relays the request to the pilot. A relay with two hops takes
    * longer.
    */
   static final int REACTION_S = 20;
 
   static final double ASKED_TURN_DEGREES = 30;
 
-  /** An airliner in level flight banks for some 1.5° a second. */
+  /** The assumed rate of turn, which is typical of an airliner in level flight. */
   static final double ASKED_TURN_DEGREES_PER_S = 1.5;
 
   static final double ASKED_CLIMB_FPS = 1_500 / 60.0;
   static final double LEVEL_FT = 1_000;
 
-  /** An aircraft within so much of a level is on it. */
+  /** An aircraft within this distance of a level counts as being at it. */
   static final double ON_LEVEL_FT = 100;
 
-  /** One that turns may go on turning for so long. */
+  /** How long an aircraft that is turning may continue its turn. */
   private static final double TURNS_ON_S = Tuning.LONG_TURN_S;
 
   private final int steps;
 
-  /** Ways of so many seconds, rounded up to whole legs. */
+  /** Creates a generator for paths of the given duration, rounded up to whole legs. */
   Ways(int lookAheadS) {
     steps = Math.ceilDiv(lookAheadS, STEP_S);
   }
 
   /**
-   * A way.
+   * A path, sampled at the ends of its legs.
    *
-   * @param eastM from the middle of the plane, at the ends of the legs
-   * @param northM likewise
-   * @param heightFt likewise
-   * @param trackRadians at the end
+   * @param eastM the eastward offsets from the centre of the plane
+   * @param northM the northward offsets from the centre of the plane
+   * @param heightFt the heights
+   * @param trackRadians the final track
    */
   @SuppressWarnings("ArrayRecordComponent") // made once, never compared
   record Way(double[] eastM, double[] northM, double[] heightFt, double trackRadians) {
@@ -56,8 +56,9 @@ final class Ways {
   }
 
   /**
-   * How it goes on, without being asked: straight or turning on, at its rate, levelling off, to the
-   * level that it is cleared for, or as it was declared to, for as long as that is looked ahead.
+   * Returns the likely paths of an aircraft that receives no request. It may fly straight or
+   * continue its turn; maintain its rate, level off or proceed to its cleared level; or follow its
+   * declared path.
    */
   List<Way> of(Snapshot from, double eastM, double northM) {
     List<Way> all = new ArrayList<>();
@@ -95,7 +96,7 @@ final class Ways {
     return all;
   }
 
-  /** By what was declared, and straight and level on from where that ends. */
+  /** Returns the declared path, extrapolated straight and level beyond its last sample. */
   private Way declared(Snapshot from, Declared by, double eastM, double northM) {
     double[] east = new double[steps + 1];
     double[] north = new double[steps + 1];
@@ -112,7 +113,10 @@ final class Ways {
     return new Way(east, north, height, from.trackRadians());
   }
 
-  /** How it goes if it is asked for this: as it does until it reacts, then so. */
+  /**
+   * Returns the path of an aircraft that continues unchanged during the reaction time and then
+   * performs the manoeuvre.
+   */
   Way of(Snapshot from, double eastM, double northM, Manoeuvre manoeuvre) {
     double rate = from.steadyClimbFps();
     double then = from.heightFt() + rate * REACTION_S;
@@ -146,7 +150,9 @@ final class Ways {
     return way(from, eastM, northM, turning, climbing);
   }
 
-  /** The level that is asked for; for a manoeuvre without one, the height at the end. */
+  /**
+   * Returns the target level of a manoeuvre or, if it has none, the height at the end of the path.
+   */
   double level(Snapshot from, Manoeuvre manoeuvre) {
     double rate = from.steadyClimbFps();
     double then = from.heightFt() + rate * REACTION_S;
@@ -159,14 +165,14 @@ final class Ways {
     };
   }
 
-  /** Above FL 410 only odd thousands are levels: an even one gives the next in a direction. */
+  /** Rounds to a usable level in the given direction. Above FL 410, only odd thousands are used. */
   private static double inUse(double levelFt, int direction) {
     return levelFt > 41_000 && levelFt % (2 * LEVEL_FT) == 0
         ? levelFt + direction * LEVEL_FT
         : levelFt;
   }
 
-  /** The next thousand of feet on the way; one that is nearly reached is the next. */
+  /** Returns the next whole thousand of feet in the direction of travel, however close it is. */
   private static double nextLevel(double heightFt, double rate) {
     return LEVEL_FT
         * (rate > 0 ? Math.floor(heightFt / LEVEL_FT) + 1 : Math.ceil(heightFt / LEVEL_FT) - 1);

@@ -1,24 +1,26 @@
 /**
- * The watch over traffic. Live tracks enter; alerts leave, with possible manoeuvres for either
- * side. Or the text of a recording enters; its losses of separation leave, with the alerts and how
- * good they were.
+ * Conflict detection. For live tracks, it produces alerts with possible manoeuvres for either
+ * party. For a recording, it produces the actual losses of separation, the alerts, and a score of
+ * their quality.
  *
- * <p>A recording is walked instant by instant as live traffic would come: an alert knows nothing of
- * later rows. No clock, no I/O, no chance; the same recording gives the same report. Recordings
- * have only pressure heights: a row without one is in no loss and in no prediction.
+ * <p>A recording is processed instant by instant, like live traffic, so an alert never depends on
+ * later rows. The package uses no clock or I/O and is deterministic: the same recording gives the
+ * same report. Recordings have only pressure altitudes, and a row without one takes no part in
+ * losses or predictions.
  *
- * <p>Motion alone foresees at most 303 of the 339 losses of folded odd hours (docs/traffic.md):
- * before the others the aircraft are level, and fly straight or turn, until the last minute. Where
- * others had flown before does not tell it either. Of 44 aircraft that began such a manoeuvre, 3
- * were where more than a third of the flights of the even hours had done the same; of 3,000 level
- * aircraft taken by chance 53 were at such places, and 4 of these left their level. So flows
- * learned from traffic would add more nuisance than losses foreseen.
+ * <p>Motion alone can foresee at most 303 of the 339 losses in the folded odd hours
+ * (docs/traffic.md). In the others, the aircraft fly level, straight or in a steady turn, until the
+ * last minute. Earlier traffic does not predict these manoeuvres either. Of 44 aircraft that began
+ * one, only 3 were at a place where more than a third of the flights of the even hours had done the
+ * same. Of 3,000 randomly chosen level aircraft, 53 were at such places, and only 4 of those left
+ * their level. Learning flows from traffic would therefore add more nuisance alerts than foreseen
+ * losses.
  *
- * <p>{@link hotline.traffic.watch.Replay} and the classes that only it uses evaluate the watch.
- * They are released in this package; the live watch must never use them.
+ * <p>{@link hotline.traffic.watch.Replay} and its helper classes evaluate the watch. They stay in
+ * this package because they have been released here; the live watch must never use them.
  *
- * <p>Distances are straight chords between the points of the ellipsoid below the aircraft: at 5 NM
- * less than 1 mm shorter than the geodesic.
+ * <p>Distances are chords between the points of the ellipsoid below the aircraft. At 5 NM, a chord
+ * is less than 1 mm shorter than the geodesic.
  */
 @NullMarked
 package hotline.traffic.watch;
