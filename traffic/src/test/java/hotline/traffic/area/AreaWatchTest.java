@@ -56,7 +56,10 @@ class AreaWatchTest {
         climbFps);
   }
 
-  /** Returns an aircraft that flies north at 200 m/s, so many metres north of the centre. */
+  /**
+   * Returns an aircraft that flies north at 200 m/s, the given number of metres north of the
+   * centre.
+   */
   private static AircraftState northbound(String id, long metres) {
     Position at = CENTRE.toward(metres < 0 ? 180_000 : 0, 1_000 * Math.abs(metres));
     return state(id, at, 21_000, 0, 200, 0);

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
- * Both categories against what was encoded by another program, field by field; and hostile bytes.
+ * Checks both categories field by field against data from an independent encoder, and against
+ * corrupted input.
  */
 class AsterixSampleTest {
   @Test
@@ -75,7 +76,7 @@ class AsterixSampleTest {
     return Objects.requireNonNull(value);
   }
 
-  /** One record with every item that is read, made by hand from the specification. */
+  /** Uses hand-encoded records for the items that the sample does not contain. */
   @Test
   void whatTheSampleLacksIsReadToo() {
     // Time 1 s; squawk 7700; geometric height 1,600 × 6.25 ft; cleared to FL350.
@@ -95,7 +96,7 @@ class AsterixSampleTest {
     }
   }
 
-  /** What comes behind an item is found only if the length of each part of it is right. */
+  /** The data after an item can be found only if the length of each of its parts is correct. */
   @Test
   void everyItemOfBothEditionsIsMeasured() {
     List<String> blocks =
@@ -117,7 +118,7 @@ class AsterixSampleTest {
     assertThat(adsB.reports().getLast().pressureFt()).isEqualTo(-105_200);
   }
 
-  /** A height that a tracker has corrected to the pressure of a place is no pressure height. */
+  /** An altitude that the tracker has corrected to QNH is not a pressure altitude. */
   @Test
   void aTrackersOwnLevelStandsInForTheMeasuredOne() {
     assertThat(level("0578")).isEqualTo(35_000);
@@ -141,7 +142,7 @@ class AsterixSampleTest {
         .containsOnlyKeys(Asterix.Reject.OTHER_CATEGORY);
     assertThat(Asterix.decode(bytes("3e000410"), 0, 0).rejects())
         .containsOnlyKeys(Asterix.Reject.BROKEN_RECORD);
-    // A spare item that is said to be there.
+    // A spare item is flagged as present.
     assertThat(Asterix.decode(bytes("3e00064000" + "00"), 0, 0).rejects())
         .containsOnlyKeys(Asterix.Reject.BROKEN_RECORD);
     // No time; a time of day beyond its day; a latitude beyond the pole.
@@ -168,7 +169,10 @@ class AsterixSampleTest {
     return Asterix.decode(block, receivedUs, 0).reports().getFirst().timeUs();
   }
 
-  /** Cut, changed and made-up bytes: never an exception, and never more records than bytes. */
+  /**
+   * Truncated, corrupted and random input never causes an exception, or more reports than it has
+   * bytes.
+   */
   @Test
   void noBytesThrow() {
     List<byte[]> good = new ArrayList<>();

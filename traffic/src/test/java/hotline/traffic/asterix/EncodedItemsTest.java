@@ -10,16 +10,16 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Each item against what the specifications say of its bits: encoded here, by its number. */
+/** Encodes each data item by hand according to the specifications, and checks how it is decoded. */
 class EncodedItemsTest {
   private static final HexFormat HEX = HexFormat.of();
 
-  /** Items of a system track by their field reference number, in hexadecimal. */
+  /** Decodes a system track whose items are given in hexadecimal, by field reference number. */
   private static TargetReport read(Map<Integer, String> items) {
     return read(62, 4, items);
   }
 
-  /** The same of an ADS-B report. */
+  /** Decodes an ADS-B report whose items are given in hexadecimal, by field reference number. */
   private static TargetReport readAdsB(Map<Integer, String> items) {
     return read(21, 12, items);
   }
@@ -39,7 +39,10 @@ class EncodedItemsTest {
     return Asterix.decode(bytes, 0, category);
   }
 
-  /** Seven bits a byte, and the last says that another follows. */
+  /**
+   * Returns the field specification: seven presence bits per byte, and a last bit that indicates
+   * another byte.
+   */
   private static byte[] presence(int last, Map<Integer, String> items) {
     byte[] bits = new byte[(last + 6) / 7];
     items.keySet().forEach(each -> bits[(each - 1) / 7] |= (byte) (0x80 >> (each - 1) % 7));
@@ -62,7 +65,10 @@ class EncodedItemsTest {
     return "40" + HEX.formatHex(text);
   }
 
-  /** I062/245 is not to be used any more; a track without a transponder's word has the plan's. */
+  /**
+   * I062/245 is deprecated. A track without a call sign from its transponder uses that of the
+   * flight plan.
+   */
   @Test
   void theCallSignIsTheAircraftsOwnElseThePlans() {
     String said = "40" + sixBit("SWR1");
@@ -88,7 +94,7 @@ class EncodedItemsTest {
     assertThat(read(Map.of(11, "0120" + "1c00", 13, surface)).onGround()).isTrue();
   }
 
-  /** An exercise, or a transponder on a mast, must alarm nobody. */
+  /** Simulated targets and fixed test transponders must never raise an alarm. */
   @Test
   void whatIsSimulatedOrATestIsNoAircraft() {
     Map<Asterix.Reject, Long> none = Map.of(Asterix.Reject.NO_AIRCRAFT, 1L);

@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** A saved table gives the rows of the clean one, or line, column and cause. */
+/**
+ * Tests that a table saved by a spreadsheet yields either the original rows or an error with line,
+ * column and cause.
+ */
 class RecordingReaderTest {
   private static final String HEADING =
       "time_s,icao24,lat_deg,lon_deg,baro_alt_ft,on_ground,note\n";

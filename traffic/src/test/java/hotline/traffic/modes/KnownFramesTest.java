@@ -10,11 +10,14 @@ import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Frames and numbers that are worked out in print, from the stream of a Beast to the report. */
+/** Checks published example frames and tables, from the Beast stream to the target report. */
 class KnownFramesTest {
   private static final int ESCAPE = 0x1a;
 
-  /** Where the zones of longitude become one fewer, from 59 on (the table of NL in DO-260B). */
+  /**
+   * The latitudes at which the number of longitude zones decreases by one, starting from 59 (the NL
+   * table of DO-260B).
+   */
   private static final double[] TRANSITIONS = {
     10.47047130, 14.82817437, 18.18626357, 21.02939493, 23.54504487, 25.82924707, 27.93898710,
     29.91135686, 31.77209708, 33.53993436, 35.22899598, 36.85025108, 38.41241892, 39.92256684,
@@ -27,7 +30,7 @@ class KnownFramesTest {
     86.53536998, 87
   };
 
-  /** As the receiver sends it: the counter has a byte that must be doubled. */
+  /** Encodes a frame as a receiver sends it. The counter contains a byte that must be escaped. */
   private static byte[] sent(String frame) {
     ByteArrayOutputStream stream = new ByteArrayOutputStream();
     stream.write(ESCAPE);
@@ -68,7 +71,7 @@ class KnownFramesTest {
     assertThat(motion.speedMilliknots()).isEqualTo(159_201);
     assertThat(motion.trackMillidegrees()).isEqualTo(182_880);
     assertThat(motion.climbFpm()).isEqualTo(-832);
-    // Airspeed and heading are no speed over ground.
+    // Airspeed and heading must not be reported as ground speed and track.
     assertThat(reports("8da05f219b06b6af189400cbc33f").getFirst())
         .isEqualTo(
             new TargetReport.Builder(36_350_634).aircraft(0xa05f21).climbFpm(-2_304).build());

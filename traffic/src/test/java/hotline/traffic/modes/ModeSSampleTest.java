@@ -17,9 +17,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Frames against what pyModeS and rs1090 read in them, field by field; and hostile bytes. */
+/** Checks decoded frames field by field against pyModeS and rs1090, and tests corrupted input. */
 class ModeSSampleTest {
-  /** Each stretch of the table ends where the next begins (DO-260B table 2-20). */
+  /** Each segment of the scale ends where the next one begins (DO-260B table 2-20). */
   @Test
   void movementOnTheGroundHasItsSteps() {
     assertThat(VelocityBits.movement(0)).isNaN();
@@ -31,7 +31,10 @@ class ModeSSampleTest {
         .containsExactly(0, .125, .875, 1, 1.75, 2, 14.5, 15, 69, 70, 98, 100, 170, 175);
   }
 
-  /** A Beast stream, against a second program's frames and pyModeS's fields. */
+  /**
+   * Compares a Beast stream with the frames found by an independent program and the fields decoded
+   * by pyModeS.
+   */
   @Test
   void theBeastStreamDecodesToItsRows() {
     BeastStream stream = new BeastStream();
@@ -57,19 +60,21 @@ class ModeSSampleTest {
       String callsign =
           message.answer() instanceof ModeS.Identification(String told) ? told : fields.callsign();
       assertThat(callsign).as(row.toString()).isEqualTo(row.get(8));
-      // pyModeS cuts the speed to whole knots; of answers it gives that of the turn report.
+      // pyModeS truncates the speed to whole knots. For Comm-B replies it gives the speed of the
+      // turn report.
       double knots =
           message.answer() instanceof TurnReport turn ? turn.knots() : Math.floor(fields.knots());
       close(knots, row.get(9), 0);
       close(fields.degrees(), row.get(10), 1e-9);
       assertThat(fields.climb()).isEqualTo(row.get(11));
-      // The frame would not have been read if its parity did not hold.
+      // The frame would have been rejected if its parity check had failed.
       assertThat(row.get(12)).isIn("", "True");
     }
   }
 
   /**
-   * A flight from the apron up, as heard; rs1090 knew the airport's place, so that it began sooner.
+   * Decodes a flight as received from the apron onwards. rs1090 was given the airport's position,
+   * so it decodes positions earlier.
    */
   @Test
   void aWholeFlightDecodesToItsRows() {
@@ -86,7 +91,7 @@ class ModeSSampleTest {
       assertThat(message.format()).isEqualTo(Integer.parseInt(row.get(2)));
       assertThat(TargetReport.hex(message.aircraft())).as(said).isEqualTo("393322");
       Fields fields = Fields.of(message.content());
-      // One frame says metres, a reserved format that rs1090 reads and we do not.
+      // One frame has a metric altitude, a reserved format that rs1090 decodes and we do not.
       boolean metres = message.format() != 17 && (frame[3] & 0x40) != 0;
       if (!metres && (!row.get(3).isEmpty() || message.format() != 17)) {
         assertThat(fields.height()).as(said).isEqualTo(row.get(3));
@@ -98,7 +103,7 @@ class ModeSSampleTest {
           close(fields.degrees(), row.get(8), 1e-9);
         }
         assertThat(fields.climb()).as(said).isEqualTo(row.get(9));
-        // rs1090 says nothing where the difference is 0 ft.
+        // rs1090 reports no value if the difference is 0 ft.
         assertThat(fields.above())
             .as(said)
             .isEqualTo(row.get(11).isEmpty() && "0".equals(fields.above()) ? "0" : row.get(11));
@@ -136,7 +141,7 @@ class ModeSSampleTest {
     }
   }
 
-  /** What a message says, as the tables write it. */
+  /** The fields of a message, formatted as in the reference tables. */
   private record Fields(
       String height,
       String callsign,
@@ -204,7 +209,7 @@ class ModeSSampleTest {
     }
   }
 
-  /** Every height that Gillham's code has, against counting on in Gray code. */
+  /** Checks every height of the Gillham code for range, step size and the Gray code property. */
   @Test
   void gillhamCountsInHundreds() {
     int seen = 0;
@@ -219,7 +224,7 @@ class ModeSSampleTest {
     }
     // 256 steps of 500 ft with five of 100 ft each.
     assertThat(seen).isEqualTo(1_280);
-    // Neighbours differ in one bit: that is what the code is for.
+    // In a Gray code, adjacent values differ in exactly one bit.
     List<Integer> byHeight = new ArrayList<>();
     for (int feet = -1_200; feet <= 126_700; feet += 100) {
       byHeight.add(codeOf(feet));
@@ -239,7 +244,9 @@ class ModeSSampleTest {
     throw new AssertionError("no code for " + feet + " ft");
   }
 
-  /** Encoded by the standard's own formula, any place on the globe comes back. */
+  /**
+   * Encodes random positions with the standard's formula, and checks that they decode correctly.
+   */
   @Test
   void aPairTellsThePlaceAnywhere() {
     Chance.seeds()
@@ -288,7 +295,8 @@ class ModeSSampleTest {
           long used = 0;
           for (BeastStream.Frame frame : stream.add(bytes)) {
             used += 9 + frame.bytes().length;
-            // As if the parity held: what is behind it must stand any bits too.
+            // Repair the parity, so that the decoding behind the parity check also sees arbitrary
+            // bits.
             byte[] message = frame.bytes().clone();
             if (message.length == 14) {
               message[0] = (byte) (17 << 3);

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Capture files: whole ones, other byte orders, broken ones. */
+/** Tests intact and damaged capture files in all formats and byte orders. */
 class CaptureTest {
   private static final byte[] GOOD = Samples.bytes("swiss_10min_cat062.pcap");
 
@@ -28,7 +28,9 @@ class CaptureTest {
         .isEqualTo(little.datagrams().getLast().payload());
   }
 
-  /** The same packets as other programs save them: pcapng, and what “tcpdump -i any” heard. */
+  /**
+   * Converts the same packets to pcapng, with Ethernet and with the link types of "tcpdump -i any".
+   */
   @Test
   void otherFormatsAndLinksReadAlike() {
     List<Capture.Datagram> plain = Capture.read(GOOD).datagrams();
@@ -56,7 +58,10 @@ class CaptureTest {
         });
   }
 
-  /** A pcapng file in nanoseconds, its Ethernet headers changed to those of another link. */
+  /**
+   * Returns the sample as pcapng with nanosecond times, with its Ethernet headers converted to the
+   * given link type.
+   */
   private static byte[] blocks(ByteOrder order, int link) {
     ByteBuffer from = ByteBuffer.wrap(GOOD).order(ByteOrder.LITTLE_ENDIAN);
     ByteBuffer into = ByteBuffer.allocate(2 * GOOD.length).order(order);

@@ -59,7 +59,7 @@ class AircraftJsonTest {
     assertThat(ground.pressureFt()).isNull();
   }
 
-  /** Many aircraft send one rate alone, and without any nothing can be foreseen of them. */
+  /** Many aircraft send only one of the two rates, and prediction needs at least one. */
   @Test
   void theGeometricRateStandsInForThePressureRate() {
     String both = ONE.replace("\"baro_rate\":-64", "\"baro_rate\":-64,\"geom_rate\":-128");
@@ -68,7 +68,7 @@ class AircraftJsonTest {
     assertThat(decode(one).reports().getFirst().climbFpm()).isEqualTo(-64);
   }
 
-  /** As Debian's dump1090-mutability writes them. */
+  /** Uses the field names of Debian's dump1090-mutability. */
   @Test
   void theOlderNamesAreReadToo() {
     String older =

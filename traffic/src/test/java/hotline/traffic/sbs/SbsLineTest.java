@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** BaseStation lines against the rows they were written from; and hostile lines. */
+/**
+ * Checks BaseStation lines against the rows from which they were generated, and tests corrupted
+ * lines.
+ */
 class SbsLineTest {
   @Test
   void everyLineDecodesToItsRow() {
@@ -50,7 +53,7 @@ class SbsLineTest {
     return ((SbsLine.Message) SbsLine.parse(line)).report();
   }
 
-  /** As the first dump1090 writes them, which many others have taken over. */
+  /** Uses the format of the original dump1090, which many other programs have adopted. */
   @Test
   void linesWithoutATimeAreOfAircraftAllTheSame() {
     TargetReport place = read("MSG,3,,,4B1805,,,,,,,37975,,,46.91234,7.12000,,,0,0,0,0");
@@ -64,7 +67,7 @@ class SbsLineTest {
     assertThat(read("MSG,1,,,4B1805,,,,,,SWR12AB ,,,,,,,,0,0,0,0").callsign()).isEqualTo("SWR12AB");
   }
 
-  /** Who types a wrong call sign flies all the same. */
+  /** An aircraft whose crew entered an invalid call sign must still be tracked. */
   @Test
   void aGarbledCallSignHidesNoAircraft() {
     TargetReport place = read("MSG,3,1,1,4B1805,1,,,,,F-GZ?_@@,37975,,,46.9,7.1,,,0,0,0,0");

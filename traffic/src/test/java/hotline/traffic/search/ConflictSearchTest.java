@@ -13,11 +13,14 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** The search against looking at every pair. */
+/** Tests the search against an exhaustive comparison of all pairs. */
 class ConflictSearchTest {
   private static final Minima FIVE_NM = new Minima(9_260_000, 1_000);
 
-  /** Scenes dense and sparse, small and worldwide, slow and fast, short and long look-aheads. */
+  /**
+   * Covers dense and sparse, local and worldwide, and slow and fast traffic, with short and long
+   * look-aheads.
+   */
   @Test
   void nothingIsPassedOverAndNothingIsFoundTwice() {
     long[] found = new long[1];

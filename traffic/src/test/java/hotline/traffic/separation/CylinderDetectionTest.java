@@ -8,9 +8,9 @@ import hotline.testkit.Chance;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** The closed forms against sampling, and at their edges. */
+/** Tests the closed forms against sampling, and in edge cases. */
 class CylinderDetectionTest {
-  /** Who is inside now is so within any look-ahead, one of no length included. */
+  /** A current loss is reported for any look-ahead, including zero. */
   @Test
   void nowIsWithinALookAheadOfNothing() {
     Encounter.Verdict verdict =
@@ -41,7 +41,7 @@ class CylinderDetectionTest {
         .isFalse();
     assertThat(CylinderDetection.inside(new RelativeState(999, 0, -299, 0, 0, 0), CYLINDER))
         .isTrue();
-    // Level from 90 s to 110 s, within the height from 110 s on.
+    // Inside horizontally from 90 s to 110 s, and vertically only from 110 s on.
     assertThat(loss(-10_000, 0, -1_400, 100, 0, 10)).isEmpty();
   }
 
@@ -64,7 +64,10 @@ class CylinderDetectionTest {
         .isThrownBy(() -> CylinderDetection.closest(new RelativeState(0, 0, 0, 0, 0, 0), -1));
   }
 
-  /** Every sampled instant is inside exactly when the closed form says so, but at its ends. */
+  /**
+   * Each sampled instant is inside exactly when the closed form says so, except at the ends of the
+   * interval.
+   */
   @Test
   void samplingAgrees() {
     int[] losses = new int[2];
@@ -93,7 +96,7 @@ class CylinderDetectionTest {
     }
   }
 
-  /** The definition, word by word, at one instant. */
+  /** Evaluates the definition of well clear literally, at one instant. */
   private static boolean notWellClear(RelativeState state) {
     if (Math.abs(state.zM()) > 300) {
       return false;

@@ -13,7 +13,7 @@ import java.util.Optional;
 import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.Test;
 
-/** The closed forms against what NASA's DAIDALUS printed for 1,000 encounters. */
+/** Checks the closed forms against the output of NASA's DAIDALUS for 1,000 encounters. */
 class DaidalusSampleTest {
   private static final Offset<Double> ROUNDING = within(1e-6);
 

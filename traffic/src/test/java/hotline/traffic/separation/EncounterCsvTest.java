@@ -9,7 +9,10 @@ import hotline.traffic.separation.EncounterCsv.Table;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
 
-/** Reading encounters: strict, total, the line at fault named. */
+/**
+ * Tests that encounter tables are parsed strictly, that errors name their line, and that parsing
+ * never throws.
+ */
 class EncounterCsvTest {
   private static final String HEADING =
       "T_s,id,sx_m,sy_m,sz_m,vox_mps,voy_mps,voz_mps,vix_mps,viy_mps,viz_mps,D_m,H_m\n";
@@ -26,7 +29,7 @@ class EncounterCsvTest {
                     new RelativeState(1, 2, 3, 9, 18, 27), new Cylinder(926, 30.48), 60)));
   }
 
-  /** As other programs and spreadsheets save the same table. */
+  /** Uses the variants in which other programs and spreadsheets save the same table. */
   @Test
   void anotherSpellingSaysTheSame() {
     EncounterCsv.Result plain = EncounterCsv.read(HEADING + ROW);
