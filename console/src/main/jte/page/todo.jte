@@ -9,4 +9,5 @@
       live = "todo-all", body = @`
     <ol class="stack">@for(TodoItem item : shown)@template.todo.item(page, item)@endfor</ol>
   `)
+  @template.todo.checks(page)
 </main>

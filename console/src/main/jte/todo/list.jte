@@ -29,6 +29,7 @@
           ${page.text("todo.calm.proximity")}
         </p>
       @endif
+      <p>${page.text("todo.calm.health")} <a href="/todo#tc">${page.text("health.show")}</a></p>
     </div>
   @else
     <ol>@for(TodoItem item : shown)@template.todo.item(page, item)@endfor</ol>

@@ -1,7 +1,11 @@
 package hotline.console;
 
 import hotline.node.api.AlertViews;
+import hotline.node.api.CheckName;
+import hotline.node.api.CheckState;
 import hotline.node.api.ConformanceViews;
+import hotline.node.api.HealthApi;
+import hotline.node.api.HealthApi.HealthCheck;
 import hotline.node.api.ImportApi;
 import hotline.node.api.ProximityViews;
 import hotline.node.api.RefusedException;
@@ -15,6 +19,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Live traffic that a test can change, and what was done about its alerts. */
@@ -25,6 +31,18 @@ public abstract class FakeTraffic extends FakeFeatures {
   @Override
   public Optional<Sentence> urgentOnly() {
     return Optional.ofNullable(away).map(Sentence::verbatim);
+  }
+
+  /** The health checks. Initially, all of them pass. */
+  public final List<HealthCheck> checks =
+      new CopyOnWriteArrayList<>(
+          Stream.of(CheckName.values())
+              .map(name -> new HealthCheck(name, "", CheckState.HEALTHY, 0L, null, null))
+              .toList());
+
+  @Override
+  public HealthApi health() {
+    return () -> List.copyOf(checks);
   }
 
   final List<TrafficViews.Feed> feeds = new ArrayList<>(SampleTraffic.feeds());

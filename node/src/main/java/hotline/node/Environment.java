@@ -59,14 +59,14 @@ public record Environment(
         clock, random, transport, listens, threads, others, database, snapshotInterval);
   }
 
-  /** The same, where people are told of loops that fail. */
+  /** Returns an environment whose loops are monitored, and raise a warning if they fail. */
   public Environment telling(Warnings warnings) {
     return new Environment(
         clock,
         random,
         transport,
         listens,
-        threads.telling(warnings),
+        warnings.heartbeats().monitor(threads.telling(warnings)),
         sequencers,
         database,
         snapshotInterval);

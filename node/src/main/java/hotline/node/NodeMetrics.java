@@ -1,7 +1,9 @@
 package hotline.node;
 
 import hotline.node.api.BuildInfo;
+import hotline.node.api.CheckState;
 import hotline.node.api.FeedState;
+import hotline.node.api.HealthApi.HealthCheck;
 import hotline.node.api.IfRecordOpen;
 import hotline.node.api.TrafficViews;
 import hotline.node.api.Views;
@@ -13,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import org.slf4j.Logger;
@@ -63,6 +66,7 @@ final class NodeMetrics {
         .lastAnswers()
         .forEach((peer, time) -> out.sample(time.getEpochSecond(), "peer", peer));
     warnings(out, line.troubles());
+    checks(out, wiring.api().health().checks());
     // Without the record these are unknown, and 0 would look healthy.
     if (ready) {
       record(out, line);
@@ -78,6 +82,25 @@ final class NodeMetrics {
     warnings.forEach(each -> alarms.merge(each.code(), each.alarm(), Boolean::logicalOr));
     out.metric("hotline_warning", "1 for each warning that is shown now.");
     alarms.forEach((code, alarm) -> out.sample(1, "code", code, "alarm", alarm.toString()));
+  }
+
+  private static void checks(MetricsText out, List<HealthCheck> all) {
+    List<HealthCheck> checks =
+        all.stream().filter(check -> check.state() != CheckState.NOT_APPLICABLE).toList();
+    out.metric("hotline_check_healthy", "1 if a health check has recent positive evidence.");
+    checks.forEach(check -> out.sample(check.passed() ? 1 : 0, labels(check)));
+    out.metric("hotline_check_evidence_age_seconds", "Age of the evidence of a health check.");
+    for (HealthCheck check : checks) {
+      if (check.evidenceAgeMs() != null) {
+        out.sample(check.evidenceAgeMs() / 1e3, labels(check));
+      }
+    }
+  }
+
+  private static String[] labels(HealthCheck check) {
+    return new String[] {
+      "check", check.name().name().toLowerCase(Locale.ROOT), "subject", check.subject()
+    };
   }
 
   private static void record(MetricsText out, Views.Line line) {

@@ -8,6 +8,7 @@ import hotline.node.api.LineApi;
 import hotline.node.base.ChangeCounter;
 import hotline.node.base.CloseStack;
 import hotline.node.base.EntryCounts;
+import hotline.node.base.Heartbeats;
 import hotline.node.base.Loop;
 import hotline.node.base.Warnings;
 import hotline.node.config.NodeConfig;
@@ -111,7 +112,8 @@ final class NodeWiring implements Closeable {
       throws IOException {
     this.counts = counts;
     ChangeCounter changes = new ChangeCounter();
-    Warnings warnings = new Warnings(around.clock(), changes::happened);
+    Warnings warnings =
+        new Warnings(around.clock(), changes::happened, new Heartbeats(around.threads()::nanoTime));
     Environment world = around.telling(warnings);
     opened.keep(lock);
     try {

@@ -1,5 +1,6 @@
 package hotline.console.page;
 
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.SequencedSet;
 
@@ -17,6 +18,11 @@ public final class AcceptedItems {
     if (keys.size() > MAX) {
       keys.removeFirst();
     }
+  }
+
+  /** Removes the keys with this prefix, except those that are {@code current}. */
+  public synchronized void retain(String prefix, Collection<String> current) {
+    keys.removeIf(key -> key.startsWith(prefix) && !current.contains(key));
   }
 
   public synchronized boolean contains(String key) {

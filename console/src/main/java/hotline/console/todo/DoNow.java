@@ -20,9 +20,9 @@ public record DoNow(List<TodoItem> items) {
   /** Beside a page, each group shows its first so many items, and as many that sound. */
   private static final int GROUP_MAX = 4;
 
-  /** Everything that is open at this node. */
+  /** Returns everything that is open. The list is empty only if all health checks pass. */
   public static DoNow of(PageContext page) {
-    return new DoNow(
+    List<TodoItem> open =
         Stream.of(
                 Faults.items(page, "messages", MessageItems::of),
                 Faults.items(page, "conflicts", FlightItems::conflicts),
@@ -30,6 +30,11 @@ public record DoNow(List<TodoItem> items) {
                 Faults.items(page, "proximity", ProximityItems::of),
                 Faults.items(page, "line", LineItems::of))
             .flatMap(List::stream)
+            .toList();
+    List<TodoItem> health = Faults.items(page, "health", _ -> HealthItems.of(page, open));
+    HealthItems.forgetResolved(page, health);
+    return new DoNow(
+        Stream.concat(open.stream(), health.stream())
             .map(item -> withAcceptance(page, item))
             .sorted(TodoItem.ORDER)
             .toList());

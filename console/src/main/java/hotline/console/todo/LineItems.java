@@ -6,7 +6,6 @@ import hotline.console.page.PageContext;
 import hotline.console.page.Template;
 import hotline.console.todo.TodoItem.Rank;
 import hotline.console.todo.TodoItem.State;
-import hotline.node.api.FeedState;
 import hotline.node.api.PartyState;
 import hotline.node.api.SequencerState;
 import hotline.node.api.TermsViews;
@@ -20,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * The items of the line itself: the parties' states, offers, faults, and this party's readiness.
@@ -92,12 +92,21 @@ public final class LineItems {
         .findFirst();
   }
 
+  /** Returns whether an item is the one that shows the warning with this code. */
+  static boolean reports(TodoItem item, String code) {
+    return item.key().matches(Pattern.quote(keyPrefix(code)) + "-?\\d+");
+  }
+
+  private static String keyPrefix(String code) {
+    return code.split("-", 2)[0] + ":" + code + "-";
+  }
+
   private void warning(Views.Trouble warning) {
     String code = warning.code();
     if (code.startsWith(MessageItems.UNHEARD) || code.equals(URGENT_ONLY)) {
       return; // Another item says it.
     }
-    String key = code.split("-", 2)[0] + ":" + code + "-" + warning.since().getEpochSecond();
+    String key = keyPrefix(code) + warning.since().getEpochSecond();
     State state = warning.alarm() ? State.UNACCEPTED : State.QUIET;
     if (code.startsWith(NOT_REACHABLE)) {
       String party = code.substring(NOT_REACHABLE.length());
@@ -271,8 +280,6 @@ public final class LineItems {
       untilAccepted(
           new TodoItem(
               "no-feed:", Rank.LATER, "p3", State.UNSEEN, page.text("todo.no-feed"), body));
-    } else if (feeds.stream().noneMatch(feed -> feed.state() == FeedState.RUNNING)) {
-      setUp("todo.no-feed", body);
     }
   }
 

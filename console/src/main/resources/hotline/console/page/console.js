@@ -84,6 +84,7 @@
 
   // ---- what the node tells, and how old that is
   let heard = performance.now(); // any word of it
+  let heardAt = Date.now(); // performance.now() can stand still while the computer sleeps
   let current = heard; // until when what is shown is known to be the latest
   let told = -1; // the latest change
   let change = -1; // the one that is shown
@@ -115,6 +116,7 @@
     alarms(html) { show(JSON.parse(html), asked += 1); },
     change(data) {
       heard = performance.now();
+      heardAt = Date.now();
       told = JSON.parse(data).change;
       if (change === -1) change = told;
       if (told !== change) setTimeout(refresh, PAUSE_MS);
@@ -147,10 +149,11 @@
       if (seconds < 3600) write(timer, `${left > 0 ? "−" : "+"}${two(Math.floor(seconds / 60))}:${two(seconds % 60)}`);
     }
     const now = performance.now();
-    const silent = now - heard > STALE_MS;
+    const silent = Math.max(now - heard, Date.now() - heardAt) > STALE_MS;
     const old = now - (silent ? heard : current);
     const stale = silent || old > OLD_MS;
     frame.toggleAttribute("data-stale", stale);
+    frame.toggleAttribute("data-fresh", !stale); // without this script, "Nothing to do" never appears
     staleSince = stale ? staleSince ?? clockText(old) : null;
     const why = out ? "script.node.signed-out" : silent ? "script.node.silent" : "script.node.slow";
     if (stale) write(document.getElementById("node-gone-why"), hotlineText(why, staleSince));

@@ -6,7 +6,7 @@ package hotline.node.api;
  * feature, as in {@code api.notices().notice(entity)}.
  *
  * <p>While the node's record is closed (see {@link #urgentOnly}), only {@link #line}, {@link
- * #fields}, {@link #messages}, {@link #watches} and {@link #outsideNotices} are available. The
+ * #fields}, {@link #messages}, {@link #watches}, {@link #health} and {@link #outsideNotices} are available. The
  * other features and {@link #past} throw {@link RecordUnavailableException}. Ask for a feature each
  * time you use it, because the node replaces its services when it reopens the record.
  *
@@ -47,4 +47,6 @@ public interface LineApi extends LineView, NodeQueries.Summary, NodeQueries.Call
   ProximityApi proximity();
 
   StickApi stick();
+
+  HealthApi health();
 }

@@ -99,11 +99,15 @@ final class ThreadLoop implements Loop {
     }
   }
 
+  static String warningCode(String name) {
+    return "part-" + name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
+  }
+
   private void tell(boolean fails) {
     if (warnings == null) {
       return;
     }
-    String code = "part-" + name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
+    String code = warningCode(name);
     if (fails) {
       warnings.raise(code, Sentence.of("warning.loop-fails", name));
     } else {

@@ -18,14 +18,26 @@ public final class Warnings {
 
   private final InstantSource clock;
   private final Runnable changed;
+  private final Heartbeats heartbeats;
 
   /** Guarded by this. */
   private final Map<String, Views.Trouble> open = new TreeMap<>();
 
   /** {@code changed} is called whenever something is raised or over. */
   public Warnings(InstantSource clock, Runnable changed) {
+    this(clock, changed, new Heartbeats(System::nanoTime));
+  }
+
+  /** Creates the warnings of a node that records its successes in {@code heartbeats}. */
+  public Warnings(InstantSource clock, Runnable changed, Heartbeats heartbeats) {
     this.clock = clock;
     this.changed = changed;
+    this.heartbeats = heartbeats;
+  }
+
+  /** Returns the counterpart of the warnings, where components record that they are working. */
+  public Heartbeats heartbeats() {
+    return heartbeats;
   }
 
   /** Something is wrong since now; says it once. */
@@ -37,7 +49,9 @@ public final class Warnings {
   public void raise(Views.Trouble trouble) {
     synchronized (this) {
       Views.Trouble before = open.get(trouble.code());
-      if (before == null ? open.size() >= KEPT_MAX : before.sentence().equals(trouble.sentence())) {
+      if (before == null
+          ? open.size() >= KEPT_MAX
+          : before.sentence().equals(trouble.sentence()) && (before.alarm() || !trouble.alarm())) {
         return;
       }
       open.put(trouble.code(), trouble);

@@ -11,8 +11,10 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -196,6 +198,14 @@ public final class Feed implements Closeable {
 
   FeedConfig config() {
     return config;
+  }
+
+  /** Returns how long ago the feed last delivered both positions and heights, if it ever has. */
+  Optional<Duration> usableReportAge() {
+    long usableUs = intake.comparableUs();
+    return usableUs < 0
+        ? Optional.empty()
+        : Optional.of(Duration.of(Math.max(0, intake.nowUs() - usableUs), ChronoUnit.MICROS));
   }
 
   List<TargetReport> drain() {

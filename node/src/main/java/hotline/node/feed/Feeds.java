@@ -7,10 +7,12 @@ import hotline.node.config.FeedConfig;
 import hotline.text.Sentence;
 import hotline.traffic.report.TargetReport;
 import java.io.Closeable;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /** All feeds of a node. Thread-safe. */
@@ -63,6 +65,11 @@ public final class Feeds implements Closeable {
   public List<TrafficViews.Feed> views() {
     long now = nowUs();
     return feeds.values().stream().map(each -> each.view(now)).toList();
+  }
+
+  /** Returns how long ago a feed last delivered both positions and heights, if it ever has. */
+  public Optional<Duration> usableReportAge(String name) {
+    return Optional.ofNullable(feeds.get(name)).flatMap(Feed::usableReportAge);
   }
 
   /** Starts or stops one. */

@@ -1,6 +1,7 @@
 package hotline.node.feed;
 
 import hotline.line.terms.Terms;
+import hotline.node.api.CheckName;
 import hotline.node.api.FeedState;
 import hotline.node.api.TrafficViews;
 import hotline.node.base.Loop;
@@ -206,6 +207,7 @@ public final class LiveTraffic implements Closeable {
             tracks.refused(),
             watch.isWhole());
     publishState();
+    warnings.heartbeats().record(CheckName.TRAFFIC, "");
     afterUpdate.run();
   }
 

@@ -1,6 +1,7 @@
 package hotline.node.peer;
 
 import hotline.line.base.TermsWords;
+import hotline.node.api.CheckName;
 import hotline.node.api.Views;
 import hotline.node.base.Loop;
 import hotline.node.base.Threads;
@@ -109,6 +110,7 @@ public final class PeerMonitor implements Closeable {
 
     private synchronized void answered() {
       lastAnswer = clock.instant();
+      warnings.heartbeats().record(CheckName.PEER, party);
       if (gone) {
         warnings.over(
             code(), party.toUpperCase(Locale.ROOT) + " reachable again after " + length(silent));

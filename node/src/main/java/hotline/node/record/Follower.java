@@ -2,6 +2,8 @@ package hotline.node.record;
 
 import hotline.line.disclosure.Document;
 import hotline.line.disclosure.Promise;
+import hotline.node.api.CheckName;
+import hotline.node.base.Heartbeats;
 import hotline.node.base.Loop;
 import hotline.node.base.Threads;
 import hotline.node.base.Warnings;
@@ -62,6 +64,7 @@ public final class Follower implements Closeable {
   private final InstantSource clock;
   private final Confirmations confirmations;
   private final Runnable changed;
+  private final Heartbeats heartbeats;
   private final Mirror mirror;
   private final WitnessFiles files;
   private final PromiseStore promises;
@@ -124,6 +127,7 @@ public final class Follower implements Closeable {
     this.clock = parts.clock();
     this.confirmations = parts.confirmations();
     this.changed = parts.changed();
+    this.heartbeats = parts.warnings().heartbeats();
     this.files = files;
     this.look = parts.threads().loop("look at the host", this::look);
     this.check = new SnapshotCheck(record, parts.warnings(), parts.threads());
@@ -366,6 +370,9 @@ public final class Follower implements Closeable {
       Optional<SignedCheckpoint> outcome =
           pullOutcomes.look(
               keys.host(), PeerEndpoints.Log.OUTCOMES, keys.outcomes(), record.outcomes());
+      if (entry.isPresent() && outcome.isPresent()) {
+        heartbeats.record(CheckName.RECORD, "");
+      }
       if (entry.isPresent()) {
         progress.onCheckpoint(entry.get().checkpoint().size());
         others.take(PeerEndpoints.Log.RECORD, keys.log(), record.entries(), entry.get());

@@ -3,6 +3,7 @@ package hotline.node.service;
 import hotline.node.api.AlertApi;
 import hotline.node.api.ConformanceApi;
 import hotline.node.api.FieldReader;
+import hotline.node.api.HealthApi;
 import hotline.node.api.ImportApi;
 import hotline.node.api.KeyApi;
 import hotline.node.api.LineApi;
@@ -249,5 +250,11 @@ public final class NodeApi implements LineApi {
   @Override
   public StickApi stick() {
     return open().stick;
+  }
+
+  @Override
+  public HealthApi health() {
+    RequestService current = whole.get();
+    return current == null ? urgentOnly.get().health : current.health;
   }
 }

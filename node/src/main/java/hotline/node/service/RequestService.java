@@ -30,6 +30,7 @@ import hotline.node.record.PastStates;
 import hotline.node.service.check.FlightCheckService;
 import hotline.node.service.common.OwnKey;
 import hotline.node.service.common.ServiceContext;
+import hotline.node.service.health.HealthService;
 import hotline.node.service.imports.ImportService;
 import hotline.node.service.keys.KeyService;
 import hotline.node.service.message.MessageService;
@@ -73,6 +74,7 @@ public final class RequestService implements Closeable {
   final PlanService planner;
   final FlightCheckService flightChecks;
   final SheetService sheets;
+  final HealthService health;
   final ImportService imports;
   final KeyService keys;
   final PhraseReviews reviews;
@@ -151,6 +153,7 @@ public final class RequestService implements Closeable {
             services.watches);
     flightChecks = new FlightCheckService(context, line, planning, planner.advisor());
     sheets = new SheetService(context);
+    health = HealthService.withRecord(context, traffic.feeds());
     imports = new ImportService(context, () -> services.notices.notices(false));
     this.stick = stick;
   }

@@ -9,6 +9,7 @@ import hotline.node.api.Request;
 import hotline.node.api.Views;
 import hotline.node.base.ChangeCounter;
 import hotline.node.service.common.ServiceContext;
+import hotline.node.service.health.HealthService;
 import hotline.node.service.keys.KeyService;
 import hotline.node.service.message.MessageService;
 import hotline.node.service.message.MessageViews;
@@ -37,6 +38,7 @@ public final class UrgentOnlyService implements LineQueries.Watches {
   final MessageViews views;
   final OutsideViews outside;
   final LineService line;
+  final HealthService health;
 
   /** {@code context} has the stand-ins for the record. */
   public UrgentOnlyService(ServiceContext context, PeerClocks peerClocks, Supplier<Sentence> why) {
@@ -46,6 +48,7 @@ public final class UrgentOnlyService implements LineQueries.Watches {
     views = new MessageViews(context, _ -> List.of());
     messages = new MessageService(context, views, watches, _ -> Optional.empty());
     outside = new OutsideViews(context);
+    health = HealthService.withoutRecord(context);
     line =
         new LineService(
             context,

@@ -9,7 +9,6 @@ import hotline.node.api.Visitor;
 import hotline.node.peer.PeerEndpoints;
 import hotline.node.peer.PeerGate;
 import hotline.node.tls.Connections;
-import io.helidon.webserver.WebServer;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import java.io.IOException;
@@ -41,7 +40,7 @@ public final class LineServer implements AutoCloseable {
   private final List<Route> routes;
   private final MonitoringRoutes monitoring;
   private final Events events;
-  private final WebServer server;
+  private final Listener server;
   private final HostNames site;
   private final boolean peersHere;
   private final Connections connections;
@@ -263,6 +262,11 @@ public final class LineServer implements AutoCloseable {
     } catch (Problem.ProblemException over) {
       return false;
     }
+  }
+
+  /** Returns whether the port is open at this moment. */
+  public boolean isListening() {
+    return server.isListening();
   }
 
   /** Where it listens. */

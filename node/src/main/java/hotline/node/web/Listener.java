@@ -1,5 +1,7 @@
 package hotline.node.web;
 
+import hotline.node.base.Loop;
+import hotline.node.base.Threads;
 import hotline.node.tls.Connections;
 import io.helidon.common.socket.SocketOptions;
 import io.helidon.common.tls.Tls;
@@ -16,21 +18,108 @@ import io.helidon.webserver.http1.Http1Config;
 import io.helidon.webserver.http1.Http1ConnectionSelector;
 import java.io.IOException;
 import java.net.BindException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.function.IntFunction;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** A port that is listened on by HTTP/1.1, one virtual thread a connection, all of it bounded. */
+/**
+ * Listens on a port with HTTP/1.1, one virtual thread for each connection, and bounded resources.
+ *
+ * <p>Helidon closes its port for good after any failure of {@code accept}, such as a momentary lack
+ * of file descriptors. This class therefore checks the port every second, and starts a new server
+ * on the same port if it is closed.
+ */
 final class Listener {
+  private static final Logger LOG = LoggerFactory.getLogger(Listener.class);
+  private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
   private static final int HEADERS_MAX = 16_384;
   private static final int ADDRESS_MAX = 4_096;
 
   /** Most systems let only an administrator listen below this port. */
   private static final int OPEN_TO_ALL = 1_024;
 
-  private Listener() {}
+  private final InetAddress address;
+  private final String flag;
+  private final IntFunction<WebServer> servers;
+  private final Loop watchdog = Threads.real().loop("listener", this::reopenIfClosed);
+
+  /** The port that was bound, once the listener has started. */
+  private volatile int port;
+
+  private volatile @Nullable RunningServer server;
+
+  /** Whether the current outage has been logged. Used only by the watchdog. */
+  private boolean closedLogged;
+
+  private Listener(InetSocketAddress address, String flag, IntFunction<WebServer> servers) {
+    this.address = address.getAddress();
+    this.port = address.getPort();
+    this.flag = flag;
+    this.servers = servers;
+  }
+
+  void start() {
+    RunningServer started = RunningServer.start(servers.apply(port));
+    server = started;
+    port = started.port();
+    watchdog.start();
+  }
+
+  int port() {
+    return port;
+  }
+
+  /** Returns whether the listening socket is open at this moment. */
+  boolean isListening() {
+    return server().filter(current -> current.socket().isOpen()).isPresent();
+  }
+
+  Optional<RunningServer> server() {
+    return Optional.ofNullable(server);
+  }
+
+  private Duration reopenIfClosed() {
+    if (isListening()) {
+      return CHECK_INTERVAL;
+    }
+    try {
+      stopServer();
+      // A server that fails to start leaks threads, so test the port first.
+      requireFree(new InetSocketAddress(address, port), flag);
+      server = RunningServer.start(servers.apply(port));
+      closedLogged = false;
+      LOG.atWarn().addKeyValue("port", port).log("the port was closed and has been reopened");
+    } catch (IOException | RuntimeException failed) {
+      if (!closedLogged) {
+        closedLogged = true;
+        LOG.atError()
+            .addKeyValue("port", port)
+            .setCause(failed)
+            .log("the port is closed; trying to reopen it every second");
+      }
+    }
+    return CHECK_INTERVAL;
+  }
+
+  void stop() {
+    watchdog.close();
+    stopServer();
+  }
+
+  private void stopServer() {
+    RunningServer current = server;
+    server = null;
+    if (current != null) {
+      current.stop();
+    }
+  }
 
   /**
    * A server that is not started yet; says so if the port is taken.
@@ -40,7 +129,7 @@ final class Listener {
    * @param connections those of this port; the caller closes them with the server
    * @param time for the headers of a request, and for its body
    */
-  static WebServer of(
+  static Listener of(
       InetSocketAddress address,
       String flag,
       @Nullable SSLContext tls,
@@ -62,7 +151,6 @@ final class Listener {
         WebServer.builder()
             .host(address.getHostString())
             .address(address.getAddress())
-            .port(address.getPort())
             .shutdownHook(false)
             .maxPayloadSize(bodyBytesMax)
             // Without tcpNoDelay, small events wait for the reader's delayed acknowledgement.
@@ -77,7 +165,7 @@ final class Listener {
       // By channels, this server would look up the name of each client before it answers.
       server.useNio(false).tls(Tls.builder().sslContext(tls).build());
     }
-    return server.build();
+    return new Listener(address, flag, port -> server.port(port).build());
   }
 
   /** Gives the server's own refusals the form of all others. */

@@ -5,7 +5,6 @@ import hotline.node.peer.PeerGate;
 import hotline.node.reverse.ReverseChannels;
 import hotline.node.tls.NodeTls;
 import hotline.node.tls.UntrustedException;
-import io.helidon.webserver.WebServer;
 import io.helidon.webserver.http.ServerRequest;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -23,7 +22,7 @@ public final class PeerServer implements AutoCloseable {
   private final @Nullable ReverseRoutes reverse;
   private final NodeTls tls;
   private final NodeTls.TlsPort door;
-  private final WebServer server;
+  private final Listener server;
 
   private PeerServer(
       InetSocketAddress address,
@@ -113,6 +112,11 @@ public final class PeerServer implements AutoCloseable {
       throw Problem.refusal(401, "no-certificate", "Show the certificate of a party's node.");
     }
     return certificate;
+  }
+
+  /** Returns whether the port is open at this moment. */
+  public boolean isListening() {
+    return server.isListening();
   }
 
   /** Where it listens. */

@@ -3,7 +3,6 @@ package hotline.node.web;
 import hotline.node.peer.PeerEndpoints;
 import hotline.node.peer.PeerGate;
 import hotline.node.tls.Connections;
-import io.helidon.webserver.WebServer;
 import io.helidon.webserver.http.ServerRequest;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -16,7 +15,7 @@ public final class WitnessServer implements AutoCloseable {
 
   private final PeerRoutes routes;
   private final Connections connections = new Connections();
-  private final WebServer server;
+  private final Listener server;
 
   private WitnessServer(InetSocketAddress address, PeerEndpoints peers) throws IOException {
     this.routes = new PeerRoutes(peers, new PeerGate());

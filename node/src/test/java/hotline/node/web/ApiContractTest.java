@@ -241,7 +241,7 @@ class ApiContractTest {
       }
       assertThat(String.join(" ", answered))
           .isEqualTo(
-              "get-alarms get-messages get-messages-one get-metrics get-open-messages post-messages"
+              "get-alarms get-health get-messages get-messages-one get-metrics get-open-messages post-messages"
                   + " post-messages-accept post-messages-answer post-messages-displayed"
                   + " post-messages-lift post-stop post-tickets");
     }

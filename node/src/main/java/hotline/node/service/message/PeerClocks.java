@@ -1,5 +1,6 @@
 package hotline.node.service.message;
 
+import hotline.node.api.CheckName;
 import hotline.node.base.Warnings;
 import hotline.node.record.ApplyResult;
 import hotline.text.Sentence;
@@ -63,6 +64,7 @@ public final class PeerClocks {
     differences.put(party, new Difference(ahead, apart ? since : null));
     String code = "clock-" + party.toLowerCase(Locale.ROOT);
     if (!apart) {
+      warnings.heartbeats().record(CheckName.CLOCK, party);
       warnings.over(code);
     } else if (!since.plus(LASTING).isAfter(now)) {
       warnings.raise(code, sentence(party, ahead));

@@ -1,6 +1,7 @@
 package hotline.node.service.message;
 
 import hotline.line.rule.Refusals;
+import hotline.node.api.CheckName;
 import hotline.node.api.Reply;
 import hotline.node.api.Views;
 import hotline.node.base.Loop;
@@ -90,6 +91,7 @@ public final class PostMonitor implements Closeable {
     if (posts.get().stream().noneMatch(each -> each.post().equals(post))) {
       return StatementService.refused(Refusals.POST_UNKNOWN, post);
     }
+    warnings.heartbeats().record(CheckName.SOUND, "");
     if (hear(post)) {
       save();
     }

@@ -58,7 +58,8 @@ public final class RecordService implements NodeQueries.Entries {
     }
   }
 
-  private SequencerState sequencer() {
+  /** Returns whether the host orders statements, as far as this node knows. */
+  public SequencerState sequencer() {
     return context
         .host()
         .map(host ->

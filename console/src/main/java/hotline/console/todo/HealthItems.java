@@ -1,0 +1,153 @@
+package hotline.console.todo;
+
+import hotline.console.page.Format;
+import hotline.console.page.Html;
+import hotline.console.page.PageContext;
+import hotline.console.page.Template;
+import hotline.console.todo.TodoItem.Rank;
+import hotline.console.todo.TodoItem.State;
+import hotline.node.api.CheckName;
+import hotline.node.api.CheckState;
+import hotline.node.api.HealthApi.HealthCheck;
+import hotline.text.Sentence;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+
+/**
+ * Creates an item for each health check that has not passed, so that the list is empty only if all
+ * checks have passed. A check gets no item of its own if another item already reports its fault.
+ */
+public final class HealthItems {
+  private static final String PREFIX = "health:";
+
+  /** The node raises its own alarm for a silent peer well before this, unless it is faulty. */
+  private static final long PEER_ALARM_MS = 30_000;
+
+  private final PageContext page;
+  private final List<TodoItem> others;
+  private final List<HealthCheck> unmet;
+
+  private HealthItems(PageContext page, List<TodoItem> others, List<HealthCheck> checks) {
+    this.page = page;
+    this.others = others;
+    this.unmet = checks.stream().filter(check -> !check.passed()).toList();
+  }
+
+  /** Returns the node's checks, and a failed one for each name that the node has left out. */
+  public static List<HealthCheck> checks(PageContext page) {
+    List<HealthCheck> all = new ArrayList<>(page.api().health().checks());
+    for (CheckName name : CheckName.values()) {
+      if (all.stream().noneMatch(check -> check.name() == name)) {
+        all.add(
+            new HealthCheck(name, "", CheckState.FAILED, null, null, Sentence.of("health.error")));
+      }
+    }
+    return all;
+  }
+
+  /** Returns the name of a check together with its subject. */
+  public static Html label(PageContext page, HealthCheck check) {
+    Html name = page.word("health.check", check.name());
+    return switch (check.name()) {
+      case CheckName _ when check.subject().isEmpty() -> name;
+      case PEER, CLOCK, STATUS -> page.text("health.label", name, Format.party(check.subject()));
+      default -> page.text("health.label", name, Format.ltr(check.subject()));
+    };
+  }
+
+  /** Returns the items for the checks whose faults are not reported by {@code others}. */
+  static List<TodoItem> of(PageContext page, List<TodoItem> others) {
+    return new HealthItems(page, others, checks(page)).items();
+  }
+
+  private List<TodoItem> items() {
+    List<TodoItem> items = new ArrayList<>();
+    List<HealthCheck> pending = new ArrayList<>();
+    List<HealthCheck> tasks = new ArrayList<>();
+    for (HealthCheck check : unmet) {
+      if (isReported(check)) {
+        continue;
+      }
+      if (check.state() == CheckState.PENDING) {
+        pending.add(check);
+      } else if (check.name() == CheckName.TASK) {
+        tasks.add(check);
+      } else {
+        items.add(item(List.of(check), sounds(check)));
+      }
+    }
+    if (!tasks.isEmpty()) {
+      items.add(item(tasks, true));
+    }
+    if (!pending.isEmpty()) {
+      Html title = page.text("health.item.pending", labels(pending));
+      items.add(
+          new TodoItem(PREFIX + "pending", Rank.LATER, "p3", State.QUIET, title, body(pending)));
+    }
+    return items;
+  }
+
+  /** Returns whether another item reports the fault, or the fault from which this one follows. */
+  private boolean isReported(HealthCheck check) {
+    String warning = check.warning();
+    if (warning != null && others.stream().anyMatch(item -> LineItems.reports(item, warning))) {
+      return true;
+    }
+    boolean urgentOnly = hasItem("urgent-only:");
+    return switch (check.name()) {
+      case PEER, PORT -> false;
+      case CLOCK -> isUnmet(CheckName.PEER, check.subject());
+      case RECORD -> urgentOnly || hasItem("record:");
+      case STATUS -> hasItem("suspended:") || isUnmet(CheckName.RECORD, "");
+      case WATCH -> urgentOnly || hasItem("todo.no-watch:") || hasItem("todo.no-terms:");
+      // The browser has the evidence: it shows either "The sound is off" or "Nothing to do".
+      case SOUND -> true;
+      case FEED, TRAFFIC -> urgentOnly;
+      case TASK -> check.subject().equals("traffic") && isUnmet(CheckName.TRAFFIC, "");
+    };
+  }
+
+  private boolean hasItem(String prefix) {
+    return others.stream().anyMatch(item -> item.key().startsWith(prefix));
+  }
+
+  private boolean isUnmet(CheckName name, String subject) {
+    return unmet.stream().anyMatch(each -> each.name() == name && each.subject().equals(subject));
+  }
+
+  /** A fault sounds here if nothing else in the node would raise an alarm for it. */
+  private static boolean sounds(HealthCheck check) {
+    return switch (check.name()) {
+      case PORT, TRAFFIC, TASK -> true;
+      case PEER ->
+          check.subject().isEmpty()
+              || Objects.requireNonNullElse(check.evidenceAgeMs(), 0L) > PEER_ALARM_MS;
+      case CLOCK, RECORD, STATUS, WATCH, SOUND, FEED -> false;
+    };
+  }
+
+  private TodoItem item(List<HealthCheck> checks, boolean sounds) {
+    String key =
+        checks.stream()
+            .map(check -> check.name() + "-" + check.subject())
+            .collect(Collectors.joining(",", PREFIX, ""));
+    Html title = page.text("health.item.failed", labels(checks));
+    State state = sounds ? State.UNACCEPTED : State.QUIET;
+    return new TodoItem(key, Rank.STANDING, "p2", state, title, body(checks));
+  }
+
+  private List<Html> labels(List<HealthCheck> checks) {
+    return checks.stream().map(check -> label(page, check)).toList();
+  }
+
+  private Html body(List<HealthCheck> checks) {
+    return Template.of("todo/health", page, "problem", page.say(checks.getFirst().problem()));
+  }
+
+  /** Forgets the acknowledgement of each fault that is over, so that it sounds if it returns. */
+  static void forgetResolved(PageContext page, List<TodoItem> current) {
+    page.accepted().retain(PREFIX, current.stream().map(TodoItem::key).toList());
+  }
+}

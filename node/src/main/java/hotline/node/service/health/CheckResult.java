@@ -1,0 +1,58 @@
+package hotline.node.service.health;
+
+import hotline.node.api.CheckName;
+import hotline.node.api.CheckState;
+import hotline.node.api.HealthApi.HealthCheck;
+import hotline.text.Sentence;
+import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Creates the possible results of one check.
+ *
+ * @param age the age of the latest positive evidence; empty if there is none
+ */
+record CheckResult(CheckName name, String subject, Optional<Duration> age) {
+  /** Returns the results of a check that reads the current state, so its evidence is new. */
+  static CheckResult observed(CheckName name, String subject) {
+    return new CheckResult(name, subject, Optional.of(Duration.ZERO));
+  }
+
+  /** Returns the results of a check that has no evidence. */
+  static CheckResult unobserved(CheckName name, String subject) {
+    return new CheckResult(name, subject, Optional.empty());
+  }
+
+  static HealthCheck notApplicable(CheckName name) {
+    return unobserved(name, "").in(CheckState.NOT_APPLICABLE, null, null);
+  }
+
+  /**
+   * Judges the evidence by its age.
+   *
+   * @param expectedFor how long evidence has been expected; the check is pending only while this is
+   *     within {@code maxAge}
+   */
+  HealthCheck expiring(Duration maxAge, Duration expectedFor, Sentence problem) {
+    if (age.isPresent() && age.get().compareTo(maxAge) <= 0) {
+      return healthy();
+    }
+    return age.isEmpty() && expectedFor.compareTo(maxAge) <= 0
+        ? in(CheckState.PENDING, null, Sentence.of("health.pending"))
+        : in(CheckState.STALE, null, problem);
+  }
+
+  HealthCheck healthy() {
+    return in(CheckState.HEALTHY, null, null);
+  }
+
+  HealthCheck failed(Sentence problem) {
+    return in(CheckState.FAILED, null, problem);
+  }
+
+  HealthCheck in(CheckState state, @Nullable String warning, @Nullable Sentence problem) {
+    return new HealthCheck(
+        name, subject, state, age.map(Duration::toMillis).orElse(null), warning, problem);
+  }
+}

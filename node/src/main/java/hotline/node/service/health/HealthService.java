@@ -1,0 +1,274 @@
+package hotline.node.service.health;
+
+import hotline.node.api.CheckName;
+import hotline.node.api.CheckState;
+import hotline.node.api.HealthApi;
+import hotline.node.api.PartyState;
+import hotline.node.api.SequencerState;
+import hotline.node.api.TrafficViews;
+import hotline.node.api.Views;
+import hotline.node.base.Heartbeats;
+import hotline.node.config.NodeConfig;
+import hotline.node.feed.Feeds;
+import hotline.node.service.common.ServiceContext;
+import hotline.node.service.message.WatchService;
+import hotline.node.service.record.RecordService;
+import hotline.node.service.status.StatusService;
+import hotline.text.Sentence;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Evaluates every {@link CheckName} on the caller's thread. There is no cached result and no
+ * background task here that could itself become stale.
+ *
+ * <p>An open warning about the subject of a check makes the check fail, and the result names that
+ * warning, so that a page shows the fault once. An exception fails only the check that threw it.
+ *
+ * <p>This class is thread-safe.
+ */
+public final class HealthService implements HealthApi {
+  private static final Logger LOG = LoggerFactory.getLogger(HealthService.class);
+
+  // How long each kind of evidence is valid. docs/monitoring.md lists these values.
+  private static final Duration PEER_MAX_AGE = Duration.ofSeconds(15);
+  private static final Duration CLOCK_MAX_AGE = Duration.ofMinutes(1);
+  private static final Duration RECORD_MAX_AGE = Duration.ofSeconds(90);
+  private static final Duration SOUND_MAX_AGE = Duration.ofSeconds(15);
+  private static final Duration FEED_MAX_AGE = Duration.ofMinutes(1);
+  private static final Duration TRAFFIC_MAX_AGE = Duration.ofSeconds(10);
+
+  private static final String URGENT_ONLY = "urgent-only";
+
+  /** The warnings which mean that the record is not advancing at this node. */
+  private static final Set<String> RECORD_WARNINGS =
+      Set.of("two-histories", "forged-entry", "outcome-root", "evidence-stands", "not-ordered", "catching-up");
+
+  private final ServiceContext context;
+  private final Heartbeats heartbeats;
+  private final RecordService record;
+  private final StatusService statuses;
+  private final WatchService watches;
+  private final long startedNs;
+  private final Set<CheckName> logged = ConcurrentHashMap.newKeySet();
+
+  /** Null while the record is unavailable, because no feed runs then. */
+  private final @Nullable Feeds feeds;
+
+  private HealthService(ServiceContext context, @Nullable Feeds feeds) {
+    this.context = context;
+    this.feeds = feeds;
+    heartbeats = context.warnings().heartbeats();
+    record = new RecordService(context);
+    statuses = new StatusService(context);
+    watches = new WatchService(context);
+    startedNs = context.threads().nanoTime();
+  }
+
+  /** Returns the checks of a node whose record is open. */
+  public static HealthService withRecord(ServiceContext context, Feeds feeds) {
+    return new HealthService(context, feeds);
+  }
+
+  /** Returns the checks of a node in which only urgent messages work. */
+  public static HealthService withoutRecord(ServiceContext context) {
+    return new HealthService(context, null);
+  }
+
+  @Override
+  public List<HealthCheck> checks() {
+    List<HealthCheck> all = new ArrayList<>();
+    for (CheckName name : CheckName.values()) {
+      try {
+        List<HealthCheck> results = evaluate(name);
+        all.addAll(results.isEmpty() ? List.of(CheckResult.notApplicable(name)) : results);
+      } catch (RuntimeException | LinkageError failure) {
+        if (logged.add(name)) {
+          LOG.atError().setCause(failure).log("the health check {} cannot be evaluated", name);
+        }
+        all.add(CheckResult.unobserved(name, "").failed(Sentence.of("health.error")));
+      }
+    }
+    return all;
+  }
+
+  /** Returns one result for each subject, or none if there is nothing to check. */
+  private List<HealthCheck> evaluate(CheckName name) {
+    boolean hasFeeds = !context.config().traffic().feeds().isEmpty();
+    return switch (name) {
+      case PEER -> peers().stream().map(this::peer).toList();
+      case CLOCK -> peers().stream().map(this::clock).toList();
+      case RECORD -> List.of(feeds == null ? unavailable(name) : record());
+      case STATUS -> feeds == null ? List.of(unavailable(name)) : statuses();
+      case WATCH ->
+          context.speaks() ? List.of(feeds == null ? unavailable(name) : watch()) : List.of();
+      case SOUND ->
+          context.speaks() ? List.of(feeds == null ? unavailable(name) : sound()) : List.of();
+      case FEED -> !hasFeeds ? List.of() : feeds == null ? List.of(unavailable(name)) : feeds(feeds);
+      case TRAFFIC -> hasFeeds ? List.of(feeds == null ? unavailable(name) : traffic()) : List.of();
+      case PORT -> ports();
+      case TASK -> tasks();
+    };
+  }
+
+  /** Returns the other parties. An observer's node calls nobody. */
+  private List<String> peers() {
+    return context.speaks()
+        ? context.parties().stream().filter(party -> !party.equals(context.party())).toList()
+        : List.of();
+  }
+
+  private HealthCheck peer(String party) {
+    return expiring(
+        recorded(CheckName.PEER, party),
+        PEER_MAX_AGE,
+        Sentence.of("health.problem.peer"),
+        code -> code.equals("not-reachable-" + party) || code.equals(NodeConfig.noAddress(party)));
+  }
+
+  private HealthCheck clock(String party) {
+    return expiring(
+        recorded(CheckName.CLOCK, party),
+        CLOCK_MAX_AGE,
+        Sentence.of("health.problem.clock"),
+        ("clock-" + party)::equals);
+  }
+
+  private HealthCheck record() {
+    SequencerState sequencer = record.sequencer();
+    CheckResult result =
+        sequencer == SequencerState.RUNNING
+            ? CheckResult.observed(CheckName.RECORD, "")
+            : recorded(CheckName.RECORD, "");
+    Sentence problem = Sentence.of("health.problem.record");
+    HealthCheck check = expiring(result, RECORD_MAX_AGE, problem, RECORD_WARNINGS::contains);
+    boolean ordering = sequencer == SequencerState.RUNNING || sequencer == SequencerState.REACHED;
+    return ordering || check.warning() != null ? check : result.failed(problem);
+  }
+
+  /** A status is known from the record, so its evidence is as old as that of the record. */
+  private List<HealthCheck> statuses() {
+    HealthCheck source = record();
+    Optional<Duration> age = Optional.ofNullable(source.evidenceAgeMs()).map(Duration::ofMillis);
+    List<HealthCheck> all = new ArrayList<>();
+    for (Views.PartyStatus party : statuses.parties(_ -> Optional.empty())) {
+      CheckResult result = new CheckResult(CheckName.STATUS, party.party(), age);
+      if (party.state() == PartyState.SUSPENDED
+          || party.parts().stream().anyMatch(part -> part.state() == PartyState.SUSPENDED)) {
+        all.add(result.failed(Sentence.of("health.problem.status")));
+      } else {
+        all.add(result.in(source.state(), source.warning(), source.problem()));
+      }
+    }
+    return all;
+  }
+
+  private HealthCheck watch() {
+    return watches.own().stream().anyMatch(post -> post.officer() != null)
+        ? CheckResult.observed(CheckName.WATCH, "").healthy()
+        : CheckResult.unobserved(CheckName.WATCH, "").failed(Sentence.of("health.problem.watch"));
+  }
+
+  private HealthCheck sound() {
+    return expiring(
+        recorded(CheckName.SOUND, ""),
+        SOUND_MAX_AGE,
+        Sentence.of("post.none"),
+        code -> code.equals("no-page-listens") || code.startsWith("silent-post-"));
+  }
+
+  private List<HealthCheck> feeds(Feeds all) {
+    return all.views().stream().map(feed -> feed(feed, all.usableReportAge(feed.name()))).toList();
+  }
+
+  private HealthCheck feed(TrafficViews.Feed feed, Optional<Duration> age) {
+    CheckResult result = new CheckResult(CheckName.FEED, feed.name(), age);
+    Optional<HealthCheck> warned = warned(result, ("feed-" + feed.name())::equals);
+    if (warned.isPresent() || feed.trouble() != null) {
+      return warned.orElseGet(() -> result.in(CheckState.FAILED, null, feed.trouble()));
+    }
+    return switch (feed.state()) {
+      case STOPPED, ENDED -> result.failed(Sentence.of("health.problem.feed-stopped", feed.name()));
+      case CONNECTING, WAITING, RUNNING ->
+          result.expiring(FEED_MAX_AGE, uptime(), Sentence.of("feed.trouble.mute"));
+    };
+  }
+
+  private HealthCheck traffic() {
+    return expiring(
+        recorded(CheckName.TRAFFIC, ""),
+        TRAFFIC_MAX_AGE,
+        Sentence.of("health.problem.traffic"),
+        Set.of("part-traffic", "traffic-crowded")::contains);
+  }
+
+  private List<HealthCheck> ports() {
+    return heartbeats.ports().entrySet().stream()
+        .map(port ->
+            port.getValue().getAsBoolean()
+                ? CheckResult.observed(CheckName.PORT, port.getKey()).healthy()
+                : CheckResult.unobserved(CheckName.PORT, port.getKey())
+                    .failed(Sentence.of("health.problem.port")))
+        .toList();
+  }
+
+  /** Of several loops with one name, the result is that of the worst. */
+  private List<HealthCheck> tasks() {
+    Map<String, Heartbeats.LoopStatus> worst = new TreeMap<>();
+    heartbeats.loops().stream()
+        .sorted(
+            Comparator.comparing(Heartbeats.LoopStatus::failing)
+                .thenComparing(Heartbeats.LoopStatus::overdue)
+                .thenComparing(Heartbeats.LoopStatus::sinceProgress))
+        .forEach(loop -> worst.put(loop.name(), loop));
+    return worst.values().stream().map(this::task).toList();
+  }
+
+  private HealthCheck task(Heartbeats.LoopStatus loop) {
+    CheckResult result =
+        new CheckResult(CheckName.TASK, loop.name(), Optional.of(loop.sinceProgress()));
+    Sentence problem = Sentence.of("health.problem.task");
+    if (loop.failing()) {
+      return warned(result, loop.warningCode()::equals).orElseGet(() -> result.failed(problem));
+    }
+    return loop.overdue() ? result.in(CheckState.STALE, null, problem) : result.healthy();
+  }
+
+  /** Returns the result of a check that needs the record, while the record is unavailable. */
+  private HealthCheck unavailable(CheckName name) {
+    CheckResult result = CheckResult.unobserved(name, "");
+    return warned(result, URGENT_ONLY::equals)
+        .orElseGet(() -> result.in(CheckState.PENDING, null, Sentence.of("health.pending")));
+  }
+
+  private CheckResult recorded(CheckName name, String subject) {
+    return new CheckResult(name, subject, heartbeats.age(name, subject));
+  }
+
+  private HealthCheck expiring(
+      CheckResult result, Duration maxAge, Sentence problem, Predicate<String> warningCodes) {
+    return warned(result, warningCodes).orElseGet(() -> result.expiring(maxAge, uptime(), problem));
+  }
+
+  private Optional<HealthCheck> warned(CheckResult result, Predicate<String> codes) {
+    return context.warnings().open().stream()
+        .filter(warning -> codes.test(warning.code()))
+        .findFirst()
+        .map(warning -> result.in(CheckState.FAILED, warning.code(), warning.sentence()));
+  }
+
+  private Duration uptime() {
+    return Duration.ofNanos(context.threads().nanoTime() - startedNs);
+  }
+}
