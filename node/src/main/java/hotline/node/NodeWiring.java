@@ -12,6 +12,7 @@ import hotline.node.base.Heartbeats;
 import hotline.node.base.Loop;
 import hotline.node.base.Warnings;
 import hotline.node.config.NodeConfig;
+import hotline.node.feed.FeedMemory;
 import hotline.node.keys.LineFolder;
 import hotline.node.keys.PartyKeys;
 import hotline.node.peer.HttpPeerTransport;
@@ -65,6 +66,7 @@ final class NodeWiring implements Closeable {
   private static final int PAUSES = 3;
 
   private final EntryCounts counts;
+  private final FeedMemory feeds = new FeedMemory();
   private final CloseStack opened = new CloseStack();
   private final @Nullable NodeTls tls;
   private final UrgentWiring around;
@@ -319,7 +321,7 @@ final class NodeWiring implements Closeable {
       ServiceWiring over = all.keep(new ServiceWiring(base, on, counts));
       on.context().record().trust().onLost(opening::wake);
       around.know(over.known());
-      over.start();
+      over.start(feeds);
       record = on;
       peers.switchTo(over.peers());
       services = over;

@@ -32,7 +32,7 @@ final class Reload {
 
   /** Warnings whose cause a setting can remove. The new services raise those that still hold. */
   private static final Pattern OF_SETTINGS =
-      Pattern.compile("(feed|no-address|cosigning)-.*|traffic-crowded|conformance.*");
+      Pattern.compile("(feed|no-address|cosigning)-.*|traffic-crowded|traffic-clock|conformance.*");
 
   private final NodeWiring wiring;
 

@@ -9,6 +9,7 @@ import hotline.node.base.EntryCounts;
 import hotline.node.config.NodeConfig;
 import hotline.node.conformance.ConformanceWatch;
 import hotline.node.details.DetailExchange;
+import hotline.node.feed.FeedMemory;
 import hotline.node.feed.LiveTraffic;
 import hotline.node.peer.PeerEndpoints;
 import hotline.node.peer.PeerEndpoints.Call;
@@ -198,7 +199,7 @@ final class ServiceWiring implements Closeable {
   }
 
   /** Sets everything in motion; the peers can be answered before. */
-  void start() throws IOException {
+  void start(FeedMemory feeds) throws IOException {
     on.found();
     sayWhoHasNoAddress();
     RestartCatchUp.settle(context);
@@ -210,7 +211,7 @@ final class ServiceWiring implements Closeable {
     conformance.start();
     alerts.start();
     proximity.start();
-    traffic.start();
+    traffic.start(feeds);
     requests.start();
     if (context.follower().isPresent()) {
       context.follower().get().start();

@@ -109,6 +109,7 @@ public final class ConformanceWatch implements Closeable {
   public void watch(LiveTraffic traffic) {
     traffic.terms(() -> record.read(LineState::terms));
     traffic.before(this::look);
+    traffic.onClockStep(watched::clear);
     traffic.own(this::isOwn);
     traffic.declared(() -> declarations);
   }

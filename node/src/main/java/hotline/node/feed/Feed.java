@@ -6,7 +6,6 @@ import hotline.node.base.Backoff;
 import hotline.node.config.FeedConfig;
 import hotline.text.Sentence;
 import hotline.traffic.report.TargetReport;
-import hotline.traffic.track.Tracks;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
@@ -28,9 +27,6 @@ public final class Feed implements Closeable {
   private static final Logger LOG = LoggerFactory.getLogger(Feed.class);
   private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
-
-  /** A feed that reports nothing for this long is shown as silent. */
-  private static final long MUTE_US = Tracks.LOST_US;
 
   /** Sources end at once when they are closed; one that does not is left behind. */
   private static final Duration ENDING = Duration.ofSeconds(10);
@@ -59,9 +55,7 @@ public final class Feed implements Closeable {
     /** Guarded by this. */
     private @Nullable Source source;
 
-    private FeedState state = FeedState.CONNECTING;
-    private @Nullable Sentence trouble;
-    private long runningUs;
+    private final FeedStatus status = new FeedStatus(intake, config.kind().isRecorded());
 
     @Override
     public void run() {
@@ -86,20 +80,20 @@ public final class Feed implements Closeable {
 
     /** One try; true if nothing is left to be read. */
     private boolean tried() {
-      set(FeedState.CONNECTING, trouble());
+      status.connecting();
       try (Source open = hold(sources.get())) {
-        open.read(intake, () -> set(FeedState.RUNNING, null));
+        open.read(intake, status::opened);
         if (config.kind().isRecorded()) {
-          set(pause.isEnded() ? FeedState.STOPPED : FeedState.ENDED, null);
+          status.ended();
           return true;
         }
-        set(FeedState.WAITING, Sentence.of("feed.trouble.closed"));
+        status.failed(Sentence.of("feed.trouble.closed"));
       } catch (IOException failed) {
-        set(FeedState.WAITING, FeedException.sentence(failed));
-      } catch (RuntimeException wrong) {
+        status.failed(FeedException.sentence(failed));
+      } catch (RuntimeException | LinkageError wrong) {
         // Any bytes may have caused this: the feed is tried again, and the others go on.
         LOG.atError().setCause(wrong).log("feed {} failed", config.name());
-        set(FeedState.WAITING, Sentence.of("feed.trouble.fault", wrong.getClass().getSimpleName()));
+        status.failed(Sentence.of("feed.trouble.fault", wrong.getClass().getSimpleName()));
       }
       return false;
     }
@@ -112,47 +106,8 @@ public final class Feed implements Closeable {
       return opened;
     }
 
-    private synchronized void set(FeedState now, @Nullable Sentence why) {
-      if (now == FeedState.RUNNING && state != now) {
-        runningUs = intake.nowUs();
-      }
-      state = now;
-      trouble = why;
-    }
-
-    private synchronized @Nullable Sentence trouble() {
-      return trouble;
-    }
-
-    /**
-     * The feed's problem; null if it has none. Silence is: an empty sky looks just like a blind
-     * receiver.
-     */
-    private synchronized @Nullable Sentence trouble(long heardUs, long nowUs) {
-      Sentence known = trouble != null ? trouble : intake.trouble();
-      if (known != null) {
-        return known;
-      }
-      if (state == FeedState.ENDED && heardUs < 0) {
-        return Sentence.of("feed.trouble.empty");
-      }
-      boolean mute =
-          state == FeedState.RUNNING
-              && !config.kind().isRecorded()
-              && nowUs - Math.max(heardUs, runningUs) > MUTE_US;
-      if (mute) {
-        return Sentence.of("feed.trouble.mute");
-      }
-      long comparableUs = intake.comparableUs();
-      boolean blind =
-          state == FeedState.ENDED
-              ? comparableUs < 0
-              : heardUs - Math.max(comparableUs, runningUs) > MUTE_US;
-      return blind ? Sentence.of("feed.trouble.blind") : null;
-    }
-
-    private synchronized FeedState state() {
-      return pause.isEnded() ? FeedState.STOPPED : state;
+    private FeedState state() {
+      return pause.isEnded() ? FeedState.STOPPED : status.state();
     }
 
     private void end() {
@@ -196,6 +151,10 @@ public final class Feed implements Closeable {
     }
   }
 
+  synchronized FeedState state() {
+    return run == null ? FeedState.STOPPED : run.state();
+  }
+
   FeedConfig config() {
     return config;
   }
@@ -205,14 +164,14 @@ public final class Feed implements Closeable {
     long usableUs = intake.comparableUs();
     return usableUs < 0
         ? Optional.empty()
-        : Optional.of(Duration.of(Math.max(0, intake.nowUs() - usableUs), ChronoUnit.MICROS));
+        : Optional.of(Duration.of(Math.max(0, intake.steadyUs() - usableUs), ChronoUnit.MICROS));
   }
 
   List<TargetReport> drain() {
     return intake.drain();
   }
 
-  /** How it stands, at {@code nowUs} of the traffic's time. */
+  /** Returns the state and counters at {@code nowUs} of the steady time of its queue. */
   public TrafficViews.Feed view(long nowUs) {
     Run current;
     Instant began;
@@ -236,7 +195,7 @@ public final class Feed implements Closeable {
             .toList(),
         counts.dropped(),
         counts.offClock(),
-        current == null ? null : current.trouble(counts.lastUs(), nowUs));
+        current == null ? null : current.status.fault(counts.lastUs(), nowUs));
   }
 
   @Override

@@ -5,7 +5,6 @@ import hotline.traffic.report.AircraftLimits;
 import hotline.traffic.report.Reason;
 import hotline.traffic.report.TargetReport;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -44,7 +43,10 @@ public final class FeedQueue {
   /** This many skipped bytes weigh as one record. */
   private static final int FRAME_BYTES = 23;
 
-  private final LongSupplier nowUs;
+  /** The queue holds steady times, so a step of the clock does not affect it. */
+  private final LongSupplier steadyUs;
+
+  private final LongSupplier offsetUs;
 
   /** All below are guarded by this. */
   private ArrayDeque<TargetReport> waiting = new ArrayDeque<>();
@@ -62,7 +64,13 @@ public final class FeedQueue {
 
   /** {@code nowUs}: the time of the traffic, µs since 1970 UTC. */
   public FeedQueue(LongSupplier nowUs) {
-    this.nowUs = nowUs;
+    this(nowUs, () -> 0);
+  }
+
+  /** Creates a queue for the two times of a {@link TrafficClock}. */
+  FeedQueue(LongSupplier steadyUs, LongSupplier offsetUs) {
+    this.steadyUs = steadyUs;
+    this.offsetUs = offsetUs;
   }
 
   /**
@@ -81,20 +89,31 @@ public final class FeedQueue {
       long dropped,
       long offClock) {}
 
+  /** Returns the traffic time, in which reports enter and leave the queue. */
   long nowUs() {
-    return nowUs.getAsLong();
+    return steadyUs() + offsetUs.getAsLong();
+  }
+
+  long steadyUs() {
+    return steadyUs.getAsLong();
   }
 
   /** Takes a report: a wrong clock at the other end makes nothing old or new. */
   public void take(TargetReport report) {
-    long now = nowUs();
-    boolean off = report.timeUs() < now - LATE_US || report.timeUs() > now + EARLY_US;
-    take(off ? report.at(now) : report, now, off);
+    long now = steadyUs();
+    long timeUs = report.timeUs() - offsetUs.getAsLong();
+    boolean off = timeUs < now - LATE_US || timeUs > now + EARLY_US;
+    take(at(report, off ? now : timeUs), now, off);
   }
 
   /** Takes a report whose age was counted from when it came: it is as old as it says. */
   void takeAged(TargetReport report) {
-    take(report, nowUs(), false);
+    long now = steadyUs();
+    take(at(report, Math.clamp(report.timeUs() - offsetUs.getAsLong(), 0, now)), now, false);
+  }
+
+  private static TargetReport at(TargetReport report, long timeUs) {
+    return report.timeUs() == timeUs ? report : report.at(timeUs);
   }
 
   private synchronized void take(TargetReport report, long now, boolean off) {
@@ -151,7 +170,7 @@ public final class FeedQueue {
     }
     rejects.merge(reason.name(), count, Long::sum);
     long records = reason == Unused.SKIPPED_BYTES ? Math.ceilDiv(count, FRAME_BYTES) : count;
-    share.count(records, nowUs());
+    share.count(records, steadyUs());
     if (reason.isFault()) {
       share.refuse(reason.name(), records);
     }
@@ -178,11 +197,12 @@ public final class FeedQueue {
       taken = waiting;
       waiting = new ArrayDeque<>();
     }
-    return new ArrayList<>(taken);
+    long offset = offsetUs.getAsLong();
+    return taken.stream().map(report -> at(report, report.timeUs() + offset)).toList();
   }
 
   synchronized Counts counts() {
-    roll(Math.max(nowUs(), 0));
+    roll(Math.max(steadyUs(), 0));
     long sum = 0;
     for (long each : perSecond) {
       sum += each;

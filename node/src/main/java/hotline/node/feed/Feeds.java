@@ -6,6 +6,7 @@ import hotline.node.base.Threads;
 import hotline.node.config.FeedConfig;
 import hotline.text.Sentence;
 import hotline.traffic.report.TargetReport;
+import hotline.traffic.track.Tracks;
 import java.io.Closeable;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -14,12 +15,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** All feeds of a node. Thread-safe. */
 public final class Feeds implements Closeable {
   private final InstantSource clock;
   private final TrafficClock time;
   private final Map<String, Feed> feeds = new LinkedHashMap<>();
+
+  /** Null until the feeds are started. */
+  private volatile @Nullable FeedMemory memory;
 
   /** None started. */
   public Feeds(List<FeedConfig> configs, InstantSource clock, Threads threads) {
@@ -30,15 +35,35 @@ public final class Feeds implements Closeable {
     for (FeedConfig config : configs) {
       feeds.put(
           config.name(),
-          new Feed(config, () -> Source.of(config, traffic), new FeedQueue(traffic::nowUs)));
+          new Feed(config, () -> Source.of(config, traffic), new FeedQueue(traffic::steadyUs, traffic::offsetUs)));
     }
   }
 
   /** Starts those that are to start with the node. */
   public void start() {
+    start(new FeedMemory());
+  }
+
+  /** Starts the feeds that ran before, and new ones that are to start with the node. */
+  void start(FeedMemory before) {
+    memory = before;
     feeds.values().stream()
-        .filter(each -> each.config().start())
+        .filter(each -> before.shouldRun(each.config()))
         .forEach(each -> each.start(clock.instant()));
+  }
+
+  /** See {@link TrafficClock#followStepUs}. */
+  long followClockStepUs() {
+    return time.followStepUs();
+  }
+
+  /** Returns whether a live feed used to deliver aircraft, and all its tracks are silent by now. */
+  boolean hasLostAircraft(TrafficViews.Feed feed) {
+    FeedMemory before = memory;
+    return !feed.kind().isRecorded()
+        && usableReportAge(feed.name())
+            .map(age -> age.compareTo(Duration.ofNanos(Tracks.HELD_US * 1_000)) > 0)
+            .orElse(before != null && before.hadAircraft(feed.name()));
   }
 
   /** How many seconds of the traffic a second has. */
@@ -63,7 +88,7 @@ public final class Feeds implements Closeable {
 
   /** Each feed, in the order of the settings. */
   public List<TrafficViews.Feed> views() {
-    long now = nowUs();
+    long now = time.steadyUs();
     return feeds.values().stream().map(each -> each.view(now)).toList();
   }
 
@@ -90,6 +115,11 @@ public final class Feeds implements Closeable {
 
   @Override
   public void close() {
+    FeedMemory next = memory;
+    memory = null;
+    if (next != null) {
+      next.remember(List.copyOf(feeds.values()));
+    }
     feeds.values().forEach(Feed::close);
   }
 }

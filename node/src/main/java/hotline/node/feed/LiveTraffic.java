@@ -4,6 +4,7 @@ import hotline.line.terms.Terms;
 import hotline.node.api.CheckName;
 import hotline.node.api.FeedState;
 import hotline.node.api.TrafficViews;
+import hotline.node.api.Views;
 import hotline.node.base.Loop;
 import hotline.node.base.Threads;
 import hotline.node.base.Warnings;
@@ -18,8 +19,11 @@ import hotline.traffic.watch.Scene;
 import hotline.traffic.watch.Situation;
 import java.io.Closeable;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -38,15 +42,29 @@ public final class LiveTraffic implements Closeable {
   private static final long UPDATE_US = 500_000;
   private static final Duration ROUND = Duration.ofMillis(125);
   private static final String CROWDED = "traffic-crowded";
+  private static final String CLOCK_STEP = "traffic-clock";
+  private static final String CONFORMANCE_FAILS = "conformance-fails";
+
+  /** How long the warning about a step of the clock lasts. All tracks are back by then. */
+  private static final long CLOCK_STEP_SHOWN_US = 60_000_000;
+
+  /** After this time without aircraft, a watch has dropped all its alerts. */
+  public static final long EXPIRY_US = 86_400_000_000L;
 
   private final TrafficConfig config;
+  private final InstantSource clock;
   private final Feeds feeds;
   private final Warnings warnings;
   private final Runnable changed;
   private final Loop loop;
 
   /** Only its own loop touches these. */
-  private final Tracks tracks = new Tracks();
+  private Tracks tracks = new Tracks();
+
+  /** When each feed's current fault began. The warning keeps this time while its text changes. */
+  private final Map<String, Instant> faultySince = new HashMap<>();
+
+  private long clockStepShownUntilUs = Long.MIN_VALUE;
 
   private final LiveWatch watch;
   private Optional<Hash> watchedBy = Optional.empty();
@@ -58,6 +76,7 @@ public final class LiveTraffic implements Closeable {
   private volatile Supplier<Declarations> declared = () -> Declarations.NONE;
   private volatile Look before = (_, _) -> {};
   private volatile Runnable afterUpdate = () -> {};
+  private volatile Runnable onClockStep = () -> {};
   private volatile Scene scene = Scene.EMPTY;
   private volatile Picture picture = new Picture(0, List.of(), List.of(), 0, 0, 0, true);
 
@@ -104,6 +123,7 @@ public final class LiveTraffic implements Closeable {
       Warnings warnings,
       Runnable changed) {
     feeds = new Feeds(config.feeds(), clock, threads);
+    this.clock = clock;
     this.warnings = warnings;
     this.changed = changed;
     watch =
@@ -125,8 +145,13 @@ public final class LiveTraffic implements Closeable {
 
   /** Starts the feeds and the watch, if there is any feed. */
   public void start() {
+    start(new FeedMemory());
+  }
+
+  /** Starts the watch, if there is any feed, and restores which feeds ran before a reload. */
+  public void start(FeedMemory before) {
+    feeds.start(before);
     if (!feeds.isEmpty()) {
-      feeds.start();
       loop.start();
     }
   }
@@ -175,16 +200,43 @@ public final class LiveTraffic implements Closeable {
     afterUpdate = listener;
   }
 
+  /** Sets a listener that runs on the traffic thread when the traffic time has jumped. */
+  public void onClockStep(Runnable listener) {
+    onClockStep = listener;
+  }
+
   private void look(long nowUs, List<Track> all) {
     try {
       before.at(nowUs, all);
+      warnings.over(CONFORMANCE_FAILS);
     } catch (RuntimeException failed) {
       // Pairs are compared even after this failure.
       LOG.atError().setCause(failed).log("own tracks could not be looked at");
+      warnings.raise(CONFORMANCE_FAILS, Sentence.of("warning.loop-fails", "conformance"));
+    }
+  }
+
+  /**
+   * Follows a step of the node's clock. Tracks and alerts cannot span two time scales, so they are
+   * dropped and rebuilt from the next reports.
+   */
+  private void followClock() {
+    long stepUs = feeds.followClockStepUs();
+    long now = feeds.nowUs();
+    if (stepUs != 0) {
+      tracks = new Tracks();
+      watch.update(now - stepUs + EXPIRY_US, List.of(), own);
+      watch.update(now, List.of(), own);
+      nextUs = now + UPDATE_US;
+      onClockStep.run();
+      clockStepShownUntilUs = now + CLOCK_STEP_SHOWN_US;
+      Duration size = Duration.ofSeconds(Math.round(Math.abs(stepUs) / 1e6));
+      warnings.raise(CLOCK_STEP, Sentence.of("feed.clock-step", size));
     }
   }
 
   private void round() {
+    followClock();
     feeds.drain(tracks::hear);
     long now = feeds.nowUs();
     if (now < nextUs) {
@@ -212,6 +264,9 @@ public final class LiveTraffic implements Closeable {
   }
 
   private void publishState() {
+    if (picture.nowUs() >= clockStepShownUntilUs) {
+      warnings.over(CLOCK_STEP);
+    }
     if (picture.isWhole()) {
       warnings.over(CROWDED);
     } else {
@@ -220,8 +275,14 @@ public final class LiveTraffic implements Closeable {
     for (TrafficViews.Feed feed : feeds.views()) {
       String code = "feed-" + feed.name();
       if (feed.trouble() != null) {
-        warnings.raise(code, Sentence.of("feed.warning", feed.name(), feed.trouble()));
+        warnings.raise(
+            new Views.Trouble(
+                faultySince.computeIfAbsent(code, _ -> clock.instant()),
+                code,
+                Sentence.of("feed.warning", feed.name(), feed.trouble()),
+                feeds.hasLostAircraft(feed)));
       } else if (feed.state() != FeedState.CONNECTING) {
+        faultySince.remove(code);
         warnings.over(code);
       }
     }

@@ -95,7 +95,7 @@ final class RecordingSource implements Source {
   private boolean play(long timeUs, List<TargetReport> reports, FeedQueue into)
       throws IOException, InterruptedException {
     if (latestUs < 0) {
-      shiftUs = clock.nowUs() - timeUs;
+      shiftUs = clock.steadyUs() - timeUs;
     } else if (timeUs + LATE_US < latestUs) {
       throw new FeedException("feed.trouble.order");
     } else {
@@ -105,12 +105,12 @@ final class RecordingSource implements Source {
     if (!waitUntil(timeUs + shiftUs)) {
       return false;
     }
-    reports.forEach(report -> into.take(report.at(report.timeUs() + shiftUs)));
+    reports.forEach(report -> into.take(report.at(report.timeUs() + shiftUs + clock.offsetUs())));
     return true;
   }
 
   private boolean waitUntil(long timeUs) throws InterruptedException {
-    long leftUs = (timeUs - clock.nowUs()) / clock.speed();
+    long leftUs = (timeUs - clock.steadyUs()) / clock.speed();
     return leftUs <= 0
         ? !pause.isEnded()
         : pause.lasts(Duration.ofNanos(Math.min(leftUs, GAP_US) * 1_000));

@@ -17,7 +17,8 @@ import java.util.Optional;
  * have their own, and above FL 410, where reported heights are less exact, 2,000 ft.
  *
  * <p>Reported heights jitter: aircraft properly 1,000 ft apart read up to 100 ft less each. The
- * jitter of the settings is taken off every vertical minimum, but never more than half of it.
+ * jitter of the settings is taken off every vertical minimum, but never more than half of it. For
+ * the same reason, the larger minimum begins only above 41,000 ft plus the jitter.
  */
 public final class TermsMinima implements LiveWatch.MinimaByPlace {
   /** Above it levels are 2,000 ft apart. */
@@ -29,13 +30,17 @@ public final class TermsMinima implements LiveWatch.MinimaByPlace {
   private final List<Own> zones;
   private final long highFt;
 
+  /** Up to this reading, an aircraft may be flying at FL 410. */
+  private final int highAboveFt;
+
   /** A zone with minima of its own. */
   private record Own(Zone zone, Minima minima) {}
 
-  private TermsMinima(Minima elsewhere, List<Own> zones, long highFt) {
+  private TermsMinima(Minima elsewhere, List<Own> zones, long highFt, int jitterFt) {
     this.elsewhere = elsewhere;
     this.zones = zones;
     this.highFt = highFt;
+    this.highAboveFt = HIGH_FT + jitterFt;
   }
 
   /**
@@ -43,7 +48,7 @@ public final class TermsMinima implements LiveWatch.MinimaByPlace {
    */
   public static TermsMinima of(Optional<Terms> terms, int jitterFt) {
     return terms.isEmpty()
-        ? new TermsMinima(TrafficConfig.STANDARD, List.of(), TrafficConfig.STANDARD.verticalFeet())
+        ? new TermsMinima(TrafficConfig.STANDARD, List.of(), TrafficConfig.STANDARD.verticalFeet(), 0)
         : of(terms.get().separation(), terms.get().zones(), jitterFt);
   }
 
@@ -56,7 +61,7 @@ public final class TermsMinima implements LiveWatch.MinimaByPlace {
       }
     }
     return new TermsMinima(
-        less(apart.minima(), jitterFt), List.copyOf(zones), less(HIGH_VERTICAL_FT, jitterFt));
+        less(apart.minima(), jitterFt), List.copyOf(zones), less(HIGH_VERTICAL_FT, jitterFt), jitterFt);
   }
 
   /** Returns the margin between datums of these terms, or the default margin without terms. */
@@ -90,6 +95,6 @@ public final class TermsMinima implements LiveWatch.MinimaByPlace {
             .map(Own::minima)
             .reduce(Minima::larger)
             .orElse(elsewhere);
-    return pressureFt > HIGH_FT ? high(here) : here;
+    return pressureFt > highAboveFt ? high(here) : here;
   }
 }

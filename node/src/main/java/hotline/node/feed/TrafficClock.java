@@ -1,30 +1,68 @@
 package hotline.node.feed;
 
+import hotline.node.base.Micros;
 import hotline.node.base.Threads;
 import java.time.InstantSource;
 
 /**
- * The time of the traffic, µs since 1970 UTC: the node's clock at its start, then only onwards,
- * whatever happens to that clock; faster where one recording is replayed faster. Thread-safe.
+ * The time of the traffic, in µs since 1970 UTC.
  *
- * <p>Receivers write local time or none, so a report that is far off counts as of when it came. A
- * recording is shifted to now.
+ * <p>The <em>steady</em> time begins at the node's clock and then advances with elapsed time, or
+ * faster if a recording is replayed faster. Feeds measure silence and pace recordings by it. The
+ * <em>traffic</em> time is the steady time plus an offset that follows steps of the node's clock,
+ * because tracks are compared with the times of notices.
+ *
+ * <p>This class is thread-safe.
  */
 final class TrafficClock {
+  /** A smaller difference from the node's clock is not worth losing all tracks for. */
+  private static final long STEP_MIN_US = 3_000_000;
+
+  /** A comparison of the two clocks is discarded if the thread was paused during it. */
+  private static final long READING_MAX_US = 100_000;
+
+  private final InstantSource clock;
   private final Threads threads;
   private final int speed;
   private final long startUs;
   private final long startNs;
+  private volatile long offsetUs;
 
   TrafficClock(InstantSource clock, Threads threads, int speed) {
+    this.clock = clock;
     this.threads = threads;
     this.speed = speed;
     startUs = clock.instant().toEpochMilli() * 1_000;
     startNs = threads.nanoTime();
   }
 
-  long nowUs() {
+  long steadyUs() {
     return startUs + (threads.nanoTime() - startNs) / 1_000 * speed;
+  }
+
+  long offsetUs() {
+    return offsetUs;
+  }
+
+  long nowUs() {
+    return steadyUs() + offsetUs;
+  }
+
+  /**
+   * Adopts the node's clock if that has been set, unless a recording is being replayed faster. Only
+   * one thread may call this.
+   *
+   * @return the size of the step, negative if the clock was set back; 0 if there was none
+   */
+  long followStepUs() {
+    long beforeUs = nowUs();
+    long stepUs = Micros.of(clock.instant()) - beforeUs;
+    if (speed != 1 || Math.abs(stepUs) < STEP_MIN_US || nowUs() - beforeUs > READING_MAX_US) {
+      return 0;
+    }
+    long before = offsetUs;
+    offsetUs = before + stepUs;
+    return stepUs;
   }
 
   /** How many of its seconds a second has. */

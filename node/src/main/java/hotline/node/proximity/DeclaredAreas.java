@@ -114,7 +114,7 @@ final class DeclaredAreas {
     Map<EntityId, Notice> found = new LinkedHashMap<>();
     for (AircraftState aircraft : ownAircraft) {
       Nearby known = nearby.get(aircraft.id());
-      if (known == null || nowUs - known.foundUs() >= REFRESH_US) {
+      if (known == null || Math.abs(nowUs - known.foundUs()) >= REFRESH_US) {
         known = new Nearby(nowUs, withinReach(nowUs, aircraft));
       }
       next.put(aircraft.id(), known);

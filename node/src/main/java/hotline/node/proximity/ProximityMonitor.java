@@ -110,7 +110,13 @@ public final class ProximityMonitor implements Closeable {
 
   private Duration round() {
     Scene scene = traffic.scene();
-    if (areas != null && scene.nowUs() > checkedUs) {
+    if (areas != null && scene.nowUs() != checkedUs) {
+      if (scene.nowUs() < checkedUs) {
+        // The clock was set back. Drop the warnings, whose times now lie in the future.
+        long expiredUs = checkedUs + LiveTraffic.EXPIRY_US;
+        watch.update(
+            new AreaWatch.Observation(expiredUs, List.of(), Set.of(), Set.of()), List.of(), 0);
+      }
       check(scene, areas);
       checkedUs = scene.nowUs();
       checkedNs = context.threads().nanoTime();

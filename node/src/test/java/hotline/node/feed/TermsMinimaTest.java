@@ -63,7 +63,12 @@ class TermsMinimaTest {
   void aboveFlightLevel410TwoThousandFeetAreKept() {
     TermsMinima all = TermsMinima.of(TERMS, ZONES, 200);
     assertThat(at(all, 46.5, 6.5, 41_000)).isEqualTo(new Minima(3 * NM, 800));
-    assertThat(at(all, 46.5, 6.5, 41_001)).isEqualTo(new Minima(3 * NM, 1_800));
+    // FL 410 is still 1,000 ft above FL 400, also if its altitude reads a little high.
+    assertThat(at(all, 46.5, 6.5, 41_025)).isEqualTo(new Minima(3 * NM, 800));
+    assertThat(at(all, 46.5, 6.5, 41_200)).isEqualTo(new Minima(3 * NM, 800));
+    assertThat(at(all, 46.5, 6.5, 41_201)).isEqualTo(new Minima(3 * NM, 1_800));
+    assertThat(at(TermsMinima.of(TERMS, ZONES, 0), 46.5, 6.5, 41_001).verticalFeet())
+        .isEqualTo(2_000);
     assertThat(at(all, 46.5, 8.7, 45_000)).isEqualTo(new Minima(2 * NM, 2_800));
   }
 

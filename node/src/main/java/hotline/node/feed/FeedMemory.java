@@ -1,0 +1,45 @@
+package hotline.node.feed;
+
+import hotline.node.api.FeedState;
+import hotline.node.config.FeedConfig;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Carries the state of the feeds over a reload or a reopening of the record, both of which create
+ * all feeds anew. It lasts as long as the node runs. This class is thread-safe.
+ */
+public final class FeedMemory {
+  private record Previous(FeedConfig config, FeedState state, boolean hadAircraft) {}
+
+  private final Map<String, Previous> previous = new ConcurrentHashMap<>();
+
+  /** Remembers these feeds, and forgets all others. */
+  void remember(List<Feed> feeds) {
+    previous.keySet().retainAll(feeds.stream().map(feed -> feed.config().name()).toList());
+    for (Feed feed : feeds) {
+      String name = feed.config().name();
+      boolean hadAircraft = hadAircraft(name) || feed.usableReportAge().isPresent();
+      previous.put(name, new Previous(feed.config(), feed.state(), hadAircraft));
+    }
+  }
+
+  /** A feed that was started or stopped by hand stays so, unless its {@code start} has changed. */
+  boolean shouldRun(FeedConfig config) {
+    Previous before = previous.get(config.name());
+    if (before == null || before.config().start() != config.start()) {
+      return config.start();
+    }
+    return switch (before.state()) {
+      case STOPPED -> false;
+      case ENDED -> config.start();
+      case CONNECTING, RUNNING, WAITING -> true;
+    };
+  }
+
+  boolean hadAircraft(String name) {
+    Previous before = previous.get(name);
+    return before != null && before.hadAircraft();
+  }
+}
