@@ -4,6 +4,9 @@ import hotline.node.api.AlertViews;
 import hotline.node.api.CheckName;
 import hotline.node.api.CheckState;
 import hotline.node.api.ConformanceViews;
+import hotline.node.api.FlightAttentionApi;
+import hotline.node.api.FlightAttentionApi.OffPlanFlight;
+import hotline.node.api.FlightAttentionApi.UndeclaredFlight;
 import hotline.node.api.HealthApi;
 import hotline.node.api.HealthApi.HealthCheck;
 import hotline.node.api.ImportApi;
@@ -43,6 +46,24 @@ public abstract class FakeTraffic extends FakeFeatures {
   @Override
   public HealthApi health() {
     return () -> List.copyOf(checks);
+  }
+
+  public final List<OffPlanFlight> offPlan = new CopyOnWriteArrayList<>();
+  public final List<UndeclaredFlight> undeclared = new CopyOnWriteArrayList<>();
+
+  @Override
+  public FlightAttentionApi flightAttention() {
+    return new FlightAttentionApi() {
+      @Override
+      public List<OffPlanFlight> offPlanFlights() {
+        return List.copyOf(offPlan);
+      }
+
+      @Override
+      public List<UndeclaredFlight> undeclaredFlights() {
+        return List.copyOf(undeclared);
+      }
+    };
   }
 
   final List<TrafficViews.Feed> feeds = new ArrayList<>(SampleTraffic.feeds());

@@ -26,6 +26,7 @@ import hotline.node.service.RequestService;
 import hotline.node.service.common.ServiceContext;
 import hotline.node.service.notice.NoticeFollowUp;
 import hotline.node.service.notice.OverdueNotices;
+import hotline.node.service.notice.UndeclaredFlights;
 import hotline.node.service.record.StickService;
 import hotline.node.service.terms.JoinService;
 import hotline.node.service.terms.TermsClock;
@@ -89,7 +90,8 @@ final class ServiceWiring implements Closeable {
                       base.changes()::happened)));
       effects = opened.keep(new NoticeFollowUp(context, details, counts, this::writeForStrangers));
       termsClock = opened.keep(new TermsClock(context));
-      overdue = opened.keep(new OverdueNotices(context));
+      UndeclaredFlights undeclared = new UndeclaredFlights(context, details.store());
+      overdue = opened.keep(new OverdueNotices(context, undeclared));
       traffic =
           opened.keep(
               new LiveTraffic(
@@ -130,6 +132,7 @@ final class ServiceWiring implements Closeable {
                   base.heard(),
                   details,
                   effects,
+                  undeclared,
                   traffic,
                   conformance,
                   alerts,

@@ -5,6 +5,7 @@ import hotline.console.page.FormResult;
 import hotline.console.page.PageContext;
 import hotline.node.api.AlertRequest;
 import hotline.node.api.MessageRequest;
+import hotline.node.api.NoticeRequest;
 import hotline.node.api.Reply;
 import hotline.node.api.Views;
 import hotline.text.Sentence;
@@ -29,6 +30,10 @@ public final class AcceptForm {
       long number = Long.parseLong(key.substring(FlightItems.TRAFFIC.length()));
       return FormAnswer.of(
           page.api().say(new AlertRequest.Accept(List.of(number), post, officer)), "/", "/");
+    }
+    if (item != null && key.startsWith(AttentionItems.UNDECLARED)) {
+      String id = key.substring(AttentionItems.UNDECLARED.length());
+      return FormAnswer.of(page.api().say(new NoticeRequest.AcknowledgeUndeclared(id)), "/", "/");
     }
     if (item != null && key.startsWith(ProximityItems.PREFIX)) {
       return FormAnswer.of(

@@ -26,6 +26,8 @@ public record DoNow(List<TodoItem> items) {
         Stream.of(
                 Faults.items(page, "messages", MessageItems::of),
                 Faults.items(page, "conflicts", FlightItems::conflicts),
+                Faults.items(page, "off-plan", AttentionItems::offPlan),
+                Faults.items(page, "undeclared", AttentionItems::undeclared),
                 Faults.items(page, "traffic", FlightItems::alerts),
                 Faults.items(page, "proximity", ProximityItems::of),
                 Faults.items(page, "line", LineItems::of))

@@ -103,7 +103,7 @@ public final class LineItems {
 
   private void warning(Views.Trouble warning) {
     String code = warning.code();
-    if (code.startsWith(MessageItems.UNHEARD) || code.equals(URGENT_ONLY)) {
+    if (code.startsWith(MessageItems.UNHEARD) || code.equals(URGENT_ONLY) || AttentionItems.replace(page, code)) {
       return; // Another item says it.
     }
     String key = keyPrefix(code) + warning.since().getEpochSecond();

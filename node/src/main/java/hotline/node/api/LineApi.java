@@ -28,6 +28,8 @@ public interface LineApi extends LineView, NodeQueries.Summary, NodeQueries.Call
 
   NodeQueries.Bundles bundles();
 
+  FlightAttentionApi flightAttention();
+
   PlanApi planner();
 
   SheetApi sheets();

@@ -181,4 +181,12 @@ public sealed interface NoticeRequest extends Request {
       this(entity, ground, reason, null);
     }
   }
+
+  /** Removes a flight from {@link FlightAttentionApi#undeclaredFlights}. Nothing is sent. */
+  @Operation(
+      path = "/undeclared-flights/{id}/accept",
+      does = "Acknowledge that a queued flight was not declared; nothing is sent",
+      right = Right.URGENT,
+      guests = true)
+  record AcknowledgeUndeclared(String id) implements NoticeRequest {}
 }

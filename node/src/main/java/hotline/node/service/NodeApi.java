@@ -3,6 +3,7 @@ package hotline.node.service;
 import hotline.node.api.AlertApi;
 import hotline.node.api.ConformanceApi;
 import hotline.node.api.FieldReader;
+import hotline.node.api.FlightAttentionApi;
 import hotline.node.api.HealthApi;
 import hotline.node.api.ImportApi;
 import hotline.node.api.KeyApi;
@@ -200,6 +201,11 @@ public final class NodeApi implements LineApi {
   @Override
   public NodeQueries.Bundles bundles() {
     return open().services.bundles;
+  }
+
+  @Override
+  public FlightAttentionApi flightAttention() {
+    return open().flightAttention;
   }
 
   @Override

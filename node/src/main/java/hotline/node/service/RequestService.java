@@ -38,8 +38,10 @@ import hotline.node.service.message.PeerClocks;
 import hotline.node.service.message.PhraseReviews;
 import hotline.node.service.message.PostMonitor;
 import hotline.node.service.notice.BulkDeclaration;
+import hotline.node.service.notice.FlightAttention;
 import hotline.node.service.notice.NoticeFollowUp;
 import hotline.node.service.notice.PlanningService;
+import hotline.node.service.notice.UndeclaredFlights;
 import hotline.node.service.plan.PlanService;
 import hotline.node.service.record.StickService;
 import hotline.node.service.terms.SheetService;
@@ -67,6 +69,7 @@ public final class RequestService implements Closeable {
   private final PastStates history;
   private final TrafficRecorder recorder;
   private final PostMonitor posts;
+  private final UndeclaredFlights undeclared;
 
   final RecordServices services;
   final LineService line;
@@ -75,6 +78,7 @@ public final class RequestService implements Closeable {
   final FlightCheckService flightChecks;
   final SheetService sheets;
   final HealthService health;
+  final FlightAttention flightAttention;
   final ImportService imports;
   final KeyService keys;
   final PhraseReviews reviews;
@@ -89,6 +93,7 @@ public final class RequestService implements Closeable {
       PeerClocks peerClocks,
       DetailExchange details,
       NoticeFollowUp effects,
+      UndeclaredFlights undeclared,
       LiveTraffic traffic,
       ConformanceWatch conformance,
       AlertBook alerts,
@@ -153,6 +158,8 @@ public final class RequestService implements Closeable {
             services.watches);
     flightChecks = new FlightCheckService(context, line, planning, planner.advisor());
     sheets = new SheetService(context);
+    this.undeclared = undeclared;
+    flightAttention = new FlightAttention(context, details.store(), undeclared);
     health = HealthService.withRecord(context, traffic.feeds());
     imports = new ImportService(context, () -> services.notices.notices(false));
     this.stick = stick;
@@ -194,6 +201,7 @@ public final class RequestService implements Closeable {
       case NoticeRequest.Shift shift -> planner.shift(shift);
       case NoticeRequest.ChangeState change -> services.notices.state(change);
       case NoticeRequest.Dispute dispute -> services.notices.dispute(dispute);
+      case NoticeRequest.AcknowledgeUndeclared(String id) -> undeclared.acknowledge(id);
       case PlanRequest plan -> planner.submit(plan);
       case ProximityRequest area -> proximity.execute(area);
       case ReviewRequest.Sign review -> reviews.say(review);

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.regex.Matcher;
@@ -102,6 +103,11 @@ public final class StatementService {
     this.changes = parts.changes();
     this.threads = parts.threads();
     this.results = new SubmissionResults(parts.warnings(), outbox.waiting());
+  }
+
+  /** Sets the listener for statements that are refused after their caller was answered QUEUED. */
+  public void onLateRefusal(BiConsumer<Statement, Reply> listener) {
+    results.onLateRefusal(listener);
   }
 
   /** The key that it speaks with. */

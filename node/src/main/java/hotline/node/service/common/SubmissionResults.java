@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +40,7 @@ final class SubmissionResults {
           Kind.DELIVERED);
 
   private final Warnings warnings;
+  private volatile BiConsumer<Statement, Reply> lateRefusals = (_, _) -> {};
   private final Map<StatementId, Reply> decided = BoundedMap.lastAdded(KEPT_MAX);
 
   /** Statements answered as QUEUED, or waiting at the start. Guarded by this. */
@@ -108,11 +110,16 @@ final class SubmissionResults {
         .ifPresent(kind -> warnIfRefused(kind, statement, reply, late));
   }
 
+  void onLateRefusal(BiConsumer<Statement, Reply> listener) {
+    lateRefusals = listener;
+  }
+
   private void warnIfRefused(Kind kind, Statement statement, Reply reply, boolean late) {
     String code = "refused-" + kind.word().toLowerCase(Locale.ROOT);
     if (reply.done()) {
       warnings.over(code);
     } else if (late && !reply.code().equals(TAKEN_BACK)) {
+      lateRefusals.accept(statement, reply);
       warnings.raise(
           code,
           Sentence.of(

@@ -12,6 +12,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,14 +24,16 @@ import org.slf4j.LoggerFactory;
 public final class OverdueNotices implements Closeable {
   private static final Logger LOG = LoggerFactory.getLogger(OverdueNotices.class);
   private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
-  private static final String TROUBLE = "notice-taken-back";
 
   private final ServiceContext context;
+  private final UndeclaredFlights undeclared;
   private final Loop loop;
 
   /** For this node; it is not started yet. */
-  public OverdueNotices(ServiceContext context) {
+  public OverdueNotices(ServiceContext context, UndeclaredFlights undeclared) {
     this.context = context;
+    this.undeclared = undeclared;
+    context.statements().onLateRefusal(undeclared::addRefused);
     this.loop = context.threads().loop("overdue", this::round);
   }
 
@@ -39,28 +42,33 @@ public final class OverdueNotices implements Closeable {
     loop.start();
   }
 
-  /** A notice of this party is in the record: the way is open again. */
+  /** Updates the undeclared flights if the entry is a notice of this party. */
   public void onRecorded(ApplyResult.Recorded recorded) {
     Statement statement = recorded.statement();
     if (isNotice(statement) && statement.header().chain().party().equals(context.party())) {
-      context.warnings().over(TROUBLE);
+      undeclared.onRecorded(recorded);
     }
   }
 
   private Duration round() {
+    undeclared.save();
     Terms terms = context.terms().orElse(null);
     if (terms == null) {
       return LOOK_EVERY;
     }
     Duration patience = Duration.ofNanos(terms.times().replyByUs() * 1_000);
     Instant now = context.clock().instant();
-    for (Statement each : context.outbox().waiting()) {
-      if (isNotice(each)
-          && Micros.instant(each.header().timeUs()).plus(patience).isBefore(now)
-          && !context.sender().isPromised(each.id())) {
-        takeBack(each, patience);
-      }
-    }
+    List<Statement> overdue =
+        context.outbox().waiting().stream()
+            .filter(each ->
+                isNotice(each)
+                    && Micros.instant(each.header().timeUs()).plus(patience).isBefore(now)
+                    && !context.sender().isPromised(each.id()))
+            .toList();
+    // Save them first, so that a crash cannot leave a flight withdrawn without an item.
+    overdue.forEach(each -> undeclared.addWithdrawn(each, patience));
+    undeclared.save();
+    overdue.forEach(each -> takeBack(each, patience));
     return LOOK_EVERY;
   }
 
@@ -71,8 +79,9 @@ public final class OverdueNotices implements Closeable {
   private void takeBack(Statement notice, Duration patience) {
     Sentence sentence = Sentence.of("notice.taken-back", patience);
     try {
-      if (context.statements().withdraw(notice, sentence)) {
-        context.warnings().raise(TROUBLE, Sentence.of("notice.taken-back.warning", patience));
+      if (context.sender().isPromised(notice.id())
+          || !context.statements().withdraw(notice, sentence)) {
+        undeclared.cancelWithdrawal(notice);
       }
     } catch (IOException failed) {
       LOG.atError().setCause(failed).log("a notice that waits too long cannot be taken back");
@@ -82,5 +91,6 @@ public final class OverdueNotices implements Closeable {
   @Override
   public void close() {
     loop.close();
+    undeclared.save();
   }
 }

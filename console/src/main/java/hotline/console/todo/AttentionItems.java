@@ -1,0 +1,75 @@
+package hotline.console.todo;
+
+import hotline.console.page.Format;
+import hotline.console.page.Html;
+import hotline.console.page.PageContext;
+import hotline.console.page.Template;
+import hotline.console.todo.TodoItem.Rank;
+import hotline.console.todo.TodoItem.State;
+import hotline.node.api.FlightAttentionApi.OffPlanFlight;
+import hotline.node.api.FlightAttentionApi.UndeclaredFlight;
+import hotline.node.api.IfRecordOpen;
+import hotline.node.api.NoticeStatus;
+import java.util.List;
+
+/** Creates one item for each flight that the conflict check does not cover. */
+final class AttentionItems {
+  /** Followed by a statement id, the key of an undeclared flight. */
+  static final String UNDECLARED = "undeclared:";
+
+  private AttentionItems() {}
+
+  /** The item lasts until the flight is back or has ended, and sounds at each change of state. */
+  static List<TodoItem> offPlan(PageContext page) {
+    return page.api().flightAttention().offPlanFlights().stream()
+        .map(flight -> item(page, flight))
+        .toList();
+  }
+
+  static List<TodoItem> undeclared(PageContext page) {
+    return page.api().flightAttention().undeclaredFlights().stream()
+        .map(flight -> item(page, flight))
+        .toList();
+  }
+
+  /** Returns whether the items of undeclared flights replace the warning with this code. */
+  static boolean replace(PageContext page, String code) {
+    boolean withdrawn = code.equals("notice-taken-back");
+    return (withdrawn || code.equals("refused-notice"))
+        && IfRecordOpen.list(() -> page.api().flightAttention().undeclaredFlights()).stream()
+            .anyMatch(flight -> flight.withdrawn() == withdrawn);
+  }
+
+  private static TodoItem item(PageContext page, OffPlanFlight flight) {
+    Html name = Format.ltr(flight.name());
+    String party = Format.party(flight.party());
+    Html title =
+        flight.state() == NoticeStatus.CONTINGENT
+            ? page.text("todo.off-plan.contingent", name, party)
+            : page.text("todo.off-plan.nonconforming", name, party);
+    return new TodoItem(
+        // Each party has its own group, so that one cannot crowd out the flights of another.
+        "off-plan-%s:%s-%d".formatted(flight.party(), flight.entity(), flight.stateIndex()),
+        Rank.STANDING,
+        "p2",
+        flight.own() ? State.QUIET : State.UNACCEPTED,
+        title,
+        Template.of("todo/offPlan", page, "flight", flight));
+  }
+
+  private static TodoItem item(PageContext page, UndeclaredFlight flight) {
+    Html name = Format.ltr(flight.name());
+    Html title =
+        flight.version() > 1
+            ? page.text("todo.undeclared.change", name)
+            : page.text("todo.undeclared", name);
+    return new TodoItem(
+            UNDECLARED + flight.id(),
+            Rank.DUE,
+            "p2",
+            State.UNACCEPTED,
+            title,
+            Template.of("todo/undeclared", page, "flight", flight))
+        .at(flight.start());
+  }
+}

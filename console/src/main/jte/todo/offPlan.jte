@@ -1,0 +1,16 @@
+<%-- A flight that has left its declared volume, with its reported position if there is one. --%>
+@import hotline.console.page.Format
+@import hotline.node.api.FlightAttentionApi
+@param hotline.console.page.PageContext page
+@param FlightAttentionApi.OffPlanFlight flight
+!{var notice = page.findNotice(flight.entity()).orElse(null);}
+<p>
+  ${page.text("todo.off-plan.why")}
+  @if(notice != null)
+    ${page.text("todo.off-plan.declared", Format.ltr(notice.band().text()),
+        Format.span(notice.start(), notice.end(), page.now()))}
+    @if(notice.seen() != null)<b>${page.say(notice.seen().words())}</b>@endif
+  @endif
+</p>
+@if(!flight.own())@template.message.call(page, flight.party())@endif
+<a href="${page.notice(flight.entity())}">${page.text("todo.details")}</a>

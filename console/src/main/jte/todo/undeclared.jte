@@ -1,0 +1,9 @@
+<%-- A flight that was queued and never took effect. --%>
+@import hotline.node.api.FlightAttentionApi
+@param hotline.console.page.PageContext page
+@param FlightAttentionApi.UndeclaredFlight flight
+<p>
+  ${page.say(flight.reason())}
+  @if(flight.declaredAgain())<b>${page.text("todo.undeclared.again")}</b>@endif
+</p>
+<a class="btn big" href="/flights">${page.text("flights.title")}</a>

@@ -1,0 +1,62 @@
+package hotline.node.service.notice;
+
+import hotline.line.body.NoticeState;
+import hotline.line.notice.Notice;
+import hotline.node.api.FlightAttentionApi;
+import hotline.node.api.NoticeStatus;
+import hotline.node.details.PrivateStore;
+import hotline.node.service.common.NoticeText;
+import hotline.node.service.common.ServiceContext;
+import hotline.record.statement.Mode;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * Lists off-plan and undeclared flights. These queries run for every alarm that is sent to a page,
+ * so they do not build full views of the notices.
+ */
+public final class FlightAttention implements FlightAttentionApi {
+  private final ServiceContext context;
+  private final PrivateStore store;
+  private final UndeclaredFlights undeclared;
+
+  public FlightAttention(ServiceContext context, PrivateStore store, UndeclaredFlights undeclared) {
+    this.context = context;
+    this.store = store;
+    this.undeclared = undeclared;
+  }
+
+  /** A flight stays here after its declared end, because its aircraft may still be airborne. */
+  @Override
+  public List<OffPlanFlight> offPlanFlights() {
+    return context
+        .read(state -> state.notices().live().stream().filter(this::isOffPlan).toList())
+        .stream()
+        .sorted(Comparator.comparingLong(Notice::stateIndex).reversed())
+        .map(this::view)
+        .toList();
+  }
+
+  private boolean isOffPlan(Notice notice) {
+    return (notice.state() == NoticeState.NONCONFORMING || notice.state() == NoticeState.CONTINGENT)
+        && (notice.mode() == Mode.LIVE || notice.mode() == context.config().mode());
+  }
+
+  private OffPlanFlight view(Notice notice) {
+    boolean own = notice.party().equals(context.party());
+    return new OffPlanFlight(
+        notice.entity().hex(),
+        own
+            ? UndeclaredFlights.name(store, notice.entity())
+            : NoticeText.reference(notice.entity()),
+        notice.party(),
+        own,
+        NoticeStatus.valueOf(notice.state().name()),
+        notice.stateIndex());
+  }
+
+  @Override
+  public List<UndeclaredFlight> undeclaredFlights() {
+    return undeclared.list();
+  }
+}

@@ -1,0 +1,259 @@
+package hotline.node.service.notice;
+
+import hotline.line.Verdict;
+import hotline.line.base.EntityId;
+import hotline.line.body.Body;
+import hotline.line.body.NoticeBody;
+import hotline.node.api.FlightAttentionApi.UndeclaredFlight;
+import hotline.node.api.Reply;
+import hotline.node.api.Views;
+import hotline.node.base.Micros;
+import hotline.node.details.PrivateStore;
+import hotline.node.keys.OwnerFile;
+import hotline.node.record.ApplyResult;
+import hotline.node.service.common.NoticeText;
+import hotline.node.service.common.ServiceContext;
+import hotline.record.statement.Statement;
+import hotline.text.Sentence;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Tracks own flights that an officer believes to be declared, but that the other parties do not
+ * have: they were queued, and later withdrawn or refused. Each remains until an officer
+ * acknowledges it, also across restarts.
+ *
+ * <p>The warning {@code notice-taken-back} lasts while a withdrawn flight is neither acknowledged
+ * nor declared again under its name, so that a program which declares it again ends the warning.
+ *
+ * <p>This class is thread-safe.
+ */
+public final class UndeclaredFlights {
+  private static final Logger LOG = LoggerFactory.getLogger(UndeclaredFlights.class);
+  private static final String WITHDRAWN_WARNING = "notice-taken-back";
+  private static final String REFUSED_WARNING = "refused-notice";
+
+  /** Keeps the file within its size limit. Beyond this, the oldest flights are dropped. */
+  private static final int MAX = 1_000;
+
+  private static final int REFUSAL_CHARS_MAX = 300;
+
+  /**
+   * One flight, as it is stored.
+   *
+   * @param waitedSeconds the time limit after which it was withdrawn
+   * @param refusal the reason in English if it was refused; empty if it was withdrawn
+   */
+  private record Flight(
+      String id,
+      String name,
+      long version,
+      long startUs,
+      long waitedSeconds,
+      String refusal,
+      boolean declaredAgain) {
+    boolean withdrawn() {
+      return refusal.isEmpty();
+    }
+  }
+
+  private record Stored(List<Flight> flights) {
+    Stored {
+      flights = List.copyOf(flights);
+    }
+  }
+
+  private final ServiceContext context;
+  private final PrivateStore store;
+  private final OwnerFile<Stored> file;
+
+  /** By statement id, the oldest first. Guarded by this, which is never held for disk access. */
+  private final SequencedMap<String, Flight> flights = new LinkedHashMap<>();
+
+  private final AtomicBoolean unsaved = new AtomicBoolean();
+
+  /** Reads the stored flights. A damaged file raises the warning, because it may list a flight. */
+  public UndeclaredFlights(ServiceContext context, PrivateStore store) {
+    this.context = context;
+    this.store = store;
+    file =
+        new OwnerFile<>(
+            context.config().data().resolve("undeclared.json"),
+            Stored.class,
+            "Compare your flights with the declared ones, then delete it and restart the node.");
+    try {
+      file.read().ifPresent(saved -> saved.flights().forEach(each -> flights.put(each.id(), each)));
+      updateWarning();
+    } catch (IOException unreadable) {
+      context.warnings().raise("undeclared-file", String.valueOf(unreadable.getMessage()));
+    }
+  }
+
+  /** Returns the label of an own flight, or its reference if it has none. */
+  static String name(PrivateStore store, EntityId entity) {
+    return store
+        .label(entity)
+        .filter(label -> !label.isBlank())
+        .orElseGet(() -> NoticeText.reference(entity));
+  }
+
+  /** Adds a notice that is about to be withdrawn. */
+  void addWithdrawn(Statement notice, Duration waited) {
+    add(notice, waited, "");
+  }
+
+  /** Reverses {@link #addWithdrawn}, unless the notice has been refused in the meantime. */
+  void cancelWithdrawal(Statement notice) {
+    synchronized (this) {
+      flights.computeIfPresent(notice.id().toString(), (_, each) -> each.withdrawn() ? null : each);
+    }
+    changed();
+  }
+
+  /** Adds a statement that was refused after it had been queued, if it is a notice. */
+  public void addRefused(Statement statement, Reply reply) {
+    String reason = reply.sentence().toString();
+    add(statement, Duration.ZERO, reason.substring(0, Math.min(reason.length(), REFUSAL_CHARS_MAX)));
+  }
+
+  private void add(Statement statement, Duration waited, String refusal) {
+    Optional<NoticeBody.Declare> body = Body.of(statement, NoticeBody.Declare.class);
+    if (body.isEmpty()) {
+      return;
+    }
+    NoticeBody.Declare notice = body.get();
+    Flight flight =
+        new Flight(
+            statement.id().toString(),
+            name(store, notice.entity()),
+            notice.version(),
+            notice.extents().stream().mapToLong(each -> each.times().startUs()).min().orElse(0),
+            waited.toSeconds(),
+            refusal,
+            false);
+    synchronized (this) {
+      flights.put(flight.id(), flight);
+      if (flights.size() > MAX) {
+        flights.pollFirstEntry();
+      }
+    }
+    changed();
+  }
+
+  /** Notes an own notice that has entered the record. */
+  void onRecorded(ApplyResult.Recorded recorded) {
+    if (recorded.outcome().verdict() != Verdict.ACCEPTED || isEmpty()) {
+      return;
+    }
+    Optional<String> name =
+        Body.of(recorded.statement(), NoticeBody.Declare.class)
+            .map(notice -> name(store, notice.entity()));
+    synchronized (this) {
+      // The original can still reach the record before its withdrawal.
+      flights.remove(recorded.statement().id().toString());
+      flights.replaceAll((id, each) ->
+          name.filter(each.name()::equals).isEmpty()
+              ? each
+              : new Flight(
+                  id,
+                  each.name(),
+                  each.version(),
+                  each.startUs(),
+                  each.waitedSeconds(),
+                  each.refusal(),
+                  true));
+    }
+    changed();
+  }
+
+  private synchronized boolean isEmpty() {
+    return flights.isEmpty();
+  }
+
+  /** Removes the flight with this statement id, and returns whether it was listed. */
+  private boolean remove(String id) {
+    synchronized (this) {
+      Flight removed = flights.remove(id);
+      if (removed == null) {
+        return false;
+      }
+      if (!removed.withdrawn() && flights.values().stream().allMatch(Flight::withdrawn)) {
+        context.warnings().over(REFUSED_WARNING);
+      }
+    }
+    changed();
+    return true;
+  }
+
+  /** Acknowledges a flight by its statement id. */
+  public Reply acknowledge(String id) {
+    if (!remove(id)) {
+      return Reply.refused("flight-unknown", Sentence.of("notice.undeclared.unknown"));
+    }
+    save();
+    return Reply.ok(Sentence.of("notice.undeclared.acknowledged"));
+  }
+
+  synchronized List<UndeclaredFlight> list() {
+    return flights.values().stream()
+        .map(each ->
+            new UndeclaredFlight(
+                each.id(),
+                each.name(),
+                each.version(),
+                Micros.instant(each.startUs()),
+                each.withdrawn(),
+                each.withdrawn()
+                    ? Sentence.of("notice.taken-back", Duration.ofSeconds(each.waitedSeconds()))
+                    : Sentence.of("notice.undeclared.refused", each.refusal()),
+                each.declaredAgain()))
+        .toList();
+  }
+
+  private void changed() {
+    unsaved.set(true);
+    updateWarning();
+    context.changes().happened();
+  }
+
+  private synchronized void updateWarning() {
+    List<Flight> open =
+        flights.values().stream().filter(each -> each.withdrawn() && !each.declaredAgain()).toList();
+    if (open.isEmpty()) {
+      context.warnings().over(WITHDRAWN_WARNING);
+    } else {
+      Duration waited = Duration.ofSeconds(open.getFirst().waitedSeconds());
+      Sentence sentence = Sentence.of("notice.taken-back.warning", waited);
+      context
+          .warnings()
+          .raise(new Views.Trouble(context.clock().instant(), WITHDRAWN_WARNING, sentence, true));
+    }
+  }
+
+  /** Writes the flights to disk if they have changed. After a failure, the next call retries. */
+  void save() {
+    synchronized (file) {
+      if (!unsaved.getAndSet(false)) {
+        return;
+      }
+      Stored current;
+      synchronized (this) {
+        current = new Stored(new ArrayList<>(flights.values()));
+      }
+      try {
+        file.write(current);
+      } catch (IOException failed) {
+        unsaved.set(true);
+        LOG.atWarn().setCause(failed).log("the list of undeclared flights cannot be saved");
+      }
+    }
+  }
+}
