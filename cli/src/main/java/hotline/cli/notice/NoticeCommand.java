@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code hotline notice …}: planned flights. */
 @Command(name = "notice", description = "Notices: what will fly, where, how high and when.")
-public final class NoticeCommand extends ImportCommand {
+public final class NoticeCommand extends UndeclaredCommand {
   @Command(
       footer = "hotline notice list --data north",
       description = "Lists the notices of all parties, soonest first.")

@@ -29,6 +29,11 @@ final class MonitoredThreads implements Threads {
     return monitored(name, round, timed -> threads.urgent(name, timed));
   }
 
+  @Override
+  public Loop caller(String name, Loop.Round round) {
+    return monitored(name, round, timed -> threads.caller(name, timed));
+  }
+
   private Loop monitored(String name, Loop.Round round, Function<Loop.Round, Loop> factory) {
     return new MonitoredLoop(name, round, factory, threads::nanoTime, running);
   }

@@ -1,0 +1,56 @@
+package hotline.cli.health;
+
+import hotline.cli.command.ExitCode;
+import hotline.cli.command.NodeOptions;
+import hotline.cli.print.Output;
+import hotline.cli.print.QuantityText;
+import hotline.cli.print.Table;
+import hotline.node.api.HealthApi.HealthCheck;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code hotline health}: the checks on which "Nothing to do" depends. */
+@Command(
+    name = "health",
+    footer = "hotline health --data north",
+    description = "Lists the health checks of a running node, with the age of their evidence.")
+public final class HealthCommand implements Callable<Integer> {
+  @Mixin private NodeOptions node;
+
+  @Option(names = "--strict", description = "Exit with 1 unless all pass.")
+  private boolean strict;
+
+  @Override
+  public Integer call() {
+    return node.ask(line -> {
+      List<HealthCheck> checks = line.health().checks();
+      node.print(checks, HealthCommand::print);
+      return !strict || checks.stream().allMatch(HealthCheck::passed)
+          ? ExitCode.DONE
+          : ExitCode.REFUSED;
+    });
+  }
+
+  private static void print(Output output, List<HealthCheck> checks) {
+    Table.of(checks)
+        .column("CHECK", each -> words(each.name()))
+        .column("SUBJECT", each -> each.subject())
+        .column("RESULT", each -> words(each.state()))
+        .column(
+            "EVIDENCE",
+            each ->
+                each.evidenceAgeMs() == null
+                    ? QuantityText.NOTHING
+                    : QuantityText.seconds(each.evidenceAgeMs()) + " ago")
+        .column("", each -> each.problem() == null ? "" : each.problem().toString())
+        .print(output, "The node returned no checks.");
+  }
+
+  private static String words(Enum<?> constant) {
+    return constant.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+  }
+}

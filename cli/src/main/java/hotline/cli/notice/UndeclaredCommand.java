@@ -1,0 +1,53 @@
+package hotline.cli.notice;
+
+import hotline.cli.command.IdLookup;
+import hotline.cli.command.NodeOptions;
+import hotline.cli.print.Output;
+import hotline.cli.print.QuantityText;
+import hotline.cli.print.Table;
+import hotline.node.api.FlightAttentionApi.UndeclaredFlight;
+import hotline.node.api.NoticeRequest;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code hotline notice undeclared} and {@code hotline notice acknowledge}. */
+abstract class UndeclaredCommand extends ImportCommand {
+  @Command(
+      footer = "hotline notice undeclared --data south",
+      description = "Lists own flights that were queued, and then withdrawn or refused.")
+  int undeclared(@Mixin NodeOptions node) {
+    return node.show(
+        line -> line.flightAttention().undeclaredFlights(), UndeclaredCommand::printFlights);
+  }
+
+  @Command(
+      footer = "hotline notice acknowledge --data south 3f9a1c",
+      description = "Removes an undeclared flight from the list; nothing is sent.")
+  int acknowledge(
+      @Mixin NodeOptions node,
+      @Parameters(paramLabel = "ID", description = "Its id, or the beginning of it.") String id) {
+    return node.say(line ->
+        new NoticeRequest.AcknowledgeUndeclared(
+            IdLookup.one(
+                    line.flightAttention().undeclaredFlights(),
+                    flight -> Map.entry(flight.id(), flight.id()),
+                    id,
+                    "undeclared flight")
+                .id()));
+  }
+
+  private static void printFlights(Output output, List<UndeclaredFlight> flights) {
+    Instant now = Instant.now();
+    Table.of(flights)
+        .column("ID", each -> each.id())
+        .column("FLIGHT", each -> each.name() + " v" + each.version())
+        .column("FROM", each -> QuantityText.time(each.start(), now))
+        .column("DECLARED AGAIN", each -> each.declaredAgain() ? "yes" : "no")
+        .column("REASON", each -> each.reason().toString())
+        .print(output, "No undeclared flights.");
+  }
+}
