@@ -9,7 +9,7 @@
     @if(check.name() != CheckName.TASK || !check.passed())
       !{var state = page.word("health.state", check.state());}
       <tr>
-        <td>${HealthItems.label(page, check)}</td>
+        <th scope="row">${HealthItems.label(page, check)}</th>
         <td>@if(check.passed())${state}@else<b>${state}</b>@endif</td>
         <td>@if(check.evidenceAgeMs() != null)${page.text("health.age", check.evidenceAgeMs() / 1000)}@endif</td>
         <td>${page.say(check.problem())}</td>
@@ -17,7 +17,7 @@
     @endif
   @endfor
   <tr>
-    <td>${page.text("health.tasks", tasks)}</td>
+    <th scope="row">${page.text("health.tasks", tasks)}</th>
     <td>${page.text("health.state.healthy")}</td>
     <td></td>
     <td></td>

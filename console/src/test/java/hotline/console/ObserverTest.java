@@ -53,7 +53,7 @@ class ObserverTest {
           @Override
           public synchronized List<TermsViews.Terms> currentTerms() {
             return List.of(
-                SampleChannel.joining(super.terms().currentTerms().getLast(), line().party()));
+                SampleChannel.joining(super.currentTerms().getLast(), line().party()));
           }
         };
     joined.observe();

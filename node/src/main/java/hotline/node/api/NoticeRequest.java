@@ -186,7 +186,6 @@ public sealed interface NoticeRequest extends Request {
   @Operation(
       path = "/undeclared-flights/{id}/accept",
       does = "Acknowledge that a queued flight was not declared; nothing is sent",
-      right = Right.URGENT,
-      guests = true)
+      right = Right.URGENT)
   record AcknowledgeUndeclared(String id) implements NoticeRequest {}
 }

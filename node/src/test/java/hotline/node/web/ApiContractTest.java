@@ -64,6 +64,7 @@ class ApiContractTest {
           Map.entry("post-plan", "{\"twiceAsFar\": true}"),
           Map.entry("post-plan-apply", "{\"notices\": [\"N-23456\"]}"),
           Map.entry("post-plan-unable", ""),
+          Map.entry("post-undeclared-flights-accept", ""),
           Map.entry("post-notices-state", "{\"state\": \"ENDED\"}"),
           Map.entry(
               "post-disputes", "{\"entity\": \"00\", \"ground\": \"OTHER\", \"reason\": \"x\"}"),
