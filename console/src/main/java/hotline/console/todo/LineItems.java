@@ -6,6 +6,7 @@ import hotline.console.page.PageContext;
 import hotline.console.page.Template;
 import hotline.console.todo.TodoItem.Rank;
 import hotline.console.todo.TodoItem.State;
+import hotline.node.api.FeedState;
 import hotline.node.api.PartyState;
 import hotline.node.api.SequencerState;
 import hotline.node.api.TermsViews;
@@ -280,6 +281,8 @@ public final class LineItems {
       untilAccepted(
           new TodoItem(
               "no-feed:", Rank.LATER, "p3", State.UNSEEN, page.text("todo.no-feed"), body));
+    } else if (feeds.stream().noneMatch(feed -> feed.state() == FeedState.RUNNING)) {
+      setUp("todo.no-feed", body);
     }
   }
 

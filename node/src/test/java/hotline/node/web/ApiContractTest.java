@@ -258,7 +258,7 @@ class ApiContractTest {
         call(door, operation, operation.id().startsWith("get-past"));
         door.line.asked.forEach(call -> reached.add(call.replaceAll("\\[.*", "")));
       }
-      reached.addAll(List.of("awaitChange", "urgentOnly", "fields"));
+      reached.addAll(List.of("awaitChange", "urgentOnly", "fields", "submitAll"));
       Set<String> all =
           Stream.concat(
                   Stream.of(LineApi.class),

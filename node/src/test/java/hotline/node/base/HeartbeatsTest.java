@@ -1,0 +1,62 @@
+package hotline.node.base;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+import hotline.node.api.CheckName;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
+
+class HeartbeatsTest {
+  private final StepThreads threads = new StepThreads(Instant.EPOCH);
+  private final Heartbeats heartbeats = new Heartbeats(threads::nanoTime);
+
+  @Test
+  void evidenceAgesSeparatelyForEachSubject() {
+    heartbeats.record(CheckName.PEER, "south");
+    threads.pass(Duration.ofSeconds(7));
+    assertThat(heartbeats.age(CheckName.PEER, "south")).contains(Duration.ofSeconds(7));
+    assertThat(heartbeats.age(CheckName.PEER, "east")).isEmpty();
+    assertThat(heartbeats.age(CheckName.CLOCK, "south")).isEmpty();
+  }
+
+  @Test
+  void aLoopIsOverdueOnlyWhenItMissesItsOwnSchedule() {
+    try (Loop loop = heartbeats.monitor(threads).loop("hourly", () -> Duration.ofHours(1))) {
+      loop.start();
+      threads.pass(Duration.ofMinutes(30));
+      assertThat(heartbeats.loops().getFirst().overdue()).isFalse();
+
+      loop.wake();
+      threads.freeze(Duration.ofSeconds(16));
+      assertThat(heartbeats.loops().getFirst().overdue()).isTrue();
+
+      threads.pass(Duration.ofSeconds(1));
+      assertThat(heartbeats.loops().getFirst().overdue()).isFalse();
+    }
+    assertThat(heartbeats.loops()).isEmpty();
+  }
+
+  @Test
+  void aLoopIsFailingUntilARoundSucceeds() {
+    AtomicBoolean broken = new AtomicBoolean(true);
+    Loop.Round round =
+        () -> {
+          if (broken.get()) {
+            throw new IllegalStateException("broken");
+          }
+          return Duration.ofSeconds(1);
+        };
+    try (Loop loop = heartbeats.monitor(threads).caller("caller", round)) {
+      loop.start();
+      assertThatIllegalStateException().isThrownBy(() -> threads.pass(Duration.ofSeconds(1)));
+      assertThat(heartbeats.loops().getFirst().failing()).isTrue();
+
+      broken.set(false);
+      threads.pass(Duration.ofSeconds(1));
+      assertThat(heartbeats.loops().getFirst().failing()).isFalse();
+    }
+  }
+}

@@ -1,0 +1,132 @@
+package hotline.node.feed;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hotline.node.Waiting;
+import hotline.node.api.FeedKind;
+import hotline.node.api.FeedState;
+import hotline.node.api.Views;
+import hotline.node.base.Micros;
+import hotline.node.base.StepThreads;
+import hotline.node.base.Warnings;
+import hotline.node.config.ConformanceConfig;
+import hotline.node.config.FeedConfig;
+import hotline.node.config.TrafficConfig;
+import java.io.IOException;
+import java.net.Socket;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+
+/** Tests silent receivers, steps of the clock and reloads, with a real socket and stepped time. */
+class FeedFaultsTest {
+  private static final String REPORT = "MSG,3,,,4B1805,,,,,,,37975,,,46.9,7.1,,,0,0,0,0\n";
+
+  private final StepThreads threads = new StepThreads(Instant.parse("2026-11-23T10:00:00Z"));
+  private final AtomicLong stepSeconds = new AtomicLong();
+  private final InstantSource clock = () -> threads.instant().plusSeconds(stepSeconds.get());
+  private final Warnings warnings = new Warnings(clock, () -> {});
+
+  private LiveTraffic start(Sending receiver, boolean withNode, FeedMemory memory) {
+    TrafficConfig config =
+        new TrafficConfig(
+            List.of(new FeedConfig("tower", FeedKind.SBS, receiver.at(), null, 1, withNode)),
+            TrafficConfig.STANDARD,
+            TrafficConfig.STANDARD_JITTER_FT,
+            TrafficConfig.STANDARD_S,
+            ConformanceConfig.STANDARD);
+    LiveTraffic traffic = new LiveTraffic(config, clock, threads, warnings, () -> {});
+    traffic.start(memory);
+    return traffic;
+  }
+
+  private static FeedState state(LiveTraffic traffic) {
+    return traffic.feeds().views().getFirst().state();
+  }
+
+  private static void awaitState(LiveTraffic traffic, FeedState state) {
+    Waiting.until(() -> state(traffic) == state, "" + state, Duration.ofSeconds(20), Map.of());
+  }
+
+  private void report(Socket connection, LiveTraffic traffic) throws IOException {
+    long before = traffic.feeds().views().getFirst().reports();
+    Sending.text(connection, REPORT);
+    Waiting.until(
+        () -> traffic.feeds().views().getFirst().reports() > before,
+        "the report arrives",
+        Duration.ofSeconds(20),
+        Map.of());
+    threads.pass(Duration.ofSeconds(1));
+  }
+
+  @Test
+  void aFaultSurvivesAReconnectionAndSoundsOnceTheFeedHasHadAircraft() throws IOException {
+    try (Sending receiver = new Sending();
+        LiveTraffic traffic = start(receiver, true, new FeedMemory())) {
+      try (Socket _ = receiver.accept()) {
+        awaitState(traffic, FeedState.RUNNING);
+        threads.pass(Duration.ofSeconds(62));
+        assertThat(warnings.open()).extracting(Views.Trouble::code).containsExactly("feed-tower");
+        assertThat(warnings.open()).noneMatch(Views.Trouble::alarm);
+      }
+      Instant since = warnings.open().getFirst().since();
+      try (Socket second = receiver.accept()) {
+        awaitState(traffic, FeedState.RUNNING);
+        threads.pass(Duration.ofSeconds(5));
+        assertThat(warnings.open()).extracting(Views.Trouble::since).containsExactly(since);
+
+        report(second, traffic);
+        assertThat(warnings.open()).isEmpty();
+
+        threads.pass(Duration.ofSeconds(62));
+        assertThat(warnings.open()).extracting(Views.Trouble::alarm).containsExactly(true);
+      }
+    }
+  }
+
+  @Test
+  void trafficTimeFollowsAStepOfTheClockInEitherDirection() throws IOException {
+    try (Sending receiver = new Sending();
+        LiveTraffic traffic = start(receiver, true, new FeedMemory());
+        Socket connection = receiver.accept()) {
+      report(connection, traffic);
+      for (long seconds : new long[] {1_200, -3_600}) {
+        stepSeconds.set(seconds);
+        threads.pass(Duration.ofSeconds(1));
+        assertThat(warnings.open())
+            .extracting(Views.Trouble::code)
+            .containsExactly("traffic-clock");
+
+        report(connection, traffic);
+        long nowUs = Micros.of(clock.instant());
+        assertThat(traffic.picture().nowUs()).isBetween(nowUs - 1_000_000, nowUs);
+        assertThat(traffic.picture().tracks()).hasSize(1);
+
+        threads.pass(Duration.ofSeconds(40));
+        report(connection, traffic);
+        threads.pass(Duration.ofSeconds(20));
+        assertThat(warnings.open()).isEmpty();
+      }
+    }
+  }
+
+  @Test
+  void aFeedThatWasStartedOrStoppedByHandStaysSoAfterAReload() throws IOException {
+    for (boolean withNode : new boolean[] {false, true}) {
+      FeedMemory memory = new FeedMemory();
+      try (Sending receiver = new Sending()) {
+        try (LiveTraffic before = start(receiver, withNode, memory)) {
+          assertThat(state(before) == FeedState.STOPPED).isEqualTo(!withNode);
+          assertThat(before.feeds().run("tower", !withNode).done()).isTrue();
+        }
+        try (LiveTraffic after = start(receiver, withNode, memory)) {
+          assertThat(state(after) == FeedState.STOPPED).isEqualTo(withNode);
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,130 @@
+package hotline.node.line;
+
+import static hotline.node.line.TwoNodes.NORTH;
+import static hotline.node.line.TwoNodes.SOUTH;
+import static hotline.node.line.TwoNodes.expectDone;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hotline.node.api.CheckName;
+import hotline.node.api.CheckState;
+import hotline.node.api.FlightAttentionApi.OffPlanFlight;
+import hotline.node.api.FlightAttentionApi.UndeclaredFlight;
+import hotline.node.api.HealthApi.HealthCheck;
+import hotline.node.api.LineApi;
+import hotline.node.api.NoticeRequest;
+import hotline.node.api.NoticeStatus;
+import hotline.node.api.Views;
+import hotline.node.api.WatchRequest;
+import hotline.testkit.GateTest;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests on two real nodes what must prevent "Nothing to do". */
+@GateTest
+class HealthChecksTest {
+  @TempDir private Path folder;
+
+  private static List<CheckName> unmet(LineApi node) {
+    return node.health().checks().stream()
+        .filter(check -> !check.passed())
+        .map(HealthCheck::name)
+        .distinct()
+        .toList();
+  }
+
+  @Test
+  void eachCheckNeedsItsOwnEvidence() throws Exception {
+    try (TwoNodes line = new TwoNodes(folder).start().agree()) {
+      LineApi south = line.south();
+      List<CheckName> withoutEvidence = List.of(CheckName.CLOCK, CheckName.WATCH, CheckName.SOUND);
+      line.until(() -> unmet(south).equals(withoutEvidence), "the line itself is healthy");
+      assertThat(south.health().checks())
+          .extracting(HealthCheck::name)
+          .contains(CheckName.values());
+
+      expectDone(south.say(new WatchRequest.Take("duty", "Boris", true)));
+      line.until(
+          () -> {
+            expectDone(south.say(new WatchRequest.Sounding("duty")));
+            line.peers(SOUTH).clock(NORTH, line.clock.instant());
+            return unmet(south).isEmpty();
+          },
+          "all checks pass");
+
+      line.cut.put(NORTH, true);
+      line.until(
+          () -> unmet(south).containsAll(List.of(CheckName.RECORD, CheckName.STATUS)),
+          "without the host, neither the record nor the statuses are known to be current");
+      assertThat(south.health().checks())
+          .filteredOn(check -> check.name() == CheckName.FEED)
+          .extracting(HealthCheck::state)
+          .containsExactly(CheckState.NOT_APPLICABLE);
+    }
+  }
+
+  @Test
+  void anotherPartysFlightIsListedWhileItIsOffItsPlan() throws Exception {
+    try (TwoNodes line = new TwoNodes(folder).start().agree()) {
+      expectDone(line.south().say(line.circle("47.0 N 8.0 E", "5 NM", 10_000, 1)));
+      line.until(() -> line.south().notices().notices(false).size() == 1, "it is declared");
+      String entity = line.south().notices().notices(false).getFirst().entity();
+      for (NoticeStatus state :
+          List.of(
+              NoticeStatus.ACTIVATED,
+              NoticeStatus.NONCONFORMING,
+              NoticeStatus.ACTIVATED,
+              NoticeStatus.CONTINGENT,
+              NoticeStatus.ENDED)) {
+        expectDone(line.south().say(new NoticeRequest.ChangeState(entity, state)));
+        line.until(
+            () -> line.north().notices().notice(entity).filter(n -> n.state() == state).isPresent(),
+            "North sees " + state);
+        boolean offPlan = state == NoticeStatus.NONCONFORMING || state == NoticeStatus.CONTINGENT;
+        assertThat(line.north().flightAttention().offPlanFlights())
+            .extracting(OffPlanFlight::state)
+            .isEqualTo(offPlan ? List.of(state) : List.of());
+      }
+    }
+  }
+
+  @Test
+  void aWithdrawnFlightOutlastsOtherNoticesAndARestartUntilItIsAcknowledged() throws Exception {
+    try (TwoNodes line = new TwoNodes(folder).start().agree()) {
+      line.cut.put(NORTH, true);
+      NoticeRequest.Declare flight = line.circle("47.0 N 8.0 E", "5 NM", 10_000, 60);
+      var _ =
+          line.south()
+              .say(new NoticeRequest.Declare(null, "transit", "LOST", flight.volumes(), null));
+      line.skipMinutes(2);
+      line.until(() -> !undeclared(line).isEmpty(), "it is withdrawn");
+      // Closing waits for the round that withdraws it.
+      line.stop(SOUTH);
+      line.cut.clear();
+      line.start(SOUTH);
+      line.until(() -> line.south().line().outbox().waiting() == 0, "the withdrawal is recorded");
+      expectDone(line.south().say(flight));
+      line.until(() -> line.south().notices().notices(false).size() == 1, "another is declared");
+
+      assertThat(undeclared(line)).extracting(UndeclaredFlight::name).containsExactly("LOST");
+      assertThat(withdrawals(line)).extracting(Views.Trouble::alarm).containsExactly(true);
+
+      var acknowledge = new NoticeRequest.AcknowledgeUndeclared(undeclared(line).getFirst().id());
+      expectDone(line.south().say(acknowledge));
+      assertThat(undeclared(line)).isEmpty();
+      assertThat(withdrawals(line)).isEmpty();
+      assertThat(line.south().say(acknowledge).code()).isEqualTo("flight-unknown");
+    }
+  }
+
+  private static List<UndeclaredFlight> undeclared(TwoNodes line) {
+    return line.south().flightAttention().undeclaredFlights();
+  }
+
+  private static List<Views.Trouble> withdrawals(TwoNodes line) {
+    return line.south().line().troubles().stream()
+        .filter(warning -> warning.code().equals("notice-taken-back"))
+        .toList();
+  }
+}
