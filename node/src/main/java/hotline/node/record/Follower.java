@@ -334,6 +334,10 @@ public final class Follower implements Closeable {
           fetches.done(version);
         }
       }
+      if (reached && !fetches.isDue(version) && mirror.stopped().isEmpty()) {
+        // The host's latest heartbeat shows that nothing has changed since a complete fetch.
+        heartbeats.record(CheckName.RECORD, "");
+      }
     } catch (IOException unreached) {
       reached = false;
     }
