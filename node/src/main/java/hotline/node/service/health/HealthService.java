@@ -55,6 +55,13 @@ public final class HealthService implements HealthApi {
   private static final Set<String> RECORD_WARNINGS =
       Set.of("two-histories", "forged-entry", "outcome-root", "evidence-stands", "not-ordered", "catching-up");
 
+  /**
+   * The loops whose rounds can take many minutes, each with the warning that is open meanwhile.
+   * They are reported by that warning, because a restart would only begin the round again.
+   */
+  private static final Map<String, String> LONG_ROUNDS =
+      Map.of("open the record", URGENT_ONLY, "look at the host", "catching-up");
+
   private final ServiceContext context;
   private final Heartbeats heartbeats;
   private final RecordService record;
@@ -242,7 +249,11 @@ public final class HealthService implements HealthApi {
     if (loop.failing()) {
       return warned(result, loop.warningCode()::equals).orElseGet(() -> result.failed(problem));
     }
-    return loop.overdue() ? result.in(CheckState.STALE, null, problem) : result.healthy();
+    if (!loop.overdue()) {
+      return result.healthy();
+    }
+    return warned(result, code -> code.equals(LONG_ROUNDS.get(loop.name())))
+        .orElseGet(() -> result.in(CheckState.STALE, null, problem));
   }
 
   /** Returns the result of a check that needs the record, while the record is unavailable. */
