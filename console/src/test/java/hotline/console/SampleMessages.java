@@ -103,8 +103,12 @@ public final class SampleMessages {
 
   /** South lifts the message with this id. */
   public static Views.Message lifting(String id) {
+    return lifting(id, NOW);
+  }
+
+  static Views.Message lifting(String id, Instant signed) {
     var lifts = new Understood(null, null, List.of(), null, id, null, List.of(), List.of());
-    return with(message(95, "WARNING", "south", NOW, 4, null), null, lifts);
+    return with(message(95, "WARNING", "south", signed, 4, null), null, lifts);
   }
 
   private static Views.Message with(

@@ -45,7 +45,8 @@ final class MessageItems {
 
   /** Each refusal, and silence after a refusal, gives a new key and so sounds again. */
   private static String key(PageContext page, Views.Message message) {
-    String kind = isAnswerToRead(message) ? "answer" : message.kind().word();
+    String meaning = message.understood().lifts() == null ? message.kind().word() : "lifting";
+    String kind = isAnswerToRead(message) ? "answer" : meaning;
     String key = kind + "-" + message.from() + ":" + message.id();
     int refusals = new MessageText(page, message).refusedBy().size();
     return refusals == 0 ? key : key + "-" + refusals + "-" + isUnheard(page, message);

@@ -1,0 +1,34 @@
+package hotline.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hotline.console.incident.IncidentEvents;
+import hotline.console.page.AcceptedItems;
+import hotline.console.page.PageContext;
+import hotline.node.api.CaseViews;
+import hotline.node.api.Pages;
+import hotline.node.api.Views;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class IncidentEventsTest {
+  @Test
+  void timelineNamesALiftingAndTheStopThatItEnds() {
+    FakeLine line = new FakeLine();
+    CaseViews.Incident incident = SampleMatters.incident();
+    Views.Message stop = SampleMessages.stop();
+    Views.Message lifting = SampleMessages.lifting(stop.id(), incident.from());
+    line.put(stop);
+    line.put(lifting);
+    var request = new Pages.Request("GET", "/", Map.of(), Map.of(), "token", Map.of());
+    PageContext page = PageContext.now(line, request, null, new AcceptedItems());
+
+    assertThat(IncidentEvents.of(page, incident).rows())
+        .filteredOn(row -> row.address().equals(page.message(lifting.id())))
+        .singleElement()
+        .satisfies(row -> {
+          assertThat(row.name().plain()).isEqualTo("Lifting");
+          assertThat(row.words()).startsWith("The STOP of").endsWith("no longer stands.");
+        });
+  }
+}
