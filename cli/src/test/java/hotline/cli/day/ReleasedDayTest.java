@@ -119,13 +119,15 @@ class ReleasedDayTest {
 
   /**
    * The recorded move leaves two blocks sharing a level, which the releases took for no conflict.
-   * Today's nodes also reuse answers, so the last disclosure may be in the other direction.
+   * Today's nodes also reuse answers, so the last disclosure may be in the other direction. The
+   * releases counted the day's lifting as an unanswered WARNING.
    */
   private static boolean isCorrection(Exchange exchange, String difference) {
     return switch (exchange.command()) {
       case "south: notice end ${conflict/0/ownReference}" ->
           difference.endsWith("/conflicts was 0, is 1");
       case "north: record disclosures --limit 1" -> difference.startsWith("/0/direction ");
+      case "north: breach statistics" -> difference.equals("/answers/2/unanswered was 2, is 1");
       default -> false;
     };
   }
