@@ -1,7 +1,14 @@
 package hotline.console;
 
 import hotline.node.api.AlertViews;
+import hotline.node.api.CheckName;
+import hotline.node.api.CheckState;
 import hotline.node.api.ConformanceViews;
+import hotline.node.api.FlightAttentionApi;
+import hotline.node.api.FlightAttentionApi.OffPlanFlight;
+import hotline.node.api.FlightAttentionApi.UndeclaredFlight;
+import hotline.node.api.HealthApi;
+import hotline.node.api.HealthApi.HealthCheck;
 import hotline.node.api.ImportApi;
 import hotline.node.api.ProximityViews;
 import hotline.node.api.RefusedException;
@@ -15,6 +22,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Live traffic that a test can change, and what was done about its alerts. */
@@ -25,6 +34,36 @@ public abstract class FakeTraffic extends FakeFeatures {
   @Override
   public Optional<Sentence> urgentOnly() {
     return Optional.ofNullable(away).map(Sentence::verbatim);
+  }
+
+  /** The health checks. Initially, all of them pass. */
+  public final List<HealthCheck> checks =
+      new CopyOnWriteArrayList<>(
+          Stream.of(CheckName.values())
+              .map(name -> new HealthCheck(name, "", CheckState.HEALTHY, 0L, null, null))
+              .toList());
+
+  @Override
+  public HealthApi health() {
+    return () -> List.copyOf(checks);
+  }
+
+  public final List<OffPlanFlight> offPlan = new CopyOnWriteArrayList<>();
+  public final List<UndeclaredFlight> undeclared = new CopyOnWriteArrayList<>();
+
+  @Override
+  public FlightAttentionApi flightAttention() {
+    return new FlightAttentionApi() {
+      @Override
+      public List<OffPlanFlight> offPlanFlights() {
+        return List.copyOf(offPlan);
+      }
+
+      @Override
+      public List<UndeclaredFlight> undeclaredFlights() {
+        return List.copyOf(undeclared);
+      }
+    };
   }
 
   final List<TrafficViews.Feed> feeds = new ArrayList<>(SampleTraffic.feeds());

@@ -8,9 +8,11 @@ import hotline.node.api.LineApi;
 import hotline.node.base.ChangeCounter;
 import hotline.node.base.CloseStack;
 import hotline.node.base.EntryCounts;
+import hotline.node.base.Heartbeats;
 import hotline.node.base.Loop;
 import hotline.node.base.Warnings;
 import hotline.node.config.NodeConfig;
+import hotline.node.feed.FeedMemory;
 import hotline.node.keys.LineFolder;
 import hotline.node.keys.PartyKeys;
 import hotline.node.peer.HttpPeerTransport;
@@ -64,6 +66,7 @@ final class NodeWiring implements Closeable {
   private static final int PAUSES = 3;
 
   private final EntryCounts counts;
+  private final FeedMemory feeds = new FeedMemory();
   private final CloseStack opened = new CloseStack();
   private final @Nullable NodeTls tls;
   private final UrgentWiring around;
@@ -111,7 +114,8 @@ final class NodeWiring implements Closeable {
       throws IOException {
     this.counts = counts;
     ChangeCounter changes = new ChangeCounter();
-    Warnings warnings = new Warnings(around.clock(), changes::happened);
+    Warnings warnings =
+        new Warnings(around.clock(), changes::happened, new Heartbeats(around.threads()::nanoTime));
     Environment world = around.telling(warnings);
     opened.keep(lock);
     try {
@@ -317,7 +321,7 @@ final class NodeWiring implements Closeable {
       ServiceWiring over = all.keep(new ServiceWiring(base, on, counts));
       on.context().record().trust().onLost(opening::wake);
       around.know(over.known());
-      over.start();
+      over.start(feeds);
       record = on;
       peers.switchTo(over.peers());
       services = over;

@@ -9,6 +9,7 @@ import hotline.node.base.EntryCounts;
 import hotline.node.config.NodeConfig;
 import hotline.node.conformance.ConformanceWatch;
 import hotline.node.details.DetailExchange;
+import hotline.node.feed.FeedMemory;
 import hotline.node.feed.LiveTraffic;
 import hotline.node.peer.PeerEndpoints;
 import hotline.node.peer.PeerEndpoints.Call;
@@ -25,6 +26,7 @@ import hotline.node.service.RequestService;
 import hotline.node.service.common.ServiceContext;
 import hotline.node.service.notice.NoticeFollowUp;
 import hotline.node.service.notice.OverdueNotices;
+import hotline.node.service.notice.UndeclaredFlights;
 import hotline.node.service.record.StickService;
 import hotline.node.service.terms.JoinService;
 import hotline.node.service.terms.TermsClock;
@@ -88,7 +90,8 @@ final class ServiceWiring implements Closeable {
                       base.changes()::happened)));
       effects = opened.keep(new NoticeFollowUp(context, details, counts, this::writeForStrangers));
       termsClock = opened.keep(new TermsClock(context));
-      overdue = opened.keep(new OverdueNotices(context));
+      UndeclaredFlights undeclared = new UndeclaredFlights(context, details.store());
+      overdue = opened.keep(new OverdueNotices(context, undeclared));
       traffic =
           opened.keep(
               new LiveTraffic(
@@ -129,6 +132,7 @@ final class ServiceWiring implements Closeable {
                   base.heard(),
                   details,
                   effects,
+                  undeclared,
                   traffic,
                   conformance,
                   alerts,
@@ -198,7 +202,7 @@ final class ServiceWiring implements Closeable {
   }
 
   /** Sets everything in motion; the peers can be answered before. */
-  void start() throws IOException {
+  void start(FeedMemory feeds) throws IOException {
     on.found();
     sayWhoHasNoAddress();
     RestartCatchUp.settle(context);
@@ -210,7 +214,7 @@ final class ServiceWiring implements Closeable {
     conformance.start();
     alerts.start();
     proximity.start();
-    traffic.start();
+    traffic.start(feeds);
     requests.start();
     if (context.follower().isPresent()) {
       context.follower().get().start();

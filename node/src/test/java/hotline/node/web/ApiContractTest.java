@@ -64,6 +64,7 @@ class ApiContractTest {
           Map.entry("post-plan", "{\"twiceAsFar\": true}"),
           Map.entry("post-plan-apply", "{\"notices\": [\"N-23456\"]}"),
           Map.entry("post-plan-unable", ""),
+          Map.entry("post-undeclared-flights-accept", ""),
           Map.entry("post-notices-state", "{\"state\": \"ENDED\"}"),
           Map.entry(
               "post-disputes", "{\"entity\": \"00\", \"ground\": \"OTHER\", \"reason\": \"x\"}"),
@@ -241,7 +242,7 @@ class ApiContractTest {
       }
       assertThat(String.join(" ", answered))
           .isEqualTo(
-              "get-alarms get-messages get-messages-one get-metrics get-open-messages post-messages"
+              "get-alarms get-health get-messages get-messages-one get-metrics get-open-messages post-messages"
                   + " post-messages-accept post-messages-answer post-messages-displayed"
                   + " post-messages-lift post-stop post-tickets");
     }
@@ -257,7 +258,7 @@ class ApiContractTest {
         call(door, operation, operation.id().startsWith("get-past"));
         door.line.asked.forEach(call -> reached.add(call.replaceAll("\\[.*", "")));
       }
-      reached.addAll(List.of("awaitChange", "urgentOnly", "fields"));
+      reached.addAll(List.of("awaitChange", "urgentOnly", "fields", "submitAll"));
       Set<String> all =
           Stream.concat(
                   Stream.of(LineApi.class),
