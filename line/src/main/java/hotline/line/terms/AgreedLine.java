@@ -26,16 +26,16 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A line that is crossed only with notice, or a corridor that is flown along. Nothing is refused by
- * it: officers and pages go by it.
+ * A boundary that may be crossed only with notice, or a corridor to fly along. It guides officers
+ * and is shown on pages, but the rules refuse nothing because of it.
  *
- * @param title for people
- * @param points from its beginning to its end
- * @param widthMm across, at most 200 km; 0 only for a line
- * @param band the heights it is for; empty: all
+ * @param title the display name
+ * @param points the vertices, from start to end
+ * @param widthMm the total width, at most 200 km; may be 0 only for a line
+ * @param band the heights to which it applies, or empty for all
  * @param left the party whose side is on the left when going from the first point to the last
  * @param right the party whose side is on the right
- * @param crossingLeadUs how long ahead a crossing is declared
+ * @param crossingLeadUs how long in advance a crossing must be declared
  */
 public record AgreedLine(
     String name,
@@ -47,7 +47,7 @@ public record AgreedLine(
     Optional<String> left,
     Optional<String> right,
     long crossingLeadUs) {
-  /** The most points of one line. */
+  /** The maximum number of points in an agreed line. */
   public static final int POINTS_MAX = 64;
 
   private static final int POINTS_MIN = 2;
@@ -145,7 +145,7 @@ public record AgreedLine(
         .noneMatch(i -> points.get(i).equals(points.get(i - 1)));
   }
 
-  /** The parties that have a side. */
+  /** Returns the parties that are assigned a side. */
   Stream<String> sides() {
     return Stream.concat(left.stream(), right.stream());
   }

@@ -18,17 +18,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Where the arrangement holds: a notice has all its cells inside.
+ * The area in which the terms apply. All cells of a notice must be inside it.
  *
- * @param cells the binding shape
- * @param outline for drawing only
+ * @param cells the authoritative shape
+ * @param outline the polygon, used only for drawing
  */
 public record Area(Cells cells, List<Position> outline) {
   private static final int CELLS_MAX = 256;
   private static final int CORNERS_MIN = 3;
   private static final int CORNERS_MAX = 64;
 
-  /** A typed outline is covered with cells of about 20 km. */
+  /** The S2 level used to cover an outline entered on a sheet. Its cells are about 20 km across. */
   private static final int CELL_LEVEL = 9;
 
   static final Codec<Cells> CELLS = GeometryCodecs.cells(CELLS_MAX);
@@ -42,7 +42,7 @@ public record Area(Cells cells, List<Position> outline) {
               Area::new)
           .inArray();
 
-  /** Empty: the terms hold everywhere. */
+  /** The clause for the area. If it is empty, the terms apply everywhere. */
   public static final Clause<Optional<Area>> CLAUSE =
       new Clause<>(
               16,
@@ -71,7 +71,10 @@ public record Area(Cells cells, List<Position> outline) {
     return Cells.covering(new Outline(outline), CELL_LEVEL, cellsMax);
   }
 
-  /** The cells count, but are too many to read: two people compare their digest instead. */
+  /**
+   * Describes cells by their number and a short hash. They are authoritative but too many to read,
+   * so people compare the hash instead.
+   */
   static Sentence cellsText(Cells cells) {
     String digest = Merkle.plain(CELLS.write(cells).encode()).hex().substring(0, 8);
     return Sentence.of("clause.text.cells", cells.count(), digest);

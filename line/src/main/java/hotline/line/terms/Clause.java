@@ -18,12 +18,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The definition of one key of the terms. Reading, writing, checks, text, difference, sheet and the
- * table in docs/format.md §4 all come from it.
+ * The definition of one clause of the terms. Its encoding, validation, text, comparison, sheet
+ * fields and row in the table of docs/format.md §4 are all derived from this definition.
  *
- * <p>A clause named {@code zones} has the sentences {@code clause.title.zones}, {@code
+ * <p>A clause named {@code zones} uses the messages {@code clause.title.zones}, {@code
  * clause.heading.zones} and, on the sheet, {@code clause.label.zones}. The package-private setters
- * are only for the expression that defines a clause.
+ * may be called only in the expression that defines the clause.
  */
 public final class Clause<T> {
   private final int key;
@@ -37,11 +37,11 @@ public final class Clause<T> {
   private BiFunction<T, Terms, List<Paragraph>> paragraphs = (_, _) -> List.of();
 
   /**
-   * A piece of the text of a clause.
+   * One paragraph of a clause's text.
    *
-   * @param part the 2 of clause 7.2; 0 if the clause has no parts
-   * @param heading unique within the terms
-   * @param text a value of a {@link Sentence}
+   * @param part the part number, such as the 2 in clause 7.2, or 0 if the clause has no parts
+   * @param heading the heading, which is unique within the terms
+   * @param text any value that can be an argument of a {@link Sentence}
    */
   record Paragraph(int part, Sentence heading, Object text) {}
 
@@ -52,7 +52,10 @@ public final class Clause<T> {
     this.sheet = sheet;
   }
 
-  /** A list of items with different names: empty at first, one paragraph for each item. */
+  /**
+   * Defines a clause that is a list of uniquely named items. It is initially empty, and has one
+   * paragraph per item.
+   */
   static <E> Clause<List<E>> ofItems(
       int key,
       String name,
@@ -74,15 +77,15 @@ public final class Clause<T> {
                 .toList());
   }
 
-  /** Sets the value in the first terms of a line. */
+  /** Sets the clause's default value in the first terms of a line. */
   Clause<T> initially(T value) {
     initial = value;
     return this;
   }
 
   /**
-   * Leaves the key out while it has the initial value. Every new clause needs this: terms that are
-   * signed already must keep their bytes.
+   * Omits the clause from the encoding while it has its initial value. Every new clause needs this,
+   * so that the encoding of terms that are already signed does not change.
    */
   Clause<T> optional() {
     optional = true;
@@ -95,7 +98,7 @@ public final class Clause<T> {
     return this;
   }
 
-  /** Sets a text of one paragraph. */
+  /** Sets the function that produces the clause's text, as a single paragraph. */
   Clause<T> text(BiFunction<T, Terms, Object> text) {
     return paragraphs(
         (value, terms) -> List.of(new Paragraph(0, heading(name), text.apply(value, terms))));
@@ -106,7 +109,10 @@ public final class Clause<T> {
     return this;
   }
 
-  /** A statement of these kinds that names older terms is told how this clause has changed. */
+  /**
+   * Declares the kinds of statement that this clause affects. When such a statement names outdated
+   * terms, its refusal reports how this clause has changed.
+   */
   Clause<T> affects(Kind... kinds) {
     return affects(0, Set.of(kinds));
   }
@@ -116,7 +122,9 @@ public final class Clause<T> {
     return this;
   }
 
-  /** The key in the encoded terms, and the number by which people cite the clause. */
+  /**
+   * Returns the key in the encoded terms, which is also the number by which the clause is cited.
+   */
   public int key() {
     return key;
   }
@@ -125,17 +133,20 @@ public final class Clause<T> {
     return name;
   }
 
-  /** For example "the zones". The English title is part of the format of bundles. */
+  /** Returns the title, such as "the zones". The English title is part of the bundle format. */
   public Sentence title() {
     return sentence("clause.title", name);
   }
 
-  /** The encoding as docs/format.md writes it. */
+  /** Returns the encoding in the notation of docs/format.md. */
   public String form() {
     return name + (optional ? "°" : "") + codec.form();
   }
 
-  /** The value in the first terms; the host, the parties and the categories have none. */
+  /**
+   * Returns the default value in the first terms. Throws for the host, the parties and the
+   * categories, which have none.
+   */
   T initial() {
     return Objects.requireNonNull(initial, () -> "the terms need a value for " + name);
   }
@@ -177,12 +188,15 @@ public final class Clause<T> {
                 number(each.part()), each.heading(), Sentence.join("", List.of(each.text()))));
   }
 
-  /** The fields of this clause on a sheet of these terms. */
+  /** Returns the sheet fields of this clause for the given terms. */
   public List<SheetClause> onSheet(Terms terms) {
     return sheet.writer().apply(this, terms);
   }
 
-  /** Sets this clause in a draft as it was filled in on a sheet of the terms {@code before}. */
+  /**
+   * Sets this clause in a draft from the values entered on a sheet that was based on the terms
+   * {@code before}.
+   */
   public void fill(SheetValues values, Terms before, TermsDraft draft) {
     draft.set(this, sheet.reader().read(this, before, values));
   }

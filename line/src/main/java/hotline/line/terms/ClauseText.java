@@ -5,11 +5,12 @@ import hotline.text.Sentence;
 /**
  * One paragraph of the terms.
  *
- * @param number the key of the clause, with its part if it has several: {@code 16}, {@code 7.2}
- * @param what the heading, by which a difference pairs the paragraphs of two terms
+ * @param number the clause's key, with its part if it has several, such as {@code 16} or {@code
+ *     7.2}
+ * @param what the heading, by which paragraphs are matched when two terms are compared
  */
 public record ClauseText(String number, Sentence what, Sentence text) {
-  /** For example {@code 15.1 Reply by: 1 min}. */
+  /** Returns the paragraph as one line, such as {@code 15.1 Reply by: 1 min}. */
   public Sentence sentence() {
     return Sentence.of("clause.line", number, what, text);
   }

@@ -39,7 +39,7 @@ public final class Clauses {
           .check((host, terms) -> Require.that(terms.party(host).isPresent(), "clause.error.host"))
           .text((host, _) -> Sentence.of("clause.text.host", host));
 
-  /** Counts the hosts, from 1. */
+  /** The host epoch, which numbers the line's successive hosts starting at 1. */
   public static final Clause<Long> EPOCH =
       new Clause<>(5, "epoch", Codecs.NUMBER, SheetPart.one(text -> (long) SheetText.whole(text)))
           .initially(1L)
@@ -52,7 +52,7 @@ public final class Clauses {
           .text((categories, _) -> categories)
           .affects(Kind.STATUS, Kind.OFFER, Kind.OFFER_ACCEPT, Kind.NOTICE);
 
-  /** The kinds that pass a suspension, in the order of their numbers. */
+  /** The kinds of statement that are accepted during a suspension, sorted by number. */
   public static final Clause<List<Kind>> SURVIVES =
       new Clause<>(
               13,
@@ -68,7 +68,7 @@ public final class Clauses {
           .text((kinds, _) -> kinds.stream().map(Kind::word).toList())
           .affects(Kind.STATUS, Kind.OFFER, Kind.OFFER_ACCEPT, Kind.CONFLICT);
 
-  /** The first language is that of the terms themselves. */
+  /** The languages of the line. The first is the language of the terms themselves. */
   public static final Clause<List<String>> LANGUAGES =
       names(
               20,
@@ -80,7 +80,7 @@ public final class Clauses {
           .initially(List.of("en"))
           .text((languages, _) -> Sentence.of("clause.text.languages", languages));
 
-  /** How many parties may lie before a receipt means nothing; at least 1. */
+  /** The number of dishonest parties that the quorum for a receipt tolerates; at least 1. */
   public static final Clause<Integer> MAX_FAULTY_PARTIES =
       new Clause<>(
               21, "liars", Codec.small(1, Genesis.PARTIES_MAX), SheetPart.one(SheetText::whole))
@@ -94,7 +94,10 @@ public final class Clauses {
           .text((faulty, terms) ->
               Sentence.of("clause.text.liars", terms.quorum(), terms.parties().size(), faulty));
 
-  /** The earliest start, µs since 1970 UTC; empty: when the last party signs. */
+  /**
+   * The earliest time at which the terms come into force, in µs since 1970 UTC. If it is empty,
+   * they do so when the last party signs.
+   */
   public static final Clause<Optional<Long>> EFFECTIVE_US =
       new Clause<>(
               26,
@@ -106,7 +109,10 @@ public final class Clauses {
           .check((us, _) -> Unit.WHOLE.require("effective", us.orElse(0L), 0, Header.TIME_US_MAX))
           .text((us, _) -> us.map(Clauses::effective).orElse(Sentence.of("clause.none.effective")));
 
-  /** The rules that judge statements from these terms on; empty: as before. */
+  /**
+   * The rules version that applies once these terms are in force. If it is empty, the version does
+   * not change.
+   */
   public static final Clause<Optional<RulesVersion>> RULES =
       new Clause<>(
               28,
@@ -122,7 +128,7 @@ public final class Clauses {
 
   private Clauses() {}
 
-  /** One or more different names. */
+  /** Defines a clause that is a list of one or more distinct names. */
   private static Clause<List<String>> names(
       int key,
       String name,

@@ -3,7 +3,10 @@ package hotline.line.terms;
 import hotline.line.base.Coded;
 import java.util.Locale;
 
-/** The matters that may need fewer than all parties. Terms, facts and findings always need all. */
+/**
+ * The decisions for which the terms may require the consent of only some parties. Terms, facts and
+ * findings always need all parties.
+ */
 public enum ConsentSubject implements Coded {
   /** An offer to restore the channel. */
   OFFER(1),
@@ -23,7 +26,7 @@ public enum ConsentSubject implements Coded {
     return code;
   }
 
-  /** The name of its field on a sheet. */
+  /** Returns the name of this subject's field on a sheet. */
   String field() {
     return "agree-" + name().toLowerCase(Locale.ROOT);
   }

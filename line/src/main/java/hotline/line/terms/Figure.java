@@ -3,10 +3,11 @@ package hotline.line.terms;
 import java.util.function.ToLongFunction;
 
 /**
- * A number of the terms, with its bounds.
+ * A numeric value in the terms, with its unit and bounds.
  *
- * @param name on the sheet; the same in every version
- * @param optional whether it can be 0 for "none"; at the end of its clause it is then left out
+ * @param name the field name on a sheet, which is stable across versions
+ * @param optional whether 0 is allowed and means "none"; such a value is omitted at the end of its
+ *     clause
  */
 record Figure<T>(
     String name, ToLongFunction<T> getter, Unit unit, long least, long most, boolean optional) {

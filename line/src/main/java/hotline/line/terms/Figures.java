@@ -15,7 +15,10 @@ import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
-/** A clause that is an array of numbers. Each part of it is one paragraph of the text. */
+/**
+ * Defines a clause that is encoded as an array of numbers. The numbers are grouped into parts, each
+ * of which is one paragraph of the text.
+ */
 final class Figures<T> {
   private record Part<T>(String name, Set<Kind> affects, List<Figure<T>> figures) {}
 
@@ -23,12 +26,18 @@ final class Figures<T> {
   private final List<Part<T>> parts = new ArrayList<>();
   private final List<Figure<T>> all = new ArrayList<>();
 
-  /** The constructor gets the numbers in the order of their definition. */
+  /**
+   * Creates an empty definition. The given function receives the numbers in the order in which they
+   * are defined.
+   */
   Figures(Function<long[], T> constructor) {
     this.constructor = constructor;
   }
 
-  /** Begins a paragraph. Its sentence, {@code clause.text.NAME}, gets the figures that follow. */
+  /**
+   * Begins a paragraph. The figures defined after it are the arguments of its message, {@code
+   * clause.text.NAME}.
+   */
   Figures<T> part(String name, Kind... affects) {
     parts.add(new Part<>(name, Set.of(affects), new ArrayList<>()));
     return this;
@@ -40,8 +49,8 @@ final class Figures<T> {
   }
 
   /**
-   * Adds a number that can be 0 for "none", and is then left out at the end of the array. Every new
-   * number is optional: terms that are signed already must keep their bytes.
+   * Adds a number that can be 0 for "none", and is then omitted at the end of the array. Every new
+   * number must be optional, so that the encoding of terms that are already signed does not change.
    */
   Figures<T> optional(String name, ToLongFunction<T> getter, Unit unit, long least, long most) {
     return add(new Figure<>(name, getter, unit, least, most, true));
@@ -87,7 +96,10 @@ final class Figures<T> {
     return parts.size() == 1 ? 0 : parts.indexOf(part) + 1;
   }
 
-  /** Checks first, so that the constructor can narrow a number to 32 bits. */
+  /**
+   * Creates the clause's value. Checks the bounds first, so that the constructor can safely narrow
+   * a number to 32 bits.
+   */
   private T make(LongStream numbers) {
     long[] array = numbers.toArray();
     check(array);

@@ -10,11 +10,12 @@ import hotline.record.cbor.RecordCodec;
 import java.util.List;
 
 /**
- * A radio frequency on which the parties' aircraft can be called: the last way to a pilot whom no
- * duty room reaches.
+ * A radio frequency on which the parties' aircraft can be called, as a last resort when no
+ * operations room can reach a pilot.
  *
- * @param name for example {@code guard}
- * @param kilohertz from the short waves of aviation to the top of the military band
+ * @param name the name, such as {@code guard}
+ * @param kilohertz the frequency, between the aeronautical HF bands and the top of the military UHF
+ *     band
  */
 public record Frequency(String name, long kilohertz) {
   static final long LEAST_KHZ = 2_000;
@@ -45,12 +46,12 @@ public record Frequency(String name, long kilohertz) {
     Unit.WHOLE.require("kilohertz", kilohertz, LEAST_KHZ, MOST_KHZ);
   }
 
-  /** As it is dialled: {@code 121.5 MHz}. */
+  /** Returns the frequency in the form {@code 121.5 MHz}. */
   public String megahertz() {
     return TermsWords.decimal(kilohertz, 1_000) + " MHz";
   }
 
-  /** As one reads it out: {@code guard 121.5 MHz}. */
+  /** Returns the name and the frequency, such as {@code guard 121.5 MHz}. */
   public String words() {
     return name + " " + megahertz();
   }

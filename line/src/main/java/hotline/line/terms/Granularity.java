@@ -16,10 +16,10 @@ import hotline.line.body.Kind;
  * The steps to which the extents of a notice are rounded outward.
  *
  * @param cellLevelMax the finest S2 level, at most 13
- * @param cellsMax the most cells of one extent
- * @param timeUs times are whole multiples of it
- * @param heightMm W84 heights are whole multiples of it
- * @param heightFt standard-pressure heights are whole multiples of it
+ * @param cellsMax the maximum number of cells in one extent
+ * @param timeUs the step for times
+ * @param heightMm the step for W84 heights
+ * @param heightFt the step for standard-pressure heights
  */
 public record Granularity(
     int cellLevelMax, int cellsMax, long timeUs, long heightMm, long heightFt) {
@@ -45,7 +45,7 @@ public record Granularity(
     FIGURES.check(cellLevelMax, cellsMax, timeUs, heightMm, heightFt);
   }
 
-  /** The step of heights, in the datum's unit. */
+  /** Returns the height step for a datum, in that datum's unit. */
   public long heightStep(Datum datum) {
     return datum.isInFeet() ? heightFt : heightMm;
   }

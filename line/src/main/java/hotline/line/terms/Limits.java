@@ -12,13 +12,13 @@ import hotline.line.body.NoticeBody;
 import hotline.line.commitment.Commitment;
 
 /**
- * How much one notice or one planning enquiry can open.
+ * The limits on the size of a notice, and on the size and rate of planning enquiries.
  *
- * @param volumesPerNotice exact volumes that one notice commits to
- * @param noticeDurationUs from its first start to its last end
- * @param enquiryCells cells of one enquiry
- * @param enquiryDurationUs from its first start to its last end
- * @param enquiriesPerMinute that a party answers
+ * @param volumesPerNotice the maximum number of exact volumes in a notice
+ * @param noticeDurationUs the maximum time from a notice's first start to its last end
+ * @param enquiryCells the maximum number of cells in an enquiry
+ * @param enquiryDurationUs the maximum time from an enquiry's first start to its last end
+ * @param enquiriesPerMinute the maximum number of enquiries that a party answers per minute
  */
 public record Limits(
     int volumesPerNotice,
@@ -26,7 +26,10 @@ public record Limits(
     int enquiryCells,
     long enquiryDurationUs,
     int enquiriesPerMinute) {
-  /** Rules 1 read more volumes than a commitment can open, but a sheet never proposes them. */
+  /**
+   * The unit of the volume limit. Rules version 1 accepts a limit above what a commitment can hold,
+   * but a sheet does not.
+   */
   private static final Unit VOLUMES = new Unit("", Long::toString, Limits::volumes);
 
   private static final Figures<Limits> FIGURES =

@@ -13,7 +13,10 @@ import java.util.stream.Stream;
 public final class Membership {
   private Membership() {}
 
-  /** These terms with a party more; an observer or witness of its name becomes the party. */
+  /**
+   * Returns the terms with a party added. An observer or witness of the same name is replaced by
+   * the party.
+   */
   public static Terms with(Terms terms, PartyTerms newcomer) {
     String name = newcomer.party();
     return terms
@@ -35,10 +38,11 @@ public final class Membership {
   }
 
   /**
-   * These terms without a party: it has no seat, no side of a line and no say any more. Where it
-   * alone had to agree, every party has to.
+   * Returns the terms with a party removed, together with its seats, its sides of agreed lines and
+   * its role as a required signer. A decision that needed only that party's consent then needs all
+   * parties.
    *
-   * @throws IllegalArgumentException if the terms cannot be without it
+   * @throws IllegalArgumentException if the party cannot leave, for example because it is the host
    */
   public static Terms without(Terms terms, String party) {
     Require.that(!terms.host().equals(party), "clause.error.host-leaves", party);
@@ -79,7 +83,10 @@ public final class Membership {
         line.crossingLeadUs());
   }
 
-  /** The changes to read before signing: first the parties that join or leave, then the clauses. */
+  /**
+   * Returns the changes to review before signing: first the parties that join or leave, then the
+   * changed clauses.
+   */
   public static List<TermsText.Change> diff(Terms before, Terms after) {
     List<TermsText.Change> changes = new ArrayList<>();
     for (String party : others(after, before)) {

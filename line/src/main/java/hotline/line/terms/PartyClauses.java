@@ -20,7 +20,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The clauses that name the parties, and everybody else around the line. */
+/** The clauses that list the parties, third parties, observers and witnesses. */
 public final class PartyClauses {
   private static final String TITLED = "NAME = TITLE";
   private static final String KEYED = "NAME = TITLE = KEY";
@@ -81,7 +81,7 @@ public final class PartyClauses {
 
   private PartyClauses() {}
 
-  /** No name and no key has two roles. */
+  /** Checks the list of parties, and that no name or key is used in two roles. */
   private static void check(List<PartyTerms> parties, Terms terms) {
     Require.count(parties, Genesis.PARTIES_MIN, Genesis.PARTIES_MAX, Clause.label("parties"));
     Require.sorted(terms.partyNames());
@@ -100,7 +100,9 @@ public final class PartyClauses {
     Require.that(Set.copyOf(keys).size() == keys.size(), "clause.error.keys");
   }
 
-  /** The party with this name; refuses terms that have none. */
+  /**
+   * Returns the party with the given name, or throws {@link BadInput} if the terms do not list it.
+   */
   static PartyTerms require(Terms terms, String party) {
     return terms.party(party).orElseThrow(() -> new BadInput("clause.error.party", party));
   }
@@ -133,7 +135,7 @@ public final class PartyClauses {
         .toList();
   }
 
-  /** A list that each party has on the sheet, such as {@code posts-north}. */
+  /** Returns a list field that each party has on the sheet, such as {@code posts-north}. */
   static SheetClause field(
       String name, String party, String number, Sentence form, List<String> values) {
     return new SheetClause(

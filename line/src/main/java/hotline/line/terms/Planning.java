@@ -10,19 +10,21 @@ import hotline.line.base.Require;
 import hotline.line.body.Kind;
 
 /**
- * How a track becomes volumes, and by how much an amendment may shift it.
+ * The parameters for dividing a track into volumes, and for shifting it in an amendment.
  *
- * @param segmentUs how long one volume lasts
- * @param verticalStepFt shifts in height are multiples of this
- * @param verticalLimitFt and at most this, up or down
- * @param timeStepUs shifts in time are multiples of this
- * @param timeLimitUs and at most this, earlier or later
+ * @param segmentUs the duration of one volume
+ * @param verticalStepFt the step for height shifts
+ * @param verticalLimitFt the maximum height shift, up or down
+ * @param timeStepUs the step for time shifts
+ * @param timeLimitUs the maximum time shift, earlier or later
  */
 public record Planning(
     long segmentUs, long verticalStepFt, long verticalLimitFt, long timeStepUs, long timeLimitUs) {
   private static final long VERTICAL_MAX_FT = 50_000;
 
-  /** Bounds the search, which tries every step. */
+  /**
+   * The maximum number of steps in a limit. It bounds the planner's search, which tries every step.
+   */
   private static final long STEPS_MAX = 100;
 
   private static final Figures<Planning> FIGURES =

@@ -15,7 +15,8 @@ import hotline.text.Sentence;
 import java.util.List;
 
 /**
- * A place that both sides call by one name, so that a position can be said by bearing and distance.
+ * A named location that all parties share, so that positions can be given as a bearing and distance
+ * from it.
  */
 public record ReferencePoint(String name, String title, Position position) {
   private static final String FORM = "NAME = TITLE = POSITION";

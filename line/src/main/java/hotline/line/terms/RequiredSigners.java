@@ -15,9 +15,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The parties that must agree on a matter, and may veto it.
+ * The parties that must agree on a type of decision, and may veto it.
  *
- * @param parties in the order of their names
+ * @param parties the party names, sorted
  */
 public record RequiredSigners(ConsentSubject matter, List<String> parties) {
   private static final Codec<RequiredSigners> CODEC =
@@ -27,7 +27,10 @@ public record RequiredSigners(ConsentSubject matter, List<String> parties) {
               RequiredSigners::new)
           .inArray();
 
-  /** In the order of the matters; a matter that is left out needs every party. */
+  /**
+   * The clause for required signers, sorted by subject. A subject that is not listed needs every
+   * party.
+   */
   public static final Clause<List<RequiredSigners>> CLAUSE =
       new Clause<>(
               18,
@@ -47,7 +50,10 @@ public record RequiredSigners(ConsentSubject matter, List<String> parties) {
     Require.count(parties, 1, Genesis.PARTIES_MAX, Clause.heading(matter.field()));
   }
 
-  /** The parties that the terms name for a matter; empty if every party must agree. */
+  /**
+   * Returns the parties that the terms list for a subject, or an empty list if every party must
+   * agree.
+   */
   static List<String> named(ConsentSubject matter, Terms terms) {
     return terms.agreement().stream()
         .filter(each -> each.matter == matter)

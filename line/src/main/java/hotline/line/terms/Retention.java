@@ -6,10 +6,11 @@ import static hotline.line.terms.Unit.DURATION;
 import hotline.line.base.Require;
 
 /**
- * How long things are kept, at the least. Nodes see to it; nothing is refused by it.
+ * The minimum retention periods. Nodes observe them, but the rules refuse nothing because of them.
  *
- * @param recordUs the record, from each entry on
- * @param privateUs data outside the record: exact volumes, own tracks, sealed files
+ * @param recordUs the period for each entry of the record
+ * @param privateUs the period for data outside the record: exact volumes, the party's own tracks
+ *     and sealed files
  */
 public record Retention(long recordUs, long privateUs) {
   private static final long MOST_US = 100 * 366 * DAY_US;

@@ -12,10 +12,10 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * A party's seats in the working group: apart from the posts of the safety line, so that nobody on
- * watch speaks for the group by mistake.
+ * A party's seats in the working group. They are separate from the posts of the safety line, so
+ * that an officer on watch cannot act in the group by mistake.
  *
- * @param seats 1 to {@value #SEATS_MAX}, in the order in which they are shown
+ * @param seats 1 to {@value #SEATS_MAX} seat names, in display order
  */
 public record Seats(String party, List<String> seats) {
   private static final int SEATS_MAX = 16;
@@ -27,7 +27,7 @@ public record Seats(String party, List<String> seats) {
               Seats::new)
           .inArray();
 
-  /** In the order of the parties' names; a party without seats is left out. */
+  /** The clause for seats, sorted by party. A party without seats is omitted. */
   public static final Clause<List<Seats>> CLAUSE =
       new Clause<>(
               19,

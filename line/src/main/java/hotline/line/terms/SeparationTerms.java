@@ -12,14 +12,14 @@ import hotline.airspace.Minima;
 import hotline.line.body.Kind;
 
 /**
- * How far apart the parties keep, and how much is put around a path for that.
+ * The agreed separation minima, and the buffers that are added around a flight path.
  *
- * @param horizontalMm least distance over the ground, where the vertical one is not kept
- * @param verticalFt least distance in height, where the horizontal one is not kept
- * @param bufferHorizontalMm put around a path on every side
- * @param bufferVerticalFt put above and below it
- * @param bufferTimeUs put before and after it
- * @param datumMarginFt by how much W84 and standard-pressure heights may be wrong to one another
+ * @param horizontalMm the minimum horizontal distance, unless there is vertical separation
+ * @param verticalFt the minimum vertical distance, unless there is horizontal separation
+ * @param bufferHorizontalMm the buffer on each side of a path
+ * @param bufferVerticalFt the buffer above and below it
+ * @param bufferTimeUs the buffer before and after it
+ * @param datumMarginFt the maximum assumed difference between W84 and standard-pressure heights
  */
 public record SeparationTerms(
     long horizontalMm,
@@ -82,7 +82,7 @@ public record SeparationTerms(
         datumMarginFt);
   }
 
-  /** The minima between two flights. */
+  /** Returns the separation minima between two flights. */
   public Minima minima() {
     return new Minima(horizontalMm, verticalFt, datumMarginFt);
   }

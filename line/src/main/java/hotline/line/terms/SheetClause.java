@@ -6,12 +6,12 @@ import java.util.List;
 /**
  * One clause of a sheet, as text.
  *
- * @param name the same in every sheet: {@code reply-by}
- * @param number of the clause, as everywhere: {@code 15.1}
- * @param what it says, for people
- * @param form how its values are written; empty where the values show it
- * @param many whether it is a list, one value a line; false: it has one value, or none
- * @param values as they stand
+ * @param name the stable field name, such as {@code reply-by}
+ * @param number the clause number, such as {@code 15.1}
+ * @param what the label shown to users
+ * @param form a hint on the input format, or empty if the values make it obvious
+ * @param many true for a list with one value per line, false for at most one value
+ * @param values the current values
  */
 public record SheetClause(
     String name, String number, Sentence what, Sentence form, boolean many, List<String> values) {

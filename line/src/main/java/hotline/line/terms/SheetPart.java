@@ -13,11 +13,11 @@ record SheetPart<T>(BiFunction<Clause<T>, Terms, List<SheetClause>> writer, Read
   static final Sentence NAMES = Sentence.of("clause.form.names");
 
   interface Reader<T> {
-    /** The value as filled in; throws {@link IllegalArgumentException} if it is not valid. */
+    /** Returns the value as entered. Throws {@link IllegalArgumentException} if it is invalid. */
     T read(Clause<T> clause, Terms before, SheetValues values);
   }
 
-  /** One field with exactly one value. */
+  /** Returns a part with one field that takes exactly one value. */
   static <T> SheetPart<T> one(Function<String, T> parser) {
     return field(
         Sentence.EMPTY,
@@ -26,7 +26,10 @@ record SheetPart<T>(BiFunction<Clause<T>, Terms, List<SheetClause>> writer, Read
         (clause, before, values) -> values.one(clause.name(), before.get(clause), parser));
   }
 
-  /** One field with one value or none; the parser also gets the present time in µs. */
+  /**
+   * Returns a part with one field that takes an optional value. The parser also receives the
+   * current time in µs.
+   */
   static <E> SheetPart<Optional<E>> oneOrNone(
       Sentence form, Function<E, String> printer, BiFunction<String, Long, E> parser) {
     return field(
@@ -45,7 +48,7 @@ record SheetPart<T>(BiFunction<Clause<T>, Terms, List<SheetClause>> writer, Read
         });
   }
 
-  /** One field with one value a line. */
+  /** Returns a part with one field that takes one value per line. */
   static <E> SheetPart<List<E>> list(
       Sentence form, Function<E, String> printer, Function<String, E> parser) {
     return field(
@@ -56,7 +59,7 @@ record SheetPart<T>(BiFunction<Clause<T>, Terms, List<SheetClause>> writer, Read
             values.many(clause.name(), before.get(clause), printer, parser));
   }
 
-  /** One field with the name of the clause. */
+  /** Returns a part with one field that is named after the clause. */
   static <T> SheetPart<T> field(
       Sentence form, boolean many, Function<T, List<String>> printer, Reader<T> reader) {
     return new SheetPart<>(
@@ -72,7 +75,10 @@ record SheetPart<T>(BiFunction<Clause<T>, Terms, List<SheetClause>> writer, Read
         reader);
   }
 
-  /** Adjusts the value after reading; {@code adjust} gets it and the value before. */
+  /**
+   * Returns a part that adjusts the value after reading it. {@code adjust} receives the new and the
+   * previous value.
+   */
   SheetPart<T> then(BinaryOperator<T> adjust) {
     return new SheetPart<>(
         writer,

@@ -18,7 +18,10 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Single values of a sheet: each is read as it is written, and in the ways people write it. */
+/**
+ * Formats and parses the individual values of a sheet. The parsers accept the formatters' output as
+ * well as common variants.
+ */
 public final class SheetText {
   public static final String FREQUENCY = "NAME = 121.5 MHz";
   private static final Pattern HERTZ = Pattern.compile("(.+?) ?(?:(MHZ|МГЦ)|KHZ|КГЦ)");
@@ -122,7 +125,7 @@ public final class SheetText {
     return parts;
   }
 
-  /** As {@link #parts}, with exactly {@code count} parts. */
+  /** Splits like {@link #parts}, but requires exactly {@code count} parts. */
   public static String[] exactly(String text, int count, String form) {
     String[] parts = parts(text, count, form);
     if (parts.length != count) {

@@ -22,7 +22,10 @@ public final class SheetValues {
   /** Caches parsed values, because covering a zone with cells is slow. */
   private final Map<String, Object> read;
 
-  /** All given fields count; {@code nowUs} decides which day a bare time of day means. */
+  /**
+   * Creates a view of all the given fields. {@code nowUs} determines the date when only a time of
+   * day is given.
+   */
   public SheetValues(Map<String, List<String>> given, long nowUs) {
     this(given, nowUs, given.keySet(), new HashMap<>());
   }
@@ -35,12 +38,12 @@ public final class SheetValues {
     this.read = read;
   }
 
-  /** A view with only these fields. */
+  /** Returns a view with only the named fields. */
   public SheetValues only(Set<String> names) {
     return new SheetValues(given, nowUs, names, read);
   }
 
-  /** The single value of a field; {@code before} if the field is unchanged. */
+  /** Returns the single value of a field, or {@code before} if the field is unchanged. */
   public <T> T one(String name, T before, Function<String, T> reader) {
     if (!taken.contains(name)) {
       return before;
@@ -52,7 +55,10 @@ public final class SheetValues {
     return read(name, typed.getFirst(), reader);
   }
 
-  /** The values of a list; each that was there before, and is written as before, stays itself. */
+  /**
+   * Returns the values of a list field. An item whose text is unchanged is reused instead of being
+   * parsed again.
+   */
   public <T> List<T> many(
       String name, List<T> before, Function<T, String> writer, Function<String, T> reader) {
     if (!taken.contains(name)) {
@@ -68,7 +74,7 @@ public final class SheetValues {
     return all;
   }
 
-  /** A list of words. */
+  /** Returns the values of a list field as plain strings. */
   public List<String> words(String name, List<String> before) {
     return many(name, before, word -> word, word -> word);
   }
@@ -91,7 +97,7 @@ public final class SheetValues {
     return nowUs;
   }
 
-  /** The message of an error as a whole sentence, with a capital letter and a full stop. */
+  /** Returns an error's message as a complete sentence, with a capital letter and a full stop. */
   public static Sentence sentence(IllegalArgumentException error) {
     if (error instanceof BadInput bad) {
       boolean ends = bad.sentence().toString().matches("(?s).*[.…?]");

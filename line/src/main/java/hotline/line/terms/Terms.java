@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * consistent; the rules decide whether these terms may follow those in force.
  */
 public final class Terms {
-  /** Every clause, in the order of the keys. Keys 1 to 3 identify the terms and are no clauses. */
+  /** All clauses, sorted by key. Keys 1 to 3 identify the terms and are not clauses. */
   public static final List<Clause<?>> CLAUSES =
       List.of(
           Clauses.HOST,
@@ -60,7 +60,7 @@ public final class Terms {
           Frequency.CLAUSE,
           Clauses.RULES);
 
-  /** The most bytes of encoded terms. */
+  /** The maximum size of encoded terms, in bytes. */
   public static final int BYTES_MAX = TermsBody.BYTES_MAX;
 
   static final long NUMBER_MAX = 1_000_000;
@@ -81,7 +81,7 @@ public final class Terms {
     CLAUSES.forEach(clause -> clause.verify(this));
   }
 
-  /** Reads hostile bytes. */
+  /** Decodes and validates terms from untrusted bytes. */
   public static Decoded<Terms> decode(byte[] bytes) {
     return CborReader.read(bytes, BYTES_MAX)
         .then(value -> Field.decode(value, field -> field.map(Terms::read)));
@@ -97,7 +97,7 @@ public final class Terms {
     return draft.build();
   }
 
-  /** The canonical bytes, which are signed and hashed. */
+  /** Returns the canonical encoding, which is what is signed and hashed. */
   public byte[] encode() {
     CborMap.Builder map =
         CborMap.builder()
@@ -108,23 +108,23 @@ public final class Terms {
     return map.build().encode();
   }
 
-  /** The clause with this key, which must exist. */
+  /** Returns the clause with the given key, which must exist. */
   public static Clause<?> clause(int key) {
     return CLAUSES.stream().filter(each -> each.key() == key).findFirst().orElseThrow();
   }
 
-  /** The value of a clause. The methods named after the clauses are short forms of this one. */
+  /** Returns the value of a clause. The methods named after clauses are shortcuts for this one. */
   @SuppressWarnings("unchecked") // TermsDraft.set takes only a value of the clause's type.
   public <T> T get(Clause<T> clause) {
     return (T) Objects.requireNonNull(values.get(clause), "add the clause to Terms.CLAUSES");
   }
 
-  /** 1 for the first terms of a line, then one more each time. */
+  /** Returns the serial number of these terms, starting at 1 for a line's first terms. */
   public long number() {
     return number;
   }
 
-  /** The hash of the terms before these; empty for the first. */
+  /** Returns the hash of the preceding terms, or empty for the first terms. */
   public Optional<Hash> previous() {
     return previous;
   }
@@ -221,14 +221,14 @@ public final class Terms {
     return get(Clauses.RULES);
   }
 
-  /** SHA-256 of their bytes. */
+  /** Returns the SHA-256 hash of the encoded terms. */
   public Hash hash() {
     return Merkle.plain(encode());
   }
 
-  /** The keys and posts of a party. */
+  /** Returns the keys and posts of the named party. */
   public Optional<PartyTerms> party(String name) {
-    // Asked of every statement: without the price of a stream.
+    // A loop is cheaper than a stream, and this runs for every statement.
     for (PartyTerms each : parties()) {
       if (each.party().equals(name)) {
         return Optional.of(each);
@@ -237,7 +237,10 @@ public final class Terms {
     return Optional.empty();
   }
 
-  /** The key that a statement has to be signed with; empty if it names another, or is nobody's. */
+  /**
+   * Returns the key that these terms list for a statement's signer, or empty if the signer is
+   * unknown or the statement names a different key.
+   */
   public Optional<PublicKey> key(Statement statement) {
     Chain chain = statement.header().chain();
     return party(chain.party())
@@ -245,38 +248,38 @@ public final class Terms {
         .filter(key -> key.id().equals(statement.keyId()));
   }
 
-  /** The keys and posts of the host. */
+  /** Returns the keys and posts of the host. */
   public PartyTerms hostTerms() {
     return party(host()).orElseThrow();
   }
 
-  /** The names of the parties, in order. */
+  /** Returns the sorted names of the parties. */
   public List<String> partyNames() {
     return parties().stream().map(PartyTerms::party).toList();
   }
 
-  /** The zone with this name. */
+  /** Returns the zone with the given name. */
   public Optional<Zone> zone(String name) {
     return zones().stream().filter(each -> each.zone().equals(name)).findFirst();
   }
 
-  /** Whether a party has a post. */
+  /** Returns whether the party has the given post. */
   public boolean hasPost(String party, String post) {
     return party(party).filter(each -> each.posts().contains(post)).isPresent();
   }
 
-  /** Whether a kind passes while the channel is suspended. */
+  /** Returns whether a kind of statement is accepted while the channel is suspended. */
   public boolean survives(Kind kind) {
     return kind.survival() == Kind.Survival.ALWAYS || survives().contains(kind);
   }
 
-  /** The parties that must agree on a matter, sorted. */
+  /** Returns the sorted names of the parties that must agree on a subject. */
   public List<String> mustAgree(ConsentSubject matter) {
     List<String> named = RequiredSigners.named(matter, this);
     return named.isEmpty() ? partyNames() : named;
   }
 
-  /** The seats of a party in the working group; none if the terms give it none. */
+  /** Returns a party's seats in the working group, which may be none. */
   public List<String> seats(String party) {
     return seats().stream()
         .filter(each -> each.party().equals(party))
@@ -285,25 +288,26 @@ public final class Terms {
         .orElse(List.of());
   }
 
-  /** The third party with this name. */
+  /** Returns the third party with the given name. */
   public Optional<ThirdParty> thirdParty(String name) {
     return thirdParties().stream().filter(each -> each.name().equals(name)).findFirst();
   }
 
   /**
-   * How many parties make a receipt: so many that two receipts always share one that does not lie,
-   * ⌊(n+f)/2⌋+1 of n with f liars. Two parties: both; three with one liar: all three.
+   * Returns the number of parties needed for a receipt: ⌊(n+f)/2⌋+1 for n parties of which f may be
+   * dishonest. Any two receipts then have an honest party in common. With two parties, or with
+   * three and f = 1, all are needed.
    */
   public int quorum() {
     return (parties().size() + maxFaultyParties()) / 2 + 1;
   }
 
-  /** Whether every key that these terms name is named alike by the others. */
+  /** Returns whether both terms list the same keys under the same names and roles. */
   public boolean hasKeysOf(Terms others) {
     return keyRing().equals(others.keyRing());
   }
 
-  /** The name, role and value of every key. Only root keys may sign a change of these. */
+  /** Returns the name, role and value of every key. Only root keys may sign a change to these. */
   private List<List<Object>> keyRing() {
     return Stream.of(
             parties().stream()
@@ -322,12 +326,15 @@ public final class Terms {
         .toList();
   }
 
-  /** An editable copy. */
+  /** Returns an editable copy. */
   public TermsDraft draft() {
     return new TermsDraft(values).number(number).previous(previous);
   }
 
-  /** A draft of the following terms: the same clauses, the next number, no effective time. */
+  /**
+   * Returns a draft of the next terms, with the same clauses, the next number and no effective
+   * time.
+   */
   public TermsDraft next() {
     return draft()
         .number(number + 1)

@@ -5,7 +5,7 @@ import hotline.line.party.PartyTerms;
 import java.util.List;
 import java.util.Map;
 
-/** The figures that a new line starts its talks with. */
+/** The default values from which the parties of a new line start negotiating. */
 public final class TermsDefaults {
   public static final SeparationTerms SEPARATION = SeparationTerms.CLAUSE.initial();
   public static final Planning PLANNING = Planning.CLAUSE.initial();
@@ -15,12 +15,12 @@ public final class TermsDefaults {
   public static final List<Kind> SURVIVES = Clauses.SURVIVES.initial();
   public static final Retention RETENTION = Retention.CLAUSE.initial();
 
-  /** The one seat that each party has in the working group. */
+  /** The name of each party's default seat in the working group. */
   public static final String SEAT = "delegate";
 
   private TermsDefaults() {}
 
-  /** The first terms of a line: all other clauses have their initial values. */
+  /** Returns the first terms of a line, with defaults for all clauses that are not given. */
   public static Terms first(
       String host,
       List<PartyTerms> parties,

@@ -7,7 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Terms that are being written. A clause that is not set has its initial value. Not thread-safe.
+ * A mutable builder of {@link Terms}. A clause that is not set has its initial value. This class is
+ * not thread-safe.
  */
 public final class TermsDraft {
   private final Map<Clause<?>, Object> values;
@@ -37,9 +38,9 @@ public final class TermsDraft {
   }
 
   /**
-   * The terms as drafted.
+   * Builds and validates the terms.
    *
-   * @throws IllegalArgumentException if they contradict themselves; the message says how
+   * @throws IllegalArgumentException if they are inconsistent; the message gives the reason
    */
   public Terms build() {
     Terms.CLAUSES.forEach(clause -> values.computeIfAbsent(clause, Clause::initial));

@@ -20,7 +20,7 @@ public final class TermsText {
    */
   public record Change(
       String number, Sentence what, @Nullable Sentence before, @Nullable Sentence after) {
-    /** For example {@code 15.1 Reply by: 1 min (was: 2 min)}. */
+    /** Returns the change as one line, such as {@code 15.1 Reply by: 1 min (was: 2 min)}. */
     public Sentence sentence() {
       if (after == null) {
         return Sentence.of("clause.removed", number, what, before);
@@ -36,12 +36,12 @@ public final class TermsText {
     }
   }
 
-  /** Every paragraph, in the order of the numbers. */
+  /** Returns all paragraphs of the terms, ordered by number. */
   public static List<ClauseText> clauses(Terms terms) {
     return Terms.CLAUSES.stream().flatMap(clause -> clause.textIn(terms)).toList();
   }
 
-  /** The paragraphs that differ, in the order of their numbers; removed ones come last. */
+  /** Returns the paragraphs that differ, ordered by number, with removed paragraphs last. */
   public static List<Change> diff(Terms from, Terms to) {
     Map<Sentence, ClauseText> before = new LinkedHashMap<>();
     clauses(from).forEach(clause -> before.put(clause.what(), clause));
@@ -59,7 +59,7 @@ public final class TermsText {
     return List.copyOf(changes);
   }
 
-  /** The differences that matter to a statement of a kind that has to name the terms in force. */
+  /** Returns the differences in the clauses that affect the given kind of statement. */
   public static List<Change> diffFor(Kind kind, Terms from, Terms to) {
     return diff(from, to).stream()
         .filter(change ->

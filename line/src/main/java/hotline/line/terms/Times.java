@@ -8,14 +8,17 @@ import static hotline.line.terms.Unit.SECOND_US;
 import hotline.line.body.Kind;
 
 /**
- * How soon things are to be done. Evidence and alarms hang on these; nothing is refused by them.
+ * The agreed deadlines and intervals. Evidence and alarms depend on them, but the rules refuse
+ * nothing because of them.
  *
- * @param replyByUs after it was signed, a message that asks for an answer has one
- * @param acceptByUs after it came, an urgent message is accepted by a person
+ * @param replyByUs the time allowed for answering a message, from its signing
+ * @param acceptByUs the time allowed for an officer to acknowledge an urgent message, from its
+ *     arrival
  * @param lineCheckEveryUs the longest time between two line checks
- * @param noticeLeadUs how long before it starts an activity is declared; later is shown as late
- * @param telemetryEveryUs how often a party tells where an aircraft of its own is whose notice is
- *     nonconforming or contingent; 0: never
+ * @param noticeLeadUs how long before its start an activity must be declared; a later notice is
+ *     shown as late
+ * @param telemetryEveryUs the interval at which a party reports the position of its nonconforming
+ *     or contingent aircraft, or 0 for never
  */
 public record Times(
     long replyByUs,
@@ -46,7 +49,7 @@ public record Times(
     FIGURES.check(replyByUs, acceptByUs, lineCheckEveryUs, noticeLeadUs, telemetryEveryUs);
   }
 
-  /** Without telemetry. */
+  /** Creates an instance without a telemetry interval. */
   public Times(long replyByUs, long acceptByUs, long lineCheckEveryUs, long noticeLeadUs) {
     this(replyByUs, acceptByUs, lineCheckEveryUs, noticeLeadUs, 0);
   }

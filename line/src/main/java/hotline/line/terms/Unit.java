@@ -9,7 +9,7 @@ import java.math.BigDecimal;
 import java.util.function.LongFunction;
 import java.util.function.ToLongFunction;
 
-/** How a number of the terms is typed and shown. */
+/** The unit of a number in the terms, which determines how it is parsed and displayed. */
 record Unit(String symbol, LongFunction<String> printer, ToLongFunction<String> parser) {
   static final Unit DISTANCE = new Unit("mm", TermsWords::distance, TypedDistance::mm);
   static final Unit METRES = new Unit("mm", TypedDistance::write, TypedDistance::mm);
@@ -22,7 +22,7 @@ record Unit(String symbol, LongFunction<String> printer, ToLongFunction<String> 
   static final long HOUR_US = 60 * MINUTE_US;
   static final long DAY_US = 24 * HOUR_US;
 
-  /** The exact value for a reader. Only units of time are translated. */
+  /** Returns the exact value for display. Only units of time are translated. */
   Sentence shown(long value) {
     String typed = printer.apply(value);
     String[] parts = typed.split(" ", 2);
@@ -31,7 +31,10 @@ record Unit(String symbol, LongFunction<String> printer, ToLongFunction<String> 
         : Sentence.verbatim(typed);
   }
 
-  /** Refuses a value outside the bounds; the error begins with the label of this name. */
+  /**
+   * Throws if the value is outside the inclusive bounds. The error message begins with the label of
+   * the named field.
+   */
   void require(String name, long value, long least, long most) {
     if (value < least || value > most) {
       throw new BadInput(
