@@ -19,18 +19,18 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A part of the globe that the parties gave a name.
+ * A named region that the terms define.
  *
- * @param title for people
- * @param cells the binding shape
- * @param outline for drawing only
- * @param minima how far apart aircraft are kept in it; null: as everywhere
+ * @param title the display name
+ * @param cells the authoritative shape
+ * @param outline the polygon, used only for drawing
+ * @param minima the separation minima within the zone, or null if the general minima apply
  */
 public record Zone(
     String zone, String title, Cells cells, List<Position> outline, @Nullable ZoneMinima minima) {
   private static final String FORM = "NAME = TITLE = CORNER; CORNER; CORNER… = 3 NM = 1000 ft";
 
-  /** The most cells that cover a typed outline. */
+  /** The maximum number of cells used to cover an outline entered on a sheet. */
   private static final int TYPED_CELLS_MAX = 64;
 
   private static final Codec<Zone> CODEC =
@@ -61,7 +61,7 @@ public record Zone(
               Zone::text)
           .affects(Kind.STATUS, Kind.OFFER, Kind.OFFER_ACCEPT, Kind.NOTICE, Kind.NOTICE_STATE);
 
-  /** A zone with the general minima. */
+  /** Creates a zone in which the general minima apply. */
   public Zone(String zone, String title, Cells cells, List<Position> outline) {
     this(zone, title, cells, outline, null);
   }
@@ -85,7 +85,10 @@ public record Zone(
         + (minima == null ? "" : " = " + minima.typed());
   }
 
-  /** An outline that the terms had before keeps its cells. */
+  /**
+   * Parses a zone from a sheet. If the previous terms have a zone with the same outline, its cells
+   * are reused.
+   */
   private static Zone parse(String text, Terms before) {
     String[] parts = SheetText.parts(text, 3, FORM);
     Require.that(parts.length == 3 || parts.length == 5, "clause.error.form", FORM);

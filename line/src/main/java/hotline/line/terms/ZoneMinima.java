@@ -10,10 +10,10 @@ import hotline.record.cbor.RecordCodec;
 import hotline.text.Sentence;
 
 /**
- * How far apart aircraft are kept in one zone, where that is another distance than elsewhere.
+ * The separation minima of a zone, where they differ from the general minima.
  *
- * @param horizontalMm least distance over the ground, where the vertical one is not kept
- * @param verticalFt least distance in height, where the horizontal one is not kept
+ * @param horizontalMm the minimum horizontal distance, unless there is vertical separation
+ * @param verticalFt the minimum vertical distance, unless there is horizontal separation
  */
 public record ZoneMinima(long horizontalMm, long verticalFt) {
   static final Codec<ZoneMinima> CODEC =
@@ -29,7 +29,7 @@ public record ZoneMinima(long horizontalMm, long verticalFt) {
     Unit.FEET.require("separation-vertical", verticalFt, 1, SeparationTerms.VERTICAL_MAX_FT);
   }
 
-  /** The minima between two flights. */
+  /** Returns the separation minima between two flights. */
   public Minima minima() {
     return new Minima(horizontalMm, verticalFt);
   }

@@ -9,13 +9,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * The watch at one post.
  *
- * @param officer who has it
- * @param sinceUs when the officer took it
- * @param taken how
- * @param handingTo who is to take it next; null if nobody is named
- * @param open statements that still need someone, as handed over last
- * @param index the entry of the last change
- * @param mode in which that was said
+ * @param officer the officer on watch
+ * @param sinceUs when the officer took the watch
+ * @param taken how the officer came to have it
+ * @param handingTo the officer named to take over, or null
+ * @param open the statements that still needed attention at the last handover
+ * @param index the index of the entry that last changed the watch
+ * @param mode the mode of that entry
  */
 public record Watch(
     String party,
@@ -33,9 +33,10 @@ public record Watch(
   }
 
   /**
-   * This change as one mode alone has it, where the watch was {@code before}.
+   * Applies this change to the previous watch of the same mode, ignoring what happened in other
+   * modes.
    *
-   * @return null if a watch is handed over that nobody has in this mode
+   * @return the new watch, or null if this is a handover and nobody has the watch in this mode
    */
   @Nullable Watch after(@Nullable Watch before) {
     if (handingTo == null) {
@@ -58,13 +59,13 @@ public record Watch(
 
   /** How an officer came to have the watch. */
   public enum Taken {
-    /** Nobody had it. */
+    /** Nobody had the watch before. */
     FRESH,
     /** The previous officer had named this one. */
     AS_NAMED,
-    /** Someone else than the officer before had named. */
+    /** The previous officer had named a different successor. */
     OTHER_THAN_NAMED,
-    /** Without having been named. */
+    /** The previous officer had not named a successor. */
     UNNAMED
   }
 }

@@ -4,11 +4,11 @@ import hotline.line.rule.Effect;
 
 /** A change in the watch at a post. */
 public sealed interface WatchEffect extends Effect {
-  /** Another officer has the watch, or is to take it. */
+  /** An officer has taken the watch, or has been named to take it over. */
   @Tag("watch")
   record WatchChanged(Watch watch) implements WatchEffect {}
 
-  /** New terms no longer have the post. */
+  /** New terms have removed the post. */
   @Tag("post-gone")
   record PostGone(String party, String post) implements WatchEffect {}
 }

@@ -20,7 +20,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The rules of the watch. */
+/**
+ * The rules for taking and handing over the watch at a post, and the resulting state. This class is
+ * not thread-safe.
+ */
 public final class WatchRules implements Watches {
   private record PostId(String party, String post) implements Comparable<PostId> {
     private static final Comparator<PostId> ORDER =
@@ -32,10 +35,13 @@ public final class WatchRules implements Watches {
     }
   }
 
-  /** At most as many as the terms have posts. */
+  /**
+   * The latest watch at each post, in any mode. Its size is bounded by the number of posts in the
+   * terms.
+   */
   private final Map<PostId, Watch> watches = new TreeMap<>();
 
-  /** The watches of each mode apart; rules 1 do not use this. */
+  /** The watches, separately for each mode. Rules version 1 does not use this. */
   private final Map<Mode, Map<PostId, Watch>> byMode = new TreeMap<>();
 
   private final Agreement agreement;
@@ -44,7 +50,7 @@ public final class WatchRules implements Watches {
     this.agreement = agreement;
   }
 
-  /** Judges a statement; changes nothing. */
+  /** Decides whether to accept a statement, without changing any state. */
   public Ruling decide(OrderedStatement ordered, WatchBody body, Terms terms) {
     if (!terms.hasPost(ordered.party(), body.post())) {
       return Refusals.POST_UNKNOWN.refuse(body.post());

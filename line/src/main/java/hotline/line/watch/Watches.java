@@ -6,12 +6,12 @@ import java.util.Optional;
 
 /** Read-only view of the watch at each post. */
 public interface Watches {
-  /** The watch at a post; empty: nobody has ever taken it. */
+  /** Returns the watch at a post, or empty if nobody has ever taken it. */
   Optional<Watch> at(String party, String post);
 
-  /** The watch at a post in one mode. */
+  /** Returns the watch at a post in the given mode. */
   Optional<Watch> at(String party, String post, Mode mode);
 
-  /** Every watch, by party and post. */
+  /** Returns all watches, sorted by party and post. */
   List<Watch> all();
 }

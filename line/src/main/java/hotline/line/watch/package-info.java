@@ -1,6 +1,7 @@
 /**
- * The officer on watch at each post. WATCH-TAKE and WATCH-HANDOVER enter; effects leave. A handover
- * counts only when someone takes the watch; who was named and who took it are both on record.
+ * Tracks the officer on watch at each post, from WATCH-TAKE and WATCH-HANDOVER statements. A
+ * handover takes effect only when someone takes the watch. The record shows both who was named and
+ * who took over.
  */
 @NullMarked
 package hotline.line.watch;
