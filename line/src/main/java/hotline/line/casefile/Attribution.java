@@ -7,12 +7,12 @@ import hotline.record.statement.Mode;
 import hotline.record.statement.StatementId;
 
 /**
- * The author, time and place in the record of a statement.
+ * The author, time and index in the record of a statement.
  *
- * @param id of the statement
- * @param saidUs when it was signed, µs since 1970 UTC
- * @param index its entry in the record
- * @param bytes of memory that it takes, by {@link HeapBytes}
+ * @param id the ID of the statement
+ * @param saidUs when it was signed, in microseconds since 1970 UTC
+ * @param index the index of its entry in the record
+ * @param bytes the memory that it occupies, as estimated by {@link HeapBytes}
  */
 public record Attribution(
     StatementId id, String party, Mode mode, long saidUs, long index, @Digested.Omitted long bytes)

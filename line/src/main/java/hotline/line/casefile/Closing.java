@@ -6,17 +6,17 @@ import hotline.record.statement.StatementId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A party's CLOSE or REOPEN of a file.
+ * A party's statement that closes or reopens an incident or a case.
  *
- * @param words a note, or the reason
- * @param seat from which it was said; null outside of the working group
+ * @param words the closing note, or the reason for reopening
+ * @param seat the seat on whose behalf it was made; null outside the working group
  */
 public record Closing(
     Attribution said, StatementId file, Step step, String words, @Nullable String seat)
     implements Digested {
   /** The result of the statement. */
   public enum Step implements Coded {
-    /** The party has nothing left to say in the file as it is. */
+    /** The party has nothing more to add to the file, but not all parties have closed it yet. */
     CLOSE(0),
     /** The last party has closed the file. */
     CLOSED(1),

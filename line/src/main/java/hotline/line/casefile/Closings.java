@@ -3,15 +3,17 @@ package hotline.line.casefile;
 import java.util.List;
 
 /**
- * The parties that have closed a file.
+ * The closing status of an incident or a case.
  *
- * @param said in the order of the record: the latest {@value FileStore#CLOSINGS_MAX} closings and
- *     reopenings of each party
- * @param by the parties whose closing stands: nothing was said in the file since
- * @param closed whether every party's does, so that nothing can be said until one reopens it
+ * @param said the latest {@value FileStore#CLOSINGS_MAX} closings and reopenings of each party, in
+ *     record order
+ * @param by the parties whose closing is still in effect, because nothing has been added to the
+ *     file since
+ * @param closed whether all parties have closed the file, so that nothing can be added until one of
+ *     them reopens it
  */
 public record Closings(List<Closing> said, List<String> by, boolean closed) {
-  /** Nobody has said anything. */
+  /** The status of a file that no party has closed or reopened. */
   public static final Closings NONE = new Closings(List.of(), List.of(), false);
 
   public Closings {

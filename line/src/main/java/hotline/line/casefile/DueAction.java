@@ -6,21 +6,21 @@ import hotline.record.statement.StatementId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that is due.
+ * A task with a deadline, assigned to a party in an incident or a case.
  *
- * @param done null until the party for which it is has said so
+ * @param done the completion report; null until the assigned party has reported the task as done
  */
 public record DueAction(Attribution said, FileBody.Due content, @Nullable Done done)
     implements Digested {
   /** The report that the task is done. */
   public record Done(Attribution said, String words) {}
 
-  /** The id of the statement that made it. */
+  /** Returns the ID of the statement that created the task. */
   public StatementId id() {
     return said.id();
   }
 
-  /** Whether it is not done at a time. */
+  /** Returns whether the task is unfinished and past its deadline at the given time. */
   public boolean isOverdue(long atUs) {
     return done == null && content.dueUs() < atUs;
   }

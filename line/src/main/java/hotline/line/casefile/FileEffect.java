@@ -5,11 +5,11 @@ import hotline.record.statement.StatementId;
 
 /** A change in the motions, tasks or closings of a file. */
 public sealed interface FileEffect extends Effect {
-  /** A fact, finding, proposal or minutes is put, signed by its party. */
+  /** A party has submitted and signed a motion: a fact, a finding, a proposal or minutes. */
   @Tag("motion")
   record MotionPut(Motion motion) implements FileEffect {}
 
-  /** A party has signed it. */
+  /** A party has signed a motion. */
   @Tag("motion-signed")
   record MotionSigned(StatementId motion, Signature signature) implements FileEffect {}
 
@@ -17,11 +17,11 @@ public sealed interface FileEffect extends Effect {
   @Tag("motion-ended")
   record MotionEnded(StatementId motion, Motion.End end) implements FileEffect {}
 
-  /** Something is due. */
+  /** A task with a deadline has been created. */
   @Tag("due")
   record DuePut(DueAction due) implements FileEffect {}
 
-  /** A party holds a file for closed, or wants it open again. */
+  /** A party has closed or reopened a file. */
   @Tag("file-closing")
   record FileClosing(Closing closing) implements FileEffect {}
 

@@ -26,20 +26,23 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules of motions (signing, vetoing, retracting) and of tasks.
+ * The rules for motions (signing, vetoing and retracting) and for tasks.
  *
- * <p>A motion is agreed from the entry at which the last of those signs who have to, never before,
- * and by nothing else. One veto of any of them ends it. Signatures and vetoes stay where they are.
+ * <p>A motion is agreed only at the entry that adds the last required signature. A veto by any
+ * required signer ends an open motion. Signatures and vetoes are never removed.
  */
 public final class FileRules implements OpenMotions {
-  /** Memory of a signature without dissent: who puts something has room for all of them. */
+  /**
+   * The memory of a signature without dissent. The author of a motion is charged in advance for all
+   * required signatures.
+   */
   private static final int SIGNATURE_BYTES = 200;
 
   private final FileStore files;
   private final Map<StatementId, Motion> motions = new HashMap<>();
   private final Map<StatementId, DueAction> dues = new HashMap<>();
 
-  /** By file, in the order of the record. */
+  /** The IDs of each file's motions, in record order. */
   private final Map<StatementId, List<StatementId>> motionsOf = new HashMap<>();
 
   private final Map<StatementId, List<StatementId>> duesOf = new HashMap<>();
@@ -48,7 +51,10 @@ public final class FileRules implements OpenMotions {
     this.files = files;
   }
 
-  /** Judges a statement. The RETRACT of a claim is judged with the incidents instead. */
+  /**
+   * Accepts or refuses a statement. The retraction of a claim is decided by the incident rules
+   * instead.
+   */
   public Ruling decide(OrderedStatement ordered, FileBody body, Terms terms) {
     return switch (body) {
       case FileBody.Fact fact ->
@@ -71,7 +77,10 @@ public final class FileRules implements OpenMotions {
     };
   }
 
-  /** Grants a motion, signed by its speaker; whether there is room for it was asked before. */
+  /**
+   * Accepts a new motion, signed by its author. The caller must already have checked the party's
+   * limits.
+   */
   public Ruling put(
       OrderedStatement ordered, MotionBody content, List<String> needs, @Nullable String seat) {
     Attribution said = Attribution.of(ordered);
@@ -206,7 +215,10 @@ public final class FileRules implements OpenMotions {
         : CaseRefusals.ITEM_ENDED.refuse(Sentence.of("refused.item.done"));
   }
 
-  /** The checks that a signature and a veto share. */
+  /**
+   * Applies the checks that are common to signatures and vetoes, and returns the refusal if one
+   * fails.
+   */
   private Optional<Ruling.Refused> cannotDecide(
       OrderedStatement ordered, Motion motion, Optional<String> seat, Terms terms) {
     StatementId file = motion.content().file();

@@ -18,27 +18,29 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which incidents and cases there are, and how much room each party has left in them.
+ * Tracks the incidents and cases (together called files), and each party's use of its limits in
+ * them.
  *
- * <p><b>Bounds</b>, of each party for itself, so that none can take another's room: {@value
- * #FILES_MAX} files, {@value #IN_FILE_MAX} statements in one file, {@value #IN_ALL_MAX} in all and
- * outside of any, and their texts as {@link TextBudget} has it. A short statement that ends, signs
- * or vetoes always has room: each party has at most one for each item. A file is closed and
- * reopened as often as the parties like; of each party the latest {@value #CLOSINGS_MAX} closings,
- * and as many reopenings, are known.
+ * <p>The limits apply to each party separately, so that no party can use up another's share:
+ * {@value #FILES_MAX} files, {@value #IN_FILE_MAX} statements in one file, {@value #IN_ALL_MAX}
+ * statements in total (including those outside any file), and the memory allowed by {@link
+ * TextBudget}. A short statement that ends, signs or vetoes an item is exempt, because each party
+ * can make at most one for each item. A file can be closed and reopened any number of times; the
+ * latest {@value #CLOSINGS_MAX} closings of each party, and as many reopenings, are retained.
  */
 public final class FileStore {
-  /** Files that one party opens. */
+  /** The maximum number of files that one party can open. */
   static final int FILES_MAX = 1_000;
 
-  /** Statements of one party in one file. */
+  /** The maximum number of statements by one party in one file. */
   static final int IN_FILE_MAX = 500;
 
-  /** Statements of one party in all. */
+  /** The maximum number of statements by one party, inside and outside files. */
   static final int IN_ALL_MAX = 100_000;
 
   /**
-   * Closings of one file by one party that are known, and as many reopenings. Rules 1 refuse more.
+   * The number of closings, and of reopenings, retained for each party and file. Version 1 of the
+   * rules refuses further ones.
    */
   static final int CLOSINGS_MAX = 16;
 
@@ -70,7 +72,7 @@ public final class FileStore {
     private final Map<String, Integer> said = new TreeMap<>();
     private final List<Closing> closings = new ArrayList<>();
 
-    /** The last entry by which something was said in it, a reopening too. */
+    /** The index of the last entry that added to the file or reopened it. */
     private long lastIndex;
 
     private File(Sort sort, Mode mode) {
@@ -103,7 +105,7 @@ public final class FileStore {
           && said(ordered.party(), step).size() >= CLOSINGS_MAX;
     }
 
-    /** Adds one; returns the one that leaves the memory for it. */
+    /** Adds a closing, and returns the oldest one if it had to be evicted. */
     private Optional<Closing> add(Closing closing) {
       closings.add(closing);
       List<Closing> own = said(closing.said().party(), closing.step());
@@ -113,12 +115,12 @@ public final class FileStore {
     }
   }
 
-  /** The memory that each party's texts take. */
+  /** Returns the budget that tracks the memory of each party's texts. */
   public TextBudget budget() {
     return budget;
   }
 
-  /** The type of a file; empty if the id is unknown. */
+  /** Returns the type of a file, or empty if the ID is unknown. */
   public Optional<Sort> sort(StatementId file) {
     return Optional.ofNullable(files.get(file)).map(each -> each.sort);
   }
@@ -138,7 +140,10 @@ public final class FileStore {
             CaseRefusals.FILES_FULL.refuse(Sentence.of("refused.statements", IN_ALL_MAX)));
   }
 
-  /** Also refuses a file of another type. */
+  /**
+   * Applies the checks of {@link #barred(OrderedStatement, StatementId)}, and also refuses a file
+   * that is not of the given type.
+   */
   public Optional<Ruling.Refused> barred(OrderedStatement ordered, StatementId id, Sort sort) {
     return sort(id).filter(sort::equals).isEmpty()
         ? Optional.of(CaseRefusals.FILE_UNKNOWN.refuse(Sentence.word("refused.file", sort.word())))
@@ -184,7 +189,7 @@ public final class FileStore {
     return closedAround(file).or(() -> budget.fullForReply(ordered));
   }
 
-  /** Judges a CLOSE; the caller checks the seat. */
+  /** Accepts or refuses a CLOSE statement. The caller checks the seat. */
   Ruling close(OrderedStatement ordered, FileBody.Close close, List<String> parties) {
     File file = files.get(close.file());
     if (file == null) {
@@ -214,7 +219,7 @@ public final class FileStore {
                 close.seat().orElse(null))));
   }
 
-  /** Judges a REOPEN; the caller checks the seat. */
+  /** Accepts or refuses a REOPEN statement. The caller checks the seat. */
   Ruling reopen(OrderedStatement ordered, FileBody.Reopen reopen) {
     File file = files.get(reopen.file());
     if (file == null) {
@@ -252,7 +257,7 @@ public final class FileStore {
     }
   }
 
-  /** The parties that have closed a file. */
+  /** Returns the closing status of a file. */
   Closings closings(StatementId id) {
     File file = files.get(id);
     return file == null
@@ -274,7 +279,10 @@ public final class FileStore {
     touch(said, in.orElse(null));
   }
 
-  /** Notes a statement in a file, which cancels earlier closings. */
+  /**
+   * Charges a statement to its party's text budget. If it belongs to a file, this also cancels
+   * earlier closings of that file.
+   */
   public void touch(Attribution said, @Nullable StatementId in) {
     budget.add(said);
     File file = in == null ? null : files.get(in);

@@ -8,11 +8,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A fact, finding, proposal or minutes, with its signatures.
+ * A fact, finding, proposal or minutes that a party has submitted for agreement, with its
+ * signatures.
  *
- * @param needs the parties that have to sign it, by the terms in force when it was put
- * @param signatures in their order; the first is of the party that put it
- * @param end null while it is open
+ * @param needs the parties that must sign it, under the terms in force when it was submitted
+ * @param signatures the signatures in record order, beginning with the author's
+ * @param end how the motion ended; null while it is open
  */
 public record Motion(
     Attribution said,
@@ -26,45 +27,43 @@ public record Motion(
     signatures = List.copyOf(signatures);
   }
 
-  /** Open, or how the motion ended. */
+  /** Whether a motion is open and, if not, how it ended. */
   public enum State {
     OPEN,
-    /** Every party that has to has signed it. */
+    /** All required parties have signed the motion. */
     AGREED,
-    /** A party has blocked it. */
+    /** A party has vetoed the motion. */
     VETOED,
-    /** The party that put it has taken it back. */
+    /** The author has withdrawn the motion. */
     RETRACTED
   }
 
   /**
-   * The statement that ended the motion.
+   * The statement that ended a motion.
    *
-   * @param state any but open
-   * @param said whose statement: the last signature, the veto, the retraction
-   * @param scope of a veto; else empty
-   * @param reason of a veto or a retraction; else empty
-   * @param seat of a veto in the working group; else null
+   * @param state the final state, never {@code OPEN}
+   * @param said the attribution of the last signature, the veto or the retraction
+   * @param scope the scope of a veto; otherwise empty
+   * @param reason the reason for a veto or a retraction; otherwise empty
+   * @param seat the seat that vetoed, in the working group; otherwise null
    */
   public record End(
       State state, Attribution said, String scope, String reason, @Nullable String seat) {}
 
-  /** The id of the statement that put it. */
+  /** Returns the ID of the statement that submitted the motion. */
   public StatementId id() {
     return said.id();
   }
 
-  /** Open, or how the motion ended. */
   public State state() {
     return end == null ? State.OPEN : end.state();
   }
 
-  /** Whether a party has signed it. */
   public boolean isSignedBy(String party) {
     return signatures.stream().anyMatch(each -> each.said().party().equals(party));
   }
 
-  /** The parties that still have to sign it. */
+  /** Returns the required parties that have not yet signed the motion. */
   public List<String> missing() {
     return needs.stream().filter(party -> !isSignedBy(party)).toList();
   }

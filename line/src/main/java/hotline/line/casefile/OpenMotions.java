@@ -6,24 +6,27 @@ import java.util.Optional;
 
 /** Read-only view of the motions and tasks of incidents and cases. */
 public interface OpenMotions {
-  /** One fact, finding, proposal or minutes. */
+  /** Returns the motion with the given ID, or empty if it is unknown. */
   Optional<Motion> motion(StatementId id);
 
-  /** The motions of a file, in the order of the record. */
+  /** Returns the motions of a file, in record order. */
   List<Motion> motionsOf(StatementId file);
 
-  /** Something that is due. */
+  /** Returns the task with the given ID, or empty if it is unknown. */
   Optional<DueAction> due(StatementId id);
 
-  /** The tasks of a file, in the order of the record. */
+  /** Returns the tasks of a file, in record order. */
   List<DueAction> duesOf(StatementId file);
 
-  /** The type of a file; empty if the id is unknown. */
+  /** Returns the type of a file, or empty if the ID is unknown. */
   Optional<FileStore.Sort> sort(StatementId file);
 
-  /** The parties that have closed a file. */
+  /** Returns the closing status of a file. */
   Closings closings(StatementId file);
 
-  /** The memory of a party's texts; new texts are refused from {@link TextBudget#BYTES_MAX} on. */
+  /**
+   * Returns the memory used by a party's texts. New texts are refused if they would exceed {@link
+   * TextBudget#BYTES_MAX}.
+   */
   long bytesUsed(String party);
 }

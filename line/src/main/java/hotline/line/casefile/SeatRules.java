@@ -8,7 +8,7 @@ import hotline.text.Sentence;
 import java.util.List;
 import java.util.Optional;
 
-/** From which seat a party speaks in the working group. */
+/** Checks the seat (the role in the working group) on whose behalf a party makes a statement. */
 public final class SeatRules {
   private SeatRules() {}
 
@@ -23,7 +23,7 @@ public final class SeatRules {
                 seats.isEmpty() ? Sentence.of("refused.no-choice") : String.join(", ", seats)));
   }
 
-  /** Also refuses a statement in a case that names no seat. */
+  /** Refuses a seat that the party does not have, and a statement in a case that names no seat. */
   static Optional<Ruling.Refused> check(
       OrderedStatement ordered, Optional<String> seat, Optional<FileStore.Sort> file, Terms terms) {
     return seat.isPresent()

@@ -4,10 +4,10 @@ import hotline.line.rule.Digested;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A party's signature under a motion.
+ * A party's signature on a motion.
  *
- * @param dissent the signer's differing opinion; null if none
- * @param seat from which it was given; null outside of the working group
+ * @param dissent the signer's dissenting opinion; null if there is none
+ * @param seat the seat that signed; null outside the working group
  */
 public record Signature(Attribution said, @Nullable String dissent, @Nullable String seat)
     implements Digested {}

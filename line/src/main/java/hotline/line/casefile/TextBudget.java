@@ -11,7 +11,7 @@ import java.util.TreeMap;
 
 /** Limits the memory of each party's texts in incidents, cases and answers to breaches. */
 public final class TextBudget {
-  /** The budget of one party. */
+  /** The text budget of one party, in bytes. */
   public static final long BYTES_MAX = 8 << 20;
 
   /** An extra budget for statements that sign or end something. */
@@ -22,7 +22,10 @@ public final class TextBudget {
 
   private final Map<String, Long> used = new TreeMap<>();
 
-  /** The latest entry that was counted: one entry may sign something and end it. */
+  /**
+   * The index of the last entry charged. It prevents a double charge when one entry both signs and
+   * ends a motion.
+   */
   private long counted = -1;
 
   /** Refuses a new text beyond the budget. */
@@ -30,7 +33,10 @@ public final class TextBudget {
     return full(ordered, 0, BYTES_MAX);
   }
 
-  /** Refuses a long signature or ending beyond the budget and its reserve. */
+  /**
+   * Refuses a long statement that signs or ends an item if it exceeds both the budget and the
+   * reserve.
+   */
   public Optional<Ruling.Refused> fullForReply(OrderedStatement ordered) {
     return full(ordered, BRIEF, BYTES_MAX + RESERVE);
   }
@@ -48,7 +54,7 @@ public final class TextBudget {
         : Optional.empty();
   }
 
-  /** The bytes that a party has used. */
+  /** Returns the number of bytes that a party has used. */
   public long used(String party) {
     return used.getOrDefault(party, 0L);
   }
@@ -66,7 +72,7 @@ public final class TextBudget {
     used.merge(party, bytes, Long::sum);
   }
 
-  /** Refunds a statement that has left the memory. */
+  /** Refunds the bytes of a statement that has been evicted from memory. */
   public void remove(Attribution said) {
     used.merge(said.party(), -said.bytes(), Long::sum);
   }

@@ -24,13 +24,15 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * The opened and the withheld notices in answer to a {@link DetailRequest}.
+ * The answer to a {@link DetailRequest}, listing the notices whose volumes are disclosed and those
+ * that are withheld.
  *
- * <p>An answer read from bytes is only well formed; {@link #check} holds it against the record.
+ * <p>Decoding checks only that an answer is well formed. Use {@link #check} to verify it against
+ * the record.
  *
- * @param request the digest of the document that asked
- * @param opened rising by notice
- * @param withheld rising by notice
+ * @param request the digest of the request document
+ * @param opened the disclosed notices, in ascending order
+ * @param withheld the withheld notices, in ascending order
  */
 public record DetailAnswer(Hash request, List<Opened> opened, List<Kept> withheld) {
   private static final int CODE_MAX = 40;
@@ -70,9 +72,10 @@ public record DetailAnswer(Hash request, List<Opened> opened, List<Kept> withhel
   }
 
   /**
-   * The opened volumes of one notice; empty if none meets the asker's extents.
+   * The disclosed volumes of one notice.
    *
-   * @param openings rising by item
+   * @param openings the openings in ascending order of item; empty if no volume intersects the
+   *     requester's extents
    */
   public record Opened(NoticeRef notice, List<Opening> openings) {
     /** Refuses openings out of order. */
@@ -87,9 +90,9 @@ public record DetailAnswer(Hash request, List<Opened> opened, List<Kept> withhel
   }
 
   /**
-   * A notice whose volumes were not opened.
+   * A notice whose volumes were withheld.
    *
-   * @param code of {@link WithholdReason}, or one that this version does not know
+   * @param code the code of a {@link WithholdReason}, or a code that this version does not know
    */
   public record Kept(NoticeRef notice, String code) {
     public Kept {
@@ -101,19 +104,22 @@ public record DetailAnswer(Hash request, List<Opened> opened, List<Kept> withhel
 
   /** The checked answer about one notice. */
   public sealed interface Told {
-    /** Proved volumes. The issuer claims that no other volume meets the asker's extents. */
+    /**
+     * Volumes verified against the notice's commitment. The issuer claims that no other volume
+     * intersects the requester's extents.
+     */
     record Volumes(SortedMap<Integer, ExactVolume> byItem) implements Told {
-      /** Keeps an unmodifiable copy. */
       public Volumes {
         byItem = Collections.unmodifiableSortedMap(new TreeMap<>(byItem));
       }
     }
 
-    /** Nothing, with the issuer's reason. */
+    /** The issuer withheld the volumes, for the reason given by the code. */
     record Nothing(String code) implements Told {}
 
     /**
-     * Something that the record contradicts: with the signature over the answer, evidence.
+     * An answer that contradicts the record. Together with the answer's signature, it is evidence
+     * against the issuer.
      *
      * @param code {@code not-committed} or {@code outside-extents}
      */
@@ -121,15 +127,15 @@ public record DetailAnswer(Hash request, List<Opened> opened, List<Kept> withhel
   }
 
   /**
-   * Checks the answer against the request and the record.
+   * Verifies this answer against the request and the record.
    *
-   * <p>Only {@link Told.Volumes} may be taken as known; a notice told otherwise remains a possible
-   * conflict. A fault means that this is no answer to the question at all.
+   * <p>Only {@link Told.Volumes} can be relied on; a notice with any other result remains a
+   * possible conflict. A fault means that the answer does not match the request at all.
    *
    * @param asked the digest of the request
-   * @param answerer the party that was asked and that signed
-   * @param record the notices of the record
-   * @return every wanted notice with its answer
+   * @param answerer the party that was asked and that signed the answer
+   * @param record looks up a notice in the record
+   * @return the result for each requested notice
    */
   public Decoded<SortedMap<NoticeRef, Told>> check(
       Hash asked,
@@ -154,7 +160,7 @@ public record DetailAnswer(Hash request, List<Opened> opened, List<Kept> withhel
         : new Decoded.Fault<>("the answer is not about the notices that were asked about");
   }
 
-  /** The checked answer about one notice; empty if the notice was not opened. */
+  /** Returns the verified result for one notice, or empty if the notice was not disclosed. */
   public Optional<Told> told(RecordedNotice notice, LineId line) {
     return opened.stream()
         .filter(each -> each.notice().equals(notice.notice()))
@@ -188,17 +194,17 @@ public record DetailAnswer(Hash request, List<Opened> opened, List<Kept> withhel
     return new Told.Volumes(volumes);
   }
 
-  /** The payload of the document. */
+  /** Encodes this answer as the payload of a document. */
   public CborMap content() {
     return CODEC.encode(this);
   }
 
-  /** Reads a hostile payload. */
+  /** Decodes an untrusted payload. */
   public static Decoded<DetailAnswer> decode(CborMap payload) {
     return CODEC.decode(payload);
   }
 
-  /** A list of {@code [entity, version, value]}. */
+  /** Returns a codec for a list of {@code [entity, version, value]} arrays. */
   private static <T, V> Codec<List<T>> perNotice(
       Function<T, NoticeRef> notice, Key<T, V> third, BiFunction<NoticeRef, V, T> make) {
     return RecordCodec.of(

@@ -13,10 +13,10 @@ import java.util.List;
 /**
  * A request for the exact volumes of another party's notices.
  *
- * @param wanted 1 to {@link #WANTED_MAX}, rising
+ * @param wanted 1 to {@link #WANTED_MAX} notices, in ascending order
  */
 public record DetailRequest(OnBehalfOf onBehalfOf, List<NoticeRef> wanted) {
-  /** The most notices one request asks about. */
+  /** The maximum number of notices in one request. */
   public static final int WANTED_MAX = 64;
 
   public static final RecordCodec<DetailRequest> CODEC =
@@ -37,10 +37,13 @@ public record DetailRequest(OnBehalfOf onBehalfOf, List<NoticeRef> wanted) {
 
   /** The reason that entitles a party to ask. */
   public sealed interface OnBehalfOf {
-    /** One of its own notices, in the record and live. */
+    /** One of the requester's own notices, which must be recorded and live. */
     record Own(NoticeRef notice) implements OnBehalfOf {}
 
-    /** A planning enquiry: nothing is declared yet; the terms bound how much it may span. */
+    /**
+     * A planning enquiry, made before any notice is declared. The terms limit the size of its
+     * extents.
+     */
     record Enquiry(Extents extents) implements OnBehalfOf {}
 
     Codec<OnBehalfOf> CODEC =
@@ -59,12 +62,12 @@ public record DetailRequest(OnBehalfOf onBehalfOf, List<NoticeRef> wanted) {
                         Enquiry::new))));
   }
 
-  /** The payload of the document. */
+  /** Encodes this request as the payload of a document. */
   public CborMap content() {
     return CODEC.encode(this);
   }
 
-  /** Reads a hostile payload. */
+  /** Decodes an untrusted payload. */
   public static Decoded<DetailRequest> decode(CborMap payload) {
     return CODEC.decode(payload);
   }

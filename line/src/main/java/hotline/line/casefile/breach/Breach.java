@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * A claimed breach, with its answers and follow-ups.
  *
- * @param said whose claim it is
- * @param answers of the party of whom it is claimed, in their order: the latest counts
- * @param followUps of any party, in their order
- * @param incident the incident whose file it is in; null: none
+ * @param said the attribution of the claim
+ * @param answers the accused party's answers in record order; the latest supersedes the others
+ * @param followUps the follow-ups of all parties, in record order
+ * @param incident the incident to which the claim is attached; null if there is none
  */
 public record Breach(
     Attribution said,
@@ -24,7 +24,7 @@ public record Breach(
     List<FollowedUp> followUps,
     @Nullable StatementId incident)
     implements Digested {
-  /** How often each party may answer a breach, and how often follow it up. */
+  /** The maximum number of answers, and of follow-ups, by one party to one claim. */
   public static final int EACH_MAX = 16;
 
   public Breach {
@@ -32,28 +32,28 @@ public record Breach(
     followUps = List.copyOf(followUps);
   }
 
-  /** An answer. */
+  /** The accused party's answer to a claim, with its attribution. */
   public record Answered(Attribution said, BreachBody.Answer answer) {}
 
-  /** A follow-up. */
+  /** A follow-up to a claim, with its attribution. */
   public record FollowedUp(Attribution said, BreachBody.FollowUp followUp) {}
 
-  /** The id of the claim. */
+  /** Returns the ID of the claim. */
   public StatementId id() {
     return said.id();
   }
 
-  /** The answer that counts; silence is none. */
+  /** Returns the latest answer, or empty if the accused party has not answered. */
   public Optional<Answered> answer() {
     return answers.isEmpty() ? Optional.empty() : Optional.of(answers.getLast());
   }
 
-  /** Whether the claimant has withdrawn it. */
+  /** Returns whether the claimant has withdrawn the claim. */
   public boolean isWithdrawn() {
     return followUps.stream().anyMatch(each -> each.followUp().step() == BreachBody.Step.WITHDRAWN);
   }
 
-  /** How often a party has followed it up. */
+  /** Returns the number of follow-ups by the given party. */
   long followUpsOf(String party) {
     return followUps.stream().filter(each -> each.said().party().equals(party)).count();
   }

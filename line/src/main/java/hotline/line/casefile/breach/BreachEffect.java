@@ -5,7 +5,7 @@ import hotline.record.statement.StatementId;
 
 /** A change in the breach ledger. */
 public sealed interface BreachEffect extends Effect {
-  /** The claim. */
+  /** Returns the ID of the claim that this effect concerns. */
   StatementId id();
 
   /** A breach is claimed. */
@@ -17,15 +17,15 @@ public sealed interface BreachEffect extends Effect {
     }
   }
 
-  /** The party of whom it is claimed has answered; this answer counts from now on. */
+  /** The accused party has answered a claim. This answer supersedes earlier ones. */
   @Tag("breach-answer")
   record BreachAnswered(StatementId id, Breach.Answered answer) implements BreachEffect {}
 
-  /** More was said of it. */
+  /** A party has added a follow-up to a claim. */
   @Tag("breach-follow-up")
   record BreachFollowedUp(StatementId id, Breach.FollowedUp followUp) implements BreachEffect {}
 
-  /** The claimant has put it into the file of an incident. */
+  /** The claimant has attached a claim to an incident. */
   @Tag("breach-filed")
   record BreachFiled(StatementId id, StatementId incident) implements BreachEffect {}
 }

@@ -30,20 +30,20 @@ import java.util.stream.Collectors;
 /**
  * The rules of the breach ledger.
  *
- * <p><b>Bounds.</b> Of each party the newest claims stay, and those that are in an incident's file;
- * of each, {@value Breach#EACH_MAX} answers, and as many follow-ups of every party. Rules 1 refuse
- * more than {@value #CLAIMS_MAX} claims.
+ * <p>To bound memory, the ledger retains only each party's newest claims and those attached to an
+ * incident. A claim can have {@value Breach#EACH_MAX} answers, and as many follow-ups from each
+ * party. Version 1 of the rules refuses more than {@value #CLAIMS_MAX} claims from a party.
  */
 public final class BreachRules implements Breaches {
-  /** Claims of one party. */
+  /** The maximum number of claims by one party. */
   static final int CLAIMS_MAX = 50_000;
 
-  /** Memory that the claims of one party take. */
+  /** The maximum memory for one party's claims, in bytes. */
   private static final long CLAIMS_BYTES = 5 << 20;
 
   private final SequencedMap<StatementId, Breach> breaches = new LinkedHashMap<>();
 
-  /** How many each party has ever claimed, for rules 1. */
+  /** The number of claims that each party has ever made, which version 1 of the rules limits. */
   private final Map<String, Integer> claimed = new TreeMap<>();
 
   private final TextBudget budget;
@@ -57,7 +57,7 @@ public final class BreachRules implements Breaches {
     this.newest = new RecentStatements<>(agreement, CLAIMS_MAX, CLAIMS_BYTES);
   }
 
-  /** Judges a statement; changes nothing. */
+  /** Accepts or refuses a statement, without changing any state. */
   public Ruling decide(OrderedStatement ordered, BreachBody body, Terms terms, Notices notices) {
     return switch (body) {
       case BreachBody.Claim claim -> claim(ordered, claim, terms, notices);

@@ -6,12 +6,12 @@ import java.util.Optional;
 
 /** Read-only view of the breach ledger. */
 public interface Breaches {
-  /** One claim. */
+  /** Returns the claim with the given ID, or empty if it is unknown. */
   Optional<Breach> breach(StatementId id);
 
-  /** Every claim, in the order of the record. */
+  /** Returns all retained claims, in record order. */
   List<Breach> all();
 
-  /** The latest claims, newest first. */
+  /** Returns up to {@code limit} claims, newest first. */
   List<Breach> latest(int limit);
 }

@@ -1,6 +1,6 @@
 /**
- * The breach ledger: claims, with their answers and follow-ups. Statements enter; effects leave.
- * Nothing here decides whether a breach happened, and silence is never an answer.
+ * The breach ledger: claims, with their answers and follow-ups. The rules turn statements into
+ * effects. They never decide whether a breach happened, and never treat silence as an answer.
  */
 @NullMarked
 package hotline.line.casefile.breach;

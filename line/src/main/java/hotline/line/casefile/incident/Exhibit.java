@@ -13,11 +13,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * An account, sealed evidence, a disclosure or a claim, with the other parties' assessments.
  *
- * @param incident in whose file it is; null: in none yet. The one that opens an incident is in its
- *     own
- * @param assessments of the other parties, in their order: the latest of each counts
- * @param narrowedBy the claim that took its place; null: none
- * @param retraction null: none
+ * @param incident the incident to which it belongs; null if it is not yet attached to one. The
+ *     exhibit that opens an incident belongs to that incident
+ * @param assessments the other parties' assessments in record order; each party's latest supersedes
+ *     its earlier ones
+ * @param narrowedBy the narrower claim that replaced it; null if there is none
+ * @param retraction its retraction; null if it has not been retracted
  */
 public record Exhibit(
     Attribution said,
@@ -27,31 +28,31 @@ public record Exhibit(
     @Nullable StatementId narrowedBy,
     @Nullable Retraction retraction)
     implements Digested {
-  /** How often each party may assess one exhibit. */
+  /** The maximum number of assessments of one exhibit by one party. */
   public static final int ASSESSMENTS_MAX = 16;
 
   public Exhibit {
     assessments = List.copyOf(assessments);
   }
 
-  /** The id of the statement that made it. */
+  /** Returns the ID of the statement that created the exhibit. */
   public StatementId id() {
     return said.id();
   }
 
-  /** Whether its party still stands by it as it is. */
+  /** Returns whether the exhibit has been neither narrowed nor retracted. */
   public boolean stands() {
     return narrowedBy == null && retraction == null;
   }
 
-  /** A party's latest assessment; empty if it has given none. */
+  /** Returns a party's latest assessment, or empty if it has given none. */
   public Optional<Assessment> assessment(String party) {
     return assessments.reversed().stream()
         .filter(each -> each.said().party().equals(party))
         .findFirst();
   }
 
-  /** Whether any party's latest assessment disputes the exhibit. */
+  /** Returns whether any party's latest assessment disputes the exhibit. */
   public boolean isDisputed() {
     return assessments.stream()
         .map(each -> assessment(each.said().party()).orElseThrow())

@@ -5,10 +5,11 @@ import hotline.line.casefile.Attribution;
 import hotline.record.statement.StatementId;
 
 /**
- * An incident, as its opener put it: when it happened is in the content, when it was said beside.
+ * An incident as described by the party that opened it. The content has the time of the event, and
+ * the attribution has the time of the report.
  */
 public record Incident(Attribution said, IncidentBody.Open content) {
-  /** The id of the statement that opened it. */
+  /** Returns the ID of the statement that opened the incident. */
   public StatementId id() {
     return said.id();
   }

@@ -8,30 +8,31 @@ import hotline.record.statement.StatementId;
 /** A change in an incident. */
 public sealed interface IncidentEffect extends Effect {
   /**
-   * A version, evidence, a disclosure or a claim is there; or an incident, by the first version.
+   * An account, evidence, a disclosure or a claim has been added. The first account opens the
+   * incident.
    */
   @Tag("exhibit")
   record ExhibitPut(Exhibit exhibit) implements IncidentEffect {}
 
   /**
-   * Something is in the file of an incident now.
+   * An item has been attached to an incident.
    *
-   * @param item an exhibit, or a claim of a breach
-   * @param said whose statement it was
+   * @param item the ID of an exhibit or of a breach claim
+   * @param said the attribution of the statement that attached it
    */
   @Tag("attached")
   record Attached(StatementId item, StatementId incident, Attribution said)
       implements IncidentEffect {}
 
-  /** A party holds something of another's exhibit now. */
+  /** A party has assessed another party's exhibit. */
   @Tag("assessed")
   record Assessed(StatementId exhibit, Assessment assessment) implements IncidentEffect {}
 
-  /** Another claim of the same party has taken the place of a claim. */
+  /** A party has replaced one of its claims with a narrower one. */
   @Tag("claim-narrowed")
   record ClaimNarrowed(StatementId claim, StatementId by) implements IncidentEffect {}
 
-  /** A party has taken its claim back. */
+  /** A party has retracted one of its claims. */
   @Tag("claim-retracted")
   record ClaimRetracted(StatementId claim, Retraction retraction) implements IncidentEffect {}
 }

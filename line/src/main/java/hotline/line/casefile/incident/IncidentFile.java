@@ -12,16 +12,16 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * All that is in the file of an incident, at one moment of the record.
+ * The contents of an incident's file at one point in the record.
  *
- * @param accounts by party, each party's versions in their order: the last is its present one. A
- *     party that has given none is not in it
- * @param exhibits evidence, disclosures and claims, in the order in which they came into the file
- * @param breaches that were attached, in that order
- * @param agreedFacts signed by all
- * @param otherFacts open, vetoed or retracted: none of them is agreed
- * @param closings who holds it for closed
- * @param findings with their signatures and dissents
+ * @param accounts the versions of each party's account, oldest first. Parties that have given no
+ *     account are absent
+ * @param exhibits the evidence, disclosures and claims, in the order in which they were added
+ * @param breaches the breach claims, in the order in which they were attached
+ * @param agreedFacts the facts that all parties have signed
+ * @param otherFacts the facts that are open, vetoed or retracted
+ * @param closings the closing status of the file
+ * @param findings the findings, with their signatures and dissents
  */
 public record IncidentFile(
     Incident incident,
@@ -43,12 +43,12 @@ public record IncidentFile(
     dues = List.copyOf(dues);
   }
 
-  /** A party's present version. */
+  /** Returns the current version of a party's account. */
   public Optional<Exhibit> account(String party) {
     return Optional.ofNullable(accounts.get(party)).map(List::getLast);
   }
 
-  /** The current accounts and exhibits that some party disputes. */
+  /** Returns the current accounts and exhibits that at least one party disputes. */
   public List<Exhibit> differing() {
     return Stream.concat(accounts.values().stream().map(List::getLast), exhibits.stream())
         .filter(exhibit -> exhibit.stands() && exhibit.isDisputed())

@@ -14,7 +14,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** Lays the file of an incident out for reading. */
+/** Builds the read-only view of an incident's file. */
 final class IncidentFiles {
   private IncidentFiles() {}
 

@@ -35,8 +35,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules of incidents. Bounds: see {@link FileStore}, and {@value Exhibit#ASSESSMENTS_MAX}
- * assessments of an exhibit by each party.
+ * The rules of incidents. The limits of {@link FileStore} apply, and each party can assess an
+ * exhibit at most {@value Exhibit#ASSESSMENTS_MAX} times.
  */
 public final class IncidentRules implements Incidents {
   private final FileStore files;
@@ -44,10 +44,13 @@ public final class IncidentRules implements Incidents {
   private final Breaches breaches;
   private final Map<StatementId, Exhibit> exhibits = new HashMap<>();
 
-  /** By incident, in the order in which they were opened: exhibits and breaches as they came. */
+  /**
+   * The IDs of each incident's exhibits and breach claims, in the order added. Incidents are in the
+   * order opened.
+   */
   private final SequencedMap<StatementId, List<StatementId>> contents = new LinkedHashMap<>();
 
-  /** By party: the exhibits that are in no file yet. */
+  /** Each party's exhibits that are not yet attached to an incident. */
   private final Map<String, SequencedSet<StatementId>> loose = new TreeMap<>();
 
   public IncidentRules(FileStore files, FileRules fileRules, Breaches breaches) {
@@ -56,7 +59,7 @@ public final class IncidentRules implements Incidents {
     this.breaches = breaches;
   }
 
-  /** Judges a statement; changes nothing. */
+  /** Accepts or refuses a statement, without changing any state. */
   public Ruling decide(OrderedStatement ordered, IncidentBody body, Terms terms) {
     return switch (body) {
       case IncidentBody.Open open ->
@@ -101,7 +104,10 @@ public final class IncidentRules implements Incidents {
     return new Exhibit(Attribution.of(ordered), content, incident, List.of(), null, null);
   }
 
-  /** A sealed thing is the speaker's own, and in no other file. */
+  /**
+   * Refuses a disclosure of sealed evidence that is unknown, or belongs to another party, mode or
+   * incident.
+   */
   private Optional<Ruling.Refused> sealedElsewhere(
       OrderedStatement ordered, IncidentBody.Disclosure disclosure) {
     if (!(disclosure.what() instanceof IncidentBody.What.Sealed(StatementId id))) {
@@ -226,13 +232,13 @@ public final class IncidentRules implements Incidents {
         : CaseRefusals.SAID_ENOUGH.refuse(Exhibit.ASSESSMENTS_MAX);
   }
 
-  /** Whether a RETRACT of this is of a claim. */
+  /** Returns whether the given ID identifies a claim, whose retraction this class decides. */
   public boolean hasClaim(StatementId id) {
     Exhibit exhibit = exhibits.get(id);
     return exhibit != null && exhibit.content() instanceof IncidentBody.Claim;
   }
 
-  /** Judges the RETRACT of a claim. */
+  /** Accepts or refuses the retraction of a claim. */
   public Ruling decide(OrderedStatement ordered, FileBody.Retract retract) {
     Exhibit claim = Objects.requireNonNull(exhibits.get(retract.item()));
     return Ruling.unless(

@@ -6,15 +6,18 @@ import java.util.Optional;
 
 /** Read-only view of the incidents. Results are snapshots. */
 public interface Incidents {
-  /** Every incident, in the order in which they were opened. */
+  /** Returns all incidents, in the order in which they were opened. */
   List<Incident> all();
 
-  /** The whole file of one. */
+  /** Returns the complete file of an incident, or empty if the ID is unknown. */
   Optional<IncidentFile> incident(StatementId id);
 
-  /** One version, sealed thing, disclosure or claim, in whichever file or none. */
+  /** Returns the exhibit with the given ID, whether or not it is attached to an incident. */
   Optional<Exhibit> exhibit(StatementId id);
 
-  /** A party's latest evidence and claims that are in no file yet, newest first. */
+  /**
+   * Returns a party's latest evidence and claims that are not attached to an incident, newest
+   * first.
+   */
   List<Exhibit> loose(String party, int limit);
 }

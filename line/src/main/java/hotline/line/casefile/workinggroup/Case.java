@@ -5,9 +5,9 @@ import hotline.line.casefile.Attribution;
 import hotline.line.rule.Digested;
 import hotline.record.statement.StatementId;
 
-/** A case, as it was opened. */
+/** A working group case, as described by the statement that opened it. */
 public record Case(Attribution said, WorkingGroupBody.Open content) implements Digested {
-  /** The id of the statement that opened it. */
+  /** Returns the ID of the statement that opened the case. */
   public StatementId id() {
     return said.id();
   }

@@ -4,15 +4,15 @@ import hotline.line.rule.Effect;
 
 /** A change in a case of the working group. */
 public sealed interface CaseEffect extends Effect {
-  /** A case is open. */
+  /** A case has been opened. */
   @Tag("case")
   record CaseOpened(Case opened) implements CaseEffect {}
 
-  /** A party has taken a position. */
+  /** A party has stated its position on an agenda item. */
   @Tag("position")
   record PositionTaken(AgendaPosition position) implements CaseEffect {}
 
-  /** A message belongs to the working group. */
+  /** A message has been handed off to the working group. */
   @Tag("hand-off")
   record HandedOff(HandOff handOff) implements CaseEffect {}
 }

@@ -10,15 +10,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * All that is in the file of a case, at one moment of the record.
+ * The contents of a case's file at one point in the record.
  *
- * @param agenda in its order
- * @param agreed facts and proposals that all who have to have signed
- * @param differing facts and proposals that are open, vetoed or retracted
- * @param minutes in their order, agreed or not
- * @param next when the group meets next, by the latest minutes that stand; empty: not said
- * @param closings who holds it for closed
- * @param handOffs messages of the safety line that came to this case
+ * @param agenda the agenda items, in order
+ * @param agreed the facts and proposals that all required parties have signed
+ * @param differing the facts and proposals that are open, vetoed or retracted
+ * @param minutes all minutes, agreed or not, in record order
+ * @param next the next meeting, from the latest open or agreed minutes that name one
+ * @param closings the closing status of the file
+ * @param handOffs the messages handed off from the safety line to this case
  */
 public record CaseFile(
     Case opened,
@@ -42,14 +42,14 @@ public record CaseFile(
   /**
    * An item of the agenda.
    *
-   * @param positions by party, each party's in their order: the last is its present one
+   * @param positions each party's positions on the item, oldest first
    */
   public record AgendaItem(String text, SortedMap<String, List<AgendaPosition>> positions) {
     public AgendaItem {
       positions = Collections.unmodifiableSortedMap(new TreeMap<>(positions));
     }
 
-    /** A party's present position. */
+    /** Returns a party's current position on this item. */
     public Optional<AgendaPosition> position(String party) {
       return Optional.ofNullable(positions.get(party)).map(List::getLast);
     }

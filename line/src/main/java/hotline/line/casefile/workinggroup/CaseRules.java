@@ -31,19 +31,19 @@ import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The rules of the working group. Bounds: see {@link FileStore}. */
+/** The rules of the working group. The limits of {@link FileStore} apply. */
 public final class CaseRules implements Cases {
   private final FileStore files;
   private final FileRules fileRules;
   private final SequencedMap<StatementId, Case> cases = new LinkedHashMap<>();
 
-  /** By case, in the order of the record. */
+  /** The positions stated in each case, in record order. */
   private final Map<StatementId, List<AgendaPosition>> positions = new HashMap<>();
 
-  /** By message, in the order of the record. */
+  /** The hand-offs of each message, in record order. */
   private final Map<StatementId, List<HandOff>> handOffsOf = new HashMap<>();
 
-  /** By case or none, in the order of the record. */
+  /** The hand-offs to each case, in record order. The empty key holds those that name no case. */
   private final Map<Optional<StatementId>, List<HandOff>> handOffsIn = new HashMap<>();
 
   public CaseRules(FileStore files, FileRules fileRules) {
@@ -51,7 +51,7 @@ public final class CaseRules implements Cases {
     this.fileRules = fileRules;
   }
 
-  /** Judges a statement; changes nothing. */
+  /** Accepts or refuses a statement, without changing any state. */
   public Ruling decide(
       OrderedStatement ordered, WorkingGroupBody body, Terms terms, Messages messages) {
     return switch (body) {

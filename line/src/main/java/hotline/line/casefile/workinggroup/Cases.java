@@ -6,15 +6,15 @@ import java.util.Optional;
 
 /** Read-only view of the cases. Results are snapshots. */
 public interface Cases {
-  /** Every case, in the order in which they were opened. */
+  /** Returns all cases, in the order in which they were opened. */
   List<Case> all();
 
-  /** The whole file of one. */
+  /** Returns the complete file of a case, or empty if the ID is unknown. */
   Optional<CaseFile> file(StatementId id);
 
-  /** Messages that were handed off to the group and to no case, in the order of the record. */
+  /** Returns the hand-offs to the working group that name no case, in record order. */
   List<HandOff> handOffs();
 
-  /** Where a message was handed off to, by whichever party. */
+  /** Returns all parties' hand-offs of the given message. */
   List<HandOff> handOffsOf(StatementId message);
 }

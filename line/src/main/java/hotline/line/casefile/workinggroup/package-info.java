@@ -1,6 +1,7 @@
 /**
- * The cases of the working group: agenda, positions, proposals and minutes. Statements from seats
- * enter; effects leave. They never count on the safety line and never change the terms.
+ * The cases of the working group: agenda, positions, proposals and minutes. The rules turn
+ * statements into effects. These statements have no effect on the safety line and never change the
+ * terms.
  */
 @NullMarked
 package hotline.line.casefile.workinggroup;
