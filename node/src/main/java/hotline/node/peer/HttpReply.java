@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 public record HttpReply(int status, Map<String, String> headers, byte[] body, boolean reusable) {
   private static final Pattern STATUS = Pattern.compile("HTTP/1\\.([01]) ([2-5][0-9]{2})( .*)?");
   private static final Pattern LENGTH = Pattern.compile("[0-9]{1,18}");
-  private static final Pattern CHUNK = Pattern.compile("([0-9a-fA-F]{1,15})(;.*)?");
+  private static final Pattern CHUNK = Pattern.compile("([0-9a-fA-F]{1,15})(;.{0,64})?");
   private static final int LINE_BYTES_MAX = 4_096;
   private static final int HEADERS_MAX = 64;
   private static final int NO_CONTENT = 204;
@@ -36,10 +36,14 @@ public record HttpReply(int status, Map<String, String> headers, byte[] body, bo
     boolean reusable =
         first.group(1).equals("1") && !"close".equalsIgnoreCase(headers.get("connection"));
     String length = headers.get("content-length");
+    String encoding = headers.get("transfer-encoding");
+    if (encoding != null && (length != null || !encoding.equalsIgnoreCase("chunked"))) {
+      throw malformed();
+    }
     byte[] body;
     if (status == NO_CONTENT || status == NOT_MODIFIED) {
       body = new byte[0];
-    } else if ("chunked".equalsIgnoreCase(headers.get("transfer-encoding"))) {
+    } else if (encoding != null) {
       body = chunks(in, bytesMax + 1);
     } else if (length != null) {
       body = exactly(in, Math.min(Long.parseLong(require(LENGTH, length).group()), bytesMax + 1L));
@@ -69,8 +73,12 @@ public record HttpReply(int status, Map<String, String> headers, byte[] body, bo
       if (colon <= 0) {
         throw malformed();
       }
-      headers.putIfAbsent(
-          line.substring(0, colon).toLowerCase(Locale.ROOT), line.substring(colon + 1).strip());
+      String name = line.substring(0, colon).toLowerCase(Locale.ROOT);
+      String value = line.substring(colon + 1).strip();
+      String earlier = headers.putIfAbsent(name, value);
+      if (earlier != null && !earlier.equals(value) && name.equals("content-length")) {
+        throw malformed();
+      }
     }
     throw malformed();
   }
