@@ -9,20 +9,21 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
  * Confirms the state of a host that has started from a snapshot: another party's node names the
  * same digest, or the host's own check ends. Another digest proves nothing: that node may run
- * another build, or lie.
+ * another build, or lie. Each party is asked by its own loop, so a slow party delays neither the
+ * others nor the own check.
  */
 final class StateConfirmation implements Closeable {
   private static final String TROUBLE = "state-unconfirmed";
   private static final Duration ASK_EVERY = Duration.ofMillis(250);
   private static final Duration DONE = Duration.ofDays(1);
-
-  /** Steps of the own check between two questions, where one thread does both: some seconds. */
-  private static final int STEPS_BETWEEN = 100;
 
   private final Host.HostSetup parts;
   private final StateTrust trust;
@@ -30,6 +31,16 @@ final class StateConfirmation implements Closeable {
   private final Runnable onConfirmed;
   private final SnapshotCheck check;
   private final Loop loop;
+
+  /** By party. Guarded by this, as is {@link #closed}. */
+  private final Map<String, Loop> askers = new TreeMap<>();
+
+  private boolean closed;
+
+  /** Used by the thread of {@link #loop} alone, as is {@link #finished}. */
+  private boolean asked;
+
+  private boolean finished;
 
   StateConfirmation(Host.HostSetup parts, Supplier<List<String>> others, Runnable onConfirmed) {
     this.parts = parts;
@@ -51,35 +62,61 @@ final class StateConfirmation implements Closeable {
    * Returns when the state is confirmed. A machine of a group may lead as soon as it has joined.
    */
   void await() throws IOException {
-    for (long step = 0; !trust.isConfirmed(); step++) {
+    askAll();
+    while (!trust.isConfirmed()) {
       if (trust.isLost()) {
         throw new IOException("Unusable files in cache/ were deleted. Start this machine again.");
-      }
-      if (step % STEPS_BETWEEN == 0) {
-        ask();
       }
       boolean _ = check.step();
     }
   }
 
   private Duration round() {
-    ask();
+    if (finished) {
+      return DONE;
+    }
     if (!trust.isConfirmed()) {
-      parts.warnings().raise(TROUBLE, Sentence.of("warning.state-unconfirmed"));
+      askAll();
+      // A party that answers the first question at once causes no warning.
+      if (asked) {
+        parts.warnings().raise(TROUBLE, Sentence.of("warning.state-unconfirmed"));
+      }
+      asked = true;
       return ASK_EVERY;
     }
     parts.warnings().over(TROUBLE);
     onConfirmed.run();
+    finished = true;
     return DONE;
   }
 
-  private void ask() {
-    if (trust
-        .unchecked()
-        .filter(own -> others.get().stream().anyMatch(party -> agrees(party, own)))
-        .isPresent()) {
-      trust.peerAgrees();
+  /** Starts or wakes the loop of each party, without waiting for the answers. */
+  private synchronized void askAll() {
+    if (closed || trust.isConfirmed()) {
+      return;
     }
+    for (String party : others.get()) {
+      Loop asker = askers.get(party);
+      if (asker == null) {
+        asker = parts.threads().loop("compare the state with " + party, () -> ask(party));
+        askers.put(party, asker);
+        asker.start();
+      } else {
+        asker.wake();
+      }
+    }
+  }
+
+  private Duration ask(String party) {
+    Optional<StateTrust.Loaded> own = trust.unchecked();
+    if (own.isEmpty() || trust.isConfirmed() || trust.isLost()) {
+      return DONE;
+    }
+    if (agrees(party, own.get())) {
+      trust.peerAgrees(own.get());
+      loop.wake();
+    }
+    return ASK_EVERY;
   }
 
   private boolean agrees(String party, StateTrust.Loaded own) {
@@ -96,7 +133,13 @@ final class StateConfirmation implements Closeable {
 
   @Override
   public void close() {
+    List<Loop> started;
+    synchronized (this) {
+      closed = true;
+      started = List.copyOf(askers.values());
+    }
     loop.close();
+    started.forEach(Loop::close);
     check.close();
     parts.warnings().over(TROUBLE);
   }

@@ -28,7 +28,7 @@ public final class StateTrust {
     this.cache = cache;
   }
 
-  void loaded(Loaded snapshot) {
+  synchronized void loaded(Loaded snapshot) {
     peerAgrees = false;
     unchecked = snapshot;
   }
@@ -42,8 +42,11 @@ public final class StateTrust {
     unchecked = null;
   }
 
-  void peerAgrees() {
-    peerAgrees = true;
+  /** Records a peer's confirmation, unless another snapshot has been loaded since it was asked. */
+  synchronized void peerAgrees(Loaded snapshot) {
+    if (snapshot.equals(unchecked)) {
+      peerAgrees = true;
+    }
   }
 
   /** Whether a host may order entries and sign outcomes. */

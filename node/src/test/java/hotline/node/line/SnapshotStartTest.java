@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -112,6 +113,22 @@ class SnapshotStartTest {
       checking = true;
       goesOn(line);
       assertThat(torn).hasBinaryContent(whole);
+    }
+  }
+
+  @Test
+  void aPartyThatWithholdsItsAnswerDoesNotDelayTheHost() throws IOException {
+    CompletableFuture<PeerEndpoints.PeerReply> withheld = new CompletableFuture<>();
+    try (TwoNodes line = withStoppedHost()) {
+      southAnswersWhenAsked(line, withheld::join);
+      line.start(NORTH);
+      try {
+        waits(line);
+        checking = true;
+        goesOn(line);
+      } finally {
+        withheld.complete(PeerEndpoints.PeerReply.empty(404));
+      }
     }
   }
 
@@ -312,6 +329,11 @@ class SnapshotStartTest {
   }
 
   private static void southAnswers(TwoNodes line, PeerEndpoints.PeerReply digest) {
+    southAnswersWhenAsked(line, () -> digest);
+  }
+
+  private static void southAnswersWhenAsked(
+      TwoNodes line, Supplier<PeerEndpoints.PeerReply> digest) {
     line.southLies(honest ->
         new PeerEndpoints() {
           @Override
@@ -321,7 +343,7 @@ class SnapshotStartTest {
 
           @Override
           public PeerReply file(Log log, String path) {
-            return path.startsWith("state/") ? digest : honest.file(log, path);
+            return path.startsWith("state/") ? digest.get() : honest.file(log, path);
           }
         });
   }
