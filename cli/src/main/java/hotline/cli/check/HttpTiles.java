@@ -17,7 +17,9 @@ import javax.net.ssl.SSLException;
 
 /** A log's files under an HTTP address: a node's, or any server's that hands out static files. */
 final class HttpTiles implements TileSource {
-  private static final Duration CONNECT_WITHIN = Duration.ofSeconds(5);
+  /** Includes the TLS handshake, and equals the limit that a node sets for it. */
+  private static final Duration CONNECT_WITHIN = Duration.ofSeconds(15);
+
   private static final Duration ANSWER_WITHIN = Duration.ofSeconds(30);
 
   private final HttpClient http;
@@ -40,7 +42,7 @@ final class HttpTiles implements TileSource {
       HttpResponse<InputStream> answer = http.send(request, BodyHandlers.ofInputStream());
       try (InputStream body = answer.body()) {
         return switch (answer.statusCode()) {
-          case 200 -> Optional.of(body.readNBytes(bytesMax + 1));
+          case 200 -> Optional.of(TimedBody.read(body, bytesMax + 1, ANSWER_WITHIN, request.uri()));
           // A node answers a stranger's request for a private file with 401.
           case 401, 403, 404, 410 -> Optional.empty();
           default -> throw new IOException(prefix.resolve(path) + " said " + answer.statusCode());

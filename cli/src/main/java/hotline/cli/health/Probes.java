@@ -24,7 +24,9 @@ import java.time.temporal.ChronoUnit;
 
 /** Short tests of the machine and its network. */
 public final class Probes {
-  private static final int CONNECT_MS = 3_000;
+  /** Allows for a round trip of 2 s and two lost attempts, which TCP repeats after 1 s and 3 s. */
+  private static final int CONNECT_MS = 6_000;
+
   private static final long FREE_MIB_FAIL = DiskReserve.LOW_BYTES >> 20;
   private static final long FREE_MIB_WARN = 2_048;
   private static final int SYNCS_MAX = 200;

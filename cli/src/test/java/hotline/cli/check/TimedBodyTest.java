@@ -1,0 +1,63 @@
+package hotline.cli.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import hotline.testkit.Chance;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PipedInputStream;
+import java.io.PipedOutputStream;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(60)
+class TimedBodyTest {
+  private static final URI SOURCE = URI.create("http://127.0.0.1/record/checkpoint");
+  private static final Duration SHORT = Duration.ofMillis(100);
+
+  @Test
+  void readsToTheEndOrToTheLimit() throws IOException, InterruptedException {
+    byte[] file = Chance.of(1).bytes(200_000);
+    for (int bytesMax : new int[] {1, 70_000, file.length, file.length + 1}) {
+      InputStream body = new ByteArrayInputStream(file);
+      assertThat(TimedBody.read(body, bytesMax, Duration.ofMinutes(1), SOURCE))
+          .isEqualTo(Arrays.copyOf(file, Math.min(bytesMax, file.length)));
+    }
+  }
+
+  @Test
+  void givesUpOnABodyThatStalls() throws IOException {
+    try (PipedOutputStream server = new PipedOutputStream();
+        PipedInputStream body = new PipedInputStream(server, 100_000)) {
+      server.write(new byte[90_000]);
+      assertThatThrownBy(() -> TimedBody.read(body, 100_000, SHORT, SOURCE))
+          .hasMessageContaining(SOURCE + " has stalled");
+    }
+  }
+
+  @Test
+  void givesUpOnABodyThatTrickles() {
+    InputStream body =
+        new InputStream() {
+          @Override
+          public int read() {
+            LockSupport.parkNanos(SHORT.toNanos() / 5);
+            return 0;
+          }
+
+          @Override
+          public int read(byte[] buffer, int offset, int length) {
+            buffer[offset] = (byte) read();
+            return 1;
+          }
+        };
+    assertThatThrownBy(() -> TimedBody.read(body, 100_000, SHORT, SOURCE))
+        .hasMessageContaining("too slowly");
+  }
+}
