@@ -37,6 +37,9 @@
             @if(party.effective() != null && party.effective().isAfter(page.now()))
               <span>${page.text("frame.from", party.effective())}</span>
             @endif
+            @if(party.slowRoundTripMs() != null)
+              <span>${page.text("frame.round-trip", Format.tenthsOfSeconds(party.slowRoundTripMs()))}</span>
+            @endif
             @if(party.own())<span>${page.text("frame.own")}</span>@endif
             @if(page.api().urgentOnly().isEmpty())
               <span>${officers.isEmpty() ? page.text("frame.no-watch") : page.text("frame.watch", officers)}</span>

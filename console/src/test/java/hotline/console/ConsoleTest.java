@@ -97,6 +97,13 @@ class ConsoleTest {
   }
 
   @Test
+  void topBarShowsTheRoundTripOnlyWhenItIsSlow() {
+    assertThat(html(get("/"))).doesNotContain("round trip");
+    line.parties.replaceAll(party -> party.own() ? party : party.withSlowRoundTrip(1_240));
+    assertThat(html(get("/"))).containsPattern("round trip (<[^>]*>)*1\\.2(<[^>]*>)* s");
+  }
+
+  @Test
   void stopIsOnePressFromEveryPage() {
     for (String address :
         List.of("/", "/status", "/terms", "/record", "/notices/new", "/nowhere")) {

@@ -29,6 +29,9 @@ public final class ShowPages {
     if (scene.equals("stop")) {
       line.put(SampleMessages.stop());
     }
+    if (scene.equals("slow-link")) {
+      line.parties.replaceAll(party -> party.own() ? party : party.withSlowRoundTrip(1_240));
+    }
     if (scene.equals("suspended")) {
       line.set("south", "SUSPENDED", null, "до письменного объяснения полёта 21 ноября");
       if (line.offers().isEmpty()) {

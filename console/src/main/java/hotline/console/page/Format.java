@@ -136,6 +136,11 @@ public final class Format {
     return String.format(Locale.ROOT, "%02d:%02d", seconds / 60, seconds % 60);
   }
 
+  /** Returns a short time in seconds, with one decimal and no unit. */
+  public static String tenthsOfSeconds(long milliseconds) {
+    return String.format(Locale.ROOT, "%.1f", milliseconds / 1e3);
+  }
+
   /** {@code +00:43}: has waited; or {@code −04:17}: is left. */
   public static String waited(Instant since, Instant now) {
     return "+" + length(Duration.between(since, now));

@@ -58,6 +58,8 @@ public final class Views {
    * @param restored since when the party's latest word ends a suspension; null: it ends none
    * @param telephone from the party's file; null: it names none
    * @param tested when the party last answered a line check; null: never
+   * @param slowRoundTripMs the round trip to the party's node if it is half a second or more; null
+   *     if it is shorter or unknown, and in a view of the past
    */
   public record PartyStatus(
       String party,
@@ -73,7 +75,36 @@ public final class Views {
       List<TermsViews.PartStatus> parts,
       @Nullable Instant restored,
       @Nullable String telephone,
-      @Nullable Instant tested) {}
+      @Nullable Instant tested,
+      @Nullable Long slowRoundTripMs) {
+    /** Creates a status without a round trip. */
+    public PartyStatus(
+        String party,
+        boolean own,
+        PartyState state,
+        @Nullable Instant effective,
+        @Nullable Instant said,
+        @Nullable Condition condition,
+        String words,
+        @Nullable String statementId,
+        boolean confirmed,
+        @Nullable Instant heard,
+        List<TermsViews.PartStatus> parts,
+        @Nullable Instant restored,
+        @Nullable String telephone,
+        @Nullable Instant tested) {
+      this(
+          party, own, state, effective, said, condition, words, statementId, confirmed, heard,
+          parts, restored, telephone, tested, null);
+    }
+
+    /** Returns a copy with the given {@link #slowRoundTripMs}. */
+    public PartyStatus withSlowRoundTrip(long milliseconds) {
+      return new PartyStatus(
+          party, own, state, effective, said, condition, words, statementId, confirmed, heard,
+          parts, restored, telephone, tested, milliseconds);
+    }
+  }
 
   /** A condition as its words and as its rules; a null category or zone means any. */
   public record Condition(String words, List<Rule> rules) {

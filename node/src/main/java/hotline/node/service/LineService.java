@@ -28,6 +28,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The line as a whole: the top of every page. */
 final class LineService implements NodeQueries.Summary {
+  private static final Duration SLOW_ROUND_TRIP = Duration.ofMillis(500);
+
   private final ServiceContext context;
   private final Instant since;
   private final PeerClocks peerClocks;
@@ -78,13 +80,22 @@ final class LineService implements NodeQueries.Summary {
         context.keyring().host(),
         LineMode.valueOf(context.config().mode().name()),
         context.clock().instant(),
-        statuses.parties(party -> Optional.ofNullable(peerClocks.of(party))),
+        statuses.parties(party -> Optional.ofNullable(peerClocks.of(party))).stream()
+            .map(this::withRoundTrip)
+            .toList(),
         record.state(),
         record.outbox(),
         proven.at(),
         proven.by(),
         messages.unacceptedAlarms(),
         warnings());
+  }
+
+  private Views.PartyStatus withRoundTrip(Views.PartyStatus status) {
+    Duration roundTrip = status.own() ? Duration.ZERO : context.urgent().roundTrip(status.party());
+    return roundTrip.compareTo(SLOW_ROUND_TRIP) < 0
+        ? status
+        : status.withSlowRoundTrip(roundTrip.toMillis());
   }
 
   /** Alarms first: pages show the first one whole. */
