@@ -26,6 +26,7 @@ import hotline.node.keys.LineFolder;
 import hotline.node.keys.PartyKeys;
 import hotline.record.statement.Mode;
 import hotline.testkit.FreePort;
+import hotline.testkit.link.Link;
 import hotline.testkit.link.TcpRelay;
 import java.io.IOException;
 import java.net.URI;
@@ -75,6 +76,13 @@ final class SecuredPair implements AutoCloseable {
       var _ = new LineFolder(data(party)).add(export(guest));
     }
     var _ = folder.visit(Files.readAllBytes(data(NORTH).resolve(LineFolder.GENESIS)), own(guest));
+  }
+
+  /** Routes the calls between North and South through a link. The nodes must not be started. */
+  SecuredPair through(Link link) throws IOException {
+    relays.put(NORTH, link.relay(SOUTH, NORTH, port(NORTH)));
+    relays.put(SOUTH, link.relay(NORTH, SOUTH, port(SOUTH)));
+    return this;
   }
 
   Path data(String party) {

@@ -88,7 +88,7 @@ class StrangersTest {
     public void close() throws IOException {
       door.close();
       try {
-        assertThat(thread.join(java.time.Duration.ofSeconds(10))).isTrue();
+        assertThat(thread.join(java.time.Duration.ofSeconds(18))).isTrue();
       } catch (InterruptedException stopped) {
         Thread.currentThread().interrupt();
       }

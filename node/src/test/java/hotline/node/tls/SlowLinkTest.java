@@ -1,0 +1,172 @@
+package hotline.node.tls;
+
+import static hotline.node.tls.SecuredPair.NORTH;
+import static hotline.node.tls.SecuredPair.SOUTH;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hotline.node.Waiting;
+import hotline.node.api.MessageKind;
+import hotline.node.api.MessageRequest;
+import hotline.node.api.Request;
+import hotline.node.api.Views;
+import hotline.testkit.LongTest;
+import hotline.testkit.link.Link;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Runs pairs of real nodes with mutual TLS over slow links. The tests check what arrives and count
+ * bytes; the benchmark {@code hotline.bench.Links} measures the times.
+ */
+@LongTest(slice = 7)
+class SlowLinkTest {
+  private static final List<String> PARTIES = List.of(NORTH, SOUTH);
+  private static final Duration TIMEOUT = Duration.ofSeconds(90);
+  private static final int IDLE_BYTES_PER_MINUTE = 15_000;
+
+  @TempDir Path folder;
+
+  private interface Scenario {
+    void run(SecuredPair pair, Link link) throws IOException;
+  }
+
+  /** The scenarios mostly wait for their links, so they run concurrently once all are set up. */
+  @Test
+  void nodesWorkOverSlowLinks() throws IOException, InterruptedException, ExecutionException {
+    List<Scenario> scenarios =
+        List.of(
+            SlowLinkTest::idleLineStaysWithinItsByteBudget,
+            SlowLinkTest::followerCatchesUpAndShowsItsProgress,
+            SlowLinkTest::stopArrivesAfterACutOnALongRoundTrip,
+            SlowLinkTest::stopArrivesAfterACutAtTheLowestRate);
+    Object setup = new Object();
+    List<Future<Boolean>> results = new ArrayList<>();
+    try (ExecutorService threads = Executors.newCachedThreadPool()) {
+      for (Scenario scenario : scenarios) {
+        Path data = folder.resolve("line" + results.size());
+        results.add(threads.submit(() -> run(scenario, data, setup)));
+      }
+    }
+    for (Future<Boolean> result : results) {
+      Boolean _ = result.get();
+    }
+  }
+
+  private static boolean run(Scenario scenario, Path data, Object setup) throws IOException {
+    try (Link link = new Link();
+        SecuredPair pair = new SecuredPair(data)) {
+      synchronized (setup) {
+        pair.through(link).start().agree().until(() -> isSettled(pair), "the line is settled");
+      }
+      scenario.run(pair, link);
+      return true;
+    }
+  }
+
+  private static void stopArrivesAfterACutOnALongRoundTrip(SecuredPair pair, Link link) {
+    link.setRoundTrip(Duration.ofSeconds(2));
+    stopArrivesAfterACut(pair, link);
+    await(
+        pair,
+        () ->
+            pair.api(NORTH).line().parties().stream()
+                .map(Views.PartyStatus::slowRoundTripMs)
+                .anyMatch(shown -> shown != null && shown >= 2_000),
+        "the round trip is shown");
+  }
+
+  private static void stopArrivesAfterACutAtTheLowestRate(SecuredPair pair, Link link) {
+    link.setBitsPerSecond(9_600);
+    stopArrivesAfterACut(pair, link);
+  }
+
+  private static void stopArrivesAfterACut(SecuredPair pair, Link link) {
+    link.cutConnections();
+    for (String party : PARTIES) {
+      SecuredPair.done(
+          pair.api(party).say(MessageRequest.Send.toAll(MessageKind.STOP, null, null)));
+    }
+    for (String party : PARTIES) {
+      await(pair, () -> !pair.api(party).messages().alarms().isEmpty(), "STOP at " + party);
+    }
+    await(
+        pair,
+        () -> pair.isQuiet(NORTH, "not-reachable-south") && pair.isQuiet(SOUTH, "not-reachable-north"),
+        "both parties are reachable");
+  }
+
+  /** The backlog is about 160 KB, which takes twice as long as a follower may lag unreported. */
+  private static void followerCatchesUpAndShowsItsProgress(SecuredPair pair, Link link) {
+    link.setDown(true);
+    long target = size(pair, NORTH) + 300;
+    List<Request> texts = new ArrayList<>();
+    for (int i = 0; i < 300; i++) {
+      texts.add(MessageRequest.Send.toAll(MessageKind.TEXT, i + " patrol".repeat(36), "en"));
+    }
+    pair.api(NORTH).submitAll(texts).forEach(SecuredPair::done);
+    await(pair, () -> size(pair, NORTH) >= target, "the host has recorded the backlog");
+    link.cutConnections();
+    link.setBitsPerSecond(64_000);
+    link.setDown(false);
+    Set<String> warnings = new HashSet<>();
+    await(
+        pair,
+        () -> {
+          pair.api(SOUTH).line().troubles().forEach(each -> warnings.add(each.code()));
+          return size(pair, SOUTH) >= target;
+        },
+        "the follower has caught up");
+    assertThat(warnings).contains("catching-up");
+    await(
+        pair,
+        () -> pair.isQuiet(SOUTH, "catching-up") && pair.isQuiet(NORTH, "behind-south"),
+        "the warnings have ended");
+  }
+
+  /**
+   * The budget is proportional to the time that has really passed, so a busy machine cannot exceed
+   * it. The first seconds are left out, because spare connections are still being opened.
+   */
+  private static void idleLineStaysWithinItsByteBudget(SecuredPair pair, Link link) {
+    observe(pair, Duration.ofSeconds(12));
+    long startNs = System.nanoTime();
+    long before = link.bytes();
+    observe(pair, Duration.ofSeconds(36));
+    long bytes = link.bytes() - before;
+    long perMinute = bytes * Duration.ofMinutes(1).toNanos() / (System.nanoTime() - startNs);
+    assertThat(perMinute).as("bytes a minute").isPositive().isLessThan(IDLE_BYTES_PER_MINUTE);
+  }
+
+  private static void observe(SecuredPair pair, Duration period) {
+    long startNs = System.nanoTime();
+    await(pair, () -> System.nanoTime() - startNs > period.toNanos(), "the period has passed");
+  }
+
+  private static boolean isSettled(SecuredPair pair) {
+    Views.Line north = pair.api(NORTH).line();
+    Views.Line south = pair.api(SOUTH).line();
+    return north.outbox().waiting() + south.outbox().waiting() == 0
+        && north.record().confirmedSize() == north.record().size()
+        && south.record().confirmedSize() == north.record().size();
+  }
+
+  private static long size(SecuredPair pair, String party) {
+    return pair.api(party).line().record().size();
+  }
+
+  private static void await(SecuredPair pair, BooleanSupplier condition, String what) {
+    Waiting.until(condition, what, TIMEOUT, pair.nodes);
+  }
+}
