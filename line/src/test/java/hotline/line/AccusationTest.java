@@ -30,7 +30,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Trees and paths are made by the recursions of RFC 6962 §2.1, word for word. */
+/**
+ * Tests which accusations prove a violation. The Merkle trees and proofs are built independently of
+ * the product, with the recursive definitions of RFC 6962 §2.1.
+ */
 class AccusationTest {
   private static final byte[] NO_ENTRY = {1, 2, 3};
 
@@ -104,7 +107,7 @@ class AccusationTest {
         .run(accusation);
   }
 
-  /** It proves what it says, and not with any byte of it changed. */
+  /** Asserts that the accusation is proved, and that flipping a bit in any byte invalidates it. */
   private void proves(Accusation accusation, String what) {
     assertThat(judge(accusation).proved()).get().asString().contains(what);
     byte[] file = accusation.encode();
@@ -153,7 +156,7 @@ class AccusationTest {
             path.toByteArray()));
   }
 
-  /** At each pair of sizes, whichever of the two is the larger. */
+  /** Covers each pair of tree sizes, with either history as the larger one. */
   @Test
   void aHistoryThatDoesNotContinueAnother() {
     List<byte[]> other = rewritten();

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
-/** What may have the next place in the record, with real signatures. */
+/** Tests which statements are admitted to the record, using real signatures. */
 class AdmissionTest {
   private final TestLine line = TestLine.of(true, "north", "south");
   private final Voice north = line.voice("north");

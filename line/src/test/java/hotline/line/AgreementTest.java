@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Proposing, signing, refusing terms. */
+/** Tests proposing, signing and refusing terms. */
 class AgreementTest {
   private final TestLine line = TestLine.of(false, "east", "north", "south");
 
@@ -222,7 +222,7 @@ class AgreementTest {
     return next(line.terms(), replySeconds);
   }
 
-  /** The next terms, with another time to reply. */
+  /** Returns the second version of the terms, with the given reply deadline. */
   static Terms next(Terms now, long replySeconds) {
     return with(now, 2, Optional.of(now.hash()), now.parties(), now.host(), replySeconds);
   }

@@ -14,7 +14,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** A notice counts iff nothing its signer had to know was written after its basis. */
+/**
+ * Tests that a notice is stale exactly when something that its signer had to know was recorded
+ * after its basis, the part of the record that the signer had read.
+ */
 class BasisTest {
   private final TestLine line = TestLine.ofTwo();
   private final Voice north = line.voice("north");

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** The breach ledger: who may say what of a claim. */
+/** Tests the breach ledger: which party may make, answer and follow up a claim. */
 class BreachTest {
   private static final EventTime TIME =
       new EventTime(TestLine.NOON_US, TestLine.NOON_US + TestLine.SECOND_US);

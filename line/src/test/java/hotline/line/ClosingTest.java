@@ -22,7 +22,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Files that every party holds for closed, and what reopens them. */
+/**
+ * Tests closing and reopening incident and case files. A file is closed once every party has closed
+ * it.
+ */
 class ClosingTest {
   private final TestLine line = TestLine.ofTwo();
   private final StatementId incident = Quarrel.id(line.accepted("north", Quarrel.incident()));
@@ -117,7 +120,7 @@ class ClosingTest {
     assertThat(code("north", reopen(StatementId.of(new byte[32])))).isEqualTo("file-unknown");
   }
 
-  /** Against another reckoning, from what was accepted alone. */
+  /** Compares the closing state with an independent model built from the accepted statements. */
   @Test
   void closedIsWhatAllSaidSinceTheLastWord() {
     Seeds.some(20)
@@ -161,7 +164,7 @@ class ClosingTest {
         });
   }
 
-  /** What is referred to stands in the record before; what is not yet there is not. */
+  /** A statement may refer only to statements that are already in the record. */
   @Test
   void whatIsReferredToIsInTheRecord() {
     StatementId nothing = StatementId.of(new byte[32]);

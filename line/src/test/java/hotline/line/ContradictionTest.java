@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** A party that says otherwise of a time that it has spoken of: both texts stay. */
+/**
+ * Tests the detection of contradictions, which arise when a party states two different statuses for
+ * the same period. Both statuses are retained.
+ */
 class ContradictionTest {
   private static final long HOUR_US = 3600 * TestLine.SECOND_US;
   private static final Scope EAST = new Scope(Optional.of("east"), Optional.empty());
@@ -46,7 +49,7 @@ class ContradictionTest {
     assertThat(statuses.isSuspended("south", fromUs)).as("what was said then stands").isFalse();
   }
 
-  /** In the east the first word had ended when the second was said. */
+  /** In the east zone, the first status ended when the second one took effect. */
   @Test
   void aWordOnAPartEndsTheFirstThere() {
     ChannelStatus whole = say(ChannelState.SUSPENDED, line.nowUs + TestLine.SECOND_US, Scope.WHOLE);

@@ -16,7 +16,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Which notices a condition covers. */
+/** Tests which notices a condition covers. */
 class CoverageTest {
   private static final Extent IN_EAST = Places.extent(46, 8, 10, 0);
   private static final Extent FAR = Places.extent(10, 10, 10, 0);

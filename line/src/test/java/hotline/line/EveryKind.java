@@ -30,7 +30,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** A line in which North may say something of every kind, but for a suspension. */
+/**
+ * Builds a line in which North can submit a valid statement of every kind, unless a suspension
+ * prevents it, and supplies those statements.
+ */
 final class EveryKind {
   /** The kinds that terms can list. */
   static final List<Kind> OF_RULES_1 =
@@ -38,10 +41,12 @@ final class EveryKind {
 
   private EveryKind() {}
 
-  /** Something of a kind, in the lane where it belongs. */
+  /** A named sample statement body and the lane in which it is sent. */
   record Row(String name, Body body, Lane lane) {}
 
-  /** What the rules would say, without saying it. */
+  /**
+   * Returns the outcome code that the rules would give to North's statement, without recording it.
+   */
   static String code(TestLine line, Row row) {
     Voice north = row.body() instanceof KeyBody ? line.root("north") : line.voice("north");
     Voice.Draft draft = line.draft(north, row.body()).in(row.lane());
@@ -57,9 +62,10 @@ final class EveryKind {
   }
 
   /**
-   * Both parties have a notice of transit in the east, and everything else has something.
+   * Creates a line in which both parties have a transit notice in the east zone, along with the
+   * messages, files and proposals that the rows refer to.
    *
-   * @param survives what the terms list
+   * @param survives the kinds that the terms allow during a suspension
    */
   static TestLine prepared(List<Kind> survives) {
     TestLine line = TestLine.unfounded(false, "north", "south");
@@ -80,7 +86,9 @@ final class EveryKind {
     return line;
   }
 
-  /** Offers that rows speak of; last of all, since statuses end offers. */
+  /**
+   * Adds the offers that the rows refer to. Call this last, because a new status ends open offers.
+   */
   static void offers(TestLine line) {
     line.accepted(
         "north",
@@ -95,7 +103,7 @@ final class EveryKind {
     return new TermsBody.Propose(new CborBytes(terms.encode()));
   }
 
-  /** One or more of every kind. */
+  /** Returns at least one sample of every kind of statement. */
   static List<Row> rows(TestLine line) {
     StatementId query = line.state.messages().all().getFirst().id();
     StatementId stop = line.state.messages().all().getLast().id();

@@ -15,7 +15,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** What holds of every history. */
+/** Tests properties that must hold for the state computed from any generated history. */
 class FoldPropertiesTest {
   private static final int STATEMENTS = 150;
 
@@ -60,7 +60,7 @@ class FoldPropertiesTest {
         });
   }
 
-  /** If the effects alone make the state, then equal digests of them mean equal states. */
+  /** If the effects alone determine the state, then equal effect digests imply equal states. */
   @Test
   void theEffectsAloneMakeTheState() {
     Seeds.some(12)

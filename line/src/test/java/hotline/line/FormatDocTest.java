@@ -37,7 +37,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The tables in docs/format.md against the code that reads and writes them. */
+/** Checks that the tables in docs/format.md match the code that reads and writes the formats. */
 class FormatDocTest {
   private static final Path DOCUMENT = Path.of("..", "docs", "format.md");
 
@@ -121,7 +121,9 @@ class FormatDocTest {
   }
 
   /**
-   * A row may end with a note after " — ". {@code -Dhotline.golden=write} rewrites all the rest.
+   * Compares a table of the document with the rows defined by the code. A row may end with a
+   * handwritten note after " — ". {@code -Dhotline.golden=write} regenerates the rows and preserves
+   * the notes.
    */
   private static void check(String head, Stream<String> defined) throws IOException {
     List<String> lines = new ArrayList<>(Files.readAllLines(DOCUMENT));

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** How a line begins: genesis, root keys, first terms. */
+/** Tests the founding of a line: its genesis, root keys and first terms. */
 class FoundingTest {
   @Test
   void aLineOfSignedStatementsComesIntoForce() {

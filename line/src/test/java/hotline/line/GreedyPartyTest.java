@@ -28,19 +28,19 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /**
- * South says whatever the rules allow, as often as it likes. Whatever North could say before, it
- * can say after.
+ * Tests that one party cannot exhaust another's limits. South floods the line with statements, and
+ * everything that North could submit before must still be accepted afterwards.
  */
 class GreedyPartyTest {
-  /** More than any bound on what is said of one thing. */
+  /** A repeat count that exceeds every limit on statements about a single item. */
   private static final int OFTEN = 40;
 
-  /** More than any bound on what waits for something. */
+  /** A repeat count that exceeds every limit on pending items. */
   private static final int VERY_OFTEN = 1_100;
 
   private static final String LONG = "ю".repeat(1_000);
 
-  /** Every kind, between two. */
+  /** Covers every kind of statement on a line with two parties. */
   @Test
   void noFloodRefusesAWordOfAnother() {
     Seeds.some(2)
@@ -51,7 +51,7 @@ class GreedyPartyTest {
         });
   }
 
-  /** What concerns a third party, too. */
+  /** Covers statements that concern a third party of the line. */
   @Test
   void noFloodRefusesWhatIsSaidOfAThird() {
     Seeds.some(2)
@@ -79,7 +79,8 @@ class GreedyPartyTest {
       floods.add(flood(line, chance, pool(line, chance).get(i)));
     }
     if (line.state.messages().message(query).isEmpty()) {
-      // South's own newer messages have pushed it out: nobody can hand it on any more.
+      // South's newer messages have evicted the query, so it can no longer be handed off or
+      // relayed.
       before.keySet().removeIf(row -> row.startsWith("HAND-OFF") || row.startsWith("RELAY"));
     }
     assertThat(codes(line, rows)).as("seed %d: %s", seed, floods).containsAllEntriesOf(before);
@@ -99,7 +100,10 @@ class GreedyPartyTest {
     return codes;
   }
 
-  /** One thing again and again, at one instant: nothing lapses meanwhile. */
+  /**
+   * Submits the same kind of statement repeatedly without advancing the clock, so that nothing
+   * expires. Returns a summary for failure messages.
+   */
   private static String flood(TestLine line, Chance chance, Body first) {
     int times = chance.oneIn(8) ? VERY_OFTEN : OFTEN;
     long nowUs = line.nowUs;
