@@ -22,8 +22,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Whole histories of a line by chance: parties that mostly make sense, and now and then lie, repeat
- * themselves, speak out of turn or send noise.
+ * Generates random histories of a line. Most statements are plausible, but some are duplicates,
+ * have invalid headers or are random bytes.
  */
 final class Histories {
   private static final List<Kind> MESSAGES =
@@ -48,7 +48,7 @@ final class Histories {
     this.quarrels = new Quarrels(line, chance);
   }
 
-  /** A line of two or three parties, with terms in force. */
+  /** Creates a generator on a new line of two or three parties, with terms in force. */
   static Histories of(Chance chance) {
     TestLine line =
         chance.oneIn(3)
@@ -57,12 +57,12 @@ final class Histories {
     return new Histories(line, chance);
   }
 
-  /** On this line. */
+  /** Creates a generator that appends to the given line. */
   static Histories on(TestLine line, Chance chance) {
     return new Histories(line, chance);
   }
 
-  /** So many more statements of any party. */
+  /** Appends the given number of random statements, each from a random party. */
   Histories go(int statements) {
     for (int i = 0; i < statements; i++) {
       speak(chance.pick(line.genesis.parties()));
@@ -70,7 +70,7 @@ final class Histories {
     return this;
   }
 
-  /** One more statement of a party, or something in its name. */
+  /** Appends one random entry, usually a statement of the given party. */
   Outcome speak(String party) {
     if (chance.oneIn(40)) {
       return line.order(chance.bytes((int) chance.between(0, 60)), true, Optional.empty());
@@ -89,7 +89,10 @@ final class Histories {
     return line.say(voice, draft);
   }
 
-  /** A reply goes where its message went; one that has no message yet is urgent. */
+  /**
+   * Returns the lane of the message being replied to, or the urgent lane if that message is
+   * unknown.
+   */
   private Lane laneOf(MessageBody.Reply reply) {
     return line.state
         .messages()
@@ -113,7 +116,7 @@ final class Histories {
       case 10 -> draft.mode(Mode.EXERCISE);
       case 11 -> draft.with = new Keyring.Unsigned(TestLine.key("stranger"));
       default -> {
-        // As it should be.
+        // Leave the draft valid.
       }
     }
   }
@@ -166,7 +169,10 @@ final class Histories {
     return 100L * (1 + line.genesis.parties().indexOf(party)) + chance.between(0, 9);
   }
 
-  /** Mostly a live notice of the party, in its newest version. */
+  /**
+   * Usually returns the latest version of a live notice of the party, and otherwise a guessed
+   * reference to another party's notice.
+   */
   private NoticeRef notice(String party) {
     List<Notice> own =
         line.state.notices().live().stream()

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Incidents: versions side by side, and whose is what. */
+/** Tests incident files: each party's accounts, claims and assessments, and who may change them. */
 class IncidentTest {
   private final TestLine line = TestLine.of(false, "east", "north", "south");
   private final StatementId incident = say("north", Quarrel.incident());

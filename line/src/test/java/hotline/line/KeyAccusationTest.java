@@ -43,7 +43,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** What a party's own word about a key, or about its volumes, proves against it or the host. */
+/**
+ * Tests accusations that rest on a party's own statements about its keys or its committed volumes.
+ */
 class KeyAccusationTest {
   private static final long COSIGNED_S = 1_800_000_100L;
 
@@ -136,8 +138,8 @@ class KeyAccusationTest {
   }
 
   /**
-   * Which key is a party's root, the terms alone say; under rules 1 it may revoke one that it is
-   * given later.
+   * Only the terms determine a party's root key. Under rules 1, a party may revoke a key that later
+   * terms make its root key.
    */
   @Test
   void noHostIsAccusedOfWhatARootKeySigned() {
@@ -174,7 +176,7 @@ class KeyAccusationTest {
         .build();
   }
 
-  /** Whichever two entries of an honest record are put side by side, the urgent ones among them. */
+  /** Covers every pair of entries of an honest record, including urgent ones. */
   @Test
   void noTwoEntriesOfAnHonestRecordAccuseItsHost() {
     for (int i = 0; i < 3; i++) {
@@ -292,7 +294,10 @@ class KeyAccusationTest {
         "the notice is not of who is accused");
   }
 
-  /** A first try that was refused has another commitment, and its node signed it honestly. */
+  /**
+   * An honest party's refused first attempt may have a different commitment from the accepted
+   * notice.
+   */
   @Test
   void aNoticeThatWasRefusedConvictsNobody() {
     Voice.Draft stale = line.draft(line.voice("south"), notice(FALSE));

@@ -18,14 +18,18 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /**
- * Over random histories of keys stolen, enrolled, revoked and claimed by others: what a key may say
- * is what two sets of each party say, and nothing but the party's own root key changes these.
+ * Tests random histories of key enrolment, revocation and misuse against a model. Whether a key may
+ * sign depends only on its party's enrolled and revoked keys, which only that party's root key can
+ * change.
  */
 class KeyPropertiesTest {
   private static final List<String> PARTIES = List.of("north", "south");
   private static final int STEPS = 60;
 
-  /** What every key would be allowed, kept beside the fold. */
+  /**
+   * An independent model that predicts the outcome code of each use, enrolment and revocation of a
+   * key.
+   */
   private static final class Model {
     private final Map<String, Set<String>> counting = new HashMap<>();
     private final Map<String, Set<String>> known = new HashMap<>();
@@ -82,7 +86,7 @@ class KeyPropertiesTest {
         });
   }
 
-  /** One history. */
+  /** One random history, applied to both the line and the model. */
   private static final class Story {
     private final Model model = new Model();
     private final TestLine line = TestLine.of(true, "north", "south");
@@ -106,7 +110,7 @@ class KeyPropertiesTest {
                 .as(where)
                 .isEqualTo(model.revokes(party, key));
         case 2 -> {
-          // A node's key, whoever holds it, changes no keys.
+          // A node key cannot revoke keys.
           String with = party + "/" + chance.pick(List.of("one", "k1", "k2"));
           String may = model.speaks(party, with);
           assertThat(say(line.voice(party), with, new KeyBody.Revoke(named, "")))
@@ -114,7 +118,7 @@ class KeyPropertiesTest {
               .isEqualTo(may.equals("ok") ? "keys-by-root" : may);
         }
         case 3 -> {
-          // Nor does another party's root key in this party's name.
+          // Another party's root key cannot revoke keys in this party's name.
           String other = party.equals("north") ? "south" : "north";
           assertThat(say(line.root(party), other + "/root", new KeyBody.Revoke(named, "")))
               .as(where)
@@ -133,7 +137,10 @@ class KeyPropertiesTest {
       return line.say(voice, draft).code();
     }
 
-    /** What is void leaves no trace, so the record without it is one that an honest host orders. */
+    /**
+     * Asserts that the record verifies without its void entries, which have no effect and which an
+     * honest host would not have recorded.
+     */
     void everyEntryThatWasNotVoidStillVerifies(String where) {
       List<byte[]> honest = new ArrayList<>();
       for (int i = 0; i < line.entries.size(); i++) {

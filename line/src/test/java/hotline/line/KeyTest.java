@@ -17,7 +17,10 @@ import hotline.record.statement.Mode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Keys that a party enrols and revokes alone, each from its entry on. */
+/**
+ * Tests key enrolment and revocation, which need no other party's consent and take effect from
+ * their entry in the record.
+ */
 class KeyTest {
   private final TestLine line = TestLine.of(true, "north", "south");
 
@@ -99,7 +102,10 @@ class KeyTest {
     assertThat(line.say(root, take()).code()).isEqualTo("root-only-terms");
   }
 
-  /** In the urgent lane gaps are not asked about, so the two may come in any order. */
+  /**
+   * The urgent lane allows gaps in sequence numbers, so an enrolment and its revocation can arrive
+   * in either order.
+   */
   @Test
   void aRevocationThatComesBeforeItsEnrolmentCountsAllTheSame() {
     revoke("north", "north/next");

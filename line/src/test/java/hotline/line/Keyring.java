@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Keys for tests, by name: the same name is the same key, in every test. */
+/** Derives test keys from names, so that a name gives the same key in every test. */
 final class Keyring {
   private static final Map<String, SigningKey> KEYS = new HashMap<>();
 
@@ -26,8 +26,8 @@ final class Keyring {
   }
 
   /**
-   * Signs with 64 zero bytes, at no cost: for properties over thousands of statements whose
-   * signatures the caller vouches for.
+   * A signer that returns 64 zero bytes. It avoids the cost of signing in property tests with
+   * thousands of statements, whose signatures the caller marks as verified.
    */
   record Unsigned(PublicKey publicKey) implements Signer {
     @Override
@@ -36,7 +36,7 @@ final class Keyring {
     }
   }
 
-  /** What the caller vouches for. */
+  /** Marks the signature of a statement as verified with the given key, without checking it. */
   static Optional<VerifiedSignature> vouch(
       hotline.record.statement.Statement statement, PublicKey key) {
     return Optional.of(new VerifiedSignature(statement.id(), key));

@@ -40,9 +40,9 @@ import java.util.StringJoiner;
 import org.junit.jupiter.api.Test;
 
 /**
- * The golden values of docs/format.md §§2, 4, 5 and 6: this program must give each to the byte.
- * {@code -Dhotline.golden=write} writes the file anew: a change of format or of a rule, to be
- * decided on.
+ * Checks the test vectors for docs/format.md §§2, 4, 5 and 6 byte for byte. {@code
+ * -Dhotline.golden=write} regenerates the file; use it only for a deliberate change of a format or
+ * rule.
  */
 class LineVectorsTest {
   private static final Path FILE = Path.of("../docs/vectors/line-vectors.json");
@@ -125,7 +125,7 @@ class LineVectorsTest {
             outcomes.root());
   }
 
-  /** A message that was passed by voice, and entered later. */
+  /** Returns a message that was passed by voice and recorded later. */
   private static MessageBody.Message passed() {
     return new MessageBody.Message(
         Kind.WARNING,
@@ -140,7 +140,7 @@ class LineVectorsTest {
         Optional.empty());
   }
 
-  /** What says something again. */
+  /** Returns a translation or read-back message. */
   private static MessageBody.Message again(Kind kind, MessageBody.Again what) {
     return new MessageBody.Message(
         kind,
@@ -155,7 +155,10 @@ class LineVectorsTest {
         Optional.of(what));
   }
 
-  /** Cells are written down, not computed: two machines may draw a covering differently. */
+  /**
+   * Returns the first terms. The cells are hard-coded, because two machines may compute different
+   * coverings.
+   */
   private static Terms terms(TestLine line) {
     return TermsDefaults.first(
             "north",
@@ -177,7 +180,7 @@ class LineVectorsTest {
         .build();
   }
 
-  /** 3 NM or 1,000 ft in its one zone. */
+  /** Returns the terms with separation minima of 3 NM or 1,000 ft in their only zone. */
   private static Terms withMinima(Terms terms) {
     return terms
         .draft()
@@ -195,7 +198,7 @@ class LineVectorsTest {
         .build();
   }
 
-  /** A little of everything that counts, of what is refused, and of what is void. */
+  /** Appends a sample of accepted, refused and void entries. */
   private static void history(TestLine line, Terms terms) {
     Voice north = line.voice("north");
     Voice south = line.voice("south");

@@ -27,7 +27,10 @@ import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** A party that says the longest of everything takes a bounded part of every node's memory. */
+/**
+ * Tests that a party that floods the line with the largest allowed statements uses a bounded amount
+ * of memory.
+ */
 @Isolated("measures the heap")
 class MemoryTest {
   private static final long MIB = 1 << 20;
@@ -36,7 +39,10 @@ class MemoryTest {
   private final TestLine line = TestLine.ofTwo();
   private Basis basis = line.basis();
 
-  /** Straight into the state: the test itself keeps nothing. */
+  /**
+   * Applies a statement directly to the state, so that the test line retains no copy that would
+   * distort the measurement.
+   */
   private Outcome say(String party, Body body, Lane lane) {
     Voice voice = line.voice(party);
     Statement said = line.draft(voice, body).basis(basis).in(lane).sign();
@@ -60,7 +66,7 @@ class MemoryTest {
     return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
   }
 
-  /** South says it so often; the code of the last. */
+  /** Submits the given number of statements from South and returns the last outcome code. */
   private String flood(int many, Lane lane, IntFunction<Body> next) {
     String last = "";
     for (int i = 0; i < many; i++) {

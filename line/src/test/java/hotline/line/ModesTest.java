@@ -21,7 +21,10 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What is said in an exercise changes nothing that is meant, and the other way round. */
+/**
+ * Tests that exercise and live statements do not affect each other under rules 2, and how rules 1
+ * differ.
+ */
 class ModesTest {
   private static final NoticeRef NOTICE = new NoticeRef(Places.entity(1), 1);
 

@@ -31,13 +31,16 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Notices: versions, states, owners, extents, and what they meet. */
+/** Tests the versions, states, ownership, extents and overlaps of notices. */
 class NoticeTest {
   private static final Extent HERE = Places.extent(46, 8, 10, 0);
 
   private final TestLine line = TestLine.ofTwo();
 
-  /** From every state, every word: what becomes of it is the table of NoticeState.next. */
+  /**
+   * Tries every state change from every state and compares the result with {@code
+   * NoticeState.next}.
+   */
   @Test
   void everyTransition() {
     for (NoticeState from : NoticeState.values()) {
@@ -117,7 +120,7 @@ class NoticeTest {
         .isEqualTo("notice-unknown");
   }
 
-  /** Rules 1 let terms and notices have more volumes than a commitment can open. */
+  /** Rules 1 allow terms and notices to have more volumes than a commitment can open. */
   @Test
   void whatIsAllowedCanBeOpened() {
     for (RulesVersion rules : RulesVersion.values()) {
@@ -274,7 +277,6 @@ class NoticeTest {
         .isEqualTo("wrong-mode");
   }
 
-  /** Against every pair of extents, one by one. */
   @Test
   void whatIsMetIsWhatOverlapsPairByPair() {
     Seeds.some(10)

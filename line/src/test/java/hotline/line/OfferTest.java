@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Several offers at once: counter-offers, scopes, who is asked, what ends what. */
+/** Tests concurrent offers: counter-offers, scopes, required signers, and what ends an offer. */
 class OfferTest {
   private static final Scope EAST = new Scope(Optional.of("east"), Optional.empty());
   private static final Scope WEST = new Scope(Optional.of("west"), Optional.empty());
