@@ -25,7 +25,8 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /**
- * Officers' signatures inside a node's statements: by whom, once, and from which entry to which.
+ * Tests officers' signatures inside a node's statements: which keys are valid, between which
+ * entries, and that a signature is used only once.
  */
 class OfficerTest {
   private static final Body TAKE = new WatchBody.Take("duty", "Anna");
@@ -151,7 +152,9 @@ class OfficerTest {
         .isEqualTo("unknown-key");
   }
 
-  /** Over random histories: the verdict is that of two sets and the uses kept beside the fold. */
+  /**
+   * Compares the outcomes with an independent model of enrolled keys, revoked keys and used nonces.
+   */
   @Test
   void anOfficerSaysWhatItsPartysRootKeyLetsIt() {
     Seeds.some(8)
@@ -228,7 +231,10 @@ class OfficerTest {
     return line.say(voice, line.draft(voice, body).by(Keyring.key(officer), nonce));
   }
 
-  /** Who signed an entry, asked now. */
+  /**
+   * Returns the name of the entry's signing officer according to the current state, "nobody" if
+   * there is none, or the refusal code.
+   */
   private String signer(Outcome outcome) {
     Statement statement = (Statement) Statements.parse(line.entries.get((int) outcome.index()));
     assertThat(statement.header().chain().lane()).isIn(Lane.URGENT, Lane.ROUTINE);

@@ -16,8 +16,9 @@ import java.util.StringJoiner;
 import org.junit.jupiter.api.Test;
 
 /**
- * The golden values of what officers sign, docs/format.md §§3 to 6. {@code -Dhotline.golden=write}
- * writes the file anew: a change of format or of a rule, to be decided on.
+ * Checks the test vectors for officers' signatures (docs/format.md §§3 to 6). {@code
+ * -Dhotline.golden=write} regenerates the file; use it only for a deliberate change of a format or
+ * rule.
  */
 class OfficerVectorsTest {
   private static final Path FILE = Path.of("../docs/vectors/officer-vectors.json");

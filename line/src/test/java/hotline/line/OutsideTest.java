@@ -19,7 +19,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Which running notices are told that what was agreed has changed. */
+/**
+ * Tests which live notices are reported as excluded, or as permitted again, after a party changes
+ * its status.
+ */
 class OutsideTest {
   private static final Scope EAST = new Scope(Optional.of("east"), Optional.empty());
   private static final Scope SURVEY = new Scope(Optional.empty(), Optional.of("survey"));
@@ -127,7 +130,10 @@ class OutsideTest {
     assertThat(entities(now().again())).containsExactly(first);
   }
 
-  /** Over random words: outside is exactly what some party's own word restricts, whoever asks. */
+  /**
+   * Checks on random histories that a notice is excluded exactly when some party's current status
+   * restricts it.
+   */
   @Test
   void outsideIsWhatSomePartysWordThatCountsRestricts() {
     Seeds.some(20).forEach(seed -> restrictedAtRandom(Chance.of(seed), TestLine.ofTwo()));

@@ -31,7 +31,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Every limit is the speaker's own: nothing that one party says uses up the room of another. */
+/**
+ * Tests that limits apply per party under rules 2, so that one party cannot use up another's
+ * allowance.
+ */
 class OwnLimitsTest {
   private static TestLine ofThree(RulesVersion rules) {
     return TestLine.under(rules, "east", "north", "south");
@@ -56,7 +59,10 @@ class OwnLimitsTest {
         .containsAll(two ? List.of("south", "the latest", "east 1") : List.of("east 0"));
   }
 
-  /** The zone's status cannot take the place of those of the whole line that are announced. */
+  /**
+   * A status for one zone cannot replace the statuses announced for the whole line, so East stays
+   * at its limit.
+   */
   @ParameterizedTest
   @EnumSource
   void offers(RulesVersion rules) {
@@ -126,7 +132,7 @@ class OwnLimitsTest {
     return new StatementId(line.accepted("south", MessageBody.Message.bare(Kind.STOP)).id());
   }
 
-  /** A node says DELIVERED by itself, also of messages that never come into the record. */
+  /** A node sends DELIVERED automatically, even for messages that never reach the record. */
   @ParameterizedTest
   @EnumSource
   void acceptancesThatPrecedeTheirStop(RulesVersion rules) {
@@ -148,7 +154,7 @@ class OwnLimitsTest {
     assertThat(isAcceptedBeforeItIsRecorded(line)).isEqualTo(rules.has(RulesVersion.TWO));
   }
 
-  /** What the record has forgotten fills the same room. */
+  /** Receipts for messages that have been evicted from the state count towards the same limit. */
   @Test
   void acceptancesAfterAFloodOfLineChecks() {
     TestLine line = TestLine.under(RulesVersion.TWO);
@@ -172,7 +178,10 @@ class OwnLimitsTest {
     return line.say(north, line.draft(north, body).in(Lane.URGENT)).code();
   }
 
-  /** South's STOP and North's answer to it both go directly; the record takes the answer first. */
+  /**
+   * Records North's acknowledgement before South's STOP, and returns whether it is still attached
+   * to the STOP.
+   */
   private static boolean isAcceptedBeforeItIsRecorded(TestLine line) {
     Voice south = line.voice("south");
     var stop = line.draft(south, MessageBody.Message.bare(Kind.STOP)).sign();
@@ -204,7 +213,7 @@ class OwnLimitsTest {
     return new FileBody.Close(file, "", Optional.empty());
   }
 
-  /** 8 MiB of a node's memory are for what one party says there. */
+  /** Each party's texts in files may use 8 MiB of a node's memory. */
   @ParameterizedTest
   @EnumSource
   void textsOfCases(RulesVersion rules) {

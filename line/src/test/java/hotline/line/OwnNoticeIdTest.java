@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Nobody takes a notice from another party by declaring under its id first. */
+/** Tests that a party cannot take over another party's notice by declaring the same id first. */
 class OwnNoticeIdTest {
   private static final Extent HERE = Places.extent(46, 8, 10, 0);
   private static final Extent FAR = Places.extent(-40, 170, 10, 0);
@@ -30,7 +30,9 @@ class OwnNoticeIdTest {
     return line.say(party, body).code();
   }
 
-  /** The host has North's signed NOTICE before that has its place. */
+  /**
+   * The host sees North's signed NOTICE before it is recorded, and so could declare the id first.
+   */
   @Test
   void bothDeclarationsCount() {
     for (RulesVersion rules : RulesVersion.values()) {
@@ -60,7 +62,9 @@ class OwnNoticeIdTest {
     assertThat(say("north", Places.declare(1, 1, HERE))).isEqualTo("notice-ended");
   }
 
-  /** Each notice stands under an id of its own, so that nobody's words miss the one they mean. */
+  /**
+   * Each notice is stored under a unique id, so that references by other parties are unambiguous.
+   */
   @Test
   void othersNameEachByTheIdUnderWhichItStands() {
     line.accepted("south", Places.declare(1, 1, FAR));

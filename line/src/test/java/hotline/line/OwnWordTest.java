@@ -27,14 +27,14 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /**
- * Over random talks of terms, status, offers and vetoes: nobody's word is made, changed or removed
- * by another, and in force is what all have signed. What was said is read from the record itself
- * ({@link Spokesman}), not from the fold.
+ * Checks on random negotiations of terms, statuses, offers and vetoes that no party can create,
+ * change or remove another's statements, and that terms are in force only if all have signed. The
+ * expected values come from the record ({@link Spokesman}), not from the computed state.
  */
 class OwnWordTest {
   private static final int STATEMENTS = 120;
 
-  /** What belongs to one party alone. */
+  /** The part of the state that belongs to a single party. */
   private record Own(
       List<ChannelStatus> said,
       List<Contradiction> contradictions,
@@ -101,7 +101,8 @@ class OwnWordTest {
   }
 
   /**
-   * Another's statement changes what is a party's own only by completing what that party signed.
+   * Asserts that another party's statement changes this party's state only by completing something
+   * that this party signed.
    */
   private static void onlyItsOwnOfferBinds(
       Spokesman record, Outcome outcome, Own before, Own after) {
@@ -135,7 +136,10 @@ class OwnWordTest {
         : Optional.empty();
   }
 
-  /** A party ends another's offer by a refusal that is asked for, or by what both have signed. */
+  /**
+   * Asserts that a party ends another's offer only by a refusal as a required signer, or through
+   * something that both have signed.
+   */
   private static void offersEndedByOthers(
       TestLine line, String speaker, List<Offer> before, Outcome outcome) {
     boolean newTerms = outcome.effects().stream().anyMatch(TermsEffect.InForce.class::isInstance);
@@ -171,7 +175,10 @@ class OwnWordTest {
     }
   }
 
-  /** Every word, signature, acceptance and veto of the state is in the record, by its party. */
+  /**
+   * Asserts that every status, acceptance and veto in the state matches a recorded statement of its
+   * party.
+   */
   private static void everyWordIsItsPartys(TestLine line, Spokesman record) {
     for (String party : line.genesis.parties()) {
       List<ChannelStatus> words = new ArrayList<>(line.state.statuses().said(party));

@@ -18,7 +18,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Places and notices for tests: whole degrees, whole minutes, whole levels. */
+/**
+ * Creates positions, extents and notices for tests from whole degrees, minutes and thousands of
+ * feet.
+ */
 final class Places {
   static final long MINUTE_US = 60_000_000;
   private static final long DEGREE = 1_000_000_000;
@@ -30,7 +33,7 @@ final class Places {
     return new Position(lat * DEGREE, lng * DEGREE);
   }
 
-  /** Cells of level 10 or coarser around a position of whole degrees. */
+  /** Returns cells of level 10 or coarser that cover a circle around the position. */
   static synchronized Cells cells(int lat, int lng, int radiusKm) {
     return CELLS.computeIfAbsent(
         List.of(lat, lng, radiusKm),
@@ -49,7 +52,7 @@ final class Places {
     return new ReferencePoint(name, "Point " + name, position(lat, lng));
   }
 
-  /** Some 5 km around a place, one flight level of 1,000 ft, ten minutes. */
+  /** Returns an extent of about 5 km radius, 1,000 ft height and ten minutes' duration. */
   static Extent extent(int lat, int lng, int level, long minute) {
     long startUs = TestLine.NOON_US + minute * MINUTE_US;
     return new Extent(

@@ -12,7 +12,7 @@ import hotline.record.statement.StatementId;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** All that can be read of a state, as text: two states are alike iff their portraits are. */
+/** Renders the observable content of a state as text, so that tests can compare two states. */
 final class Portrait {
   private Portrait() {}
 

@@ -23,8 +23,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /**
- * What becomes of proposed terms: agreed for later, begun, vetoed, withdrawn, let lapse. What rules
- * 1 say of their times is in {@link TimesTest}.
+ * Tests the life cycle of proposed terms: agreed for a later time, begun, vetoed, withdrawn or
+ * lapsed. {@link TimesTest} covers their timing under rules 1.
  */
 class ProposalTest {
   private static final long HOUR_US = 3600 * TestLine.SECOND_US;

@@ -14,13 +14,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A line on which north can say something of every kind from BREACH on, and it counts. */
+/**
+ * Provides sample statements about breaches, incidents, cases and third parties, and prepares a
+ * line that accepts them from North.
+ */
 final class Quarrel {
   static final EventTime TIME = new EventTime(TestLine.NOON_US, TestLine.NOON_US);
 
   private Quarrel() {}
 
-  /** Brings the line there. */
+  /** Records the breach, files and items that {@link #bodies} refers to. */
   static void prepare(TestLine line) {
     line.accepted("south", breach("north"));
     StatementId incident = id(line.accepted("south", incident()));
@@ -34,7 +37,7 @@ final class Quarrel {
     line.accepted("south", new FileBody.Close(over, "done", Optional.empty()));
   }
 
-  /** One body of each kind, for north. */
+  /** Returns one body of each kind for North to submit. */
   static List<Body> bodies(TestLine line) {
     LineState state = line.state;
     StatementId breach = state.breaches().all().getFirst().id();

@@ -31,11 +31,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** What holds of every history of a quarrel. */
+/** Tests properties of random histories of breaches, incidents and cases. */
 class QuarrelPropertiesTest {
   private static final int STATEMENTS = 400;
 
-  /** Codes that only thousands of statements, or other terms, run into; see the tests of each. */
+  /**
+   * Refusal codes that need thousands of statements or different terms. Dedicated tests cover them.
+   */
   private static final Set<String> BOUNDS =
       Set.of(
           "ledger-full",
@@ -60,7 +62,7 @@ class QuarrelPropertiesTest {
                 .toList());
   }
 
-  /** Nobody's word is made, changed or removed by another; and none is ever removed at all. */
+  /** No party can create, change or remove another's contributions, and none is ever removed. */
   @Test
   void aStatementAddsToTheWordsOfItsSpeakerAndToNobodyElses() {
     Seeds.some(6)
@@ -88,7 +90,7 @@ class QuarrelPropertiesTest {
         });
   }
 
-  /** Against another reckoning, from the statements alone. */
+  /** Compares the state of each motion with an independent model built from the statements. */
   @Test
   void agreedIsWhatAllHaveSignedAndNothingElse() {
     Set<Motion.State> seen = EnumSet.noneOf(Motion.State.class);
@@ -109,7 +111,7 @@ class QuarrelPropertiesTest {
                   .as("seed %d, %s", seed, id)
                   .isEqualTo(state));
         });
-    // One short history may agree on nothing; all of them together do not.
+    // A single history may reach no agreement, so check this only when all seeds are run.
     if (System.getProperty("seed") == null) {
       assertThat(seen).containsAll(EnumSet.allOf(Motion.State.class));
     }
@@ -176,7 +178,6 @@ class QuarrelPropertiesTest {
         });
   }
 
-  /** What has ended stays as it ended, whatever is said after. */
   @Test
   void whatHasEndedStaysEnded() {
     Seeds.some(10)

@@ -22,7 +22,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What parties that quarrel say, by chance: mostly of what is there, now and then of anything. */
+/**
+ * Generates random statements about breaches, incidents, cases and third parties. Most refer to
+ * existing items, and some to arbitrary ids.
+ */
 final class Quarrels {
   private static final Kind[] EXHIBITS = {
     Kind.INCIDENT, Kind.ACCOUNT, Kind.EVIDENCE, Kind.DISCLOSURE, Kind.CLAIM
@@ -39,7 +42,7 @@ final class Quarrels {
     this.chance = chance;
   }
 
-  /** Something for a party to say. */
+  /** Returns a random body for the party to submit. */
   Body body(String party) {
     look();
     return switch ((int) chance.between(0, 16)) {
@@ -71,7 +74,10 @@ final class Quarrels {
     }
   }
 
-  /** The id of something of one of these kinds, if there is any; else of anything. */
+  /**
+   * Usually returns the id of a recent accepted statement of one of these kinds, and otherwise an
+   * arbitrary id.
+   */
   private StatementId one(Kind... kinds) {
     Kind[] of = chance.oneIn(20) ? Kind.values() : kinds;
     List<StatementId> known =
@@ -212,7 +218,10 @@ final class Quarrels {
         : new FileBody.DueDone(one(Kind.DUE), "done");
   }
 
-  /** Of the newest file mostly, so that now and then all say it. */
+  /**
+   * Returns a CLOSE or REOPEN of a recent file, so that occasionally all parties close the same
+   * file.
+   */
   private Body closing() {
     StatementId file = file();
     return chance.oneIn(4)

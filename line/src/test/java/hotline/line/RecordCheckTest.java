@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 import org.junit.jupiter.api.Test;
 
-/** What a stranger finds in a record, with real signatures. */
+/** Tests third-party verification of a record, using real signatures. */
 class RecordCheckTest {
   private final TestLine line = TestLine.of(true, "north", "south");
 
@@ -39,7 +39,7 @@ class RecordCheckTest {
     assertThat(summary.refusals()).containsExactly(Map.entry("post-unknown", 1L));
   }
 
-  /** The log is re-made around the forged entry, as a lying host would. */
+  /** The Merkle tree is rebuilt around the forged entry, as a dishonest host would do. */
   @Test
   void aValidlyLoggedButForgedEntryIsNamed() {
     for (int at = 0; at < line.entries.size(); at++) {
