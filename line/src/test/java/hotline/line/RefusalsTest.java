@@ -16,7 +16,10 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Codes are stable and distinct, and sentences say what to do. */
+/**
+ * Checks that refusal codes are distinct and well formed, and that each refusal message says what
+ * to do.
+ */
 class RefusalsTest {
   private static final StatementId ID = StatementId.of(new byte[32]);
 

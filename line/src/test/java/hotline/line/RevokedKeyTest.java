@@ -17,7 +17,10 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
-/** Each key of a party can be ended, and no terms bring it back. */
+/**
+ * Tests that a party can always revoke its own keys, and that new terms cannot reinstate a revoked
+ * key.
+ */
 class RevokedKeyTest {
   private static final PublicKey STOLEN = TestLine.key("north/stolen");
 

@@ -19,8 +19,8 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /**
- * Whatever a party says and however often its node starts: it can revoke each of its keys, a node
- * that starts can say STOP, and nothing that stands in the record is recorded again.
+ * Tests that, after any number of statements and node restarts, a party can still revoke each of
+ * its keys, a restarted node can send STOP, and no statement is recorded twice.
  */
 class RoomPropertiesTest {
   private static final int STEPS = 2_000;
@@ -30,7 +30,7 @@ class RoomPropertiesTest {
     Seeds.some(1).forEach(seed -> new Story(seed).tell());
   }
 
-  /** One history of North. */
+  /** One random history of North's key changes and restarts. */
   private static final class Story {
     private final TestLine line = TestLine.under(RulesVersion.TWO);
     private final List<PublicKey> keys = new ArrayList<>();
@@ -93,7 +93,9 @@ class RoomPropertiesTest {
       }
     }
 
-    /** Each word of a root key has a chain of its own. */
+    /**
+     * Submits a key statement with North's root key in a new chain, and returns the outcome code.
+     */
     private String word(KeyBody body) {
       line.root("north").reincarnate(1_000_000 + made++);
       return line.say(line.root("north"), body).code();

@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Rules change at an entry, by terms that all sign, and what was said before stays as it was. */
+/**
+ * Tests that the rules version changes at a specific entry, through terms that all parties sign,
+ * without affecting earlier entries.
+ */
 class RulesVersionTest {
   private static final TermsBody KNOWN = new TermsBody.KnowRules(2);
 
@@ -122,7 +125,10 @@ class RulesVersionTest {
     assertThat(two.encoded().encode()[1]).isEqualTo((byte) 2);
   }
 
-  /** As a newer program writes them: the version is their last byte. */
+  /**
+   * Returns a proposal of rules 3 as a newer program would encode it. The version is the last byte
+   * of the terms.
+   */
   private TermsBody beyond() {
     byte[] terms = moving().encode();
     terms[terms.length - 1] = 3;

@@ -3,7 +3,10 @@ package hotline.line;
 import hotline.testkit.Suite;
 import java.util.stream.LongStream;
 
-/** The seeds of properties over whole histories, which are the most expensive ones here. */
+/**
+ * Supplies seeds for property tests over whole histories, which are the slowest tests of this
+ * module.
+ */
 final class Seeds {
   private Seeds() {}
 

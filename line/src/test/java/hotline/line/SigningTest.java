@@ -20,7 +20,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Signing, vetoing and retracting: every short history, against an oracle of its own. */
+/**
+ * Compares every short sequence of agreements, vetoes and retractions with an independent model.
+ */
 class SigningTest {
   private static final List<String> PARTIES = List.of("east", "north", "south");
 
@@ -37,7 +39,7 @@ class SigningTest {
           .flatMap(party -> List.of(Act.values()).stream().map(act -> new Step(party, act)))
           .toList();
 
-  /** What has to come of one proposal of north's, said in a few lines. */
+  /** A minimal model that predicts the outcomes for one proposal by North. */
   private static final class Oracle {
     private final Set<String> needs;
     private final Set<String> signed = new TreeSet<>(Set.of("north"));
@@ -77,7 +79,7 @@ class SigningTest {
 
   @Test
   void everyShortHistoryWhenAllMustAgree() {
-    // Newer rules have no room for so many texts of one party.
+    // Under newer rules, this many texts would exceed a party's text budget.
     TestLine line = TestLine.under(RulesVersion.ONE, "east", "north", "south");
     exhaust(line, Set.copyOf(PARTIES), 4);
   }
@@ -121,7 +123,10 @@ class SigningTest {
     }
   }
 
-  /** All of exactly this length: each shorter one is the beginning of some. */
+  /**
+   * Returns all sequences of exactly this length. Every shorter sequence is a prefix of one of
+   * them.
+   */
   private static List<List<Step>> histories(int length) {
     List<List<Step>> all = List.of(List.of());
     for (int i = 0; i < length; i++) {

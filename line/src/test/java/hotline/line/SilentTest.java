@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Observers and witnesses of the terms: nothing that they say counts, whatever it is. */
+/** Tests that every statement by an observer or witness is refused. */
 class SilentTest {
   private static final String OBSERVER = "council";
   private static final String WITNESS = "osce";
@@ -42,7 +42,7 @@ class SilentTest {
     assertThat(tried).isEqualTo(EnumSet.allOf(Kind.class));
   }
 
-  /** Before any terms name them, and after none do any more, they are strangers. */
+  /** An observer's or witness's key is known only while the terms name it. */
   @Test
   void whoIsNotNamedOrDoesNotSignIsAStranger() {
     Row begin = rows().getFirst();
@@ -62,7 +62,7 @@ class SilentTest {
     assertThat(code(WITNESS, begin, Lane.ROUTINE)).isEqualTo("unknown-key");
   }
 
-  /** A host that records one all the same has done what it must not; the state stays as it was. */
+  /** If a host wrongly records an observer's statement, the state does not change. */
   @Test
   void inTheRecordItIsVoid() {
     letIn();
@@ -75,7 +75,7 @@ class SilentTest {
     assertThat(line.terms()).isEqualTo(before);
   }
 
-  /** A receipt counts parties alone; a witness beside them changes nothing. */
+  /** The quorum counts only parties. */
   @Test
   void aWitnessIsNeverCounted() {
     int before = line.terms().quorum();
@@ -97,7 +97,7 @@ class SilentTest {
             .build());
   }
 
-  /** Something of every kind; what it says is as good as a party's. */
+  /** Returns statements of every kind, with content that would be valid from a party. */
   private static List<Row> rows() {
     TestLine other = EveryKind.prepared(List.copyOf(Clauses.SAFETY_MINIMUM));
     List<Row> rows = new ArrayList<>();

@@ -10,7 +10,7 @@ import hotline.record.signature.PublicKey;
 import hotline.testkit.Chance;
 import org.junit.jupiter.api.Test;
 
-/** A snapshot and the entries after it give the state that all entries give. */
+/** Tests that a snapshot plus the later entries gives the same state as a replay of all entries. */
 class SnapshotPropertiesTest {
   private record Both(LineState state, Statistics statistics) {}
 

@@ -21,7 +21,10 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Who said what, read from a record's bytes: what a fold over it is held against. */
+/**
+ * Reads from the raw record which party signed what, as an independent reference for checking the
+ * computed state.
+ */
 final class Spokesman {
   /** An accepted statement. */
   record Said(String party, Body body, long timeUs) {}
@@ -36,7 +39,7 @@ final class Spokesman {
     this.line = line;
   }
 
-  /** Takes the entry with this outcome. */
+  /** Reads the entry that has this outcome, if it was accepted. */
   void heard(Outcome outcome) {
     if (outcome.verdict() != Verdict.ACCEPTED) {
       return;
@@ -89,22 +92,22 @@ final class Spokesman {
     return signing.by().size() == line.genesis.parties().size();
   }
 
-  /** What an accepted statement says. */
+  /** Returns the accepted statement with this id. */
   Said said(StatementId id) {
     return Objects.requireNonNull(said.get(id), "not in the record");
   }
 
-  /** Who has signed terms since they were proposed. */
+  /** Returns the parties that have signed the terms since they were proposed. */
   SortedSet<String> signers(Hash terms) {
     return Objects.requireNonNull(signatures.get(terms.hex()), "not proposed").by();
   }
 
-  /** Others are in force: what was signed for instead of those before is over. */
+  /** Discards all proposals. Call this when new terms take effect. */
   void forgetProposals() {
     signatures.clear();
   }
 
-  /** Holds a word of the state against the statement that it is by. */
+  /** Asserts that a status in the state matches the statement that set it. */
   void assertSays(ChannelStatus word) {
     switch (said(word.statement()).body()) {
       case StatusBody.State state ->

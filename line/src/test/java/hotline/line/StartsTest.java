@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** A node may start as often as it likes; see {@link Chains}. */
+/** Tests that a node can restart any number of times under rules 2. See {@link Chains}. */
 class StartsTest {
   private static final int STARTS = ChainHeads.INCARNATIONS_MAX + 10;
 
@@ -34,7 +34,7 @@ class StartsTest {
     assertThat(line.outcomes.getLast().code()).isEqualTo("chains-full");
   }
 
-  /** The last chain that a node could begin still carries its word that it knows rules 2. */
+  /** The node declares support for rules 2 on the last chain that it was able to begin. */
   @Test
   void aLineThatMovesToRulesTwoHasRoomAgain() {
     TestLine line = TestLine.under(RulesVersion.ONE);

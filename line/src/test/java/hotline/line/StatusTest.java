@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Each party's own word on the channel, and offers to restore it. */
+/** Tests each party's channel status, and offers to restore the channel. */
 class StatusTest {
   private static final Condition ONLY_TRANSIT =
       new Condition(
@@ -141,8 +141,8 @@ class StatusTest {
   }
 
   /**
-   * Whatever one party says alone, in any order, from any state in which the other has nothing half
-   * agreed: it changes nothing that is the other's, or both's.
+   * Starting from any state in which South has no pending agreement, no sequence of North's
+   * statements changes South's state or the shared terms.
    */
   @Test
   void onePartyAloneChangesNeitherTermsNorAnothersStatusNorAnswersForIt() {
@@ -160,7 +160,10 @@ class StatusTest {
         });
   }
 
-  /** South's last words: a status of its own ends its offer, a refusal every proposal. */
+  /**
+   * Ends everything that South has partly agreed to: a new status ends its offers, and each
+   * proposal is withdrawn or refused.
+   */
   private static void takeBackWhatIsHalfAgreed(TestLine line) {
     line.nowUs += 1000 * TestLine.SECOND_US;
     line.accepted("south", status(ChannelState.SUSPENDED, 0));
@@ -173,7 +176,7 @@ class StatusTest {
     }
   }
 
-  /** What belongs to South, or to both, in a line of North and South. */
+  /** Renders the state that belongs to South, or to both parties, as text. */
   private static String ofSouth(LineState state) {
     return state.agreement().inForce().map(now -> now.hash().hex()).orElse("none")
         + state.statuses().said("south")

@@ -27,7 +27,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Every kind in every situation of the channel: what a suspension refuses, and nothing else. */
+/**
+ * Tests exactly which kinds of statement a suspension refuses, for every combination of statuses.
+ */
 class SuspensionTest {
   private static final Scope EAST = new Scope(Optional.of("east"), Optional.empty());
   private static final Scope WEST = new Scope(Optional.of("west"), Optional.empty());
@@ -37,7 +39,10 @@ class SuspensionTest {
       new Scope(Optional.of("east"), Optional.of("transit"));
   private static final Scope SURVEY_IN_EAST = new Scope(Optional.of("east"), Optional.of("survey"));
 
-  /** What is refused when the terms let nothing pass that they need not, and can be placed. */
+  /**
+   * Statements that have a location and are refused in a suspension when the terms allow only the
+   * safety minimum.
+   */
   private static final Set<String> PLACED =
       Set.of(
           "NOTICE",
@@ -47,10 +52,10 @@ class SuspensionTest {
           "QUERY about notices",
           "TEXT about notices");
 
-  /** What names no notice. */
+  /** Statements that refer to no notice and so have no location. */
   private static final Set<String> UNPLACED = Set.of("QUERY", "TEXT");
 
-  /** What passes nevertheless if the terms list it. */
+  /** Statements that the default terms allow during a suspension. */
   private static final Set<String> TALK =
       Set.of("QUERY", "TEXT", "QUERY about notices", "TEXT about notices");
 
@@ -126,7 +131,7 @@ class SuspensionTest {
           new Situation("zone restored by offer", Bars.WHAT_IS_NOT, restored(EAST)));
 
   private record Situation(String name, Bars bars, Consumer<TestLine> bring) {
-    /** North's rows that are refused in it as suspended. */
+    /** Returns the names of North's statements that are refused as suspended in this situation. */
     private Set<String> refused(List<Kind> survives) {
       TestLine line = EveryKind.prepared(survives);
       bring.accept(line);
@@ -191,7 +196,9 @@ class SuspensionTest {
         .isEqualTo("ok");
   }
 
-  /** What a suspension refuses, as docs/rules.md has it: kinds with the same answers in one row. */
+  /**
+   * Checks the suspension table in docs/rules.md, in which kinds with the same results share a row.
+   */
   @Test
   void theDocumentSaysTheSame() throws IOException {
     List<Set<String>> columns =

@@ -25,7 +25,7 @@ import hotline.testkit.Chance;
 import java.util.List;
 import java.util.Optional;
 
-/** What parties say by chance of terms, of their channel and of restoring it. */
+/** Generates random statements about terms, channel statuses and offers. */
 final class Talks {
   private final TestLine line;
   private final Chance chance;
@@ -35,7 +35,7 @@ final class Talks {
     this.chance = chance;
   }
 
-  /** A status, an offer, or an answer to one. */
+  /** Returns a status, an offer or an answer to an offer. */
   Body status() {
     List<Offer> known = line.state.statuses().offers();
     List<Offer> open = known.stream().filter(Offer::isOpen).toList();
@@ -94,7 +94,7 @@ final class Talks {
                                 new HeightBand(Datum.STANDARD_PRESSURE, 5_000, 20_000))))));
   }
 
-  /** A proposal of terms, or an answer to one. */
+  /** Returns a proposal of terms or an answer to one. */
   Body terms(String party) {
     List<Proposal> proposals = line.state.agreement().proposals();
     if (!proposals.isEmpty() && !chance.oneIn(4)) {
@@ -118,7 +118,10 @@ final class Talks {
         : Optional.of(line.nowUs + chance.between(0, 20) * TestLine.SECOND_US);
   }
 
-  /** The terms in force with another reply time, which tells proposals apart. */
+  /**
+   * Returns a random variation of the current terms. The reply deadline varies so that proposals
+   * differ.
+   */
   private Terms next(TermsInForce now, String party) {
     Terms old = now.terms();
     Times times = old.times();

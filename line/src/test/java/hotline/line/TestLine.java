@@ -32,7 +32,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A line in memory: voices, a log, and the fold over it. */
+/**
+ * An in-memory line for tests, with signers for each party, a record and the state computed from
+ * it.
+ */
 final class TestLine {
   static final long NOON_US = 1_800_000_000_000_000L;
   static final long SECOND_US = 1_000_000;
@@ -70,32 +73,38 @@ final class TestLine {
     }
   }
 
-  /** Before its first entry. */
+  /** Creates a line with an empty record under the newest rules. */
   static TestLine unfounded(boolean signed, String... parties) {
     return unfounded(RulesVersion.NEWEST, signed, parties);
   }
 
-  /** Under these rules, before its first entry. */
+  /** Creates a line with an empty record under the given rules. */
   static TestLine unfounded(RulesVersion rules, boolean signed, String... parties) {
     return new TestLine(rules, List.of(parties), signed);
   }
 
-  /** North and South under these rules, with terms in force and every chain begun. */
+  /**
+   * Creates a line of North and South under the given rules, with terms in force and every chain
+   * begun.
+   */
   static TestLine under(RulesVersion rules) {
     return under(rules, false);
   }
 
-  /** As {@link #under(RulesVersion)}. */
+  /**
+   * Creates a line like {@link #under(RulesVersion)}, with real signatures if {@code signed} is
+   * true.
+   */
   static TestLine under(RulesVersion rules, boolean signed) {
     return unfounded(rules, signed, "north", "south").begun();
   }
 
-  /** As {@link #under(RulesVersion)}, with these parties. */
+  /** Creates a line like {@link #under(RulesVersion)} with the given parties. */
   static TestLine under(RulesVersion rules, String... parties) {
     return unfounded(rules, false, parties).begun();
   }
 
-  /** With terms in force and every chain begun. */
+  /** Creates a line of the given parties, with terms in force and every chain begun. */
   static TestLine of(boolean signed, String... parties) {
     return unfounded(signed, parties).begun();
   }
@@ -107,7 +116,7 @@ final class TestLine {
     return this;
   }
 
-  /** North and South, with statements that are vouched for. */
+  /** Creates a line of North and South that skips signing and treats signatures as verified. */
   static TestLine ofTwo() {
     return of(false, "north", "south");
   }
@@ -158,7 +167,7 @@ final class TestLine {
     return Keyring.key(name).publicKey();
   }
 
-  /** Everyone signs these terms with the root key. */
+  /** Makes every party sign the terms with its root key. */
   void agree(Terms terms) {
     List<Voice> all = List.copyOf(roots.values());
     accepted(all.getFirst(), new TermsBody.Propose(new CborBytes(terms.encode())));
@@ -185,7 +194,7 @@ final class TestLine {
     return state.terms().orElseThrow();
   }
 
-  /** What a well-behaved node would sign now. */
+  /** Advances the clock by one second and returns the draft that a correct node would sign. */
   Voice.Draft draft(Voice voice, Body body) {
     nowUs += SECOND_US;
     return voice
@@ -246,7 +255,7 @@ final class TestLine {
                 .flatMap(key -> Keyring.vouch(statement, key)));
   }
 
-  /** An entry of this line for another fold over it. */
+  /** Returns the entry at the index, for replay into another state. */
   Entry entry(int index) {
     return new Entry(
         index,

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Third parties: who can reach them, and what was handed on. */
+/** Tests statements about who can reach a third party and what was relayed to it. */
 class ThirdPartyTest {
   private static final To CIVIL = new To.ThirdParty("civil");
   private static final To TOWER = new To.Unit("Tower 2");

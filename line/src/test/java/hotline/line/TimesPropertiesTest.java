@@ -30,8 +30,9 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /**
- * One party signs any time, holds statements back and lets them go together. The others' clocks are
- * right, and they take back what has lapsed, as their nodes do.
+ * Tests the rules against one party that signs arbitrary times, withholds statements and submits
+ * them in bursts. The other parties have correct clocks and withdraw lapsed offers, as real nodes
+ * do.
  */
 class TimesPropertiesTest {
   private static final long HOUR_US = 3600 * TestLine.SECOND_US;
@@ -197,7 +198,7 @@ class TimesPropertiesTest {
       spokenUs.put(party, line.nowUs);
     }
 
-    /** Which honest parties are suspended, whatever time that bears. */
+    /** Tracks which honest parties are suspended, regardless of the time that the status states. */
     private void seen(Outcome outcome) {
       for (Effect effect : outcome.effects()) {
         if (effect instanceof StatusEffect.StatusChanged(ChannelStatus word)
