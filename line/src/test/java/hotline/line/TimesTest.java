@@ -19,7 +19,10 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** A party signs any time from 1970 to 9999; what that does to the others, under each rules. */
+/**
+ * Tests, under each rules version, how other parties are affected when a party signs an arbitrary
+ * time from 1970 to 9999.
+ */
 class TimesTest {
   private static final long HOUR_US = 3600 * TestLine.SECOND_US;
   private static final long DAY_US = 24 * HOUR_US;
@@ -200,7 +203,10 @@ class TimesTest {
     }
   }
 
-  /** Says it in a new chain, which may begin at any time. */
+  /**
+   * Submits the body with the given time in a new chain, which may begin at any time, and returns
+   * the outcome code.
+   */
   private static String codeAt(TestLine line, String party, Body body, long us) {
     Voice voice = line.voice(party);
     voice.reincarnate(line.entries.size() + 1000L);

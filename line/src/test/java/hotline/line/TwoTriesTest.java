@@ -23,7 +23,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Nobody keeps another party from planning: not with what is no news, not with a flood of news. */
+/**
+ * Tests that under rules 2 no party can keep another's notices stale, either with irrelevant
+ * updates or with a flood of relevant ones.
+ */
 class TwoTriesTest {
   private static final Extent HERE = Places.extent(46, 8, 10, 0);
 
@@ -86,7 +89,7 @@ class TwoTriesTest {
     }
   }
 
-  /** Between any two tries of North, South changes what lies everywhere, and its status. */
+  /** Between North's attempts, South changes its worldwide notices and its status. */
   @Test
   void againstAnyFloodTheSecondTryCounts() {
     line.accepted("north", Places.declare(1, 1, HERE));
@@ -136,7 +139,7 @@ class TwoTriesTest {
     assertThat(declare(line, 2, read)).isEqualTo("ok");
   }
 
-  /** Under rules 1 the 10,001st ends all planning of the others. */
+  /** Under rules 1, the 10,001st overlapping notice prevents the other parties from planning. */
   @Test
   void wideNoticesStopNobody() {
     line.accepted("north", Places.declare(1, 1, HERE));
@@ -155,7 +158,10 @@ class TwoTriesTest {
         .code();
   }
 
-  /** Six cells are the world; all heights; a day. */
+  /**
+   * Returns an extent that covers the whole world (six face cells) at all heights for 1,000
+   * minutes.
+   */
   static Extent everywhere(int minute) {
     long[] faces = new long[6];
     for (int i = 0; i < faces.length; i++) {
@@ -168,7 +174,6 @@ class TwoTriesTest {
         new TimeInterval(startUs, startUs + 1_000 * Places.MINUTE_US));
   }
 
-  /** The answer is that of asking every notice, whatever the basis. */
   @Test
   void whatIsStaleIsWhatEveryPairSays() {
     Seeds.some(4)
@@ -206,7 +211,8 @@ class TwoTriesTest {
   }
 
   /**
-   * South declares, amends, amends by nothing or ends; {@code since}: what counts, from when on.
+   * Makes South declare, amend, redeclare unchanged or end a random notice. Updates {@code since},
+   * which maps each live notice to the index of its last real change.
    */
   private static void change(TestLine line, Chance chance, Map<Notice, Long> since) {
     long entity = chance.between(1, 1_500);

@@ -19,7 +19,7 @@ import hotline.record.statement.Statements;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** A node that speaks: keeps its chains, and signs whatever a test asks for. */
+/** A simulated node that tracks its chains and signs whatever a test requests. */
 final class Voice {
   final String party;
   final String node;
@@ -38,7 +38,7 @@ final class Voice {
     this.incarnation = new Incarnation(incarnation, incarnation);
   }
 
-  /** Begins another life of its outbox. */
+  /** Starts new chains under a new incarnation, as after a restart. */
   void reincarnate(long bits) {
     incarnation = new Incarnation(bits, bits);
     next = 0;
@@ -46,7 +46,7 @@ final class Voice {
     nextUrgent = 0;
   }
 
-  /** Goes on after a statement that is recorded. */
+  /** Advances the chain past a recorded statement. */
   void recorded(Statement statement) {
     Header header = statement.header();
     if (!header.chain().incarnation().equals(incarnation)) {
@@ -66,7 +66,7 @@ final class Voice {
     return new Draft(body.kind().code(), body.content(), timeUs).in(lane);
   }
 
-  /** A statement before it is signed; every part can be made wrong. */
+  /** An unsigned statement. Tests can overwrite its fields to make it invalid. */
   final class Draft {
     int kind;
     CborMap content;
@@ -118,7 +118,7 @@ final class Voice {
       return this;
     }
 
-    /** Signed inside by an officer, at the time of the statement. */
+    /** Adds an officer's signature with the time of the statement. */
     Draft by(Signer person, long nonce) {
       return by(person, nonce, timeUs);
     }

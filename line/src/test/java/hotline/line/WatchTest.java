@@ -9,7 +9,7 @@ import hotline.record.statement.StatementId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Taking the watch and handing it over. */
+/** Tests taking and handing over the watch. */
 class WatchTest {
   private static final StatementId OPEN = StatementId.of(new byte[32]);
 

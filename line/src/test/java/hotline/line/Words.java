@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Every word that a state holds of a quarrel, by whose it is: what only its author may add to. */
+/** Collects the contributions to breaches, incidents and cases in a state, grouped by author. */
 final class Words {
   private final Map<String, Set<String>> byAuthor = new TreeMap<>();
 

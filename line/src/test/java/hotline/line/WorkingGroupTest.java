@@ -17,7 +17,10 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** The working group: cases, positions, proposals, minutes, and what comes from the safety line. */
+/**
+ * Tests the working group's cases, positions, proposals and minutes, and messages handed off from
+ * the safety line.
+ */
 class WorkingGroupTest {
   private final TestLine line = TestLine.ofTwo();
   private final StatementId file = say("north", Quarrel.open());

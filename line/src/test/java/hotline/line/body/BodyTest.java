@@ -26,7 +26,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Contents: each reads back what it wrote, and nothing else gets in. */
+/** Tests that every statement body survives a round trip and that invalid content is rejected. */
 class BodyTest {
   @Test
   void releasedRulesGetNoNewKindOrDatum() {
@@ -72,7 +72,7 @@ class BodyTest {
     assertThat(seen).isEqualTo(EnumSet.allOf(Kind.class));
   }
 
-  /** Every value of every content, one after the other, replaced by things that do not belong. */
+  /** Replaces each field of each sample in turn with values of the wrong type or range. */
   @Test
   void whatDoesNotBelongIsAFaultAndNeverAnException() {
     for (Body body : Samples.all()) {

@@ -6,13 +6,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import hotline.airspace.TimeInterval;
 import org.junit.jupiter.api.Test;
 
-/** Times of day, also past midnight. */
+/** Tests daily time ranges, including those that span midnight. */
 class DailyHoursTest {
   private static final int HOUR_S = 3600;
   private static final long HOUR_US = HOUR_S * 1_000_000L;
   private static final long MIDNIGHT_US = 20_000 * 24 * HOUR_US;
 
-  /** Every span of whole hours and every interval of up to two days, against counting hours. */
+  /**
+   * Compares every range of whole hours and every interval of up to two days with an hour-by-hour
+   * check.
+   */
   @Test
   void everySpanHoldsExactlyTheIntervalsWhoseHoursAreAllInOneRunOfIt() {
     for (int from = 0; from < 24; from++) {
@@ -35,7 +38,7 @@ class DailyHoursTest {
     }
   }
 
-  /** Runs never join, but for the whole day: 06–05 leaves out an hour of every day. */
+  /** Returns whether every hour of the interval lies in the daily range. */
   private static boolean hoursAllIn(int from, int to, int start, int end) {
     for (int hour = start; hour < end; hour++) {
       int ofDay = hour % 24;

@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Contents of what parties say when they quarrel. */
+/** Sample bodies for breaches, incidents, cases and third parties. */
 public final class MatterSamples {
   private static final StatementId ID = StatementId.of(new byte[32]);
   private static final List<StatementId> IDS = List.of(ID);
@@ -38,7 +38,7 @@ public final class MatterSamples {
     return samples;
   }
 
-  /** An opening that is only well formed. */
+  /** Returns a well-formed opening that belongs to no real commitment. */
   public static Opening opening() {
     CborArray form =
         CborArray.builder()

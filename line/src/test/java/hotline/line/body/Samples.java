@@ -21,7 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A content of every kind, most of them with everything filled in. */
+/** Sample statement bodies of every kind, most with all fields set. */
 public final class Samples {
   private static final StatementId ID = StatementId.of(new byte[32]);
   private static final PublicKey KEY =
@@ -46,7 +46,7 @@ public final class Samples {
 
   private Samples() {}
 
-  /** One or more of each kind, always the same. */
+  /** Returns a fixed list with at least one body of each kind. */
   public static List<Body> all() {
     List<Body> samples = new ArrayList<>();
     Chain chain = new Chain("north", "one", new Incarnation(1, 2), Lane.URGENT);

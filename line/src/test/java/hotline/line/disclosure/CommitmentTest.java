@@ -23,7 +23,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What is committed can be opened, one by one, and nothing else can. */
+/**
+ * Tests that each committed volume can be opened individually, and that nothing else verifies
+ * against the commitment.
+ */
 class CommitmentTest {
   static LongStream seeds() {
     return Chance.seeds();
@@ -77,7 +80,7 @@ class CommitmentTest {
     }
   }
 
-  /** The bytes that open one volume hold nothing of another: no volume, no salt. */
+  /** An encoded opening contains neither the volume nor the salt of any other item. */
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void oneOpeningRevealsNoOtherVolume(long seed) {
@@ -96,7 +99,7 @@ class CommitmentTest {
     }
   }
 
-  /** From the leaves and an opening nobody can tell how many are padding. */
+  /** The leaf count and an opening do not reveal how many leaves are padding. */
   @Test
   void paddingHasTheCountAndTheLengthOfVolumes() {
     Chance chance = Chance.of(1);

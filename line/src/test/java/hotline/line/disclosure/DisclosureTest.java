@@ -36,7 +36,7 @@ import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** Who is told what, and what is believed of it. */
+/** Tests which volumes are disclosed to which party, and how the requester verifies the answer. */
 class DisclosureTest {
   private static final LineId LINE = LineId.of(Chance.of(9).bytes(LineId.BYTES));
   private static final DisclosureSecret SECRET = Draws.secret(Chance.of(10));
@@ -46,7 +46,7 @@ class DisclosureTest {
   private static final NoticeRef ASKERS = ref(1);
   private static final NoticeRef ASKED = ref(2);
 
-  /** The record, and the store of the party that answers: "south". */
+  /** The notices in the record. The next field holds the volumes of the answering party, South. */
   private final SortedMap<NoticeRef, RecordedNotice> record = new TreeMap<>();
 
   private final SortedMap<NoticeRef, List<ExactVolume>> store = new TreeMap<>();
@@ -65,7 +65,7 @@ class DisclosureTest {
 
   DisclosureTest() {
     declare("north", ASKERS, true, List.of(at(0, 34_000, 0)));
-    // One that meets the asker's, one elsewhere, one higher, one later.
+    // One volume overlaps the requester's notice; the others are elsewhere, higher and later.
     declare(
         "south",
         ASKED,
@@ -86,7 +86,7 @@ class DisclosureTest {
 
   @Test
   void withoutStandingNothingIsOpened() {
-    // Another's notice, one not in the record, one that is not live.
+    // Cite another party's notice, an unrecorded notice and an ended notice.
     NoticeRef ended = ref(3);
     declare("north", ended, false, List.of(at(0, 34_000, 0)));
     assertThat(code("north", new DetailRequest.OnBehalfOf.Own(ASKED), ASKED))
@@ -123,7 +123,7 @@ class DisclosureTest {
     assertThat(code("north", own, ASKED)).isEqualTo("volumes-missing");
   }
 
-  /** Every count of cells and every length around the bounds; one more is refused. */
+  /** Tries cell counts and durations on both sides of the limits. */
   @Test
   void enquiriesAreBoundedInAreaAndTime() {
     long minute = 60_000_000;
@@ -134,7 +134,7 @@ class DisclosureTest {
       for (long minutes = 119; minutes <= 121; minutes++) {
         List<Extent> extents = new ArrayList<>();
         for (int i = 0; i < cells; i++) {
-          // One cell an extent would be too many extents: fill them by tens, each apart in height.
+          // One extent per cell would be too many, so put ten cells in each.
           if (i % 10 == 0) {
             extents.add(extent(fine.subList(i, Math.min(cells, i + 10)), minutes * minute));
           }
@@ -148,7 +148,7 @@ class DisclosureTest {
         assertThat(fault).as("%d cells, %d minutes", cells, minutes).isEqualTo(expected);
       }
     }
-    // One coarse cell is all the fine ones in it.
+    // A coarse cell counts as all the fine cells that it contains.
     long parent = coarser(fine.getFirst(), 7);
     assertThat(
             Disclosure.fault(
@@ -228,7 +228,7 @@ class DisclosureTest {
     assertThat(check(answer).orElseThrow().get(ASKED))
         .isInstanceOfSatisfying(
             Told.False.class, told -> assertThat(told.code()).isEqualTo("not-committed"));
-    // A commitment to volumes that the extents hid.
+    // The committed volumes lie outside the recorded extents.
     record.put(
         ASKED,
         new RecordedNotice(
@@ -342,7 +342,10 @@ class DisclosureTest {
     }
   }
 
-  /** A circle so many degrees east of 8 E, so high, so many seconds into the year. */
+  /**
+   * Returns a circular volume {@code east} degrees east of 8° E, with the given floor, that starts
+   * {@code startS} seconds into the year.
+   */
   private static ExactVolume at(int east, long floorFt, long startS) {
     long startUs = Draws.NEW_YEAR_US + startS * 1_000_000;
     return new ExactVolume(

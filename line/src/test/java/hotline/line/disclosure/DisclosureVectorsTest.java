@@ -36,8 +36,8 @@ import java.util.StringJoiner;
 import org.junit.jupiter.api.Test;
 
 /**
- * The golden values of docs/format.md §§7–8: this program must give each to the byte. {@code
- * -Dhotline.golden=write} writes the file anew: a change of format, to be decided on.
+ * Checks the test vectors for docs/format.md §§7–8 byte for byte. {@code -Dhotline.golden=write}
+ * regenerates the file; use it only for a deliberate change of format.
  */
 class DisclosureVectorsTest {
   private static final Path FILE = Path.of("../docs/vectors/disclosure-vectors.json");
@@ -47,7 +47,7 @@ class DisclosureVectorsTest {
   private static final byte[] SECRET = filled(32, 0x44);
   private static final long START_US = 1_767_225_600_000_000L;
 
-  /** Written down, not computed: two machines may draw a covering differently by a cell. */
+  /** Hard-coded, because coverings computed on two machines may differ by a cell. */
   private static final Extents EXTENTS =
       new Extents(
           List.of(

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Signed documents: read as signed, and nothing else. */
+/** Tests that signed documents survive a round trip and that altered ones are rejected. */
 class DocumentTest {
   private static final Chance CHANCE = Chance.of(1);
   private static final SigningKey ROOT = key(1);
@@ -56,7 +56,10 @@ class DocumentTest {
     assertThat(Promise.decode(read.payload()).orElseThrow()).isEqualTo(PROMISE);
   }
 
-  /** Every bit: a fault, or a document that the key did not sign. Every length: a fault. */
+  /**
+   * Flipping any bit causes a parse fault or an invalid signature. Changing the length causes a
+   * parse fault.
+   */
   @Test
   void noBitCanBeChangedAndNoByteLeftOut() {
     byte[] bytes = Document.sign(NODE, HEADER, PROMISE.content()).bytes();
