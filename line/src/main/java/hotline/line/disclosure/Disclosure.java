@@ -15,17 +15,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The rule by which a party opens its volumes to another; the only way that one leaves its node.
+ * Decides which of a party's exact volumes are disclosed in answer to another party's request.
  *
- * <p>A request is answered on behalf of the asker's own live notice, as the record has it, or of an
- * enquiry within the terms' bounds. Of each wanted notice only those volumes are opened that reach
- * into the cells, heights and times so declared or enquired about; a notice opened with no volumes
- * says "none of mine meets yours". How often a party may ask is the shell's to count.
+ * <p>A request must be based on one of the requester's own live notices in the record, or on an
+ * enquiry within the limits of the terms. For each requested notice, only the volumes that
+ * intersect the cells, heights and times of that notice or enquiry are disclosed. A notice
+ * disclosed with no volumes means that none of its volumes intersects them. The caller is
+ * responsible for rate limiting.
  *
- * <p>Answering changes nothing, and the same question gets the same answer.
+ * <p>Answering changes no state, so the same request on the same data gets the same answer.
  */
 public final class Disclosure {
-  /** The most bytes of the openings in one answer; the rest is for the envelope. */
+  /**
+   * The maximum total size of the openings in one answer. The rest of the document is reserved for
+   * the envelope.
+   */
   private static final int OPENINGS_BYTES_MAX = Document.BYTES_MAX - 64 * 1024;
 
   private final LineId line;
@@ -33,7 +37,7 @@ public final class Disclosure {
   private final DisclosureSecret secret;
   private final Rules rules;
 
-  /** The rule for one party on one line, under the terms in force. */
+  /** Creates the disclosure policy of one party on one line, under the terms in force. */
   public Disclosure(LineId line, String party, DisclosureSecret secret, Rules rules) {
     this.line = line;
     this.party = party;
@@ -44,20 +48,22 @@ public final class Disclosure {
   /** The clauses of the terms that limit an answer. */
   public record Rules(Granularity granularity, Limits limits, long datumMarginFt) {}
 
-  /** The data of the answering node. */
+  /** Provides the notices and volumes that the answering node has. */
   public interface Known {
-    /** Any party's notice as recorded. */
+    /** Returns any party's notice as it appears in the record. */
     Optional<RecordedNotice> recorded(NoticeRef notice);
 
-    /** The volumes that an own notice was committed to, in their order. */
+    /**
+     * Returns the volumes to which one of this party's notices is committed, in commitment order.
+     */
     Optional<List<ExactVolume>> ownVolumes(NoticeRef notice);
   }
 
   /**
-   * The answer to a request that is authentic: signed by a key of {@code asker}, for this line, to
-   * this party.
+   * Answers a request. The caller must have verified that it is signed by a key of {@code asker}
+   * and is addressed to this party on this line.
    *
-   * @param request the digest of the document that asks
+   * @param request the digest of the request document
    */
   public DetailAnswer answer(String asker, Hash request, DetailRequest asked, Known known) {
     List<DetailAnswer.Opened> opened = new ArrayList<>();
@@ -77,14 +83,14 @@ public final class Disclosure {
     return new DetailAnswer(request, opened, kept);
   }
 
-  /** The asker's extents, or the reason why it may not ask. */
+  /** The requester's extents, or the reason why it is not entitled to ask. */
   private sealed interface Standing {
     record Given(Extents extents) implements Standing {}
 
     record None(WithholdReason reason) implements Standing {}
   }
 
-  /** The decision on one wanted notice. */
+  /** The decision to disclose or withhold one requested notice. */
   private sealed interface Verdict {
     record Open(List<Opening> openings) implements Verdict {}
 
@@ -106,7 +112,10 @@ public final class Disclosure {
     };
   }
 
-  /** The reason, if an enquiry exceeds the limits of the terms. */
+  /**
+   * Returns the reason for refusing an enquiry that exceeds the limits of the terms, or empty if it
+   * is within them.
+   */
   public static Optional<WithholdReason> fault(
       Extents enquiry, Granularity granularity, Limits limits) {
     if (enquiry.check(granularity).isPresent()) {
@@ -140,7 +149,8 @@ public final class Disclosure {
   }
 
   /**
-   * Opens the volumes that meet the asker's extents, if the stored volumes match the commitment.
+   * Discloses the volumes that intersect the requester's extents, provided that the stored volumes
+   * match the commitment.
    */
   private Verdict meeting(RecordedNotice recorded, Extents asked, Known known, int left) {
     List<ExactVolume> volumes = known.ownVolumes(recorded.notice()).orElse(List.of());

@@ -24,14 +24,15 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A signed document from one node to one party that is not a statement; docs/format.md §8.
+ * A signed message from one node to one party that is not a statement. See docs/format.md §8.
  *
- * <p>A parsed document is only well formed. Before its payload is used, its line, its sender, its
- * addressee and its type must be the expected ones, and {@link #signedBy} a key of the sender.
+ * <p>Parsing checks only that a document is well formed. Before using its payload, the caller must
+ * check its line, sender, addressee and type, and call {@link #signedBy} with a key of the sender.
  */
 public final class Document {
   /**
-   * The largest document, 1 MiB; a detail answer that would be larger leaves something for later.
+   * The maximum size of a document, 1 MiB. A detail answer that would be larger withholds some
+   * notices, which can be requested again.
    */
   public static final int BYTES_MAX = 1 << 20;
 
@@ -52,11 +53,11 @@ public final class Document {
   }
 
   /**
-   * Sender, addressee and type.
+   * The sender, addressee and type of a document.
    *
-   * @param line all zero for a party file, which is older than any line
-   * @param node which of the sender's nodes; {@code root} if signed by its root key
-   * @param timeUs the sender's clock, µs since 1970 UTC
+   * @param line the ID of the line; all zeros for a party file, which is created before any line
+   * @param node the sending node; {@code root} if the document is signed by the sender's root key
+   * @param timeUs the time on the sender's clock, in microseconds since 1970 UTC
    */
   public record Header(
       LineId line,
@@ -93,7 +94,7 @@ public final class Document {
                     new Header(line, from, node, to, type, nonce, timeUs))
             .inArray();
 
-    /** Refuses names that are none and times out of range. */
+    /** Rejects invalid names and times that are out of range. */
     public Header {
       if (!Names.isName(from) || !Names.isName(node) || !Names.isName(to)) {
         throw new IllegalArgumentException("sender, node and addressee are names");
@@ -123,7 +124,7 @@ public final class Document {
     return document;
   }
 
-  /** Reads hostile bytes. The signature is not checked here. */
+  /** Parses untrusted bytes, without verifying the signature. */
   public static Decoded<Document> parse(byte[] bytes) {
     return CoseSign1.parse(bytes, LABEL, BYTES_MAX).then(Document::open);
   }
@@ -142,32 +143,35 @@ public final class Document {
                         : new Decoded.Fault<>("the payload is not a map")));
   }
 
-  /** Sender, addressee and type. */
   public Header header() {
     return header;
   }
 
-  /** The payload; the type in the header decides how to decode it. */
+  /** Returns the payload. The type in the header determines how to decode it. */
   public CborMap payload() {
     return payload;
   }
 
-  /** The name of the key that is said to have signed. */
+  /** Returns the ID of the key that the document claims to be signed by. */
   public KeyId keyId() {
     return envelope.keyId();
   }
 
-  /** Whether this key is the one named, and signed exactly this. */
+  /**
+   * Returns whether the given key is the one that the document names, and the signature is valid.
+   */
   public boolean signedBy(PublicKey key) {
     return envelope.signedBy(key, aad(header.line()));
   }
 
-  /** A fresh array of its bytes. */
+  /** Returns a copy of the encoded document. */
   public byte[] bytes() {
     return bytes.clone();
   }
 
-  /** SHA-256 of its bytes: how an answer names its request. */
+  /**
+   * Returns the SHA-256 hash of the encoded document. An answer uses it to identify its request.
+   */
   public Hash digest() {
     return Merkle.plain(bytes);
   }

@@ -4,15 +4,15 @@ import hotline.line.base.Coded;
 
 /** The types of document between nodes (docs/format.md §8). */
 public enum DocumentType implements Coded {
-  /** {@link DetailRequest}. */
+  /** A document that contains a {@link DetailRequest}. */
   DETAIL_REQUEST(1),
-  /** {@link DetailAnswer}. */
+  /** A document that contains a {@link DetailAnswer}. */
   DETAIL_ANSWER(2),
-  /** {@link Promise}. */
+  /** A document that contains a {@link Promise}. */
   PROMISE(3),
-  /** {@link PartyFile}. */
+  /** A document that contains a {@link PartyFile}. */
   PARTY_FILE(4),
-  /** {@link Telemetry}. */
+  /** A document that contains {@link Telemetry}. */
   TELEMETRY(5);
 
   private final int code;

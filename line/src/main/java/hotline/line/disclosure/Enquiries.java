@@ -15,7 +15,7 @@ import java.util.Optional;
 
 /** Divides airspace into enquiries that stay within the limits of the terms. */
 public final class Enquiries {
-  /** The most parts into which one extent is split. */
+  /** The maximum number of parts into which one extent is split. */
   static final int PARTS_MAX = 512;
 
   private Enquiries() {}

@@ -21,10 +21,10 @@ import java.util.stream.IntStream;
 /**
  * The public form of a notice: a few extents, rounded outward, that contain all its volumes.
  *
- * @param list 1 to {@link ExtentCodec#COUNT_MAX}
+ * @param list 1 to {@link ExtentCodec#COUNT_MAX} extents
  */
 public record Extents(List<Extent> list) {
-  /** Refuses none and too many. */
+  /** Rejects a list that is empty or too long. */
   public Extents {
     list = List.copyOf(list);
     if (list.isEmpty() || list.size() > ExtentCodec.COUNT_MAX) {
@@ -33,7 +33,10 @@ public record Extents(List<Extent> list) {
     }
   }
 
-  /** The extents around volumes, no finer than the terms allow; see {@link Grouping}. */
+  /**
+   * Returns extents that contain the volumes and are no finer than the terms allow. See {@link
+   * Grouping}.
+   */
   public static Extents around(List<ExactVolume> volumes, Granularity granularity) {
     return new Extents(
         Grouping.of(volumes, granularity, ExtentCodec.COUNT_MAX).stream()
@@ -42,8 +45,8 @@ public record Extents(List<Extent> list) {
   }
 
   /**
-   * Returns the extents that every declaration in conflict with these volumes enters: the volumes
-   * widened by the minima, and no finer than the terms allow.
+   * Returns extents that intersect every declaration in conflict with the given volumes. They
+   * contain the volumes widened by the separation minima, and are no finer than the terms allow.
    */
   public static Extents withinMinima(
       List<ExactVolume> volumes, Minima minima, Granularity granularity) {
@@ -76,7 +79,10 @@ public record Extents(List<Extent> list) {
     return new Extents(wider).underShifts(minima.verticalFeet(), 0, granularity);
   }
 
-  /** Returns extents that hold these when moved by up to {@code feet} and {@code us} either way. */
+  /**
+   * Returns extents that contain these extents after any shift of up to {@code feet} in height and
+   * {@code us} microseconds in time.
+   */
   public Extents underShifts(long feet, long us, Granularity granularity) {
     List<Extent> wider = new ArrayList<>();
     for (Extent each : list) {
@@ -95,7 +101,7 @@ public record Extents(List<Extent> list) {
   }
 
   /**
-   * Whether volumes inside the two may overlap.
+   * Returns whether a volume inside these extents can overlap a volume inside the other extents.
    *
    * @param datumMarginFeet the terms' margin, used where the height datums differ
    */
@@ -105,8 +111,8 @@ public record Extents(List<Extent> list) {
   }
 
   /**
-   * Whether the volume or its path reaches into one of the extents: strictly in height and time; in
-   * the plane, within a metre of a cell counts as in it.
+   * Returns whether the volume or its path intersects one of the extents. Heights and times must
+   * overlap strictly; horizontally, anything within a metre of a cell counts as inside it.
    *
    * @param datumMarginFeet the terms' margin, used where the height datums differ
    */
@@ -120,8 +126,9 @@ public record Extents(List<Extent> list) {
   }
 
   /**
-   * Whether one of the extents holds the whole volume. An issuer's volumes must each lie in one: an
-   * opened volume that does not is evidence that its notice hid it.
+   * Returns whether a single extent contains the whole volume. Every volume of a notice must lie
+   * within one of its extents, so a disclosed volume that does not is evidence that the notice
+   * concealed it.
    */
   public boolean hold(ExactVolume exact) {
     return list.stream()
@@ -138,7 +145,7 @@ public record Extents(List<Extent> list) {
         && outer.ceiling() >= inner.ceiling();
   }
 
-  /** From the earliest start to the latest end. */
+  /** Returns the interval from the earliest start to the latest end of the extents. */
   public TimeInterval times() {
     return new TimeInterval(
         list.stream().mapToLong(extent -> extent.times().startUs()).min().orElseThrow(),
@@ -146,8 +153,9 @@ public record Extents(List<Extent> list) {
   }
 
   /**
-   * How much of the globe they speak of, counted in cells of {@code level}: a coarser cell counts
-   * as all the cells inside it, a finer one as one; a cell of two extents counts twice.
+   * Returns the area of the extents, measured in cells of the given level. A coarser cell counts as
+   * all the cells inside it, a finer cell counts as one, and a cell that occurs in two extents
+   * counts twice.
    */
   public long cellsOfLevel(int level) {
     return list.stream()
@@ -158,7 +166,10 @@ public record Extents(List<Extent> list) {
         .sum();
   }
 
-  /** A fault if an extent is finer than the terms allow, or not rounded to their steps. */
+  /**
+   * Returns an error message if an extent is finer than the terms allow or is not rounded to their
+   * steps.
+   */
   public Optional<String> check(Granularity granularity) {
     return list.stream()
         .map(extent -> Rounding.check(extent, granularity))
@@ -166,12 +177,12 @@ public record Extents(List<Extent> list) {
         .findFirst();
   }
 
-  /** {@code extents} of docs/format.md §5. */
+  /** Returns the {@code extents} array defined in docs/format.md §5. */
   public CborArray encoded() {
     return CborArray.of(list, ExtentCodec::encode);
   }
 
-  /** Reads hostile extents: well formed, not yet held to any terms ({@link #check}). */
+  /** Decodes untrusted extents. Use {@link #check} to validate them against the terms. */
   public static Extents read(Field field) {
     return new Extents(field.list(1, ExtentCodec.COUNT_MAX, ExtentCodec::read));
   }

@@ -13,13 +13,13 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * How the volumes of a notice are put into few groups, one extent each.
+ * Partitions the volumes of a notice into a few groups, each of which becomes one extent.
  *
- * <p>One extent around a long flight would claim a whole country for an hour. So the volumes are
- * laid out by datum and time, and cut into at most so many runs that the sum of the runs' room (box
- * of latitude and longitude × rounded heights × rounded time) is least; all cuts are weighed, by
- * dynamic programming over the ends of runs. The box is a rough measure and only that: it decides
- * where to cut, never which places an extent holds.
+ * <p>A single extent around a long flight would claim a whole country for an hour. The volumes are
+ * therefore sorted by datum and time, and divided into a limited number of consecutive runs.
+ * Dynamic programming finds the division that minimises the total size of the runs, where size is
+ * the latitude and longitude bounding box × rounded height × rounded duration. The bounding box is
+ * only a heuristic for choosing the division; it never determines what an extent covers.
  */
 final class Grouping {
   private static final double METRES_PER_DEGREE = 111_195;
@@ -33,7 +33,10 @@ final class Grouping {
     this.granularity = granularity;
   }
 
-  /** The groups, each of one datum; {@code groupsMax} is at least the number of datums. */
+  /**
+   * Returns the groups, each of which has a single datum. {@code groupsMax} must be at least the
+   * number of datums.
+   */
   static List<List<ExactVolume>> of(
       List<ExactVolume> volumes, Granularity granularity, int groupsMax) {
     List<ExactVolume> ordered =
@@ -47,7 +50,8 @@ final class Grouping {
 
   private List<List<ExactVolume>> cut(int groupsMax) {
     int count = ordered.size();
-    // room[g][end]: least room of the first `end` volumes in g + 1 runs; from[g][end]: last cut.
+    // room[g][end] is the minimum size of the first `end` volumes in g + 1 runs, and from[g][end]
+    // is the start of the last of those runs.
     double[][] room = new double[groupsMax][count + 1];
     int[][] from = new int[groupsMax][count + 1];
     for (double[] row : room) {
@@ -79,7 +83,7 @@ final class Grouping {
     return groups;
   }
 
-  /** The room of a run while it grows. */
+  /** The bounding box, heights and times of a run, accumulated as volumes are added. */
   private final class Box {
     private double south = 90;
     private double north = -90;
@@ -94,7 +98,7 @@ final class Grouping {
       heights = ordered.getFirst().volume().heights();
     }
 
-    /** Takes one more in; false if it has another datum than those before. */
+    /** Adds a volume, or returns false if its datum differs from that of the earlier volumes. */
     boolean add(ExactVolume exact) {
       HeightBand band = exact.volume().heights();
       if (Double.isNaN(originLng)) {

@@ -13,9 +13,9 @@ public record Nonce(long high, long low) {
   public static final int LENGTH = 16;
 
   /**
-   * The nonce with these bytes.
+   * Returns the nonce with the given bytes.
    *
-   * @throws IllegalArgumentException if there are not exactly 16
+   * @throws IllegalArgumentException if there are not exactly 16 bytes
    */
   public static Nonce of(byte[] bytes) {
     if (bytes.length != LENGTH) {
@@ -25,12 +25,12 @@ public record Nonce(long high, long low) {
     return new Nonce(buffer.getLong(), buffer.getLong());
   }
 
-  /** A fresh array of the bytes. */
+  /** Returns the nonce as a new byte array. */
   public byte[] bytes() {
     return ByteBuffer.allocate(LENGTH).putLong(high).putLong(low).array();
   }
 
-  /** 32 lower-case hex digits. */
+  /** Returns the nonce as 32 lower-case hexadecimal digits. */
   @Override
   public String toString() {
     return HexFormat.of().toHexDigits(high) + HexFormat.of().toHexDigits(low);

@@ -24,14 +24,14 @@ import java.util.regex.Pattern;
  * A party's keys, posts, addresses and TLS authority, signed by its root key. Parties exchange this
  * file in person, and two people compare the root key by voice.
  *
- * @param nodes 1 to {@link #NODES_MAX}, rising by name
- * @param log signs the record while this party hosts it
- * @param outcome signs the outcome log likewise
- * @param cosigner cosigns the logs of other hosts
- * @param posts 1 to {@link #POSTS_MAX}, rising
- * @param urls where its nodes are reached, 0 to {@link #URLS_MAX}
+ * @param nodes 1 to {@link #NODES_MAX} nodes, sorted by name
+ * @param log the key that signs the record while this party is the host
+ * @param outcome the key that signs the outcome log while this party is the host
+ * @param cosigner the key that cosigns the logs of other hosts
+ * @param posts 1 to {@link #POSTS_MAX} post names, sorted
+ * @param urls up to {@link #URLS_MAX} addresses of the party's nodes
  * @param authority the issuer of its nodes' TLS certificates; empty if they have none
- * @param telephone where its officer on watch is called
+ * @param telephone the telephone number of its officer on watch
  */
 public record PartyFile(
     String party,
@@ -44,13 +44,13 @@ public record PartyFile(
     List<String> urls,
     Optional<TlsAuthority> authority,
     Optional<String> telephone) {
-  /** The most nodes of a party. */
+  /** The maximum number of nodes of a party. */
   public static final int NODES_MAX = PartyTerms.NODES_MAX;
 
-  /** The most posts of a party. */
+  /** The maximum number of posts of a party. */
   public static final int POSTS_MAX = PartyTerms.POSTS_MAX;
 
-  /** The most addresses. */
+  /** The maximum number of addresses of a party. */
   public static final int URLS_MAX = 15;
 
   /** The reserved node whose statements and documents the root key signs. */
@@ -58,7 +58,7 @@ public record PartyFile(
 
   private static final int URL_CHARACTERS_MAX = 200;
 
-  /** Letters, digits and marks of a plain address: no user, no password, nothing to run. */
+  /** Matches a plain HTTP or HTTPS URL, without credentials, query or fragment. */
   private static final Pattern URL =
       Pattern.compile("https?://[a-zA-Z0-9.\\-\\[\\]:]+(/[a-zA-Z0-9._~/\\-]*)?");
 
@@ -92,7 +92,10 @@ public record PartyFile(
   /** A node and the key it signs with. */
   public record Node(String name, PublicKey key) {}
 
-  /** Without a TLS authority: the party's nodes are reached only on their own machine. */
+  /**
+   * Creates a party file without a TLS authority. The party's nodes are then reachable only from
+   * their own machine.
+   */
   public PartyFile(
       String party,
       PublicKey root,
@@ -105,7 +108,7 @@ public record PartyFile(
     this(party, root, nodes, log, outcome, cosigner, posts, urls, Optional.empty());
   }
 
-  /** Without a telephone number. */
+  /** Creates a party file without a telephone number. */
   public PartyFile(
       String party,
       PublicKey root,
@@ -148,7 +151,7 @@ public record PartyFile(
     require(differ, "all keys of a party are different");
   }
 
-  /** The same file with this telephone number, or with none. */
+  /** Returns a copy with the given telephone number, or without one if it is empty. */
   public PartyFile withTelephone(Optional<String> number) {
     return new PartyFile(
         party, root, nodes, log, outcome, cosigner, posts, urls, authority, number);
@@ -164,7 +167,9 @@ public record PartyFile(
         content());
   }
 
-  /** Reads a hostile file: well formed and signed by the root key that it names, or a sentence. */
+  /**
+   * Parses an untrusted party file, and verifies that it is signed by the root key that it names.
+   */
   public static Decoded<PartyFile> open(byte[] bytes) {
     return Document.parse(bytes)
         .then(document -> {
@@ -185,12 +190,12 @@ public record PartyFile(
         });
   }
 
-  /** The payload of the document. */
+  /** Encodes this party file as the payload of a document. */
   public CborMap content() {
     return CODEC.encode(this);
   }
 
-  /** Reads a hostile payload; the signature over it is {@link #open}'s to check. */
+  /** Decodes an untrusted payload. Unlike {@link #open}, this does not verify the signature. */
   public static Decoded<PartyFile> decode(CborMap payload) {
     if (payload.get(AUTHORITY).isEmpty()) {
       return new Decoded.Fault<>(

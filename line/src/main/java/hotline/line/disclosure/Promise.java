@@ -10,13 +10,15 @@ import hotline.record.cbor.RecordCodec;
 import hotline.record.merkle.Hash;
 
 /**
- * The host's signed promise, after the commit, that a statement has a place in the record. A
- * checkpoint with another leaf there proves two histories. No rule depends on promises.
+ * The host's signed promise, issued after the commit, that a statement has a given index in the
+ * record. A checkpoint with a different leaf at that index proves that the host has two histories.
+ * No rule depends on promises.
  *
- * @param epoch of the terms under which the host orders
- * @param index of the entry, from 0
+ * @param epoch the epoch of the terms under which the host orders statements
+ * @param index the zero-based index of the entry
  * @param leaf the leaf hash of the statement's bytes
- * @param hostTimeUs the host's clock, µs since 1970 UTC: evidence only
+ * @param hostTimeUs the time on the host's clock, in microseconds since 1970 UTC; used only as
+ *     evidence
  */
 public record Promise(long epoch, long index, Hash leaf, long hostTimeUs) {
 
@@ -35,12 +37,12 @@ public record Promise(long epoch, long index, Hash leaf, long hostTimeUs) {
     }
   }
 
-  /** The payload of the document. */
+  /** Encodes this promise as the payload of a document. */
   public CborMap content() {
     return CODEC.encode(this);
   }
 
-  /** Reads a hostile payload. */
+  /** Decodes an untrusted payload. */
   public static Decoded<Promise> decode(CborMap payload) {
     return CODEC.decode(payload);
   }

@@ -6,16 +6,16 @@ import hotline.record.merkle.Hash;
 import hotline.record.statement.LineId;
 
 /**
- * A notice as the record has it: all that an exchange of details needs to know of it.
+ * The facts about a recorded notice that are needed to request, disclose and verify its volumes.
  *
- * @param party its issuer
- * @param leaves the padded count of its commitment
- * @param live whether this is its newest version, it has not ended and its last extent has not
- *     passed by the reader's clock
+ * @param party the issuer of the notice
+ * @param leaves the padded number of leaves in its commitment
+ * @param live whether this is its newest version, it has not been ended, and its last extent has
+ *     not expired by the reader's clock
  */
 public record RecordedNotice(
     NoticeRef notice, String party, Extents extents, Hash commitment, long leaves, boolean live) {
-  /** The subject that the notice's openings must have. */
+  /** Returns the subject that the notice's openings must have. */
   public Subject subject(LineId line) {
     return new Subject(line, party, notice);
   }

@@ -16,7 +16,10 @@ import java.util.stream.Stream;
 final class Rounding {
   private Rounding() {}
 
-  /** The one extent that holds these volumes, which are at least one and of one datum. */
+  /**
+   * Returns a single extent that contains the volumes. There must be at least one volume, and all
+   * must have the same datum.
+   */
   static Extent outward(List<ExactVolume> volumes, Granularity granularity) {
     Datum datum = volumes.getFirst().volume().heights().datum();
     long floor = Long.MAX_VALUE;
@@ -65,7 +68,10 @@ final class Rounding {
             Math.min(TimeInterval.MAX_US, up(extent.times().endUs(), granularity.timeUs()))));
   }
 
-  /** A fault if an extent is finer than the terms allow, or not rounded to their steps. */
+  /**
+   * Returns an error message if the extent is finer than the terms allow or is not rounded to their
+   * steps.
+   */
   static Optional<String> check(Extent extent, Granularity granularity) {
     HeightBand heights = extent.heights();
     Datum datum = heights.datum();

@@ -13,14 +13,15 @@ import hotline.record.cbor.RecordCodec;
 import java.util.Optional;
 
 /**
- * Where an aircraft is that does not fly as its party declared. It goes from node to node while the
- * notice says so and the terms ask for it, and is in no record.
+ * The position of an aircraft that is not flying as its party declared. It is sent directly between
+ * nodes while the notice has that status and the terms require it, and is never added to the
+ * record.
  *
- * @param notice that it should be flying
- * @param atUs when it was there, by the sender's traffic, µs since 1970 UTC
- * @param pressureFt height on 1013.25 hPa, −2,000 to 100,000
- * @param trackMillidegrees over the ground from true north, 0 to 359,999
- * @param speedMilliknots over the ground, to 5,000 kt
+ * @param notice the notice that the aircraft should be following
+ * @param atUs the time of the position in the sender's traffic feed, in microseconds since 1970 UTC
+ * @param pressureFt the pressure altitude (1013.25 hPa), from −2,000 to 100,000 ft
+ * @param trackMillidegrees the ground track from true north, from 0 to 359,999
+ * @param speedMilliknots the ground speed, up to 5,000 kt
  */
 public record Telemetry(
     NoticeRef notice,
@@ -64,12 +65,12 @@ public record Telemetry(
     speedMilliknots = speedMilliknots.filter(speed -> speed >= 0 && speed <= SPEED_MOST_MILLIKNOTS);
   }
 
-  /** The payload of the document. */
+  /** Encodes this telemetry as the payload of a document. */
   public CborMap content() {
     return CODEC.encode(this);
   }
 
-  /** Reads a hostile payload. */
+  /** Decodes an untrusted payload. */
   public static Decoded<Telemetry> decode(CborMap payload) {
     return CODEC.decode(payload);
   }

@@ -20,12 +20,12 @@ public record TlsAuthority(CborBytes certificate) {
     return new TlsAuthority(new CborBytes(der));
   }
 
-  /** A copy of the bytes. */
+  /** Returns a copy of the DER-encoded certificate. */
   public byte[] der() {
     return certificate.bytes();
   }
 
-  /** Lower-case hex digits. */
+  /** Returns the certificate as lower-case hexadecimal digits. */
   @Override
   public String toString() {
     return HexFormat.of().formatHex(der());

@@ -54,7 +54,10 @@ public final class Unanswered {
         new Extents(extents).times());
   }
 
-  /** Heights in another datum cannot narrow the own ones. */
+  /**
+   * Returns the intersection of two overlapping extents. If their datums differ, the heights of the
+   * first are used unchanged.
+   */
   private static Extent common(Extent mine, Extent theirs) {
     HeightBand own = mine.heights();
     HeightBand other = theirs.heights();

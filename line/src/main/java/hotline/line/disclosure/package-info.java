@@ -1,10 +1,9 @@
 /**
- * The signed documents between nodes, and the rule for opening exact volumes. Own volumes and
- * hostile bytes enter; extents, openings, documents and faults leave.
+ * The signed documents that nodes exchange, and the policy for disclosing exact volumes.
  *
- * <p>A volume leaves only through {@link hotline.line.disclosure.Disclosure}, and only if it meets
- * the asker's notice or enquiry. No answer is trusted before it is checked against the record. The
- * caller supplies times, nonces and secrets.
+ * <p>{@link hotline.line.disclosure.Disclosure} discloses a volume only if it intersects the
+ * requester's notice or enquiry. Received bytes are untrusted, and every answer must be verified
+ * against the record before use. The caller supplies times, nonces and secrets.
  */
 @NullMarked
 package hotline.line.disclosure;

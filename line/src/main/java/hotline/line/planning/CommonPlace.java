@@ -12,13 +12,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A place that two intersecting footprints share, for a person to look at on a map.
+ * Finds a position common to two intersecting footprints, for display on a map.
  *
- * <p>The middle of those corners, centres and rim points of one footprint that lie in the other;
- * where none does, sides cross, and the crossing is worked on the plane of latitude and longitude;
- * where they do not quite, it is the corner that is nearest to the other footprint. A rim is taken
- * as {@value #RIM_POINTS} points, so all this is right to about a thousandth of the size of the
- * footprints.
+ * <p>The result is the mean of the vertices, centres and rim points of each footprint that lie
+ * inside the other. If there are none, the crossings of their edges are used, computed in the plane
+ * of latitude and longitude. If no edges cross either, the result is the point nearest to the other
+ * footprint. A circle is approximated by {@value #RIM_POINTS} points, so the result is accurate to
+ * about a thousandth of the size of the footprints.
  */
 final class CommonPlace {
   private static final int RIM_POINTS = 64;
@@ -36,7 +36,10 @@ final class CommonPlace {
     return shared.isEmpty() ? nearest(one, other) : middle(shared, one, other);
   }
 
-  /** The middle of the places, if both hold it (they do where both are convex); else the first. */
+  /**
+   * Returns the mean of the positions if both footprints contain it, as convex ones do; otherwise
+   * returns the first position.
+   */
   private static Position middle(List<Position> places, Footprint one, Footprint other) {
     Position first = places.getFirst();
     double lat = 0;
@@ -101,7 +104,10 @@ final class CommonPlace {
     return Separation.horizontalMm(new Circle(place, 1), footprint);
   }
 
-  /** The way east from one to the other, the short way round. */
+  /**
+   * Returns the eastward difference in longitude, in nanodegrees, taking the shorter way around the
+   * globe.
+   */
   private static double along(Position from, Position to) {
     return Math.IEEEremainder(
         (double) to.lngNanodegrees() - from.lngNanodegrees(), FULL_TURN_NANODEGREES);

@@ -9,19 +9,18 @@ import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Two notices whose aircraft may come closer than the minima; see {@link
+ * Two notices whose aircraft may come closer than the separation minima. See {@link
  * hotline.airspace.ProtectedVolume}.
  *
- * @param times from the first common instant of conflicting volumes to the last
- * @param heights from the lowest to the highest level at which volumes conflict; where the datums
- *     differ, the heights of the own ones
- * @param datumsDiffer whether heights of two datums were compared, with the terms' margin: to be
- *     said wherever the conflict is shown
- * @param place where both are or may be: between the two at their closest if that lies in both,
- *     else a place common to the volumes that conflict first, or a point of one that is near the
- *     other
- * @param closest of the unbuffered paths at common times; null if one has none or they fly there at
- *     different times
+ * @param times the interval from the first to the last instant at which volumes conflict
+ * @param heights the band from the lowest to the highest level at which volumes conflict; where the
+ *     datums differ, the heights of this party's volumes
+ * @param datumsDiffer whether heights in different datums were compared using the terms' margin;
+ *     this must be stated wherever the conflict is shown
+ * @param place the midpoint of the closest approach if it lies in both volumes; otherwise a
+ *     position common to the first conflicting volumes, or a point of one that is near the other
+ * @param closest the closest approach of the unbuffered paths; null if either notice has no path or
+ *     the paths do not overlap in time
  */
 public record Conflict(
     NoticeRef own,
@@ -31,7 +30,10 @@ public record Conflict(
     boolean datumsDiffer,
     Position place,
     @Nullable ClosestApproach closest) {
-  /** Soonest first, then by own and other notice: an order without ties. */
+  /**
+   * Orders conflicts by start time, and breaks ties by this party's notice and then the other
+   * notice.
+   */
   public static final Comparator<Conflict> SOONEST_FIRST =
       Comparator.comparingLong((Conflict conflict) -> conflict.times().startUs())
           .thenComparing(Conflict::own)

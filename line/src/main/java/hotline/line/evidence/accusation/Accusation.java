@@ -20,7 +20,7 @@ import java.util.TreeMap;
  * AccusationCheck} has checked it.
  */
 public final class Accusation {
-  /** No file is longer. */
+  /** The maximum size of an accusation file. */
   public static final int BYTES_MAX = 1 << 20;
 
   private static final long VERSION = 1;
@@ -35,10 +35,11 @@ public final class Accusation {
   private final SortedMap<String, byte[]> parts;
 
   /**
-   * The parts must have the names that the {@link Violation} requires.
+   * Creates an accusation. The parts must have the names that the {@link Violation} requires.
    *
-   * @param accused the party
-   * @throws IllegalArgumentException if they are not those of this wrong, or too large
+   * @param accused the name of the accused party
+   * @throws IllegalArgumentException if the name is invalid, or the parts do not match the
+   *     violation or are too large
    */
   public Accusation(LineId line, Violation wrong, String accused, Map<String, byte[]> parts) {
     this.line = line;
@@ -58,27 +59,27 @@ public final class Accusation {
     }
   }
 
-  /** The line that it is about. */
+  /** Returns the ID of the line that the accusation concerns. */
   public LineId line() {
     return line;
   }
 
-  /** The alleged violation. */
+  /** Returns the alleged violation. */
   public Violation wrong() {
     return wrong;
   }
 
-  /** The party that is said to have done it. */
+  /** Returns the name of the accused party. */
   public String accused() {
     return accused;
   }
 
-  /** A fresh copy of a part. */
+  /** Returns a copy of the part with the given name, if there is one. */
   public Optional<byte[]> part(String name) {
     return Optional.ofNullable(parts.get(name)).map(byte[]::clone);
   }
 
-  /** The canonical encoding. */
+  /** Returns the canonical encoding of this accusation. */
   public byte[] encode() {
     List<CborArray> rows = new ArrayList<>();
     parts.forEach((name, bytes) -> rows.add(CborArray.builder().add(name).add(bytes).build()));
@@ -93,14 +94,17 @@ public final class Accusation {
         .encode();
   }
 
-  /** Whether a file is meant to be one. */
+  /**
+   * Returns whether a file has the format marker of an accusation. The rest of its content is not
+   * validated.
+   */
   public static boolean isOne(byte[] file) {
     return file.length <= BYTES_MAX
         && CborReader.read(file, BYTES_MAX) instanceof Decoded.Value<?>(CborMap map)
         && map.get(0).filter(CborValue.of(FORMAT)::equals).isPresent();
   }
 
-  /** Reads hostile bytes. */
+  /** Decodes an untrusted accusation file. */
   public static Decoded<Accusation> decode(byte[] file) {
     return CborReader.read(file, BYTES_MAX)
         .then(value ->

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 
 /**
- * Finds out whether an accusation proves anything, offline, from the genesis and the terms that its
- * reader has signed. Only the accused party's own signature convinces.
+ * Verifies an accusation offline, using the genesis and the terms that the reader has signed. Only
+ * the accused party's own signature is accepted as proof.
  */
 public final class AccusationCheck {
   private final Genesis genesis;
@@ -19,17 +19,17 @@ public final class AccusationCheck {
   /**
    * The result of the check.
    *
-   * @param held the successful steps of the check, in order
-   * @param proved the proved violation; empty if there is none
-   * @param fault why not; empty if it is proved
+   * @param held the steps of the check that succeeded, in order
+   * @param proved a description of the proved violation; empty if nothing is proved
+   * @param fault the reason why nothing is proved; empty if the violation is proved
    */
   public record Judgement(List<String> held, Optional<String> proved, Optional<String> fault) {}
 
   /**
-   * Uses the reader's own genesis and terms.
+   * Creates a check that uses the reader's own genesis and terms.
    *
-   * @param outcomesRoot the root of the outcomes of the first so many entries of the reader's own
-   *     copy, folded anew; empty if there is no copy, or it does not reach so far
+   * @param outcomesRoot recomputes the root of the outcome log for a given number of entries from
+   *     the reader's copy of the record; returns empty if there is no copy or it is too short
    */
   public AccusationCheck(Genesis genesis, Terms terms, LongFunction<Optional<Hash>> outcomesRoot) {
     this.genesis = genesis;
@@ -37,7 +37,7 @@ public final class AccusationCheck {
     this.outcomesRoot = outcomesRoot;
   }
 
-  /** Checks all of it. */
+  /** Verifies an accusation, and returns what it proves or why it proves nothing. */
   public Judgement run(Accusation accusation) {
     AccusationParts parts = new AccusationParts(genesis, terms, accusation);
     try {

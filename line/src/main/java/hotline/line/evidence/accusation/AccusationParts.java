@@ -19,7 +19,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The parts of an accusation, read with the keys that its reader has. */
+/**
+ * Parses and verifies the parts of an accusation with the reader's keys, and collects the steps
+ * that succeed.
+ */
 final class AccusationParts {
   private final Genesis genesis;
   private final Terms terms;
@@ -74,8 +77,8 @@ final class AccusationParts {
   }
 
   /**
-   * The key with this name of a node of the accused party: as these terms name it, or as the
-   * party's own root key has enrolled it.
+   * Returns the key with the given ID of one of the accused party's nodes. The key must be named in
+   * the terms, or enrolled by the party's root key.
    */
   Optional<PublicKey> key(String node, KeyId kid) throws NotProved {
     Optional<PartyTerms> party = terms.party(accused());
@@ -97,21 +100,27 @@ final class AccusationParts {
     return Optional.of(key).filter(each -> of.equals(node) && each.id().equals(kid));
   }
 
-  /** A proof that the host's record has the entry; its signature alone is asked for. */
+  /**
+   * Verifies and returns a proof that the host's record includes an entry. Only the host's
+   * signature is required.
+   */
   TlogProof placed(String entry, String name) throws NotProved {
     TlogProof proof = leading(entry, name, record());
     holds("entry %d of %d that %s has signed".formatted(proof.index(), size(proof), host()));
     return proof;
   }
 
-  /** A proof that the host's outcomes have the leaf. */
+  /** Verifies and returns a proof that the host's outcome log includes a leaf. */
   TlogProof resulted(String leaf, String name) throws NotProved {
     TlogProof proof = leading(leaf, name, outcomes());
     holds("outcome %d of %d that %s has signed".formatted(proof.index(), size(proof), host()));
     return proof;
   }
 
-  /** A proof in a tree that the accused party has signed too, as host or as cosigner. */
+  /**
+   * Verifies and returns an inclusion proof for a tree that the accused party has signed, as host
+   * or as cosigner.
+   */
   TlogProof signedByAccused(String leaf, String name, VerifierKey log) throws NotProved {
     TlogProof proof = leading(leaf, name, log);
     if (!accused().equals(host())) {

@@ -127,7 +127,8 @@ final class HostViolations {
   }
 
   /**
-   * The host has signed that the revocation was accepted, so the terms of that time do not matter.
+   * Verifies that the entry is signed by a key that had been revoked. The host has signed that the
+   * revocation was accepted, so the terms of that time do not matter.
    */
   private String byRevokedKey(TlogProof proof, Statement entry) throws NotProved {
     TlogProof earlier = parts.placed("revocation", "revocation-proof");

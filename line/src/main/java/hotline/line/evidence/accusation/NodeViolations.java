@@ -58,9 +58,9 @@ final class NodeViolations {
   }
 
   /**
-   * The notice with its commitment stands in a record that the accused party has signed itself, and
-   * so does that it was accepted: no host, and no second version that was refused, can make an
-   * honest answer look false.
+   * Verifies that disclosed details contradict their notice. The notice and its acceptance must
+   * both be in logs that the accused party has itself signed, so that neither the host nor a
+   * refused second version can make an honest answer look false.
    */
   String falseDetails() throws NotProved {
     TlogProof place = parts.signedByAccused("notice", "notice-proof", parts.record());

@@ -1,6 +1,6 @@
 package hotline.line.evidence.accusation;
 
-/** Why an accusation proves nothing. */
+/** Thrown when an accusation fails verification. The message gives the reason. */
 final class NotProved extends Exception {
   private static final long serialVersionUID = 1;
 

@@ -6,15 +6,22 @@ import java.util.stream.Stream;
 
 /** The violations that an accusation can prove. */
 public enum Violation {
-  /** The host has signed two trees of which neither continues the other, of one size or of two. */
+  /**
+   * The host has signed two trees, of equal or different size, neither of which extends the other.
+   */
   TWO_HISTORIES("two-histories"),
-  /** The host has promised a place in the record, and put something else there. */
+  /** The host has promised an index in the record to one statement, and recorded another there. */
   BROKEN_PROMISE("broken-promise"),
-  /** The host has ordered an entry that no party can have signed. */
+  /**
+   * The host has recorded an invalid entry, such as one with a bad signature, a revoked key or a
+   * broken chain.
+   */
   FORGED_ENTRY("forged-entry"),
-  /** The host has signed outcomes that the entries do not have. */
+  /**
+   * The host has signed outcomes that differ from those that the rules compute from the entries.
+   */
   WRONG_OUTCOMES("outcome-root"),
-  /** A node has signed two statements with one number. */
+  /** A node has signed two different statements with the same sequence number in one chain. */
   DOUBLE_USED("double-used"),
   /** A node has signed details that do not match its notice's commitment. */
   FALSE_DETAILS("false-details");
@@ -25,12 +32,14 @@ public enum Violation {
     this.word = word;
   }
 
-  /** The name in the file format. */
+  /** Returns the name of this violation in the file format. */
   public String word() {
     return word;
   }
 
-  /** Whether these, in rising order, are the parts that a proof of it has. */
+  /**
+   * Returns whether the given sorted names are the parts that a proof of this violation requires.
+   */
   boolean hasParts(List<String> names) {
     return switch (this) {
       case TWO_HISTORIES ->
@@ -56,17 +65,20 @@ public enum Violation {
     };
   }
 
-  /** A key that the terms do not name needs its enrolment as a further part. */
+  /**
+   * Returns whether the names match, ignoring the optional enrolment of a key that the terms do not
+   * name.
+   */
   private static boolean orEnrolled(List<String> names, List<String> wanted) {
     return names.stream().filter(each -> !each.equals("enrolment")).toList().equals(wanted);
   }
 
-  /** Whether only the host of a line can do it. */
+  /** Returns whether only the host of a line can commit this violation. */
   boolean isTheHosts() {
     return this != DOUBLE_USED && this != FALSE_DETAILS;
   }
 
-  /** The violation with this name. */
+  /** Returns the violation with the given name, or empty if there is none. */
   public static Optional<Violation> of(String word) {
     return Stream.of(values()).filter(each -> each.word.equals(word)).findFirst();
   }
