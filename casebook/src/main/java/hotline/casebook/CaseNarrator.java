@@ -10,20 +10,23 @@ import java.time.Duration;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Tells one case to a reader, step by step. */
+/** Narrates one case step by step while it is played. */
 public final class CaseNarrator implements Audience {
   private static final Duration PER_STEP = Duration.ofSeconds(4);
   private static final Duration PER_CHECK = Duration.ofSeconds(2);
   private static final Duration TO_OPEN = Duration.ofMinutes(1);
   private static final Duration STAY_MAX = Duration.ofHours(1);
 
-  /** How the case is told. */
+  /** The speed of the narration, and whether the consoles are served. */
   public enum Pace {
-    /** Without pauses and without pages. */
+    /** Runs without pauses and does not serve the consoles. */
     AT_ONCE,
-    /** At reading speed, with both pages served. */
+    /** Runs at reading speed and serves both parties' consoles. */
     READING,
-    /** The same; it waits for the pages to be opened, and keeps them open afterwards. */
+    /**
+     * Like {@link #READING}, but waits for the consoles to be opened and continues to serve them
+     * afterwards.
+     */
     ATTENDED
   }
 
@@ -38,7 +41,7 @@ public final class CaseNarrator implements Audience {
     this.out = out;
   }
 
-  /** Plays a case with no added fault, and gives each line of its story to {@code out}. */
+  /** Plays a case with no added fault, and passes each line of the narration to {@code out}. */
   public static Casebook.Result of(int number, Pace pace, Consumer<String> out) {
     Story story = Casebook.get(number).story();
     out.accept("Case " + number + ": " + story.title());

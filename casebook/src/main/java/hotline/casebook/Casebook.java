@@ -14,15 +14,15 @@ import java.util.stream.Stream;
 public final class Casebook {
   public static final int COUNT = Scenarios.ALL.size();
 
-  /** The seed of the table in docs/casebook.md. */
+  /** The random seed used to generate the table in docs/casebook.md. */
   static final long SEED = 1;
 
   private Casebook() {}
 
-  /** The result of a case over all its plays. */
+  /** The overall result of all runs of a case. */
   public enum Verdict {
     HELD("held"),
-    /** Every check held, but no software can stop this failure. */
+    /** Every check passed, but software can only record this failure and cannot prevent it. */
     RECORDED_ONLY("recorded only"),
     NOT_HELD("NOT HELD");
 
@@ -37,7 +37,7 @@ public final class Casebook {
     }
   }
 
-  /** One case with its plays; the first play has no added fault. */
+  /** A case with the results of its runs. The first run has no added fault. */
   public record Result(int number, Story story, Verdict verdict, List<PlayResult> outcomes) {}
 
   public static Scenario get(int number) {

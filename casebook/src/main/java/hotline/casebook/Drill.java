@@ -14,8 +14,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A case with a person as South's officer, at the real console. The line is new, in exercise mode,
- * and has its keys and its record in memory only. The officer is timed; the line is not judged.
+ * Runs a case as a drill, with a person acting as South's officer at the real console. The drill
+ * uses a new line in exercise mode, whose keys and record exist only in memory. It times the
+ * officer and ignores the case's checks.
  */
 public final class Drill implements Audience {
   private static final Duration TO_OPEN = Duration.ofMinutes(10);
@@ -28,18 +29,18 @@ public final class Drill implements Audience {
   private @Nullable OpenPages pages;
 
   /**
-   * One task.
+   * The time taken for one task.
    *
-   * @param officerMs how long the person took; null: not done in five minutes
+   * @param officerMs how long the person took; null if the task was not done within five minutes
    * @param assumedMs the reaction time that the case assumes
    */
   public record Timing(String task, @Nullable Long officerMs, long assumedMs) {}
 
   /**
-   * The times of a drill.
+   * The timings of a drill.
    *
-   * @param then what happened in the recorded case
-   * @param stopped why the drill ended early; null: it was played to its end
+   * @param then what happened in the historical case
+   * @param stopped why the drill ended early; null if it ran to completion
    */
   public record Result(int number, String then, List<Timing> timings, @Nullable String stopped) {}
 
@@ -52,7 +53,7 @@ public final class Drill implements Audience {
    * Runs the drill of a case that has one.
    *
    * @param perStep the pause after each sentence of the story
-   * @param out gets the link to the page, the story and the tasks
+   * @param out receives the link to the console, the story and the tasks
    */
   public static Result of(int number, Duration perStep, Consumer<String> out) {
     Story story = Casebook.get(number).story();

@@ -34,8 +34,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves the real console of a play's nodes on loopback. The nodes live in the play's one thread,
- * so a browser's call gets its turn only while the play pauses.
+ * Serves the real consoles of a play's nodes on the loopback interface. The simulated nodes are
+ * single-threaded, so a lock lets browser requests run only while the play is paused.
  */
 final class OpenPages implements AutoCloseable {
   private static final Duration SLICE = Duration.ofMillis(50);
@@ -45,12 +45,12 @@ final class OpenPages implements AutoCloseable {
   private final List<LineServer> servers = new ArrayList<>();
   private final Set<DutyRoom> visited = ConcurrentHashMap.newKeySet();
 
-  /** Holds the servers' tokens and sessions, nothing of the line. */
+  /** A temporary folder for the servers' tokens and sessions. It holds no data of the line. */
   private final Path folder;
 
   private final Thread atExit = new Thread(this::removeFolder, "casebook");
 
-  /** The calling thread must be the play's; it has the turn until it pauses. */
+  /** Must be called on the play's thread, which holds the lock except while it pauses. */
   @SuppressWarnings("LockNotBeforeTry") // given back in close()
   OpenPages(Play play) {
     this.play = play;
@@ -69,7 +69,8 @@ final class OpenPages implements AutoCloseable {
     LineApi api =
         proxy(
             LineApi.class,
-            // Played time jumps: the node would take a page that reports every 5 s for silent.
+            // Drops the page's sound reports. Simulated time jumps, so the node would wrongly
+            // conclude that a page that reports every 5 s had gone silent.
             (self, method, values) ->
                 values != null && values[0] instanceof WatchRequest.Sounding
                     ? Reply.ok("")
@@ -104,7 +105,10 @@ final class OpenPages implements AutoCloseable {
     return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
   }
 
-  /** Makes each call in its turn. A wait for a change must not keep the turn. */
+  /**
+   * Returns a handler that makes each call under the lock. {@code awaitChange} blocks, so it runs
+   * without the lock.
+   */
   private InvocationHandler inTurn(Supplier<Object> target) {
     return (_, method, values) -> {
       Object called;
@@ -134,12 +138,15 @@ final class OpenPages implements AutoCloseable {
     }
   }
 
-  /** Whether a browser has opened the page of every server. */
+  /** Returns whether a browser has opened a page on every server. */
   boolean allVisited() {
     return visited.size() == servers.size();
   }
 
-  /** Lets the browsers work for so long; played time stands still. */
+  /**
+   * Releases the lock for the given real time so that browser requests can run. Simulated time does
+   * not advance.
+   */
   void pause(Duration time) {
     turn.unlock();
     try {
@@ -152,7 +159,10 @@ final class OpenPages implements AutoCloseable {
     }
   }
 
-  /** Lets played time follow the real clock until {@code done}; false if the time ran out. */
+  /**
+   * Advances simulated time with the real clock until {@code done} is true, and returns false on
+   * timeout.
+   */
   boolean runUntil(Duration atMost, BooleanSupplier done) {
     Duration start = play.now();
     long startNs = System.nanoTime();

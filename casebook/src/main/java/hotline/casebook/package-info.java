@@ -1,6 +1,7 @@
 /**
- * Plays the cases (docs/casebook.md): for a table, for a reader with both pages open, or as a drill
- * for an officer. It never touches the folder or the keys of a real line.
+ * Plays the cases of docs/casebook.md: to produce the results table, as a narration with both
+ * consoles open, or as a drill for an officer. It never touches the folder or the keys of a real
+ * line.
  */
 @NullMarked
 package hotline.casebook;

@@ -15,7 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 final class Case02WrongPlace implements Scenario {
-  /** 9 km north of Zurich. */
+  /** The wrong position that is passed by voice, 9 km north of Zurich. */
   private static final String PASSED = "47.539 N 8.548 E";
 
   @Override

@@ -80,7 +80,10 @@ final class Case04SuspendedOrNot implements Scenario {
         .formatted(pages, Languages.BUILT_IN.all().size());
   }
 
-  /** Returns how many pages show North in force, South in its own state, and the latest words. */
+  /**
+   * Returns the number of status pages that show North in force, South in the given state, and the
+   * given text.
+   */
   private static int readPages(Play play, String southState, String words) {
     play.pass(Duration.ofSeconds(5));
     int right = 0;

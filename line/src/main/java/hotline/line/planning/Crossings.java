@@ -16,14 +16,14 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which agreed lines and corridors of terms a notice crosses or uses. Made once for terms, then
- * asked for each notice. Immutable.
+ * Determines which of the agreed lines and corridors in the terms a notice crosses or uses. Create
+ * one instance for each version of the terms. This class is immutable.
  *
- * <p>From coarse extents it is a matter of cells: an extent that shares no cell with the line does
- * not cross it; every other may. From exact volumes it is a matter of footprints: a volume crosses
- * that reaches over the line (taken as {@value #LINE_RADIUS_MM} mm to each side, a corridor as its
- * width) in heights that the line is for. The time is that at which the unbuffered path comes
- * there, if it is known to; else that at which the volume begins.
+ * <p>With coarse extents, an extent may cross a line if they share a cell, and otherwise does not.
+ * With exact volumes, a volume crosses a line if its footprint intersects the line at heights to
+ * which the line applies. A line is taken to extend {@value #LINE_RADIUS_MM} mm to each side, and a
+ * corridor to its width. The crossing time is when the unbuffered path reaches the line or, if that
+ * is unknown, when the volume begins.
  */
 public final class Crossings {
   private static final long LINE_RADIUS_MM = 1_000;
@@ -31,7 +31,7 @@ public final class Crossings {
   /** The length of the pieces into which a line is cut. */
   private static final long PIECE_MM = 100_000_000;
 
-  /** The most pieces of one leg; a longer leg has longer pieces. */
+  /** The maximum number of pieces in one leg. A longer leg has longer pieces. */
   private static final int PIECES_MAX = 256;
 
   private static final double FULL_TURN_NANODEGREES = 360e9;
@@ -45,7 +45,7 @@ public final class Crossings {
   private final List<Drawn> lines;
   private final long datumMarginFt;
 
-  /** The lines and corridors of these terms. */
+  /** Precomputes the shapes of the lines and corridors in the given terms. */
   public Crossings(Terms terms) {
     lines = terms.lines().stream().map(Crossings::drawn).toList();
     datumMarginFt = terms.separation().datumMarginFt();
@@ -72,13 +72,13 @@ public final class Crossings {
     return new Drawn(line, pieces, Cells.union(covers, COVER_MAX));
   }
 
-  /** Whether the terms have any. */
+  /** Returns whether the terms define no lines or corridors. */
   public boolean isEmpty() {
     return lines.isEmpty();
   }
 
   /**
-   * The lines that a notice's extents may cross, in the order of the terms.
+   * Returns the lines that a notice's extents may cross, in the order of the terms.
    *
    * @param saidUs when the notice was signed
    */
@@ -95,7 +95,7 @@ public final class Crossings {
     return found;
   }
 
-  /** The lines that exact volumes cross, in the order of the terms. */
+  /** Returns the lines that the exact volumes cross, in the order of the terms. */
   public List<LineCrossing> exact(List<ExactVolume> volumes, long saidUs) {
     List<LineCrossing> found = new ArrayList<>();
     for (Drawn drawn : lines) {
@@ -107,7 +107,10 @@ public final class Crossings {
     return found;
   }
 
-  /** The crossings of another party's notice: exact for opened volumes, otherwise by its cells. */
+  /**
+   * Returns the crossings of another party's notice. They are exact where a disclosed volume
+   * crosses, and otherwise based on its cells.
+   */
   public List<LineCrossing> known(List<Extent> extents, List<ExactVolume> opened, long saidUs) {
     List<LineCrossing> coarse = coarse(extents, saidUs);
     if (coarse.isEmpty() || opened.isEmpty()) {
@@ -133,7 +136,10 @@ public final class Crossings {
     return onPath.isPresent() ? onPath : OptionalLong.of(volume.volume().times().startUs());
   }
 
-  /** When the path is first in the corridor or on the line; empty if it never is, or not known. */
+  /**
+   * Returns when the path first enters the corridor or reaches the line, or empty if it never does
+   * or there is no path.
+   */
   private static OptionalLong onPath(Drawn drawn, @Nullable FlightPath path) {
     if (path == null) {
       return OptionalLong.empty();
@@ -153,8 +159,8 @@ public final class Crossings {
   }
 
   /**
-   * When a leg of a path comes over the middle of a line, both taken as straight in latitude and
-   * longitude: for a time in minutes near enough.
+   * Returns when a leg of a path crosses the centre line. Both are treated as straight in latitude
+   * and longitude, which is accurate enough for a time in minutes.
    */
   private static OptionalLong crossed(Drawn drawn, PathPoint from, PathPoint to) {
     List<Position> line = drawn.line().points();
@@ -178,7 +184,10 @@ public final class Crossings {
         : OptionalLong.of(from.timeUs() + Math.round(first * (to.timeUs() - from.timeUs())));
   }
 
-  /** The way east, the short way round, in 10⁻⁹ degree. */
+  /**
+   * Returns the eastward difference in longitude, in nanodegrees, taking the shorter way around the
+   * globe.
+   */
   private static double east(Position from, Position to) {
     return Math.IEEEremainder(
         (double) to.lngNanodegrees() - from.lngNanodegrees(), FULL_TURN_NANODEGREES);

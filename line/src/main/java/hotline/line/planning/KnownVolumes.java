@@ -11,12 +11,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The volumes that a notice must be separated from, by the rule of {@link ProtectedVolume}.
- * Immutable.
+ * An immutable index of the volumes from which a notice must be separated, as defined by {@link
+ * ProtectedVolume}.
  *
- * <p>Found by time first, then height, then footprint. Only volumes that coarsely meet an own
- * notice are ever opened, so those of one time are few; notices elsewhere were sorted out by the
- * index over the record's extents.
+ * <p>A search filters by time, then height, then footprint. An index on time is sufficient, because
+ * only volumes that coarsely overlap one of this party's notices are ever disclosed, so there are
+ * few at any one time.
  */
 public final class KnownVolumes {
   private final List<NoticeVolumes> notices;
@@ -41,7 +41,7 @@ public final class KnownVolumes {
     }
   }
 
-  /** The volumes of these notices, which must be different notices. */
+  /** Returns an index of the volumes of the given notices, which must be distinct. */
   public static KnownVolumes of(List<NoticeVolumes> notices, SeparationTerms separation) {
     if (notices.stream().map(NoticeVolumes::notice).distinct().count() < notices.size()) {
       throw new IllegalArgumentException("a notice is given twice");
@@ -58,7 +58,7 @@ public final class KnownVolumes {
                 own.times(), place -> own.conflictsWith(entries.get(place).volume())));
   }
 
-  /** The conflicts of one notice with these, soonest first. */
+  /** Returns the conflicts between the given notice and the indexed notices, soonest first. */
   public List<Conflict> conflictsOf(NoticeVolumes own) {
     SortedMap<NoticeRef, Overlap> overlaps = new TreeMap<>();
     for (ExactVolume exact : own.volumes()) {

@@ -6,21 +6,22 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 
 /**
- * A notice crosses, or may cross, an agreed line or corridor.
+ * A notice's actual or possible crossing of an agreed line or corridor.
  *
- * @param exact whether exact volumes say so; false: the coarse cells allow it, no more is known
- * @param atUs when, at the earliest, µs since 1970 UTC
- * @param givenUs from the signing of the notice to then; negative if it was signed after
+ * @param exact true if exact volumes show the crossing; false if the coarse cells merely allow it
+ * @param atUs the earliest time of the crossing, in microseconds since 1970 UTC
+ * @param givenUs the lead time from the signing of the notice to the crossing; negative if it was
+ *     signed afterwards
  */
 public record LineCrossing(AgreedLine line, boolean exact, long atUs, long givenUs) {
   private static final long MINUTE_US = 60_000_000;
 
-  /** Whether less notice was given than the terms ask for. */
+  /** Returns whether the lead time is shorter than the terms require. */
   public boolean isLate() {
     return givenUs < line.crossingLeadUs();
   }
 
-  /** For example {@code crosses the river: 10 min notice is asked, 4 min given: late}. */
+  /** Returns a description of the crossing that compares the required and actual lead times. */
   public Sentence words() {
     String key =
         line.sort() == AgreedLine.Sort.CORRIDOR
@@ -40,7 +41,10 @@ public record LineCrossing(AgreedLine line, boolean exact, long atUs, long given
             Duration.of(givenUs - givenUs % minutes(), ChronoUnit.MICROS));
   }
 
-  /** Whole minutes from one minute on; never rounded up. */
+  /**
+   * Returns the unit to which the lead time is rounded down: a minute or, below one minute, a
+   * second.
+   */
   private long minutes() {
     return givenUs >= MINUTE_US ? MINUTE_US : 1_000_000;
   }

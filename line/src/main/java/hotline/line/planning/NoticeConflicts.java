@@ -4,13 +4,16 @@ import hotline.line.terms.SeparationTerms;
 import java.util.List;
 
 /**
- * All conflicts between own notices and others', as far as their volumes are known: no more and no
- * fewer than comparing every volume with every other would give.
+ * Finds all conflicts between this party's notices and other parties' notices, as far as their
+ * volumes are known. The result is the same as that of comparing every pair of volumes.
  */
 public final class NoticeConflicts {
   private NoticeConflicts() {}
 
-  /** The conflicts, one a pair of notices, {@linkplain Conflict#SOONEST_FIRST soonest first}. */
+  /**
+   * Returns one conflict for each conflicting pair of notices, {@linkplain Conflict#SOONEST_FIRST
+   * soonest first}.
+   */
   public static List<Conflict> search(
       List<NoticeVolumes> own, List<NoticeVolumes> others, SeparationTerms separation) {
     KnownVolumes known = KnownVolumes.of(others, separation);

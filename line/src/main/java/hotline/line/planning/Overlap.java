@@ -100,7 +100,10 @@ final class Overlap {
         closest);
   }
 
-  /** Both bands; of two datums (one notice may have volumes in both), the first. */
+  /**
+   * Returns the smallest band that contains both bands. If their datums differ, as they may within
+   * one notice, returns the first.
+   */
   private static HeightBand hull(HeightBand one, HeightBand two) {
     return one.datum() != two.datum()
         ? one
@@ -110,7 +113,9 @@ final class Overlap {
             Math.max(one.ceiling(), two.ceiling()));
   }
 
-  /** Half-way between the two at their closest, if volumes that overlap hold it. */
+  /**
+   * Returns the midpoint of the closest approach, if both volumes of a conflicting pair contain it.
+   */
   private Optional<Position> between(ClosestApproach closest) {
     Position a = closest.positionOfA();
     Position b = closest.positionOfB();
@@ -120,7 +125,10 @@ final class Overlap {
         : Optional.empty();
   }
 
-  /** The closest of all pieces of path, measured against the minima; the earliest of several. */
+  /**
+   * Returns the closest approach of any two path segments, measured relative to the minima. The
+   * earliest wins a tie.
+   */
   private Optional<ClosestApproach> closest() {
     return pieces(own)
         .flatMap(mine ->

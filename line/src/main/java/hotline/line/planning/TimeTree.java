@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.function.IntPredicate;
 
 /**
- * Which of many intervals overlap a given one: sorted by start, with the latest end over every half
- * of every range, so that a query looks only where an answer can be.
+ * An interval tree that finds the intervals overlapping a given one. Intervals are sorted by start,
+ * and each tree node stores the latest end below it, so that a query skips subtrees that cannot
+ * match.
  */
 final class TimeTree {
   private final long[] startsUs;
@@ -36,8 +37,10 @@ final class TimeTree {
   }
 
   /**
-   * Shows the place in the list of each interval that strictly overlaps, by rising start, until
-   * {@code enough} says so; whether it did.
+   * Passes the list index of each strictly overlapping interval to {@code enough}, in order of
+   * start time, until it returns true.
+   *
+   * @return whether {@code enough} returned true
    */
   boolean overlapping(TimeInterval query, IntPredicate enough) {
     return places.length > 0 && visit(1, 0, places.length, query, enough);

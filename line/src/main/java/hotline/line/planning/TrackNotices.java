@@ -21,36 +21,40 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The volumes of a flight by the terms: the path cut into pieces of at most the terms' length, each
- * with the buffers around it and the piece itself kept inside.
+ * Converts a flight path into the volumes of a notice. The path is cut into pieces no longer than
+ * the terms allow, and each volume contains one piece with the agreed buffers around it.
  *
- * <p>Where twice each buffer is at least the minimum, two flights that are inside both minima at
- * some common instant have volumes that overlap: each footprint holds all within its buffer of its
- * path, each band all within its buffer of the heights flown, and both pieces run at that instant.
+ * <p>If each buffer is at least half of the corresponding separation minimum, two flights that
+ * infringe both minima at the same instant have overlapping volumes. This is because each footprint
+ * and height band includes everything within the buffer of its piece, and both pieces include that
+ * instant.
  */
 public final class TrackNotices {
   /**
-   * Added to the horizontal buffer, 10 m: flights evenly moved in latitude and longitude, as
-   * recordings are interpolated, stray from the geodesics of a path by up to 8 m over legs of a
-   * minute (0.2 m over 10 s), and no such difference may hide a conflict.
+   * A margin of 10 m, added to the horizontal buffer so that interpolation cannot hide a conflict.
+   * Recordings are interpolated linearly in latitude and longitude, and so deviate from a path's
+   * geodesics by up to 8 m on a one-minute leg (0.2 m on a 10 s leg).
    */
   static final long INTERPOLATION_MARGIN_MM = 10_000;
 
-  /** Everything this far from one place is within 250 km of the middle of all: {@link Outline}. */
+  /**
+   * The maximum distance of a piece's points from its start. It ensures that all are within 250 km
+   * of their centre, as {@link Outline} requires.
+   */
   private static final long REACH_MAX_MM = 125_000_000;
 
   private TrackNotices() {}
 
   /** The result of converting a path. */
   public sealed interface Result {
-    /** Its volumes, in the order of time. */
+    /** The volumes of the path, in chronological order. */
     record Volumes(List<ExactVolume> volumes) implements Result {}
 
     /** The path does not fit the terms or the formats. */
     record Refused(String code, String sentence) implements Result {}
   }
 
-  /** A recorded track as a path; empty if it has one point only: that is no flight. */
+  /** Converts a recorded track into a path, or returns empty if it has fewer than two points. */
   public static Optional<FlightPath> path(RecordedTrack track) {
     return track.points().size() < 2
         ? Optional.empty()
@@ -66,7 +70,9 @@ public final class TrackNotices {
                 Datum.STANDARD_PRESSURE));
   }
 
-  /** The volumes of a path by these terms. */
+  /**
+   * Returns the volumes of a path under the given terms, or the reason why it cannot be declared.
+   */
   public static Result volumes(
       FlightPath path, SeparationTerms separation, Planning planning, Limits limits) {
     List<ExactVolume> volumes = new ArrayList<>();
@@ -98,7 +104,7 @@ public final class TrackNotices {
     return new Result.Volumes(List.copyOf(volumes));
   }
 
-  /** Whether a piece goes farther than one outline can be drawn around. */
+  /** Returns whether a piece extends too far to be enclosed by one outline. */
   private static boolean isWide(List<PathPoint> piece) {
     Position begin = piece.getFirst().position();
     return piece.stream().anyMatch(point -> begin.distanceMm(point.position()) > REACH_MAX_MM);
@@ -123,8 +129,8 @@ public final class TrackNotices {
   }
 
   /**
-   * The pieces, each beginning where the one before ends; shorter than the terms' length where it
-   * would have more points than a piece may have.
+   * Cuts a path into pieces, each beginning where the previous one ends. A piece is shorter than
+   * {@code segmentUs} if it would otherwise have too many points.
    */
   private static List<Piece> pieces(FlightPath path, long segmentUs) {
     List<PathPoint> points = path.points();
@@ -159,9 +165,9 @@ public final class TrackNotices {
   }
 
   /**
-   * Where one piece ends and the next begins. Between two points of the path its height was
-   * rounded, so the flight may be a unit higher or lower there, but not beyond the two points:
-   * flights that are exactly at the minimum must not meet by rounding.
+   * The point at which one piece ends and the next begins. An interpolated height is rounded, so
+   * the true height may be one unit higher or lower. That range is clamped to the two neighbouring
+   * points, so that rounding cannot make flights at exactly the minimum separation conflict.
    */
   private record Cut(PathPoint point, long lowest, long highest) {
     static Cut at(PathPoint point) {

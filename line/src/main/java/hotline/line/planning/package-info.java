@@ -1,7 +1,7 @@
 /**
- * A party's private planning: the volumes of a flight, their conflicts, and the shifts that clear
- * them. Paths, volumes and the terms enter. Results need not agree between machines to the last
- * bit, but a possible conflict must never be missed. The terms and the officers decide who moves.
+ * A party's private planning: computes the volumes of a flight, their conflicts with other notices,
+ * and the agreed lines that they cross. Results need not be bit-identical between machines, but a
+ * possible conflict must never be missed. The terms and the officers decide which flight moves.
  */
 @NullMarked
 package hotline.line.planning;

@@ -17,7 +17,10 @@ import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The formats of arrays and of our own types, made from their fields. */
+/**
+ * Derives by reflection the snapshot formats of arrays and of this project's enums, records and
+ * classes.
+ */
 final class ReflectiveFormats {
   private ReflectiveFormats() {}
 
@@ -91,7 +94,10 @@ final class ReflectiveFormats {
         });
   }
 
-  /** A class with final fields and its own {@code equals} is a value, like a record. */
+  /**
+   * Returns the format of an ordinary class. A class with only final fields and its own {@code
+   * equals} is treated as a value, like a record.
+   */
   private static TypeFormat object(Class<?> type) throws ReflectiveOperationException {
     Field[] fields = fields(type).toArray(Field[]::new);
     boolean isValue =
@@ -116,7 +122,10 @@ final class ReflectiveFormats {
         });
   }
 
-  /** The fields that are encoded. */
+  /**
+   * Returns the fields to encode, including inherited ones, sorted by name. Static and transient
+   * fields are omitted.
+   */
   static Stream<Field> fields(Class<?> type) {
     return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
         .flatMap(each -> Stream.of(each.getDeclaredFields()))

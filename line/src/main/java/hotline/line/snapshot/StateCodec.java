@@ -5,29 +5,31 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Encodes an object with all that its fields reach, so a new field needs no code here. Equal
- * histories give equal bytes on every machine, also if the state was decoded on the way.
+ * Serialises an object and everything reachable from its fields, so that a new field needs no code
+ * here. Equal histories produce equal bytes on every machine, even if the state was decoded from a
+ * snapshot in between.
  *
- * <p>A state may hold our own records, enums and classes, whole numbers, strings, arrays, optionals
- * and the usual collections. It may hold no lambda, no comparator and no floating-point number. A
- * {@code transient} field is left out. An array has one owner. No result may depend on the order of
- * a hash map.
+ * <p>A state may contain this project's records, enums and classes, as well as integers, strings,
+ * arrays, optionals and the usual collections. It must not contain lambdas, comparators or
+ * floating-point numbers. Transient fields are omitted. An array must not be shared between
+ * objects, and no result may depend on the iteration order of a hash map.
  *
- * <p>The serializers of libraries give equal states different bytes, which nodes could not compare.
+ * <p>Serialisation libraries are unsuitable because they can encode equal states differently, and
+ * nodes could then not compare their states.
  */
 public final class StateCodec {
   private StateCodec() {}
 
   /**
-   * The bytes of a state.
+   * Encodes a state.
    *
-   * @throws IllegalArgumentException naming the field that cannot be encoded
+   * @throws IllegalArgumentException if a field cannot be encoded; the message names the field
    */
   public static byte[] encode(Object state) {
     return StateWriter.encode(state, Integer.MAX_VALUE);
   }
 
-  /** The same; empty if the state needs more than {@code bytesMax}. */
+  /** Encodes a state, or returns empty if it needs more than {@code bytesMax} bytes. */
   public static Optional<byte[]> encode(Object state, int bytesMax) {
     try {
       return Optional.of(StateWriter.encode(state, bytesMax));
@@ -36,7 +38,7 @@ public final class StateCodec {
     }
   }
 
-  /** A new state from bytes that {@link #encode} of this build has made. */
+  /** Decodes a new state from bytes that {@link #encode} produced for the same state layout. */
   public static <T> T decode(byte[] bytes, Class<T> type) {
     return type.cast(Objects.requireNonNull(new StateReader(bytes).value()));
   }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the values of a {@link StateWriter}. */
+/** Reads the values that a {@link StateWriter} wrote. */
 final class StateReader {
   private final ByteBuffer in;
   private final List<TypeFormat> formats = new ArrayList<>();
@@ -66,7 +66,10 @@ final class StateReader {
     }
   }
 
-  /** A number of items, each of which takes at least one byte. */
+  /**
+   * Reads a number of items, and checks it against the remaining input. Each item takes at least
+   * one byte.
+   */
   int count() {
     return (int) Objects.checkIndex(number(), in.remaining() + 1L);
   }

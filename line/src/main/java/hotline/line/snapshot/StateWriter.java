@@ -9,14 +9,19 @@ import java.util.IdentityHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Writes values: each is a tag, then the content that its {@link TypeFormat} gives it. */
+/**
+ * Writes the values of a state. Each value is a tag followed by content in its {@link TypeFormat}.
+ */
 final class StateWriter {
   static final int NULL = 0;
 
-  /** The number of an object that was written before follows. */
+  /** The tag of a back-reference. It is followed by the number of an object written earlier. */
   static final int REPEATED = 1;
 
-  /** The name of a format follows. Each name takes the next tag from {@link #FIRST_FORMAT}. */
+  /**
+   * The tag of a format's first use. It is followed by the format's name, which is assigned the
+   * next free tag from {@link #FIRST_FORMAT} on.
+   */
   static final int NEW_FORMAT = 2;
 
   static final int FIRST_FORMAT = 3;
@@ -34,7 +39,11 @@ final class StateWriter {
     this.bytesMax = bytesMax;
   }
 
-  /** Throws {@link BufferOverflowException} beyond {@code bytesMax}. */
+  /**
+   * Encodes a value.
+   *
+   * @throws BufferOverflowException if it needs more than {@code bytesMax} bytes
+   */
   static byte[] encode(Object value, int bytesMax) {
     StateWriter writer = new StateWriter(bytesMax);
     writer.value(value);
@@ -75,7 +84,7 @@ final class StateWriter {
     values.forEach(this::value);
   }
 
-  /** Unsigned LEB128. */
+  /** Writes a number as unsigned LEB128. */
   void number(long number) {
     reserve(NUMBER_BYTES_MAX);
     long rest = number;

@@ -12,11 +12,16 @@ record TypeFormat(
 
   /** When an object is written as a reference to an earlier one. */
   enum Sharing {
-    /** Never. Whether two equal values are one object must not show in the bytes. */
+    /**
+     * Objects are never shared, so the bytes do not depend on whether two equal values are the same
+     * object.
+     */
     NONE,
-    /** If it is the same object: all that can change. */
+    /** An object is shared if it is the same instance. This is used for all mutable objects. */
     IDENTITY,
-    /** If it is equal: values that are large or frequent. */
+    /**
+     * An object is shared if it equals an earlier one. This is used for large or frequent values.
+     */
     EQUALITY
   }
 

@@ -74,7 +74,10 @@ final class TypeFormats {
           map(LinkedHashMap.class, LinkedHashMap::new),
           map(TreeMap.class, TreeMap::new));
 
-  /** For the results of {@code List.of} and its kin, whose classes vary with their size. */
+  /**
+   * The formats of immutable collections such as {@code List.of}, whose classes vary with their
+   * size.
+   */
   private static final List<TypeFormat> IMMUTABLE =
       List.of(
           new TypeFormat(
@@ -167,7 +170,10 @@ final class TypeFormats {
     }
   }
 
-  /** The order of a hash table differs between processes. */
+  /**
+   * Sorts keys into a deterministic order, because the order of a hash table differs between
+   * processes.
+   */
   private static Collection<?> sorted(Collection<?> keys) {
     if (keys.stream().allMatch(Comparable.class::isInstance)) {
       return keys.stream().sorted().toList();
@@ -179,7 +185,10 @@ final class TypeFormats {
         .toList();
   }
 
-  /** Only the content: the tree has floating-point bounds, which may differ between machines. */
+  /**
+   * Writes only the content of an index. Its tree has floating-point bounds, which may differ
+   * between machines.
+   */
   private static <K extends Comparable<? super K>> void writeIndex(
       StateWriter out, VolumeIndex<K> index) {
     out.number(index.size());
