@@ -19,7 +19,8 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /**
- * An officer without scripts: reads the terminal, opens the link, and presses the page's buttons.
+ * Runs a drill as an officer without JavaScript would: reads the terminal, opens the link and
+ * submits the page's forms.
  */
 class DrillTest {
   private final BlockingQueue<String> terminal = new LinkedBlockingQueue<>();

@@ -15,7 +15,9 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 final class Case08WhichAircraft implements Scenario {
-  /** Bearing and miles from Zurich, flight level, track. */
+  /**
+   * Matches an aircraft's description: bearing and distance from Zurich, flight level and track.
+   */
   private static final Pattern DESCRIPTION =
       Pattern.compile("(\\d+)° ([\\d.]+) NM from Zurich, FL(\\d+), track (\\d+)");
 
@@ -82,7 +84,10 @@ final class Case08WhichAircraft implements Scenario {
     return true;
   }
 
-  /** Whether a crew could take a description for its own: within 3 NM, 1,000 ft and 20 degrees. */
+  /**
+   * Returns whether a crew could take a description to mean its aircraft: within 3 NM, 1,000 ft and
+   * 20 degrees.
+   */
   private static boolean fits(InventedAircraft aircraft, MatchResult said) {
     Position place =
         InventedAircraft.fromZurich(

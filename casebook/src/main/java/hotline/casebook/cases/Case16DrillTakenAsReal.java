@@ -77,7 +77,7 @@ final class Case16DrillTakenAsReal implements Scenario {
         .formatted(alarms, refused);
   }
 
-  /** It needs a live node. */
+  /** Returns false, because this case needs a node in live mode. */
   @Override
   public boolean hasDrill() {
     return false;

@@ -5,7 +5,7 @@ import java.util.List;
 
 /** The list of all cases. */
 public final class Scenarios {
-  /** Case 1 is the first. */
+  /** All cases in numerical order, with case 1 at index 0. */
   public static final List<Scenario> ALL =
       List.of(
           new Case01NobodyTakesTheCall(),

@@ -1,7 +1,7 @@
 /**
- * One file for each recorded failure. A case acts through a node's API and reads its pages, as an
- * officer does. Its story says no more than its sources; its result is measured, never written down
- * beforehand.
+ * One scenario for each historical failure. A scenario acts through a node's API and reads its
+ * pages, as an officer does. Its story must claim no more than its sources do, and its result must
+ * be measured rather than hard-coded.
  */
 @NullMarked
 package hotline.casebook.cases;

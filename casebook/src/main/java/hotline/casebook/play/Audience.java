@@ -1,31 +1,34 @@
 package hotline.casebook.play;
 
-/** The people who follow a play. All calls come from the thread of the play. */
+/**
+ * A listener that follows a play and can take over the officer's tasks. All methods are called on
+ * the play's thread.
+ */
 public interface Audience {
   Audience NOBODY = new Audience() {};
 
-  /** Whether the line is founded in exercise mode. */
+  /** Returns whether the line is to be founded in exercise mode. */
   default boolean isExercise() {
     return false;
   }
 
-  /** The line is in force, and the case is about to begin. */
+  /** Called when the line is in force and the case is about to begin. */
   default void begins(Play play) {}
 
-  /** One sentence of the story. */
+  /** Called with each sentence of the narration. */
   default void hears(String sentence) {}
 
-  /** One check of the line, with its result. */
+  /** Called with the result of each check. */
   default void sees(String claim, boolean held) {}
 
-  /** Lets a person do the task; false leaves it to the played officer. */
+  /** Lets a person perform the task. Returns false to leave it to the simulated officer. */
   default boolean performs(OfficerTask task) {
     return false;
   }
 
-  /** The case is over; its nodes still run. */
+  /** Called when the case has ended, while its nodes are still running. */
   default void ends(PlayResult outcome) {}
 
-  /** The nodes are about to stop, also after a failure. */
+  /** Called just before the nodes stop, even after a failure. */
   default void leaves() {}
 }

@@ -24,21 +24,21 @@ import org.jspecify.annotations.Nullable;
 
 /** One party in a play: its node, its screens, and its officer's actions. */
 public final class DutyRoom {
-  /** The post of the officer on watch. */
+  /** The name of the post of the officer on watch. */
   public static final String DUTY = "duty";
 
-  /** The post of the named contact. Nobody sits there. */
+  /** The name of the liaison officer's post, which is unattended in every case. */
   public static final String LIAISON = "liaison";
 
   public static final String OFFICER = "duty officer";
 
-  /** Assumed: to hear an alarm and press F2. */
+  /** The assumed time for an officer to hear an alarm and acknowledge it. */
   private static final Duration TO_ACCEPT = Duration.ofSeconds(8);
 
-  /** Assumed: to read a message, decide and answer. */
+  /** The assumed time for an officer to read a message, decide and answer. */
   private static final Duration TO_ANSWER = Duration.ofSeconds(20);
 
-  /** Assumed: to fill in a form. */
+  /** The assumed time for an officer to fill in a form. */
   public static final Duration TO_TYPE = Duration.ofSeconds(40);
 
   private static final int ENTRIES_MAX = 1_000;
@@ -54,12 +54,12 @@ public final class DutyRoom {
     this.name = name;
   }
 
-  /** As pages write it: {@code North}. */
+  /** Returns the party's display name, such as {@code North}. */
   public String name() {
     return name;
   }
 
-  /** The node's API. While the node is down, the officer waits for it. */
+  /** Returns the node's API, first waiting for the node to restart if it is down. */
   public LineApi api() {
     play.until(name + "'s node ran again", machine::isUp);
     return machine.api();
@@ -69,12 +69,12 @@ public final class DutyRoom {
     return machine.peers();
   }
 
-  /** The time by this node's clock, in whole seconds. */
+  /** Returns the time on this node's clock, truncated to seconds. */
   public Instant clock() {
     return machine.clock().instant().truncatedTo(ChronoUnit.SECONDS);
   }
 
-  /** Signs and sends a statement, and does not wait; returns its id. */
+  /** Submits a statement without waiting for it to be recorded, and returns its ID. */
   public String sends(Request request) {
     Reply reply = api().say(request);
     if (!reply.done() || reply.id() == null) {
@@ -83,7 +83,10 @@ public final class DutyRoom {
     return reply.id();
   }
 
-  /** Sends a statement and waits until it counts at both nodes; returns its id. */
+  /**
+   * Submits a statement, waits until it is accepted and confirmed at both nodes, and returns its
+   * ID.
+   */
   public String records(Request request) {
     String id = sends(request);
     Views.Entry entry = confirmed(id);
@@ -106,12 +109,15 @@ public final class DutyRoom {
     return record().stream().filter(each -> each.id().equals(id) && each.confirmed()).findAny();
   }
 
-  /** This node's copy of the record. */
+  /** Returns the entries of this node's copy of the record. */
   public List<Views.Entry> record() {
     return api().record().entries(0, ENTRIES_MAX);
   }
 
-  /** A flight of 20 minutes within 1 km of a place, from FL100 to FL120; not sent yet. */
+  /**
+   * Builds, but does not submit, a request to declare a 20-minute flight within 1 km of a place,
+   * from FL100 to FL120.
+   */
   public NoticeRequest.Declare flight(String place, Duration lead, List<String> releasedTo) {
     Instant start = clock().plus(lead);
     String end = start.plus(Duration.ofMinutes(20)).toString();
@@ -131,13 +137,13 @@ public final class DutyRoom {
         .orElseThrow();
   }
 
-  /** A message as this node has it now; waits until it has arrived. */
+  /** Waits until a message has arrived at this node, and returns its current state. */
   public Views.Message message(String id) {
     play.until("a message reached " + name, () -> api().messages().message(id).isPresent());
     return api().messages().message(id).orElseThrow();
   }
 
-  /** The task to accept a message that sounds. */
+  /** Has the officer acknowledge the alarm of a message. */
   public void accepts(String id) {
     String order = "Accept the " + message(id).kind();
     play.task(
@@ -145,13 +151,13 @@ public final class DutyRoom {
         () -> sends(new MessageRequest.Accept(id, DUTY, OFFICER)));
   }
 
-  /** Whether this node knows that a person has accepted or answered a message. */
+  /** Returns whether this node knows that a person has acknowledged or answered a message. */
   public boolean isAccepted(String id) {
     Views.Message message = message(id);
     return message.delivery().accepted() != null || !message.answers().isEmpty();
   }
 
-  /** The task to answer a message; {@code word} is the answer of the played officer. */
+  /** Has the officer answer a message. A simulated officer answers with {@code word}. */
   public void answers(String id, AnswerWord word) {
     String order = "Answer the " + message(id).kind();
     play.task(
@@ -159,18 +165,21 @@ public final class DutyRoom {
         () -> sends(new MessageRequest.Answer(id, word, null)));
   }
 
-  /** The first answer to an own message; waits for it. */
+  /** Waits for the first answer to a message that this party sent, and returns it. */
   public Views.PartyAnswer answerTo(String id) {
     play.until("the answer reached " + name, () -> !message(id).answers().isEmpty());
     return message(id).answers().getFirst();
   }
 
-  /** The words of a page at the duty post, in English. */
+  /** Returns the text of a page as shown at the duty post, in English. */
   public String screen(String path) {
     return screen(path, DUTY, "en");
   }
 
-  /** The words of a page as the real console draws it, with single spaces between them. */
+  /**
+   * Renders a page with the real console, and returns its text without markup and with whitespace
+   * collapsed.
+   */
   public String screen(String path, String post, String language) {
     Map<String, String> session = Map.of("post", post, Pages.LANGUAGE, language);
     Pages.Response page =
@@ -210,7 +219,10 @@ public final class DutyRoom {
     radar = new Radar(play, machine);
   }
 
-  /** Only in a case that {@link Scenario#hasTraffic has traffic}. */
+  /**
+   * Returns the traffic feed, which exists only if the case {@link Scenario#hasTraffic has
+   * traffic}.
+   */
   public Radar radar() {
     return Objects.requireNonNull(radar);
   }

@@ -14,7 +14,10 @@ public record InventedAircraft(String address, Position place, int level, int tr
   /** Millimetres in a nautical mile. */
   public static final long NM = 1_852_000;
 
-  /** The place so many nautical miles from Zurich, on a bearing in degrees. */
+  /**
+   * Returns the position at the given distance in nautical miles and bearing in degrees from
+   * Zurich.
+   */
   public static Position fromZurich(double miles, int bearing) {
     return Play.ZURICH.toward(bearing * 1_000L, Math.round(miles * NM));
   }
@@ -25,7 +28,9 @@ public record InventedAircraft(String address, Position place, int level, int tr
         address, place.toward(track * 1_000L, flownMm), level, track, knots);
   }
 
-  /** The same aircraft after a turn to the right; to the left if negative. */
+  /**
+   * Returns this aircraft after a turn to the right, or to the left if {@code degrees} is negative.
+   */
   public InventedAircraft turned(int degrees) {
     return new InventedAircraft(address, place, level, Math.floorMod(track + degrees, 360), knots);
   }

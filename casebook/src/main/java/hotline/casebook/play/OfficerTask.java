@@ -4,10 +4,10 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
 /**
- * One thing that South's officer has to do.
+ * A task that South's officer must perform.
  *
- * @param order the task as an instruction: "Accept the STOP"
- * @param assumed the reaction time of the played officer; an assumption, not a measurement
- * @param isDone whether a person has done it on the page
+ * @param order the instruction shown to the officer, such as "Accept the STOP"
+ * @param assumed the assumed (not measured) reaction time of the simulated officer
+ * @param isDone tests whether the task has been done
  */
 public record OfficerTask(String order, Duration assumed, BooleanSupplier isDone) {}

@@ -17,15 +17,18 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.BooleanSupplier;
 
-/** One run of a case on a new line of North and South. Time moves only when the case waits. */
+/**
+ * One run of a case on a new simulated line between North and South. Simulated time advances only
+ * while the case waits.
+ */
 public final class Play {
-  /** The named place of the terms. */
+  /** The position of Zurich, the named place in the terms. */
   public static final Position ZURICH = Position.ofDegrees(47.458, 8.548);
 
   /** The resolution of all measured times. */
   private static final Duration STEP = Duration.ofMillis(100);
 
-  /** In played time. A play that waits longer for the line has failed. */
+  /** The longest simulated time that a play waits for an event before it fails. */
   private static final Duration PATIENCE = Duration.ofMinutes(3);
 
   private final World world;
@@ -95,7 +98,7 @@ public final class Play {
     rooms().forEach(room -> room.records(new WatchRequest.Take(DutyRoom.DUTY, DutyRoom.OFFICER)));
   }
 
-  /** The default figures, with a radio frequency and two third parties. */
+  /** Returns the default terms with a radio frequency and two third parties added. */
   private static Terms terms(Terms defaults) {
     return defaults
         .draft()
@@ -106,12 +109,12 @@ public final class Play {
         .build();
   }
 
-  /** The party that hosts the record. */
+  /** Returns North, the party that hosts the record. */
   public DutyRoom north() {
     return north;
   }
 
-  /** The party of the officer in a drill. */
+  /** Returns South, the party whose officer a person plays in a drill. */
   public DutyRoom south() {
     return south;
   }
@@ -120,12 +123,12 @@ public final class Play {
     return List.of(north, south);
   }
 
-  /** Tells the audience what happens next. */
+  /** Passes a sentence of the narration to the audience. */
   public void tell(String sentence) {
     audience.hears(sentence);
   }
 
-  /** The case is held only if every such claim is true. */
+  /** Records the result of a check. The case passes only if every check does. */
   public void check(String claim, boolean held) {
     checks++;
     if (!held) {
@@ -134,7 +137,10 @@ public final class Play {
     audience.sees(claim, held);
   }
 
-  /** The true time since the machines were switched on; no node's clock. */
+  /**
+   * Returns the simulated time since the machines were switched on, independent of any node's
+   * clock.
+   */
   public Duration now() {
     return Duration.ofNanos(world.agenda().nowNs());
   }
@@ -143,7 +149,7 @@ public final class Play {
     return now().minus(earlier);
   }
 
-  /** Lets both nodes work for so long. */
+  /** Runs both nodes for the given simulated time. */
   public void pass(Duration time) {
     boolean _ = world.run(time, () -> false, _ -> {});
     if (!world.violations().isEmpty()) {
@@ -151,7 +157,11 @@ public final class Play {
     }
   }
 
-  /** Lets both nodes work until something has happened. */
+  /**
+   * Runs both nodes until an event has happened.
+   *
+   * @throws StuckException if it does not happen within three simulated minutes
+   */
   public void until(String event, BooleanSupplier happened) {
     Duration start = now();
     while (!happened.getAsBoolean()) {
@@ -162,7 +172,10 @@ public final class Play {
     }
   }
 
-  /** Lets South's officer do a task: a person in a drill, else {@code played} after the time. */
+  /**
+   * Has South's officer perform a task. In a drill a person does it; otherwise the given action
+   * runs after the assumed reaction time.
+   */
   public void task(OfficerTask task, Runnable played) {
     if (audience.performs(task)) {
       return;
@@ -176,7 +189,10 @@ public final class Play {
     until("this was done: " + task.order(), task.isDone());
   }
 
-  /** The next message decides the case: a lost message or a node that is down strikes here. */
+  /**
+   * Marks the next message as the decisive one. If the variation is a lost message or a node
+   * outage, the fault begins now.
+   */
   public void decisiveMessageTo(DutyRoom receiver) {
     if (variation == Variation.MESSAGE_LOST) {
       cutLine();
@@ -189,7 +205,7 @@ public final class Play {
     }
   }
 
-  /** Whether the variation keeps the decisive message from arriving at once. */
+  /** Returns whether the variation delays the decisive message. */
   public boolean delaysMessage() {
     return variation == Variation.MESSAGE_LOST || variation == Variation.NODE_DOWN;
   }
@@ -204,12 +220,15 @@ public final class Play {
     world.network().mend("south", "north");
   }
 
-  /** Lets something happen after a time, whatever the case does meanwhile. */
+  /**
+   * Schedules an event after the given simulated delay, regardless of what the case does in the
+   * meantime.
+   */
   public void later(Duration delay, Runnable event) {
     world.agenda().in(delay, "casebook", event);
   }
 
-  /** A time for a result: tenths below ten seconds, else whole seconds. */
+  /** Formats a duration in seconds, with one decimal place below ten seconds and none otherwise. */
   public static String seconds(Duration time) {
     double seconds = time.toMillis() / 1_000.0;
     return String.format(Locale.ROOT, Math.abs(seconds) < 10 ? "%.1f s" : "%.0f s", seconds);

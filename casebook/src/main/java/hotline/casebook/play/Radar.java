@@ -15,12 +15,18 @@ import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/** A node's traffic feed: each aircraft once a played second, over a socket on loopback. */
+/**
+ * A simulated traffic feed that reports each aircraft to a node once every simulated second, over a
+ * loopback socket.
+ */
 public final class Radar {
   private static final String FEED = "radar";
   private static final Duration EVERY = Duration.ofSeconds(1);
 
-  /** In real time: the feed has a thread of its own, and played time waits for it. */
+  /**
+   * The longest real time to wait for the node's feed thread. Simulated time does not advance
+   * during the wait.
+   */
   private static final Duration READING_MAX = Duration.ofMinutes(1);
 
   private static final DateTimeFormatter TIME =
@@ -58,7 +64,7 @@ public final class Radar {
     return machine.api().alerts().alerts(false).getFirst();
   }
 
-  /** Where the aircraft truly are now. */
+  /** Returns the aircraft at their true current positions. */
   public List<InventedAircraft> sky() {
     return atStart.stream().map(each -> each.after(play.since(start))).toList();
   }

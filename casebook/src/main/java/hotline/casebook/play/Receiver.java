@@ -29,7 +29,7 @@ public final class Receiver implements AutoCloseable {
     return receiver;
   }
 
-  /** Where it is, as a feed of {@code hotline.toml} names it. */
+  /** Returns the host and port, in the form that a feed in {@code hotline.toml} uses. */
   public String address() {
     return "127.0.0.1:" + door.getLocalPort();
   }
@@ -53,7 +53,7 @@ public final class Receiver implements AutoCloseable {
     }
   }
 
-  /** Tells these lines to all who listen; who has gone is forgotten. */
+  /** Sends the lines to all connected clients, and drops any client that has disconnected. */
   public void send(String lines) {
     byte[] bytes = lines.getBytes(StandardCharsets.US_ASCII);
     listeners.removeIf(listener -> !send(listener, bytes));

@@ -3,13 +3,13 @@ package hotline.casebook.play;
 import java.util.List;
 
 /**
- * The description of a case. Line breaks in a text count as spaces.
+ * The description of a case. Line breaks in the texts are replaced by spaces.
  *
- * @param then what happened, as the sources report it
- * @param sources each as its address, or as its site with the date or number of the page
- * @param played what North and South do in its place
+ * @param then what happened historically, as the sources report it
+ * @param sources the sources, each as a URL or as a site with a date or page number
+ * @param played how North and South re-enact it
  * @param remains what would still go wrong
- * @param beyondSoftware true if a line can only put this failure on record
+ * @param beyondSoftware true if a line can only record this failure and cannot prevent it
  */
 public record Story(
     String title,
@@ -29,13 +29,13 @@ public record Story(
     return text.strip().replace('\n', ' ');
   }
 
-  /** A failure that the line is made to stop. */
+  /** Returns the story of a failure that the line is designed to prevent. */
   public static Story of(
       String title, String then, List<String> sources, String played, String remains) {
     return new Story(title, then, sources, played, remains, false);
   }
 
-  /** A failure that no software can stop; {@code remains} says why. */
+  /** Returns the story of a failure that no software can prevent; {@code remains} explains why. */
   public static Story beyondSoftware(
       String title, String then, List<String> sources, String played, String remains) {
     return new Story(title, then, sources, played, remains, true);

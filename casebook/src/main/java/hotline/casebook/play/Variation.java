@@ -1,6 +1,9 @@
 package hotline.casebook.play;
 
-/** The one fault that is added to a case. The seed chooses within the ranges. */
+/**
+ * The fault that is injected into a run of a case. The seed determines the values within the stated
+ * ranges.
+ */
 public enum Variation {
   NONE("no added fault"),
   /** Every call between the nodes is lost for 2 to 10 s, from the decisive message on. */

@@ -1,10 +1,10 @@
 /**
- * The setting of a case: two real nodes in the simulator's world, their officers, and one fault. A
- * play without an audience follows from its seed alone, and never waits for the real clock to pass.
+ * The simulation in which a case runs: two real nodes, their officers and one injected fault. A
+ * play without an audience is determined by its seed alone and does not follow the real clock.
  *
- * <p>A case waits minutes for officers and time-outs, under five variations; in this world that
- * takes a fraction of a second. In a drill the world follows the real clock, and a browser's calls
- * take turns with the play.
+ * <p>A case waits minutes for officers and timeouts, under five variations, but in simulated time
+ * this takes a fraction of a second. In a drill, simulated time follows the real clock, and browser
+ * requests run while the play is paused.
  */
 @NullMarked
 package hotline.casebook.play;
