@@ -20,7 +20,7 @@ import hotline.testkit.Chance;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Random volumes near one another, and names for them. */
+/** Generates random volumes close to one another, and random notice references and secrets. */
 public final class Draws {
   /** 2026-01-01T00:00Z. */
   public static final long NEW_YEAR_US = 1_767_225_600_000_000L;
@@ -29,7 +29,7 @@ public final class Draws {
 
   private Draws() {}
 
-  /** Some volumes within some sixty kilometres and ten minutes, of one or both datums. */
+  /** Returns 1 to {@code most} random volumes within about 60 km and ten minutes of one another. */
   public static List<ExactVolume> volumes(Chance chance, int most) {
     List<ExactVolume> volumes = new ArrayList<>();
     for (long i = chance.between(1, most); i > 0; i--) {
@@ -38,12 +38,12 @@ public final class Draws {
     return volumes;
   }
 
-  /** One such volume. */
+  /** Returns a random volume with a random datum. */
   public static ExactVolume volume(Chance chance) {
     return volume(chance, chance.oneIn(3) ? Datum.W84 : Datum.STANDARD_PRESSURE);
   }
 
-  /** One such volume in this datum. */
+  /** Returns a random volume with the given datum. */
   public static ExactVolume volume(Chance chance, Datum datum) {
     List<PathPoint> points = new ArrayList<>();
     long timeUs = NEW_YEAR_US + chance.between(0, 600) * SECOND_US;
@@ -77,18 +77,17 @@ public final class Draws {
     return new ExactVolume(volume, chance.oneIn(4) ? null : path);
   }
 
-  /** Any version of any notice. */
+  /** Returns a reference to a random version of a random notice. */
   public static NoticeRef notice(Chance chance) {
     return new NoticeRef(
         new EntityId(chance.bytes(EntityId.LENGTH)), chance.between(1, NoticeRef.VERSION_MAX));
   }
 
-  /** Any version of any notice of a party on a line. */
+  /** Returns a subject for a random notice of the party on a random line. */
   public static Subject subject(Chance chance, String party) {
     return new Subject(LineId.of(chance.bytes(LineId.BYTES)), party, notice(chance));
   }
 
-  /** Any secret. */
   public static DisclosureSecret secret(Chance chance) {
     return new DisclosureSecret(chance.bytes(DisclosureSecret.LENGTH));
   }

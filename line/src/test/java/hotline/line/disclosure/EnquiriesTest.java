@@ -22,7 +22,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Enquiries stay within the terms, and disclose every volume that is in conflict. */
+/**
+ * Tests that enquiries stay within the limits of the terms and lead to the disclosure of every
+ * conflicting volume.
+ */
 class EnquiriesTest {
   private static final long MINUTE_US = 60_000_000;
   private static final long DAY_US = 24 * 60 * MINUTE_US;

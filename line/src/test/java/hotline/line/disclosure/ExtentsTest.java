@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Coarse, but never smaller than what is inside. */
+/** Tests that extents are rounded outwards, so that they always contain their volumes. */
 class ExtentsTest {
   private static final Granularity USUAL = TermsDefaults.GRANULARITY;
 
@@ -55,7 +55,7 @@ class ExtentsTest {
     assertThat(read(extents.encoded().encode()).orElseThrow()).isEqualTo(extents);
   }
 
-  /** What overlaps exactly also overlaps coarsely: nothing is lost by asking the extents first. */
+  /** Filtering by extents first must never miss an overlap of the exact volumes. */
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void volumesThatOverlapHaveExtentsThatOverlap(long seed) {
@@ -76,7 +76,10 @@ class ExtentsTest {
     }
   }
 
-  /** An hour eastward in two-minute circles: eight short extents, not one around it all. */
+  /**
+   * An hour's flight eastward in two-minute circles gives eight short extents instead of one large
+   * one.
+   */
   @Test
   void aLongFlightIsToldInPartsAndNotAsOneHull() {
     List<ExactVolume> flight = new ArrayList<>();
@@ -89,7 +92,7 @@ class ExtentsTest {
       assertThat(extent.times().endUs() - extent.times().startUs())
           .isLessThanOrEqualTo(720_000_000);
     }
-    // At the time of the first circle nothing is told of the place of the last.
+    // At the time of the first circle, the extents do not cover the position of the last.
     assertThat(extents.meets(circle(47_000_000_000L, 14_400_000_000L, 34_000, 0), 0)).isFalse();
     assertThat(extents.meets(circle(47_000_000_000L, 2_000_000_000L, 34_000, 0), 0)).isTrue();
   }

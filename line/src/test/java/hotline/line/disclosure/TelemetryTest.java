@@ -48,7 +48,7 @@ class TelemetryTest {
     assertThat(Telemetry.decode(CborMap.builder().build()).fault()).isPresent();
   }
 
-  /** A good one with another value under a key. */
+  /** Returns a valid payload with the given value under the given key. */
   private static CborMap with(long other, long value) {
     CborMap.Builder all =
         CborMap.builder()

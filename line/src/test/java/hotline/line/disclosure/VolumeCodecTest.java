@@ -27,7 +27,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** One form for each volume, and no bytes that do harm. */
+/**
+ * Tests that each volume has one canonical encoding and that malformed input is rejected safely.
+ */
 class VolumeCodecTest {
   static LongStream seeds() {
     return Chance.seeds();
@@ -40,7 +42,9 @@ class VolumeCodecTest {
     assertThat(VolumeCodec.decode(VolumeCodec.encode(volume)).orElseThrow()).isEqualTo(volume);
   }
 
-  /** Whatever is read is written back to the same bytes; nothing throws. */
+  /**
+   * Any input that decodes must re-encode to the same bytes, and no input may cause an exception.
+   */
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void changedBytesAreAFaultOrAnotherVolumeInItsOneForm(long seed) {
@@ -95,7 +99,7 @@ class VolumeCodecTest {
     assertThat(fault(ints(1, 0, 0, 5), band, times, noPath)).isNotEmpty();
     assertThat(fault(outline(0, 0, 0, 1_000_000, 1_000_000), band, times, noPath)).isNotEmpty();
     assertThat(fault(outline(0, 0, 0, 1_000_000), band, times, noPath)).isNotEmpty();
-    // A bow tie.
+    // A self-intersecting outline.
     assertThat(
             fault(
                 outline(0, 0, 1_000_000, 1_000_000, 0, 1_000_000, 1_000_000, 0),

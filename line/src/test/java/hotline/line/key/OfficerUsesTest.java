@@ -12,7 +12,9 @@ import java.util.OptionalLong;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** The packed rows say what a sorted set and a map say. */
+/**
+ * Compares the packed storage of {@code OfficerUses} with a model made of a sorted set and a map.
+ */
 class OfficerUsesTest {
   private static final int KEPT = 256;
 
@@ -27,7 +29,7 @@ class OfficerUsesTest {
   void theLatestAreKnownByName() {
     Chance chance = Chance.of(7);
     for (int i = 0; i < 3 * KEPT; i++) {
-      // Many at one time, and in any order.
+      // Many uses share a time, and they arrive out of order.
       add(new OfficerUse(i / 4 + chance.between(0, 40), nonce(i), i));
       assertThat(uses.mayHaveForgotten(forgottenUs)).isTrue();
       assertThat(uses.mayHaveForgotten(forgottenUs + 1)).isFalse();

@@ -24,12 +24,17 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Which agreed lines notices cross, from exact volumes and from cells. */
+/**
+ * Tests which agreed lines and corridors a notice crosses, judged from exact volumes or from cells.
+ */
 class CrossingsTest {
   private static final long MINUTE_US = 60_000_000;
   private static final long NOON_US = 1_800_000_000_000_000L;
 
-  /** From south to north along 8° E, ten minutes asked; from west to east along 47° N, 20 km. */
+  /**
+   * The river runs north along 8° E and requires ten minutes' notice. The gate runs east along 47°
+   * N and is 20 km wide.
+   */
   private static final AgreedLine RIVER =
       line("river", "the river", Sort.LINE, 0, 10, Optional.empty(), at(46, 8), at(49, 8));
 
@@ -137,7 +142,6 @@ class CrossingsTest {
         .isTrue();
   }
 
-  /** What exact volumes cross, their cells never deny. */
   @Test
   void coarseNeverDeniesWhatIsExact() {
     Chance.seeds()

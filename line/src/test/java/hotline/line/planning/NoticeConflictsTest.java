@@ -27,7 +27,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Conflicts: no more and no fewer, each told right. */
+/**
+ * Tests that the search finds exactly the conflicts between notices and describes each one
+ * correctly.
+ */
 class NoticeConflictsTest {
   private static final SeparationTerms TERMS = TermsDefaults.SEPARATION;
 
@@ -59,13 +62,16 @@ class NoticeConflictsTest {
     assertThat(conflicts.stream().map(c -> c.own() + " " + c.other()))
         .doesNotHaveDuplicates()
         .containsExactlyInAnyOrderElementsOf(expected);
-    // The other way round: the same pairs.
+    // Swapping the two lists gives the same pairs.
     assertThat(
             NoticeConflicts.search(others, own, TERMS).stream().map(c -> c.other() + " " + c.own()))
         .containsExactlyInAnyOrderElementsOf(expected);
   }
 
-  /** The draws hold enough of both, or the property above would say nothing. */
+  /**
+   * Guards against a vacuous property test: the random notices must include both conflicting and
+   * separated pairs.
+   */
   @Test
   void theDrawsHoldConflictsAndNone() {
     int found = 0;
@@ -84,7 +90,7 @@ class NoticeConflictsTest {
         .orElseThrow();
   }
 
-  /** Every overlap of the pair lies within what the conflict says. */
+  /** Asserts that the conflict's times and heights cover the overlap of the two volumes. */
   private static void check(Conflict conflict, Volume a, Volume b) {
     TimeInterval common = a.times().common(b.times()).orElseThrow();
     assertThat(conflict.times().startUs()).isLessThanOrEqualTo(common.startUs());
@@ -105,7 +111,7 @@ class NoticeConflictsTest {
         .toList();
   }
 
-  /** A place that both footprints hold, within what a map shows. */
+  /** The reported position lies within 100 m of both footprints. */
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void thePlaceLiesInBoth(long seed) {
@@ -140,7 +146,10 @@ class NoticeConflictsTest {
     assertThat(CommonPlace.of(west, up).distanceMm(at(0, 180))).isLessThan(2_500_000);
   }
 
-  /** Two fly the same way 20 s and 4 km apart, one in metres that are worth about the same. */
+  /**
+   * The flights follow the same route 20 s apart. One gives its height in feet and the others in
+   * metres.
+   */
   @Test
   void heightsOfTwoDatumsAreComparedWithTheMarginAndSaidSo() {
     NoticeVolumes feet = notice(1, Datum.STANDARD_PRESSURE, 34_000, 0);
@@ -166,7 +175,7 @@ class NoticeConflictsTest {
     assertThat(NoticeConflicts.search(List.of(first), List.of(third), TERMS)).isEmpty();
   }
 
-  /** A minute eastward along 47 N, with 30 s of buffer. */
+  /** Returns a notice for a one-minute flight eastward along 47° N, with a time buffer of 30 s. */
   private static NoticeVolumes notice(int number, Datum datum, long height, long startS) {
     long startUs = Draws.NEW_YEAR_US + startS * 1_000_000;
     FlightPath path =

@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.zip.GZIPInputStream;
 
-/** The demo's two hours of real traffic, laid over each other, and their notices. */
+/**
+ * Loads the demo's two hours of real Swiss traffic, shifts them into the same hour and builds their
+ * notices.
+ */
 final class SwissTwoHours {
   private static final Path EXTRACT =
       Path.of("../cli/src/main/resources/hotline/cli/demo/swiss-two-hours.csv.gz");
@@ -42,7 +45,7 @@ final class SwissTwoHours {
     }
   }
 
-  /** One notice a track, in their order, by the default terms. */
+  /** Returns one notice per track, in the same order, built with the default terms. */
   static List<NoticeVolumes> notices(int party, List<RecordedTrack> tracks) {
     return IntStream.range(0, tracks.size())
         .mapToObj(i -> new NoticeVolumes(ref(party, i), volumes(tracks.get(i))))

@@ -35,12 +35,15 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** All of planning on real traffic: declare, ask, find; each against brute force. */
+/**
+ * Tests declaration, disclosure and conflict search on real traffic, comparing the results with
+ * brute force.
+ */
 class SwissTwoHoursTest {
   private static final SeparationTerms TERMS = TermsDefaults.SEPARATION;
   private static final LineId LINE = LineId.of(new byte[LineId.BYTES]);
 
-  /** Every so many of North's notices are asked about; all of them in the full run. */
+  /** The sampling interval for North's notices. The long suite uses all of them. */
   private static final int EVERY = Suite.isLong() ? 1 : 4;
 
   private static SwissTwoHours hours;
@@ -71,7 +74,7 @@ class SwissTwoHoursTest {
     assertThat(losses).hasSizeGreaterThanOrEqualTo(60);
     assertThat(pairs(conflicts)).containsAll(losses);
 
-    // What the conflicts say of "how close" agrees with the brute force over the tracks.
+    // The conflicts' closest approaches agree with a brute-force search over the tracks.
     Set<String> inside =
         pairs(
             conflicts.stream()
@@ -80,7 +83,7 @@ class SwissTwoHoursTest {
     assertThat(inside).isEqualTo(losses);
   }
 
-  /** What North learns by asking, notice by notice, gives it every conflict and no other. */
+  /** The volumes that North receives by asking notice by notice reveal exactly its conflicts. */
   @Test
   void theExchangeOfDetailsTellsEnough() {
     DisclosureSecret secret = new DisclosureSecret(new byte[DisclosureSecret.LENGTH]);
@@ -131,7 +134,7 @@ class SwissTwoHoursTest {
       }
     }
     assertThat(pairs(conflicts)).hasSameSizeAs(conflicts).isEqualTo(everyPair(asking, south));
-    // Far fewer than every volume to every notice.
+    // Far fewer volumes are disclosed than if every request revealed all of them.
     int all = store.values().stream().mapToInt(List::size).sum();
     assertThat(opened).isLessThan(all * asking.size() / 10);
   }
@@ -171,7 +174,7 @@ class SwissTwoHoursTest {
         .collect(Collectors.toSet());
   }
 
-  /** Brute force: every volume against every other. */
+  /** Returns the overlapping pairs of notices, by comparing every volume with every other. */
   private static Set<String> everyPair(List<NoticeVolumes> ones, List<NoticeVolumes> others) {
     Set<String> found = new HashSet<>();
     for (NoticeVolumes one : ones) {

@@ -29,7 +29,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Volumes of a flight: they hold it, and two flights that come too close have some that overlap.
+ * Tests that the volumes built for a flight contain it, and that flights that lose separation have
+ * overlapping volumes.
  */
 class TrackNoticesTest {
   private static final SeparationTerms TERMS = TermsDefaults.SEPARATION;
@@ -46,7 +47,10 @@ class TrackNoticesTest {
     return Chance.seeds().limit(20);
   }
 
-  /** By either measure of a loss, with legs of 5 to 60 s and pieces cut anywhere in them. */
+  /**
+   * Covers both definitions of a loss of separation, with legs of 5 to 60 s that may be split
+   * anywhere.
+   */
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void flightsInsideTheMinimaHaveVolumesThatOverlap(long seed) {
@@ -103,7 +107,7 @@ class TrackNoticesTest {
     assertThat(end).isEqualTo(path.points().getLast());
   }
 
-  /** Properly separated traffic is in no conflict, wherever its pieces are cut. */
+  /** Properly separated flights do not conflict, wherever their paths are split. */
   @Test
   void levelFlightsExactlyAtTheVerticalMinimumDoNotConflict() {
     FlightPath low = path(34_000, 34_000, 7, 47);
@@ -153,7 +157,7 @@ class TrackNoticesTest {
         .isEmpty();
   }
 
-  /** One enquiry holds the notice under every shift that the terms allow. */
+  /** One enquiry covers the notice under every shift in height and time that the terms allow. */
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("fewSeeds")
   void anEnquiryHoldsEveryShift(long seed) {
@@ -187,7 +191,10 @@ class TrackNoticesTest {
     };
   }
 
-  /** From 46 N 8 E to {@code endLat} in so many seconds, in three legs of odd lengths. */
+  /**
+   * Returns a path north from 46° N 8° E to {@code endLat} that takes the given time, in two legs
+   * of unequal length.
+   */
   private static FlightPath path(long startFt, long endFt, long seconds, long endLat) {
     long start = Draws.NEW_YEAR_US;
     return new FlightPath(
@@ -204,7 +211,7 @@ class TrackNoticesTest {
         Datum.STANDARD_PRESSURE);
   }
 
-  /** Five minutes near 47 N 8 E, at up to 280 m/s, level or not, with a point now and then. */
+  /** Returns a random five-minute track near 47° N 8° E, with a point every 5 to 60 s. */
   private static RecordedTrack track(Chance chance) {
     long timeUs = Draws.NEW_YEAR_US + chance.between(0, 120) * SECOND_US;
     long endUs = timeUs + 300 * SECOND_US;

@@ -21,16 +21,19 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Every clause of terms is reached by a sheet, and what cannot stand is said of its clause. */
+/**
+ * Tests that every clause of the terms can be edited through a sheet, and that errors are
+ * attributed to the right clause.
+ */
 class SheetTest {
   private static final long NOW_US = 1_795_000_000_000_000L;
   private static final Sheet SHEET = Sheet.first(TermsSamples.FULL);
   private static final String KEY = SheetText.key(TermsSamples.key("new"));
 
-  /** Of each clause another value that can stand. */
+  /** A valid alternative value for each clause. */
   private static final Map<String, List<String>> OTHER = other();
 
-  /** Of each clause a value that cannot, and what is said of it. */
+  /** An invalid value for each clause, followed by part of the expected error message. */
   private static final Map<String, List<String>> BAD = bad();
 
   private static Map<String, List<String>> other() {
@@ -81,7 +84,7 @@ class SheetTest {
     all.put("seats-north", List.of("chair", "legal"));
     all.put("seats-south", List.of());
     all.put("languages", List.of("en", "fr"));
-    all.put("liars", List.of("1")); // two parties leave no other
+    all.put("liars", List.of("1")); // The only valid value with two parties.
     all.put("third-parties", List.of());
     all.put("observers", List.of("un = Observers = " + KEY));
     all.put("witnesses", plus("witnesses", "seal = The seal = " + KEY));
@@ -196,7 +199,7 @@ class SheetTest {
     Map<String, List<String>> all =
         SHEET.clauses().stream().collect(Collectors.toMap(SheetClause::name, SheetClause::values));
     Terms read = good(Sheet.first(plain).fill(all, NOW_US));
-    // What an outline covers is computed; all else is as it was written.
+    // The cells of an outline are recomputed. Everything else is unchanged.
     assertThat(
             read.draft()
                 .set(Zone.CLAUSE, TermsSamples.FULL.zones())

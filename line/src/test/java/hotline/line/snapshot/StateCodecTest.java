@@ -32,13 +32,13 @@ class StateCodecTest {
   private static final Set<Class<?>> WHOLE =
       Set.of(long.class, int.class, boolean.class, byte[].class, Terms.class, VolumeIndex.class);
 
-  /** The state's own parts stand behind these. */
+  /** Interfaces through which parts of the state refer to one another. They are not traversed. */
   private static final Set<Class<?>> VIEWS =
       Set.of(Agreement.class, RulesSource.class, KeyBook.class, Breaches.class);
 
   private record Holder(Object content) {}
 
-  /** Also finds the fields that no generated line fills. */
+  /** Inspects declared types, so it also covers fields that no generated history fills. */
   @Test
   void everyFieldOfTheStateHasATypeThatCanBeEncoded() {
     Set<Type> seen = new HashSet<>(WHOLE);

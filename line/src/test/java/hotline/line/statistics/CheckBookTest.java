@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Missed line checks, against stepping from one due time to the next. */
+/** Compares the count of missed line checks with a model that steps through the due times. */
 class CheckBookTest {
   private static final long HOUR_US = 3_600_000_000L;
   private static final long FOUNDED_US = 1_800_000_000_000_000L;
@@ -56,7 +56,7 @@ class CheckBookTest {
         });
   }
 
-  /** A clock in the year 9999 costs no more time than any other. */
+  /** Also checks that a time in the year 9999 gives a report of bounded size. */
   @Test
   void whatIsOpenIsReckonedAndNotKept() {
     CheckBook book = new CheckBook();

@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** Counted durations: never too low, at most 1/64 too high. */
+/**
+ * Tests the histogram of durations, whose percentiles are never too low and at most 1/64 too high.
+ */
 class DurationsTest {
   @Test
   void everyStepEndsWhereTheNextBegins() {

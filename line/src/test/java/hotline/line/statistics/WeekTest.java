@@ -6,7 +6,7 @@ import java.time.LocalDate;
 import java.time.temporal.IsoFields;
 import org.junit.jupiter.api.Test;
 
-/** Weeks, against the calendar of the Java platform. */
+/** Compares {@code Week} with the JDK's ISO week calendar. */
 class WeekTest {
   private static final long DAY_US = 86_400_000_000L;
 

@@ -16,18 +16,26 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Which of a party's words counts, against a reading that forgets nothing. */
+/**
+ * Tests which of a party's statuses applies, by comparison with a model that retains all of them.
+ */
 class StatusHistoryTest {
   private static final List<Scope> SCOPES =
       List.of(Scope.WHOLE, scope("east", null), scope(null, "transit"), scope("east", "transit"));
 
-  /** Things that lie in no scope but the whole, in the zone, of the category, in both. */
+  /**
+   * Scope matchers for four activities: outside the zone and category, in the zone, in the
+   * category, and in both.
+   */
   private static final List<Predicate<Scope>> THINGS =
       SCOPES.stream().<Predicate<Scope>>map(place -> scope -> scope.includes(place)).toList();
 
   private static final int TIMES = 3;
 
-  /** Every sequence of three words over every scope and time, asked of everything at every time. */
+  /**
+   * Tries every sequence of three statuses over all scopes and times, and queries it for every
+   * activity and time.
+   */
   @Test
   void everyShortHistory() {
     int words = SCOPES.size() * TIMES;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Terms with one party more or fewer. */
+/** Tests deriving terms that add or remove a party. */
 class MembershipTest {
   private static final Terms TWO = TermsSamples.FULL;
   private static final Terms THREE = Membership.with(TWO, TermsSamples.party("east"));

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** A bundle of a line under rules that only newer programs know. */
+/** Tests the check of a bundle whose line uses rules that only newer programs support. */
 class NewerBundleTest {
   @Test
   void theCheckSaysThatANewerProgramIsNeeded() {
