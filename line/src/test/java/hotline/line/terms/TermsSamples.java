@@ -16,11 +16,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** Terms with something in every key. */
+/** Sample terms with a value in every clause. */
 public final class TermsSamples {
   static final List<Position> CORNERS = List.of(at(45, 7), at(45, 9), at(47, 8));
 
-  /** Of North and South. */
+  /** Terms between North and South with every clause filled in. */
   public static final Terms FULL =
       TermsDefaults.first(
               "north",
@@ -84,7 +84,7 @@ public final class TermsSamples {
     return other(name, "one", "duty");
   }
 
-  /** With another node, or another post. */
+  /** Returns a party's terms with the given node and post. */
   static PartyTerms other(String name, String node, String post) {
     return new PartyTerms(
         name,

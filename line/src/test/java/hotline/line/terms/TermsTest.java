@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Terms as bytes, as rules they keep themselves, as clauses. */
+/** Tests the encoding, validation and default values of terms. */
 class TermsTest {
   private static final Terms TERMS =
       TermsDefaults.first(
@@ -183,7 +183,10 @@ class TermsTest {
         0);
   }
 
-  /** Every number of parties and liars: a receipt is possible, and two share one that is honest. */
+  /**
+   * Covers every number of parties and faulty parties. Where the terms are valid, a quorum is
+   * reachable and any two quorums share an honest party.
+   */
   @Test
   void receiptsShareAPartyThatDoesNotLie() {
     for (int parties = 2; parties <= 10; parties++) {

@@ -17,11 +17,11 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What differs between terms, in words. */
+/** Tests the readable text of terms and of the differences between them. */
 class TermsTextTest {
   private static final Terms TERMS = TermsSamples.FULL;
 
-  /** Each part of the terms changed alone, and the topics of what is then said to differ. */
+  /** Maps each clause number to a change that affects only that clause. */
   private static final Map<String, UnaryOperator<TermsDraft>> CHANGES = changes();
 
   private static Map<String, UnaryOperator<TermsDraft>> changes() {
@@ -181,7 +181,6 @@ class TermsTextTest {
                 + ": holds digests and cosigns, counts for no receipt)");
   }
 
-  /** What a zone is called and where it lies are told apart. */
   @Test
   void aZoneThatIsOnlyRenamedStaysWhereItIs() {
     Zone east = TERMS.zones().getFirst();
@@ -215,8 +214,8 @@ class TermsTextTest {
   }
 
   /**
-   * Numbers are keys of the format; they rise down the page, and a breach can name each that a
-   * party can break.
+   * Clause numbers are the keys of the encoding and appear in ascending order. A breach claim can
+   * cite every clause that a party can break.
    */
   @Test
   void aClauseHasOneNumberEverywhere() {
