@@ -38,7 +38,7 @@ public final class StateCodec {
     }
   }
 
-  /** Decodes a new state from bytes that {@link #encode} produced for the same state layout. */
+  /** Decodes a new state from bytes that {@link #encode} produced for the same build. */
   public static <T> T decode(byte[] bytes, Class<T> type) {
     return type.cast(Objects.requireNonNull(new StateReader(bytes).value()));
   }
