@@ -7,36 +7,38 @@ import java.util.Deque;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Parts that were opened one after the other: closed from the last to the first, all of them. */
+/**
+ * Closes resources in the reverse order of their registration. A resource that fails to close does
+ * not prevent the others from being closed. This class is not thread-safe.
+ */
 public final class CloseStack implements Closeable {
   private static final Logger LOG = LoggerFactory.getLogger(CloseStack.class);
 
   private final Deque<Closeable> parts = new ArrayDeque<>();
 
-  /** Closes this part, too: before those that are here already. */
+  /** Registers a resource, which will be closed before all that were registered earlier. */
   public <T extends Closeable> T keep(T part) {
     parts.push(part);
     return part;
   }
 
-  /**
-   * Closes all parts; a part that fails does not keep the others open.
-   *
-   * @throws IOException the first that failed
-   */
+  /** Closes all resources, logs every failure, and then rethrows the first one. */
   @Override
   public void close() throws IOException {
-    IOException first = null;
+    Exception first = null;
     while (!parts.isEmpty()) {
       try {
         parts.pop().close();
-      } catch (IOException failed) {
+      } catch (IOException | RuntimeException failed) {
         LOG.atError().setCause(failed).log("a part did not close cleanly");
         first = first == null ? failed : first;
       }
     }
-    if (first != null) {
-      throw first;
+    if (first instanceof IOException checked) {
+      throw checked;
+    }
+    if (first instanceof RuntimeException unchecked) {
+      throw unchecked;
     }
   }
 }

@@ -1,0 +1,29 @@
+package hotline.node.base;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class CloseStackTest {
+  @Test
+  void closesEverythingInReverseOrderAndRethrowsTheFirstFailure() {
+    List<String> closed = new ArrayList<>();
+    IllegalStateException first = new IllegalStateException("first");
+    CloseStack stack = new CloseStack();
+    stack.keep(() -> closed.add("oldest"));
+    stack.keep(() -> {
+      throw new IOException("second");
+    });
+    stack.keep(() -> closed.add("middle"));
+    stack.keep(() -> {
+      throw first;
+    });
+
+    assertThatThrownBy(stack::close).isSameAs(first);
+    assertThat(closed).containsExactly("middle", "oldest");
+  }
+}
