@@ -3,6 +3,7 @@
 @import hotline.console.page.Format
 @import hotline.console.page.AlarmShapes
 @import hotline.console.todo.LineItems
+@import hotline.console.todo.UnrecordedItems
 @import hotline.node.api.LineMode
 @import hotline.node.api.PartyState
 @import hotline.node.api.Right
@@ -22,11 +23,12 @@
     </div>
     @for(var party : page.line().parties())
       !{var gone = LineItems.goneSince(page, party.party());}
-      !{var state = page.word("frame.state", party.state());}
+      !{boolean suspending = party.state() != PartyState.SUSPENDED && UnrecordedItems.isSuspending(page, party.party());}
+      !{var state = suspending ? page.text("frame.unrecorded-suspension") : page.word("frame.state", party.state());}
       !{var officers = watches.stream()
           .filter(post -> post.party().equals(party.party())).map(Views.Watch::officer).distinct().toList();}
       <div class="party ${gone.isPresent() || party.state() == PartyState.SUSPENDED
-          || !party.parts().isEmpty() ? "warn" : ""}">
+          || suspending || !party.parts().isEmpty() ? "warn" : ""}">
         <div class="v">${page.tag(party.party(), true)} ${gone.isPresent() ? page.text("frame.gone") : state}</div>
         <div class="d">
           @if(gone.isPresent())

@@ -22,6 +22,7 @@
         @template.status.party(page, party, words)
       @endfor
       <div class="wide stack gap1">
+        @if(!page.past())@template.status.unrecordedList(page)@endif
         @for(var found : page.view().channel().contradictions())
           !{var heading = AlarmShapes.named("p2", page.text("status.contradiction", Format.party(found.party())));}
           @template.part.pane("x-" + found.later().statementId() + found.earlier().statementId(), heading, body = @`

@@ -1,6 +1,7 @@
 <%-- What one party states of the whole line, then of parts and of later times. --%>
 @import hotline.console.page.ConditionFields
 @import hotline.console.page.Format
+@import hotline.console.todo.UnrecordedItems
 @import hotline.node.api.TermsViews
 @import hotline.node.api.Views
 @import java.util.List
@@ -17,6 +18,9 @@
     <p class="big-state ${party.state() == PartyState.IN_FORCE ? "" : "v warn"}">
       @template.status.lamp(page, party.state())
     </p>
+    @if(!page.past() && UnrecordedItems.isSuspending(page, party.party()))
+      <p class="big-state v warn"><a href="#un">${page.text("frame.unrecorded-suspension")}</a></p>
+    @endif
     @if(party.statementId() == null)
       <p>${page.text("status.unstated")}</p>
     @else

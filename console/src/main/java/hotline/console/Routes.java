@@ -111,6 +111,11 @@ final class Routes {
       case "/incidents/*/bundle" -> view.incidents().incident(id).map(_ -> bundle(id));
       case "/group/*" -> view.workingGroup().caseOf(id).map(this::groupCase);
       case "/alerts/*" -> alert(id);
+      case "/unrecorded/*" ->
+          page.api()
+              .direct()
+              .unrecordedStatement(id)
+              .map(bytes -> new PageLookup.Download("application/cose", bytes));
       case "/stick/*" -> StickPage.file(page, id);
       default -> Optional.empty();
     };

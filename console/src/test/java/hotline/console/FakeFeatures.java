@@ -2,6 +2,7 @@ package hotline.console;
 
 import hotline.node.api.AlertApi;
 import hotline.node.api.ConformanceApi;
+import hotline.node.api.DirectApi;
 import hotline.node.api.ImportApi;
 import hotline.node.api.KeyApi;
 import hotline.node.api.LineApi;
@@ -14,6 +15,9 @@ import hotline.node.api.ReviewApi;
 import hotline.node.api.SheetApi;
 import hotline.node.api.StickApi;
 import hotline.node.api.TrafficApi;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * Lets one test double implement every feature of the API. Like a real node, it refuses the
@@ -41,6 +45,7 @@ public abstract class FakeFeatures
         NodeQueries.Disclosures,
         NodeQueries.SealedBytes,
         NodeQueries.Bundles,
+        DirectApi,
         PlanApi,
         SheetApi,
         ImportApi,
@@ -202,6 +207,24 @@ public abstract class FakeFeatures
   @Override
   public ProximityApi proximity() {
     return ifRecordOpen();
+  }
+
+  /** The statements that arrived directly. */
+  public final List<Unrecorded> unrecorded = new ArrayList<>();
+
+  @Override
+  public DirectApi direct() {
+    return ifRecordOpen();
+  }
+
+  @Override
+  public List<Unrecorded> unrecorded() {
+    return unrecorded;
+  }
+
+  @Override
+  public Optional<byte[]> unrecordedStatement(String id) {
+    return unrecorded.stream().filter(each -> each.id().equals(id)).findFirst().map(_ -> new byte[1]);
   }
 
   @Override

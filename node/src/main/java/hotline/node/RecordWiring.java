@@ -4,6 +4,7 @@ import hotline.line.party.PartyTerms;
 import hotline.node.base.CloseStack;
 import hotline.node.cache.CacheFolder;
 import hotline.node.config.NodeConfig;
+import hotline.node.direct.DirectStore;
 import hotline.node.outbox.ChainSigner;
 import hotline.node.outbox.Outbox;
 import hotline.node.outbox.Sender;
@@ -51,6 +52,7 @@ final class RecordWiring implements Closeable {
   private Optional<Follower> follower = Optional.empty();
   private final Submitter submitter;
   private final Outbox outbox;
+  private final DirectStore directStore;
   private final ChainSigner root;
   private final ServiceContext context;
 
@@ -85,6 +87,8 @@ final class RecordWiring implements Closeable {
       submitter = there ? openRecord(data) : NOWHERE;
       outbox = opened.keep(there ? Outbox.open(box) : Outbox.lost(box));
       StickBook stick = opened.keep(there ? StickBook.open(book) : StickBook.lost(book));
+      Path direct = data.resolve("direct");
+      directStore = opened.keep(there ? DirectStore.open(direct) : DirectStore.unavailable(direct));
       root = speaker(PartyTerms.ROOT_NODE);
       Sender sender =
           opened.keep(
@@ -144,7 +148,7 @@ final class RecordWiring implements Closeable {
         host,
         follower,
         stick,
-        RecordView.now(record, confirmations, base.urgent(), world.clock()));
+        RecordView.now(record, confirmations, base.urgent(), directStore, world.clock()));
   }
 
   /** Opens the host's or the follower's side; where statements are handed in. */
@@ -234,6 +238,10 @@ final class RecordWiring implements Closeable {
   /** The parts that all services share. */
   ServiceContext context() {
     return context;
+  }
+
+  DirectStore directStore() {
+    return directStore;
   }
 
   /** Where statements are handed in. */

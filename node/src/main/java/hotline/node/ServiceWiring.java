@@ -9,6 +9,7 @@ import hotline.node.base.EntryCounts;
 import hotline.node.config.NodeConfig;
 import hotline.node.conformance.ConformanceWatch;
 import hotline.node.details.DetailExchange;
+import hotline.node.direct.DirectExchange;
 import hotline.node.feed.FeedMemory;
 import hotline.node.feed.LiveTraffic;
 import hotline.node.peer.PeerEndpoints;
@@ -28,6 +29,7 @@ import hotline.node.service.notice.NoticeFollowUp;
 import hotline.node.service.notice.OverdueNotices;
 import hotline.node.service.notice.UndeclaredFlights;
 import hotline.node.service.record.StickService;
+import hotline.node.service.status.UnrecordedService;
 import hotline.node.service.terms.JoinService;
 import hotline.node.service.terms.TermsClock;
 import hotline.node.service.traffic.TrafficRecorder;
@@ -48,6 +50,7 @@ final class ServiceWiring implements Closeable {
   private final ServiceContext context;
   private final KeySaver keySaver;
   private final DetailExchange details;
+  private final DirectExchange direct;
   private final NoticeFollowUp effects;
   private final TermsClock termsClock;
   private final OverdueNotices overdue;
@@ -88,6 +91,7 @@ final class ServiceWiring implements Closeable {
                       world.threads(),
                       world.database(),
                       base.changes()::happened)));
+      direct = opened.keep(directExchange());
       effects = opened.keep(new NoticeFollowUp(context, details, counts, this::writeForStrangers));
       termsClock = opened.keep(new TermsClock(context));
       UndeclaredFlights undeclared = new UndeclaredFlights(context, details.store());
@@ -139,12 +143,35 @@ final class ServiceWiring implements Closeable {
                   proximity,
                   recorder,
                   stick,
+                  new UnrecordedService(direct),
                   world.random()));
       context.record().onRecorded(this::onRecorded);
     } catch (IOException | RuntimeException | LinkageError failed) {
       close();
       throw failed;
     }
+  }
+
+  private DirectExchange directExchange() {
+    DirectExchange exchange =
+        new DirectExchange(
+            new DirectExchange.DirectSetup(
+                base.genesis().lineId(),
+                base.config(),
+                on.directStore(),
+                context.record(),
+                context.keyring(),
+                context.confirmations(),
+                context.outbox(),
+                base.urgent()::notRecorded,
+                body -> context.statements().post(body).isPresent(),
+                base.transport(),
+                context.clock(),
+                context.threads(),
+                base.warnings(),
+                base.changes()::happened));
+    context.statements().onSigned(exchange::onSigned);
+    return exchange;
   }
 
   private void trafficChanged() {
@@ -155,6 +182,7 @@ final class ServiceWiring implements Closeable {
   private PeerEndpoints handlers() throws IOException {
     Map<Call, Function<byte[], PeerReply>> calls = new EnumMap<>(Call.class);
     calls.put(Call.URGENT, base.urgent()::receive);
+    calls.put(Call.DIRECT, direct::receive);
     calls.put(Call.DETAILS, details::answer);
     calls.put(Call.TELEMETRY, details::told);
     if (on.submitter() instanceof StatementIntake intake) {
@@ -187,6 +215,7 @@ final class ServiceWiring implements Closeable {
       // A party that has just joined gets the recent urgent messages.
       base.urgent().wake();
     }
+    direct.onRecorded(recorded.statement());
     effects.onRecorded(recorded);
     termsClock.onRecorded(recorded);
     overdue.onRecorded(recorded);
@@ -207,6 +236,8 @@ final class ServiceWiring implements Closeable {
     sayWhoHasNoAddress();
     RestartCatchUp.settle(context);
     keySaver.start();
+    // Before the sender, which removes statements from the outbox.
+    direct.start();
     context.sender().start();
     effects.start();
     termsClock.start();

@@ -1,5 +1,8 @@
 package hotline.cli.check;
 
+import hotline.line.body.Body;
+import hotline.line.body.Summary;
+import hotline.line.terms.Terms;
 import hotline.record.merkle.Merkle;
 import hotline.record.note.Cosignature;
 import hotline.record.note.Parsed;
@@ -7,6 +10,7 @@ import hotline.record.proof.Policy;
 import hotline.record.proof.TlogProof;
 import hotline.record.signature.PublicKey;
 import hotline.record.statement.Statement;
+import hotline.record.statement.StatementId;
 import hotline.record.statement.Statements;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -93,6 +97,35 @@ public final class ProofCheck {
   public Result run() {
     String fault = fault();
     return new Result(List.copyOf(held), List.copyOf(open), fault);
+  }
+
+  /**
+   * Checks a bare statement in place of a proof. The result shows who signed what, and nothing
+   * about the record.
+   */
+  public Result runOnStatement() {
+    if (!(Statements.parse(proof) instanceof Statement parsed)) {
+      return new Result(List.of(), List.of(), "the file is not a signed statement");
+    }
+    String fault = statement(proof, Long.MAX_VALUE);
+    if (fault == null) {
+      Body.of(parsed).ifPresent(body -> held.add("its content: " + body.summary(new PlainNames())));
+      open.add("whether it was recorded, and whether its key had been revoked: see the record");
+    }
+    return new Result(List.copyOf(held), List.copyOf(open), fault);
+  }
+
+  /** Names statements by their ids alone, because a single file gives no references. */
+  private record PlainNames() implements Summary {
+    @Override
+    public String id(StatementId id) {
+      return id.toString();
+    }
+
+    @Override
+    public String clause(int key) {
+      return Terms.clause(key).title().toString();
+    }
   }
 
   private @Nullable String fault() {

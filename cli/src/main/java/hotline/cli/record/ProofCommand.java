@@ -108,6 +108,47 @@ public final class ProofCommand {
     return result.fault() == null ? ExitCode.DONE : ExitCode.REFUSED;
   }
 
+  @Command(
+      description = {
+        "Checks who signed a statement from \"hotline status export\", and shows its content.",
+        "This does not prove that the statement is in the record."
+      },
+      footer = "hotline proof statement --genesis line.genesis --terms terms.cbor it.statement")
+  int statement(
+      @Mixin NodeOptions node,
+      @Parameters(paramLabel = "FILE", description = "The signed bytes of a statement.") Path file,
+      @Option(names = "--genesis", paramLabel = "FILE", description = "The line it has to be of.")
+          @Nullable Path genesis,
+      @Option(
+              names = "--terms",
+              required = true,
+              paramLabel = "FILE",
+              description = "The terms that name the signer's key.")
+          Path terms,
+      @Option(
+              names = "--enrolment",
+              paramLabel = "FILE",
+              description = "The proof of the entry that gave the signer a key since those terms.")
+          @Nullable Path enrolment,
+      @Option(
+              names = "--officer",
+              paramLabel = "FILE",
+              description = "The proof of the entry that enrolled the officer who signed inside.")
+          @Nullable Path officer) {
+    ProofCheck.Result result =
+        new ProofCheck(
+                node.bytes(file),
+                keys(node, genesis, terms),
+                null,
+                enrolment == null ? null : node.bytes(enrolment),
+                officer == null ? null : node.bytes(officer))
+            .runOnStatement();
+    node.print(
+        result,
+        (output, found) -> print(output, found.held(), List.of(), found.fault(), found.open()));
+    return result.fault() == null ? ExitCode.DONE : ExitCode.REFUSED;
+  }
+
   private static ProofCheck.Result byPolicy(
       NodeOptions node,
       byte[] proof,

@@ -13,6 +13,7 @@ import hotline.node.api.RefusedException;
 import hotline.node.api.StatusRequest;
 import hotline.node.api.TermsViews;
 import hotline.node.api.Views;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -79,6 +80,43 @@ public final class StatusCommand {
       footer = "hotline status outside --data north")
   int outside(@Mixin NodeOptions node, @Mixin AtOption at) {
     return node.show(line -> at.of(line).outsideNotices().outside(), StatusPrint::outside);
+  }
+
+  @Command(
+      description = {
+        "Lists other parties' status changes, questions and answers that arrived directly",
+        "and do not count in the record. Answer such a question with \"hotline message answer\"."
+      },
+      footer = "hotline status unrecorded --data north")
+  int unrecorded(@Mixin NodeOptions node) {
+    return node.show(line -> line.direct().unrecorded(), StatusPrint::unrecorded);
+  }
+
+  @Command(
+      description = {
+        "Writes an unrecorded statement to FILE, as evidence.",
+        "Anyone can check the file with \"hotline proof statement\"."
+      },
+      footer = "hotline status export --data north 0e92b0664e7a suspension.statement")
+  int export(
+      @Mixin NodeOptions node,
+      @Parameters(paramLabel = "STATEMENT", description = OFFER) String statement,
+      @Parameters(paramLabel = "FILE") Path file) {
+    return node.attempt(line -> {
+      String id =
+          IdLookup.one(
+                  line.direct().unrecorded(),
+                  each -> Map.entry(each.id(), ""),
+                  statement,
+                  "unrecorded statement")
+              .id();
+      return node.wrote(
+          file,
+          line.direct()
+              .unrecordedStatement(id)
+              .orElseThrow(() ->
+                  new RefusedException("not-found", "The statement has just been recorded.")));
+    });
   }
 
   @Command(

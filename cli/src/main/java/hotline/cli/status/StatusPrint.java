@@ -5,6 +5,7 @@ import hotline.cli.print.Output.Tone;
 import hotline.cli.print.QuantityText;
 import hotline.cli.print.Table;
 import hotline.cli.record.RecordCommand;
+import hotline.node.api.DirectApi;
 import hotline.node.api.TermsViews;
 import hotline.node.api.Views;
 import java.time.Instant;
@@ -61,6 +62,46 @@ final class StatusPrint {
         Tone.HEADING);
     parties(output, shown.parties(), shown.at());
     offers(output, shown.offers(), shown.at());
+  }
+
+  static void unrecorded(Output output, List<DirectApi.Unrecorded> all) {
+    Instant now = Instant.now();
+    Table.of(all)
+        .column("ID", each -> QuantityText.shortId(each.id()))
+        .column("PARTY", each -> each.party())
+        .column("KIND", each -> each.kind())
+        .column("SIGNED", each -> QuantityText.time(each.signed(), now))
+        .column("STATE", StatusPrint::state)
+        .column("CONTENT", each -> content(each, now))
+        .print(output, "There is no unrecorded statement of another party.");
+  }
+
+  private static String state(DirectApi.Unrecorded each) {
+    return switch (each.state()) {
+      case PENDING -> "not yet recorded";
+      case OVERDUE -> "not yet recorded, overdue";
+      case WITHDRAWN -> "withdrawn";
+      case REFUSED -> "refused: " + each.code();
+      case ABANDONED -> "cannot be recorded: " + each.code();
+    };
+  }
+
+  private static String content(DirectApi.Unrecorded each, Instant now) {
+    TermsViews.ChannelWord status = each.status();
+    if (status != null) {
+      return QuantityText.words(status.state())
+          + of(status.scope())
+          + " from "
+          + QuantityText.time(status.effective(), now)
+          + ": "
+          + QuantityText.text(status.words())
+          + (status.condition() == null ? "" : " [" + words(status.condition()) + "]");
+    }
+    String text = each.text() == null ? "" : QuantityText.text(each.text());
+    String question = each.message();
+    return question == null
+        ? text
+        : (each.word() + " to " + QuantityText.shortId(question) + " " + text).strip();
   }
 
   private static void parties(Output output, List<Views.PartyStatus> all, Instant now) {

@@ -25,6 +25,7 @@ public record DoNow(List<TodoItem> items) {
     List<TodoItem> open =
         Stream.of(
                 Faults.items(page, "messages", MessageItems::of),
+                Faults.items(page, "unrecorded", UnrecordedItems::of),
                 Faults.items(page, "conflicts", FlightItems::conflicts),
                 Faults.items(page, "off-plan", AttentionItems::offPlan),
                 Faults.items(page, "undeclared", AttentionItems::undeclared),

@@ -6,6 +6,7 @@ import hotline.console.page.PageContext;
 import hotline.console.page.Template;
 import hotline.console.todo.TodoItem.Rank;
 import hotline.console.todo.TodoItem.State;
+import hotline.node.api.DirectApi;
 import hotline.node.api.FeedState;
 import hotline.node.api.PartyState;
 import hotline.node.api.SequencerState;
@@ -54,6 +55,8 @@ public final class LineItems {
           "/traffic",
           "notices-outside",
           "/status#ou",
+          "not-ordered",
+          "/record",
           "observer",
           "/terms");
 
@@ -104,7 +107,7 @@ public final class LineItems {
 
   private void warning(Views.Trouble warning) {
     String code = warning.code();
-    if (code.startsWith(MessageItems.UNHEARD) || code.equals(URGENT_ONLY) || AttentionItems.replace(page, code)) {
+    if (code.startsWith(MessageItems.UNHEARD) || code.startsWith(DirectApi.WARNING_PREFIX) || code.equals(URGENT_ONLY) || AttentionItems.replace(page, code)) {
       return; // Another item says it.
     }
     String key = keyPrefix(code) + warning.since().getEpochSecond();

@@ -48,6 +48,8 @@ public interface LineApi extends LineView, NodeQueries.Summary, NodeQueries.Call
 
   ProximityApi proximity();
 
+  DirectApi direct();
+
   StickApi stick();
 
   HealthApi health();

@@ -48,7 +48,7 @@ public record Reply(
 
   /** How far a statement got. */
   public enum State {
-    /** Signed and kept in this node's outbox; nobody else has it. */
+    /** Signed and stored in this node's outbox; not yet recorded. */
     QUEUED,
     /** In the record, not confirmed by the others. */
     RECORDED,

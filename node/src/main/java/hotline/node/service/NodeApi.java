@@ -2,6 +2,7 @@ package hotline.node.service;
 
 import hotline.node.api.AlertApi;
 import hotline.node.api.ConformanceApi;
+import hotline.node.api.DirectApi;
 import hotline.node.api.FieldReader;
 import hotline.node.api.FlightAttentionApi;
 import hotline.node.api.HealthApi;
@@ -251,6 +252,11 @@ public final class NodeApi implements LineApi {
   @Override
   public ProximityApi proximity() {
     return open().proximity;
+  }
+
+  @Override
+  public DirectApi direct() {
+    return open().unrecorded;
   }
 
   @Override

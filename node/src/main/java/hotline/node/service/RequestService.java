@@ -44,6 +44,7 @@ import hotline.node.service.notice.PlanningService;
 import hotline.node.service.notice.UndeclaredFlights;
 import hotline.node.service.plan.PlanService;
 import hotline.node.service.record.StickService;
+import hotline.node.service.status.UnrecordedService;
 import hotline.node.service.terms.SheetService;
 import hotline.node.service.traffic.AlertService;
 import hotline.node.service.traffic.ConformanceService;
@@ -87,6 +88,7 @@ public final class RequestService implements Closeable {
   final AlertService alerts;
   final ProximityService proximity;
   final StickService stick;
+  final UnrecordedService unrecorded;
 
   public RequestService(
       ServiceContext context,
@@ -100,6 +102,7 @@ public final class RequestService implements Closeable {
       ProximityMonitor proximity,
       TrafficRecorder recorder,
       StickService stick,
+      UnrecordedService unrecorded,
       SecureRandom random) {
     this.context = context;
     history = new PastStates(context.record());
@@ -163,6 +166,7 @@ public final class RequestService implements Closeable {
     health = HealthService.withRecord(context, traffic.feeds());
     imports = new ImportService(context, () -> services.notices.notices(false));
     this.stick = stick;
+    this.unrecorded = unrecorded;
   }
 
   /** Starts recording tracks and alerts for replays. */

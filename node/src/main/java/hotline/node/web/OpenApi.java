@@ -145,7 +145,7 @@ final class OpenApi {
               "200", json("The answer.", Map.of("type", "array", "items", schema(many.type()))));
       case Route.Produces.Replies _ -> {
         responses.put("200", json("In the record.", schema(Reply.class)));
-        responses.put("202", json("Signed and kept; nobody else has it yet.", schema(Reply.class)));
+        responses.put("202", json("Signed and stored; not yet recorded.", schema(Reply.class)));
         responses.put("409", problem("Overtaken by something newer: read again, try again."));
         responses.put("422", problem("Refused by the rules; code and sentence say why."));
       }

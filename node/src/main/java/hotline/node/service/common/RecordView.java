@@ -2,8 +2,11 @@ package hotline.node.service.common;
 
 import hotline.line.LineState;
 import hotline.line.body.Kind;
+import hotline.line.body.MessageBody;
 import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
+import hotline.node.direct.DirectStatement;
+import hotline.node.direct.DirectStore;
 import hotline.node.record.Confirmations;
 import hotline.node.record.LocalRecord;
 import hotline.node.record.PastStates;
@@ -31,6 +34,7 @@ public final class RecordView {
   private final LocalRecord record;
   private final Confirmations confirmations;
   private final UrgentLane urgent;
+  private final DirectStore direct;
   private final InstantSource clock;
   private final @Nullable Past past;
 
@@ -41,25 +45,27 @@ public final class RecordView {
       LocalRecord record,
       Confirmations confirmations,
       UrgentLane urgent,
+      DirectStore direct,
       InstantSource clock,
       @Nullable Past past) {
     this.record = record;
     this.confirmations = confirmations;
     this.urgent = urgent;
+    this.direct = direct;
     this.clock = clock;
     this.past = past;
   }
 
   /** From now, as it goes on. */
   public static RecordView now(
-      LocalRecord record, Confirmations confirmations, UrgentLane urgent, InstantSource clock) {
-    return new RecordView(record, confirmations, urgent, clock, null);
+      LocalRecord record, Confirmations confirmations, UrgentLane urgent, DirectStore direct, InstantSource clock) {
+    return new RecordView(record, confirmations, urgent, direct, clock, null);
   }
 
   /** From an instant that is past. */
   RecordView at(Instant at, PastStates history) throws IOException {
     return new RecordView(
-        record, confirmations, urgent, clock, new Past(at, history.sizeAt(at), history));
+        record, confirmations, urgent, direct, clock, new Past(at, history.sizeAt(at), history));
   }
 
   /** The instant looked from. */
@@ -175,12 +181,42 @@ public final class RecordView {
     return known(Micros.instant(own.header().timeUs()));
   }
 
-  /** A statement of any party that the urgent lane has, recorded or not. */
+  /** Returns the questions that were sent or received directly and may still be recorded. */
+  public Stream<Statement> directQuestions() {
+    return direct.all().stream().filter(this::isWaitingQuestion).map(DirectStatement::statement);
+  }
+
+  private boolean isWaitingQuestion(DirectStatement each) {
+    return each.body() instanceof MessageBody.Message
+        && each.ending() == null
+        && known(each.at())
+        && !isRecorded(each.id());
+  }
+
+  /**
+   * Returns a party's answers to a question that is not yet recorded. They are shown beside the
+   * question, and prevent a second, different answer.
+   */
+  public List<UrgentLane.Replied> earlyAnswers(StatementId question, String party) {
+    List<UrgentLane.Replied> answers = new ArrayList<>();
+    for (DirectStatement each : direct.all()) {
+      if (each.body() instanceof MessageBody.Answer answer
+          && answer.message().equals(question)
+          && each.party().equals(party)
+          && known(each.at())) {
+        answers.add(new UrgentLane.Replied(each.statement(), answer));
+      }
+    }
+    return answers;
+  }
+
+  /** Returns a statement that the urgent lane has, or one of the {@link #directQuestions}. */
   public Optional<Statement> inLane(StatementId id) {
     return urgent
         .own(id)
         .filter(this::wasSigned)
-        .or(() -> arrived(id).map(UrgentLane.Arrived::statement));
+        .or(() -> arrived(id).map(UrgentLane.Arrived::statement))
+        .or(() -> direct.get(id).filter(this::isWaitingQuestion).map(DirectStatement::statement));
   }
 
   /** How an urgent statement of another party came. */

@@ -10,6 +10,7 @@ import hotline.node.api.Reply;
 import hotline.node.base.ChangeCounter;
 import hotline.node.base.Threads;
 import hotline.node.base.Warnings;
+import hotline.node.direct.DirectStatement;
 import hotline.node.officer.InnerSigning;
 import hotline.node.outbox.ChainSigner;
 import hotline.node.outbox.Outbox;
@@ -31,6 +32,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.regex.Matcher;
@@ -72,6 +74,7 @@ public final class StatementService {
   private final ChangeCounter changes;
   private final Threads threads;
   private final SubmissionResults results;
+  private volatile Consumer<Statement> signedListener = _ -> {};
 
   /**
    * How a node speaks.
@@ -108,6 +111,11 @@ public final class StatementService {
   /** Sets the listener for statements that are refused after their caller was answered QUEUED. */
   public void onLateRefusal(BiConsumer<Statement, Reply> listener) {
     results.onLateRefusal(listener);
+  }
+
+  /** Sets the listener that is called once a routine statement is durable in the outbox. */
+  public void onSigned(Consumer<Statement> listener) {
+    signedListener = listener;
   }
 
   /** The key that it speaks with. */
@@ -172,6 +180,7 @@ public final class StatementService {
     }
     try {
       Statement statement = signer == node ? byNode(body) : signer.say(body, standpoint());
+      signedListener.accept(statement);
       sender.wake();
       changes.happened();
       return bySigners(reply.apply(statement.id()), statement);
@@ -236,6 +245,7 @@ public final class StatementService {
     }
     try {
       Statement statement = node.say(body, standpoint());
+      signedListener.accept(statement);
       sender.wake();
       return Optional.of(statement.id());
     } catch (IOException failed) {
@@ -339,10 +349,11 @@ public final class StatementService {
       return known.get();
     }
     String trouble = sender.trouble();
-    return Reply.queued(
-        id.toString(),
-        true,
-        Sentence.of(trouble.isEmpty() ? "reply.queued" : "reply.queued-because", trouble));
+    String key = trouble.isEmpty() ? "reply.queued" : "reply.queued-because";
+    if (outbox.waiting(id).filter(DirectStatement::isEligible).isPresent()) {
+      key = trouble.isEmpty() ? "reply.queued-direct" : "reply.queued-direct-because";
+    }
+    return Reply.queued(id.toString(), true, Sentence.of(key, trouble));
   }
 
   /** The result of an own statement, if it is decided. */

@@ -13,6 +13,7 @@ import hotline.node.base.Micros;
 import hotline.node.service.common.ServiceContext;
 import hotline.node.urgent.UrgentLane;
 import hotline.record.statement.Chain;
+import hotline.record.statement.Lane;
 import hotline.record.statement.Statement;
 import hotline.record.statement.StatementId;
 import java.time.Instant;
@@ -28,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds messages in the record and in the urgent lane, each once. */
 final class MessageFinder {
+  private static final Comparator<MessageStatus> NEWEST_FIRST =
+      Comparator.comparingLong(MessageStatus::saidUs).reversed().thenComparing(MessageStatus::id);
+
   private final ServiceContext context;
 
   MessageFinder(ServiceContext context) {
@@ -36,9 +40,10 @@ final class MessageFinder {
 
   /** The latest messages, newest first. */
   List<MessageStatus> latest(int limit) {
-    return merge(state -> state.messages().latest(limit), _ -> true, withNewcomers())
-        .limit(limit)
-        .toList();
+    Map<StatementId, MessageStatus> all = new HashMap<>();
+    context.view().directQuestions().flatMap(each -> direct(each).stream()).forEach(each -> all.put(each.id(), each));
+    merge(state -> state.messages().latest(limit), _ -> true, withNewcomers()).forEach(each -> all.put(each.id(), each));
+    return all.values().stream().sorted(NEWEST_FIRST).limit(limit).toList();
   }
 
   /** The recorded messages that pass a cheap test, and all unrecorded ones; newest first. */
@@ -66,11 +71,7 @@ final class MessageFinder {
     for (LineMessage each : context.read(recorded)) {
       all.put(each.id(), status.apply(each));
     }
-    return all.values().stream()
-        .sorted(
-            Comparator.comparingLong(MessageStatus::saidUs)
-                .reversed()
-                .thenComparing(MessageStatus::id));
+    return all.values().stream().sorted(NEWEST_FIRST);
   }
 
   private MessageStatus asRecorded(LineMessage message) {
@@ -186,15 +187,13 @@ final class MessageFinder {
   }
 
   private Optional<MessageStatus> direct(Statement statement) {
-    Optional<Body> body = UrgentLane.decode(statement);
-    return body.orElse(null) instanceof MessageBody.Message message
-        ? Optional.of(
-            MessageStatus.of(
-                statement,
-                message,
-                addressees(statement.header().chain(), message.to()),
-                context.view().replies(statement.id())))
-        : Optional.empty();
+    // Another party's unrecorded answer must not close a routine question, so only ours are added.
+    List<UrgentLane.Replied> replies =
+        statement.header().chain().lane() == Lane.URGENT
+            ? context.view().replies(statement.id())
+            : context.view().earlyAnswers(statement.id(), context.party());
+    return Body.of(statement, MessageBody.Message.class)
+        .map(message -> MessageStatus.of(statement, message, addressees(statement.header().chain(), message.to()), replies));
   }
 
   /** Resolves addresses as the rules will, by the terms of the view, which may be a past one. */

@@ -1,0 +1,93 @@
+package hotline.console.todo;
+
+import hotline.console.page.Format;
+import hotline.console.page.Html;
+import hotline.console.page.PageContext;
+import hotline.console.page.Template;
+import hotline.console.todo.TodoItem.Rank;
+import hotline.console.todo.TodoItem.State;
+import hotline.node.api.DirectApi;
+import hotline.node.api.DirectApi.Unrecorded;
+import hotline.node.api.TermsViews;
+import hotline.node.api.UnrecordedState;
+import hotline.node.api.Views;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+
+/**
+ * The items for status changes, questions and answers that arrived directly and are not recorded.
+ * They are shown in addition to the items of the record, and never replace or close one.
+ */
+public final class UnrecordedItems {
+  private UnrecordedItems() {}
+
+  static List<TodoItem> of(PageContext page) {
+    return page.api().direct().unrecorded().stream()
+        .filter(Unrecorded::open)
+        // An acknowledged ending leaves the list, and remains on the status page.
+        .filter(each -> each.state().isWaiting() || !page.accepted().contains(key(each)))
+        .map(each -> item(page, each).about(each.id()))
+        .toList();
+  }
+
+  /** Returns whether a party has signed a suspension that is not yet recorded. */
+  public static boolean isSuspending(PageContext page, String party) {
+    String code = DirectApi.WARNING_PREFIX + "suspension-" + party;
+    return page.line().troubles().stream().anyMatch(each -> each.code().equals(code));
+  }
+
+  /** An ending has a key of its own, so that it sounds again. */
+  private static String key(Unrecorded each) {
+    String group = each.state().isWaiting() ? each.kind().toLowerCase(Locale.ROOT) : "ended";
+    return "unrecorded-" + group + "-" + each.party() + ":" + each.id();
+  }
+
+  private static TodoItem item(PageContext page, Unrecorded each) {
+    String party = Format.party(each.party());
+    Html body = Template.of("todo/unrecorded", page, "unrecorded", each);
+    String key = key(each);
+    if (!each.state().isWaiting()) {
+      boolean withdrawn = each.state() == UnrecordedState.WITHDRAWN;
+      Html title =
+          page.text(withdrawn ? "todo.unrecorded.withdrawn" : "todo.unrecorded.refused", party);
+      return new TodoItem(key, Rank.STANDING, "p2", State.UNACCEPTED, title, body).at(each.received());
+    }
+    if (each.suspends()) {
+      return suspension(page, each, body);
+    }
+    if (each.status() != null) {
+      Html title = page.text("todo.unrecorded.status", party);
+      return new TodoItem(key, Rank.STANDING, "p3", State.UNSEEN, title, body).at(each.received());
+    }
+    if (each.word() != null) {
+      Html title = page.text("todo.unrecorded.answer", party);
+      return new TodoItem(key, Rank.STANDING, "p2", State.UNACCEPTED, title, body)
+          .at(each.received());
+    }
+    Views.Message question = page.api().messages().message(each.id()).orElse(null);
+    boolean answered = question != null && question.delivery().answered() != null;
+    Html title = page.text("todo.unrecorded.query", party);
+    return answered
+        ? new TodoItem(key, Rank.STANDING, "p3", State.QUIET, title, body).at(each.received())
+        : new TodoItem(key, Rank.DUE, "p2", State.UNACCEPTED, title, body)
+            .at(question == null ? null : question.replyBy());
+  }
+
+  /** Uses the key of the recorded suspension, which therefore does not sound a second time. */
+  private static TodoItem suspension(PageContext page, Unrecorded each, Html body) {
+    TermsViews.ChannelWord status = Objects.requireNonNull(each.status());
+    boolean whole = status.scope().zone() == null && status.scope().category() == null;
+    boolean later =
+        status.effective().isAfter(page.now()) && !status.effective().equals(status.said());
+    String title = whole ? "todo.unrecorded.suspended" : "todo.unrecorded.suspended.part";
+    return new TodoItem(
+            "suspended:" + each.id() + (whole || later ? "-" + later : ""),
+            later ? Rank.DUE : Rank.STANDING,
+            "p2",
+            State.UNACCEPTED,
+            page.text(later ? "todo.unrecorded.will-suspend" : title, Format.party(each.party())),
+            body)
+        .at(status.effective());
+  }
+}

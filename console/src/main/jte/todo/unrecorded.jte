@@ -1,0 +1,22 @@
+<%-- An unrecorded statement in the list. A question can be answered before it is recorded. --%>
+@import hotline.node.api.DirectApi
+@import hotline.node.api.MessageKind
+@import hotline.node.api.MessageRequest
+@import hotline.node.api.Right
+@param hotline.console.page.PageContext page
+@param DirectApi.Unrecorded unrecorded
+!{var question = unrecorded.kind().equals("QUERY") ? page.api().messages().message(unrecorded.id()).orElse(null) : null;}
+@template.status.unrecorded(page, unrecorded)
+@if(question != null && question.delivery().answered() == null && page.may(Right.SPEAK))
+  !{var form = page.form(MessageRequest.Answer.class, question.id()).named("quick");}
+  @template.part.form(form, css = "row", body = @`
+    @for(var word : MessageKind.QUERY.answers().subList(0, 2))
+      @template.part.button(form, "word", word, label = @`${word} <small>${page.word("message.answer", word)}</small>`, css = "btn big word")
+    @endfor
+  `)
+@endif
+@if(unrecorded.message() != null)
+  <a href="${page.message(unrecorded.message())}">${page.text("unrecorded.question")}</a>
+@else
+  <a href="${question == null ? "/status#un" : page.message(question.id())}">${page.text("todo.details")}</a>
+@endif

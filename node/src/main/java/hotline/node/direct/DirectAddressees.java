@@ -1,0 +1,59 @@
+package hotline.node.direct;
+
+import hotline.line.body.Body;
+import hotline.line.body.MessageBody;
+import hotline.node.direct.DirectExchange.DirectSetup;
+import hotline.record.statement.Lane;
+import hotline.record.statement.Statement;
+import hotline.record.statement.StatementId;
+import java.util.Optional;
+
+/** Decides, for sender and receiver alike, which parties get a statement directly. */
+final class DirectAddressees {
+  private final DirectSetup setup;
+
+  DirectAddressees(DirectSetup setup) {
+    this.setup = setup;
+  }
+
+  /**
+   * Returns whether a statement is for a party. A status is for every other party, a question for
+   * its addressees, and an answer for the party that sent the routine message to the answering one.
+   */
+  boolean isFor(DirectStatement direct, String party) {
+    if (party.equals(direct.party()) || !setup.keyring().isParty(party)) {
+      return false;
+    }
+    return switch (direct.body()) {
+      case MessageBody.Message question -> names(question, party);
+      case MessageBody.Answer answer ->
+          find(answer.message())
+              .filter(each -> each.header().chain().party().equals(party))
+              .filter(each -> each.header().chain().lane() == Lane.ROUTINE)
+              .flatMap(each -> Body.of(each, MessageBody.Message.class))
+              .filter(question -> names(question, direct.party()))
+              .isPresent();
+      default -> true;
+    };
+  }
+
+  /** Unlike an urgent message, a routine one has no fallback for unknown addressees. */
+  private static boolean names(MessageBody.Message question, String party) {
+    return question.to().isEmpty()
+        || question.to().stream().anyMatch(each -> each.party().equals(party));
+  }
+
+  /** The record is read last, so that a statement is found while it is being recorded. */
+  private Optional<Statement> find(StatementId id) {
+    return setup
+        .store()
+        .get(id)
+        .map(DirectStatement::statement)
+        .or(() -> setup.outbox().waiting(id))
+        .or(() ->
+            setup.record().indexOf(id).stream()
+                .boxed()
+                .findFirst()
+                .flatMap(setup.record()::statement));
+  }
+}

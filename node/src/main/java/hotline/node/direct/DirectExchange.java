@@ -1,0 +1,312 @@
+package hotline.node.direct;
+
+import hotline.line.body.Body;
+import hotline.line.body.Kind;
+import hotline.line.body.MessageBody;
+import hotline.node.api.UnrecordedState;
+import hotline.node.base.Loop;
+import hotline.node.base.Threads;
+import hotline.node.base.Warnings;
+import hotline.node.config.NodeConfig;
+import hotline.node.outbox.Outbox;
+import hotline.node.peer.PeerEndpoints.PeerReply;
+import hotline.node.peer.PeerTransport;
+import hotline.node.record.Confirmations;
+import hotline.node.record.Keyring;
+import hotline.node.record.LocalRecord;
+import hotline.record.statement.Header;
+import hotline.record.statement.LineId;
+import hotline.record.statement.Statement;
+import hotline.record.statement.StatementId;
+import hotline.text.Sentence;
+import java.io.Closeable;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Sends and receives status changes, questions and answers directly, and warns while the host does
+ * not record.
+ *
+ * <p>An own statement that is not recorded within {@link #GRACE} is copied to the {@link
+ * DirectStore} and sent from there. It is therefore delivered even if the host refuses to admit it,
+ * which removes it from the outbox. On a healthy line nothing is stored or sent.
+ *
+ * <p>This class is thread-safe.
+ */
+public final class DirectExchange implements Closeable {
+  /** How long the host may take before a statement is also sent directly. */
+  static final Duration GRACE = Duration.ofMillis(500);
+
+  private static final Duration CHECK_EVERY = Duration.ofSeconds(2);
+
+  /** The capacity of the outbox. */
+  private static final int SIGNED_MAX = 10_000;
+
+  private static final String NOT_STORED = "unrecorded-not-stored";
+
+  /**
+   * The parts of a node that direct delivery uses.
+   *
+   * @param urgentWaiting returns the own urgent statements that are not recorded
+   * @param resubmit signs and submits content; returns false if that is impossible now
+   * @param changed called when the list of received statements may have changed
+   */
+  public record DirectSetup(
+      LineId line,
+      NodeConfig config,
+      DirectStore store,
+      LocalRecord record,
+      Keyring keyring,
+      Confirmations confirmations,
+      Outbox outbox,
+      Supplier<List<Statement>> urgentWaiting,
+      Predicate<Body> resubmit,
+      PeerTransport transport,
+      InstantSource clock,
+      Threads threads,
+      Warnings warnings,
+      Runnable changed) {}
+
+  /**
+   * Another party's statement that does not count in the record.
+   *
+   * @param open whether it still needs an officer's attention
+   */
+  public record Received(DirectStatement direct, UnrecordedState state, boolean open) {}
+
+  /** An own statement, and when its grace period ends. */
+  private record Signed(DirectStatement direct, long dueNs) {}
+
+  private final DirectSetup setup;
+  private final DirectStore store;
+  private final RecordResults results;
+  private final DirectAddressees addressees;
+  private final DirectReceiver receiver;
+  private final DirectWarnings receiverWarnings;
+  private final OrderingMonitor ordering;
+  private final List<DirectSender> senders;
+  private final Queue<Signed> signed = new LinkedBlockingQueue<>(SIGNED_MAX);
+  private final Loop loop;
+
+  /** Whether new entries of the record may end a warning. */
+  private volatile boolean warning;
+
+  /** Creates the exchange; it sends nothing before {@link #start}. */
+  public DirectExchange(DirectSetup setup) {
+    this.setup = setup;
+    this.store = setup.store();
+    this.results = new RecordResults(setup.record(), setup.keyring(), setup.clock());
+    this.addressees = new DirectAddressees(setup);
+    this.receiverWarnings = new DirectWarnings(setup.warnings());
+    this.ordering = new OrderingMonitor(setup.warnings());
+    // The delay bounds the work while the record grows quickly.
+    this.loop = setup.threads().loop("direct", Duration.ofMillis(50), this::check);
+    this.receiver = new DirectReceiver(setup, results, addressees, this::onStored);
+    this.senders =
+        setup.config().peers().keySet().stream()
+            .sorted()
+            .map(party ->
+                new DirectSender(party, () -> outgoing(party), setup.transport(), setup.threads()))
+            .toList();
+  }
+
+  /** Starts sending, beginning with the statements that were waiting when the node stopped. */
+  public void start() {
+    setup.outbox().waiting().forEach(this::onSigned);
+    loop.start();
+    senders.forEach(DirectSender::start);
+  }
+
+  /** Takes note of an own routine statement that is durable in the outbox. */
+  public void onSigned(Statement statement) {
+    DirectStatement direct = DirectStatement.of(statement, setup.clock().instant()).orElse(null);
+    if (direct == null) {
+      return;
+    }
+    if (direct.body() instanceof MessageBody.Answer answer
+        && setup.record().indexOf(answer.message()).isEmpty()
+        && store.add(direct, this::hasLeftOutbox)) {
+      // The host may record this answer before its question. It then leaves the outbox at once,
+      // and only this copy allows it to be signed again.
+      persist();
+      senders.forEach(DirectSender::wake);
+      return;
+    }
+    boolean first = signed.isEmpty();
+    if (signed.offer(new Signed(direct, setup.threads().nanoTime() + GRACE.toNanos())) && first) {
+      loop.wake();
+    }
+  }
+
+  /** Takes note of a new entry of the record. */
+  public void onRecorded(Statement statement) {
+    StatementId withdrawn =
+        statement.header().kind() == Header.WITHDRAW ? statement.claim().withdraws() : null;
+    if (withdrawn != null
+        && store.get(withdrawn).filter(each -> sharesNumber(each, statement)).isPresent()) {
+      store.end(withdrawn, results.withdrawal());
+    }
+    if (warning || !store.isEmpty()) {
+      loop.wake();
+    }
+  }
+
+  /** A WITHDRAW can name any id, but withdraws only the statement whose number it takes. */
+  private static boolean sharesNumber(DirectStatement original, Statement withdraw) {
+    Header header = original.statement().header();
+    return header.chain().equals(withdraw.header().chain())
+        && header.sequence() == withdraw.header().sequence();
+  }
+
+  /** Answers the peer call {@code direct}. */
+  public PeerReply receive(byte[] body) {
+    return receiver.receive(body);
+  }
+
+  private void onStored() {
+    loop.wake();
+    setup.changed().run();
+  }
+
+  /** Returns the other parties' statements that do not count, in the order of their arrival. */
+  public List<Received> received() {
+    return store.all().stream()
+        .filter(each -> !isOwn(each))
+        .flatMap(each -> results.assess(each).stream())
+        .toList();
+  }
+
+  private boolean isOwn(DirectStatement direct) {
+    return direct.party().equals(setup.config().party());
+  }
+
+  private List<DirectStatement> outgoing(String party) {
+    return store.all().stream().filter(each -> isOwn(each) && addressees.isFor(each, party)).toList();
+  }
+
+  private boolean hasLeftOutbox(DirectStatement own) {
+    return setup.outbox().waiting(own.id()).isEmpty();
+  }
+
+  private Duration check() {
+    store.all().forEach(this::follow);
+    boolean added = storeOverdueOwn();
+    persist();
+    if (added) {
+      senders.forEach(DirectSender::wake);
+    }
+    receiverWarnings.update(received());
+    warning =
+        ordering.update(
+            Stream.concat(setup.outbox().waiting().stream(), setup.urgentWaiting().get().stream())
+                .toList(),
+            setup.keyring().host(),
+            setup.clock().instant(),
+            this::partiesBehind);
+    Signed next = signed.peek();
+    long untilDueNs = next == null ? 0 : next.dueNs() - setup.threads().nanoTime();
+    return untilDueNs > 0 ? Duration.ofNanos(untilDueNs) : CHECK_EVERY;
+  }
+
+  private List<String> partiesBehind(Instant before) {
+    return senders.stream().filter(each -> each.isBehind(before)).map(DirectSender::party).toList();
+  }
+
+  /** Moves own statements whose grace period is over to the store, unless they are recorded. */
+  private boolean storeOverdueOwn() {
+    long nowNs = setup.threads().nanoTime();
+    boolean added = false;
+    Set<Kind> full = EnumSet.noneOf(Kind.class);
+    List<Signed> withoutRoom = new ArrayList<>();
+    while (signed.peek() instanceof Signed next && next.dueNs() - nowNs <= 0) {
+      signed.remove();
+      if (full.contains(next.direct().body().kind())) {
+        withoutRoom.add(next);
+        continue;
+      }
+      RecordResults.Result result = results.of(next.direct());
+      if (result instanceof RecordResults.Recorded || result instanceof RecordResults.Ended) {
+        continue;
+      }
+      if (store.add(next.direct(), this::hasLeftOutbox)) {
+        added = true;
+      } else {
+        full.add(next.direct().body().kind());
+        withoutRoom.add(next);
+      }
+    }
+    withoutRoom.forEach(signed::offer);
+    return added;
+  }
+
+  /** Updates the store with what the record now says about a statement. */
+  private void follow(DirectStatement direct) {
+    boolean own = isOwn(direct);
+    switch (results.of(direct)) {
+      case RecordResults.Recorded(long index) -> {
+        // Another party's statement remains evidence until its entry has a receipt.
+        if (own || index < setup.confirmations().size()) {
+          store.remove(direct.id());
+        }
+      }
+      case RecordResults.Ended(DirectStatement.Ending ending) -> {
+        if (own) {
+          store.remove(direct.id());
+        } else {
+          store.end(direct.id(), ending);
+        }
+      }
+      case RecordResults.AnsweredEarly _ -> {
+        if (own && (isWaitingAgain(direct.body()) || setup.resubmit().test(direct.body()))) {
+          store.remove(direct.id());
+        }
+      }
+      case RecordResults.Waiting _ -> {
+        Instant expires = direct.at().plus(RecordResults.OPEN_FOR);
+        if (own && expires.isBefore(setup.clock().instant()) && hasLeftOutbox(direct)) {
+          store.remove(direct.id());
+        }
+      }
+    }
+  }
+
+  /** Returns whether an answer was already signed again before a crash. */
+  private boolean isWaitingAgain(Body answer) {
+    return setup.outbox().waiting().stream()
+        .filter(each -> each.header().kind() == answer.kind().code())
+        .anyMatch(each -> each.content().equals(answer.content()));
+  }
+
+  private void persist() {
+    Optional<String> failure = store.openFailure();
+    try {
+      store.sync();
+    } catch (IOException failed) {
+      failure = failure.or(() -> Optional.of(String.valueOf(failed.getMessage())));
+    }
+    failure.ifPresentOrElse(
+        why -> setup.warnings().raise(NOT_STORED, Sentence.of("warning.direct-not-stored", why)),
+        () -> setup.warnings().over(NOT_STORED));
+  }
+
+  /** Stops the loops and clears the warnings that nothing would update any longer. */
+  @Override
+  public void close() {
+    loop.close();
+    senders.forEach(DirectSender::close);
+    receiverWarnings.update(List.of());
+    setup.warnings().over(OrderingMonitor.CODE);
+  }
+}

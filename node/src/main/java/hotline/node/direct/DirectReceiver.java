@@ -1,0 +1,113 @@
+package hotline.node.direct;
+
+import hotline.node.base.RateLimit;
+import hotline.node.direct.DirectExchange.DirectSetup;
+import hotline.node.peer.PeerAnswers;
+import hotline.node.peer.PeerEndpoints.PeerReply;
+import hotline.record.statement.Chain;
+import hotline.record.statement.Header;
+import hotline.record.statement.Statement;
+import hotline.record.statement.Statements;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Verifies and stores the routine statements that other nodes send directly. A statement is shown
+ * before it is written, and acknowledged only once it is durable. Receiving is idempotent.
+ */
+final class DirectReceiver {
+  /** The code of the one refusal after which the sender tries again. */
+  static final String SIGNATURE = "signature";
+
+  /** New statements a minute, for each party and kind. */
+  static final int PER_MINUTE = 60;
+
+  private final DirectSetup setup;
+  private final RecordResults results;
+  private final DirectAddressees addressees;
+  private final Runnable stored;
+  private final RateLimit rate;
+
+  DirectReceiver(
+      DirectSetup setup, RecordResults results, DirectAddressees addressees, Runnable stored) {
+    this.setup = setup;
+    this.results = results;
+    this.addressees = addressees;
+    this.stored = stored;
+    this.rate = new RateLimit(PER_MINUTE, Duration.ofMinutes(1), setup.threads()::nanoTime);
+  }
+
+  PeerReply receive(byte[] bytes) {
+    DirectStatement direct =
+        Statements.parse(bytes) instanceof Statement statement
+            ? DirectStatement.of(statement, setup.clock().instant()).orElse(null)
+            : null;
+    if (direct == null) {
+      return PeerAnswers.problem(
+          422, "malformed", "This is not a routine status change, question or answer.");
+    }
+    Optional<PeerReply> refusal = refusal(direct);
+    if (refusal.isPresent()) {
+      return refusal.get();
+    }
+    if (setup.store().get(direct.id()).isEmpty()) {
+      if (isDecidedInRecord(direct)) {
+        return PeerReply.empty(204);
+      }
+      // Only new statements are counted, because anyone can replay an old one.
+      if (!rate.take(direct.party() + " " + direct.body().kind())
+          || !setup.store().add(direct, this::isEvictable)) {
+        return PeerAnswers.problem(429, "busy", "Too many unrecorded statements of this kind.");
+      }
+      stored.run();
+    }
+    try {
+      setup.store().sync();
+      return PeerReply.empty(204);
+    } catch (IOException failed) {
+      return PeerAnswers.problem(503, "disk", "The statement is shown, but it cannot be stored.");
+    }
+  }
+
+  private boolean isDecidedInRecord(DirectStatement direct) {
+    return setup.record().indexOf(direct.id()).isPresent()
+        && switch (results.of(direct)) {
+          case RecordResults.Recorded _, RecordResults.Ended _ -> true;
+          case RecordResults.Waiting _, RecordResults.AnsweredEarly _ -> false;
+        };
+  }
+
+  private boolean isEvictable(DirectStatement old) {
+    return results.assess(old).filter(DirectExchange.Received::open).isEmpty();
+  }
+
+  private Optional<PeerReply> refusal(DirectStatement direct) {
+    Statement statement = direct.statement();
+    Header header = statement.header();
+    Chain chain = header.chain();
+    if (!header.line().equals(setup.line())) {
+      return refuse("wrong-line", "This statement is of another line.");
+    }
+    if (setup.keyring().isRevoked(chain.party(), statement.keyId())) {
+      return refuse("key-revoked", "Its party has revoked the key that it names.");
+    }
+    if (setup
+        .keyring()
+        .speaking(chain.party(), chain.node(), statement.keyId())
+        .filter(statement::signedBy)
+        .isEmpty()) {
+      return refuse(SIGNATURE, "No key in force signed this statement.");
+    }
+    if (header.mode() != setup.config().mode()) {
+      return refuse("wrong-mode", "This node is in another mode than the statement.");
+    }
+    return addressees.isFor(direct, setup.config().party())
+        ? Optional.empty()
+        : refuse("not-addressed", "This statement is not addressed to this party.");
+  }
+
+  private static Optional<PeerReply> refuse(String code, String sentence) {
+    return Optional.of(PeerAnswers.problem(422, code, sentence));
+  }
+}

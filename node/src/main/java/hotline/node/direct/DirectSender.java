@@ -1,0 +1,134 @@
+package hotline.node.direct;
+
+import hotline.line.body.Kind;
+import hotline.node.base.Backoff;
+import hotline.node.base.Loop;
+import hotline.node.base.Threads;
+import hotline.node.peer.PeerAnswers;
+import hotline.node.peer.PeerEndpoints.Call;
+import hotline.node.peer.PeerEndpoints.PeerReply;
+import hotline.node.peer.PeerTransport;
+import hotline.record.statement.StatementId;
+import java.io.Closeable;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * Sends this party's unrecorded statements to one other party until that party has stored them.
+ * Each party has its own sender, so a slow one delays no other. Deliveries are not persisted: after
+ * a restart the statements are sent again, which the receiver ignores.
+ */
+final class DirectSender implements Closeable {
+  private static final Duration IDLE = Duration.ofMinutes(1);
+
+  /** The pause after a node has answered that it does not know the call. It may be upgraded. */
+  private static final Duration UNSUPPORTED = Duration.ofSeconds(30);
+
+  private static final int STORED = 204;
+  private static final int NOT_FOUND = 404;
+  private static final int UNPROCESSABLE = 422;
+
+  private final String party;
+  private final Supplier<List<DirectStatement>> outgoing;
+  private final PeerTransport transport;
+  private final Backoff backoff = new Backoff(Duration.ofMillis(250), Duration.ofSeconds(5));
+  private final Loop loop;
+
+  /** The final replies of the party: true if it stored the statement, false if it refused it. */
+  private final Map<StatementId, Boolean> replies = new ConcurrentHashMap<>();
+
+  /** Creates a sender for the statements that {@code outgoing} returns, oldest first. */
+  DirectSender(
+      String party,
+      Supplier<List<DirectStatement>> outgoing,
+      PeerTransport transport,
+      Threads threads) {
+    this.party = party;
+    this.outgoing = outgoing;
+    this.transport = transport;
+    this.loop = threads.loop("direct to " + party, this::sendAll);
+  }
+
+  void start() {
+    loop.start();
+  }
+
+  void wake() {
+    loop.wake();
+  }
+
+  String party() {
+    return party;
+  }
+
+  /** Returns whether the party lacks a statement that was signed before the given time. */
+  boolean isBehind(Instant before) {
+    return outgoing.get().stream()
+        .anyMatch(each -> each.at().isBefore(before) && !replies.getOrDefault(each.id(), false));
+  }
+
+  private Duration sendAll() {
+    // A kind that has to be retried holds back no other kind.
+    Set<Kind> deferred = EnumSet.noneOf(Kind.class);
+    while (!loop.isClosed()) {
+      DirectStatement next = next(deferred).orElse(null);
+      if (next == null) {
+        break;
+      }
+      PeerReply reply;
+      try {
+        reply = transport.post(party, Call.DIRECT, next.statement().bytes());
+      } catch (IOException unreachable) {
+        return backoff.failed();
+      }
+      if (reply.status() == NOT_FOUND) {
+        return UNSUPPORTED;
+      }
+      if (reply.status() == STORED || isFinalRefusal(reply)) {
+        replies.put(next.id(), reply.status() == STORED);
+      } else {
+        deferred.add(next.body().kind());
+      }
+    }
+    if (!deferred.isEmpty()) {
+      return backoff.failed();
+    }
+    backoff.succeeded();
+    return IDLE;
+  }
+
+  /** Returns the oldest undelivered status change, or else the oldest question or answer. */
+  private Optional<DirectStatement> next(Set<Kind> deferred) {
+    List<DirectStatement> all = outgoing.get();
+    replies.keySet().retainAll(all.stream().map(DirectStatement::id).collect(Collectors.toSet()));
+    List<DirectStatement> due =
+        all.stream()
+            .filter(each -> !replies.containsKey(each.id()))
+            .filter(each -> !deferred.contains(each.body().kind()))
+            .toList();
+    return due.stream()
+        .filter(each -> each.body().kind() == Kind.STATUS)
+        .findFirst()
+        .or(() -> due.stream().findFirst());
+  }
+
+  /** A refused signature is retried, because the receiver may learn of a new key later. */
+  private static boolean isFinalRefusal(PeerReply reply) {
+    return reply.status() == UNPROCESSABLE
+        && !PeerAnswers.code(reply).equals(DirectReceiver.SIGNATURE);
+  }
+
+  @Override
+  public void close() {
+    loop.close();
+  }
+}

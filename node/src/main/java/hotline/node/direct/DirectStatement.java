@@ -1,0 +1,62 @@
+package hotline.node.direct;
+
+import hotline.line.body.Body;
+import hotline.line.body.ChannelState;
+import hotline.line.body.Kind;
+import hotline.line.body.StatusBody;
+import hotline.node.api.UnrecordedState;
+import hotline.record.statement.Lane;
+import hotline.record.statement.Statement;
+import hotline.record.statement.StatementId;
+import java.time.Instant;
+import java.util.EnumSet;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A routine statement that travels directly as well as through the record.
+ *
+ * @param at when this node received or signed it
+ * @param ending why it will never count; null while it may
+ */
+public record DirectStatement(Statement statement, Body body, Instant at, @Nullable Ending ending) {
+  private static final Set<Kind> KINDS = EnumSet.of(Kind.STATUS, Kind.QUERY, Kind.ANSWER);
+
+  /**
+   * The reason why a statement will never count.
+   *
+   * @param at when this node found out
+   */
+  public record Ending(UnrecordedState state, String code, Instant at) {}
+
+  /** Returns whether statements of this lane and kind are sent directly. */
+  public static boolean isEligible(Statement statement) {
+    return statement.header().chain().lane() == Lane.ROUTINE
+        && Kind.ofCode(statement.header().kind()).filter(KINDS::contains).isPresent();
+  }
+
+  /** Decodes a statement; returns empty if it is not eligible or its content is malformed. */
+  static Optional<DirectStatement> of(Statement statement, Instant at) {
+    return isEligible(statement)
+        ? Body.of(statement, Body.class).map(body -> new DirectStatement(statement, body, at, null))
+        : Optional.empty();
+  }
+
+  public StatementId id() {
+    return statement.id();
+  }
+
+  /** Returns the party that signed it. */
+  public String party() {
+    return statement.header().chain().party();
+  }
+
+  boolean isSuspension() {
+    return body instanceof StatusBody.State status && status.state() == ChannelState.SUSPENDED;
+  }
+
+  DirectStatement endedBy(Ending reason) {
+    return new DirectStatement(statement, body, at, reason);
+  }
+}

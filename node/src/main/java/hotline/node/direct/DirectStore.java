@@ -1,0 +1,247 @@
+package hotline.node.direct;
+
+import hotline.node.api.UnrecordedState;
+import hotline.node.base.Micros;
+import hotline.node.direct.DirectStatement.Ending;
+import hotline.node.store.FramedFile;
+import hotline.node.store.StatementFrames;
+import hotline.record.statement.StatementId;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stores the directly sent and received statements until the record has them.
+ *
+ * <p>A change is visible at once and durable after {@link #sync}, so a failing disk hides nothing.
+ * Each party has a quota for each kind: a flood of questions cannot displace a suspension or another
+ * party's statements.
+ *
+ * <p>This class is thread-safe.
+ */
+public final class DirectStore implements Closeable {
+  /** The number of statements stored for each party and kind. */
+  static final int QUOTA = 256;
+
+  /** Followed by the time in µs and the statement. */
+  private static final byte ADDED = 1;
+
+  /** Followed by the id, the time in µs, and the state and code separated by a space. */
+  private static final byte ENDED = 2;
+
+  /** Followed by the id. */
+  private static final byte REMOVED = 3;
+
+  private final FramedFile file;
+  private final @Nullable String openFailure;
+
+  /** Held while writing, so that readers never wait for the disk. */
+  private final Object writing = new Object();
+
+  /** In the order of arrival. Guarded by this, as is {@link #changed}. */
+  private final Map<StatementId, DirectStatement> statements = new LinkedHashMap<>();
+
+  /** The statements whose state on disk is out of date. */
+  private final Set<StatementId> changed = new LinkedHashSet<>();
+
+  private DirectStore(FramedFile file, @Nullable String openFailure) {
+    this.file = file;
+    this.openFailure = openFailure;
+  }
+
+  /**
+   * Opens or creates the file. An unreadable file is left untouched, and the store then works in
+   * memory only; see {@link #openFailure}.
+   */
+  public static DirectStore open(Path path) throws IOException {
+    FramedFile.Opened opened;
+    try {
+      opened = FramedFile.open(path);
+    } catch (IOException failed) {
+      return new DirectStore(FramedFile.lost(path), String.valueOf(failed.getMessage()));
+    }
+    DirectStore store = new DirectStore(opened.file(), null);
+    if (!opened.contents().stream().allMatch(frame -> store.replay(ByteBuffer.wrap(frame)))) {
+      store.close();
+      return new DirectStore(
+          FramedFile.lost(path), path + " holds data that this version does not know");
+    }
+    if (opened.contents().size() > store.frames().size()) {
+      opened.file().rewrite(store, store::frames);
+    }
+    return store;
+  }
+
+  /** Returns an empty store that touches no disk, for a node that cannot use its record. */
+  public static DirectStore unavailable(Path path) throws IOException {
+    return new DirectStore(FramedFile.lost(path), null);
+  }
+
+  /** Returns why the file could not be opened, if it could not. */
+  Optional<String> openFailure() {
+    return Optional.ofNullable(openFailure);
+  }
+
+  private synchronized boolean replay(ByteBuffer frame) {
+    try {
+      return switch (frame.get()) {
+        case ADDED -> {
+          Instant at = Micros.instant(frame.getLong());
+          Optional<DirectStatement> added =
+              StatementFrames.statement(frame).flatMap(each -> DirectStatement.of(each, at));
+          added.ifPresent(each -> statements.putIfAbsent(each.id(), each));
+          yield added.isPresent();
+        }
+        case ENDED -> {
+          StatementId id = StatementId.of(StatementFrames.take(frame, StatementId.BYTES));
+          Instant at = Micros.instant(frame.getLong());
+          String[] words = StandardCharsets.UTF_8.decode(frame).toString().split(" ", 2);
+          Ending ending = new Ending(UnrecordedState.valueOf(words[0]), words[words.length - 1], at);
+          statements.computeIfPresent(id, (_, each) -> each.endedBy(ending));
+          yield true;
+        }
+        case REMOVED -> {
+          statements.remove(StatementId.of(StatementFrames.take(frame, StatementId.BYTES)));
+          yield true;
+        }
+        default -> false;
+      };
+    } catch (BufferUnderflowException | IllegalArgumentException unknown) {
+      return false;
+    }
+  }
+
+  private synchronized List<byte[]> frames() {
+    return statements.keySet().stream().flatMap(id -> frames(id).stream()).toList();
+  }
+
+  private synchronized List<byte[]> frames(StatementId id) {
+    DirectStatement each = statements.get(id);
+    if (each == null) {
+      return List.of(StatementFrames.of(REMOVED, id.bytes()));
+    }
+    byte[] added = StatementFrames.of(ADDED, time(each.at()), each.statement().bytes());
+    Ending ending = each.ending();
+    if (ending == null) {
+      return List.of(added);
+    }
+    byte[] words = (ending.state() + " " + ending.code()).getBytes(StandardCharsets.UTF_8);
+    return List.of(added, StatementFrames.of(ENDED, id.bytes(), time(ending.at()), words));
+  }
+
+  private static byte[] time(Instant at) {
+    return ByteBuffer.allocate(Long.BYTES).putLong(Micros.of(at)).array();
+  }
+
+  /**
+   * Adds a statement unless it is already stored.
+   *
+   * @param evictable tests whether an older statement may be dropped to make room; it is called
+   *     without this store's lock
+   * @return false if the quota of its party and kind is used up
+   */
+  boolean add(DirectStatement added, Predicate<DirectStatement> evictable) {
+    if (addWithinQuota(added)) {
+      return true;
+    }
+    sharingQuota(added).stream().filter(evictable).findFirst().ifPresent(old -> remove(old.id()));
+    return addWithinQuota(added);
+  }
+
+  private synchronized boolean addWithinQuota(DirectStatement added) {
+    if (!statements.containsKey(added.id()) && sharingQuota(added).size() < QUOTA) {
+      statements.put(added.id(), added);
+      changed.add(added.id());
+    }
+    return statements.containsKey(added.id());
+  }
+
+  private synchronized List<DirectStatement> sharingQuota(DirectStatement one) {
+    return statements.values().stream()
+        .filter(each -> each.party().equals(one.party()) && each.body().kind() == one.body().kind())
+        .toList();
+  }
+
+  /** Notes why a statement will never count. The first reason is retained. */
+  synchronized void end(StatementId id, Ending ending) {
+    DirectStatement each = statements.get(id);
+    if (each != null && each.ending() == null) {
+      statements.put(id, each.endedBy(ending));
+      changed.add(id);
+    }
+  }
+
+  synchronized void remove(StatementId id) {
+    if (statements.remove(id) != null && openFailure == null) {
+      changed.add(id);
+    } else {
+      changed.remove(id);
+    }
+  }
+
+  /**
+   * Returns once all earlier changes are durable.
+   *
+   * @throws IOException if the disk fails; the next call writes these changes again
+   */
+  void sync() throws IOException {
+    synchronized (writing) {
+      Set<StatementId> written;
+      List<byte[]> frames = new ArrayList<>();
+      synchronized (this) {
+        written = new LinkedHashSet<>(changed);
+        changed.clear();
+        written.forEach(id -> frames.addAll(frames(id)));
+      }
+      try {
+        FramedFile.Ticket last = null;
+        for (byte[] frame : frames) {
+          last = file.enqueue(frame);
+        }
+        if (last != null) {
+          file.awaitDurable(last);
+        }
+      } catch (IOException failed) {
+        synchronized (this) {
+          changed.addAll(written);
+        }
+        throw failed;
+      }
+      if (file.isOvergrown()) {
+        file.rewrite(this, this::frames);
+      }
+    }
+  }
+
+  public synchronized Optional<DirectStatement> get(StatementId id) {
+    return Optional.ofNullable(statements.get(id));
+  }
+
+  /** Returns the statements of all parties, including this one, in the order of their arrival. */
+  public synchronized List<DirectStatement> all() {
+    return List.copyOf(statements.values());
+  }
+
+  synchronized boolean isEmpty() {
+    return statements.isEmpty();
+  }
+
+  @Override
+  public void close() throws IOException {
+    file.close();
+  }
+}

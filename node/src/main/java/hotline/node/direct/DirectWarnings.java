@@ -1,0 +1,81 @@
+package hotline.node.direct;
+
+import hotline.node.api.DirectApi;
+import hotline.node.api.UnrecordedState;
+import hotline.node.api.Views;
+import hotline.node.base.Micros;
+import hotline.node.base.Warnings;
+import hotline.node.direct.DirectExchange.Received;
+import hotline.text.Sentence;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Maintains the receiver's warnings: at most one for each party and reason, with a count. */
+final class DirectWarnings {
+  private final Warnings warnings;
+  private final Set<String> raised = new HashSet<>();
+
+  /** The statements that one warning stands for; {@code newest} is named in its text. */
+  private record Group(String reason, DirectStatement newest, Instant since, int count) {
+    Group plus(Group later) {
+      return new Group(reason, later.newest, since, count + later.count);
+    }
+  }
+
+  DirectWarnings(Warnings warnings) {
+    this.warnings = warnings;
+  }
+
+  /** Raises the warnings that these statements call for, and clears all others. */
+  void update(List<Received> received) {
+    Map<String, Group> groups = new TreeMap<>();
+    for (Received each : received.stream().filter(Received::open).toList()) {
+      DirectStatement direct = each.direct();
+      DirectStatement.Ending ending = direct.ending();
+      if (ending != null) {
+        boolean withdrawn = ending.state() == UnrecordedState.WITHDRAWN;
+        add(groups, withdrawn ? "withdrawn" : "refused", direct, ending.at());
+      } else if (direct.isSuspension()) {
+        add(groups, "suspension", direct, direct.at());
+      }
+      if (each.state() == UnrecordedState.OVERDUE) {
+        add(groups, "overdue", direct, direct.at().plus(RecordResults.OVERDUE_AFTER));
+      }
+    }
+    raised.removeAll(groups.keySet());
+    raised.forEach(warnings::over);
+    raised.clear();
+    raised.addAll(groups.keySet());
+    groups.forEach(
+        (code, group) -> warnings.raise(new Views.Trouble(group.since(), code, text(group), true)));
+  }
+
+  private static void add(
+      Map<String, Group> groups, String reason, DirectStatement direct, Instant since) {
+    groups.merge(
+        DirectApi.WARNING_PREFIX + reason + "-" + direct.party(),
+        new Group(reason, direct, since, 1),
+        Group::plus);
+  }
+
+  private static Sentence text(Group group) {
+    DirectStatement newest = group.newest();
+    Object[] values = {
+      newest.party(),
+      newest.body().kind().word(),
+      Micros.instant(newest.statement().header().timeUs())
+    };
+    Sentence text =
+        switch (group.reason()) {
+          case "suspension" -> Sentence.of("warning.direct-suspension", values[0], values[2]);
+          case "overdue" -> Sentence.of("warning.direct-overdue", values);
+          case "withdrawn" -> Sentence.of("warning.direct-withdrawn", values);
+          default -> Sentence.of("warning.direct-refused", values);
+        };
+    return group.count() == 1 ? text : text.then(Sentence.of("warning.direct-count", group.count()));
+  }
+}

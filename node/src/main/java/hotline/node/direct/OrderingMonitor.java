@@ -1,0 +1,75 @@
+package hotline.node.direct;
+
+import hotline.node.api.Views;
+import hotline.node.base.Warnings;
+import hotline.record.statement.Statement;
+import hotline.record.statement.StatementId;
+import hotline.text.Sentence;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Warns while the host does not record this node's statements.
+ *
+ * <p>The only evidence that counts is the verified record. The warning is therefore the same
+ * whether the host refuses calls, promises an index and does not record, or records only the other
+ * parties' statements. Waiting is measured from when a statement was first seen here, because its
+ * signed time may come from a wrong clock.
+ */
+final class OrderingMonitor {
+  static final String CODE = "not-ordered";
+
+  /** How long a statement may wait for the record. */
+  static final Duration LIMIT = Duration.ofSeconds(10);
+
+  private final Warnings warnings;
+  private Map<StatementId, Instant> firstSeen = Map.of();
+
+  /** The start of the present warning, which is retained while any statement is late. */
+  private @Nullable Instant since;
+
+  OrderingMonitor(Warnings warnings) {
+    this.warnings = warnings;
+  }
+
+  /**
+   * Raises or clears the warning.
+   *
+   * @param waiting the own statements that are not recorded
+   * @param lacking returns the parties that have not received a statement signed before an instant
+   * @return whether the warning is raised
+   */
+  boolean update(
+      List<Statement> waiting, String host, Instant now, Function<Instant, List<String>> lacking) {
+    Map<StatementId, Instant> seen = new HashMap<>();
+    for (Statement each : waiting) {
+      Instant first = firstSeen.getOrDefault(each.id(), now);
+      seen.put(each.id(), first.isAfter(now) ? now : first);
+    }
+    firstSeen = seen;
+    Instant oldest = seen.values().stream().min(Comparator.naturalOrder()).orElse(now);
+    if (oldest.plus(LIMIT).isAfter(now)) {
+      since = null;
+      warnings.over(CODE);
+      return false;
+    }
+    Instant start = since == null ? oldest : since;
+    since = start;
+    Sentence text = Sentence.of("warning.not-ordered", host);
+    List<String> behind = lacking.apply(now.minus(LIMIT.dividedBy(2)));
+    if (!behind.isEmpty()) {
+      text = text.then(Sentence.of("warning.not-ordered.undelivered", behind));
+    }
+    // An unreachable host already has an alarm of its own.
+    boolean unreachable =
+        warnings.open().stream().anyMatch(each -> each.code().equals("not-reachable-" + host));
+    warnings.raise(new Views.Trouble(start, CODE, text, !unreachable));
+    return true;
+  }
+}

@@ -1,0 +1,177 @@
+package hotline.node.direct;
+
+import hotline.line.Outcome;
+import hotline.line.Verdict;
+import hotline.line.body.MessageBody;
+import hotline.line.body.StatusBody;
+import hotline.line.message.Delivery;
+import hotline.line.rule.Refusals;
+import hotline.node.api.UnrecordedState;
+import hotline.node.base.Micros;
+import hotline.node.direct.DirectStatement.Ending;
+import hotline.node.record.Keyring;
+import hotline.node.record.LocalRecord;
+import hotline.record.cbor.Decoded;
+import hotline.record.statement.ChainRules;
+import hotline.record.statement.ChainVerdict;
+import hotline.record.statement.Statement;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** Determines from the verified record what has become of a directly sent statement. */
+final class RecordResults {
+  /** A statement that is unrecorded for longer is overdue. */
+  static final Duration OVERDUE_AFTER = Duration.ofMinutes(1);
+
+  /** How long a statement needs attention after its arrival or its ending. */
+  static final Duration OPEN_FOR = Duration.ofHours(24);
+
+  /** The result of a statement. */
+  sealed interface Result {}
+
+  /** It may still come to count. */
+  record Waiting() implements Result {}
+
+  /** It counts, by the entry at this index or an earlier one. */
+  record Recorded(long index) implements Result {}
+
+  /**
+   * An answer was ordered before its question, which is now recorded too. The rules give such an
+   * answer no effect, so its party has to sign it again.
+   */
+  record AnsweredEarly() implements Result {}
+
+  /** It will never count. */
+  record Ended(Ending ending) implements Result {}
+
+  private final LocalRecord record;
+  private final Keyring keyring;
+  private final InstantSource clock;
+
+  RecordResults(LocalRecord record, Keyring keyring, InstantSource clock) {
+    this.record = record;
+    this.keyring = keyring;
+    this.clock = clock;
+  }
+
+  Result of(DirectStatement direct) {
+    Statement statement = direct.statement();
+    // The chain is read first: a statement that is recorded between the two reads must not be
+    // mistaken for one whose number another statement has taken.
+    ChainVerdict verdict = record.read(state -> ChainRules.check(state.heads(), statement.claim()));
+    OptionalLong index = record.indexOf(statement.id());
+    Result result =
+        index.isPresent() ? recorded(direct, index.getAsLong()) : unrecorded(direct, verdict);
+    Ending known = direct.ending();
+    return known == null || result instanceof Recorded ? result : new Ended(known);
+  }
+
+  private Result unrecorded(DirectStatement direct, ChainVerdict verdict) {
+    return switch (verdict) {
+      case ChainVerdict.Withdrawn _ -> new Ended(withdrawal());
+      case ChainVerdict.Used _,
+          ChainVerdict.DoubleUsed _,
+          ChainVerdict.WrongPrevious _,
+          ChainVerdict.TimeWentBack _ ->
+          ended(UnrecordedState.ABANDONED, verdict.code());
+      default -> {
+        if (keyring.isRevoked(direct.party(), direct.statement().keyId())) {
+          yield ended(UnrecordedState.ABANDONED, Refusals.KEY_REVOKED.code());
+        }
+        yield keyring.hasLeft(direct.party())
+            ? ended(UnrecordedState.ABANDONED, Refusals.PARTY_LEFT.code())
+            : new Waiting();
+      }
+    };
+  }
+
+  private Result recorded(DirectStatement direct, long index) {
+    if (direct.body() instanceof MessageBody.Answer answer) {
+      OptionalLong question = record.indexOf(answer.message());
+      if (question.isEmpty()) {
+        return new Waiting();
+      }
+      if (question.getAsLong() > index) {
+        return answeredEarly(direct, answer);
+      }
+    }
+    return outcome(index)
+        .map(leaf ->
+            leaf.verdict() == Verdict.ACCEPTED
+                ? new Recorded(index)
+                : ended(UnrecordedState.REFUSED, leaf.code()))
+        .orElseGet(Waiting::new);
+  }
+
+  private Result answeredEarly(DirectStatement direct, MessageBody.Answer answer) {
+    Delivery delivery =
+        record
+            .read(state -> state.messages().message(answer.message()))
+            .map(question -> question.delivery(direct.party()).in(question.mode()))
+            .orElse(null);
+    if (delivery == null) {
+      return ended(UnrecordedState.REFUSED, Refusals.MESSAGE_UNKNOWN.code());
+    }
+    boolean closed = delivery.finalAnswer().isPresent();
+    if (delivery.answers().stream().anyMatch(each -> each.word() == answer.word())
+        || (closed && !answer.word().isFinal())) {
+      return new Recorded(record.size() - 1);
+    }
+    return closed ? ended(UnrecordedState.REFUSED, "answered-otherwise") : new AnsweredEarly();
+  }
+
+  private Optional<Outcome.Leaf> outcome(long index) {
+    return record.read(_ -> {
+      try {
+        return Outcome.leaf(record.outcomes().entry(index))
+                instanceof Decoded.Value<Outcome.Leaf>(Outcome.Leaf leaf)
+            ? Optional.of(leaf)
+            : Optional.empty();
+      } catch (IOException unreadable) {
+        return Optional.empty();
+      }
+    });
+  }
+
+  private Result ended(UnrecordedState state, String code) {
+    return new Ended(new Ending(state, code, clock.instant()));
+  }
+
+  /** Returns the ending of a statement that has just been withdrawn. */
+  Ending withdrawal() {
+    return new Ending(UnrecordedState.WITHDRAWN, "withdrawn", clock.instant());
+  }
+
+  /** Returns the present state of a received statement, or empty if it counts in the record. */
+  Optional<DirectExchange.Received> assess(DirectStatement direct) {
+    Instant now = clock.instant();
+    return switch (of(direct)) {
+      case Recorded _ -> Optional.empty();
+      case Ended(Ending ending) ->
+          Optional.of(
+              new DirectExchange.Received(
+                  direct.endedBy(ending), ending.state(), ending.at().plus(OPEN_FOR).isAfter(now)));
+      case Waiting _, AnsweredEarly _ -> {
+        boolean overdue = direct.at().plus(OVERDUE_AFTER).isBefore(now);
+        // Time alone does not end a suspension: only a later recorded status of its party does.
+        boolean open =
+            direct.isSuspension() ? !isSuperseded(direct) : direct.at().plus(OPEN_FOR).isAfter(now);
+        yield Optional.of(
+            new DirectExchange.Received(
+                direct, overdue ? UnrecordedState.OVERDUE : UnrecordedState.PENDING, open));
+      }
+    };
+  }
+
+  private boolean isSuperseded(DirectStatement direct) {
+    long signedUs = direct.statement().header().timeUs();
+    long nowUs = Micros.of(clock.instant());
+    return direct.body() instanceof StatusBody.State status
+        && record.read(state -> state.statuses().standingNow(direct.party(), nowUs)).stream()
+            .anyMatch(later -> later.saidUs() > signedUs && later.scope().includes(status.scope()));
+  }
+}

@@ -1,0 +1,78 @@
+package hotline.node.service.status;
+
+import hotline.line.body.MessageBody;
+import hotline.line.body.StatusBody;
+import hotline.node.api.AnswerWord;
+import hotline.node.api.DirectApi;
+import hotline.node.api.PartyState;
+import hotline.node.api.TermsViews;
+import hotline.node.base.Micros;
+import hotline.node.direct.DirectExchange;
+import hotline.node.direct.DirectStatement;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** Lists and exports the statements that arrived directly and do not count in the record. */
+public final class UnrecordedService implements DirectApi {
+  private final DirectExchange exchange;
+
+  public UnrecordedService(DirectExchange exchange) {
+    this.exchange = exchange;
+  }
+
+  @Override
+  public List<Unrecorded> unrecorded() {
+    return exchange.received().stream().map(UnrecordedService::view).toList();
+  }
+
+  @Override
+  public Optional<byte[]> unrecordedStatement(String id) {
+    return exchange.received().stream()
+        .map(each -> each.direct().statement())
+        .filter(each -> each.id().toString().equals(id))
+        .findFirst()
+        .map(each -> each.bytes());
+  }
+
+  private static Unrecorded view(DirectExchange.Received received) {
+    DirectStatement direct = received.direct();
+    Instant signed = Micros.instant(direct.statement().header().timeUs());
+    DirectStatement.Ending ending = direct.ending();
+    MessageBody.Answer answer = direct.body() instanceof MessageBody.Answer each ? each : null;
+    Optional<String> text =
+        direct.body() instanceof MessageBody.Message question
+            ? question.text()
+            : Optional.ofNullable(answer).flatMap(MessageBody.Answer::text);
+    return new Unrecorded(
+        direct.id().toString(),
+        direct.party(),
+        direct.body().kind().word(),
+        signed,
+        direct.at(),
+        received.state(),
+        ending == null ? null : ending.code(),
+        received.open(),
+        direct.body() instanceof StatusBody.State status ? view(direct, status, signed) : null,
+        text.orElse(null),
+        answer == null ? null : answer.message().toString(),
+        answer == null ? null : AnswerWord.valueOf(answer.word().name()));
+  }
+
+  private static TermsViews.ChannelWord view(
+      DirectStatement direct, StatusBody.State status, Instant signed) {
+    return new TermsViews.ChannelWord(
+        direct.party(),
+        false,
+        ConditionText.view(status.scope()),
+        PartyState.valueOf(status.state().name()),
+        Micros.instant(Math.max(status.effectiveUs(), Micros.of(signed))),
+        signed,
+        ConditionText.view(status.condition().orElse(null)),
+        status.words(),
+        direct.id().toString(),
+        false,
+        false,
+        List.of());
+  }
+}
