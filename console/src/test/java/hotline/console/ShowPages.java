@@ -1,7 +1,13 @@
 package hotline.console;
 
+import hotline.node.api.AnswerWord;
+import hotline.node.api.DirectApi.Unrecorded;
 import hotline.node.api.KeyApi;
 import hotline.node.api.KeyApi.Purpose;
+import hotline.node.api.PartyState;
+import hotline.node.api.TermsViews;
+import hotline.node.api.UnrecordedState;
+import hotline.node.api.Views;
 import hotline.node.peer.PeerEndpoints;
 import hotline.node.web.LineServer;
 import hotline.node.web.ServerConfig;
@@ -24,13 +30,19 @@ public final class ShowPages {
     Thread.currentThread().join();
   }
 
-  /** Sets a scene: {@code stop} has come, or South has {@code suspended} and offers to restore. */
+  /**
+   * Sets a scene: {@code stop} has come, South has {@code suspended} and offers to restore, or its
+   * statements are {@code unrecorded}.
+   */
   public static void stage(FakeLine line, String scene) {
     if (scene.equals("stop")) {
       line.put(SampleMessages.stop());
     }
     if (scene.equals("slow-link")) {
       line.parties.replaceAll(party -> party.own() ? party : party.withSlowRoundTrip(1_240));
+    }
+    if (scene.equals("unrecorded")) {
+      stageUnrecorded(line);
     }
     if (scene.equals("suspended")) {
       line.set("south", "SUSPENDED", null, "до письменного объяснения полёта 21 ноября");
@@ -44,6 +56,16 @@ public final class ShowPages {
       line.endedTerms.add(SampleChannel.vetoed("Too thin between drones and aircraft."));
       line.keys.addAll(keys());
     }
+  }
+
+  private static void stageUnrecorded(FakeLine line) {
+    var at = Samples.NOW.minusSeconds(20);
+    String id = "a1".repeat(32);
+    var suspension = new TermsViews.ChannelWord("south", false, new Views.Scope(null, null), PartyState.SUSPENDED, at, at, null, "Until the flight of 21 November is explained.", id, false, false, List.of());
+    line.unrecorded.add(new Unrecorded(id, "south", "STATUS", at, at, UnrecordedState.PENDING, null, true, suspension, null, null, null));
+    line.unrecorded.add(new Unrecorded("b2".repeat(32), "south", "ANSWER", at, at, UnrecordedState.OVERDUE, null, true, null, "It is ours.", "c3".repeat(32), AnswerWord.AFFIRM));
+    line.unrecorded.add(new Unrecorded("d4".repeat(32), "south", "QUERY", at, at, UnrecordedState.WITHDRAWN, "withdrawn", true, null, "Is this your aircraft?", null, null));
+    line.troubles.add(new Views.Trouble(at, "direct-suspension-south", "Not yet recorded.", true));
   }
 
   /** One that the terms name, one that was enrolled, and one of an officer that was revoked. */
