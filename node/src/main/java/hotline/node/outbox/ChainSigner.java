@@ -33,8 +33,17 @@ import org.jspecify.annotations.Nullable;
  * cannot sign a second statement in the place of one that it no longer knows. The chain opens, with
  * its BEGIN, when something is first said. A chain that the disk has lost a statement of is left,
  * and a new one begun: nothing is ever signed twice for one place.
+ *
+ * <p>Times never decrease within a chain. If the clock is set back by more than ten seconds, a new
+ * chain is begun, so that later statements do not inherit the wrong time.
  */
 public final class ChainSigner {
+  /** A smaller backward step is absorbed by repeating the chain's last time. */
+  private static final long CLOCK_STEP_MAX_US = 10_000_000;
+
+  /** Rules 1 allow a node 1,024 chains in all, which an oscillating clock must not use up. */
+  private static final int CLOCK_STEPS_MAX = 32;
+
   private final LineId line;
   private final Mode mode;
   private final Signer signer;
@@ -54,10 +63,13 @@ public final class ChainSigner {
   /** Where the newest of the chain is in the outbox's file. */
   private FramedFile.@Nullable Ticket newest;
 
-  /** Whether something was signed that the outbox did not take. */
+  /** Whether the chain cannot be continued, for example because the outbox lost a statement. */
   private boolean gap;
 
   private long lastTimeUs;
+
+  /** The number of chains that were left because the clock was set back. */
+  private int clockSteps;
 
   /**
    * A chain of {@code party}'s {@code node}.
@@ -117,7 +129,7 @@ public final class ChainSigner {
     FramedFile.Ticket ticket;
     synchronized (this) {
       beginChain();
-      long timeUs = nowUs();
+      long timeUs = chainTimeUs();
       statement = sign(body.apply(timeUs), timeUs, null, from);
       ticket = keep(statement);
     }
@@ -138,7 +150,7 @@ public final class ChainSigner {
     synchronized (this) {
       beginChain();
       Body agreed = body.apply(officer.timeUs());
-      long timeUs = Math.max(nowUs(), officer.timeUs());
+      long timeUs = Math.max(chainTimeUs(), officer.timeUs());
       if (!body.apply(timeUs).content().equals(agreed.content())) {
         // Content with its own signing time keeps the officer's time, if that is not past.
         if (officer.timeUs() < lastTimeUs) {
@@ -155,7 +167,21 @@ public final class ChainSigner {
 
   /** The time that a statement signed now would have, µs since 1970 UTC. */
   public synchronized long nowUs() {
-    return Math.max(lastTimeUs, ChronoUnit.MICROS.between(Instant.EPOCH, clock.instant()));
+    long clockUs = clockUs();
+    return isSetBack(clockUs) ? clockUs : Math.max(lastTimeUs, clockUs);
+  }
+
+  private long clockUs() {
+    return ChronoUnit.MICROS.between(Instant.EPOCH, clock.instant());
+  }
+
+  private boolean isSetBack(long clockUs) {
+    return lastTimeUs - clockUs > CLOCK_STEP_MAX_US && clockSteps < CLOCK_STEPS_MAX;
+  }
+
+  /** Returns the time for the next statement of the present chain. */
+  private long chainTimeUs() {
+    return Math.max(lastTimeUs, clockUs());
   }
 
   /** The part of a statement that an officer signs. */
@@ -222,10 +248,15 @@ public final class ChainSigner {
   }
 
   private Statement signBegin() {
-    return sign(begin.get(), nowUs(), null, Standpoint.NONE);
+    return sign(begin.get(), chainTimeUs(), null, Standpoint.NONE);
   }
 
   private void leaveLostChain() {
+    if (isSetBack(clockUs())) {
+      clockSteps++;
+      lastTimeUs = 0;
+      gap = true;
+    }
     if (gap || (newest != null && outbox.isLost(newest))) {
       incarnation = fresh();
       sequence = 0;

@@ -1,0 +1,64 @@
+package hotline.node.outbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hotline.line.body.ChainBody;
+import hotline.line.body.Kind;
+import hotline.line.body.MessageBody;
+import hotline.node.base.Micros;
+import hotline.record.signature.SigningKey;
+import hotline.record.statement.ChainHeads;
+import hotline.record.statement.ChainRules;
+import hotline.record.statement.ChainVerdict;
+import hotline.record.statement.Header;
+import hotline.record.statement.LineId;
+import hotline.record.statement.Mode;
+import hotline.record.statement.Statement;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The times of a chain when the clock is set back. */
+class ChainSignerTest {
+  private static final Instant START = Instant.parse("2026-11-22T19:00:00Z");
+
+  private Instant now = START;
+
+  @Test
+  void correctedClockBeginsANewChainButASmallStepDoesNot(@TempDir Path folder) throws IOException {
+    try (Outbox outbox = Outbox.open(folder.resolve("outbox"))) {
+      SecureRandom random = new SecureRandom();
+      ChainSigner signer =
+          new ChainSigner(LineId.of(new byte[LineId.BYTES]), "south", "a", Mode.LIVE, SigningKey.generate(random), outbox, () -> now, random, () -> new ChainBody.Begin(List.of(), Optional.empty()));
+      Header ahead = signAt(signer, START.plusSeconds(86_400));
+
+      now = START;
+      assertThat(signer.nowUs()).as("the time that an officer signs").isEqualTo(Micros.of(START));
+      Header corrected = signAt(signer, START);
+      Header slightlyBack = signAt(signer, START.minusSeconds(2));
+
+      assertThat(corrected.timeUs()).isEqualTo(Micros.of(START));
+      assertThat(corrected.chain()).isNotEqualTo(ahead.chain()).isEqualTo(slightlyBack.chain());
+      for (int i = 0; i < 40; i++) {
+        signAt(signer, START.plusSeconds(3_600));
+        signAt(signer, START);
+      }
+      ChainHeads heads = new ChainHeads();
+      for (Statement each : outbox.waiting()) {
+        assertThat(ChainRules.check(heads, each.claim())).isInstanceOf(ChainVerdict.Admitted.class);
+        heads.admit(each.claim());
+      }
+      assertThat(heads.routine()).as("chains of an oscillating clock").hasSize(33);
+    }
+  }
+
+  private Header signAt(ChainSigner signer, Instant at) throws IOException {
+    now = at;
+    return signer.say(MessageBody.Message.bare(Kind.TEXT), ChainSigner.Standpoint.NONE).header();
+  }
+}
