@@ -1,6 +1,7 @@
 package hotline.node.account;
 
 import hotline.node.api.Role;
+import hotline.text.VisibleText;
 import java.time.Instant;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +35,7 @@ public record Account(
       throw new IllegalArgumentException(
           "A name to sign in with has 1 to 31 small letters, digits and hyphens.");
     }
-    if (officer.isBlank()
+    if (VisibleText.isBlank(officer)
         || officer.length() > OFFICER_MAX
         || officer.chars().anyMatch(c -> Character.isISOControl(c) || isDirection(c))) {
       throw new IllegalArgumentException(

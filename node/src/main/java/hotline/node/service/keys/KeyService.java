@@ -28,6 +28,7 @@ import hotline.record.statement.Malformed;
 import hotline.record.statement.Statement;
 import hotline.record.statement.Statements;
 import hotline.text.Sentence;
+import hotline.text.VisibleText;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -180,7 +181,7 @@ public final class KeyService implements KeyApi {
 
   private Reply askForKey(String officer, String typed) {
     Optional<PublicKey> key = read(typed);
-    if (key.isEmpty() || officer.isBlank() || officer.length() > WatchBody.OFFICER_MAX) {
+    if (key.isEmpty() || VisibleText.isBlank(officer) || officer.length() > WatchBody.OFFICER_MAX) {
       return Reply.refused("not-a-key", Sentence.of("reply.not-a-key"));
     }
     try {

@@ -9,6 +9,7 @@ import hotline.node.api.ReviewApi;
 import hotline.node.api.ReviewRequest;
 import hotline.node.keys.OwnerFile;
 import hotline.text.Sentence;
+import hotline.text.VisibleText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -92,7 +93,7 @@ public final class PhraseReviews implements ReviewApi {
     if (meant.isEmpty()
         || meant.size() > AT_ONCE_MAX
         || !meant.stream().allMatch(each -> DIGEST.matcher(each).matches())
-        || officer.isBlank()
+        || VisibleText.isBlank(officer)
         || officer.length() > WatchBody.OFFICER_MAX) {
       return Reply.refused("review-malformed", Sentence.of("review.malformed"));
     }

@@ -15,6 +15,7 @@ import hotline.node.service.common.StatementService;
 import hotline.record.statement.Mode;
 import hotline.record.statement.StatementId;
 import hotline.text.Sentence;
+import hotline.text.VisibleText;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -103,12 +104,13 @@ public final class WatchService implements LineQueries.Watches {
 
   /** The officer that is named; else who has the watch at the post; else the settings' label. */
   public String officer(String post, String named) {
-    if (!named.isBlank()) {
+    if (!VisibleText.isBlank(named)) {
       return named.strip();
     }
     return context
         .read(state -> state.watches().at(context.party(), post, mode()))
         .map(Watch::officer)
+        .filter(name -> !VisibleText.isBlank(name))
         .orElse(context.config().officer());
   }
 
@@ -126,6 +128,9 @@ public final class WatchService implements LineQueries.Watches {
     if (context.terms().isEmpty()) {
       return StatementService.refused(Refusals.NO_TERMS);
     }
+    if (VisibleText.isBlank(officer)) {
+      return noOfficer();
+    }
     boolean handedOver =
         context
             .read(state -> state.watches().at(context.party(), post, mode()))
@@ -136,9 +141,16 @@ public final class WatchService implements LineQueries.Watches {
         : context.statements().say(new WatchBody.Take(post, officer.strip()));
   }
 
+  private static Reply noOfficer() {
+    return Reply.refused("not-understood", Sentence.of("handover.no-officer"));
+  }
+
   private Reply handOver(String post, String to, List<String> openItems) {
     if (context.terms().isEmpty()) {
       return StatementService.refused(Refusals.NO_TERMS);
+    }
+    if (VisibleText.isBlank(to)) {
+      return noOfficer();
     }
     List<StatementId> open = new ArrayList<>();
     for (String item : openItems) {

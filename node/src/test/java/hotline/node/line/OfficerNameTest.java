@@ -1,0 +1,30 @@
+package hotline.node.line;
+
+import static hotline.node.line.TwoNodes.expectDone;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hotline.node.api.LineApi;
+import hotline.node.api.WatchRequest;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A watch belongs to an officer whose name can be read. */
+class OfficerNameTest {
+  @Test
+  void blankOrInvisibleNameIsRefused(@TempDir Path folder) throws IOException {
+    try (TwoNodes line = new TwoNodes(folder).start().agree()) {
+      LineApi north = line.north();
+      expectDone(north.say(new WatchRequest.Take("duty", "Д. Соколова")));
+
+      for (String blank : List.of("", " ", "\t\n", "\u00a0", "\u200b\u202e", "\u3164")) {
+        assertThat(north.say(new WatchRequest.Take("duty", blank)).code()).isEqualTo("not-understood");
+        assertThat(north.say(new WatchRequest.HandOver("duty", blank, List.of())).code()).isEqualTo("not-understood");
+      }
+
+      assertThat(north.watches().watch().getFirst().officer()).isEqualTo("Д. Соколова");
+    }
+  }
+}
