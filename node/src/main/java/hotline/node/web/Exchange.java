@@ -117,6 +117,9 @@ final class Exchange {
    */
   private static void send(
       ServerRequest request, ServerResponse response, WebResponse answer, RequestReader intake) {
+    // The caller may send its next body as soon as it has the answer, while the rest of a refused
+    // body is still being skipped.
+    intake.releaseMemory();
     response.status(Status.create(answer.status()));
     answer
         .headers()

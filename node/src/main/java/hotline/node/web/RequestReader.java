@@ -173,18 +173,23 @@ final class RequestReader {
       return;
     }
     pace(bytes);
-    long wantedKib = kept * memoryPerByte / 1024;
+    int more = memoryKib(kept) - takenKib;
+    if (more > 0 && !FREE_KIB.tryAcquire(more)) {
+      throw Problem.refusal(503, "busy", "The node reads too many large bodies. Try again.");
+    }
+    takenKib += Math.max(0, more);
+  }
+
+  /** Returns the memory that a body of this size needs, or refuses one that can never have it. */
+  private int memoryKib(long bytes) {
+    long wantedKib = bytes * memoryPerByte / 1024;
     if (wantedKib > MEMORY_KIB) {
       throw Problem.refusal(
           413,
           "too-large-for-memory",
           "This node has too little memory for a body of this size: start it with more (-Xmx).");
     }
-    int more = (int) wantedKib - takenKib;
-    if (more > 0 && !FREE_KIB.tryAcquire(more)) {
-      throw Problem.refusal(503, "busy", "The node reads too many large bodies. Try again.");
-    }
-    takenKib += Math.max(0, more);
+    return (int) wantedKib;
   }
 
   /**
@@ -220,6 +225,8 @@ final class RequestReader {
   InputStream body(ServerRequest request, int maxBytes, int perByte) {
     begin(At.BODY, (long) maxBytes * KEPT_BY_BYTE + SMALL_BYTES);
     memoryPerByte = perByte;
+    // A body that can never fit is refused at once, whatever other bodies are being read.
+    int _ = memoryKib(Math.min(maxBytes, request.headers().contentLength().orElse(0)));
     return request.content().inputStream();
   }
 
@@ -231,10 +238,15 @@ final class RequestReader {
             : ANSWER.plusSeconds(bytes / ANSWER_BYTES_A_SECOND));
   }
 
-  /** The request is answered, or given up. */
-  void ends() {
+  /** Returns the body's memory to the shared budget. */
+  void releaseMemory() {
     FREE_KIB.release(takenKib);
     takenKib = 0;
+  }
+
+  /** The request is answered, or given up. */
+  void ends() {
+    releaseMemory();
     at = At.WAITING;
     connection.withoutLimit();
   }
