@@ -228,7 +228,7 @@ public abstract class FakeMatters extends FakeTraffic {
   }
 
   @Override
-  public BundleFile exportIncident(String incident) {
+  public BundleFile exportIncident(String incident, @Nullable Integer version) {
     if (unreadable) {
       throw new RefusedException(
           "bundle-missing", Sentence.verbatim("A sealed thing is not kept here."));

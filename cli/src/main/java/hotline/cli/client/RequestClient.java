@@ -78,9 +78,10 @@ public final class RequestClient {
     return Optional.ofNullable(wire.read(found, FoundShift.class).shift());
   }
 
-  public BundleFile exportIncident(String incident) {
+  public BundleFile exportIncident(String incident, @Nullable Integer version) {
+    String query = version == null ? "" : "?version=" + version;
     HttpResponse<byte[]> answer =
-        wire.answer("incidents/" + ApiConnection.part(incident) + "/bundle");
+        wire.answer("incidents/" + ApiConnection.part(incident) + "/bundle" + query);
     List<String> parts =
         answer
             .headers()

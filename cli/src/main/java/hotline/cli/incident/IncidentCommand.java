@@ -254,9 +254,14 @@ public final class IncidentCommand extends FileCommands {
       @Mixin NodeOptions node,
       @Parameters(paramLabel = "INCIDENT", description = WHICH) String incident,
       @Option(names = "--out", paramLabel = "FILE", description = "Not given: a name of its own.")
-          @Nullable Path out) {
+          @Nullable Path out,
+      @Option(
+              names = "--bundle-version",
+              paramLabel = "N",
+              description = "1 or 2. Default: 1, or 2 if the text contains hidden characters.")
+          @Nullable Integer version) {
     return node.attempt(line -> {
-      BundleFile bundle = line.bundles().exportIncident(incident);
+      BundleFile bundle = line.bundles().exportIncident(incident, version);
       return node.wrote(out == null ? Path.of(bundle.name()) : out, bundle.bytes());
     });
   }

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The parts of {@link LineApi} that have no past. One service implements each. */
 public interface NodeQueries {
@@ -116,10 +117,16 @@ public interface NodeQueries {
     /**
      * An incident as one archive that a stranger can check.
      *
+     * @param version of the format; null selects 1 unless the text contains hidden characters
      * @throws RefusedException if it is unknown, too large or not confirmed yet
      * @throws IOException if the record cannot be read
      */
-    BundleFile exportIncident(String incident) throws IOException;
+    BundleFile exportIncident(String incident, @Nullable Integer version) throws IOException;
+
+    /** Exports an incident in the version that its text calls for. */
+    default BundleFile exportIncident(String incident) throws IOException {
+      return exportIncident(incident, null);
+    }
   }
 
   interface Calls {

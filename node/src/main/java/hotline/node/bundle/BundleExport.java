@@ -10,6 +10,7 @@ import hotline.line.casefile.breach.Breach;
 import hotline.line.casefile.incident.Exhibit;
 import hotline.line.casefile.incident.IncidentFile;
 import hotline.line.evidence.bundle.BundleFiles;
+import hotline.line.evidence.bundle.BundleVersion;
 import hotline.line.evidence.bundle.BundleWriter;
 import hotline.line.party.Genesis;
 import hotline.node.api.RefusedException;
@@ -33,6 +34,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Exports an incident: all entries around the event without a gap, all items of its file, and all
@@ -66,10 +68,11 @@ public final class BundleExport {
   /**
    * The archive of an incident.
    *
+   * @param version see {@link BundleWriter#complete}
    * @throws RefusedException if something has no receipt yet, or it is too much
    * @throws IOException if the record or a sealed thing cannot be read
    */
-  public byte[] archive(IncidentFile file, Notes notes) throws IOException {
+  public byte[] archive(IncidentFile file, Notes notes, @Nullable BundleVersion version) throws IOException {
     SortedSet<Long> indices = new TreeSet<>(record.aboutKeys());
     indices.addAll(attachments(file.incident().id()));
     for (StatementId id : statements(file)) {
@@ -103,7 +106,7 @@ public final class BundleExport {
       files.put(BundleFiles.outcome(index), proof(record.outcomes(), notes.outcomes(), index));
     }
     addSealed(file, files);
-    return Archive.of(BundleWriter.complete(file.incident().id(), first, end, files));
+    return Archive.of(BundleWriter.complete(version, file.incident().id(), first, end, files));
   }
 
   /** The entries that attach earlier items to the file. */

@@ -61,11 +61,14 @@ final class ApiRoutes {
             "The tracks and alerts of an instant, and the events before and after it",
             new Produces.One(Past.Replay.class),
             call -> WebResponse.json(200, past(call).replay())),
-        get(
+        new Route(
+            "GET",
             "/incidents/{id}/bundle",
             "An incident as one archive that a stranger can check",
+            List.of(new Parameter("version", "integer", "1 or 2; if left out, 1 unless the text contains hidden characters")),
+            new Body.Nothing(),
             new Produces.Bytes(ARCHIVE),
-            call -> bundle(call.part("id"))),
+            call -> bundle(call.part("id"), call.request().parameter("version").isEmpty() ? null : (int) call.number("version", 1, 1, 2))),
         new Route(
             "POST",
             "/notices/{id}/find-shift",
@@ -77,9 +80,7 @@ final class ApiRoutes {
   }
 
   private static Route get(String path, String shows, Produces answer, Handler handler) {
-    boolean bytes = answer instanceof Produces.Bytes;
-    return new Route(
-        "GET", path, shows, bytes ? List.of() : PAST, new Body.Nothing(), answer, handler);
+    return new Route("GET", path, shows, PAST, new Body.Nothing(), answer, handler);
   }
 
   private Past past(Route.Call call) {
@@ -94,9 +95,9 @@ final class ApiRoutes {
     return new Views.PastLine(past.at(), past.entries(), past.parties());
   }
 
-  private WebResponse bundle(String incident) {
+  private WebResponse bundle(String incident, @Nullable Integer version) {
     try {
-      BundleFile bundle = line.bundles().exportIncident(incident);
+      BundleFile bundle = line.bundles().exportIncident(incident, version);
       String name = bundle.name().replaceAll("[^A-Za-z0-9._-]", "_");
       return WebResponse.of(200, ARCHIVE, bundle.bytes())
           .with("Content-Disposition", "attachment; filename=\"" + name + "\"");

@@ -6,6 +6,7 @@ import hotline.record.statement.LineId;
 import hotline.record.statement.StatementId;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /*
- * hotline/1 incident bundle
+ * hotline/<version> incident bundle
  * line <64 hex digits>
  * incident <64 hex digits>
  * complete <from> <to>
@@ -32,12 +33,12 @@ import java.util.regex.Pattern;
  * @param files by name, without the index itself
  */
 public record BundleIndex(
+    BundleVersion version,
     LineId line,
     StatementId incident,
     long completeFrom,
     long completeTo,
     SortedMap<String, Line> files) {
-  private static final String TITLE = "hotline/1 incident bundle";
   private static final int HEAD_LINES = 5;
   private static final int LINE_BYTES_MAX = 160;
   private static final Pattern ID = Pattern.compile("[0-9a-f]{64}");
@@ -63,16 +64,16 @@ public record BundleIndex(
 
   /** The index of these files. */
   static BundleIndex of(
-      LineId line, StatementId incident, long from, long to, Map<String, byte[]> files) {
+      BundleVersion version, LineId line, StatementId incident, long from, long to, Map<String, byte[]> files) {
     SortedMap<String, Line> lines = new TreeMap<>();
     files.forEach((name, bytes) -> lines.put(name, Line.of(bytes)));
-    return new BundleIndex(line, incident, from, to, lines);
+    return new BundleIndex(version, line, incident, from, to, lines);
   }
 
   /** The canonical encoding. */
   byte[] bytes() {
     StringBuilder text = new StringBuilder();
-    text.append(TITLE).append('\n');
+    text.append(version.title()).append('\n');
     text.append("line ").append(line).append('\n');
     text.append("incident ").append(incident).append('\n');
     text.append("complete ").append(completeFrom).append(' ').append(completeTo).append("\n\n");
@@ -95,13 +96,15 @@ public record BundleIndex(
     if (lines.size() < HEAD_LINES || lines.size() > BundleFiles.FILES_MAX + HEAD_LINES) {
       return Optional.empty();
     }
+    Optional<BundleVersion> version =
+        Arrays.stream(BundleVersion.values()).filter(each -> each.title().equals(lines.getFirst())).findFirst();
     Optional<byte[]> line = id(lines.get(1), "line ");
     Optional<byte[]> incident = id(lines.get(2), "incident ");
     List<Long> complete = new ArrayList<>();
     for (String each : lines.get(3).replaceFirst("^complete ", "").split(" ", 3)) {
       Strict.decimal(each).ifPresent(complete::add);
     }
-    if (line.isEmpty() || incident.isEmpty() || complete.size() != 2) {
+    if (version.isEmpty() || line.isEmpty() || incident.isEmpty() || complete.size() != 2) {
       return Optional.empty();
     }
     SortedMap<String, Line> files = new TreeMap<>();
@@ -113,12 +116,13 @@ public record BundleIndex(
     }
     BundleIndex index =
         new BundleIndex(
+            version.get(),
             LineId.of(line.get()),
             StatementId.of(incident.get()),
             complete.get(0),
             complete.get(1),
             files);
-    return java.util.Arrays.equals(index.bytes(), bytes) ? Optional.of(index) : Optional.empty();
+    return Arrays.equals(index.bytes(), bytes) ? Optional.of(index) : Optional.empty();
   }
 
   private static Optional<byte[]> id(String line, String word) {

@@ -6,6 +6,7 @@ import hotline.record.cbor.Decoded;
 import hotline.record.statement.StatementId;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Adds the derived files and the index to a bundle. */
 public final class BundleWriter {
@@ -14,21 +15,29 @@ public final class BundleWriter {
   /**
    * The whole bundle.
    *
+   * @param version null selects version 1, which every release can check, unless its derived files
+   *     would contain hidden characters
    * @param from no entry from this place on, to {@code to}, is left out
    * @param files genesis, proofs and evidence
    * @throws IllegalArgumentException if these are not the files of a bundle
    */
   public static SortedMap<String, byte[]> complete(
-      StatementId incident, long from, long to, SortedMap<String, byte[]> files) {
+      @Nullable BundleVersion version, StatementId incident, long from, long to, SortedMap<String, byte[]> files) {
     Genesis genesis = genesis(files);
-    SortedMap<String, byte[]> all = new TreeMap<>(files);
-    BundleIndex draft = BundleIndex.of(genesis.lineId(), incident, from, to, all);
+    BundleVersion chosen = version == null ? BundleVersion.ONE : version;
+    BundleIndex draft = BundleIndex.of(chosen, genesis.lineId(), incident, from, to, files);
+    SortedMap<String, byte[]> derived;
     try {
-      all.putAll(DerivedFiles.files(BundleCheck.bundle(draft, genesis, files)));
+      derived = DerivedFiles.files(BundleCheck.bundle(draft, genesis, files));
     } catch (InvalidBundle invalid) {
       throw new IllegalArgumentException(invalid.getMessage(), invalid);
     }
-    all.put(BundleFiles.INDEX, BundleIndex.of(genesis.lineId(), incident, from, to, all).bytes());
+    if (version == null && DerivedFiles.hasHiddenCharacters(derived)) {
+      return complete(BundleVersion.TWO, incident, from, to, files);
+    }
+    SortedMap<String, byte[]> all = new TreeMap<>(files);
+    all.putAll(derived);
+    all.put(BundleFiles.INDEX, BundleIndex.of(chosen, genesis.lineId(), incident, from, to, all).bytes());
     return all;
   }
 

@@ -10,13 +10,21 @@ final class DerivedFiles {
 
   static SortedMap<String, byte[]> files(CheckedBundle bundle) {
     SortedMap<String, byte[]> files = new TreeMap<>();
+    BundleVersion version = bundle.index().version();
     GeoJson volumes = new GeoJson();
     bundle.openings().forEach(volumes::volume);
-    put(files, "report.html", new IncidentReport(bundle).html());
+    put(files, "report.html", version.show(new IncidentReport(bundle).html()));
     put(files, "timeline.csv", Timeline.csv(bundle));
     put(files, "volumes.geojson", volumes.toString());
-    put(files, "tracks.geojson", SealedTracks.geoJson(bundle));
+    put(files, "tracks.geojson", version.show(SealedTracks.geoJson(bundle)));
     return files;
+  }
+
+  /** Returns whether derived files of version 1 contain characters that can mislead a reader. */
+  static boolean hasHiddenCharacters(SortedMap<String, byte[]> derived) {
+    return derived.values().stream()
+        .map(bytes -> new String(bytes, StandardCharsets.UTF_8).replace("\r\n", "\n"))
+        .anyMatch(text -> text.codePoints().anyMatch(HiddenCharacters::isHidden));
   }
 
   private static void put(SortedMap<String, byte[]> files, String name, String text) {

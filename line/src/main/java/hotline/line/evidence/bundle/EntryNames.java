@@ -3,9 +3,11 @@ package hotline.line.evidence.bundle;
 import hotline.line.base.Reference;
 import hotline.line.body.Body;
 import hotline.line.body.IncidentBody;
+import hotline.line.body.MessageBody;
 import hotline.line.body.NoticeBody;
 import hotline.line.body.Summary;
 import hotline.line.body.WorkingGroupBody;
+import hotline.line.message.LiftText;
 import hotline.line.terms.Terms;
 import hotline.record.statement.StatementId;
 import java.util.Map;
@@ -18,9 +20,30 @@ import java.util.Optional;
 final class EntryNames implements Summary {
 
   private final Map<StatementId, BundleEntry> byId;
+  private final BundleVersion version;
 
   EntryNames(CheckedBundle bundle) {
     byId = bundle.byId();
+    version = bundle.index().version();
+  }
+
+  /**
+   * Returns the message that an entry lifts. The result is empty in version 1, and if the bundle
+   * shows that the named message is not a STOP or DISTRESS of the same party and mode.
+   */
+  Optional<StatementId> lifted(BundleEntry entry) {
+    if (version == BundleVersion.ONE
+        || !(entry.body().orElse(null) instanceof MessageBody.Message message)) {
+      return Optional.empty();
+    }
+    return LiftText.read(message)
+        .filter(id -> {
+          BundleEntry stop = byId.get(id);
+          return stop == null
+              || (stop.party().equals(entry.party())
+                  && stop.statement().header().mode() == entry.statement().header().mode()
+                  && stop.kind().filter(LiftText::stands).isPresent());
+        });
   }
 
   @Override

@@ -29,11 +29,11 @@ final class Timeline {
           .append(',')
           .append(each.party())
           .append(',')
-          .append(kind(each))
+          .append(names.lifted(each).isPresent() ? "LIFTING" : kind(each))
           .append(',')
           .append(each.code())
           .append(',')
-          .append(field(words(each, names)))
+          .append(field(bundle.index().version().show(words(each, names))))
           .append("\r\n");
     }
     return csv.toString();
@@ -44,7 +44,12 @@ final class Timeline {
   }
 
   static String words(BundleEntry entry, EntryNames names) {
-    return entry.body().map(body -> body.summary(names)).orElse("(this version cannot read it)");
+    String summary =
+        entry.body().map(body -> body.summary(names)).orElse("(this version cannot read it)");
+    return names
+        .lifted(entry)
+        .map(id -> "lifts " + names.id(id) + ", sent as " + summary)
+        .orElse(summary);
   }
 
   /** Quotes a field. An apostrophe keeps a spreadsheet from running it as a formula. */

@@ -1,6 +1,7 @@
 package hotline.node.service.incident;
 
 import hotline.line.casefile.incident.IncidentFile;
+import hotline.line.evidence.bundle.BundleVersion;
 import hotline.line.terms.Terms;
 import hotline.node.api.BundleFile;
 import hotline.node.api.NodeQueries;
@@ -17,6 +18,7 @@ import hotline.record.tiles.LogStore;
 import hotline.text.Sentence;
 import java.io.IOException;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** An incident as one archive, from the record as it is confirmed now. */
 public final class BundleService implements NodeQueries.Bundles {
@@ -33,7 +35,12 @@ public final class BundleService implements NodeQueries.Bundles {
   }
 
   @Override
-  public BundleFile exportIncident(String name) throws IOException {
+  public BundleFile exportIncident(String name, @Nullable Integer version) throws IOException {
+    BundleVersion format =
+        version == null
+            ? null
+            : BundleVersion.of(version)
+                .orElseThrow(() -> new RefusedException("not-understood", Sentence.of("reply.bundle-version")));
     Optional<IncidentFile> file =
         files.incident(name).flatMap(id -> context.read(state -> state.incidents().incident(id)));
     Optional<Terms> terms = context.terms();
@@ -47,7 +54,7 @@ public final class BundleService implements NodeQueries.Bundles {
     }
     return new BundleFile(
         "incident-" + file.get().incident().id().toString().substring(0, 12) + ".zip",
-        export.archive(file.get(), new Notes(record.get(), outcomes.get())));
+        export.archive(file.get(), new Notes(record.get(), outcomes.get()), format));
   }
 
   /** The newest checkpoint of a log that a stranger would accept. */

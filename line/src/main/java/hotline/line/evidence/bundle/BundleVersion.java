@@ -1,0 +1,34 @@
+package hotline.line.evidence.bundle;
+
+import java.util.Arrays;
+import java.util.Optional;
+
+/** The versions of the bundle format. They differ only in the title and the derived files. */
+public enum BundleVersion {
+  /** Text appears in the derived files exactly as it was signed. Every release can check it. */
+  ONE(1),
+
+  /** Hidden characters appear as their codes, and a lifting appears as a lifting. */
+  TWO(2);
+
+  private final int number;
+
+  BundleVersion(int number) {
+    this.number = number;
+  }
+
+  /** Returns the version with this number, if this program knows it. */
+  public static Optional<BundleVersion> of(long number) {
+    return Arrays.stream(values()).filter(each -> each.number == number).findFirst();
+  }
+
+  /** Returns the first line of the index. */
+  String title() {
+    return "hotline/" + number + " incident bundle";
+  }
+
+  /** Returns a text as the derived files of this version show it. */
+  String show(String text) {
+    return this == ONE ? text : HiddenCharacters.mark(text);
+  }
+}
