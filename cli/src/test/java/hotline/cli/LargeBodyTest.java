@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Uploads to a node whose heap of 128 MiB leaves room for a file of about 20 MiB. */
@@ -23,6 +24,7 @@ class LargeBodyTest {
   private static final RealNode.World SMALL_HEAP =
       (process, _) -> process.command().addAll(process.command().indexOf("-cp"), List.of("-Xmx128m"));
 
+  @Test
   @GateTest
   void refusedBodyDoesNotMakeTheNextOneBusy(@TempDir Path folder) throws Exception {
     try (TwoParties line = new TwoParties(folder)) {

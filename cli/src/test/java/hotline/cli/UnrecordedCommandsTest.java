@@ -7,17 +7,20 @@ import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** Unrecorded statements on the command line, from arrival to a third party's check. */
 class UnrecordedCommandsTest {
+  @Test
   @GateTest
   void questionIsAnsweredAndSuspensionIsExportedAndVerified(@TempDir Path folder) throws IOException {
     try (TwoParties line = new TwoParties(folder).start().agree()) {
       Path terms = line.file("signed.cbor");
-      done("terms save --data", line.north, "--out", terms);
-      done("host stop --data", line.north);
+      String hash = TwoParties.json(line.north, "terms show").findValue("hash").asString();
+      done("terms save --data", line.north, "--out", terms, hash);
+      done("host sequencer stop --data", line.north);
       Cli.run("message send --data", line.south, "query", "Yours?");
       Cli.run("status suspend --data", line.south, "Enough.");
 

@@ -87,6 +87,7 @@ class DirectDeliveryTest {
   }
 
   @Test
+  @GateTest
   void unrecordedRestorationRestoresNothing() {
     expectDone(line.south().say(SUSPEND));
     line.until(() -> stateOfSouth() == PartyState.SUSPENDED, "the suspension is recorded");
@@ -99,6 +100,7 @@ class DirectDeliveryTest {
   }
 
   /** The host records its own answer, which has no effect there, before it records the question. */
+  @Test
   @GateTest
   void answerThatIsOrderedBeforeItsQuestionIsShownAndCountsLater() throws IOException {
     holdBackSouth();
@@ -128,6 +130,7 @@ class DirectDeliveryTest {
     assertThat(line.north().messages().messages(10)).extracting(Views.Message::id).containsOnlyOnce(question);
   }
 
+  @Test
   @GateTest
   void statementThatTheHostRefusesToAdmitIsDeliveredAcrossRestarts() throws IOException {
     Set<Call> passing = Set.of(Call.URGENT, Call.ADD_CHECKPOINT);
@@ -152,6 +155,7 @@ class DirectDeliveryTest {
     assertThat(unrecorded(line.north())).singleElement().matches(Unrecorded::suspends);
   }
 
+  @Test
   @GateTest
   void senderIsWarnedIfTheHostPromisesAndItsNodeTakesNothingDirectly() {
     // North orders and promises, but South sees no new entry; like a released node, North does not
