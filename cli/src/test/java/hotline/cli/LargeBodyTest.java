@@ -22,7 +22,8 @@ class LargeBodyTest {
   private static final int MIB = 1 << 20;
 
   private static final RealNode.World SMALL_HEAP =
-      (process, _) -> process.command().addAll(process.command().indexOf("-cp"), List.of("-Xmx128m"));
+      (process, _) ->
+          process.command().addAll(process.command().indexOf("-cp"), List.of("-Xmx128m"));
 
   @Test
   @GateTest
@@ -53,9 +54,11 @@ class LargeBodyTest {
   }
 
   /** Sends the beginning of an import, and returns the status line. */
-  private static String upload(Socket socket, String token, String framing, int mib) throws IOException {
+  private static String upload(Socket socket, String token, String framing, int mib)
+      throws IOException {
     String head =
-        "POST /line/v1/import HTTP/1.1\r\nHost: 127.0.0.1:%d\r\nAuthorization: Bearer %s\r\n".formatted(socket.getPort(), token)
+        "POST /line/v1/import HTTP/1.1\r\nHost: 127.0.0.1:%d\r\nAuthorization: Bearer %s\r\n"
+                .formatted(socket.getPort(), token)
             + "Content-Type: application/octet-stream\r\n"
             + framing;
     OutputStream out = socket.getOutputStream();
@@ -63,6 +66,8 @@ class LargeBodyTest {
     for (int i = 0; i < mib; i++) {
       out.write(new byte[MIB]);
     }
-    return new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII)).readLine();
+    return new BufferedReader(
+            new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII))
+        .readLine();
   }
 }

@@ -15,7 +15,8 @@ import tools.jackson.databind.JsonNode;
 class UnrecordedCommandsTest {
   @Test
   @GateTest
-  void questionIsAnsweredAndSuspensionIsExportedAndVerified(@TempDir Path folder) throws IOException {
+  void questionIsAnsweredAndSuspensionIsExportedAndVerified(@TempDir Path folder)
+      throws IOException {
     try (TwoParties line = new TwoParties(folder).start().agree()) {
       Path terms = line.file("signed.cbor");
       String hash = TwoParties.json(line.north, "terms show").findValue("hash").asString();
@@ -32,7 +33,8 @@ class UnrecordedCommandsTest {
       String question = all.get(queryFirst ? 0 : 1).path("id").asString().substring(0, 12);
       String suspension = all.get(queryFirst ? 1 : 0).path("id").asString().substring(0, 12);
       Cli.run("message answer --data", line.north, question, "affirm");
-      TwoParties.await(line.south, "status unrecorded", each -> TwoParties.has(each, "word", "AFFIRM"));
+      TwoParties.await(
+          line.south, "status unrecorded", each -> TwoParties.has(each, "word", "AFFIRM"));
 
       Path file = line.file("suspension.statement");
       done("status export --data", line.north, suspension, file);
@@ -41,7 +43,8 @@ class UnrecordedCommandsTest {
       byte[] changed = Files.readAllBytes(file);
       changed[changed.length - 1] ^= 1;
       Files.write(file, changed);
-      assertThat(Cli.run("proof statement --data", line.north, "--terms", terms, file).code()).isEqualTo(1);
+      assertThat(Cli.run("proof statement --data", line.north, "--terms", terms, file).code())
+          .isEqualTo(1);
     }
   }
 }

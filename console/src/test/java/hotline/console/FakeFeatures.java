@@ -224,7 +224,10 @@ public abstract class FakeFeatures
 
   @Override
   public Optional<byte[]> unrecordedStatement(String id) {
-    return unrecorded.stream().filter(each -> each.id().equals(id)).findFirst().map(_ -> new byte[1]);
+    return unrecorded.stream()
+        .filter(each -> each.id().equals(id))
+        .findFirst()
+        .map(_ -> new byte[1]);
   }
 
   @Override

@@ -61,10 +61,62 @@ public final class ShowPages {
   private static void stageUnrecorded(FakeLine line) {
     var at = Samples.NOW.minusSeconds(20);
     String id = "a1".repeat(32);
-    var suspension = new TermsViews.ChannelWord("south", false, new Views.Scope(null, null), PartyState.SUSPENDED, at, at, null, "Until the flight of 21 November is explained.", id, false, false, List.of());
-    line.unrecorded.add(new Unrecorded(id, "south", "STATUS", at, at, UnrecordedState.PENDING, null, true, suspension, null, null, null));
-    line.unrecorded.add(new Unrecorded("b2".repeat(32), "south", "ANSWER", at, at, UnrecordedState.OVERDUE, null, true, null, "It is ours.", "c3".repeat(32), AnswerWord.AFFIRM));
-    line.unrecorded.add(new Unrecorded("d4".repeat(32), "south", "QUERY", at, at, UnrecordedState.WITHDRAWN, "withdrawn", true, null, "Is this your aircraft?", null, null));
+    var suspension =
+        new TermsViews.ChannelWord(
+            "south",
+            false,
+            new Views.Scope(null, null),
+            PartyState.SUSPENDED,
+            at,
+            at,
+            null,
+            "Until the flight of 21 November is explained.",
+            id,
+            false,
+            false,
+            List.of());
+    line.unrecorded.add(
+        new Unrecorded(
+            id,
+            "south",
+            "STATUS",
+            at,
+            at,
+            UnrecordedState.PENDING,
+            null,
+            true,
+            suspension,
+            null,
+            null,
+            null));
+    line.unrecorded.add(
+        new Unrecorded(
+            "b2".repeat(32),
+            "south",
+            "ANSWER",
+            at,
+            at,
+            UnrecordedState.OVERDUE,
+            null,
+            true,
+            null,
+            "It is ours.",
+            "c3".repeat(32),
+            AnswerWord.AFFIRM));
+    line.unrecorded.add(
+        new Unrecorded(
+            "d4".repeat(32),
+            "south",
+            "QUERY",
+            at,
+            at,
+            UnrecordedState.WITHDRAWN,
+            "withdrawn",
+            true,
+            null,
+            "Is this your aircraft?",
+            null,
+            null));
     line.troubles.add(new Views.Trouble(at, "direct-suspension-south", "Not yet recorded.", true));
   }
 

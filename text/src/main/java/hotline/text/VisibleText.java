@@ -2,7 +2,9 @@ package hotline.text;
 
 /** Tests text for characters that a reader can see. */
 public final class VisibleText {
-  /** Letters and symbols that are drawn as empty space: Hangul fillers and the blank Braille cell. */
+  /**
+   * Letters and symbols that are drawn as empty space: Hangul fillers and the blank Braille cell.
+   */
   private static final String FILLERS = "\u115f\u1160\u3164\uffa0\u2800";
 
   private VisibleText() {}

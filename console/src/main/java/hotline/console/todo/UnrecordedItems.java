@@ -51,7 +51,8 @@ public final class UnrecordedItems {
       boolean withdrawn = each.state() == UnrecordedState.WITHDRAWN;
       Html title =
           page.text(withdrawn ? "todo.unrecorded.withdrawn" : "todo.unrecorded.refused", party);
-      return new TodoItem(key, Rank.STANDING, "p2", State.UNACCEPTED, title, body).at(each.received());
+      return new TodoItem(key, Rank.STANDING, "p2", State.UNACCEPTED, title, body)
+          .at(each.received());
     }
     if (each.suspends()) {
       return suspension(page, each, body);

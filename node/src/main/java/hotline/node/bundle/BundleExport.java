@@ -72,7 +72,8 @@ public final class BundleExport {
    * @throws RefusedException if something has no receipt yet, or it is too much
    * @throws IOException if the record or a sealed thing cannot be read
    */
-  public byte[] archive(IncidentFile file, Notes notes, @Nullable BundleVersion version) throws IOException {
+  public byte[] archive(IncidentFile file, Notes notes, @Nullable BundleVersion version)
+      throws IOException {
     SortedSet<Long> indices = new TreeSet<>(record.aboutKeys());
     indices.addAll(attachments(file.incident().id()));
     for (StatementId id : statements(file)) {

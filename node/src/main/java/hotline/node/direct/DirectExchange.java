@@ -193,7 +193,9 @@ public final class DirectExchange implements Closeable {
   }
 
   private List<DirectStatement> outgoing(String party) {
-    return store.all().stream().filter(each -> isOwn(each) && addressees.isFor(each, party)).toList();
+    return store.all().stream()
+        .filter(each -> isOwn(each) && addressees.isFor(each, party))
+        .toList();
   }
 
   private boolean hasLeftOutbox(DirectStatement own) {
@@ -230,7 +232,9 @@ public final class DirectExchange implements Closeable {
     boolean added = false;
     Set<Kind> full = EnumSet.noneOf(Kind.class);
     List<Signed> withoutRoom = new ArrayList<>();
-    while (signed.peek() instanceof Signed next && next.dueNs() - nowNs <= 0) {
+    for (Signed next = signed.peek();
+        next != null && next.dueNs() - nowNs <= 0;
+        next = signed.peek()) {
       signed.remove();
       if (full.contains(next.direct().body().kind())) {
         withoutRoom.add(next);

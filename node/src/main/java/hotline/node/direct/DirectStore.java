@@ -14,7 +14,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
-
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -28,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  * Stores the directly sent and received statements until the record has them.
  *
  * <p>A change is visible at once and durable after {@link #sync}, so a failing disk hides nothing.
- * Each party has a quota for each kind: a flood of questions cannot displace a suspension or another
- * party's statements.
+ * Each party has a quota for each kind: a flood of questions cannot displace a suspension or
+ * another party's statements.
  *
  * <p>This class is thread-safe.
  */
@@ -110,7 +109,8 @@ public final class DirectStore implements Closeable {
           StatementId id = StatementId.of(StatementFrames.take(frame, StatementId.BYTES));
           Instant at = Micros.instant(frame.getLong());
           String[] words = StandardCharsets.UTF_8.decode(frame).toString().split(" ", 2);
-          Ending ending = new Ending(UnrecordedState.valueOf(words[0]), words[words.length - 1], at);
+          Ending ending =
+              new Ending(UnrecordedState.valueOf(words[0]), words[words.length - 1], at);
           statements.computeIfPresent(id, (_, each) -> each.endedBy(ending));
           yield true;
         }

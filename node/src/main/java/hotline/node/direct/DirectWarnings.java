@@ -76,6 +76,8 @@ final class DirectWarnings {
           case "withdrawn" -> Sentence.of("warning.direct-withdrawn", values);
           default -> Sentence.of("warning.direct-refused", values);
         };
-    return group.count() == 1 ? text : text.then(Sentence.of("warning.direct-count", group.count()));
+    return group.count() == 1
+        ? text
+        : text.then(Sentence.of("warning.direct-count", group.count()));
   }
 }

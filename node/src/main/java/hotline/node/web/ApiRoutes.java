@@ -65,10 +65,19 @@ final class ApiRoutes {
             "GET",
             "/incidents/{id}/bundle",
             "An incident as one archive that a stranger can check",
-            List.of(new Parameter("version", "integer", "1 or 2; if left out, 1 unless the text contains hidden characters")),
+            List.of(
+                new Parameter(
+                    "version",
+                    "integer",
+                    "1 or 2; if left out, 1 unless the text contains hidden characters")),
             new Body.Nothing(),
             new Produces.Bytes(ARCHIVE),
-            call -> bundle(call.part("id"), call.request().parameter("version").isEmpty() ? null : (int) call.number("version", 1, 1, 2))),
+            call ->
+                bundle(
+                    call.part("id"),
+                    call.request().parameter("version").isEmpty()
+                        ? null
+                        : (int) call.number("version", 1, 1, 2))),
         new Route(
             "POST",
             "/notices/{id}/find-shift",

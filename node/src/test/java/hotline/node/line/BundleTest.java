@@ -154,11 +154,21 @@ class BundleTest {
   void hiddenCharactersSelectVersionTwoAndVersionOneRemainsAvailable() throws Exception {
     try (TwoNodes line = new TwoNodes(folder).start().agree()) {
       LineApi north = line.north();
-      String stop = Objects.requireNonNull(north.say(MessageRequest.Send.toAll(MessageKind.STOP, null, null)).id());
+      String stop =
+          Objects.requireNonNull(
+              north.say(MessageRequest.Send.toAll(MessageKind.STOP, null, null)).id());
       String lift = Objects.requireNonNull(north.say(new MessageRequest.Lift(stop)).id());
-      line.until(() -> north.messages().message(lift).orElseThrow().index() != null, "the lifting is recorded");
+      line.until(
+          () -> north.messages().message(lift).orElseThrow().index() != null,
+          "the lifting is recorded");
       String level = "FL\u202e013";
-      String incident = Objects.requireNonNull(expectDone(north.say(new IncidentRequest.Open(level, in(-2), in(-1), null, null, null, "At " + level, List.of()))).id());
+      String incident =
+          Objects.requireNonNull(
+              expectDone(
+                      north.say(
+                          new IncidentRequest.Open(
+                              level, in(-2), in(-1), null, null, null, "At " + level, List.of())))
+                  .id());
       line.until(() -> exported(north, incident).isPresent(), "a bundle");
 
       byte[] second = north.bundles().exportIncident(incident).bytes();
@@ -167,7 +177,9 @@ class BundleTest {
       assertThat(text(second, "BUNDLE")).startsWith("hotline/2 incident bundle\n");
       assertThat(text(first, "BUNDLE")).startsWith("hotline/1 incident bundle\n");
       for (String file : List.of("derived/report.html", "derived/timeline.csv")) {
-        assertThat(text(second, file)).contains("FL⟦U+202E⟧013", "lifts " + stop.substring(0, 12)).doesNotContain("\u202e");
+        assertThat(text(second, file))
+            .contains("FL⟦U+202E⟧013", "lifts " + stop.substring(0, 12))
+            .doesNotContain("\u202e");
         assertThat(text(first, file)).contains(level).doesNotContain("⟦", "lifts ");
       }
       assertThat(text(second, "derived/timeline.csv")).contains("north,LIFTING,ok", "\r\n");

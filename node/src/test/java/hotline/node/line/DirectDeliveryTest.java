@@ -127,15 +127,19 @@ class DirectDeliveryTest {
         .containsExactly("Ours.");
     assertThat(unrecorded(line.south())).isEmpty();
     assertThat(unrecorded(line.north())).isEmpty();
-    assertThat(line.north().messages().messages(10)).extracting(Views.Message::id).containsOnlyOnce(question);
+    assertThat(line.north().messages().messages(10))
+        .extracting(Views.Message::id)
+        .containsOnlyOnce(question);
   }
 
   @Test
   @GateTest
   void statementThatTheHostRefusesToAdmitIsDeliveredAcrossRestarts() throws IOException {
     Set<Call> passing = Set.of(Call.URGENT, Call.ADD_CHECKPOINT);
-    northAnswers(
-        call -> passing.contains(call) ? 0 : call == Call.STATEMENTS ? 422 : call == Call.DIRECT ? 503 : 404);
+    northAnswers(call ->
+        passing.contains(call)
+            ? 0
+            : call == Call.STATEMENTS ? 422 : call == Call.DIRECT ? 503 : 404);
     Reply refused = line.south().say(SUSPEND);
     assertThat(refused.state()).isEqualTo(Reply.State.REFUSED);
     line.until(() -> calledDirectly, "south tries to deliver it");
@@ -145,7 +149,11 @@ class DirectDeliveryTest {
     line.start(SOUTH);
     line.until(() -> unrecorded(line.north()).size() == 1, "the suspension arrives");
     // Repeating the call returns once the statement is durable.
-    byte[] bytes = line.north().direct().unrecordedStatement(Objects.requireNonNull(refused.id())).orElseThrow();
+    byte[] bytes =
+        line.north()
+            .direct()
+            .unrecordedStatement(Objects.requireNonNull(refused.id()))
+            .orElseThrow();
     assertThat(line.peers(NORTH).post(Call.DIRECT, bytes).status()).isEqualTo(204);
 
     line.stop(SOUTH);
@@ -168,7 +176,8 @@ class DirectDeliveryTest {
     line.skipMinutes(1);
 
     untilWarning(line.south(), "not-ordered");
-    assertThat(warning(line.south(), "not-ordered")).contains("Direct delivery to north has failed");
+    assertThat(warning(line.south(), "not-ordered"))
+        .contains("Direct delivery to north has failed");
   }
 
   private volatile boolean calledDirectly;

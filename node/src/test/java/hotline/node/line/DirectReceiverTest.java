@@ -107,7 +107,8 @@ class DirectReceiverTest {
   void refusesInvalidStatementsAndLetsNoFloodOfQuestionsBlockASuspension() {
     Statement begin = recordedBegin();
     assertThat(code(sign(begin, MessageBody.Message.bare(Kind.TEXT)))).isEqualTo("malformed");
-    Body answer = new MessageBody.Answer(begin.id(), Word.AFFIRM, Optional.empty(), Optional.empty());
+    Body answer =
+        new MessageBody.Answer(begin.id(), Word.AFFIRM, Optional.empty(), Optional.empty());
     assertThat(code(sign(begin, answer))).isEqualTo("not-addressed");
     mode = Mode.EXERCISE;
     assertThat(code(sign(begin, QUESTION))).isEqualTo("wrong-mode");

@@ -20,8 +20,10 @@ class OfficerNameTest {
       expectDone(north.say(new WatchRequest.Take("duty", "Д. Соколова")));
 
       for (String blank : List.of("", " ", "\t\n", "\u00a0", "\u200b\u202e", "\u3164")) {
-        assertThat(north.say(new WatchRequest.Take("duty", blank)).code()).isEqualTo("not-understood");
-        assertThat(north.say(new WatchRequest.HandOver("duty", blank, List.of())).code()).isEqualTo("not-understood");
+        assertThat(north.say(new WatchRequest.Take("duty", blank)).code())
+            .isEqualTo("not-understood");
+        assertThat(north.say(new WatchRequest.HandOver("duty", blank, List.of())).code())
+            .isEqualTo("not-understood");
       }
 
       assertThat(north.watches().watch().getFirst().officer()).isEqualTo("Д. Соколова");

@@ -34,7 +34,16 @@ class ChainSignerTest {
     try (Outbox outbox = Outbox.open(folder.resolve("outbox"))) {
       SecureRandom random = new SecureRandom();
       ChainSigner signer =
-          new ChainSigner(LineId.of(new byte[LineId.BYTES]), "south", "a", Mode.LIVE, SigningKey.generate(random), outbox, () -> now, random, () -> new ChainBody.Begin(List.of(), Optional.empty()));
+          new ChainSigner(
+              LineId.of(new byte[LineId.BYTES]),
+              "south",
+              "a",
+              Mode.LIVE,
+              SigningKey.generate(random),
+              outbox,
+              () -> now,
+              random,
+              () -> new ChainBody.Begin(List.of(), Optional.empty()));
       Header ahead = signAt(signer, START.plusSeconds(86_400));
 
       now = START;

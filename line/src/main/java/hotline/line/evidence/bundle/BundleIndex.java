@@ -64,7 +64,12 @@ public record BundleIndex(
 
   /** The index of these files. */
   static BundleIndex of(
-      BundleVersion version, LineId line, StatementId incident, long from, long to, Map<String, byte[]> files) {
+      BundleVersion version,
+      LineId line,
+      StatementId incident,
+      long from,
+      long to,
+      Map<String, byte[]> files) {
     SortedMap<String, Line> lines = new TreeMap<>();
     files.forEach((name, bytes) -> lines.put(name, Line.of(bytes)));
     return new BundleIndex(version, line, incident, from, to, lines);
@@ -97,7 +102,9 @@ public record BundleIndex(
       return Optional.empty();
     }
     Optional<BundleVersion> version =
-        Arrays.stream(BundleVersion.values()).filter(each -> each.title().equals(lines.getFirst())).findFirst();
+        Arrays.stream(BundleVersion.values())
+            .filter(each -> each.title().equals(lines.getFirst()))
+            .findFirst();
     Optional<byte[]> line = id(lines.get(1), "line ");
     Optional<byte[]> incident = id(lines.get(2), "incident ");
     List<Long> complete = new ArrayList<>();

@@ -22,7 +22,11 @@ public final class BundleWriter {
    * @throws IllegalArgumentException if these are not the files of a bundle
    */
   public static SortedMap<String, byte[]> complete(
-      @Nullable BundleVersion version, StatementId incident, long from, long to, SortedMap<String, byte[]> files) {
+      @Nullable BundleVersion version,
+      StatementId incident,
+      long from,
+      long to,
+      SortedMap<String, byte[]> files) {
     Genesis genesis = genesis(files);
     BundleVersion chosen = version == null ? BundleVersion.ONE : version;
     BundleIndex draft = BundleIndex.of(chosen, genesis.lineId(), incident, from, to, files);
@@ -37,7 +41,9 @@ public final class BundleWriter {
     }
     SortedMap<String, byte[]> all = new TreeMap<>(files);
     all.putAll(derived);
-    all.put(BundleFiles.INDEX, BundleIndex.of(chosen, genesis.lineId(), incident, from, to, all).bytes());
+    all.put(
+        BundleFiles.INDEX,
+        BundleIndex.of(chosen, genesis.lineId(), incident, from, to, all).bytes());
     return all;
   }
 

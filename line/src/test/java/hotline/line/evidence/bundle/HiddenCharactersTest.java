@@ -9,14 +9,21 @@ import org.junit.jupiter.api.Test;
 /** Compares the fixed ranges with the JDK's Unicode tables. */
 class HiddenCharactersTest {
   private static final Set<Byte> HIDDEN =
-      Set.of(Character.CONTROL, Character.FORMAT, Character.SURROGATE, Character.PRIVATE_USE, Character.LINE_SEPARATOR, Character.PARAGRAPH_SEPARATOR);
+      Set.of(
+          Character.CONTROL,
+          Character.FORMAT,
+          Character.SURROGATE,
+          Character.PRIVATE_USE,
+          Character.LINE_SEPARATOR,
+          Character.PARAGRAPH_SEPARATOR);
 
   @Test
   void rangesAgreeWithTheCategoryOfEveryAssignedCharacter() {
     IntStream differing =
         IntStream.rangeClosed(0, Character.MAX_CODE_POINT)
             .filter(Character::isDefined)
-            .filter(c -> HiddenCharacters.isHidden(c) != HIDDEN.contains((byte) Character.getType(c)));
+            .filter(
+                c -> HiddenCharacters.isHidden(c) != HIDDEN.contains((byte) Character.getType(c)));
 
     assertThat(differing.toArray()).containsExactly('\t', '\n', 0x200c, 0x200d);
   }

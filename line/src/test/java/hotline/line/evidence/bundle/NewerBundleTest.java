@@ -26,7 +26,9 @@ class NewerBundleTest {
     Genesis newer = Genesis.decode(bytes).orElseThrow();
     TreeMap<String, byte[]> files = new TreeMap<>(Map.of(BundleFiles.GENESIS, bytes));
     StatementId incident = StatementId.of(new byte[StatementId.BYTES]);
-    files.put(BundleFiles.INDEX, BundleIndex.of(BundleVersion.ONE, newer.lineId(), incident, 0, 0, files).bytes());
+    files.put(
+        BundleFiles.INDEX,
+        BundleIndex.of(BundleVersion.ONE, newer.lineId(), incident, 0, 0, files).bytes());
 
     BundleCheck.Result result = new BundleCheck(files, Map.of()).run();
 

@@ -58,7 +58,11 @@ public final class RecordView {
 
   /** From now, as it goes on. */
   public static RecordView now(
-      LocalRecord record, Confirmations confirmations, UrgentLane urgent, DirectStore direct, InstantSource clock) {
+      LocalRecord record,
+      Confirmations confirmations,
+      UrgentLane urgent,
+      DirectStore direct,
+      InstantSource clock) {
     return new RecordView(record, confirmations, urgent, direct, clock, null);
   }
 

@@ -40,7 +40,8 @@ public final class BundleService implements NodeQueries.Bundles {
         version == null
             ? null
             : BundleVersion.of(version)
-                .orElseThrow(() -> new RefusedException("not-understood", Sentence.of("reply.bundle-version")));
+                .orElseThrow(() ->
+                    new RefusedException("not-understood", Sentence.of("reply.bundle-version")));
     Optional<IncidentFile> file =
         files.incident(name).flatMap(id -> context.read(state -> state.incidents().incident(id)));
     Optional<Terms> terms = context.terms();
