@@ -3,6 +3,7 @@
 @import hotline.console.page.Format
 @import hotline.console.page.AlarmShapes
 @import hotline.console.status.StatusPage
+@import hotline.console.todo.UnrecordedItems
 @import hotline.node.api.StatusRequest
 @import hotline.node.api.OfferState
 @import hotline.node.api.PartyState
@@ -12,6 +13,8 @@
 !{var outside = page.view().outsideNotices().outside();}
 !{var suspensions = words.stream().filter(each -> each.counts() && each.state() == PartyState.SUSPENDED).toList();}
 !{boolean whole = page.line().parties().stream().anyMatch(each -> each.state() == PartyState.SUSPENDED);}
+!{boolean suspending = !page.past()
+    && page.line().parties().stream().anyMatch(each -> UnrecordedItems.isSuspending(page, each.party()));}
 !{var state = ConditionFields.addTo(page.form(StatusRequest.State.class)).named("status");}
 <main class="page two status" id="main">
   @if(StatusPage.asks(page))
@@ -46,7 +49,7 @@
                 ${page.text("status.meaning.part", Format.party(word.party()), ConditionFields.scope(word.scope()))}
               </p>
             @else
-              <p>${page.text("status.meaning.none")}</p>
+              <p>${page.text(suspending ? "status.meaning.unrecorded" : "status.meaning.none")}</p>
             @endfor
           @endif
           @if(whole || !suspensions.isEmpty())@template.status.effects(page, whole)@endif

@@ -15,12 +15,12 @@
     @template.notice.mode(page, page.line().mode())
   </header>
   <div class="body stack">
-    <p class="big-state ${party.state() == PartyState.IN_FORCE ? "" : "v warn"}">
-      @template.status.lamp(page, party.state())
-    </p>
     @if(!page.past() && UnrecordedItems.isSuspending(page, party.party()))
       <p class="big-state v warn"><a href="#un">${page.text("frame.unrecorded-suspension")}</a></p>
     @endif
+    <p class="big-state ${party.state() == PartyState.IN_FORCE ? "" : "v warn"}">
+      @template.status.lamp(page, party.state())
+    </p>
     @if(party.statementId() == null)
       <p>${page.text("status.unstated")}</p>
     @else

@@ -3,7 +3,7 @@ package hotline.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.node.config.NodeConfigFile;
-import hotline.testkit.GateTest;
+import hotline.testkit.LongTest;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -26,7 +26,7 @@ class LargeBodyTest {
           process.command().addAll(process.command().indexOf("-cp"), List.of("-Xmx128m"));
 
   @Test
-  @GateTest
+  @LongTest
   void refusedBodyDoesNotMakeTheNextOneBusy(@TempDir Path folder) throws Exception {
     try (TwoParties line = new TwoParties(folder)) {
       int port = NodeConfigFile.in(line.north).complete(line.north).port();

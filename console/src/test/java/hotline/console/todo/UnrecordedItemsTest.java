@@ -6,6 +6,9 @@ import hotline.console.FakeLine;
 import hotline.console.Screen;
 import hotline.console.ShowPages;
 import hotline.node.api.DirectApi.Unrecorded;
+import hotline.node.api.MessageKind;
+import hotline.node.api.UnrecordedState;
+import hotline.node.api.Views;
 import org.junit.jupiter.api.Test;
 
 /** Statements that arrived directly, on the pages. */
@@ -24,8 +27,24 @@ class UnrecordedItemsTest {
         .containsOnlyOnce("Answer from South (not yet recorded)")
         .containsOnlyOnce("South has withdrawn a statement")
         .doesNotContain("The node reports a problem");
-    assertThat(screen.html("/status")).contains("Suspension, not yet recorded");
+    assertThat(screen.html("/status"))
+        .contains("Suspension, not yet recorded")
+        .doesNotContain("No party has suspended anything");
     Unrecorded first = line.unrecorded.getFirst();
     assertThat(screen.get("/unrecorded/" + first.id()).status()).isEqualTo(200);
+  }
+
+  @Test
+  void unrecordedQuestionCanBeAnswered() {
+    Views.Message question =
+        line.openMessages().stream()
+            .filter(each -> each.kind() == MessageKind.QUERY && !each.own())
+            .findFirst()
+            .orElseThrow();
+    line.unrecorded.add(new Unrecorded(question.id(), "south", "QUERY", question.signed(), question.signed(), UnrecordedState.PENDING, null, true, null, question.text(), null, null));
+
+    String item = screen.html("/todo").split("data-key=\"unrecorded-query-south:", 2)[1];
+
+    assertThat(item.split("</li>", 2)[0]).contains("Not yet recorded", "value=\"AFFIRM\"");
   }
 }
