@@ -8,6 +8,7 @@ import hotline.line.body.NoticeBody;
 import hotline.line.body.Summary;
 import hotline.line.body.WorkingGroupBody;
 import hotline.line.message.LiftText;
+import hotline.line.message.MessageMeaning;
 import hotline.line.terms.Terms;
 import hotline.record.statement.StatementId;
 import java.util.Map;
@@ -36,7 +37,8 @@ final class EntryNames implements Summary {
         || !(entry.body().orElse(null) instanceof MessageBody.Message message)) {
       return Optional.empty();
     }
-    return LiftText.read(message)
+    return MessageMeaning.of(message)
+        .lifts()
         .filter(id -> {
           BundleEntry stop = byId.get(id);
           return stop == null
