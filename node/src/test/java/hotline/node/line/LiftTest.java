@@ -89,7 +89,7 @@ class LiftTest {
   }
 
   @Test
-  @LongTest(slice = 5)
+  @LongTest(slice = 10)
   void stopStaysLiftedAfterAFloodAndARestartWhenItsLiftingWasRecordedFirst() throws Exception {
     try (TwoNodes line = new TwoNodes(folder).start().agree()) {
       Statement stop = SouthStatements.sign(line, 0, Kind.STOP, List.of(), null);
