@@ -69,6 +69,8 @@ class ShiftTest {
     testTheLine(south, north);
     allIsCalm();
     north.reads(".calm", "South is connected.").picture("calm-light");
+    north.clicks(north.all(".calm a")).reads("main", "Clock (South)").picture("checks-light");
+    north.clicks(north.all("nav a[href='/']"));
     solveAConflict();
 
     assertThat(south.complaints()).isEmpty();

@@ -77,6 +77,16 @@ class MonitoringTest {
     awaitMetric("hotline_certificate_expiry\\w+\\{owner=\"north\",kind=\"authority\"} \\d{10}");
     awaitMetric("hotline_feed_up\\{feed=\"tower\"} 0");
     awaitMetric("hotline_warning\\{code=\"feed-tower\".*} 1");
+    awaitMetric("hotline_check_healthy\\{check=\"feed\",subject=\"tower\"} 0");
+    awaitMetric("hotline_check_healthy\\{check=\"clock\",subject=\"north\"} 1");
+    awaitMetric("hotline_check_healthy\\{check=\"record\",subject=\"\"} 1");
+    assertThat(done("health --data", line.south).out())
+        .containsPattern("feed +tower +failed")
+        .containsPattern("port +peer-listen +healthy");
+    assertThat(run("health --strict --data", line.south).code()).isEqualTo(ExitCode.REFUSED);
+    assertThat(done("notice undeclared --data", line.south).out()).contains("No undeclared");
+    assertThat(run("notice acknowledge --data", line.south, "3f9a1c").code())
+        .isEqualTo(ExitCode.REFUSED);
 
     List<String> served = names(get("/metrics", token()).body());
     assertThat(names(DocsTest.text("docs/monitoring.md"))).hasSameElementsAs(served);

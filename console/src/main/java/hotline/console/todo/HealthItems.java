@@ -12,6 +12,7 @@ import hotline.node.api.HealthApi.HealthCheck;
 import hotline.text.Sentence;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
@@ -53,7 +54,7 @@ public final class HealthItems {
     return switch (check.name()) {
       case CheckName _ when check.subject().isEmpty() -> name;
       case PEER, CLOCK, STATUS -> page.text("health.label", name, Format.party(check.subject()));
-      default -> page.text("health.label", name, Format.ltr(check.subject()));
+      default -> page.text("health.label", name, new Template("todo/subject", Map.of("name", check.subject())));
     };
   }
 

@@ -34,15 +34,24 @@ class HealthChecksTest {
         .toList();
   }
 
+  private static CheckState clock(LineApi node) {
+    return node.health().checks().stream()
+        .filter(check -> check.name() == CheckName.CLOCK)
+        .findFirst()
+        .orElseThrow()
+        .state();
+  }
+
   @Test
   void eachCheckNeedsItsOwnEvidence() throws Exception {
     try (TwoNodes line = new TwoNodes(folder).start().agree()) {
       LineApi south = line.south();
-      List<CheckName> withoutEvidence = List.of(CheckName.CLOCK, CheckName.WATCH, CheckName.SOUND);
+      List<CheckName> withoutEvidence = List.of(CheckName.WATCH, CheckName.SOUND);
       line.until(() -> unmet(south).equals(withoutEvidence), "the line itself is healthy");
       assertThat(south.health().checks())
           .extracting(HealthCheck::name)
           .contains(CheckName.values());
+      assertThat(clock(south)).as("without TLS").isEqualTo(CheckState.NOT_APPLICABLE);
 
       expectDone(south.say(new WatchRequest.Take("duty", "Boris", true)));
       line.until(
@@ -52,6 +61,7 @@ class HealthChecksTest {
             return unmet(south).isEmpty();
           },
           "all checks pass");
+      assertThat(clock(south)).isEqualTo(CheckState.HEALTHY);
 
       line.cut.put(NORTH, true);
       line.until(

@@ -144,12 +144,24 @@ public final class HealthService implements HealthApi {
         code -> code.equals("not-reachable-" + party) || code.equals(NodeConfig.noAddress(party)));
   }
 
+  /**
+   * Only a call with a certificate shows whose clock it carries. Without TLS, calls go over
+   * loopback, so the parties share one clock and there is nothing to compare.
+   */
   private HealthCheck clock(String party) {
-    return expiring(
-        recorded(CheckName.CLOCK, party),
-        CLOCK_MAX_AGE,
-        Sentence.of("health.problem.clock"),
-        ("clock-" + party)::equals);
+    CheckResult result = recorded(CheckName.CLOCK, party);
+    Predicate<String> code = ("clock-" + party)::equals;
+    if (!usesTls(party) && result.age().isEmpty()) {
+      return warned(result, code).orElseGet(() -> result.in(CheckState.NOT_APPLICABLE, null, null));
+    }
+    return expiring(result, CLOCK_MAX_AGE, Sentence.of("health.problem.clock"), code);
+  }
+
+  private boolean usesTls(String party) {
+    NodeConfig config = context.config();
+    return config.tls().peers() != null
+        || config.peers().getOrDefault(party, List.of()).stream()
+            .anyMatch(address -> "https".equals(address.getScheme()));
   }
 
   private HealthCheck record() {
