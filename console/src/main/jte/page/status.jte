@@ -3,6 +3,7 @@
 @import hotline.console.page.Format
 @import hotline.console.page.AlarmShapes
 @import hotline.console.status.StatusPage
+@import hotline.console.todo.UnrecordedItems
 @import hotline.node.api.StatusRequest
 @import hotline.node.api.OfferState
 @import hotline.node.api.PartyState
@@ -12,6 +13,8 @@
 !{var outside = page.view().outsideNotices().outside();}
 !{var suspensions = words.stream().filter(each -> each.counts() && each.state() == PartyState.SUSPENDED).toList();}
 !{boolean whole = page.line().parties().stream().anyMatch(each -> each.state() == PartyState.SUSPENDED);}
+!{boolean suspending = !page.past()
+    && page.line().parties().stream().anyMatch(each -> UnrecordedItems.isSuspending(page, each.party()));}
 !{var state = ConditionFields.addTo(page.form(StatusRequest.State.class)).named("status");}
 <main class="page two status" id="main">
   @if(StatusPage.asks(page))
@@ -22,6 +25,7 @@
         @template.status.party(page, party, words)
       @endfor
       <div class="wide stack gap1">
+        @if(!page.past())@template.status.unrecordedList(page)@endif
         @for(var found : page.view().channel().contradictions())
           !{var heading = AlarmShapes.named("p2", page.text("status.contradiction", Format.party(found.party())));}
           @template.part.pane("x-" + found.later().statementId() + found.earlier().statementId(), heading, body = @`
@@ -45,7 +49,7 @@
                 ${page.text("status.meaning.part", Format.party(word.party()), ConditionFields.scope(word.scope()))}
               </p>
             @else
-              <p>${page.text("status.meaning.none")}</p>
+              <p>${page.text(suspending ? "status.meaning.unrecorded" : "status.meaning.none")}</p>
             @endfor
           @endif
           @if(whole || !suspensions.isEmpty())@template.status.effects(page, whole)@endif
