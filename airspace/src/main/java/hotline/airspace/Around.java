@@ -31,13 +31,13 @@ import org.locationtech.jts.geom.GeometryFactory;
  */
 final class Around {
   private static final int SIDES = 16;
-  private static final int HULL_MOST = 32 - SIDES;
-  private static final long RADIUS_LEAST_MM = 1_000;
-  private static final long RADIUS_MOST_MM = 100_000_000;
-  private static final int PATH_MOST = 10_000;
-  private static final double SPREAD_MOST_M = 250_000;
+  private static final int HULL_CORNERS_MAX = 32 - SIDES;
+  private static final long RADIUS_MIN_MM = 1_000;
+  private static final long RADIUS_MAX_MM = 100_000_000;
+  private static final int PATH_POINTS_MAX = 10_000;
+  private static final double SPREAD_MAX_M = 250_000;
   private static final double SLACK_M = 0.003;
-  private static final double CURVATURE = 1 / (Ellipsoid.RADIUS_LEAST_M * Ellipsoid.RADIUS_LEAST_M);
+  private static final double CURVATURE = 1 / (Ellipsoid.RADIUS_MIN_M * Ellipsoid.RADIUS_MIN_M);
 
   /** Sides whose directions differ by less than this angle, in radians, are merged. */
   private static final double SAME_DIRECTION = 1e-9;
@@ -55,18 +55,18 @@ final class Around {
     }
     middleLat = sum.latDegrees();
     middleLng = sum.lngDegrees();
-    path = positions.stream().map(this::flat).toArray(Coordinate[]::new);
+    path = positions.stream().map(this::project).toArray(Coordinate[]::new);
   }
 
   static Outline path(List<Position> path, long radiusMm) {
-    if (path.isEmpty() || path.size() > PATH_MOST) {
-      throw new BadInput("shape.route-points", PATH_MOST, path.size());
+    if (path.isEmpty() || path.size() > PATH_POINTS_MAX) {
+      throw new BadInput("shape.route-points", PATH_POINTS_MAX, path.size());
     }
-    if (radiusMm < RADIUS_LEAST_MM || radiusMm > RADIUS_MOST_MM) {
-      throw new BadInput("shape.route-width", RADIUS_LEAST_MM, RADIUS_MOST_MM, radiusMm);
+    if (radiusMm < RADIUS_MIN_MM || radiusMm > RADIUS_MAX_MM) {
+      throw new BadInput("shape.route-width", RADIUS_MIN_MM, RADIUS_MAX_MM, radiusMm);
     }
     Around around = new Around(path);
-    if (around.spreadM() > SPREAD_MOST_M) {
+    if (around.spreadM() > SPREAD_MAX_M) {
       throw new BadInput("shape.route-length");
     }
     return around.outline(radiusMm / 1000.0);
@@ -81,23 +81,23 @@ final class Around {
   }
 
   private Outline outline(double radiusM) {
-    double coarseM = Math.max(radiusM / 1000, 0.05);
+    double toleranceM = Math.max(radiusM / 1000, 0.05);
     Coordinate[] hull = hull();
-    List<Coordinate> corners = thinned(hull, coarseM);
-    while (corners.size() > HULL_MOST) {
-      coarseM *= 2;
-      corners = thinned(hull, coarseM);
+    List<Coordinate> corners = simplify(hull, toleranceM);
+    while (corners.size() > HULL_CORNERS_MAX) {
+      toleranceM *= 2;
+      corners = simplify(hull, toleranceM);
     }
     double spread = spreadM();
-    double reach = spread + 1.1 * radiusM + coarseM;
+    double reach = spread + 1.1 * radiusM + toleranceM;
     double longest = 2 * spread + 0.5 * radiusM;
-    double widerM =
+    double bufferM =
         radiusM
-            + coarseM
+            + toleranceM
             + radiusM * reach * reach * CURVATURE / 5
             + 2 * reach * longest * longest * CURVATURE / 8
             + SLACK_M;
-    return new Outline(rolled(corners, widerM).stream().map(this::round).toList());
+    return new Outline(minkowskiSum(corners, bufferM).stream().map(this::unproject).toList());
   }
 
   /**
@@ -113,46 +113,46 @@ final class Around {
   }
 
   /**
-   * Returns the hull's corners, omitting those within {@code coarseM} of the previous or first
+   * Returns the hull's corners, omitting those within {@code toleranceM} of the previous or first
    * retained corner.
    */
-  private static List<Coordinate> thinned(Coordinate[] hull, double coarseM) {
-    List<Coordinate> kept = new ArrayList<>();
+  private static List<Coordinate> simplify(Coordinate[] hull, double toleranceM) {
+    List<Coordinate> retained = new ArrayList<>();
     for (Coordinate corner : hull) {
-      if (kept.isEmpty()
-          || (corner.distance(kept.getLast()) > coarseM
-              && corner.distance(kept.getFirst()) > coarseM)) {
-        kept.add(corner);
+      if (retained.isEmpty()
+          || (corner.distance(retained.getLast()) > toleranceM
+              && corner.distance(retained.getFirst()) > toleranceM)) {
+        retained.add(corner);
       }
     }
-    return kept;
+    return retained;
   }
 
   /**
    * Returns the Minkowski sum of a convex polygon (or segment, or point) and the regular polygon
-   * with inradius {@code widerM}. It is built by joining the sides of both in order of direction.
+   * with inradius {@code bufferM}. It is built by joining the sides of both in order of direction.
    */
-  private List<Coordinate> rolled(List<Coordinate> corners, double widerM) {
-    List<Coordinate> roller = roller(widerM);
-    List<Coordinate> sides = new ArrayList<>(sides(roller));
+  private List<Coordinate> minkowskiSum(List<Coordinate> corners, double bufferM) {
+    List<Coordinate> regularPolygon = regularPolygon(bufferM);
+    List<Coordinate> sides = new ArrayList<>(sides(regularPolygon));
     if (corners.size() > 1) {
       sides.addAll(sides(corners));
     }
     sides.sort(Comparator.comparingDouble(Around::direction));
     List<Coordinate> ring = new ArrayList<>();
-    Coordinate at = new Coordinate(0, 0);
-    double before = Double.NEGATIVE_INFINITY;
+    Coordinate vertex = new Coordinate(0, 0);
+    double previousDirection = Double.NEGATIVE_INFINITY;
     for (Coordinate side : sides) {
       double direction = direction(side);
-      if (direction - before >= SAME_DIRECTION) {
-        ring.add(at);
+      if (direction - previousDirection >= SAME_DIRECTION) {
+        ring.add(vertex);
       }
-      before = direction;
-      at = new Coordinate(at.x + side.x, at.y + side.y);
+      previousDirection = direction;
+      vertex = new Coordinate(vertex.x + side.x, vertex.y + side.y);
     }
     // The extent of a Minkowski sum in any direction is the sum of the extents of its operands.
-    double east = most(corners, p -> p.x) + most(roller, p -> p.x) - most(ring, p -> p.x);
-    double north = most(corners, p -> p.y) + most(roller, p -> p.y) - most(ring, p -> p.y);
+    double east = max(corners, p -> p.x) + max(regularPolygon, p -> p.x) - max(ring, p -> p.x);
+    double north = max(corners, p -> p.y) + max(regularPolygon, p -> p.y) - max(ring, p -> p.y);
     return ring.stream().map(p -> new Coordinate(p.x + east, p.y + north)).toList();
   }
 
@@ -160,15 +160,15 @@ final class Around {
    * Returns the regular polygon, counterclockwise, with two sides parallel to the line between the
    * path's ends.
    */
-  private List<Coordinate> roller(double widerM) {
+  private List<Coordinate> regularPolygon(double bufferM) {
     Coordinate first = path[0];
     Coordinate last = path[path.length - 1];
     double along = Math.atan2(last.y - first.y, last.x - first.x);
     double turn = 2 * Math.PI / SIDES;
-    double far = widerM / Math.cos(turn / 2);
+    double circumradius = bufferM / Math.cos(turn / 2);
     return IntStream.range(0, SIDES)
         .mapToDouble(i -> along + (i + 0.5) * turn)
-        .mapToObj(angle -> new Coordinate(far * Math.cos(angle), far * Math.sin(angle)))
+        .mapToObj(angle -> new Coordinate(circumradius * Math.cos(angle), circumradius * Math.sin(angle)))
         .toList();
   }
 
@@ -182,7 +182,7 @@ final class Around {
         .toList();
   }
 
-  private static double most(List<Coordinate> points, ToDoubleFunction<Coordinate> along) {
+  private static double max(List<Coordinate> points, ToDoubleFunction<Coordinate> along) {
     return points.stream().mapToDouble(along).max().orElseThrow();
   }
 
@@ -190,26 +190,26 @@ final class Around {
     return Math.atan2(step.y, step.x);
   }
 
-  private Coordinate flat(Position position) {
-    GeodesicData there =
+  private Coordinate project(Position position) {
+    GeodesicData geodesic =
         Geodesic.WGS84.Inverse(
             middleLat,
             middleLng,
             position.latDegrees(),
             position.lngDegrees(),
             GeodesicMask.DISTANCE | GeodesicMask.AZIMUTH);
-    double azimuth = Math.toRadians(there.azi1);
-    return new Coordinate(there.s12 * Math.sin(azimuth), there.s12 * Math.cos(azimuth));
+    double azimuth = Math.toRadians(geodesic.azi1);
+    return new Coordinate(geodesic.s12 * Math.sin(azimuth), geodesic.s12 * Math.cos(azimuth));
   }
 
-  private Position round(Coordinate point) {
-    GeodesicData there =
+  private Position unproject(Coordinate point) {
+    GeodesicData geodesic =
         Geodesic.WGS84.Direct(
             middleLat,
             middleLng,
             Math.toDegrees(Math.atan2(point.x, point.y)),
             Math.hypot(point.x, point.y),
             GeodesicMask.LATITUDE | GeodesicMask.LONGITUDE);
-    return Position.ofDegrees(there.lat2, there.lon2);
+    return Position.ofDegrees(geodesic.lat2, geodesic.lon2);
   }
 }

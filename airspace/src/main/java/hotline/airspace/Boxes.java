@@ -10,17 +10,17 @@ final class Boxes {
   /** The number of floats in the spatial bounds of one box. */
   static final int SPACE = 6;
 
-  private final long[] startsLeast;
-  private final long[] endsMost;
-  private final int[] floorsLeast;
-  private final int[] ceilingsMost;
+  private final long[] minStartsUs;
+  private final long[] maxEndsUs;
+  private final int[] minFloors;
+  private final int[] maxCeilings;
   private final float[] space;
 
   Boxes(int size) {
-    startsLeast = new long[size];
-    endsMost = new long[size];
-    floorsLeast = new int[size];
-    ceilingsMost = new int[size];
+    minStartsUs = new long[size];
+    maxEndsUs = new long[size];
+    minFloors = new int[size];
+    maxCeilings = new int[size];
     space = new float[SPACE * size];
   }
 
@@ -28,68 +28,68 @@ final class Boxes {
    * Returns whether the box may contain a match for the probe. For the box of a single item, only
    * the cells then remain to be compared.
    */
-  boolean mayHold(int at, Probe probe) {
-    return startsLeast[at] < probe.beforeUs
-        && endsMost[at] > probe.afterUs
-        && floorsLeast[at] < probe.below
-        && ceilingsMost[at] > probe.above
-        && probe.reaches(space, SPACE * at);
+  boolean mayMatch(int index, Probe probe) {
+    return minStartsUs[index] < probe.beforeUs
+        && maxEndsUs[index] > probe.afterUs
+        && minFloors[index] < probe.below
+        && maxCeilings[index] > probe.above
+        && probe.reaches(space, SPACE * index);
   }
 
-  long startUs(int at) {
-    return startsLeast[at];
+  long startUs(int index) {
+    return minStartsUs[index];
   }
 
   /** Sets the box to the bounds of one item. */
-  void set(int at, Shelf.Item item) {
-    startsLeast[at] = item.times().startUs();
-    endsMost[at] = item.times().endUs();
+  void set(int index, Shelf.Item item) {
+    minStartsUs[index] = item.times().startUs();
+    maxEndsUs[index] = item.times().endUs();
     // Heights of either datum fit in 31 bits.
-    floorsLeast[at] = (int) item.heights().floor();
-    ceilingsMost[at] = (int) item.heights().ceiling();
-    item.space().copyTo(space, SPACE * at);
+    minFloors[index] = (int) item.heights().floor();
+    maxCeilings[index] = (int) item.heights().ceiling();
+    item.space().copyTo(space, SPACE * index);
   }
 
   /** Makes the box empty. */
-  void clear(int at) {
-    startsLeast[at] = Long.MAX_VALUE;
-    endsMost[at] = Long.MIN_VALUE;
-    floorsLeast[at] = Integer.MAX_VALUE;
-    ceilingsMost[at] = Integer.MIN_VALUE;
+  void clear(int index) {
+    minStartsUs[index] = Long.MAX_VALUE;
+    maxEndsUs[index] = Long.MIN_VALUE;
+    minFloors[index] = Integer.MAX_VALUE;
+    maxCeilings[index] = Integer.MIN_VALUE;
     for (int k = 0; k < SPACE / 2; k++) {
-      space[SPACE * at + k] = Float.POSITIVE_INFINITY;
-      space[SPACE * at + SPACE / 2 + k] = Float.NEGATIVE_INFINITY;
+      space[SPACE * index + k] = Float.POSITIVE_INFINITY;
+      space[SPACE * index + SPACE / 2 + k] = Float.NEGATIVE_INFINITY;
     }
   }
 
   /** Expands the box to contain a box of {@code other}. */
-  void include(int at, Boxes other, int place) {
-    startsLeast[at] = Math.min(startsLeast[at], other.startsLeast[place]);
-    endsMost[at] = Math.max(endsMost[at], other.endsMost[place]);
-    floorsLeast[at] = Math.min(floorsLeast[at], other.floorsLeast[place]);
-    ceilingsMost[at] = Math.max(ceilingsMost[at], other.ceilingsMost[place]);
+  void include(int index, Boxes other, int otherIndex) {
+    minStartsUs[index] = Math.min(minStartsUs[index], other.minStartsUs[otherIndex]);
+    maxEndsUs[index] = Math.max(maxEndsUs[index], other.maxEndsUs[otherIndex]);
+    minFloors[index] = Math.min(minFloors[index], other.minFloors[otherIndex]);
+    maxCeilings[index] = Math.max(maxCeilings[index], other.maxCeilings[otherIndex]);
     for (int k = 0; k < SPACE / 2; k++) {
-      int least = SPACE * at + k;
-      int most = least + SPACE / 2;
-      space[least] = Math.min(space[least], other.space[SPACE * place + k]);
-      space[most] = Math.max(space[most], other.space[SPACE * place + SPACE / 2 + k]);
+      int minIndex = SPACE * index + k;
+      int maxIndex = minIndex + SPACE / 2;
+      space[minIndex] = Math.min(space[minIndex], other.space[SPACE * otherIndex + k]);
+      space[maxIndex] = Math.max(space[maxIndex], other.space[SPACE * otherIndex + SPACE / 2 + k]);
     }
   }
 
   /** Sets the box to the bounds of the first {@code count} boxes of {@code others}. */
-  void enclose(int at, Boxes others, int count) {
-    clear(at);
+  void enclose(int index, Boxes others, int count) {
+    clear(index);
     for (int i = 0; i < count; i++) {
-      include(at, others, i);
+      include(index, others, i);
     }
   }
 
   /** Copies a range of boxes. Source and destination may overlap. */
-  static void move(Boxes from, int at, Boxes to, int place, int length) {
-    System.arraycopy(from.startsLeast, at, to.startsLeast, place, length);
-    System.arraycopy(from.endsMost, at, to.endsMost, place, length);
-    System.arraycopy(from.floorsLeast, at, to.floorsLeast, place, length);
-    System.arraycopy(from.ceilingsMost, at, to.ceilingsMost, place, length);
-    System.arraycopy(from.space, SPACE * at, to.space, SPACE * place, SPACE * length);
+  static void move(Boxes from, int index, Boxes to, int otherIndex, int length) {
+    System.arraycopy(from.minStartsUs, index, to.minStartsUs, otherIndex, length);
+    System.arraycopy(from.maxEndsUs, index, to.maxEndsUs, otherIndex, length);
+    System.arraycopy(from.minFloors, index, to.minFloors, otherIndex, length);
+    System.arraycopy(from.maxCeilings, index, to.maxCeilings, otherIndex, length);
+    System.arraycopy(from.space, SPACE * index, to.space, SPACE * otherIndex, SPACE * length);
   }
 }

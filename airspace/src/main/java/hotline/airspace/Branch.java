@@ -41,11 +41,11 @@ final class Branch extends Shelf.Node {
     return child(0);
   }
 
-  private Shelf.Node child(int at) {
-    return there(children[at]);
+  private Shelf.Node child(int index) {
+    return requirePresent(children[index]);
   }
 
-  private static <T> T there(@Nullable T part) {
+  private static <T> T requirePresent(@Nullable T part) {
     if (part == null) {
       throw new IllegalStateException("a branch is missing one of its children");
     }
@@ -55,75 +55,75 @@ final class Branch extends Shelf.Node {
   @Override
   @Nullable Branch add(Shelf.Item item) {
     Shelf.Mark mark = Shelf.Mark.of(item, lengthBits);
-    int at = search(mark);
-    if (at == 0 && mark.compare(there(marks[0])) < 0) {
+    int index = search(mark);
+    if (index == 0 && mark.compare(requirePresent(marks[0])) < 0) {
       marks[0] = mark;
     }
-    Shelf.Node right = child(at).add(item);
-    child(at).measure(boxes, at);
+    Shelf.Node right = child(index).add(item);
+    child(index).writeBounds(boxes, index);
     if (right == null) {
       return null;
     }
     if (count < CHILDREN_MAX) {
-      insert(at + 1, right);
+      insert(index + 1, right);
       return null;
     }
     int half = CHILDREN_MAX / 2;
     Branch next = new Branch(lengthBits);
     move(this, half, next, 0, CHILDREN_MAX - half);
     next.count = CHILDREN_MAX - half;
-    cutTo(half);
-    if (at < half) {
-      insert(at + 1, right);
+    truncate(half);
+    if (index < half) {
+      insert(index + 1, right);
     } else {
-      next.insert(at + 1 - half, right);
+      next.insert(index + 1 - half, right);
     }
     return next;
   }
 
-  private void insert(int at, Shelf.Node child) {
-    move(this, at, this, at + 1, count - at);
-    children[at] = child;
-    marks[at] = child.mark();
-    child.measure(boxes, at);
+  private void insert(int index, Shelf.Node child) {
+    move(this, index, this, index + 1, count - index);
+    children[index] = child;
+    marks[index] = child.mark();
+    child.writeBounds(boxes, index);
     count++;
   }
 
-  private void drop(int at) {
-    move(this, at + 1, this, at, count - at - 1);
-    cutTo(count - 1);
+  private void removeChild(int index) {
+    move(this, index + 1, this, index, count - index - 1);
+    truncate(count - 1);
   }
 
-  private void cutTo(int length) {
+  private void truncate(int length) {
     Arrays.fill(children, length, count, null);
     Arrays.fill(marks, length, count, null);
     count = length;
   }
 
-  private static void move(Branch from, int at, Branch to, int place, int length) {
-    System.arraycopy(from.children, at, to.children, place, length);
-    System.arraycopy(from.marks, at, to.marks, place, length);
-    Boxes.move(from.boxes, at, to.boxes, place, length);
+  private static void move(Branch from, int index, Branch to, int targetIndex, int length) {
+    System.arraycopy(from.children, index, to.children, targetIndex, length);
+    System.arraycopy(from.marks, index, to.marks, targetIndex, length);
+    Boxes.move(from.boxes, index, to.boxes, targetIndex, length);
   }
 
   @Override
   boolean remove(Shelf.Item item) {
-    int at = search(Shelf.Mark.of(item, lengthBits));
-    Shelf.Node child = child(at);
+    int index = search(Shelf.Mark.of(item, lengthBits));
+    Shelf.Node child = child(index);
     if (!child.remove(item)) {
       return false;
     }
     if (child.count() == 0) {
-      drop(at);
+      removeChild(index);
       return true;
     }
-    child.measure(boxes, at);
-    if (at + 1 < count && join(child, child(at + 1))) {
-      boxes.include(at, boxes, at + 1);
-      drop(at + 1);
-    } else if (at > 0 && join(child(at - 1), child)) {
-      boxes.include(at - 1, boxes, at);
-      drop(at);
+    child.writeBounds(boxes, index);
+    if (index + 1 < count && tryMerge(child, child(index + 1))) {
+      boxes.include(index, boxes, index + 1);
+      removeChild(index + 1);
+    } else if (index > 0 && tryMerge(child(index - 1), child)) {
+      boxes.include(index - 1, boxes, index);
+      removeChild(index);
     }
     return true;
   }
@@ -132,7 +132,7 @@ final class Branch extends Shelf.Node {
    * Moves the contents of {@code right} into {@code left} if together they fill at most half a
    * node, and returns whether it did.
    */
-  private static boolean join(Shelf.Node left, Shelf.Node right) {
+  private static boolean tryMerge(Shelf.Node left, Shelf.Node right) {
     return switch (left) {
       case Leaf leaf -> {
         if (leaf.count() + right.count() > Leaf.ITEMS_MAX / 2) {
@@ -156,7 +156,7 @@ final class Branch extends Shelf.Node {
   @Override
   void collect(Probe probe, VolumeIndex.Hits hits) {
     for (int i = 0; i < count; i++) {
-      if (boxes.mayHold(i, probe)) {
+      if (boxes.mayMatch(i, probe)) {
         child(i).collect(probe, hits);
       }
     }
@@ -164,12 +164,12 @@ final class Branch extends Shelf.Node {
 
   @Override
   Shelf.Mark mark() {
-    return there(marks[0]);
+    return requirePresent(marks[0]);
   }
 
   @Override
-  void measure(Boxes into, int at) {
-    into.enclose(at, boxes, count);
+  void writeBounds(Boxes into, int index) {
+    into.enclose(index, boxes, count);
   }
 
   /**
@@ -181,7 +181,7 @@ final class Branch extends Shelf.Node {
     int high = count - 1;
     while (low < high) {
       int middle = (low + high + 1) >>> 1;
-      if (mark.compare(there(marks[middle])) >= 0) {
+      if (mark.compare(requirePresent(marks[middle])) >= 0) {
         low = middle;
       } else {
         high = middle - 1;

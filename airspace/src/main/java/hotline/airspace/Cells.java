@@ -43,7 +43,7 @@ public final class Cells {
    * A centroid whose squared length is below this is too close to the Earth's centre to have a
    * direction.
    */
-  private static final double NOWHERE = 1e-6;
+  private static final double CENTROID_NORM2_MIN = 1e-6;
 
   private final long[] ids;
 
@@ -53,7 +53,7 @@ public final class Cells {
 
   /** Returns the set with the given IDs, which must pass {@link #check(long[], int, int)}. */
   public static Cells of(long... ids) {
-    ValueChecks.of(check(ids, LEVEL_MAX, COUNT_MAX));
+    ValueChecks.requireValid(check(ids, LEVEL_MAX, COUNT_MAX));
     return new Cells(ids.clone());
   }
 
@@ -155,23 +155,23 @@ public final class Cells {
             .sorted()
             .map(id -> id ^ Long.MIN_VALUE)
             .toArray();
-    long[] kept = new long[sorted.length];
+    long[] retained = new long[sorted.length];
     int count = 0;
     for (long next : sorted) {
       long id = next;
-      if (count > 0 && CellIds.contains(kept[count - 1], id)) {
+      if (count > 0 && CellIds.contains(retained[count - 1], id)) {
         continue;
       }
-      while (count > 0 && CellIds.contains(id, kept[count - 1])) {
+      while (count > 0 && CellIds.contains(id, retained[count - 1])) {
         count--;
       }
-      while (count >= 3 && areSiblings(kept[count - 3], kept[count - 2], kept[count - 1], id)) {
+      while (count >= 3 && areSiblings(retained[count - 3], retained[count - 2], retained[count - 1], id)) {
         id = CellIds.parent(id);
         count -= 3;
       }
-      kept[count++] = id;
+      retained[count++] = id;
     }
-    return new Cells(Arrays.copyOf(kept, count));
+    return new Cells(Arrays.copyOf(retained, count));
   }
 
   /** Returns whether four distinct cells have the same parent. */
@@ -186,11 +186,11 @@ public final class Cells {
     return CellIds.level(id) == CellIds.level(other) && CellIds.parent(id) == CellIds.parent(other);
   }
 
-  private static void requireLimits(int levelMax, int countMax, int countLeast) {
-    if (levelMax < 0 || levelMax > LEVEL_MAX || countMax < countLeast || countMax > COUNT_MAX) {
+  private static void requireLimits(int levelMax, int countMax, int countMin) {
+    if (levelMax < 0 || levelMax > LEVEL_MAX || countMax < countMin || countMax > COUNT_MAX) {
       throw new IllegalArgumentException(
           "give a level of 0 to %d and a count of %d to %d, not %d and %d"
-              .formatted(LEVEL_MAX, countLeast, COUNT_MAX, levelMax, countMax));
+              .formatted(LEVEL_MAX, countMin, COUNT_MAX, levelMax, countMax));
     }
   }
 
@@ -233,7 +233,7 @@ public final class Cells {
    * a kilometre or two beyond it.
    */
   public boolean hold(Footprint footprint) {
-    return !new UncoveredPlaceSearch(this, footprint).isSeen();
+    return !new UncoveredPlaceSearch(this, footprint).findsUncoveredPoint();
   }
 
   /** Returns whether every cell of {@code other} equals or lies inside one of these cells. */
@@ -291,13 +291,13 @@ public final class Cells {
    * evenly around the globe has no centroid, and is at the maximum distance from every set.
    */
   public long distanceMm(Cells other) {
-    S2Point one = middle();
-    S2Point two = other.middle();
-    double angle = one.norm2() < NOWHERE || two.norm2() < NOWHERE ? Math.PI : one.angle(two);
+    S2Point one = centroid();
+    S2Point two = other.centroid();
+    double angle = one.norm2() < CENTROID_NORM2_MIN || two.norm2() < CENTROID_NORM2_MIN ? Math.PI : one.angle(two);
     return Math.round(angle * EARTH_RADIUS_MM);
   }
 
-  private S2Point middle() {
+  private S2Point centroid() {
     S2Point sum = new S2Point(0, 0, 0);
     for (long id : ids) {
       sum = sum.add(new S2CellId(id).toPoint());

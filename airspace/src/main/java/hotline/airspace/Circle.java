@@ -17,15 +17,15 @@ public record Circle(Position centre, long radiusMm) implements Footprint {
 
   /** Rejects a radius that is out of range. */
   public Circle {
-    ValueChecks.of(fault(radiusMm));
+    ValueChecks.requireValid(validate(radiusMm));
   }
 
   /** Returns the reason why the radius is invalid, or empty if it is valid. */
   public static Optional<String> check(long radiusMm) {
-    return fault(radiusMm).map(Sentence::toString);
+    return validate(radiusMm).map(Sentence::toString);
   }
 
-  private static Optional<Sentence> fault(long radiusMm) {
+  private static Optional<Sentence> validate(long radiusMm) {
     return radiusMm < 1 || radiusMm > RADIUS_MAX_MM
         ? Optional.of(Sentence.of("shape.radius", RADIUS_MAX_MM, radiusMm))
         : Optional.empty();

@@ -21,26 +21,26 @@ final class Course {
   private final List<PathPoint> points;
   private final double feetPerUnit;
   private final long[] timesUs;
-  private final Vec[] places;
+  private final Vec[] knots;
   private final double[] heightsFeet;
 
   private Course(
       List<PathPoint> points,
       double feetPerUnit,
       long[] timesUs,
-      Vec[] places,
+      Vec[] knots,
       double[] heightsFeet) {
     this.points = points;
     this.feetPerUnit = feetPerUnit;
     this.timesUs = timesUs;
-    this.places = places;
+    this.knots = knots;
     this.heightsFeet = heightsFeet;
   }
 
   static Course along(List<PathPoint> points, Datum datum) {
     double feetPerUnit = (double) datum.tenthsOfMm(1) / TENTHS_OF_MM_PER_FOOT;
     List<Long> times = new ArrayList<>();
-    List<Vec> places = new ArrayList<>();
+    List<Vec> knots = new ArrayList<>();
     List<Double> heights = new ArrayList<>();
     for (int i = 0; i < points.size(); i++) {
       PathPoint point = points.get(i);
@@ -53,21 +53,21 @@ final class Course {
                 point.timeUs() - points.get(i - 1).timeUs());
         for (long k = 1; k < pieces; k++) {
           long timeUs = leg.from.timeUs() + k * (point.timeUs() - leg.from.timeUs()) / pieces;
-          GeodesicData place = leg.placeAt(timeUs);
+          GeodesicData position = leg.positionAt(timeUs);
           times.add(timeUs);
-          places.add(Ellipsoid.inSpace(Vec.ofDegrees(place.lat2, place.lon2)));
+          knots.add(Ellipsoid.toEcef(Vec.ofDegrees(position.lat2, position.lon2)));
           heights.add(leg.heightAt(timeUs) * feetPerUnit);
         }
       }
       times.add(point.timeUs());
-      places.add(Ellipsoid.inSpace(Vec.of(point.position())));
+      knots.add(Ellipsoid.toEcef(Vec.of(point.position())));
       heights.add(point.height() * feetPerUnit);
     }
     return new Course(
         points,
         feetPerUnit,
         times.stream().mapToLong(Long::longValue).toArray(),
-        places.toArray(Vec[]::new),
+        knots.toArray(Vec[]::new),
         heights.stream().mapToDouble(Double::doubleValue).toArray());
   }
 
@@ -90,17 +90,17 @@ final class Course {
   }
 
   /** Returns the point on a piece's straight line at {@code timeUs}. */
-  Vec placeAt(int piece, long timeUs) {
-    Vec from = places[piece];
-    return from.plus(places[piece + 1].minus(from).times(part(piece, timeUs)));
+  Vec positionAt(int piece, long timeUs) {
+    Vec from = knots[piece];
+    return from.plus(knots[piece + 1].minus(from).times(fraction(piece, timeUs)));
   }
 
   double heightFeetAt(int piece, long timeUs) {
     double from = heightsFeet[piece];
-    return from + (heightsFeet[piece + 1] - from) * part(piece, timeUs);
+    return from + (heightsFeet[piece + 1] - from) * fraction(piece, timeUs);
   }
 
-  private double part(int piece, long timeUs) {
+  private double fraction(int piece, long timeUs) {
     return (double) (timeUs - timesUs[piece]) / (timesUs[piece + 1] - timesUs[piece]);
   }
 
@@ -120,10 +120,10 @@ final class Course {
       }
     }
     Leg leg = new Leg(points.get(low), points.get(low + 1));
-    GeodesicData place = leg.placeAt(timeUs);
+    GeodesicData position = leg.positionAt(timeUs);
     return new PathPoint(
         timeUs,
-        Position.ofDegrees(place.lat2, place.lon2),
+        Position.ofDegrees(position.lat2, position.lon2),
         Math.round(heightFeetAt(pieceAt(timeUs), timeUs) / feetPerUnit));
   }
 
@@ -149,16 +149,16 @@ final class Course {
       return line.Distance();
     }
 
-    GeodesicData placeAt(long timeUs) {
+    GeodesicData positionAt(long timeUs) {
       return line.Position(
-          line.Distance() * part(timeUs), GeodesicMask.LATITUDE | GeodesicMask.LONGITUDE);
+          line.Distance() * fraction(timeUs), GeodesicMask.LATITUDE | GeodesicMask.LONGITUDE);
     }
 
     double heightAt(long timeUs) {
-      return from.height() + (to.height() - from.height()) * part(timeUs);
+      return from.height() + (to.height() - from.height()) * fraction(timeUs);
     }
 
-    private double part(long timeUs) {
+    private double fraction(long timeUs) {
       return (double) (timeUs - from.timeUs()) / (to.timeUs() - from.timeUs());
     }
   }

@@ -15,15 +15,15 @@ public enum Datum {
   public static final long TENTHS_OF_MM_PER_FOOT = 3_048;
 
   private final int code;
-  private final long least;
-  private final long most;
+  private final long min;
+  private final long max;
   private final boolean inFeet;
   private final String reference;
 
-  Datum(int code, long least, long most, boolean inFeet, String reference) {
+  Datum(int code, long min, long max, boolean inFeet, String reference) {
     this.code = code;
-    this.least = least;
-    this.most = most;
+    this.min = min;
+    this.max = max;
     this.inFeet = inFeet;
     this.reference = reference;
   }
@@ -48,12 +48,12 @@ public enum Datum {
 
   /** Returns the lowest valid height: 2,000 m below the ellipsoid, or −6,000 ft. */
   public long least() {
-    return least;
+    return min;
   }
 
   /** Returns the highest valid height: 150 km, or 500,000 ft. */
   public long most() {
-    return most;
+    return max;
   }
 
   /** Returns the unit in which heights are stored: {@code mm W84} or {@code ft STD}. */

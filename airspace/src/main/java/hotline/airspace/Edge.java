@@ -22,14 +22,14 @@ final class Edge {
   /**
    * Bisection stops when the sways of two edges add up to at most this angle: 0.25 mm, in radians.
    */
-  private static final double SWAY_ENOUGH = 0.00025 / Ellipsoid.RADIUS_MOST_M;
+  private static final double SWAY_TOLERANCE = 0.00025 / Ellipsoid.RADIUS_MAX_M;
 
   /**
    * The search for the nearest point stops when its step along the edge is below this many metres.
    */
-  private static final double STEP_ENOUGH_M = 0.0001;
+  private static final double STEP_TOLERANCE_M = 0.0001;
 
-  private static final int STEPS_MOST = 30;
+  private static final int STEPS_MAX = 30;
 
   private final double fromLat;
   private final double fromLng;
@@ -104,9 +104,9 @@ final class Edge {
 
   /** Returns the angle between {@code place} and the nearest point of the arc. */
   double arcAngle(Vec place) {
-    Vec here = place.minus(from);
-    if (here.dot(ahead) >= 0 && place.minus(to).dot(aheadAtEnd) <= 0) {
-      return Math.asin(Math.min(1, Math.abs(here.dot(normal))));
+    Vec offset = place.minus(from);
+    if (offset.dot(ahead) >= 0 && place.minus(to).dot(aheadAtEnd) <= 0) {
+      return Math.asin(Math.min(1, Math.abs(offset.dot(normal))));
     }
     return Vec.arc(Math.min(from.chord(place), to.chord(place)));
   }
@@ -133,22 +133,22 @@ final class Edge {
   /** Returns whether the gap between the two geodesics is at most {@link #TOUCH_M}. */
   boolean touches(Edge other) {
     double sways = sway + other.sway;
-    if (chordAtLeast(other) * Ellipsoid.RADIUS_LEAST_M > TOUCH_M) {
+    if (chordAtLeast(other) * Ellipsoid.RADIUS_MIN_M > TOUCH_M) {
       return false;
     }
     double ends = arcAngleFromEnds(other);
     boolean crosses = arcCrosses(other);
     double gap = crosses ? 0 : ends;
-    if ((gap - sways) * Ellipsoid.RADIUS_LEAST_M > TOUCH_M) {
+    if ((gap - sways) * Ellipsoid.RADIUS_MIN_M > TOUCH_M) {
       return false;
     }
     // If the arcs cross and every end is farther from the other arc than the combined sway, then
     // the geodesics cross too.
-    if ((crosses && ends > sways) || (gap + sways) * Ellipsoid.RADIUS_MOST_M <= TOUCH_M) {
+    if ((crosses && ends > sways) || (gap + sways) * Ellipsoid.RADIUS_MAX_M <= TOUCH_M) {
       return true;
     }
-    if (sways <= SWAY_ENOUGH) {
-      return gap * Ellipsoid.RADIUS_MOST_M <= TOUCH_M;
+    if (sways <= SWAY_TOLERANCE) {
+      return gap * Ellipsoid.RADIUS_MAX_M <= TOUCH_M;
     }
     return sway >= other.sway
         ? first().touches(other) || second().touches(other)
@@ -159,12 +159,12 @@ final class Edge {
    * Returns whether a point, given both as a vector and in degrees, is within {@code limitM} metres
    * of the geodesic.
    */
-  boolean within(double limitM, Vec place, double lat, double lng) {
-    double near = arcAngle(place);
-    if ((near - sway) * Ellipsoid.RADIUS_LEAST_M > limitM) {
+  boolean isWithin(double limitM, Vec place, double lat, double lng) {
+    double arcDistance = arcAngle(place);
+    if ((arcDistance - sway) * Ellipsoid.RADIUS_MIN_M > limitM) {
       return false;
     }
-    return (near + sway) * Ellipsoid.RADIUS_MOST_M <= limitM || distanceM(lat, lng) <= limitM;
+    return (arcDistance + sway) * Ellipsoid.RADIUS_MAX_M <= limitM || distanceM(lat, lng) <= limitM;
   }
 
   /**
@@ -177,75 +177,75 @@ final class Edge {
   double distanceM(double lat, double lng) {
     GeodesicLine course = line();
     double length = course.Distance();
-    double at = Math.clamp(guess(Vec.ofDegrees(lat, lng)), 0, 1) * length;
-    double least = Double.MAX_VALUE;
-    for (int step = 0; step < STEPS_MOST; step++) {
+    double alongM = Math.clamp(nearestFraction(Vec.ofDegrees(lat, lng)), 0, 1) * length;
+    double minDistanceM = Double.MAX_VALUE;
+    for (int step = 0; step < STEPS_MAX; step++) {
       GeodesicData point =
           course.Position(
-              at, GeodesicMask.LATITUDE | GeodesicMask.LONGITUDE | GeodesicMask.AZIMUTH);
+              alongM, GeodesicMask.LATITUDE | GeodesicMask.LONGITUDE | GeodesicMask.AZIMUTH);
       GeodesicData back =
           Geodesic.WGS84.Inverse(
               point.lat2, point.lon2, lat, lng, GeodesicMask.DISTANCE | GeodesicMask.AZIMUTH);
-      least = Math.min(least, back.s12);
+      minDistanceM = Math.min(minDistanceM, back.s12);
       double turn = Math.toRadians(back.azi1 - point.azi2);
-      double far = back.s12 / Ellipsoid.EQUATOR_M;
-      double foot = Math.atan2(Math.sin(far) * Math.cos(turn), Math.cos(far)) * Ellipsoid.EQUATOR_M;
-      double next = Math.clamp(at + foot, 0, length);
-      if (Math.abs(next - at) < STEP_ENOUGH_M) {
+      double distanceRadians = back.s12 / Ellipsoid.EQUATOR_M;
+      double foot = Math.atan2(Math.sin(distanceRadians) * Math.cos(turn), Math.cos(distanceRadians)) * Ellipsoid.EQUATOR_M;
+      double next = Math.clamp(alongM + foot, 0, length);
+      if (Math.abs(next - alongM) < STEP_TOLERANCE_M) {
         break;
       }
-      at = next;
+      alongM = next;
     }
-    return least;
+    return minDistanceM;
   }
 
   /**
    * Returns the fraction of the arc at which it is nearest to {@code place}. The result is not
    * clamped.
    */
-  private double guess(Vec place) {
+  private double nearestFraction(Vec place) {
     return Math.atan2(place.dot(ahead), place.dot(from)) / angle;
   }
 
   private GeodesicLine line() {
-    GeodesicLine known = line;
-    if (known == null) {
-      known =
+    GeodesicLine cached = line;
+    if (cached == null) {
+      cached =
           Geodesic.WGS84.InverseLine(
               fromLat,
               fromLng,
               toLat,
               toLng,
               GeodesicMask.STANDARD | GeodesicMask.DISTANCE_IN | GeodesicMask.AZIMUTH);
-      line = known;
+      line = cached;
     }
-    return known;
+    return cached;
   }
 
   /** Returns the first half of the geodesic. */
   Edge first() {
-    cut();
-    return known(firstHalf);
+    bisect();
+    return requireBisected(firstHalf);
   }
 
   /** Returns the second half of the geodesic. */
   Edge second() {
-    cut();
-    return known(secondHalf);
+    bisect();
+    return requireBisected(secondHalf);
   }
 
-  private void cut() {
+  private void bisect() {
     if (firstHalf == null) {
       GeodesicLine course = line();
       GeodesicData half =
           course.Position(course.Distance() / 2, GeodesicMask.LATITUDE | GeodesicMask.LONGITUDE);
-      Vec cut = Vec.ofDegrees(half.lat2, half.lon2);
-      firstHalf = new Edge(fromLat, fromLng, from, half.lat2, half.lon2, cut);
-      secondHalf = new Edge(half.lat2, half.lon2, cut, toLat, toLng, to);
+      Vec midpoint = Vec.ofDegrees(half.lat2, half.lon2);
+      firstHalf = new Edge(fromLat, fromLng, from, half.lat2, half.lon2, midpoint);
+      secondHalf = new Edge(half.lat2, half.lon2, midpoint, toLat, toLng, to);
     }
   }
 
-  private static Edge known(@Nullable Edge edge) {
+  private static Edge requireBisected(@Nullable Edge edge) {
     if (edge == null) {
       throw new IllegalStateException("the edge has not been bisected yet");
     }

@@ -6,8 +6,8 @@ package hotline.airspace;
  *
  * <p>A step of dφ north measures M dφ on the ground, and a step of cos φ dλ east measures N cos φ
  * dλ, where the radii of curvature M and N both lie between b²/a and a²/b. A curve or distance of
- * length θ on the sphere therefore measures between {@link #RADIUS_LEAST_M}·θ and {@link
- * #RADIUS_MOST_M}·θ on the ground.
+ * length θ on the sphere therefore measures between {@link #RADIUS_MIN_M}·θ and {@link
+ * #RADIUS_MAX_M}·θ on the ground.
  *
  * <p>A geodesic of the ellipsoid is nearly a great circle of that sphere. With w = 1 − e² sin²φ and
  * q = M/N = (1 − e²)/w, writing Clairaut's relation in the sphere's metric gives its geodesic
@@ -16,7 +16,7 @@ package hotline.airspace;
  * <pre>k = (q e²/w) sin φ cos φ sin α (cos²α + q sin²α) / (cos²α + q² sin²α)^(3/2)</pre>
  *
  * <p>Since cos²α + q² sin²α ≥ q (cos²α + q sin²α) and ≥ q² sin²α, |k| ≤ e²/(2 q w) = e'²/2, which
- * is {@link #CURVATURE_MOST}.
+ * is {@link #CURVATURE_MAX}.
  */
 public final class Ellipsoid {
   /** The equatorial radius a, in metres. */
@@ -29,35 +29,35 @@ public final class Ellipsoid {
   static final double POLE_M = EQUATOR_M * (1 - FLATTENING);
 
   /** b²/a, the meridian's radius of curvature at the equator: 6,335,439.3 m. */
-  static final double RADIUS_LEAST_M = POLE_M * POLE_M / EQUATOR_M;
+  static final double RADIUS_MIN_M = POLE_M * POLE_M / EQUATOR_M;
 
   /** a²/b, the radius of curvature at the poles: 6,399,593.6 m. */
-  static final double RADIUS_MOST_M = EQUATOR_M * EQUATOR_M / POLE_M;
+  static final double RADIUS_MAX_M = EQUATOR_M * EQUATOR_M / POLE_M;
 
   /** The maximum curvature of a geodesic on the sphere of normals: e'²/2, where e'² = a²/b² − 1. */
-  static final double CURVATURE_MOST = 0.5 * (EQUATOR_M * EQUATOR_M / (POLE_M * POLE_M) - 1);
+  static final double CURVATURE_MAX = 0.5 * (EQUATOR_M * EQUATOR_M / (POLE_M * POLE_M) - 1);
 
   private Ellipsoid() {}
 
   /** Returns the Earth-centred, Earth-fixed x, y and z of a point on the ellipsoid, in metres. */
   public static double[] ecef(double latDegrees, double lngDegrees) {
-    double[] place = new double[3];
-    put(latDegrees, lngDegrees, place, 0);
-    return place;
+    double[] point = new double[3];
+    put(latDegrees, lngDegrees, point, 0);
+    return point;
   }
 
   /** Writes the three {@link #ecef} coordinates into an array, starting at {@code offset}. */
   public static void put(double latDegrees, double lngDegrees, double[] into, int offset) {
-    Vec place = inSpace(Vec.ofDegrees(latDegrees, lngDegrees));
-    into[offset] = place.x();
-    into[offset + 1] = place.y();
-    into[offset + 2] = place.z();
+    Vec point = toEcef(Vec.ofDegrees(latDegrees, lngDegrees));
+    into[offset] = point.x();
+    into[offset + 1] = point.y();
+    into[offset + 2] = point.z();
   }
 
   /**
    * Returns the point of the ellipsoid that has the given outward normal, in Earth-centred metres.
    */
-  static Vec inSpace(Vec normal) {
+  static Vec toEcef(Vec normal) {
     double radius = EQUATOR_M / w(normal.z());
     return new Vec(
         radius * normal.x(), radius * normal.y(), radius * (1 - ECCENTRICITY_SQUARED) * normal.z());
@@ -66,8 +66,8 @@ public final class Ellipsoid {
   /**
    * Returns the outward normal at an Earth-centred point. It is exact for points on the ellipsoid.
    */
-  static Vec normal(Vec place) {
-    return new Vec(place.x(), place.y(), place.z() / (1 - ECCENTRICITY_SQUARED)).unit();
+  static Vec normal(Vec point) {
+    return new Vec(point.x(), point.y(), point.z() / (1 - ECCENTRICITY_SQUARED)).unit();
   }
 
   /** Returns the length in metres of one degree of latitude at the given latitude. */
@@ -96,6 +96,6 @@ public final class Ellipsoid {
     double cosHalf = Math.cos(angle / 2);
     // 1/c − 1 loses precision for small angles, so use the equivalent sin²/(c(1+c)).
     double sinHalf = Math.sin(angle / 2);
-    return 1.02 * CURVATURE_MOST * sinHalf * sinHalf / (cosHalf * (1 + cosHalf));
+    return 1.02 * CURVATURE_MAX * sinHalf * sinHalf / (cosHalf * (1 + cosHalf));
   }
 }

@@ -30,7 +30,7 @@ public final class FlightPath {
    * strictly increasing.
    */
   public FlightPath(List<PathPoint> points, Datum datum) {
-    ValueChecks.of(fault(points, datum));
+    ValueChecks.requireValid(validate(points, datum));
     this.points = List.copyOf(points);
     this.datum = datum;
     this.course = Course.along(this.points, datum);
@@ -38,10 +38,10 @@ public final class FlightPath {
 
   /** Returns the reason why the points are not a valid path, or empty if they are. */
   public static Optional<String> check(List<PathPoint> points, Datum datum) {
-    return fault(points, datum).map(Sentence::toString);
+    return validate(points, datum).map(Sentence::toString);
   }
 
-  private static Optional<Sentence> fault(List<PathPoint> points, Datum datum) {
+  private static Optional<Sentence> validate(List<PathPoint> points, Datum datum) {
     if (points.size() < 2 || points.size() > POINTS_MAX) {
       return Optional.of(Sentence.of("shape.path-points", POINTS_MAX, points.size()));
     }
@@ -61,11 +61,11 @@ public final class FlightPath {
       if (i == 0) {
         continue;
       }
-      PathPoint before = points.get(i - 1);
-      if (before.timeUs() >= point.timeUs()) {
+      PathPoint previous = points.get(i - 1);
+      if (previous.timeUs() >= point.timeUs()) {
         return Optional.of(Sentence.of("shape.path-order", i + 1));
       }
-      long legMm = before.position().distanceMm(point.position());
+      long legMm = previous.position().distanceMm(point.position());
       lengthMm += legMm;
       if (legMm > LEG_MAX_MM || lengthMm > LENGTH_MAX_MM) {
         return Optional.of(Sentence.of("shape.path-length", i + 1));

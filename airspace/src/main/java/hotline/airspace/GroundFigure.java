@@ -34,7 +34,7 @@ final class GroundFigure {
 
     /** Segments that do not cross are nearest at an end of one of them; see {@link Nearest}. */
     boolean isWithin(double limitM, Segment other) {
-      if ((middle.chord(other.middle) - reach - other.reach) * Ellipsoid.RADIUS_LEAST_M > limitM) {
+      if ((middle.chord(other.middle) - reach - other.reach) * Ellipsoid.RADIUS_MIN_M > limitM) {
         return false;
       }
       if (isPoint()) {
@@ -53,8 +53,8 @@ final class GroundFigure {
     }
 
     private boolean hasEndWithin(double limitM, Edge edge) {
-      return edge.within(limitM, fromVec, from.latDegrees(), from.lngDegrees())
-          || (!isPoint() && edge.within(limitM, toVec, to.latDegrees(), to.lngDegrees()));
+      return edge.isWithin(limitM, fromVec, from.latDegrees(), from.lngDegrees())
+          || (!isPoint() && edge.isWithin(limitM, toVec, to.latDegrees(), to.lngDegrees()));
     }
   }
 
@@ -87,7 +87,7 @@ final class GroundFigure {
   private static GroundFigure inside(Ring ring) {
     List<Segment> sides = new ArrayList<>();
     for (int side = 0; side < ring.size(); side++) {
-      int next = ring.after(side);
+      int next = ring.nextIndex(side);
       sides.add(
           Segment.between(
               ring.position(side), ring.vertex(side), ring.position(next), ring.vertex(next)));
@@ -120,7 +120,7 @@ final class GroundFigure {
   boolean meets(GroundFigure other) {
     double limitM = Math.max(Edge.TOUCH_M, marginM + other.marginM);
     double apart = middle.angle(other.middle) - capRadians - other.capRadians;
-    if (apart * Ellipsoid.RADIUS_LEAST_M > limitM) {
+    if (apart * Ellipsoid.RADIUS_MIN_M > limitM) {
       return false;
     }
     // If the chains are apart, an outline holds either all of the other chain or nothing of it.

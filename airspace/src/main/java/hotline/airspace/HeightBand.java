@@ -18,7 +18,7 @@ public record HeightBand(Datum datum, long floor, long ceiling) {
 
   /** Rejects an empty band, and heights outside the datum's range. */
   public HeightBand {
-    ValueChecks.of(check(datum, floor, ceiling));
+    ValueChecks.requireValid(check(datum, floor, ceiling));
   }
 
   /** Returns the reason why the values are not a valid band, or empty if they are. */

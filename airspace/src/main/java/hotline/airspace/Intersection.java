@@ -21,21 +21,21 @@ final class Intersection {
 
   static boolean contains(Footprint footprint, Position position) {
     return switch (footprint) {
-      case Circle circle -> within(circle.centre(), position, circle.radiusM() + Edge.TOUCH_M);
+      case Circle circle -> isWithin(circle.centre(), position, circle.radiusM() + Edge.TOUCH_M);
       case Outline outline -> reaches(outline.ring(), position, Edge.TOUCH_M);
     };
   }
 
   private static boolean circles(Circle a, Circle b) {
-    return within(a.centre(), b.centre(), a.radiusM() + b.radiusM() + Edge.TOUCH_M);
+    return isWithin(a.centre(), b.centre(), a.radiusM() + b.radiusM() + Edge.TOUCH_M);
   }
 
-  private static boolean within(Position a, Position b, double limitM) {
+  private static boolean isWithin(Position a, Position b, double limitM) {
     double angle = Vec.of(a).angle(Vec.of(b));
-    if (angle * Ellipsoid.RADIUS_LEAST_M > limitM) {
+    if (angle * Ellipsoid.RADIUS_MIN_M > limitM) {
       return false;
     }
-    return angle * Ellipsoid.RADIUS_MOST_M <= limitM || Separation.distanceM(a, b) <= limitM;
+    return angle * Ellipsoid.RADIUS_MAX_M <= limitM || Separation.distanceM(a, b) <= limitM;
   }
 
   private static boolean circleAndOutline(Circle circle, Outline outline) {
@@ -44,20 +44,20 @@ final class Intersection {
 
   /** Returns whether the ring or its interior is within {@code limitM} of {@code position}. */
   private static boolean reaches(Ring ring, Position position, double limitM) {
-    Vec place = Vec.of(position);
-    double apart = place.angle(ring.middle()) - ring.capRadians();
-    if (apart * Ellipsoid.RADIUS_LEAST_M > limitM) {
+    Vec point = Vec.of(position);
+    double gapRadians = point.angle(ring.middle()) - ring.capRadians();
+    if (gapRadians * Ellipsoid.RADIUS_MIN_M > limitM) {
       return false;
     }
     Sides sides = new Sides(ring);
-    return sides.anyWithin(limitM, place, position) || sides.enclose(place);
+    return sides.anyWithin(limitM, point, position) || sides.enclose(point);
   }
 
   private static boolean outlines(Outline a, Outline b) {
     Ring ringA = a.ring();
     Ring ringB = b.ring();
-    double apart = ringA.middle().angle(ringB.middle()) - ringA.capRadians() - ringB.capRadians();
-    if (apart * Ellipsoid.RADIUS_LEAST_M > Edge.TOUCH_M) {
+    double gapRadians = ringA.middle().angle(ringB.middle()) - ringA.capRadians() - ringB.capRadians();
+    if (gapRadians * Ellipsoid.RADIUS_MIN_M > Edge.TOUCH_M) {
       return false;
     }
     Sides sidesA = new Sides(ringA);

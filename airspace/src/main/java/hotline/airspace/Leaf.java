@@ -41,22 +41,22 @@ final class Leaf extends Shelf.Node {
   }
 
   private void insert(Shelf.Item item, Shelf.Mark mark) {
-    int at = search(mark);
-    move(this, at, this, at + 1, count - at);
-    middles[at] = item.middle();
-    numbers[at] = item.number();
-    boxes.set(at, item);
+    int index = search(mark);
+    move(this, index, this, index + 1, count - index);
+    middles[index] = item.middle();
+    numbers[index] = item.number();
+    boxes.set(index, item);
     count++;
   }
 
   @Override
   boolean remove(Shelf.Item item) {
     Shelf.Mark mark = Shelf.Mark.of(item, lengthBits);
-    int at = search(mark);
-    if (at == count || compare(mark, at) != 0) {
+    int index = search(mark);
+    if (index == count || compare(mark, index) != 0) {
       return false;
     }
-    move(this, at + 1, this, at, count - at - 1);
+    move(this, index + 1, this, index, count - index - 1);
     count--;
     return true;
   }
@@ -70,7 +70,7 @@ final class Leaf extends Shelf.Node {
   @Override
   void collect(Probe probe, VolumeIndex.Hits hits) {
     for (int i = 0; i < count; i++) {
-      if (boxes.mayHold(i, probe)) {
+      if (boxes.mayMatch(i, probe)) {
         hits.add(numbers[i]);
       }
     }
@@ -82,8 +82,8 @@ final class Leaf extends Shelf.Node {
   }
 
   @Override
-  void measure(Boxes into, int at) {
-    into.enclose(at, boxes, count);
+  void writeBounds(Boxes into, int index) {
+    into.enclose(index, boxes, count);
   }
 
   /** Returns the index of the first item that does not sort before {@code mark}. */
@@ -101,13 +101,13 @@ final class Leaf extends Shelf.Node {
     return low;
   }
 
-  private int compare(Shelf.Mark mark, int at) {
-    return mark.compare(middles[at], boxes.startUs(at) >> lengthBits, numbers[at]);
+  private int compare(Shelf.Mark mark, int index) {
+    return mark.compare(middles[index], boxes.startUs(index) >> lengthBits, numbers[index]);
   }
 
-  private static void move(Leaf from, int at, Leaf to, int place, int length) {
-    Boxes.move(from.boxes, at, to.boxes, place, length);
-    System.arraycopy(from.middles, at, to.middles, place, length);
-    System.arraycopy(from.numbers, at, to.numbers, place, length);
+  private static void move(Leaf from, int index, Leaf to, int targetIndex, int length) {
+    Boxes.move(from.boxes, index, to.boxes, targetIndex, length);
+    System.arraycopy(from.middles, index, to.middles, targetIndex, length);
+    System.arraycopy(from.numbers, index, to.numbers, targetIndex, length);
   }
 }

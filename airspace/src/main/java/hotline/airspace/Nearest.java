@@ -17,7 +17,7 @@ final class Nearest {
   private record Candidate(double atLeastM, Position place, Edge edge) {}
 
   private final List<Candidate> candidates = new ArrayList<>();
-  private double atMostM = Double.MAX_VALUE;
+  private double upperBoundM = Double.MAX_VALUE;
 
   private Nearest() {}
 
@@ -45,27 +45,27 @@ final class Nearest {
   private void consider(Position place, Vec vec, Sides sides) {
     Ring ring = sides.ring();
     for (int side = 0; side < ring.size(); side++) {
-      if (ring.chordAtLeast(side, vec) * Ellipsoid.RADIUS_LEAST_M > atMostM) {
+      if (ring.chordAtLeast(side, vec) * Ellipsoid.RADIUS_MIN_M > upperBoundM) {
         continue;
       }
       Edge edge = sides.edge(side);
       double angle = edge.arcAngle(vec);
-      double atLeastM = (angle - edge.sway()) * Ellipsoid.RADIUS_LEAST_M;
-      if (atLeastM <= atMostM) {
+      double atLeastM = (angle - edge.sway()) * Ellipsoid.RADIUS_MIN_M;
+      if (atLeastM <= upperBoundM) {
         candidates.add(new Candidate(atLeastM, place, edge));
-        atMostM = Math.min(atMostM, (angle + edge.sway()) * Ellipsoid.RADIUS_MOST_M);
+        upperBoundM = Math.min(upperBoundM, (angle + edge.sway()) * Ellipsoid.RADIUS_MAX_M);
       }
     }
   }
 
   private double exactM() {
-    double leastM = Double.MAX_VALUE;
+    double minM = Double.MAX_VALUE;
     for (Candidate candidate : candidates) {
-      if (candidate.atLeastM <= Math.min(leastM, atMostM)) {
+      if (candidate.atLeastM <= Math.min(minM, upperBoundM)) {
         Position place = candidate.place;
-        leastM = Math.min(leastM, candidate.edge.distanceM(place.latDegrees(), place.lngDegrees()));
+        minM = Math.min(minM, candidate.edge.distanceM(place.latDegrees(), place.lngDegrees()));
       }
     }
-    return leastM;
+    return minM;
   }
 }

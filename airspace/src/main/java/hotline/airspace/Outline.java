@@ -30,10 +30,10 @@ public final class Outline implements Footprint {
 
   /** Creates an outline from vertices that pass {@link #check}. */
   public Outline(List<Position> vertices) {
-    ValueChecks.of(checkCount(vertices));
+    ValueChecks.requireValid(checkCount(vertices));
     this.vertices = List.copyOf(vertices);
     this.ring = Ring.of(this.vertices);
-    ValueChecks.of(ring.check());
+    ValueChecks.requireValid(ring.check());
   }
 
   /**

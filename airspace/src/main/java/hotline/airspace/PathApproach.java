@@ -34,8 +34,8 @@ final class PathApproach {
   private final double verticalFeet;
   private final double marginFeet;
 
-  private double least = Double.MAX_VALUE;
-  private long leastUs;
+  private double bestRatio = Double.MAX_VALUE;
+  private long bestTimeUs;
 
   private PathApproach(FlightPath a, FlightPath b, Minima minima) {
     this.a = a.course();
@@ -77,15 +77,15 @@ final class PathApproach {
   }
 
   private void compare(int pieceA, int pieceB, long fromUs, long toUs) {
-    Vec fromA = a.placeAt(pieceA, fromUs);
-    Vec fromB = b.placeAt(pieceB, fromUs);
-    Vec toA = a.placeAt(pieceA, toUs);
-    Vec toB = b.placeAt(pieceB, toUs);
+    Vec fromA = a.positionAt(pieceA, fromUs);
+    Vec fromB = b.positionAt(pieceB, fromUs);
+    Vec toA = a.positionAt(pieceA, toUs);
+    Vec toB = b.positionAt(pieceB, toUs);
     Vec start = fromA.minus(fromB);
     Vec change = toA.minus(toB).minus(start);
     double startM = start.norm();
     // The projection shortens a distance this small by less than 0.1 %.
-    if (0.999 * (startM - change.norm()) / horizontalM > least) {
+    if (0.999 * (startM - change.norm()) / horizontalM > bestRatio) {
       return;
     }
     if (startM < NEAR_M) {
@@ -99,16 +99,16 @@ final class PathApproach {
   }
 
   private ClosestApproach describe(boolean datumsDiffer) {
-    PathPoint atA = a.at(leastUs);
-    PathPoint atB = b.at(leastUs);
+    PathPoint atA = a.at(bestTimeUs);
+    PathPoint atB = b.at(bestTimeUs);
     double apartM = Separation.distanceM(atA.position(), atB.position());
     double apartFeet =
         Math.abs(
-                a.heightFeetAt(a.pieceAt(leastUs), leastUs)
-                    - b.heightFeetAt(b.pieceAt(leastUs), leastUs))
+                a.heightFeetAt(a.pieceAt(bestTimeUs), bestTimeUs)
+                    - b.heightFeetAt(b.pieceAt(bestTimeUs), bestTimeUs))
             - marginFeet;
     return new ClosestApproach(
-        leastUs,
+        bestTimeUs,
         (long) Math.floor(1000 * apartM + ROUNDING),
         (long) Math.floor(Math.max(0, apartFeet) + ROUNDING),
         atA.position(),
@@ -143,43 +143,43 @@ final class PathApproach {
     }
 
     void search() {
-      attempt(0);
-      attempt(1);
-      attempt(-closing / speed);
-      attempt(-climb / climbChange);
-      crossings(climb - margin, climbChange);
-      crossings(-climb - margin, -climbChange);
+      evaluate(0);
+      evaluate(1);
+      evaluate(-closing / speed);
+      evaluate(-climb / climbChange);
+      evaluateCrossings(climb - margin, climbChange);
+      evaluateCrossings(-climb - margin, -climbChange);
     }
 
     /** Evaluates the times t at which far + 2 closing t + speed t² = (at + rate t)². */
-    private void crossings(double at, double rate) {
+    private void evaluateCrossings(double at, double rate) {
       double square = speed - rate * rate;
       double half = closing - at * rate;
       double constant = far - at * at;
       double root = Math.sqrt(half * half - square * constant);
       // Use both forms of the quadratic formula, so that neither root suffers from cancellation.
       double sum = half >= 0 ? -half - root : -half + root;
-      attempt(sum / square);
-      attempt(constant / sum);
+      evaluate(sum / square);
+      evaluate(constant / sum);
     }
 
     /**
      * Evaluates a candidate time and records it if it is the best so far. A nonexistent solution is
      * NaN or infinite, and fails the range check.
      */
-    private void attempt(double part) {
-      if (!(part >= 0 && part <= 1)) {
+    private void evaluate(double fraction) {
+      if (!(fraction >= 0 && fraction <= 1)) {
         return;
       }
-      double apart = Math.sqrt(Math.max(0, far + part * (2 * closing + part * speed)));
-      double over =
-          (Math.abs(climb * verticalFeet + climbChange * verticalFeet * part) - marginFeet)
+      double horizontalRatio = Math.sqrt(Math.max(0, far + fraction * (2 * closing + fraction * speed)));
+      double verticalRatio =
+          (Math.abs(climb * verticalFeet + climbChange * verticalFeet * fraction) - marginFeet)
               / verticalFeet;
-      double value = Math.max(apart, over);
-      long timeUs = fromUs + Math.round(part * lengthUs);
-      if (value < least || (value == least && timeUs < leastUs)) {
-        least = value;
-        leastUs = timeUs;
+      double value = Math.max(horizontalRatio, verticalRatio);
+      long timeUs = fromUs + Math.round(fraction * lengthUs);
+      if (value < bestRatio || (value == bestRatio && timeUs < bestTimeUs)) {
+        bestRatio = value;
+        bestTimeUs = timeUs;
       }
     }
   }

@@ -19,7 +19,7 @@ final class Probe {
     this.below = query.heights().ceilingAs(datum, datumMarginFeet);
   }
 
-  boolean reaches(float[] boxes, int at) {
-    return space.reaches(boxes, at);
+  boolean reaches(float[] boxes, int offset) {
+    return space.intersects(boxes, offset);
   }
 }

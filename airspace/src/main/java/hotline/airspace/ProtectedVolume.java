@@ -91,11 +91,11 @@ public final class ProtectedVolume {
     if (!minima.equals(other.minima)) {
       throw new IllegalArgumentException("both volumes must be protected by the same minima");
     }
-    for (Part mine : parts) {
-      for (Part theirs : other.parts) {
-        if (mine.meetsInTime(theirs, 0)
-            && mine.meetsVertically(theirs, 0)
-            && mine.meetsHorizontally(theirs)) {
+    for (Part part : parts) {
+      for (Part otherPart : other.parts) {
+        if (part.meetsInTime(otherPart, 0)
+            && part.meetsVertically(otherPart, 0)
+            && part.meetsHorizontally(otherPart)) {
           return true;
         }
       }
@@ -204,7 +204,7 @@ public final class ProtectedVolume {
 
     /** Returns a distance from {@link #centre} that no point of this part exceeds. */
     public long radiusMm() {
-      double metres = figure.capRadians() * Ellipsoid.RADIUS_MOST_M + figure.marginM();
+      double metres = figure.capRadians() * Ellipsoid.RADIUS_MAX_M + figure.marginM();
       return (long) Math.ceil(1000 * metres) + Footprint.ERROR_BOUND_MM;
     }
 

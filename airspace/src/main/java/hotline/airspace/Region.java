@@ -12,16 +12,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Adapts a union of figures to S2's covering algorithm, on the sphere of normals. Every
- * approximation errs outward. Sides are bisected until their sway is below {@link #SWAY_ENOUGH}.
+ * approximation errs outward. Sides are bisected until their sway is below {@link #SWAY_TOLERANCE}.
  * Each is then treated as an arc widened by its sway and by at least {@link #PAD}, which absorbs
  * the rounding error of S2's squared chord lengths (at most 0.2 m).
  */
 final class Region implements S2Region {
   /** One metre, in radians. */
-  private static final double PAD = 1 / Ellipsoid.RADIUS_LEAST_M;
+  private static final double PAD = 1 / Ellipsoid.RADIUS_MIN_M;
 
   /** The sway at which bisection stops: ten metres in radians, far smaller than the finest cell. */
-  private static final double SWAY_ENOUGH = 10 / Ellipsoid.RADIUS_LEAST_M;
+  private static final double SWAY_TOLERANCE = 10 / Ellipsoid.RADIUS_MIN_M;
 
   private final List<Shape> shapes;
 
@@ -99,8 +99,8 @@ final class Region implements S2Region {
 
     Disc(GroundFigure figure) {
       middle = point(figure.middle());
-      inner = figure.marginM() / Ellipsoid.RADIUS_MOST_M - PAD;
-      outer = figure.marginM() / Ellipsoid.RADIUS_LEAST_M + PAD;
+      inner = figure.marginM() / Ellipsoid.RADIUS_MAX_M - PAD;
+      outer = figure.marginM() / Ellipsoid.RADIUS_MIN_M + PAD;
     }
 
     @Override
@@ -134,16 +134,16 @@ final class Region implements S2Region {
       this.figure = figure;
       Ring ring = figure.ring();
       sides = ring == null ? null : new Sides(ring);
-      pad = PAD + figure.marginM() / Ellipsoid.RADIUS_LEAST_M;
-      edges.forEach(this::cut);
+      pad = PAD + figure.marginM() / Ellipsoid.RADIUS_MIN_M;
+      edges.forEach(this::subdivide);
     }
 
-    private void cut(Edge edge) {
-      if (edge.sway() <= SWAY_ENOUGH) {
+    private void subdivide(Edge edge) {
+      if (edge.sway() <= SWAY_TOLERANCE) {
         pieces.add(edge);
       } else {
-        cut(edge.first());
-        cut(edge.second());
+        subdivide(edge.first());
+        subdivide(edge.second());
       }
     }
 
@@ -173,13 +173,13 @@ final class Region implements S2Region {
 
     private boolean borderMayIntersect(S2Cell cell) {
       Vec centre = vec(cell.getCenter());
-      double far = 0;
+      double cellRadius = 0;
       for (int i = 0; i < 4; i++) {
-        far = Math.max(far, centre.chord(vec(cell.getVertex(i))));
+        cellRadius = Math.max(cellRadius, centre.chord(vec(cell.getVertex(i))));
       }
       for (Edge piece : pieces) {
         // Test the bounding balls first. This is safe because a chord is never longer than its arc.
-        if (piece.middle().chord(centre) - piece.reach() - far <= pad
+        if (piece.middle().chord(centre) - piece.reach() - cellRadius <= pad
             && cell.getDistanceToEdge(point(piece.from()), point(piece.to())).toAngle().radians()
                 <= piece.sway() + pad) {
           return true;

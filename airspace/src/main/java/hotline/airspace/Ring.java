@@ -10,7 +10,7 @@ import java.util.Optional;
  */
 final class Ring {
   /** {@link Outline#REACH_MAX_M} as an angle, converted conservatively. */
-  private static final double REACH_MAX = Outline.REACH_MAX_M / Ellipsoid.RADIUS_MOST_M;
+  private static final double REACH_MAX = Outline.REACH_MAX_M / Ellipsoid.RADIUS_MAX_M;
 
   private final List<Position> vertices;
   private final Vec[] vecs;
@@ -78,12 +78,12 @@ final class Ring {
   }
 
   private boolean turnsBack(Sides sides, int side, int next) {
-    return isOn(sides.edge(side), after(next)) || isOn(sides.edge(next), side);
+    return isOn(sides.edge(side), nextIndex(next)) || isOn(sides.edge(next), side);
   }
 
   private boolean isOn(Edge edge, int vertex) {
     Position at = vertices.get(vertex);
-    return edge.within(Edge.TOUCH_M, vecs[vertex], at.latDegrees(), at.lngDegrees());
+    return edge.isWithin(Edge.TOUCH_M, vecs[vertex], at.latDegrees(), at.lngDegrees());
   }
 
   /** Returns the number of vertices, which equals the number of sides. */
@@ -99,13 +99,13 @@ final class Ring {
     return vecs[vertex];
   }
 
-  int after(int vertex) {
+  int nextIndex(int vertex) {
     return vertex + 1 == vecs.length ? 0 : vertex + 1;
   }
 
   /** Returns a new edge for the side that starts at the vertex with the same index. */
   Edge edge(int side) {
-    int next = after(side);
+    int next = nextIndex(side);
     return Edge.between(vertices.get(side), vecs[side], vertices.get(next), vecs[next]);
   }
 

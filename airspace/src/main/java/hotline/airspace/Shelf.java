@@ -24,7 +24,7 @@ final class Shelf {
    * The number of spatial bits that are less significant than the lowest time bit. A range of the
    * curve that spans one time slot then covers about eight by eight cells, as a typical query does.
    */
-  private static final int PLACE_BITS = 6;
+  private static final int SPATIAL_BITS = 6;
 
   private final int lengthBits;
   private @Nullable Node root;
@@ -70,7 +70,7 @@ final class Shelf {
     int compare(int otherMiddle, long otherSlot, int otherNumber) {
       // Whichever coordinate differs in the higher bit decides, as if the bits were interleaved.
       long middles = middle ^ otherMiddle;
-      long slots = (slot ^ otherSlot) << PLACE_BITS;
+      long slots = (slot ^ otherSlot) << SPATIAL_BITS;
       if (middles < slots && middles < (middles ^ slots)) {
         return Long.compare(slot, otherSlot);
       }
@@ -106,6 +106,6 @@ final class Shelf {
     abstract Mark mark();
 
     /** Writes the bounding box of all items into the given slot. */
-    abstract void measure(Boxes into, int at);
+    abstract void writeBounds(Boxes into, int index);
   }
 }

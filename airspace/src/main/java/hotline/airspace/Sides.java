@@ -17,7 +17,7 @@ final class Sides {
    * The sway (6 µm, in radians) below which an edge is not bisected to find which side a point is
    * on.
    */
-  private static final double SWAY_LEAST = 1e-12;
+  private static final double SWAY_MIN = 1e-12;
 
   private final Ring ring;
   private final @Nullable Edge[] edges;
@@ -43,7 +43,7 @@ final class Sides {
   /** Returns whether a side comes within {@link Edge#TOUCH_M} of a side of another ring. */
   boolean touch(int side, Sides other, int otherSide) {
     double chord = ring.chordAtLeast(side, other.ring, otherSide);
-    return chord * Ellipsoid.RADIUS_LEAST_M <= Edge.TOUCH_M
+    return chord * Ellipsoid.RADIUS_MIN_M <= Edge.TOUCH_M
         && edge(side).touches(other.edge(otherSide));
   }
 
@@ -51,11 +51,11 @@ final class Sides {
    * Returns whether any side comes within {@code limitM} metres of a point, given both as a vector
    * and as a position.
    */
-  boolean anyWithin(double limitM, Vec place, Position position) {
+  boolean anyWithin(double limitM, Vec point, Position position) {
     for (int side = 0; side < ring.size(); side++) {
-      double chord = ring.chordAtLeast(side, place);
-      if (chord * Ellipsoid.RADIUS_LEAST_M <= limitM
-          && edge(side).within(limitM, place, position.latDegrees(), position.lngDegrees())) {
+      double chord = ring.chordAtLeast(side, point);
+      if (chord * Ellipsoid.RADIUS_MIN_M <= limitM
+          && edge(side).isWithin(limitM, point, position.latDegrees(), position.lngDegrees())) {
         return true;
       }
     }
@@ -63,22 +63,22 @@ final class Sides {
   }
 
   /**
-   * Returns whether {@code place} is inside the ring. The result is unreliable for a point within
+   * Returns whether {@code point} is inside the ring. The result is unreliable for a point within
    * rounding error of the border, so callers must test the distance to the border separately.
    */
-  boolean enclose(Vec place) {
-    if (place.dot(ring.middle()) < COS_FAR) {
+  boolean enclose(Vec point) {
+    if (point.dot(ring.middle()) < COS_FAR) {
       return false;
     }
     Plane plane = new Plane(ring.middle());
-    double x = plane.x(place);
-    double y = plane.y(place);
+    double x = plane.x(point);
+    double y = plane.y(point);
     boolean inside = false;
     for (int side = 0; side < ring.size(); side++) {
-      if (ring.chordAtLeast(side, place) > 0) {
-        inside ^= plane.rayCrosses(x, y, ring.vertex(side), ring.vertex(ring.after(side)));
+      if (ring.chordAtLeast(side, point) > 0) {
+        inside ^= plane.rayCrosses(x, y, ring.vertex(side), ring.vertex(ring.nextIndex(side)));
       } else {
-        inside ^= rayCrosses(plane, x, y, edge(side), place);
+        inside ^= rayCrosses(plane, x, y, edge(side), point);
       }
     }
     return inside;
@@ -89,10 +89,10 @@ final class Sides {
    * bisected until the point is farther from each arc than that arc's sway, so that the arcs give
    * the same result as the geodesic.
    */
-  private static boolean rayCrosses(Plane plane, double x, double y, Edge edge, Vec place) {
-    if (edge.sway() > SWAY_LEAST && edge.arcAngle(place) <= edge.sway()) {
-      return rayCrosses(plane, x, y, edge.first(), place)
-          ^ rayCrosses(plane, x, y, edge.second(), place);
+  private static boolean rayCrosses(Plane plane, double x, double y, Edge edge, Vec point) {
+    if (edge.sway() > SWAY_MIN && edge.arcAngle(point) <= edge.sway()) {
+      return rayCrosses(plane, x, y, edge.first(), point)
+          ^ rayCrosses(plane, x, y, edge.second(), point);
     }
     return plane.rayCrosses(x, y, edge.from(), edge.to());
   }
@@ -113,12 +113,12 @@ final class Sides {
       north = origin.cross(east);
     }
 
-    double x(Vec place) {
-      return place.dot(east) / place.dot(origin);
+    double x(Vec point) {
+      return point.dot(east) / point.dot(origin);
     }
 
-    double y(Vec place) {
-      return place.dot(north) / place.dot(origin);
+    double y(Vec point) {
+      return point.dot(north) / point.dot(origin);
     }
 
     /**

@@ -32,22 +32,22 @@ final class Space {
     for (int i = 0; i < cells.count(); i++) {
       S2Point centre = new S2CellId(cells.id(i)).toPoint();
       double reach = Math.scalb(HALF_DIAGONAL, -CellIds.level(cells.id(i)));
-      int place = Boxes.SPACE * (1 + i);
+      int cellOffset = Boxes.SPACE * (1 + i);
       for (int k = 0; k < HALF; k++) {
-        float least = Math.nextDown((float) (centre.get(k) - reach));
-        float most = Math.nextUp((float) (centre.get(k) + reach));
-        bounds[place + k] = least;
-        bounds[place + HALF + k] = most;
-        bounds[k] = Math.min(bounds[k], least);
-        bounds[HALF + k] = Math.max(bounds[HALF + k], most);
+        float min = Math.nextDown((float) (centre.get(k) - reach));
+        float max = Math.nextUp((float) (centre.get(k) + reach));
+        bounds[cellOffset + k] = min;
+        bounds[cellOffset + HALF + k] = max;
+        bounds[k] = Math.min(bounds[k], min);
+        bounds[HALF + k] = Math.max(bounds[HALF + k], max);
       }
     }
     return new Space(bounds);
   }
 
   /** Copies the box around all cells. */
-  void copyTo(float[] space, int at) {
-    System.arraycopy(bounds, 0, space, at, Boxes.SPACE);
+  void copyTo(float[] space, int offset) {
+    System.arraycopy(bounds, 0, space, offset, Boxes.SPACE);
   }
 
   /** Returns the position along the Hilbert curve of the cell at the centre of the overall box. */
@@ -63,24 +63,24 @@ final class Space {
   }
 
   /** Returns whether the given box intersects the box of any cell. */
-  boolean reaches(float[] space, int at) {
-    if (!overlap(0, space, at)) {
+  boolean intersects(float[] space, int offset) {
+    if (!overlap(0, space, offset)) {
       return false;
     }
-    for (int place = Boxes.SPACE; place < bounds.length; place += Boxes.SPACE) {
-      if (overlap(place, space, at)) {
+    for (int cellOffset = Boxes.SPACE; cellOffset < bounds.length; cellOffset += Boxes.SPACE) {
+      if (overlap(cellOffset, space, offset)) {
         return true;
       }
     }
     return false;
   }
 
-  private boolean overlap(int place, float[] space, int at) {
-    return bounds[place] <= space[at + 3]
-        && bounds[place + 3] >= space[at]
-        && bounds[place + 1] <= space[at + 4]
-        && bounds[place + 4] >= space[at + 1]
-        && bounds[place + 2] <= space[at + 5]
-        && bounds[place + 5] >= space[at + 2];
+  private boolean overlap(int cellOffset, float[] space, int offset) {
+    return bounds[cellOffset] <= space[offset + 3]
+        && bounds[cellOffset + 3] >= space[offset]
+        && bounds[cellOffset + 1] <= space[offset + 4]
+        && bounds[cellOffset + 4] >= space[offset + 1]
+        && bounds[cellOffset + 2] <= space[offset + 5]
+        && bounds[cellOffset + 5] >= space[offset + 2];
   }
 }

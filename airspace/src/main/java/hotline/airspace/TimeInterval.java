@@ -16,7 +16,7 @@ public record TimeInterval(long startUs, long endUs) {
 
   /** Rejects an empty interval, and one outside the years 1970 to 9999. */
   public TimeInterval {
-    ValueChecks.of(check(startUs, endUs));
+    ValueChecks.requireValid(check(startUs, endUs));
   }
 
   /** Returns the reason why the times are not a valid interval, or empty if they are. */

@@ -30,16 +30,16 @@ final class UncoveredPlaceSearch {
     this.region = new Region(footprint);
   }
 
-  boolean isSeen() {
+  boolean findsUncoveredPoint() {
     for (int face = 0; face < 6; face++) {
-      if (isSeenIn(S2CellId.fromFace(face))) {
+      if (findsUncoveredPointIn(S2CellId.fromFace(face))) {
         return true;
       }
     }
     return false;
   }
 
-  private boolean isSeenIn(S2CellId id) {
+  private boolean findsUncoveredPointIn(S2CellId id) {
     if (cells.containsId(id.id()) || visits++ >= VISITS_MAX) {
       return false;
     }
@@ -53,7 +53,7 @@ final class UncoveredPlaceSearch {
       return false;
     }
     for (int child = 0; child < 4; child++) {
-      if (isSeenIn(id.child(child))) {
+      if (findsUncoveredPointIn(id.child(child))) {
         return true;
       }
     }

@@ -8,7 +8,7 @@ import java.util.Optional;
 final class ValueChecks {
   private ValueChecks() {}
 
-  static void of(Optional<? extends CharSequence> fault) {
+  static void requireValid(Optional<? extends CharSequence> fault) {
     if (fault.isPresent()) {
       throw new BadInput(Sentence.from(fault.get()));
     }

@@ -103,7 +103,7 @@ public final class VolumeIndex<K extends Comparable<? super K>> {
     Entry<K> entry = new Entry<>(key, extents);
     for (int i = 0; i < entry.numbers.length; i++) {
       Extent extent = entry.extents.get(i);
-      entry.numbers[i] = number(entry, extent.cells());
+      entry.numbers[i] = allocateNumber(entry, extent.cells());
       shelf(extent).add(item(extent, entry.numbers[i]));
     }
     entries.put(key, entry);
@@ -134,8 +134,8 @@ public final class VolumeIndex<K extends Comparable<? super K>> {
     List<K> keys = new ArrayList<>();
     for (int i = 0; i < hits.count; i++) {
       int number = hits.numbers[i];
-      if (there(cells[number]).meets(query.cells())) {
-        keys.add(there(owners.get(number)).key);
+      if (requirePresent(cells[number]).meets(query.cells())) {
+        keys.add(requirePresent(owners.get(number)).key);
       }
     }
     return distinct(keys);
@@ -149,8 +149,8 @@ public final class VolumeIndex<K extends Comparable<? super K>> {
     Hits hits = hits(query, datumMarginFeet);
     for (int i = 0; i < hits.count; i++) {
       int number = hits.numbers[i];
-      K key = there(owners.get(number)).key;
-      if (isWanted.test(key) && there(cells[number]).meets(query.cells())) {
+      K key = requirePresent(owners.get(number)).key;
+      if (isWanted.test(key) && requirePresent(cells[number]).meets(query.cells())) {
         return Optional.of(key);
       }
     }
@@ -164,7 +164,7 @@ public final class VolumeIndex<K extends Comparable<? super K>> {
     for (Datum datum : Datum.values()) {
       Probe probe = new Probe(query, space, datum, datumMarginFeet);
       for (int length = 0; length < LENGTH_BITS.length; length++) {
-        Shelf shelf = shelves[place(datum, length)];
+        Shelf shelf = shelves[shelfIndex(datum, length)];
         if (shelf != null) {
           shelf.collect(probe, hits);
         }
@@ -185,14 +185,14 @@ public final class VolumeIndex<K extends Comparable<? super K>> {
     return distinct;
   }
 
-  private static <T> T there(@Nullable T part) {
+  private static <T> T requirePresent(@Nullable T part) {
     if (part == null) {
       throw new IllegalStateException("a shelf holds an extent of a removed key");
     }
     return part;
   }
 
-  private int number(Entry<K> entry, Cells itsCells) {
+  private int allocateNumber(Entry<K> entry, Cells extentCells) {
     int number = freeCount > 0 ? free[--freeCount] : owners.size();
     if (number < owners.size()) {
       owners.set(number, entry);
@@ -202,7 +202,7 @@ public final class VolumeIndex<K extends Comparable<? super K>> {
     if (number >= cells.length) {
       cells = Arrays.copyOf(cells, 2 * number);
     }
-    cells[number] = itsCells;
+    cells[number] = extentCells;
     return number;
   }
 
@@ -217,20 +217,20 @@ public final class VolumeIndex<K extends Comparable<? super K>> {
 
   private Shelf shelf(Extent extent) {
     int length = 0;
-    long lastsUs = extent.times().endUs() - extent.times().startUs();
-    while (length < LENGTH_BITS.length - 1 && lastsUs > 1L << LENGTH_BITS[length]) {
+    long durationUs = extent.times().endUs() - extent.times().startUs();
+    while (length < LENGTH_BITS.length - 1 && durationUs > 1L << LENGTH_BITS[length]) {
       length++;
     }
-    int place = place(extent.heights().datum(), length);
-    Shelf shelf = shelves[place];
+    int index = shelfIndex(extent.heights().datum(), length);
+    Shelf shelf = shelves[index];
     if (shelf == null) {
       shelf = new Shelf(LENGTH_BITS[length]);
-      shelves[place] = shelf;
+      shelves[index] = shelf;
     }
     return shelf;
   }
 
-  private static int place(Datum datum, int length) {
+  private static int shelfIndex(Datum datum, int length) {
     return datum.code() * LENGTH_BITS.length + length;
   }
 

@@ -24,7 +24,7 @@ class AroundTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  void holdsEveryPointWithinTheRadius(long seed) {
+  void outlineContainsEveryPointWithinRadius(long seed) {
     Chance chance = Chance.of(seed);
     List<Position> path = path(chance);
     double radiusM = chance.oneIn(2) ? BUFFER_M : Math.pow(10, 4 * chance.fraction());
@@ -34,20 +34,20 @@ class AroundTest {
     for (int i = 0; i + 1 < path.size(); i++) {
       GeodesicLine leg = Shapes.line(path.get(i), path.get(i + 1));
       GeodesicData point = leg.Position(leg.Distance() * chance.fraction());
-      Position on = at(point.lat2, point.lon2);
+      Position onPath = at(point.lat2, point.lon2);
       // The whole disc is inside if its centre is inside and the border does not enter it.
-      assertThat(Shapes.inside(outline, border, on)).isTrue();
-      double least =
-          border.stream().mapToDouble(p -> Shapes.inverse(on, p).s12).min().orElseThrow();
-      assertThat(least).isGreaterThanOrEqualTo(radiusM);
-      Position rim = away(on, 360 * chance.fraction(), radiusM);
+      assertThat(Shapes.inside(outline, border, onPath)).isTrue();
+      double minDistanceM =
+          border.stream().mapToDouble(p -> Shapes.inverse(onPath, p).s12).min().orElseThrow();
+      assertThat(minDistanceM).isGreaterThanOrEqualTo(radiusM);
+      Position rim = away(onPath, 360 * chance.fraction(), radiusM);
       assertThat(outline.contains(rim)).isTrue();
     }
   }
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  void exceedsAStraightPathByTwoHundredthsOfTheRadius(long seed) {
+  void outlineOfStraightPathExceedsRadiusByAboutTwoPercent(long seed) {
     Chance chance = Chance.of(seed);
     Position start = Shapes.anywhere(chance);
     double azimuth = 360 * chance.fraction();
@@ -55,14 +55,14 @@ class AroundTest {
     List<Position> path = List.of(start, away(start, azimuth, lengthM));
     Outline outline = Outline.around(path, Math.round(1000 * BUFFER_M));
     for (Position vertex : outline.vertices()) {
-      double far = distanceToLeg(path.get(0), path.get(1), vertex);
-      assertThat(far).isBetween(BUFFER_M, 1.0225 * BUFFER_M);
+      double distanceM = distanceToLeg(path.get(0), path.get(1), vertex);
+      assertThat(distanceM).isBetween(BUFFER_M, 1.0225 * BUFFER_M);
     }
     assertThat(outline.vertices()).hasSizeLessThanOrEqualTo(20);
   }
 
   @Test
-  void aPathThatStandsStillIsAnEvenPolygon() {
+  void stationaryPathYieldsSixteenVertices() {
     Position here = at(47, 8);
     assertThat(Outline.around(List.of(here), 4_630_000).vertices()).hasSize(16);
     assertThat(Outline.around(List.of(here, here, at(47.000000001, 8)), 4_630_000).vertices())
@@ -70,7 +70,7 @@ class AroundTest {
   }
 
   @Test
-  void refusesWhatItCannotDraw() {
+  void invalidPathOrRadiusIsRejected() {
     assertThatThrownBy(() -> Outline.around(List.of(), 1_000)).hasMessageContaining("1 to");
     assertThatThrownBy(() -> Outline.around(List.of(at(0, 0)), 1)).hasMessageContaining("radius");
     assertThatThrownBy(() -> Outline.around(List.of(at(0, 0), at(0, 10)), 1_000))

@@ -27,7 +27,7 @@ class BoundsTest {
   /** Every geodesic stays within its sway of its arc, and the bound is reasonably tight. */
   @Test
   void geodesicsStayWithinTheirSway() {
-    double most = 0;
+    double maxRatio = 0;
     for (double lat = -90; lat <= 90; lat += 7.5) {
       for (double azimuth = 0; azimuth < 360; azimuth += 11.25) {
         for (double lengthM : new double[] {10_000, 300_000, 3_000_000, 9_900_000}) {
@@ -37,20 +37,20 @@ class BoundsTest {
           GeodesicLine line = Shapes.line(start, end);
           for (int k = 1; k < 8; k++) {
             GeodesicData point = line.Position(line.Distance() * k / 8);
-            double strays = edge.arcAngle(Vec.ofDegrees(point.lat2, point.lon2));
-            assertThat(strays).isLessThanOrEqualTo(edge.sway() + 1e-15);
+            double deviation = edge.arcAngle(Vec.ofDegrees(point.lat2, point.lon2));
+            assertThat(deviation).isLessThanOrEqualTo(edge.sway() + 1e-15);
             if (lengthM > 100_000) {
-              most = Math.max(most, strays / edge.sway());
+              maxRatio = Math.max(maxRatio, deviation / edge.sway());
             }
           }
         }
       }
     }
-    assertThat(most).isBetween(0.8, 1.0);
+    assertThat(maxRatio).isBetween(0.8, 1.0);
   }
 
   @Test
-  void onePlaceHasOneWayToBeWritten() {
+  void positionHasOneCanonicalForm() {
     assertThat(at(10, -180)).isEqualTo(at(10, 180));
     assertThat(at(90, 17)).isEqualTo(at(90, -3)).isEqualTo(new Position(90_000_000_000L, 0));
     assertThat(Position.check(0, -180_000_000_000L).orElseThrow()).contains("+180");
@@ -63,7 +63,7 @@ class BoundsTest {
   }
 
   @Test
-  void bearingsAreWholeAndWithinOneTurn() {
+  void bearingsAreNormalisedToOneTurn() {
     assertThat(at(0, 0).initialBearingMillidegrees(at(1, 0))).isZero();
     assertThat(at(0, 0).initialBearingMillidegrees(at(0, -1))).isEqualTo(270_000);
     assertThat(at(0, 179).initialBearingMillidegrees(at(0, -179))).isEqualTo(90_000);
@@ -74,7 +74,7 @@ class BoundsTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  void goingThereAndMeasuringAgree(long seed) {
+  void distanceToDestinationMatchesDistanceTravelled(long seed) {
     Chance chance = Chance.of(seed);
     Position start = Shapes.anywhere(chance);
     long distanceMm = chance.between(0, 10_000_000_000L);
@@ -112,7 +112,7 @@ class BoundsTest {
   }
 
   @Test
-  void datumsAreNeverMixedSilently() {
+  void comparisonAcrossDatumsIsFlaggedAndUsesMargin() {
     // 1,250 ft are 381 m exactly.
     HeightBand feet = new HeightBand(Datum.STANDARD_PRESSURE, 0, 1_250);
     HeightBand metres = new HeightBand(Datum.W84, 381_000, 400_000);
@@ -125,7 +125,7 @@ class BoundsTest {
   }
 
   @Test
-  void limitsAreSaid() {
+  void errorMessagesStateTheLimits() {
     assertThat(HeightBand.check(Datum.W84, 0, 0).orElseThrow()).contains("above the floor");
     assertThat(HeightBand.check(Datum.W84, 0, Long.MAX_VALUE).orElseThrow()).contains("mm W84");
     assertThat(TimeInterval.check(5, 5).orElseThrow()).contains("after the start");
@@ -139,7 +139,7 @@ class BoundsTest {
   }
 
   @Test
-  void outlinesThatAreNone() {
+  void invalidOutlinesAreRejected() {
     Position a = at(0, 0);
     Position b = at(0, 1);
     Position c = at(1, 1);
@@ -162,7 +162,7 @@ class BoundsTest {
    * Long sides that are barely apart are the worst case for validation, which must still finish.
    */
   @Test
-  void theWorstOutlineIsStillJudged() {
+  void worstCaseOutlineIsValidated() {
     List<Position> zigzag = new ArrayList<>();
     for (int i = 0; i < Outline.VERTICES_MAX; i++) {
       zigzag.add(at(1 + i * 1e-6, i % 2 == 0 ? -40 : 40));

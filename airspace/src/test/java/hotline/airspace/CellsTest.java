@@ -22,7 +22,7 @@ class CellsTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  void aCoveringHoldsAllOfItsFootprint(long seed) {
+  void coveringContainsEveryPointOfFootprint(long seed) {
     Chance chance = Chance.of(seed);
     double sizeM = Math.pow(10, 1 + 5.5 * chance.fraction());
     Position middle = Shapes.anywhere(chance);
@@ -45,7 +45,7 @@ class CellsTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  void aCoveringHoldsItsFootprintAndMeetsIt(long seed) {
+  void coveringPassesHoldAndMeetsForItsFootprint(long seed) {
     Chance chance = Chance.of(seed);
     double sizeM = Math.pow(10, 2 + 4 * chance.fraction());
     Footprint footprint = Shapes.any(chance, Shapes.anywhere(chance), sizeM);
@@ -55,7 +55,7 @@ class CellsTest {
   }
 
   @Test
-  void whatReachesBeyondIsNotHeldAndWhatKeepsOffDoesNotMeet() {
+  void holdFailsForLargerFootprintAndMeetsFailsForDistantOne() {
     Position place = at(47, 8);
     Cells cells = Cells.covering(new Circle(place, 5_000_000), 10, 32);
     assertThat(cells.hold(new Circle(place, 4_000_000))).isTrue();
@@ -87,7 +87,7 @@ class CellsTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  void footprintsThatIntersectHaveCellsThatMeet(long seed) {
+  void intersectingFootprintsHaveIntersectingCoverings(long seed) {
     Chance chance = Chance.of(seed);
     double sizeM = Math.pow(10, 2 + 3 * chance.fraction());
     Position middle = Shapes.anywhere(chance);
@@ -119,7 +119,7 @@ class CellsTest {
   }
 
   @Test
-  void onlyTheCanonicalWayIsTaken() {
+  void onlyCanonicalCellSetsAreAccepted() {
     long face = S2CellId.fromFace(5).id();
     long child = new S2CellId(face).child(0).id();
     long second = new S2CellId(face).child(1).id();

@@ -26,7 +26,7 @@ class FlightPathTest {
   /** Compares the result with dense sampling in time, computing each position independently. */
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  void theClosestInstantIsNoFartherThanAnySampled(long seed) {
+  void closestApproachIsNoFartherThanAnySample(long seed) {
     Chance chance = Chance.of(seed);
     Position middle = Shapes.anywhere(chance);
     Datum datum = chance.pick(List.of(Datum.values()));
@@ -38,8 +38,8 @@ class FlightPathTest {
       return;
     }
     ClosestApproach closest = found.orElseThrow();
-    assertThat(closest.positionOfA()).isEqualTo(place(a, closest.timeUs()));
-    assertThat(closest.positionOfB()).isEqualTo(place(b, closest.timeUs()));
+    assertThat(closest.positionOfA()).isEqualTo(positionAt(a, closest.timeUs()));
+    assertThat(closest.positionOfB()).isEqualTo(positionAt(b, closest.timeUs()));
     double best = ratio(a, b, closest.timeUs());
     assertThat(closest.inside(FIVE_MILES)).isEqualTo(best < 1);
     assertThat(FlightPath.insideMinima(b, a, FIVE_MILES)).isEqualTo(best < 1);
@@ -53,7 +53,7 @@ class FlightPathTest {
   }
 
   @Test
-  void headOnAtOneLevelTheyMeetHalfWay() {
+  void headOnFlightsAtSameLevelMeetHalfway() {
     Position west = at(47, 8);
     Position east = away(west, 90, 60_000);
     FlightPath a = leg(west, 30_000, east, 30_000);
@@ -65,7 +65,7 @@ class FlightPathTest {
   }
 
   @Test
-  void exactlyAtAMinimumIsNotInside() {
+  void distanceExactlyAtMinimumIsNotALossOfSeparation() {
     Position west = at(47, 8);
     Position east = away(west, 90, 60_000);
     FlightPath low = leg(west, 30_000, east, 30_000);
@@ -83,7 +83,7 @@ class FlightPathTest {
   }
 
   @Test
-  void nearInTheirOwnTimeIsNotNear() {
+  void pathsWithoutTimeOverlapHaveNoClosestApproach() {
     FlightPath a = leg(at(47, 8), 0, at(47.1, 8), 0);
     assertThat(FlightPath.closestApproach(a, a.shifted(241 * SECOND, 0), FIVE_MILES)).isEmpty();
     ClosestApproach end =
@@ -93,7 +93,7 @@ class FlightPathTest {
   }
 
   @Test
-  void datumsThatDifferAreSaid() {
+  void differentDatumsAreFlaggedAndMarginIsSubtracted() {
     FlightPath std = leg(at(47, 8), 35_000, at(47.1, 8), 35_000);
     FlightPath w84 =
         new FlightPath(
@@ -108,7 +108,7 @@ class FlightPathTest {
   }
 
   @Test
-  void refusesWhatIsNoFlight() {
+  void invalidPathsAreRejected() {
     PathPoint first = new PathPoint(0, at(0, 0), 0);
     assertThatThrownBy(() -> new FlightPath(List.of(first), Datum.W84))
         .hasMessageContaining("2 to");
@@ -141,17 +141,17 @@ class FlightPathTest {
     double unit = datum == Datum.W84 ? 304.8 : 1;
     for (int i = 0; i < 12; i++) {
       points.add(new PathPoint(timeUs, at, Math.round(height * unit)));
-      long lastsUs = chance.between(stepUs / 2, stepUs);
-      timeUs += lastsUs;
-      at = away(at, heading, 250.0 * lastsUs / SECOND);
+      long durationUs = chance.between(stepUs / 2, stepUs);
+      timeUs += durationUs;
+      at = away(at, heading, 250.0 * durationUs / SECOND);
       heading += 40 * (chance.fraction() - 0.5);
-      height += 30.0 * lastsUs / SECOND * (chance.fraction() - 0.5);
+      height += 30.0 * durationUs / SECOND * (chance.fraction() - 0.5);
     }
     return new FlightPath(points, datum);
   }
 
   private static double ratio(FlightPath a, FlightPath b, long timeUs) {
-    double apartM = Shapes.inverse(place(a, timeUs), place(b, timeUs)).s12;
+    double apartM = Shapes.inverse(positionAt(a, timeUs), positionAt(b, timeUs)).s12;
     double margin = a.datum() == b.datum() ? 0 : FIVE_MILES.datumMarginFeet();
     double feet = Math.max(0, Math.abs(feet(a, timeUs) - feet(b, timeUs)) - margin);
     return Math.max(1000 * apartM / FIVE_MILES.horizontalMm(), feet / FIVE_MILES.verticalFeet());
@@ -165,16 +165,16 @@ class FlightPathTest {
     return leg;
   }
 
-  private static double part(FlightPath path, int leg, long timeUs) {
+  private static double fraction(FlightPath path, int leg, long timeUs) {
     long from = path.points().get(leg).timeUs();
     return (double) (timeUs - from) / (path.points().get(leg + 1).timeUs() - from);
   }
 
-  private static Position place(FlightPath path, long timeUs) {
+  private static Position positionAt(FlightPath path, long timeUs) {
     int leg = legAt(path, timeUs);
     var line =
         Shapes.line(path.points().get(leg).position(), path.points().get(leg + 1).position());
-    GeodesicData point = line.Position(line.Distance() * part(path, leg, timeUs));
+    GeodesicData point = line.Position(line.Distance() * fraction(path, leg, timeUs));
     return at(point.lat2, point.lon2);
   }
 
@@ -182,7 +182,7 @@ class FlightPathTest {
     int leg = legAt(path, timeUs);
     double from = path.points().get(leg).height();
     double to = path.points().get(leg + 1).height();
-    double height = from + (to - from) * part(path, leg, timeUs);
+    double height = from + (to - from) * fraction(path, leg, timeUs);
     return path.datum() == Datum.W84 ? height / 304.8 : height;
   }
 }

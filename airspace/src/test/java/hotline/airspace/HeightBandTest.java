@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
  */
 class HeightBandTest {
   @Test
-  void withinADatumInsideIsExact() {
+  void containmentIsExactWithinOneDatum() {
     List<HeightBand> bands = new ArrayList<>();
     for (int floor = 0; floor < 5; floor++) {
       for (int ceiling = floor + 1; ceiling <= 5; ceiling++) {
@@ -31,7 +31,7 @@ class HeightBandTest {
 
   /** 1,000 ft is exactly 304.8 m, so one millimetre at either end changes the result. */
   @Test
-  void betweenDatumsTheMarginGoesInward() {
+  void marginNarrowsOuterBandAcrossDatums() {
     HeightBand outer = new HeightBand(Datum.STANDARD_PRESSURE, 10_000, 20_000);
     long floorMm = 11_000 * 3_048L / 10;
     long ceilingMm = 19_000 * 3_048L / 10;
@@ -54,7 +54,7 @@ class HeightBandTest {
    * overflow.
    */
   @Test
-  void aMarginWiderThanTheBandHoldsNothing() {
+  void bandNarrowerThanMarginContainsNothing() {
     HeightBand outer = new HeightBand(Datum.W84, -2_000_000, 150_000_000);
     assertThat(
             outer.holds(

@@ -36,18 +36,18 @@ class IntersectionTest {
     double stepM = sizeM / 15;
     List<Position> borderA = Shapes.border(a, stepM);
     List<Position> borderB = Shapes.border(b, stepM);
-    boolean deep =
+    boolean overlapsAtSample =
         borderA.stream().anyMatch(p -> Shapes.inside(b, borderB, p))
             || borderB.stream().anyMatch(p -> Shapes.inside(a, borderA, p));
-    double apartM = Shapes.leastM(borderA, borderB);
+    double apartM = Shapes.minDistanceM(borderA, borderB);
     // Between samples, each border may be up to half a step closer.
-    if (deep) {
+    if (overlapsAtSample) {
       assertThat(a.intersects(b)).isTrue();
       assertThat(Separation.horizontalMm(a, b)).isZero();
     } else {
-      double least = Math.max(0, apartM - stepM);
-      assertThat(Separation.horizontalMm(a, b) / 1000.0).isBetween(least, apartM + 0.001);
-      if (least > 0) {
+      double lowerBoundM = Math.max(0, apartM - stepM);
+      assertThat(Separation.horizontalMm(a, b) / 1000.0).isBetween(lowerBoundM, apartM + 0.001);
+      if (lowerBoundM > 0) {
         assertThat(a.intersects(b)).isFalse();
       }
     }
@@ -61,7 +61,7 @@ class IntersectionTest {
    */
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  void aTipBeforeALongSideIsJudgedToTheBound(long seed) {
+  void gapToLongSideIsResolvedWithinErrorBound(long seed) {
     Chance chance = Chance.of(seed);
     double lengthM = Math.pow(10, 2 + 4.3 * chance.fraction());
     Position start = Shapes.anywhere(chance);
@@ -104,7 +104,7 @@ class IntersectionTest {
   }
 
   @Test
-  void theAntimeridianIsNoBorder() {
+  void outlineMayCrossAntimeridian() {
     Outline west = new Outline(List.of(at(0, 179), at(0, -179.5), at(1, -179.5), at(1, 179)));
     assertThat(west.intersects(new Circle(at(0.5, 180), 1))).isTrue();
     assertThat(west.intersects(new Circle(at(0.5, -179.6), 1))).isTrue();
@@ -114,7 +114,7 @@ class IntersectionTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, -1})
-  void anOutlineMayHoldAPole(int north) {
+  void outlineMayContainPole(int north) {
     Outline ring =
         new Outline(
             List.of(
@@ -128,7 +128,7 @@ class IntersectionTest {
   }
 
   @Test
-  void whatIsHeldEntirelyIntersects() {
+  void fullyContainedFootprintIntersects() {
     Outline big = square(10, 10);
     assertThat(big.intersects(new Circle(at(10.5, 10.5), 1))).isTrue();
     assertThat(new Circle(at(10.5, 10.5), 500_000_000).intersects(big)).isTrue();

@@ -132,7 +132,7 @@ class ProtectedVolumeTest {
     Footprint a = Shapes.any(chance, middle, 1_000 + 5_000 * chance.fraction());
     Position near = away(middle, 360 * chance.fraction(), 10_000 + 12_000 * chance.fraction());
     Footprint b = Shapes.any(chance, near, 1_000 + 5_000 * chance.fraction());
-    double apartM = Shapes.leastM(Shapes.border(a, stepM), Shapes.border(b, stepM));
+    double apartM = Shapes.minDistanceM(Shapes.border(a, stepM), Shapes.border(b, stepM));
     if (apartM < MINIMUM_M || apartM > MINIMUM_M + stepM) {
       assertConflict(block(a), block(b), apartM < MINIMUM_M);
     }
@@ -147,7 +147,7 @@ class ProtectedVolumeTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  void theReachHoldsEveryPlaceWithinTheMinima(long seed) {
+  void reachContainsEveryPointWithinMinima(long seed) {
     Chance chance = Chance.of(seed);
     Footprint footprint = Shapes.any(chance, Shapes.anywhere(chance), 20_000);
     ProtectedVolume block = block(footprint);

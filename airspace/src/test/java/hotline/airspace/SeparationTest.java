@@ -25,7 +25,7 @@ class SeparationTest {
    */
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  void isTheLeastDistanceFromACornerToASide(long seed) {
+  void separationEqualsMinimumCornerToSideDistance(long seed) {
     Chance chance = Chance.of(seed);
     double farM = Math.pow(10, 3 + 3.9 * chance.fraction());
     double sizeM = farM * Math.min(0.4, 2_000_000 / farM) * chance.fraction() + 1;
@@ -34,9 +34,9 @@ class SeparationTest {
     Outline b =
         Shapes.star(
             chance, away(middle, 360 * chance.fraction(), farM), sizeM, (int) chance.between(3, 6));
-    double least = Math.min(fromCorners(a, b), fromCorners(b, a));
-    assertThat(Separation.horizontalMm(a, b) / 1000.0).isCloseTo(least, within(0.0016));
-    long radiusMm = Math.round(200 * least);
+    double minDistanceM = Math.min(fromCorners(a, b), fromCorners(b, a));
+    assertThat(Separation.horizontalMm(a, b) / 1000.0).isCloseTo(minDistanceM, within(0.0016));
+    long radiusMm = Math.round(200 * minDistanceM);
     Position corner = a.vertices().getFirst();
     assertThat(Separation.horizontalMm(new Circle(corner, radiusMm), b) / 1000.0)
         .isCloseTo(fromCorner(corner, b) - radiusMm / 1000.0, within(0.0016));
@@ -45,7 +45,7 @@ class SeparationTest {
   }
 
   @Test
-  void thereIsNoneBetweenVolumesThatAreNeverLiveTogether() {
+  void volumesWithoutTimeOverlapHaveNoSeparation() {
     Volume first = volume(0, 100, 10_000);
     assertThat(Separation.between(first, volume(100, 200, 10_000), 0)).isEmpty();
     Separation found = Separation.between(first, volume(99, 200, 12_000), 0).orElseThrow();
@@ -72,19 +72,19 @@ class SeparationTest {
 
   private static double fromCorner(Position corner, Outline sides) {
     List<Position> ends = sides.vertices();
-    double least = Double.MAX_VALUE;
+    double minDistanceM = Double.MAX_VALUE;
     for (int i = 0; i < ends.size(); i++) {
       GeodesicLine side = Shapes.line(ends.get(i), ends.get((i + 1) % ends.size()));
-      least = Math.min(least, byThirds(side, corner));
+      minDistanceM = Math.min(minDistanceM, ternarySearch(side, corner));
     }
-    return least;
+    return minDistanceM;
   }
 
   /**
    * Within a quarter of the globe, the distance along a geodesic first falls and then rises, so a
    * ternary search finds its minimum.
    */
-  private static double byThirds(GeodesicLine side, Position corner) {
+  private static double ternarySearch(GeodesicLine side, Position corner) {
     double low = 0;
     double high = side.Distance();
     for (int i = 0; i < 40; i++) {

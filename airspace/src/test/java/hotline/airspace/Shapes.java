@@ -35,9 +35,9 @@ final class Shapes {
 
   /** Returns the position {@code metres} away in the direction {@code azimuth}, in degrees. */
   static Position away(Position place, double azimuth, double metres) {
-    GeodesicData there =
+    GeodesicData destination =
         Geodesic.WGS84.Direct(place.latDegrees(), place.lngDegrees(), azimuth, metres);
-    return at(there.lat2, there.lon2);
+    return at(destination.lat2, destination.lon2);
   }
 
   static GeodesicLine line(Position a, Position b) {
@@ -101,26 +101,26 @@ final class Shapes {
       return inverse(circle.centre(), place).s12 <= circle.radiusMm() / 1000.0;
     }
     double turns = 0;
-    double before = inverse(place, border.getLast()).azi1;
+    double previousAzimuth = inverse(place, border.getLast()).azi1;
     for (Position point : border) {
       double azimuth = inverse(place, point).azi1;
-      turns += Math.IEEEremainder(azimuth - before, 360);
-      before = azimuth;
+      turns += Math.IEEEremainder(azimuth - previousAzimuth, 360);
+      previousAzimuth = azimuth;
     }
     return Math.abs(turns) > 180;
   }
 
   /** Returns the minimum distance between two sets of points, in metres. */
-  static double leastM(List<Position> a, List<Position> b) {
-    double least = Double.MAX_VALUE;
+  static double minDistanceM(List<Position> a, List<Position> b) {
+    double min = Double.MAX_VALUE;
     for (Position p : a) {
       for (Position q : b) {
         // Skip pairs that are too far apart in latitude alone. A degree is never less than 110 km.
-        if (Math.abs(p.latDegrees() - q.latDegrees()) * 110_000 < least) {
-          least = Math.min(least, inverse(p, q).s12);
+        if (Math.abs(p.latDegrees() - q.latDegrees()) * 110_000 < min) {
+          min = Math.min(min, inverse(p, q).s12);
         }
       }
     }
-    return least;
+    return min;
   }
 }

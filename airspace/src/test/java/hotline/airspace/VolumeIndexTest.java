@@ -27,7 +27,7 @@ class VolumeIndexTest {
    */
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  void agreesWithAskingEveryExtent(long seed) {
+  void indexAgreesWithLinearScan(long seed) {
     Chance chance = Chance.of(seed);
     VolumeIndex<Long> index = new VolumeIndex<>();
     Map<Long, List<Extent>> all = new TreeMap<>();
@@ -46,20 +46,20 @@ class VolumeIndexTest {
         all.put(key, extents);
       }
     }
-    agree(chance, index, all, 8);
+    assertAgreesWithScan(chance, index, all, 8);
     // Remove all keys, to exercise the merging of nodes.
     for (Long key : List.copyOf(all.keySet())) {
       assertThat(index.remove(key)).isTrue();
       all.remove(key);
       if (chance.oneIn(200)) {
-        agree(chance, index, all, 2);
+        assertAgreesWithScan(chance, index, all, 2);
       }
     }
     assertThat(index.size()).isZero();
     assertThat(index.overlapping(draw(chance), MARGIN)).isEmpty();
   }
 
-  private static void agree(
+  private static void assertAgreesWithScan(
       Chance chance, VolumeIndex<Long> index, Map<Long, List<Extent>> all, int queries) {
     assertThat(index.size()).isEqualTo(all.size());
     for (int i = 0; i < queries; i++) {
@@ -94,14 +94,14 @@ class VolumeIndexTest {
     index.put("w84", new Extent(here, new HeightBand(Datum.W84, 381_000, 400_000), times));
     for (long margin : new long[] {0, 1, 250, 3_000}) {
       HeightBand touching = new HeightBand(Datum.STANDARD_PRESSURE, -5_000, 1_250 - margin);
-      HeightBand over = new HeightBand(Datum.STANDARD_PRESSURE, -5_000, 1_251 - margin);
+      HeightBand overlapping = new HeightBand(Datum.STANDARD_PRESSURE, -5_000, 1_251 - margin);
       assertThat(index.overlapping(new Extent(here, touching, times), margin)).isEmpty();
-      assertThat(index.overlapping(new Extent(here, over, times), margin)).containsExactly("w84");
+      assertThat(index.overlapping(new Extent(here, overlapping, times), margin)).containsExactly("w84");
     }
   }
 
   @Test
-  void aKeyHasOneExtentAtLeast() {
+  void putRejectsEmptyExtentList() {
     VolumeIndex<String> index = new VolumeIndex<>();
     assertThatThrownBy(() -> index.put("a", List.of())).hasMessageContaining("1 to 1024");
     assertThat(index.size()).isZero();
@@ -123,10 +123,10 @@ class VolumeIndexTest {
     Datum datum = chance.oneIn(3) ? Datum.W84 : Datum.STANDARD_PRESSURE;
     double unit = datum == Datum.W84 ? 304.8 : 1;
     long floor = Math.round(chance.between(0, 400) * 100 * unit);
-    long thick = Math.round(chance.between(1, 50) * 100 * unit);
+    long thickness = Math.round(chance.between(1, 50) * 100 * unit);
     long start = chance.between(0, 2_000) * MINUTE;
-    long lasts = chance.oneIn(10) ? chance.between(1, 1L << 45) : chance.between(1, 30 * MINUTE);
+    long durationUs = chance.oneIn(10) ? chance.between(1, 1L << 45) : chance.between(1, 30 * MINUTE);
     return new Extent(
-        cells, new HeightBand(datum, floor, floor + thick), new TimeInterval(start, start + lasts));
+        cells, new HeightBand(datum, floor, floor + thickness), new TimeInterval(start, start + durationUs));
   }
 }

@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Narrates one case step by step while it is played. */
 public final class CaseNarrator implements Audience {
-  private static final Duration PER_STEP = Duration.ofSeconds(4);
-  private static final Duration PER_CHECK = Duration.ofSeconds(2);
-  private static final Duration TO_OPEN = Duration.ofMinutes(1);
-  private static final Duration STAY_MAX = Duration.ofHours(1);
+  private static final Duration STEP_PAUSE = Duration.ofSeconds(4);
+  private static final Duration CHECK_PAUSE = Duration.ofSeconds(2);
+  private static final Duration PAGE_OPEN_TIMEOUT = Duration.ofMinutes(1);
+  private static final Duration LINGER_MAX = Duration.ofHours(1);
 
   /** The speed of the narration, and whether the consoles are served. */
   public enum Pace {
@@ -55,7 +55,7 @@ public final class CaseNarrator implements Audience {
   }
 
   @Override
-  public void begins(Play play) {
+  public void onStart(Play play) {
     if (pace != Pace.AT_ONCE) {
       OpenPages open = new OpenPages(play);
       pages = open;
@@ -65,7 +65,7 @@ public final class CaseNarrator implements Audience {
       }
       if (pace == Pace.ATTENDED) {
         out.accept("It begins when both are open, or in a minute.");
-        for (long second = 0; second < TO_OPEN.toSeconds() && !open.allVisited(); second++) {
+        for (long second = 0; second < PAGE_OPEN_TIMEOUT.toSeconds() && !open.allVisited(); second++) {
           open.pause(Duration.ofSeconds(1));
         }
       }
@@ -75,32 +75,32 @@ public final class CaseNarrator implements Audience {
   }
 
   @Override
-  public void hears(String sentence) {
-    tell("  " + sentence, PER_STEP);
+  public void onNarration(String sentence) {
+    printAndPause("  " + sentence, STEP_PAUSE);
   }
 
   @Override
-  public void sees(String claim, boolean held) {
-    tell((held ? "    held: " : "    NOT HELD: ") + claim, PER_CHECK);
+  public void onCheck(String claim, boolean held) {
+    printAndPause((held ? "    held: " : "    NOT HELD: ") + claim, CHECK_PAUSE);
   }
 
   @Override
-  public boolean performs(OfficerTask task) {
-    hears(
+  public boolean performTask(OfficerTask task) {
+    onNarration(
         "Task for South's officer, %d s assumed: %s."
             .formatted(task.assumed().toSeconds(), task.order()));
     return false;
   }
 
-  private void tell(String line, Duration toRead) {
+  private void printAndPause(String line, Duration readingTime) {
     out.accept(line);
     if (pages != null) {
-      pages.pause(toRead);
+      pages.pause(readingTime);
     }
   }
 
   @Override
-  public void ends(PlayResult outcome) {
+  public void onEnd(PlayResult outcome) {
     out.accept("");
     out.accept(
         outcome.measured().isEmpty()
@@ -110,12 +110,12 @@ public final class CaseNarrator implements Audience {
     if (pages != null && pace == Pace.ATTENDED) {
       out.accept("");
       out.accept("Both rooms stay open until Ctrl-C, for an hour at most.");
-      boolean _ = pages.runUntil(STAY_MAX, () -> false);
+      boolean _ = pages.runUntil(LINGER_MAX, () -> false);
     }
   }
 
   @Override
-  public void leaves() {
+  public void onClose() {
     if (pages != null) {
       pages.close();
     }

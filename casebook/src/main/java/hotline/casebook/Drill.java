@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
  * officer and ignores the case's checks.
  */
 public final class Drill implements Audience {
-  private static final Duration TO_OPEN = Duration.ofMinutes(10);
-  private static final Duration TASK_MAX = Duration.ofMinutes(5);
+  private static final Duration PAGE_OPEN_TIMEOUT = Duration.ofMinutes(10);
+  private static final Duration TASK_TIMEOUT = Duration.ofMinutes(5);
 
-  private final Duration perStep;
+  private final Duration stepPause;
   private final Consumer<String> out;
   private final List<Timing> timings = new ArrayList<>();
   private @Nullable Play play;
@@ -44,21 +44,21 @@ public final class Drill implements Audience {
    */
   public record Result(int number, String then, List<Timing> timings, @Nullable String stopped) {}
 
-  private Drill(Duration perStep, Consumer<String> out) {
-    this.perStep = perStep;
+  private Drill(Duration stepPause, Consumer<String> out) {
+    this.stepPause = stepPause;
     this.out = out;
   }
 
   /**
    * Runs the drill of a case that has one.
    *
-   * @param perStep the pause after each sentence of the story
+   * @param stepPause the pause after each sentence of the story
    * @param out receives the link to the console, the story and the tasks
    */
-  public static Result of(int number, Duration perStep, Consumer<String> out) {
+  public static Result of(int number, Duration stepPause, Consumer<String> out) {
     Story story = Casebook.get(number).story();
     out.accept("EXERCISE. Drill " + number + ": " + story.title());
-    Drill drill = new Drill(perStep, out);
+    Drill drill = new Drill(stepPause, out);
     PlayResult outcome = Casebook.play(number, drill).outcomes().getFirst();
     String stopped = outcome.measured().isEmpty() ? outcome.failed().getLast() : null;
     return new Result(number, story.then(), List.copyOf(drill.timings), stopped);
@@ -70,48 +70,48 @@ public final class Drill implements Audience {
   }
 
   @Override
-  public void begins(Play begun) {
-    play = begun;
-    pages = new OpenPages(begun);
+  public void onStart(Play startedPlay) {
+    play = startedPlay;
+    pages = new OpenPages(startedPlay);
     out.accept("You are South's duty officer. Nothing that you do here reaches a real line.");
     out.accept("Open your page:");
-    out.accept("  " + pages.open(begun.south()));
-    if (!pages.runUntil(TO_OPEN, pages::allVisited)) {
-      throw new StuckException("nobody opened the page in " + TO_OPEN.toMinutes() + " minutes.");
+    out.accept("  " + pages.open(startedPlay.south()));
+    if (!pages.runUntil(PAGE_OPEN_TIMEOUT, pages::allVisited)) {
+      throw new StuckException("nobody opened the page in " + PAGE_OPEN_TIMEOUT.toMinutes() + " minutes.");
     }
-    hears("Press “Test the sound”: a browser is silent until you touch it.");
-    hears("The drill begins.");
+    onNarration("Press “Test the sound”: a browser is silent until you touch it.");
+    onNarration("The drill begins.");
   }
 
   @Override
-  public void hears(String sentence) {
+  public void onNarration(String sentence) {
     out.accept(sentence);
-    boolean _ = Objects.requireNonNull(pages).runUntil(perStep, () -> false);
+    boolean _ = Objects.requireNonNull(pages).runUntil(stepPause, () -> false);
   }
 
   @Override
-  public boolean performs(OfficerTask task) {
+  public boolean performTask(OfficerTask task) {
     Play running = Objects.requireNonNull(play);
     out.accept("YOUR TASK: " + task.order() + ".");
     Duration start = running.now();
-    boolean done = Objects.requireNonNull(pages).runUntil(TASK_MAX, task.isDone());
+    boolean done = Objects.requireNonNull(pages).runUntil(TASK_TIMEOUT, task.isDone());
     Long officerMs = done ? running.since(start).toMillis() : null;
     timings.add(new Timing(task.order(), officerMs, task.assumed().toMillis()));
     if (!done) {
-      throw new StuckException("the task was not done in " + TASK_MAX.toMinutes() + " minutes.");
+      throw new StuckException("the task was not done in " + TASK_TIMEOUT.toMinutes() + " minutes.");
     }
     return true;
   }
 
   @Override
-  public void ends(PlayResult outcome) {
+  public void onEnd(PlayResult outcome) {
     if (pages != null && !outcome.measured().isEmpty()) {
-      hears("The drill is over. Close the page.");
+      onNarration("The drill is over. Close the page.");
     }
   }
 
   @Override
-  public void leaves() {
+  public void onClose() {
     if (pages != null) {
       pages.close();
     }

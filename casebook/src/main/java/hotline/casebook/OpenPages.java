@@ -41,14 +41,14 @@ final class OpenPages implements AutoCloseable {
   private static final Duration SLICE = Duration.ofMillis(50);
 
   private final Play play;
-  private final ReentrantLock turn = new ReentrantLock(true);
+  private final ReentrantLock lock = new ReentrantLock(true);
   private final List<LineServer> servers = new ArrayList<>();
   private final Set<DutyRoom> visited = ConcurrentHashMap.newKeySet();
 
   /** A temporary folder for the servers' tokens and sessions. It holds no data of the line. */
   private final Path folder;
 
-  private final Thread atExit = new Thread(this::removeFolder, "casebook");
+  private final Thread shutdownHook = new Thread(this::removeFolder, "casebook");
 
   /** Must be called on the play's thread, which holds the lock except while it pauses. */
   @SuppressWarnings("LockNotBeforeTry") // given back in close()
@@ -56,33 +56,33 @@ final class OpenPages implements AutoCloseable {
     this.play = play;
     try {
       folder = Files.createTempDirectory("hotline-casebook-");
-    } catch (IOException failed) {
-      throw new UncheckedIOException(failed);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
-    Runtime.getRuntime().addShutdownHook(atExit);
-    turn.lock();
+    Runtime.getRuntime().addShutdownHook(shutdownHook);
+    lock.lock();
   }
 
   /** Starts a server for a room, and returns a link that opens its page once. */
   String open(DutyRoom room) {
-    InvocationHandler node = inTurn(room::api);
+    InvocationHandler node = underLock(room::api);
     LineApi api =
         proxy(
             LineApi.class,
             // Drops the page's sound reports. Simulated time jumps, so the node would wrongly
             // conclude that a page that reports every 5 s had gone silent.
-            (self, method, values) ->
-                values != null && values[0] instanceof WatchRequest.Sounding
+            (self, method, args) ->
+                args != null && args[0] instanceof WatchRequest.Sounding
                     ? Reply.ok("")
-                    : node.invoke(self, method, values));
+                    : node.invoke(self, method, args));
     Console console = new Console(api);
-    InvocationHandler pages = inTurn(() -> console);
-    InvocationHandler noted =
-        (self, method, values) -> {
+    InvocationHandler pages = underLock(() -> console);
+    InvocationHandler visitTracker =
+        (self, method, args) -> {
           if (method.getName().equals("page")) {
             visited.add(room);
           }
-          return pages.invoke(self, method, values);
+          return pages.invoke(self, method, args);
         };
     try {
       String party = room.api().line().party();
@@ -91,13 +91,13 @@ final class OpenPages implements AutoCloseable {
           LineServer.start(
               new ServerConfig("127.0.0.1", 0, token, party, "a").with(null, false),
               api,
-              proxy(PeerEndpoints.class, inTurn(room::peers)),
-              proxy(Pages.class, noted),
+              proxy(PeerEndpoints.class, underLock(room::peers)),
+              proxy(Pages.class, visitTracker),
               () -> "");
       servers.add(server);
       return server.pageLink();
-    } catch (IOException failed) {
-      throw new UncheckedIOException(failed);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 
@@ -109,30 +109,30 @@ final class OpenPages implements AutoCloseable {
    * Returns a handler that makes each call under the lock. {@code awaitChange} blocks, so it runs
    * without the lock.
    */
-  private InvocationHandler inTurn(Supplier<Object> target) {
-    return (_, method, values) -> {
-      Object called;
-      turn.lock();
+  private InvocationHandler underLock(Supplier<Object> target) {
+    return (_, method, args) -> {
+      Object delegate;
+      lock.lock();
       try {
-        called = target.get();
+        delegate = target.get();
         if (Features.isAccessor(method)) {
-          Object feature = Objects.requireNonNull(call(called, method, values));
-          return proxy(method.getReturnType(), inTurn(() -> feature));
+          Object feature = Objects.requireNonNull(call(delegate, method, args));
+          return proxy(method.getReturnType(), underLock(() -> feature));
         }
         if (!method.getName().equals("awaitChange")) {
-          return call(called, method, values);
+          return call(delegate, method, args);
         }
       } finally {
-        turn.unlock();
+        lock.unlock();
       }
-      return call(called, method, values);
+      return call(delegate, method, args);
     };
   }
 
-  private static @Nullable Object call(Object target, Method method, Object @Nullable [] values)
+  private static @Nullable Object call(Object target, Method method, Object @Nullable [] args)
       throws Throwable {
     try {
-      return method.invoke(target, values);
+      return method.invoke(target, args);
     } catch (InvocationTargetException thrown) {
       throw thrown.getTargetException();
     }
@@ -148,14 +148,14 @@ final class OpenPages implements AutoCloseable {
    * not advance.
    */
   void pause(Duration time) {
-    turn.unlock();
+    lock.unlock();
     try {
       Thread.sleep(time);
-    } catch (InterruptedException stopped) {
+    } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new StuckException("it was interrupted.");
     } finally {
-      turn.lock();
+      lock.lock();
     }
   }
 
@@ -163,31 +163,31 @@ final class OpenPages implements AutoCloseable {
    * Advances simulated time with the real clock until {@code done} is true, and returns false on
    * timeout.
    */
-  boolean runUntil(Duration atMost, BooleanSupplier done) {
+  boolean runUntil(Duration timeout, BooleanSupplier done) {
     Duration start = play.now();
     long startNs = System.nanoTime();
     while (!done.getAsBoolean()) {
-      if (play.since(start).compareTo(atMost) >= 0) {
+      if (play.since(start).compareTo(timeout) >= 0) {
         return false;
       }
       pause(SLICE);
-      play.pass(Duration.ofNanos(System.nanoTime() - startNs).minus(play.since(start)));
+      play.advance(Duration.ofNanos(System.nanoTime() - startNs).minus(play.since(start)));
     }
     return true;
   }
 
   @Override
   public void close() {
-    turn.unlock();
+    lock.unlock();
     servers.forEach(LineServer::close);
     removeFolder();
-    Runtime.getRuntime().removeShutdownHook(atExit);
+    Runtime.getRuntime().removeShutdownHook(shutdownHook);
   }
 
   private void removeFolder() {
     try (Stream<Path> files = Files.walk(folder)) {
       files.sorted(Comparator.reverseOrder()).forEach(each -> each.toFile().delete());
-    } catch (IOException | UncheckedIOException left) {
+    } catch (IOException | UncheckedIOException e) {
       System.err.println("hotline: left behind: " + folder);
     }
   }

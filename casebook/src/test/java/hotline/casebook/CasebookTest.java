@@ -39,7 +39,7 @@ class CasebookTest {
 
   @ParameterizedTest
   @MethodSource("cases")
-  void aCaseHoldsUnderEveryVariationAndIsInTheTable(int number) throws IOException {
+  void casePassesUnderEveryVariationAndMatchesTheDocumentedTable(int number) throws IOException {
     Casebook.Result result = Casebook.sweep(number, Casebook.SEED);
     if ("write".equals(System.getProperty("hotline.golden"))) {
       String old = "(?m)^\\| " + number + " \\|.*$";
@@ -61,7 +61,7 @@ class CasebookTest {
 
   @ParameterizedTest(allowZeroInvocations = true)
   @MethodSource("drills")
-  void aDrillHasATaskAndEndsInExerciseMode(int number) {
+  void drillHasAtLeastOneTaskAndCompletesInExerciseMode(int number) {
     List<OfficerTask> tasks = new ArrayList<>();
     Audience trainer =
         new Audience() {
@@ -71,7 +71,7 @@ class CasebookTest {
           }
 
           @Override
-          public boolean performs(OfficerTask task) {
+          public boolean performTask(OfficerTask task) {
             assertThat(task.isDone().getAsBoolean()).as(task.order()).isFalse();
             tasks.add(task);
             return false;
@@ -110,33 +110,33 @@ class CasebookTest {
   }
 
   @Test
-  void aFalseClaimIsNotHeld() {
+  void failedCheckIsReportedInTheResult() {
     PlayResult outcome = play(Variation.NONE, play -> play.check("Pigs fly.", false));
     assertThat(outcome.failed()).containsExactly("Pigs fly.");
   }
 
   @Test
-  void aMessageThatNeverArrivesEndsThePlay() {
+  void playStopsWhenAMessageNeverArrives() {
     PlayResult outcome =
         play(
             Variation.NONE,
             play -> {
               play.cutLine();
               var stop = MessageRequest.Send.toAll(MessageKind.STOP, null, null);
-              play.south().accepts(play.north().sends(stop));
+              play.south().acknowledge(play.north().submit(stop));
             });
     assertThat(outcome.measured()).isEmpty();
     assertThat(outcome.failed()).singleElement().asString().contains("a message reached South");
   }
 
   @Test
-  void aCaseThatAvoidsItsFaultIsNotHeld() {
+  void caseFailsWhenItsFaultIsNeverInjected() {
     assertThat(play(Variation.NODE_DOWN, _ -> {}).failed())
         .containsExactly("The case never had a node down.");
   }
 
   private static PlayResult play(Variation variation, Consumer<Play> scenario) {
-    Scenario made =
+    Scenario testScenario =
         new Scenario() {
           @Override
           public Story story() {
@@ -149,6 +149,6 @@ class CasebookTest {
             return "played";
           }
         };
-    return Play.of(made, variation, 1, Audience.NOBODY);
+    return Play.of(testScenario, variation, 1, Audience.NOBODY);
   }
 }

@@ -31,7 +31,7 @@ class DrillTest {
           .build();
 
   @Test
-  void anOfficerTakesTheStopOfCaseOneAndGetsTheTimes() throws Exception {
+  void drillReportsTimingsAfterOfficerAcknowledgesAndAnswersTheStop() throws Exception {
     FutureTask<Drill.Result> drill =
         new FutureTask<>(() -> Drill.of(1, Duration.ZERO, terminal::add));
     Thread.ofPlatform().daemon().start(drill);

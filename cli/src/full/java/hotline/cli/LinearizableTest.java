@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Clients at every node of a line of real processes, which are killed, paused and cut off from each
- * other; what the clients saw is judged by {@link History#wrong}. {@code -Dseed=N} draws other
+ * other; what the clients saw is judged by {@link History#findViolation}. {@code -Dseed=N} draws other
  * faults; {@code -Dhotline.faults.seconds=N} goes on for longer. The history stays in {@code
  * target/history-SEED.jsonl}.
  */
@@ -196,7 +196,7 @@ class LinearizableTest {
     System.out.printf(
         "seed %d: %,d operations, of what was said%s; faults %s%n",
         SEED, whole.ops().size(), said, faults);
-    assertThat(whole.wrong())
+    assertThat(whole.findViolation())
         .as("-Dseed=%d, the history is in %s%s", SEED, file, line.logs())
         .isEmpty();
     assertThat(whole.ops().stream().filter(op -> op.outcome() == Op.Outcome.OK).count())

@@ -33,8 +33,8 @@ final class SoakLine implements Closeable {
   }
 
   private void under(ProcessBuilder process, Path data) throws IOException {
-    clock.under(process);
-    disk.under(process);
+    clock.installIn(process);
+    disk.installIn(process);
     Map<String, String> environment = process.environment();
     environment.put("POWERCUT_FOLDER", data.toRealPath().toString());
     environment.put("POWERCUT_FULL", full(data.getFileName().toString()).toString());

@@ -193,7 +193,7 @@ final class SoakTalk {
 
   /** Waits until all that was said is confirmed at both nodes, and all alarms are accepted. */
   Duration settle(String after) {
-    long beganNs = line.clock.runningNs();
+    long beganNs = line.clock.monotonicNs();
     awaitAlarms(after);
     until(
         () -> {
@@ -203,7 +203,7 @@ final class SoakTalk {
         "all that was said is confirmed at both nodes",
         after);
     waiting.clear();
-    return Duration.ofNanos(line.clock.runningNs() - beganNs);
+    return Duration.ofNanos(line.clock.monotonicNs() - beganNs);
   }
 
   private boolean isEverywhere(String id) {
@@ -212,9 +212,9 @@ final class SoakTalk {
 
   /** Waits for what has to come soon after something else. */
   void until(BooleanSupplier holds, String what, String after) {
-    long deadlineNs = line.clock.runningNs() + BACK_WITHIN.toNanos();
+    long deadlineNs = line.clock.monotonicNs() + BACK_WITHIN.toNanos();
     while (!holds.getAsBoolean()) {
-      if (line.clock.runningNs() > deadlineNs) {
+      if (line.clock.monotonicNs() > deadlineNs) {
         throw new AssertionError(
             "%s: not within %d s after %s.%s"
                 .formatted(what, BACK_WITHIN.toSeconds(), after, line.states()));

@@ -86,7 +86,7 @@ class SoakTest {
       throws Exception {
     line.begin(event);
     line.clock.skip(Duration.ofHours(event.hours()));
-    line.clock.run(TOLD_WITHIN);
+    line.clock.fastForward(TOLD_WITHIN);
     for (String each : event.alone()) {
       String trouble = "not-reachable-" + SoakLine.other(each);
       talk.until(() -> line.isTold(each, trouble), each + " tells it", "the begin of " + event);
@@ -95,7 +95,7 @@ class SoakTest {
       boolean _ = talk.text(each, "Beside a fault.");
       String _ = talk.warn(each, "STOP", event.fault());
     }
-    line.clock.run(FAULT);
+    line.clock.fastForward(FAULT);
     line.end(event);
     String after = event.toString();
     for (String each : SoakLine.PARTIES) {

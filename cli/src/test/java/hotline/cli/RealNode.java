@@ -91,7 +91,7 @@ public final class RealNode implements Closeable {
 
   /** {@code hotline} with these words, as a process that is not started. */
   public static ProcessBuilder hotline(String... words) throws IOException {
-    return ChildJava.rehearsed(512, _ -> true, _ -> List.of(Main.class.getName(), "rehearse"))
+    return ChildJava.trained(512, _ -> true, _ -> List.of(Main.class.getName(), "rehearse"))
         .process(Main.class, words);
   }
 

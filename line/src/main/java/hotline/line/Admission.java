@@ -70,20 +70,20 @@ public sealed interface Admission {
     Chain chain = header.chain();
     Optional<PublicKey> key;
     if (state.agreement().genesis().isEmpty()) {
-      Optional<Genesis> genesis = foundation(state, statement);
+      Optional<Genesis> genesis = genesisOf(state, statement);
       if (genesis.isEmpty()) {
         return Refuse.of(Refusals.NOT_FOUNDED);
       }
       key = genesis.get().rootKey(chain.party());
     } else {
-      Optional<Refuse> silent = silent(state, statement);
-      if (silent.isPresent()) {
-        return silent.get();
+      Optional<Refuse> refusal = refusal(state, statement);
+      if (refusal.isPresent()) {
+        return refusal.get();
       }
       key = state.key(chain.party(), chain.node(), statement.keyId());
     }
-    if (key.filter(each -> isNamed(each, statement)).isEmpty()) {
-      return noKey(state, statement);
+    if (key.filter(each -> matchesKeyId(each, statement)).isEmpty()) {
+      return refuseMissingKey(state, statement);
     }
     boolean checked =
         verified
@@ -100,12 +100,12 @@ public sealed interface Admission {
     };
   }
 
-  private static Refuse noKey(LineState state, Statement statement) {
+  private static Refuse refuseMissingKey(LineState state, Statement statement) {
     String party = statement.header().chain().party();
     return state
         .keys()
         .revoked(party, statement.keyId())
-        .map(gone -> Refuse.of(Refusals.KEY_REVOKED, statement.keyId(), party, gone.index()))
+        .map(revocation -> Refuse.of(Refusals.KEY_REVOKED, statement.keyId(), party, revocation.index()))
         .or(() ->
             state.agreement().hasLeft(party)
                 ? Optional.of(Refuse.of(Refusals.PARTY_LEFT, party))
@@ -121,7 +121,7 @@ public sealed interface Admission {
    * Refuses a statement that an observer or witness has signed. A forged one is refused later, for
    * its unknown key.
    */
-  private static Optional<Refuse> silent(LineState state, Statement statement) {
+  private static Optional<Refuse> refusal(LineState state, Statement statement) {
     String name = statement.header().chain().party();
     // Fast path: this runs for every statement, and most lines have no observers or witnesses.
     Optional<Terms> terms =
@@ -144,13 +144,13 @@ public sealed interface Admission {
   }
 
   private static boolean isSigned(PublicKey key, Statement statement) {
-    return isNamed(key, statement) && statement.signedBy(key);
+    return matchesKeyId(key, statement) && statement.signedBy(key);
   }
 
   /**
    * Returns the genesis that the statement contains, if it is a valid first statement of this line.
    */
-  static Optional<Genesis> foundation(LineState state, Statement statement) {
+  static Optional<Genesis> genesisOf(LineState state, Statement statement) {
     boolean begins =
         statement.header().kind() == Header.BEGIN
             && statement.header().chain().node().equals(PartyTerms.ROOT_NODE);
@@ -161,7 +161,7 @@ public sealed interface Admission {
         : Optional.empty();
   }
 
-  private static boolean isNamed(PublicKey key, Statement statement) {
+  private static boolean matchesKeyId(PublicKey key, Statement statement) {
     return key.id().equals(statement.keyId()) && key.algorithm() == statement.algorithm();
   }
 }

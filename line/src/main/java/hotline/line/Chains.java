@@ -77,15 +77,15 @@ final class Chains {
   /** Advances the chain of a statement that was recorded under the given rules. */
   void admit(Claim claim, RulesVersion rules) {
     Chain chain = claim.header().chain();
-    SequencedSet<Chain> own =
+    SequencedSet<Chain> nodeChains =
         used.computeIfAbsent(
             new Chain(chain.party(), chain.node(), ANY, chain.lane()), _ -> new LinkedHashSet<>());
-    if (own.isEmpty() || !own.getLast().equals(chain)) {
-      own.addLast(chain);
+    if (nodeChains.isEmpty() || !nodeChains.getLast().equals(chain)) {
+      nodeChains.addLast(chain);
     }
     if (rules.has(Correction.STARTS)) {
-      while (own.size() > (chain.lane() == Lane.ROUTINE ? ROUTINE_KEPT : URGENT_KEPT)) {
-        heads.forget(own.removeFirst());
+      while (nodeChains.size() > (chain.lane() == Lane.ROUTINE ? ROUTINE_KEPT : URGENT_KEPT)) {
+        heads.forget(nodeChains.removeFirst());
       }
       if (ChainRules.check(heads, claim) instanceof ChainVerdict.Used) {
         return;

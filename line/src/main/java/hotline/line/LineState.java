@@ -129,7 +129,7 @@ public final class LineState {
   private Outcome judge(OrderedStatement ordered, Entry entry) {
     List<Effect> effects = new ArrayList<>();
     effects.add(new ChainEffect.Advanced(ordered.statement().claim(), ordered.index()));
-    OfficerCheck officer = rules.keys.recorded(ordered);
+    OfficerCheck officer = rules.keys.checkOfficerOnRecording(ordered);
     if (officer instanceof OfficerCheck.Signed(OfficerKey by, OfficerUse use)) {
       effects.add(new KeyEffect.OfficerSigned(by, use));
     }
@@ -140,7 +140,7 @@ public final class LineState {
       }
       case Ruling.Refused(Refusal refusal, Sentence sentence, List<Effect> changes) -> {
         effects.addAll(changes);
-        rules.terms.despiteRefusal(ordered).ifPresent(effects::add);
+        rules.terms.effectDespiteRefusal(ordered).ifPresent(effects::add);
         yield outcome(ordered.statement(), Verdict.REFUSED, refusal.code(), sentence, effects);
       }
     };

@@ -83,15 +83,15 @@ public final class RecordCheck {
     boolean refersHold =
         !(parsed instanceof Statement referring)
             || Entry.refers(referring).stream().allMatch(recorded::contains);
-    boolean isRecorded = parsed instanceof Statement said && !recorded.add(said.id());
+    boolean isRecorded = parsed instanceof Statement current && !recorded.add(current.id());
     Outcome outcome;
     try {
       outcome =
           state.apply(
               new Entry(index, entry, basisHolds, refersHold, isRecorded, Optional.empty()),
               parsed);
-    } catch (UnknownRules unknown) {
-      fault = new Fault(index, "rules-unknown", String.valueOf(unknown.getMessage()));
+    } catch (UnknownRules e) {
+      fault = new Fault(index, "rules-unknown", String.valueOf(e.getMessage()));
       return Optional.of(fault);
     }
     last = outcome;

@@ -151,28 +151,28 @@ final class Rules {
     if (barred.isPresent()) {
       return barred.get();
     }
-    Terms now = inForce.get().terms();
+    Terms currentTerms = inForce.get().terms();
     return switch (body) {
       case ChainBody _, TermsBody _, KeyBody _ -> throw new IllegalStateException("decided above");
       case StatusBody status ->
-          Ruling.unless(wrongMode(ordered), () -> statuses.decide(ordered, status, now));
+          Ruling.unless(wrongMode(ordered), () -> statuses.decide(ordered, status, currentTerms));
       case NoticeBody notice -> notices.decide(ordered, notice, inForce.get(), statuses);
-      case MessageBody message -> messages.decide(ordered, message, now, notices);
-      case WatchBody watch -> watches.decide(ordered, watch, now);
-      case BreachBody breach -> breaches.decide(ordered, breach, now, notices);
-      case IncidentBody incident -> incidents.decide(ordered, incident, now);
+      case MessageBody message -> messages.decide(ordered, message, currentTerms, notices);
+      case WatchBody watch -> watches.decide(ordered, watch, currentTerms);
+      case BreachBody breach -> breaches.decide(ordered, breach, currentTerms, notices);
+      case IncidentBody incident -> incidents.decide(ordered, incident, currentTerms);
       case FileBody.Retract retract when incidents.hasClaim(retract.item()) ->
           incidents.decide(ordered, retract);
-      case FileBody matter -> matters.decide(ordered, matter, now);
-      case WorkingGroupBody group -> cases.decide(ordered, group, now, messages);
-      case ThirdPartyBody third -> third(ordered, third, now);
+      case FileBody matter -> matters.decide(ordered, matter, currentTerms);
+      case WorkingGroupBody group -> cases.decide(ordered, group, currentTerms, messages);
+      case ThirdPartyBody decideThirdParty -> decideThirdParty(ordered, decideThirdParty, currentTerms);
     };
   }
 
-  private Ruling third(OrderedStatement ordered, ThirdPartyBody body, Terms now) {
+  private Ruling decideThirdParty(OrderedStatement ordered, ThirdPartyBody body, Terms currentTerms) {
     Optional<Ruling.Refused> mode =
         body instanceof ThirdPartyBody.Reach ? wrongMode(ordered) : Optional.empty();
-    return Ruling.unless(mode, () -> thirdParties.decide(ordered, body, now, messages, notices));
+    return Ruling.unless(mode, () -> thirdParties.decide(ordered, body, currentTerms, messages, notices));
   }
 
   /** Refuses a routine statement that names other terms or falls under a suspension. */
@@ -184,21 +184,21 @@ final class Rules {
           Refusals.STALE_TERMS.refuse(changesSince(body.kind(), named, inForce.terms())));
     }
     // Statuses are declared in the line's mode, and do not suspend statements of another mode.
-    boolean apart = terms.mode().flatMap(ordered::barredFrom).isPresent();
-    return apart || body.alwaysPasses() || inForce.terms().survives(body.kind())
+    boolean isOtherMode = terms.mode().flatMap(ordered::barredFrom).isPresent();
+    return isOtherMode || body.alwaysPasses() || inForce.terms().survives(body.kind())
         ? Optional.empty()
-        : statuses.suspension(ordered, about(ordered, body, inForce.terms()), inForce.terms());
+        : statuses.suspension(ordered, affectedActivities(ordered, body, inForce.terms()), inForce.terms());
   }
 
   /**
    * Returns the activities that a statement concerns, or an empty list if any of them is unknown.
    */
-  private List<Activity> about(OrderedStatement ordered, Body body, Terms now) {
+  private List<Activity> affectedActivities(OrderedStatement ordered, Body body, Terms currentTerms) {
     if (body instanceof NoticeBody.Declare declare) {
       return List.of(declare.activity());
     }
     if (body instanceof NoticeBody notice) {
-      return notices.meant(ordered, notice, now).map(Notice::activity).stream().toList();
+      return notices.resolve(ordered, notice, currentTerms).map(Notice::activity).stream().toList();
     }
     // No other statement that a suspension can refuse has a location.
     return body instanceof MessageBody.Message message
@@ -215,7 +215,7 @@ final class Rules {
   }
 
   /** Describes the changes since the named terms that affect this kind of statement. */
-  private Sentence changesSince(Kind kind, @Nullable Hash named, Terms now) {
+  private Sentence changesSince(Kind kind, @Nullable Hash named, Terms currentTerms) {
     if (named == null) {
       return Sentence.of("refused.terms-none");
     }
@@ -227,7 +227,7 @@ final class Rules {
       return Sentence.of("refused.terms-unknown");
     }
     List<Sentence> changes =
-        TermsText.diffFor(kind, before.get(), now).stream()
+        TermsText.diffFor(kind, before.get(), currentTerms).stream()
             .map(TermsText.Change::sentence)
             .toList();
     if (changes.isEmpty()) {
@@ -247,14 +247,14 @@ final class Rules {
     return switch (body) {
       case ChainBody.Begin begin when begin.genesis().isPresent() ->
           terms.genesis().isEmpty()
-              ? found(begin.genesis().get(), ordered)
+              ? foundLine(begin.genesis().get(), ordered)
               : Refusals.GENESIS_AGAIN.refuse();
       // No further effect is needed: every recorded statement advances its chain.
       case ChainBody.Begin _, ChainBody.Withdraw _ -> Ruling.grant();
     };
   }
 
-  private static Ruling found(Genesis genesis, OrderedStatement ordered) {
+  private static Ruling foundLine(Genesis genesis, OrderedStatement ordered) {
     // Throws UnknownRules, before anything changes, if this program does not support the rules
     // version.
     RulesVersion _ = genesis.rules();
@@ -284,7 +284,7 @@ final class Rules {
     }
     List<Effect> all = new ArrayList<>(effects);
     for (Effect effect : effects) {
-      Optional<Ruling.Refused> revoked = termsSigned(effect).flatMap(keys::namesRevoked);
+      Optional<Ruling.Refused> revoked = termsSigned(effect).flatMap(keys::checkNoRevokedKeys);
       if (revoked.isPresent()) {
         return revoked.get();
       }
@@ -301,7 +301,7 @@ final class Rules {
    * Records the signed time of a statement in the line's mode. Other modes are ignored, because an
    * exercise may use its own clock.
    */
-  private void clock(Header header, long index) {
+  private void recordSignedTime(Header header, long index) {
     if (terms.mode().filter(mode -> mode != header.mode()).isEmpty()) {
       times.add(header.chain().party(), index, header.timeUs());
     }
@@ -310,7 +310,7 @@ final class Rules {
   /** Applies an effect to the feature that owns it. {@link LineState} updates the chains itself. */
   void on(Effect effect) {
     switch (effect) {
-      case ChainEffect.Advanced(Claim claim, long index) -> clock(claim.header(), index);
+      case ChainEffect.Advanced(Claim claim, long index) -> recordSignedTime(claim.header(), index);
       case ChainEffect.Founded founded -> terms.on(founded);
       case TermsEffect change -> terms.on(change);
       case KeyEffect change -> keys.on(change);

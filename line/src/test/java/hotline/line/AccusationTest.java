@@ -72,14 +72,14 @@ class AccusationTest {
     return path;
   }
 
-  private static List<Hash> join(int size, List<byte[]> leaves, boolean whole) {
+  private static List<Hash> consistencyPath(int size, List<byte[]> leaves, boolean whole) {
     if (size == leaves.size()) {
       return new ArrayList<>(whole ? List.of() : List.of(root(leaves)));
     }
     int half = Integer.highestOneBit(leaves.size() - 1);
     List<byte[]> left = leaves.subList(0, half);
     List<byte[]> right = leaves.subList(half, leaves.size());
-    List<Hash> path = size <= half ? join(size, left, whole) : join(size - half, right, false);
+    List<Hash> path = size <= half ? consistencyPath(size, left, whole) : consistencyPath(size - half, right, false);
     path.add(root(size <= half ? right : left));
     return path;
   }
@@ -96,9 +96,9 @@ class AccusationTest {
     return TlogProof.of(index, path(index, leaves), note(leaves)).bytes();
   }
 
-  private Accusation accuse(Violation wrong, Map<String, byte[]> parts) {
+  private Accusation accuse(Violation violation, Map<String, byte[]> parts) {
     return new Accusation(
-        line.line(), wrong, wrong == Violation.DOUBLE_USED ? "south" : "north", parts);
+        line.line(), violation, violation == Violation.DOUBLE_USED ? "south" : "north", parts);
   }
 
   private AccusationCheck.Judgement judge(Accusation accusation) {
@@ -108,7 +108,7 @@ class AccusationTest {
   }
 
   /** Asserts that the accusation is proved, and that flipping a bit in any byte invalidates it. */
-  private void proves(Accusation accusation, String what) {
+  private void assertProved(Accusation accusation, String what) {
     assertThat(judge(accusation).proved()).get().asString().contains(what);
     byte[] file = accusation.encode();
     for (int i = 0; i < file.length; i++) {
@@ -120,19 +120,19 @@ class AccusationTest {
     }
   }
 
-  private void provesNothing(Accusation accusation, String why) {
+  private void assertNotProved(Accusation accusation, String why) {
     assertThat(judge(accusation).proved()).isEmpty();
     assertThat(judge(accusation).fault()).get().asString().contains(why);
   }
 
   @Test
-  void twoTreesOfOneSize() {
-    proves(
+  void twoDifferentTreesOfSameSizeProveTwoHistories() {
+    assertProved(
         accuse(
             Violation.TWO_HISTORIES,
             Map.of("held", signed(entries()), "shown", signed(rewritten()))),
         "north has signed two trees of " + line.entries.size());
-    provesNothing(
+    assertNotProved(
         accuse(
             Violation.TWO_HISTORIES, Map.of("held", signed(entries()), "shown", signed(entries()))),
         "one and the same");
@@ -142,7 +142,7 @@ class AccusationTest {
     List<byte[]> small = held.size() < shown.size() ? held : shown;
     List<byte[]> large = held.size() < shown.size() ? shown : held;
     ByteArrayOutputStream path = new ByteArrayOutputStream();
-    join(small.size(), large, true).forEach(hash -> path.writeBytes(hash.bytes()));
+    consistencyPath(small.size(), large, true).forEach(hash -> path.writeBytes(hash.bytes()));
     return accuse(
         Violation.TWO_HISTORIES,
         Map.of(
@@ -158,7 +158,7 @@ class AccusationTest {
 
   /** Covers each pair of tree sizes, with either history as the larger one. */
   @Test
-  void aHistoryThatDoesNotContinueAnother() {
+  void inconsistentTreesProveTwoHistories() {
     List<byte[]> other = rewritten();
     List<byte[]> honest = entries();
     for (int small = 4; small < honest.size(); small++) {
@@ -166,10 +166,10 @@ class AccusationTest {
         List<byte[]> held = honest.subList(0, small);
         assertThat(judge(histories(held, other.subList(0, large))).proved()).isPresent();
         assertThat(judge(histories(other.subList(0, large), held)).proved()).isPresent();
-        provesNothing(histories(held, honest.subList(0, large)), "continues");
+        assertNotProved(histories(held, honest.subList(0, large)), "continues");
       }
     }
-    proves(histories(honest.subList(0, 5), other), "begins with others than the 5");
+    assertProved(histories(honest.subList(0, 5), other), "begins with others than the 5");
   }
 
   private byte[] promise(int index, byte[] entry, String key) {
@@ -187,20 +187,20 @@ class AccusationTest {
   }
 
   @Test
-  void aPlaceThatHasSomethingElse() {
+  void differentEntryAtPromisedIndexProvesBrokenPromise() {
     List<byte[]> all = entries();
     Map<String, byte[]> there = Map.of("entry", all.get(4), "proof", proof(4, all));
-    proves(
+    assertProved(
         accuse(Violation.BROKEN_PROMISE, with(there, "promise", promise(4, NO_ENTRY, "north/log"))),
         "promised place 4");
-    provesNothing(
+    assertNotProved(
         accuse(
             Violation.BROKEN_PROMISE, with(there, "promise", promise(4, all.get(4), "north/log"))),
         "what was promised");
-    provesNothing(
+    assertNotProved(
         accuse(Violation.BROKEN_PROMISE, with(there, "promise", promise(5, NO_ENTRY, "north/log"))),
         "another place");
-    provesNothing(
+    assertNotProved(
         accuse(Violation.BROKEN_PROMISE, with(there, "promise", promise(4, NO_ENTRY, "south/log"))),
         "not one of north");
   }
@@ -240,54 +240,54 @@ class AccusationTest {
   }
 
   @Test
-  void anEntryThatNobodySaid() {
-    proves(ordered(NO_ENTRY), "no statement at all");
-    byte[] bent = text().sign().bytes();
-    bent[bent.length - 1] ^= 1;
-    proves(ordered(bent), "not signed by south");
+  void malformedMissignedOrForeignEntryProvesForgery() {
+    assertProved(ordered(NO_ENTRY), "no statement at all");
+    byte[] corrupted = text().sign().bytes();
+    corrupted[corrupted.length - 1] ^= 1;
+    assertProved(ordered(corrupted), "not signed by south");
     Voice.Draft elsewhere = text();
     elsewhere.of = TestLine.unfounded(true, "east", "west").line();
-    proves(ordered(elsewhere.sign().bytes()), "of another line");
-    provesNothing(ordered(text().sign().bytes()), "signed as it should be");
+    assertProved(ordered(elsewhere.sign().bytes()), "of another line");
+    assertNotProved(ordered(text().sign().bytes()), "signed as it should be");
     Voice.Draft stranger = text();
     stranger.with = Keyring.key("stranger");
-    provesNothing(ordered(stranger.sign().bytes()), "no such key");
+    assertNotProved(ordered(stranger.sign().bytes()), "no such key");
   }
 
   @Test
-  void anEntryOutOfItsChain() {
+  void entryThatBreaksItsChainProvesForgery() {
     int last = line.entries.size() - 1;
     assertThat(line.entries.get(last)).isNotEmpty();
-    proves(after(last, line.entries.get(last)), "stands at place " + last);
+    assertProved(after(last, line.entries.get(last)), "stands at place " + last);
     Voice.Draft again = text();
     again.sequence--;
     again.before = StatementId.of(new byte[32]);
-    proves(after(last, again.sign().bytes()), "the number that entry " + last);
+    assertProved(after(last, again.sign().bytes()), "the number that entry " + last);
     Voice.Draft unlinked = text();
     unlinked.before = StatementId.of(new byte[32]);
-    proves(after(last, unlinked.sign().bytes()), "does not link");
-    proves(after(last, text().at(1).sign().bytes()), "signed earlier");
-    provesNothing(after(last, text().sign().bytes()), "as they should");
-    provesNothing(after(0, text().sign().bytes()), "different chains");
+    assertProved(after(last, unlinked.sign().bytes()), "does not link");
+    assertProved(after(last, text().at(1).sign().bytes()), "signed earlier");
+    assertNotProved(after(last, text().sign().bytes()), "as they should");
+    assertNotProved(after(0, text().sign().bytes()), "different chains");
   }
 
   @Test
-  void twoStatementsWithOneNumber() {
+  void twoStatementsWithSameSequenceNumberProveDoubleUse() {
     Statement first = text().sign();
     Statement second = text().sign();
-    proves(
+    assertProved(
         accuse(Violation.DOUBLE_USED, Map.of("first", first.bytes(), "second", second.bytes())),
         "south/one has signed two statements with number 1");
-    provesNothing(
+    assertNotProved(
         accuse(Violation.DOUBLE_USED, Map.of("first", first.bytes(), "second", first.bytes())),
         "one and the same");
     Statement withdraw = line.draft(line.voice("south"), new ChainBody.Withdraw(first.id())).sign();
-    provesNothing(
+    assertNotProved(
         accuse(Violation.DOUBLE_USED, Map.of("first", first.bytes(), "second", withdraw.bytes())),
         "lawful");
     Voice.Draft stranger = text();
     stranger.with = Keyring.key("north/one");
-    provesNothing(
+    assertNotProved(
         accuse(
             Violation.DOUBLE_USED,
             Map.of("first", first.bytes(), "second", stranger.sign().bytes())),
@@ -295,35 +295,35 @@ class AccusationTest {
   }
 
   @Test
-  void outcomesThatTheEntriesDoNotHave() {
-    Note wrong = outcomes.sign(new Checkpoint(line.genesis.outcomesOrigin(), 7, Merkle.EMPTY_ROOT));
-    proves(
-        accuse(Violation.WRONG_OUTCOMES, Map.of("shown", wrong.bytes())), "outcomes of 7 entries");
+  void outcomeCheckpointWithWrongRootProvesWrongOutcomes() {
+    Note violation = outcomes.sign(new Checkpoint(line.genesis.outcomesOrigin(), 7, Merkle.EMPTY_ROOT));
+    assertProved(
+        accuse(Violation.WRONG_OUTCOMES, Map.of("shown", violation.bytes())), "outcomes of 7 entries");
     Hash own = Merkle.plain(new byte[] {7});
     Note right = outcomes.sign(new Checkpoint(line.genesis.outcomesOrigin(), 7, own));
-    provesNothing(
+    assertNotProved(
         accuse(Violation.WRONG_OUTCOMES, Map.of("shown", right.bytes())), "what these rules");
     AccusationCheck.Judgement alone =
         new AccusationCheck(line.genesis, line.terms(), _ -> Optional.empty())
-            .run(accuse(Violation.WRONG_OUTCOMES, Map.of("shown", wrong.bytes())));
+            .run(accuse(Violation.WRONG_OUTCOMES, Map.of("shown", violation.bytes())));
     assertThat(alone.fault()).get().asString().contains("--record");
   }
 
   @Test
-  void onlyTheHostCanDoWhatTheHostDoes() {
+  void hostViolationCannotBeProvedAgainstAnotherParty() {
     Map<String, byte[]> parts = Map.of("held", signed(entries()), "shown", signed(rewritten()));
-    provesNothing(
+    assertNotProved(
         new Accusation(line.line(), Violation.TWO_HISTORIES, "south", parts), "only the host");
   }
 
   @Test
-  void whatIsNoAccusationIsReadAsNone() {
+  void randomBytesDoNotDecodeAsAccusation() {
     Chance chance = Chance.of(7);
     for (int i = 0; i < 2_000; i++) {
       byte[] noise = chance.bytes((int) chance.between(0, 200));
       assertThat(Accusation.decode(noise)).isInstanceOf(Decoded.Fault.class);
-      assertThat(Accusation.isOne(noise)).isFalse();
+      assertThat(Accusation.isAccusation(noise)).isFalse();
     }
-    assertThat(Accusation.isOne(ordered(NO_ENTRY).encode())).isTrue();
+    assertThat(Accusation.isAccusation(ordered(NO_ENTRY).encode())).isTrue();
   }
 }

@@ -22,7 +22,7 @@ class AdmissionTest {
   private final Voice north = line.voice("north");
 
   @Test
-  void aGoodStatementIsAdmittedAndThenADuplicate() {
+  void validStatementIsAdmittedOnceAndThenReportedAsDuplicate() {
     Statement take = take().sign();
     assertThat(Admission.check(line.state, take, false, Optional.empty()))
         .isEqualTo(new Admission.Admit());
@@ -33,7 +33,7 @@ class AdmissionTest {
   }
 
   @Test
-  void theWrongLineKeyOrSignatureIsNamed() {
+  void wrongLineKeyOrSignatureIsRefusedWithSpecificCode() {
     Voice.Draft other = take();
     other.of = LineId.of(new byte[LineId.BYTES]);
     assertThat(code(other.sign())).isEqualTo("wrong-line");
@@ -52,7 +52,7 @@ class AdmissionTest {
   }
 
   @Test
-  void aCheckMadeBeforeCountsOnlyForThisStatementAndTheKeyInForce() {
+  void earlierVerificationAppliesOnlyToSameStatementAndCurrentKey() {
     Voice.Draft draft = take();
     draft.with = new Keyring.Unsigned(TestLine.key("north/one"));
     Statement unsigned = draft.sign();
@@ -66,53 +66,53 @@ class AdmissionTest {
   }
 
   @Test
-  void outOfChainIsRefusedAndUsesNothingUp() {
+  void statementThatBreaksChainIsRefusedWithoutConsumingSequenceNumber() {
     Voice.Draft gap = take();
     gap.sequence += 5;
     assertThat(code(gap.sign())).isEqualTo("gap");
     Voice.Draft backwards = take().at(TestLine.NOON_US - 1);
     assertThat(code(backwards.sign())).isEqualTo("time-went-back");
     assertThat(line.order(gap.sign()).verdict()).isEqualTo(Verdict.VOID);
-    assertThat(line.say(north, new WatchBody.Take("duty", "Anna")).code()).isEqualTo("ok");
+    assertThat(line.submit(north, new WatchBody.Take("duty", "Anna")).code()).isEqualTo("ok");
   }
 
   @Test
-  void aWithdrawTakesThePlaceOfWhatIsNotOrderedYet() {
+  void withdrawalReplacesStatementThatIsNotYetRecorded() {
     Voice.Draft original = take();
     Statement unsent = original.sign();
-    Outcome withdrawn = line.say(north, new ChainBody.Withdraw(unsent.id()));
+    Outcome withdrawn = line.submit(north, new ChainBody.Withdraw(unsent.id()));
     assertThat(withdrawn.code()).isEqualTo("ok");
     assertThat(code(unsent)).isEqualTo("withdrawn");
-    assertThat(line.say(north, new WatchBody.Take("duty", "Boris")).code())
+    assertThat(line.submit(north, new WatchBody.Take("duty", "Boris")).code())
         .as("the next statement links to the original")
         .isEqualTo("ok");
     assertThat(line.state.watches().at("north", "duty").orElseThrow().officer()).isEqualTo("Boris");
   }
 
   @Test
-  void urgentStatementsNeedNoOrder() {
+  void urgentStatementsAreAcceptedOutOfOrder() {
     Voice.Draft late = line.draft(north, MessageBody.Message.bare(Kind.STOP));
     Voice.Draft early = line.draft(north, MessageBody.Message.bare(Kind.STOP));
     late.sequence = 7;
     early.sequence = 3;
-    assertThat(line.say(north, late).code()).isEqualTo("ok");
-    assertThat(line.say(north, early).code()).isEqualTo("ok");
+    assertThat(line.submit(north, late).code()).isEqualTo("ok");
+    assertThat(line.submit(north, early).code()).isEqualTo("ok");
     assertThat(line.order(early.sign()).code()).isEqualTo("duplicate");
   }
 
   @Test
-  void aRefusalByARuleUsesItsNumber() {
-    assertThat(line.say(north, new WatchBody.Take("attic", "Anna")).code())
+  void statementRefusedByRuleConsumesItsSequenceNumber() {
+    assertThat(line.submit(north, new WatchBody.Take("attic", "Anna")).code())
         .isEqualTo("post-unknown");
-    assertThat(line.say(north, new WatchBody.Take("duty", "Anna")).code()).isEqualTo("ok");
+    assertThat(line.submit(north, new WatchBody.Take("duty", "Anna")).code()).isEqualTo("ok");
   }
 
   @Test
-  void aKindOfTheFutureIsRefusedNotVoid() {
+  void unknownKindIsRefusedRatherThanVoid() {
     for (Voice.Draft draft :
         List.of(take(), line.draft(north, MessageBody.Message.bare(Kind.STOP)))) {
       draft.kind = 69;
-      Outcome outcome = line.say(north, draft);
+      Outcome outcome = line.submit(north, draft);
       assertThat(outcome.verdict()).isEqualTo(Verdict.REFUSED);
       assertThat(outcome.code()).isEqualTo("unknown-kind");
     }

@@ -40,7 +40,7 @@ class AgreementTest {
   }
 
   @Test
-  void proposingWhatIsProposedIsSigning() {
+  void proposingAlreadyProposedTermsCountsAsSigning() {
     Terms next = next(30);
     line.accepted("north", propose(next));
     line.accepted("south", propose(next));
@@ -49,7 +49,7 @@ class AgreementTest {
   }
 
   @Test
-  void aRefusalEndsAProposalAndEverySignatureUnderIt() {
+  void refusalDiscardsProposalAndItsSignatures() {
     Terms next = next(30);
     line.accepted("north", propose(next));
     line.accepted("south", new TermsBody.Sign(next.hash()));
@@ -71,7 +71,7 @@ class AgreementTest {
   }
 
   @Test
-  void nobodySignsTwice() {
+  void partyCannotSignSameTermsTwice() {
     Terms next = next(30);
     line.accepted("north", propose(next));
     assertThat(code("north", new TermsBody.Sign(next.hash()))).isEqualTo("terms-signed");
@@ -79,7 +79,7 @@ class AgreementTest {
   }
 
   @Test
-  void termsFollowThoseInForce() {
+  void proposalMustBeValidSuccessorOfCurrentTerms() {
     Terms now = line.terms();
     Terms skipping = with(now, 3, Optional.of(now.hash()), now.parties(), now.host(), 30);
     assertThat(code("north", propose(skipping))).isEqualTo("terms-not-next");
@@ -91,14 +91,14 @@ class AgreementTest {
   }
 
   @Test
-  void theHostStaysUntilAHandover() {
+  void ordinaryProposalCannotChangeHost() {
     Terms now = line.terms();
     Terms moved = with(now, 2, Optional.of(now.hash()), now.parties(), "south", 30);
-    assertThat(line.say(line.root("north"), propose(moved)).code()).isEqualTo("terms-host");
+    assertThat(line.submit(line.root("north"), propose(moved)).code()).isEqualTo("terms-host");
   }
 
   @Test
-  void whatChangesAKeyIsSignedWithRootKeys() {
+  void termsThatChangeAKeyRequireRootSignatures() {
     Terms now = line.terms();
     List<PartyTerms> parties =
         now.parties().stream()
@@ -117,7 +117,7 @@ class AgreementTest {
   }
 
   @Test
-  void newTermsEndOffersAndPostsThatAreGone() {
+  void newTermsEndOpenOffersAndWatchesAtRemovedPosts() {
     line.accepted("north", new WatchBody.Take("watch", "Anna"));
     line.accepted(
         "north",
@@ -145,7 +145,7 @@ class AgreementTest {
   }
 
   @Test
-  void underOtherTermsTheChangeIsNamed() {
+  void staleTermsRefusalNamesTheRelevantChange() {
     Hash before = line.terms().hash();
     Terms now = line.terms();
     agree(
@@ -154,19 +154,19 @@ class AgreementTest {
             .set(Times.CLAUSE, next(45).times())
             .build());
     Voice south = line.voice("south");
-    Outcome stale = line.say(south, line.draft(south, offer()).terms(before));
+    Outcome stale = line.submit(south, line.draft(south, offer()).terms(before));
     assertThat(stale.code()).isEqualTo("stale-terms");
     assertThat(stale.sentence())
         .contains(
             "as far as it matters to OFFER: 10 Categories: transit, rescue (was: transit, survey).")
         .doesNotContain("Reply by");
-    assertThat(line.say(south, line.draft(south, offer()).terms(null)).code())
+    assertThat(line.submit(south, line.draft(south, offer()).terms(null)).code())
         .isEqualTo("stale-terms");
-    assertThat(line.say(south, offer()).code()).isEqualTo("ok");
+    assertThat(line.submit(south, offer()).code()).isEqualTo("ok");
   }
 
   @Test
-  void whatEndsOrReportsNeedsNoTerms() {
+  void messagesWatchesAndSuspensionsNeedNoTermsHash() {
     Voice north = line.voice("north");
     line.accepted(north, new WatchBody.Take("duty", "Anna"));
     for (Body body :
@@ -174,7 +174,7 @@ class AgreementTest {
             MessageBody.Message.bare(Kind.TEXT),
             new WatchBody.Take("duty", "Boris"),
             new StatusBody.State(ChannelState.SUSPENDED, 0, Optional.empty(), "stop"))) {
-      assertThat(line.say(north, line.draft(north, body).terms(null)).code()).isEqualTo("ok");
+      assertThat(line.submit(north, line.draft(north, body).terms(null)).code()).isEqualTo("ok");
     }
   }
 
@@ -182,9 +182,9 @@ class AgreementTest {
   void anExerciseChangesNoTermsAndNoStatus() {
     Voice north = line.voice("north");
     Terms next = next(30);
-    assertThat(line.say(north, line.draft(north, propose(next)).mode(Mode.EXERCISE)).code())
+    assertThat(line.submit(north, line.draft(north, propose(next)).mode(Mode.EXERCISE)).code())
         .isEqualTo("wrong-mode");
-    assertThat(line.say(north, line.draft(north, offer()).mode(Mode.TEST)).code())
+    assertThat(line.submit(north, line.draft(north, offer()).mode(Mode.TEST)).code())
         .isEqualTo("wrong-mode");
   }
 
@@ -200,7 +200,7 @@ class AgreementTest {
   }
 
   private String code(String party, Body body) {
-    return line.say(party, body).code();
+    return line.submit(party, body).code();
   }
 
   static TermsBody.Propose propose(Terms terms) {

@@ -23,7 +23,7 @@ class BasisTest {
   private final Voice north = line.voice("north");
 
   @Test
-  void whatOthersDeclareInItsWayMakesItStale() {
+  void overlappingNoticeOfAnotherPartyMakesBasisStale() {
     Basis before = line.basis();
     line.accepted("south", Places.declare(2, 1, Places.extent(46, 8, 10, 0)));
     Outcome stale = declare(before);
@@ -34,7 +34,7 @@ class BasisTest {
   }
 
   @Test
-  void whatOthersDeclareElsewhereDoesNot() {
+  void nonOverlappingNoticesDoNotMakeBasisStale() {
     Basis before = line.basis();
     line.accepted("south", Places.declare(2, 1, Places.extent(46, 9, 10, 0)));
     line.accepted("south", Places.declare(3, 1, Places.extent(46, 8, 12, 0)));
@@ -43,7 +43,7 @@ class BasisTest {
   }
 
   @Test
-  void aNewVersionIsNewsAndAnEndIsNot() {
+  void newNoticeVersionMakesBasisStaleUntilNoticeEnds() {
     line.accepted("south", Places.declare(2, 1, Places.extent(46, 8, 10, 0)));
     Basis before = line.basis();
     line.accepted("south", Places.declare(2, 2, Places.extent(46, 8, 10, 1)));
@@ -53,7 +53,7 @@ class BasisTest {
   }
 
   @Test
-  void whatTheSignerSaidItselfNeverMakesItStale() {
+  void ownStatementsDoNotMakeBasisStale() {
     Basis before = line.basis();
     line.accepted(north, status());
     line.accepted(north, Places.declare(9, 1, Places.extent(46, 8, 10, 0)));
@@ -62,7 +62,7 @@ class BasisTest {
   }
 
   @Test
-  void anothersStatusMakesItStale() {
+  void statusOfAnotherPartyMakesBasisStale() {
     Basis before = line.basis();
     line.accepted("south", status());
     assertThat(declare(before).sentence())
@@ -71,7 +71,7 @@ class BasisTest {
   }
 
   @Test
-  void anOfferIsNewsWhenAnotherDecidesIt() {
+  void offerMakesBasisStaleOnlyWhenAnotherPartyDecidesIt() {
     Basis before = line.basis();
     Outcome offer =
         line.accepted(
@@ -91,14 +91,14 @@ class BasisTest {
   }
 
   @Test
-  void newTermsMakeItStale() {
+  void newTermsMakeBasisStale() {
     Basis before = line.basis();
     line.agree(AgreementTest.next(line.terms(), 33));
     assertThat(declare(before).sentence()).contains("the terms in force since entry");
   }
 
   @Test
-  void anActivationIsHeldToItToo() {
+  void activationRequiresCurrentBasis() {
     line.accepted(north, Places.declare(1, 1, Places.extent(46, 8, 10, 0)));
     Basis before = line.basis();
     line.accepted("south", Places.declare(2, 1, Places.extent(46, 8, 10, 0)));
@@ -109,17 +109,17 @@ class BasisTest {
   }
 
   @Test
-  void aBasisThatIsNotOfThisRecordIsEvidence() {
+  void unknownOrMissingBasisIsRefusedRatherThanVoid() {
     Basis foreign = new Basis(3, Hash.of(new byte[32]));
     Basis future = new Basis(line.entries.size() + 5, line.basis().root());
     assertThat(declare(foreign).code()).isEqualTo("basis-unknown");
     assertThat(declare(future).code()).isEqualTo("basis-unknown");
     assertThat(
-            line.say(north, line.draft(north, new WatchBody.Take("duty", "Anna")).basis(foreign))
+            line.submit(north, line.draft(north, new WatchBody.Take("duty", "Anna")).basis(foreign))
                 .code())
         .as("whatever the statement is")
         .isEqualTo("basis-unknown");
-    assertThat(line.say(north, draft(1).basis(null)).code()).isEqualTo("basis-missing");
+    assertThat(line.submit(north, draft(1).basis(null)).code()).isEqualTo("basis-missing");
     assertThat(line.outcomes).allMatch(outcome -> outcome.verdict() != Verdict.VOID);
   }
 
@@ -128,7 +128,7 @@ class BasisTest {
   }
 
   private Outcome declare(Basis basis, long version) {
-    return line.say(north, draft(version).basis(basis));
+    return line.submit(north, draft(version).basis(basis));
   }
 
   private Voice.Draft draft(long version) {
@@ -136,7 +136,7 @@ class BasisTest {
   }
 
   private Outcome move(NoticeState state, @Nullable Basis basis) {
-    return line.say(
+    return line.submit(
         north,
         line.draft(north, new NoticeBody.ChangeState(Places.entity(1), 1, state)).basis(basis));
   }

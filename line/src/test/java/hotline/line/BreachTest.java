@@ -27,7 +27,7 @@ class BreachTest {
   private TestLine line = TestLine.of(false, "east", "north", "south");
 
   @Test
-  void theClaimAndTheAnswerStandSideBySideAndTheLatestAnswerCounts() {
+  void ledgerRetainsAllAnswersAndLatestOneApplies() {
     StatementId id = claim("north", "south");
     assertThat(breach(id).answer()).as("silence is no answer").isEmpty();
     assertThat(answer("south", id, Reply.NEEDS_TIME)).isEqualTo("ok");
@@ -62,7 +62,7 @@ class BreachTest {
   }
 
   @Test
-  void aClaimNamesAnotherPartyAndWhatIsKnown() {
+  void claimMustNameAnotherPartyAndKnownZoneAndNotice() {
     assertThat(code("north", against("north", new Against.Clause(7)))).isEqualTo("party-unknown");
     assertThat(code("north", against("west", new Against.Clause(7)))).isEqualTo("party-unknown");
     assertThat(
@@ -92,15 +92,15 @@ class BreachTest {
   }
 
   @Test
-  void exercisesKeepTheirOwnLedger() {
+  void exerciseStatementCannotReferToLiveBreach() {
     StatementId id = claim("north", "south");
     Voice south = line.voice("south");
     BreachBody.Answer answer =
         new BreachBody.Answer(id, Reply.ACCEPTS, Optional.empty(), Optional.empty());
-    assertThat(line.say(south, line.draft(south, answer).mode(Mode.EXERCISE)).code())
+    assertThat(line.submit(south, line.draft(south, answer).mode(Mode.EXERCISE)).code())
         .isEqualTo("wrong-mode");
     BreachBody.FollowUp more = new BreachBody.FollowUp(id, Step.COMMENT, "more");
-    assertThat(line.say(south, line.draft(south, more).mode(Mode.EXERCISE)).code())
+    assertThat(line.submit(south, line.draft(south, more).mode(Mode.EXERCISE)).code())
         .isEqualTo("wrong-mode");
   }
 
@@ -113,7 +113,7 @@ class BreachTest {
   }
 
   @Test
-  void eachPartySpeaksOfOneBreachSixteenTimesAndCanStillWithdraw() {
+  void statementsPerBreachAreLimitedPerPartyButWithdrawalIsAllowed() {
     StatementId id = claim("north", "south");
     for (int i = 0; i < Breach.EACH_MAX; i++) {
       assertThat(answer("south", id, Reply.NO_COMMENT)).isEqualTo("ok");
@@ -128,7 +128,7 @@ class BreachTest {
   }
 
   @Test
-  void aFullLedgerOfOnePartyIsNotAnothersUnderRulesOne() {
+  void fullLedgerOfOnePartyDoesNotBlockOthersUnderRulesOne() {
     line = TestLine.under(RulesVersion.ONE, "east", "north", "south");
     for (int i = 0; i < 50_000; i++) {
       claim("north", "south");
@@ -157,7 +157,7 @@ class BreachTest {
   }
 
   private String code(String party, Body body) {
-    return line.say(party, body).code();
+    return line.submit(party, body).code();
   }
 
   private Breach breach(StatementId id) {

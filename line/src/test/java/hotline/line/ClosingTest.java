@@ -31,7 +31,7 @@ class ClosingTest {
   private final StatementId incident = Quarrel.id(line.accepted("north", Quarrel.incident()));
 
   @Test
-  void aFileIsClosedWhenEveryPartySaysSoOfItAsItIs() {
+  void fileIsClosedWhenAllPartiesCloseItSinceLastAddition() {
     assertThat(code("north", close(incident))).isEqualTo("ok");
     assertThat(closings(incident).closed()).isFalse();
     assertThat(closings(incident).by()).containsExactly("north");
@@ -47,45 +47,45 @@ class ClosingTest {
   }
 
   @Test
-  void inAClosedFileNothingIsSaidUntilEitherReopensIt() {
+  void closedFileRefusesStatementsUntilReopened() {
     StatementId fact = id("south", new FileBody.Fact(incident, "noon", List.of()));
     StatementId due = id("south", new FileBody.Due(incident, "north", "tape", line.nowUs));
     StatementId tape = id("north", Quarrel.evidence(Optional.of(incident)));
     StatementId claim = id("north", Quarrel.claim(Optional.of(incident)));
     StatementId loose = id("north", Quarrel.evidence(Optional.empty()));
     StatementId account = id("south", new IncidentBody.Account(incident, "so"));
-    Map<String, Body> said = new LinkedHashMap<>();
-    said.put("account", new IncidentBody.Account(incident, "more"));
-    said.put("evidence", Quarrel.evidence(Optional.of(incident)));
-    said.put(
+    Map<String, Body> bodiesByName = new LinkedHashMap<>();
+    bodiesByName.put("account", new IncidentBody.Account(incident, "more"));
+    bodiesByName.put("evidence", Quarrel.evidence(Optional.of(incident)));
+    bodiesByName.put(
         "disclosure", new IncidentBody.Disclosure(incident, new IncidentBody.What.Sealed(tape)));
-    said.put(
+    bodiesByName.put(
         "opening",
         new IncidentBody.Disclosure(
             incident, new IncidentBody.What.Volume(incident, MatterSamples.opening())));
-    said.put("claim", Quarrel.claim(Optional.of(incident)));
-    said.put("attach", new IncidentBody.Attach(incident, loose));
-    said.put("assess", new IncidentBody.Assess(account, IncidentBody.View.ACCEPTS, ""));
-    said.put("fact", new FileBody.Fact(incident, "one", List.of()));
-    said.put("finding", new IncidentBody.Finding(incident, "two", List.of()));
-    said.put("due", new FileBody.Due(incident, "south", "it", line.nowUs));
-    said.put("due done", new FileBody.DueDone(due, ""));
-    said.put("agree", new FileBody.Agree(fact, Optional.empty(), Optional.empty()));
-    said.put("veto", new FileBody.Veto(fact, "all", "no", Optional.empty()));
-    said.put("retract", new FileBody.Retract(claim, "no"));
-    said.put("close", close(incident));
+    bodiesByName.put("claim", Quarrel.claim(Optional.of(incident)));
+    bodiesByName.put("attach", new IncidentBody.Attach(incident, loose));
+    bodiesByName.put("assess", new IncidentBody.Assess(account, IncidentBody.View.ACCEPTS, ""));
+    bodiesByName.put("fact", new FileBody.Fact(incident, "one", List.of()));
+    bodiesByName.put("finding", new IncidentBody.Finding(incident, "two", List.of()));
+    bodiesByName.put("due", new FileBody.Due(incident, "south", "it", line.nowUs));
+    bodiesByName.put("due done", new FileBody.DueDone(due, ""));
+    bodiesByName.put("agree", new FileBody.Agree(fact, Optional.empty(), Optional.empty()));
+    bodiesByName.put("veto", new FileBody.Veto(fact, "all", "no", Optional.empty()));
+    bodiesByName.put("retract", new FileBody.Retract(claim, "no"));
+    bodiesByName.put("close", close(incident));
     closeByAll(incident, Optional.empty());
-    for (Map.Entry<String, Body> each : said.entrySet()) {
+    for (Map.Entry<String, Body> each : bodiesByName.entrySet()) {
       assertThat(code("north", each.getValue())).as(each.getKey()).isEqualTo("file-closed");
     }
     assertThat(code("south", reopen(incident))).isEqualTo("ok");
     assertThat(closings(incident).closed()).isFalse();
-    said.remove("veto");
-    said.forEach((name, body) -> assertThat(code("north", body)).as(name).isEqualTo("ok"));
+    bodiesByName.remove("veto");
+    bodiesByName.forEach((name, body) -> assertThat(code("north", body)).as(name).isEqualTo("ok"));
   }
 
   @Test
-  void aCaseIsClosedFromItsSeats() {
+  void closingCaseRequiresValidSeat() {
     line.accepted("south", MessageBody.Message.bare(Kind.QUERY));
     StatementId query = line.state.messages().all().getFirst().id();
     StatementId file = id("north", Quarrel.open());
@@ -110,7 +110,7 @@ class ClosingTest {
   }
 
   @Test
-  void onlyWhoHoldsItForClosedReopensIt() {
+  void onlyPartyThatClosedFileCanReopenIt() {
     assertThat(code("north", reopen(incident))).isEqualTo("file-open");
     line.accepted("north", close(incident));
     assertThat(code("south", reopen(incident))).isEqualTo("file-open");
@@ -122,42 +122,42 @@ class ClosingTest {
 
   /** Compares the closing state with an independent model built from the accepted statements. */
   @Test
-  void closedIsWhatAllSaidSinceTheLastWord() {
+  void closingStateMatchesModelForRandomStatements() {
     Seeds.some(20)
         .forEach(seed -> {
           Chance chance = Chance.of(seed);
-          TestLine some = TestLine.of(false, "east", "north", "south");
-          StatementId file = Quarrel.id(some.accepted("east", Quarrel.incident()));
+          TestLine randomLine = TestLine.of(false, "east", "north", "south");
+          StatementId file = Quarrel.id(randomLine.accepted("east", Quarrel.incident()));
           Set<String> closed = new TreeSet<>();
           for (int i = 0; i < 60; i++) {
-            String party = chance.pick(some.genesis.parties());
-            boolean all = closed.size() == 3;
+            String party = chance.pick(randomLine.genesis.parties());
+            boolean closedByAll = closed.size() == 3;
             Body body =
                 chance.oneIn(8)
                     ? new IncidentBody.Account(file, "again")
                     : chance.oneIn(5) ? reopen(file) : close(file);
-            boolean done = some.say(party, body).verdict() == Verdict.ACCEPTED;
+            boolean accepted = randomLine.submit(party, body).verdict() == Verdict.ACCEPTED;
             switch (body) {
               case FileBody.Close _ -> {
-                assertThat(done && closed.contains(party)).isFalse();
-                if (done) {
+                assertThat(accepted && closed.contains(party)).isFalse();
+                if (accepted) {
                   closed.add(party);
                 }
               }
               case FileBody.Reopen _ -> {
-                assertThat(done && !closed.contains(party)).isFalse();
-                if (done) {
+                assertThat(accepted && !closed.contains(party)).isFalse();
+                if (accepted) {
                   closed.clear();
                 }
               }
               default -> {
-                assertThat(done).isEqualTo(!all);
-                if (done) {
+                assertThat(accepted).isEqualTo(!closedByAll);
+                if (accepted) {
                   closed.clear();
                 }
               }
             }
-            Closings now = some.state.matters().closings(file);
+            Closings now = randomLine.state.matters().closings(file);
             assertThat(now.by()).as("seed %d", seed).containsExactlyElementsOf(closed);
             assertThat(now.closed()).isEqualTo(closed.size() == 3);
           }
@@ -166,7 +166,7 @@ class ClosingTest {
 
   /** A statement may refer only to statements that are already in the record. */
   @Test
-  void whatIsReferredToIsInTheRecord() {
+  void referenceToUnrecordedStatementIsRefused() {
     StatementId nothing = StatementId.of(new byte[32]);
     List<Body> bodies = new ArrayList<>();
     for (StatementId id : List.of(incident, nothing)) {
@@ -190,7 +190,7 @@ class ClosingTest {
     StatementId later = itself.sign().id();
     assertThat(code("south", new FileBody.Fact(incident, "w", List.of(later))))
         .isEqualTo("refers-unknown");
-    assertThat(line.say(north, itself).code()).isEqualTo("ok");
+    assertThat(line.submit(north, itself).code()).isEqualTo("ok");
     assertThat(code("south", new FileBody.Fact(incident, "w", List.of(later)))).isEqualTo("ok");
   }
 
@@ -218,6 +218,6 @@ class ClosingTest {
   }
 
   private String code(String party, Body body) {
-    return line.say(party, body).code();
+    return line.submit(party, body).code();
   }
 }

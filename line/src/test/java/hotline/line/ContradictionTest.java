@@ -26,20 +26,20 @@ class ContradictionTest {
   private final Statuses statuses = line.state.statuses();
 
   @Test
-  void aChangeFromNowOnIsNone() {
-    say(ChannelState.IN_FORCE, 0, Scope.WHOLE);
-    say(ChannelState.SUSPENDED, line.nowUs + TestLine.SECOND_US, Scope.WHOLE);
-    say(ChannelState.IN_FORCE, line.nowUs + HOUR_US, Scope.WHOLE);
+  void statusChangeForFutureIsNoContradiction() {
+    submitStatus(ChannelState.IN_FORCE, 0, Scope.WHOLE);
+    submitStatus(ChannelState.SUSPENDED, line.nowUs + TestLine.SECOND_US, Scope.WHOLE);
+    submitStatus(ChannelState.IN_FORCE, line.nowUs + HOUR_US, Scope.WHOLE);
     assertThat(statuses.contradictions("south")).isEmpty();
   }
 
   @Test
-  void aClaimOnThePastContradictsWhatWasSaidThen() {
+  void backdatedStatusContradictsEarlierStatus() {
     long firstUs = line.nowUs + TestLine.SECOND_US;
-    ChannelStatus first = say(ChannelState.IN_FORCE, firstUs, Scope.WHOLE);
+    ChannelStatus first = submitStatus(ChannelState.IN_FORCE, firstUs, Scope.WHOLE);
     line.nowUs += HOUR_US;
     long fromUs = line.nowUs - HOUR_US / 2;
-    ChannelStatus second = say(ChannelState.SUSPENDED, fromUs, Scope.WHOLE);
+    ChannelStatus second = submitStatus(ChannelState.SUSPENDED, fromUs, Scope.WHOLE);
     assertThat(second.claimedUs()).isEqualTo(fromUs);
     assertThat(second.effectiveUs()).as("it counts from when it was said").isEqualTo(line.nowUs);
     assertThat(second.contradicts()).containsExactly(first.statement());
@@ -51,44 +51,44 @@ class ContradictionTest {
 
   /** In the east zone, the first status ended when the second one took effect. */
   @Test
-  void aWordOnAPartEndsTheFirstThere() {
-    ChannelStatus whole = say(ChannelState.SUSPENDED, line.nowUs + TestLine.SECOND_US, Scope.WHOLE);
+  void zoneStatusLimitsContradictedPeriodInThatZone() {
+    ChannelStatus whole = submitStatus(ChannelState.SUSPENDED, line.nowUs + TestLine.SECOND_US, Scope.WHOLE);
     line.nowUs += HOUR_US;
-    ChannelStatus east = say(ChannelState.IN_FORCE, line.nowUs + TestLine.SECOND_US, EAST);
+    ChannelStatus east = submitStatus(ChannelState.IN_FORCE, line.nowUs + TestLine.SECOND_US, EAST);
     line.nowUs += HOUR_US;
-    ChannelStatus back = say(ChannelState.IN_FORCE, whole.claimedUs(), EAST);
+    ChannelStatus back = submitStatus(ChannelState.IN_FORCE, whole.claimedUs(), EAST);
     assertThat(statuses.contradictions("south"))
         .containsExactly(new Contradiction(whole, back, whole.claimedUs(), east.effectiveUs()));
   }
 
   @Test
-  void undoingWhatWasAnnouncedIsOneToo() {
+  void cancellingAnnouncedStatusIsContradiction() {
     long laterUs = line.nowUs + HOUR_US;
-    ChannelStatus announced = say(ChannelState.SUSPENDED, laterUs, Scope.WHOLE);
-    ChannelStatus undone = say(ChannelState.IN_FORCE, line.nowUs + TestLine.SECOND_US, Scope.WHOLE);
+    ChannelStatus announced = submitStatus(ChannelState.SUSPENDED, laterUs, Scope.WHOLE);
+    ChannelStatus undone = submitStatus(ChannelState.IN_FORCE, line.nowUs + TestLine.SECOND_US, Scope.WHOLE);
     assertThat(statuses.contradictions("south"))
         .containsExactly(new Contradiction(announced, undone, laterUs, null));
     assertThat(undone.contradicts()).containsExactly(announced.statement());
   }
 
   @Test
-  void otherPartsOfTheLineAndTheSameWordAgainAreNone() {
-    say(ChannelState.SUSPENDED, line.nowUs + HOUR_US, EAST);
-    say(ChannelState.IN_FORCE, 0, WEST);
-    say(ChannelState.SUSPENDED, 0, EAST);
+  void disjointScopesAndRepeatedStatusAreNoContradiction() {
+    submitStatus(ChannelState.SUSPENDED, line.nowUs + HOUR_US, EAST);
+    submitStatus(ChannelState.IN_FORCE, 0, WEST);
+    submitStatus(ChannelState.SUSPENDED, 0, EAST);
     assertThat(statuses.contradictions("south")).isEmpty();
-    say(ChannelState.IN_FORCE, TestLine.NOON_US, Scope.WHOLE);
+    submitStatus(ChannelState.IN_FORCE, TestLine.NOON_US, Scope.WHOLE);
     assertThat(statuses.contradictions("south"))
         .as("the whole line speaks of the east too")
         .hasSize(1);
   }
 
   @Test
-  void anotherConditionIsAnotherWord() {
+  void backdatedStatusWithDifferentConditionIsContradiction() {
     Condition transit =
         new Condition(
             "transit", List.of(new Condition.Rule(Optional.of("transit"), Optional.empty())));
-    say(ChannelState.IN_FORCE, 0, Scope.WHOLE);
+    submitStatus(ChannelState.IN_FORCE, 0, Scope.WHOLE);
     line.accepted(
         "south",
         new StatusBody.State(
@@ -102,18 +102,18 @@ class ContradictionTest {
   }
 
   @Test
-  void theLatestAreKept() {
+  void onlyLatestContradictionsAreRetained() {
     for (int i = 0; i < 50; i++) {
-      say(i % 2 == 0 ? ChannelState.IN_FORCE : ChannelState.SUSPENDED, 0, Scope.WHOLE);
+      submitStatus(i % 2 == 0 ? ChannelState.IN_FORCE : ChannelState.SUSPENDED, 0, Scope.WHOLE);
     }
-    List<Contradiction> kept = statuses.contradictions("south");
-    assertThat(kept).hasSize(32);
-    assertThat(kept.getLast().later()).isEqualTo(statuses.latest("south").orElseThrow());
+    List<Contradiction> retained = statuses.contradictions("south");
+    assertThat(retained).hasSize(32);
+    assertThat(retained.getLast().later()).isEqualTo(statuses.latest("south").orElseThrow());
   }
 
-  private ChannelStatus say(ChannelState state, long effectiveUs, Scope scope) {
+  private ChannelStatus submitStatus(ChannelState state, long effectiveUs, Scope scope) {
     line.accepted(
         "south", new StatusBody.State(state, effectiveUs, Optional.empty(), "words", scope));
-    return statuses.said("south").getLast();
+    return statuses.declaredBy("south").getLast();
   }
 }

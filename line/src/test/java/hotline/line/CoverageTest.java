@@ -24,7 +24,7 @@ class CoverageTest {
   private final TestLine line = TestLine.ofTwo();
 
   @Test
-  void categoryAndZoneBothHold() {
+  void ruleRequiresBothCategoryAndZoneToMatch() {
     assertThat(coverage("transit", rule("transit", "east"), IN_EAST).covered()).isTrue();
     Coverage other = coverage("survey", rule("transit", "east"), IN_EAST);
     assertThat(other.covered()).isFalse();
@@ -38,14 +38,14 @@ class CoverageTest {
   }
 
   @Test
-  void whatARuleLeavesOpenIsAny() {
+  void omittedCategoryOrZoneMatchesEverything() {
     assertThat(coverage("survey", rule(null, "east"), IN_EAST).covered()).isTrue();
     assertThat(coverage("transit", rule("transit", null), FAR).covered()).isTrue();
     assertThat(coverage("survey", rule(null, null), FAR).covered()).isTrue();
   }
 
   @Test
-  void oneRuleIsEnoughButTheyAreNotMixed() {
+  void noticeMustSatisfyOneRuleCompletely() {
     Condition condition =
         new Condition(
             "words",
@@ -57,14 +57,14 @@ class CoverageTest {
   }
 
   @Test
-  void aZoneThatIsGoneCoversNothing() {
+  void ruleWithUnknownZoneCoversNothing() {
     Coverage coverage = coverage("transit", rule("transit", "moon"), IN_EAST);
     assertThat(coverage.covered()).isFalse();
     assertThat(coverage.why()).contains("no such zone");
   }
 
   @Test
-  void everythingThatARuleLacksIsSaidAndEveryRule() {
+  void coverageListsEveryUnmetRequirementOfEveryRule() {
     Condition condition =
         new Condition(
             "words",
@@ -97,38 +97,38 @@ class CoverageTest {
 
   /** NOON_US is 08:00:00 UTC of its day; the extent lasts ten minutes from then. */
   @Test
-  void timesOfDayAndHeightsHoldToTheirEnds() {
+  void timeOfDayAndHeightLimitsAreInclusive() {
     int eight = 8 * 3600;
-    assertThat(coverage("transit", when(eight, eight + 600), IN_EAST).covered()).isTrue();
-    assertThat(coverage("transit", when(eight + 1, eight + 600), IN_EAST).covered()).isFalse();
-    assertThat(coverage("transit", when(eight, eight + 599), IN_EAST).covered()).isFalse();
-    assertThat(coverage("transit", when(79_200, eight + 600), IN_EAST).covered())
+    assertThat(coverage("transit", duringHours(eight, eight + 600), IN_EAST).covered()).isTrue();
+    assertThat(coverage("transit", duringHours(eight + 1, eight + 600), IN_EAST).covered()).isFalse();
+    assertThat(coverage("transit", duringHours(eight, eight + 599), IN_EAST).covered()).isFalse();
+    assertThat(coverage("transit", duringHours(79_200, eight + 600), IN_EAST).covered())
         .as("past midnight")
         .isTrue();
-    assertThat(coverage("transit", at(10_000, 11_000), IN_EAST).covered()).isTrue();
-    assertThat(coverage("transit", at(10_001, 11_000), IN_EAST).covered()).isFalse();
-    assertThat(coverage("transit", at(10_000, 10_999), IN_EAST).covered()).isFalse();
+    assertThat(coverage("transit", betweenHeights(10_000, 11_000), IN_EAST).covered()).isTrue();
+    assertThat(coverage("transit", betweenHeights(10_001, 11_000), IN_EAST).covered()).isFalse();
+    assertThat(coverage("transit", betweenHeights(10_000, 10_999), IN_EAST).covered()).isFalse();
   }
 
   @Test
-  void heightsOfAnotherDatumAreTakenInwardAndThatIsSaid() {
+  void heightLimitsAreNarrowedForDifferentDatumAndThisIsReported() {
     Extent metres =
         new Extent(
             IN_EAST.cells(), new HeightBand(Datum.W84, 3_000_000, 3_300_000), IN_EAST.times());
-    Coverage inside = coverage("transit", at(6_000, 14_000), metres);
+    Coverage inside = coverage("transit", betweenHeights(6_000, 14_000), metres);
     assertThat(inside.covered()).isTrue();
     assertThat(inside.why())
         .hasToString(
             "covered by rule 1: any category anywhere, 6000 to 14000 ft STD (its heights are of"
                 + " another datum: the rule's were taken 3000 ft narrower at each end)");
-    assertThat(coverage("transit", at(6_844, 14_000), metres).covered())
+    assertThat(coverage("transit", betweenHeights(6_844, 14_000), metres).covered())
         .as("3,000 m are 9,842.5 ft")
         .isFalse()
-        .isEqualTo(coverage("transit", at(6_843, 14_000), metres).covered());
-    assertThat(coverage("transit", at(6_842, 14_000), metres).covered()).isTrue();
+        .isEqualTo(coverage("transit", betweenHeights(6_843, 14_000), metres).covered());
+    assertThat(coverage("transit", betweenHeights(6_842, 14_000), metres).covered()).isTrue();
   }
 
-  private static Condition when(int fromS, int toS) {
+  private static Condition duringHours(int fromS, int toS) {
     return new Condition(
         "words",
         List.of(
@@ -139,7 +139,7 @@ class CoverageTest {
                 Optional.empty())));
   }
 
-  private static Condition at(long floorFt, long ceilingFt) {
+  private static Condition betweenHeights(long floorFt, long ceilingFt) {
     return new Condition(
         "words",
         List.of(

@@ -53,9 +53,9 @@ final class EveryKind {
     if (row.lane() == Lane.ROUTINE) {
       draft.basis(line.basis()).terms(line.terms().hash());
     }
-    OrderedStatement spoken =
+    OrderedStatement ordered =
         new OrderedStatement(line.state.size(), draft.sign(), line.state.agreement().rules());
-    return switch (line.state.rules().decide(spoken, true, true)) {
+    return switch (line.state.rules().decide(ordered, true, true)) {
       case Ruling.Granted _ -> Outcome.OK;
       case Ruling.Refused(Refusal refusal, Sentence _, var _) -> refusal.code();
     };

@@ -31,14 +31,14 @@ class FoldPropertiesTest {
   }
 
   @Test
-  void everyPrefixOfARecordFoldsToTheStateOfItsTime() {
+  void replayOfRecordPrefixReproducesEarlierState() {
     Seeds.some(12)
         .forEach(seed -> {
           TestLine line = TestLine.ofTwo();
-          Histories history = Histories.on(line, Chance.of(seed)).go(STATEMENTS / 2);
+          Histories history = Histories.on(line, Chance.of(seed)).generate(STATEMENTS / 2);
           String then = Portrait.of(line.state);
           int size = line.entries.size();
-          history.go(STATEMENTS / 2);
+          history.generate(STATEMENTS / 2);
           assertThat(Portrait.of(replay(line, size))).as("seed %d", seed).isEqualTo(then);
           assertThat(Portrait.of(replay(line, line.entries.size())))
               .as("seed %d", seed)
@@ -62,7 +62,7 @@ class FoldPropertiesTest {
 
   /** If the effects alone determine the state, then equal effect digests imply equal states. */
   @Test
-  void theEffectsAloneMakeTheState() {
+  void effectsAloneDetermineState() {
     Seeds.some(12)
         .forEach(seed -> {
           TestLine line = history(seed);
@@ -105,7 +105,7 @@ class FoldPropertiesTest {
           for (int i = 0; i < STATEMENTS; i++) {
             String before = Portrait.of(line.state.rules());
             String heads = line.state.heads().toCbor().toString();
-            history.go(1);
+            history.generate(1);
             Outcome outcome = line.outcomes.getLast();
             if (outcome.verdict() != Verdict.ACCEPTED) {
               assertThat(Portrait.of(line.state.rules())).isEqualTo(before);
@@ -120,7 +120,7 @@ class FoldPropertiesTest {
   }
 
   @Test
-  void noBytesMakeItThrow() {
+  void corruptedEntriesAreVoidAndNeverThrow() {
     Seeds.some(6)
         .forEach(seed -> {
           TestLine line = history(seed);
@@ -138,7 +138,7 @@ class FoldPropertiesTest {
   }
 
   private static TestLine history(long seed) {
-    return Histories.of(Chance.of(seed)).go(STATEMENTS).line;
+    return Histories.of(Chance.of(seed)).generate(STATEMENTS).line;
   }
 
   private static LineState replay(TestLine line, int size) {

@@ -29,17 +29,17 @@ class FoundingTest {
   @Test
   void theFirstEntryCarriesThisLinesGenesis() {
     TestLine line = TestLine.unfounded(false, "north", "south");
-    assertThat(line.say(line.root("north"), TestLine.begin()).code()).isEqualTo("not-founded");
+    assertThat(line.submit(line.root("north"), TestLine.begin()).code()).isEqualTo("not-founded");
     Genesis other = new Genesis("Other", line.genesis.founders(), new byte[16]);
     TestLine again = TestLine.unfounded(false, "north", "south");
     assertThat(
             again
-                .say(again.root("north"), new ChainBody.Begin(List.of(), Optional.of(other)))
+                .submit(again.root("north"), new ChainBody.Begin(List.of(), Optional.of(other)))
                 .code())
         .isEqualTo("not-founded");
     TestLine byNode = TestLine.unfounded(false, "north", "south");
     assertThat(
-            byNode.say("north", new ChainBody.Begin(List.of(), Optional.of(byNode.genesis))).code())
+            byNode.submit("north", new ChainBody.Begin(List.of(), Optional.of(byNode.genesis))).code())
         .isEqualTo("not-founded");
   }
 
@@ -48,37 +48,37 @@ class FoundingTest {
     TestLine line = TestLine.unfounded(true, "north", "south");
     line.order(new byte[] {1, 2, 3}, true, Optional.empty());
     assertThat(line.outcomes.getFirst().verdict()).isEqualTo(Verdict.VOID);
-    assertThat(line.say(line.root("north"), TestLine.begin()).code()).isEqualTo("not-founded");
+    assertThat(line.submit(line.root("north"), TestLine.begin()).code()).isEqualTo("not-founded");
   }
 
   @Test
-  void beforeTermsOnlyRootKeysSpeakAndOnlyOfTerms() {
+  void beforeFirstTermsOnlyRootKeysMaySignAndMessagesAreRefused() {
     TestLine line = TestLine.unfounded(false, "north", "south");
     line.found();
-    assertThat(line.say(line.root("north"), MessageBody.Message.bare(Kind.STOP)).code())
+    assertThat(line.submit(line.root("north"), MessageBody.Message.bare(Kind.STOP)).code())
         .isEqualTo("no-terms");
-    Outcome byNode = line.say("north", TestLine.begin());
+    Outcome byNode = line.submit("north", TestLine.begin());
     assertThat(byNode.verdict()).isEqualTo(Verdict.VOID);
     assertThat(byNode.code()).isEqualTo("unknown-key");
   }
 
   @Test
-  void theGenesisComesOnce() {
+  void secondGenesisIsRefused() {
     TestLine line = TestLine.ofTwo();
     line.root("south").reincarnate(99);
     assertThat(
-            line.say(line.root("south"), new ChainBody.Begin(List.of(), Optional.of(line.genesis)))
+            line.submit(line.root("south"), new ChainBody.Begin(List.of(), Optional.of(line.genesis)))
                 .code())
         .isEqualTo("genesis-again");
   }
 
   @Test
-  void afterTermsTheRootKeySpeaksOfTermsOnly() {
+  void rootKeyCannotSignMessagesOnceTermsAreInForce() {
     TestLine line = TestLine.ofTwo();
-    assertThat(line.say(line.root("north"), MessageBody.Message.bare(Kind.STOP)).code())
+    assertThat(line.submit(line.root("north"), MessageBody.Message.bare(Kind.STOP)).code())
         .isEqualTo("root-only-terms");
     line.root("north").reincarnate(98);
-    assertThat(line.say(line.root("north"), TestLine.begin()).code()).isEqualTo("ok");
+    assertThat(line.submit(line.root("north"), TestLine.begin()).code()).isEqualTo("ok");
   }
 
   @Test
@@ -88,7 +88,7 @@ class FoundingTest {
     TestLine foreign = TestLine.unfounded(false, "east", "west");
     Terms others = foreign.firstTerms();
     assertThat(
-            line.say(line.root("north"), new TermsBody.Propose(new CborBytes(others.encode())))
+            line.submit(line.root("north"), new TermsBody.Propose(new CborBytes(others.encode())))
                 .code())
         .isEqualTo("terms-parties");
   }

@@ -42,7 +42,7 @@ class GreedyPartyTest {
 
   /** Covers every kind of statement on a line with two parties. */
   @Test
-  void noFloodRefusesAWordOfAnother() {
+  void floodFromOnePartyDoesNotBlockAnother() {
     Seeds.some(2)
         .forEach(seed -> {
           TestLine line = EveryKind.prepared(SuspensionTest.MINIMUM);
@@ -53,7 +53,7 @@ class GreedyPartyTest {
 
   /** Covers statements that concern a third party of the line. */
   @Test
-  void noFloodRefusesWhatIsSaidOfAThird() {
+  void floodDoesNotBlockStatementsAboutThirdParty() {
     Seeds.some(2)
         .forEach(seed -> {
           TestLine line = TestLine.of(false, "east", "north", "south");
@@ -115,7 +115,7 @@ class GreedyPartyTest {
       Voice.Draft draft = line.draft(south, body);
       boolean urgent =
           body.kind().lanes() == Kind.Lanes.URGENT || body instanceof MessageBody.Delivered;
-      last = line.say(south, urgent ? draft.in(Lane.URGENT) : draft).code();
+      last = line.submit(south, urgent ? draft.in(Lane.URGENT) : draft).code();
       line.nowUs = nowUs;
     }
     return times + " " + first.kind().word() + " (" + last + ")";

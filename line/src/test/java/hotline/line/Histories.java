@@ -63,15 +63,15 @@ final class Histories {
   }
 
   /** Appends the given number of random statements, each from a random party. */
-  Histories go(int statements) {
+  Histories generate(int statements) {
     for (int i = 0; i < statements; i++) {
-      speak(chance.pick(line.genesis.parties()));
+      appendRandomEntry(chance.pick(line.genesis.parties()));
     }
     return this;
   }
 
   /** Appends one random entry, usually a statement of the given party. */
-  Outcome speak(String party) {
+  Outcome appendRandomEntry(String party) {
     if (chance.oneIn(40)) {
       return line.order(chance.bytes((int) chance.between(0, 60)), true, Optional.empty());
     }
@@ -86,7 +86,7 @@ final class Histories {
       draft.in(laneOf(reply));
     }
     distort(draft);
-    return line.say(voice, draft);
+    return line.submit(voice, draft);
   }
 
   /**

@@ -20,12 +20,12 @@ import org.junit.jupiter.api.Test;
 /** Tests incident files: each party's accounts, claims and assessments, and who may change them. */
 class IncidentTest {
   private final TestLine line = TestLine.of(false, "east", "north", "south");
-  private final StatementId incident = say("north", Quarrel.incident());
+  private final StatementId incident = submitAccepted("north", Quarrel.incident());
 
   @Test
-  void everyVersionStandsBesideTheOthers() {
-    say("south", new IncidentBody.Account(incident, "we were not there"));
-    say("south", new IncidentBody.Account(incident, "we were there, high"));
+  void fileRetainsEveryAccountOfEveryParty() {
+    submitAccepted("south", new IncidentBody.Account(incident, "we were not there"));
+    submitAccepted("south", new IncidentBody.Account(incident, "we were there, high"));
     IncidentFile file = file();
     assertThat(file.accounts()).containsOnlyKeys("north", "south");
     assertThat(file.accounts().get("south")).hasSize(2);
@@ -38,8 +38,8 @@ class IncidentTest {
   }
 
   @Test
-  void eachPartysLatestAssessmentCountsAndAllAreKept() {
-    StatementId claim = say("north", Quarrel.claim(Optional.of(incident)));
+  void latestAssessmentOfEachPartyAppliesAndAllAreRetained() {
+    StatementId claim = submitAccepted("north", Quarrel.claim(Optional.of(incident)));
     assertThat(assess("south", claim, View.DISPUTES)).isEqualTo("ok");
     assertThat(assess("east", claim, View.NO_FIRM_INFORMATION)).isEqualTo("ok");
     assertThat(file().differing()).extracting(Exhibit::id).containsExactly(claim);
@@ -56,18 +56,18 @@ class IncidentTest {
   }
 
   @Test
-  void aNewVersionIsAssessedAnew() {
-    StatementId first = say("south", new IncidentBody.Account(incident, "no"));
+  void newAccountStartsWithoutAssessments() {
+    StatementId first = submitAccepted("south", new IncidentBody.Account(incident, "no"));
     assess("north", first, View.DISPUTES);
-    say("south", new IncidentBody.Account(incident, "yes"));
+    submitAccepted("south", new IncidentBody.Account(incident, "yes"));
     assertThat(file().account("south").orElseThrow().assessments()).isEmpty();
     assertThat(file().differing()).isEmpty();
     assertThat(exhibit(first).isDisputed()).as("of the old one, it stays").isTrue();
   }
 
   @Test
-  void aClaimIsNarrowedOrRetractedByItsPartyAndOnce() {
-    StatementId wide = say("north", Quarrel.claim(Optional.of(incident)));
+  void claimIsNarrowedOrRetractedOnlyOnceAndOnlyByClaimant() {
+    StatementId wide = submitAccepted("north", Quarrel.claim(Optional.of(incident)));
     assertThat(code("south", narrower(wide))).isEqualTo("not-yours");
     assertThat(code("south", new FileBody.Retract(wide, "no"))).isEqualTo("not-yours");
     assertThat(
@@ -76,7 +76,7 @@ class IncidentTest {
                 new IncidentBody.Claim(
                     Optional.empty(), "one", Quarrel.TIME, Optional.empty(), Optional.of(wide))))
         .isEqualTo("other-file");
-    StatementId narrow = say("north", narrower(wide));
+    StatementId narrow = submitAccepted("north", narrower(wide));
     assertThat(exhibit(wide).narrowedBy()).isEqualTo(narrow);
     assertThat(code("north", narrower(wide))).isEqualTo("item-ended");
     assertThat(code("north", new FileBody.Retract(wide, "no"))).isEqualTo("item-ended");
@@ -91,7 +91,7 @@ class IncidentTest {
   void aClaimIsLodgedBeforeTheEventAndAttachedAfter() {
     EventTime tomorrow = new EventTime(line.nowUs + 86_400_000_000L, line.nowUs + 90_000_000_000L);
     StatementId claim =
-        say(
+        submitAccepted(
             "south",
             new IncidentBody.Claim(
                 Optional.empty(), "they will", tomorrow, Optional.empty(), Optional.empty()));
@@ -108,7 +108,7 @@ class IncidentTest {
 
   @Test
   void aBreachIsAttachedByItsClaimant() {
-    StatementId breach = say("south", Quarrel.breach("north"));
+    StatementId breach = submitAccepted("south", Quarrel.breach("north"));
     assertThat(code("north", new IncidentBody.Attach(incident, breach))).isEqualTo("not-yours");
     assertThat(code("south", new IncidentBody.Attach(incident, breach))).isEqualTo("ok");
     assertThat(line.state.breaches().breach(breach).orElseThrow().incident()).isEqualTo(incident);
@@ -118,13 +118,13 @@ class IncidentTest {
   }
 
   @Test
-  void whatIsDisclosedIsTheSpeakersOwnAndOfThisFile() {
-    StatementId tape = say("north", Quarrel.evidence(Optional.empty()));
+  void onlyOwnEvidenceOfSameFileCanBeDisclosed() {
+    StatementId tape = submitAccepted("north", Quarrel.evidence(Optional.empty()));
     assertThat(code("south", sealed(tape))).isEqualTo("not-yours");
     assertThat(code("north", sealed(incident))).as("no evidence").isEqualTo("item-unknown");
     assertThat(code("north", sealed(tape))).isEqualTo("ok");
-    StatementId other = say("north", Quarrel.incident());
-    StatementId there = say("north", Quarrel.evidence(Optional.of(other)));
+    StatementId other = submitAccepted("north", Quarrel.incident());
+    StatementId there = submitAccepted("north", Quarrel.evidence(Optional.of(other)));
     assertThat(code("north", sealed(there))).isEqualTo("other-file");
     assertThat(code("north", new FileBody.Retract(tape, "never mind")))
         .as("evidence is never taken back")
@@ -132,8 +132,8 @@ class IncidentTest {
   }
 
   @Test
-  void whatIsDueIsDoneByThePartyForWhichItIs() {
-    StatementId due = say("north", new FileBody.Due(incident, "south", "the tape", line.nowUs));
+  void dueActionIsCompletedOnlyByResponsibleParty() {
+    StatementId due = submitAccepted("north", new FileBody.Due(incident, "south", "the tape", line.nowUs));
     assertThat(code("north", new FileBody.DueDone(due, ""))).isEqualTo("not-yours");
     assertThat(file().dues().getFirst().isOverdue(line.nowUs)).isTrue();
     assertThat(code("south", new FileBody.DueDone(due, "handed over"))).isEqualTo("ok");
@@ -146,14 +146,14 @@ class IncidentTest {
   }
 
   @Test
-  void anExerciseIsInvestigatedAsAnExercise() {
+  void incidentStatementsMustMatchModeOfIncident() {
     Voice south = line.voice("south");
     IncidentBody.Account account = new IncidentBody.Account(incident, "so");
-    assertThat(line.say(south, line.draft(south, account).mode(Mode.EXERCISE)).code())
+    assertThat(line.submit(south, line.draft(south, account).mode(Mode.EXERCISE)).code())
         .isEqualTo("wrong-mode");
     StatementId tape =
         new StatementId(
-            line.say(
+            line.submit(
                     south,
                     line.draft(south, Quarrel.evidence(Optional.empty())).mode(Mode.EXERCISE))
                 .id());
@@ -161,11 +161,11 @@ class IncidentTest {
   }
 
   @Test
-  void oneFileHoldsSoMuchOfEachPartyAndWhatEndsOrSignsAlwaysPasses() {
-    StatementId fact = say("south", new FileBody.Fact(incident, "at noon", List.of()));
-    StatementId claim = say("north", Quarrel.claim(Optional.of(incident)));
+  void fileLimitIsPerPartyAndExemptsRetractionsAndAgreements() {
+    StatementId fact = submitAccepted("south", new FileBody.Fact(incident, "at noon", List.of()));
+    StatementId claim = submitAccepted("north", Quarrel.claim(Optional.of(incident)));
     for (int said = 2; said < 500; said++) {
-      say("north", new IncidentBody.Account(incident, "again"));
+      submitAccepted("north", new IncidentBody.Account(incident, "again"));
     }
     assertThat(code("north", new IncidentBody.Account(incident, "again"))).isEqualTo("file-full");
     assertThat(code("south", new IncidentBody.Account(incident, "ours"))).isEqualTo("ok");
@@ -175,9 +175,9 @@ class IncidentTest {
   }
 
   @Test
-  void onePartyOpensSoManyFilesAndTheOthersStillOpenTheirs() {
+  void limitOnOpenedFilesIsPerParty() {
     for (int opened = 1; opened < 1_000; opened++) {
-      say("north", opened % 2 == 0 ? Quarrel.incident() : Quarrel.open());
+      submitAccepted("north", opened % 2 == 0 ? Quarrel.incident() : Quarrel.open());
     }
     assertThat(code("north", Quarrel.incident())).isEqualTo("files-full");
     assertThat(code("north", Quarrel.open())).isEqualTo("files-full");
@@ -185,7 +185,7 @@ class IncidentTest {
   }
 
   @Test
-  void anExhibitIsAssessedSoOftenByEach() {
+  void limitOnAssessmentsOfExhibitIsPerParty() {
     for (int i = 0; i < Exhibit.ASSESSMENTS_MAX; i++) {
       assertThat(assess("south", incident, View.DISPUTES)).isEqualTo("ok");
     }
@@ -206,12 +206,12 @@ class IncidentTest {
     return code(party, new IncidentBody.Assess(item, view, "why"));
   }
 
-  private StatementId say(String party, Body body) {
+  private StatementId submitAccepted(String party, Body body) {
     return Quarrel.id(line.accepted(party, body));
   }
 
   private String code(String party, Body body) {
-    return line.say(party, body).code();
+    return line.submit(party, body).code();
   }
 
   private IncidentFile file() {

@@ -73,7 +73,7 @@ class KeyAccusationTest {
     return new AccusationCheck(line.genesis, line.terms(), _ -> Optional.empty()).run(accusation);
   }
 
-  private void proves(Accusation accusation, String what) {
+  private void assertProved(Accusation accusation, String what) {
     AccusationCheck.Judgement judgement = judge(accusation);
     assertThat(judgement.proved())
         .as(String.valueOf(judgement.fault()))
@@ -90,7 +90,7 @@ class KeyAccusationTest {
     }
   }
 
-  private void provesNothing(Accusation accusation, String why) {
+  private void assertNotProved(Accusation accusation, String why) {
     assertThat(judge(accusation).proved()).isEmpty();
     assertThat(judge(accusation).fault()).get().asString().contains(why);
   }
@@ -117,24 +117,24 @@ class KeyAccusationTest {
   }
 
   @Test
-  void aHostThatOrdersWhatARevokedKeySigned() {
-    int before = last(line.say("south", MessageBody.Message.bare(Kind.WARNING)));
+  void entrySignedByRevokedKeyProvesForgeryByHost() {
+    int before = indexOf(line.submit("south", MessageBody.Message.bare(Kind.WARNING)));
     KeyBody revoke = new KeyBody.Revoke(TestLine.key("south/one"), "stolen");
-    int others = last(line.say(line.root("north"), revoke));
-    int revocation = last(line.say(line.root("south"), revoke));
-    int refused = last(line.say(line.root("south"), revoke));
-    int after = last(line.say("south", MessageBody.Message.bare(Kind.STOP)));
+    int others = indexOf(line.submit(line.root("north"), revoke));
+    int revocation = indexOf(line.submit(line.root("south"), revoke));
+    int refused = indexOf(line.submit(line.root("south"), revoke));
+    int after = indexOf(line.submit("south", MessageBody.Message.bare(Kind.STOP)));
     assertThat(line.outcomes.get(after).code()).isEqualTo("key-revoked");
-    proves(
+    assertProved(
         forged(ordered(after, revocation, revocation)),
         "signed by a key that south had revoked at entry " + revocation);
-    provesNothing(forged(ordered(before, revocation, revocation)), "does not come before");
-    provesNothing(forged(ordered(after, others, others)), "another party's");
-    provesNothing(forged(ordered(after, refused, refused)), "not that the revocation counts");
-    provesNothing(forged(ordered(after, revocation, others)), "not that the revocation counts");
-    provesNothing(forged(ordered(after, before, before)), "the revocation is none");
-    int another = last(line.say("north", MessageBody.Message.bare(Kind.STOP)));
-    provesNothing(forged(ordered(another, revocation, revocation)), "another party's");
+    assertNotProved(forged(ordered(before, revocation, revocation)), "does not come before");
+    assertNotProved(forged(ordered(after, others, others)), "another party's");
+    assertNotProved(forged(ordered(after, refused, refused)), "not that the revocation counts");
+    assertNotProved(forged(ordered(after, revocation, others)), "not that the revocation counts");
+    assertNotProved(forged(ordered(after, before, before)), "the revocation is none");
+    int another = indexOf(line.submit("north", MessageBody.Message.bare(Kind.STOP)));
+    assertNotProved(forged(ordered(another, revocation, revocation)), "another party's");
   }
 
   /**
@@ -142,17 +142,17 @@ class KeyAccusationTest {
    * terms make its root key.
    */
   @Test
-  void noHostIsAccusedOfWhatARootKeySigned() {
+  void entrySignedByRootKeyDoesNotProveForgery() {
     line = TestLine.under(RulesVersion.ONE, true);
     KeyBody revoke = new KeyBody.Revoke(TestLine.key("south/next"), "");
-    int revocation = last(line.accepted(line.root("south"), revoke));
+    int revocation = indexOf(line.accepted(line.root("south"), revoke));
     line.agree(withRoot(line.terms(), "south", "south/next"));
     KeyBody another = new KeyBody.Revoke(TestLine.key("south/another"), "");
     Voice.Draft draft = line.draft(line.root("south"), another);
     draft.with = Keyring.key("south/next");
-    int after = last(line.say(line.root("south"), draft));
+    int after = indexOf(line.submit(line.root("south"), draft));
     assertThat(line.outcomes.get(after).verdict()).isEqualTo(Verdict.ACCEPTED);
-    provesNothing(forged(ordered(after, revocation, revocation)), "the terms alone say");
+    assertNotProved(forged(ordered(after, revocation, revocation)), "the terms alone say");
   }
 
   private static Terms withRoot(Terms terms, String party, String key) {
@@ -197,7 +197,7 @@ class KeyAccusationTest {
     }
   }
 
-  private int last(Outcome outcome) {
+  private int indexOf(Outcome outcome) {
     return (int) outcome.index();
   }
 
@@ -269,23 +269,23 @@ class KeyAccusationTest {
             "outcome-proof", proof(false, notice, cosigned).bytes()));
   }
 
-  private Accusation lied(Map<String, byte[]> parts) {
+  private Accusation falseDetails(Map<String, byte[]> parts) {
     return new Accusation(line.line(), Violation.FALSE_DETAILS, "south", parts);
   }
 
   @Test
-  void detailsThatTheNoticeIsNotCommittedTo() {
-    int notice = last(line.accepted("south", notice(TRUE)));
-    proves(
-        lied(details(notice, answer(FALSE, "south/one"), true)),
+  void volumesThatContradictCommitmentProveFalseDetails() {
+    int notice = indexOf(line.accepted("south", notice(TRUE)));
+    assertProved(
+        falseDetails(details(notice, answer(FALSE, "south/one"), true)),
         "contradict what it committed to (not-committed");
-    provesNothing(
-        lied(details(notice, answer(TRUE, "south/one"), true)), "what the notice is committed to");
-    provesNothing(
-        lied(details(notice, answer(FALSE, "north/one"), true)), "not one of south for this line");
-    provesNothing(
-        lied(details(notice, answer(FALSE, "south/one"), false)), "south has not cosigned");
-    provesNothing(
+    assertNotProved(
+        falseDetails(details(notice, answer(TRUE, "south/one"), true)), "what the notice is committed to");
+    assertNotProved(
+        falseDetails(details(notice, answer(FALSE, "north/one"), true)), "not one of south for this line");
+    assertNotProved(
+        falseDetails(details(notice, answer(FALSE, "south/one"), false)), "south has not cosigned");
+    assertNotProved(
         new Accusation(
             line.line(),
             Violation.FALSE_DETAILS,
@@ -299,30 +299,30 @@ class KeyAccusationTest {
    * notice.
    */
   @Test
-  void aNoticeThatWasRefusedConvictsNobody() {
+  void refusedNoticeDoesNotProveFalseDetails() {
     Voice.Draft stale = line.draft(line.voice("south"), notice(FALSE));
     stale.basis(null);
-    int refused = last(line.say(line.voice("south"), stale));
+    int refused = indexOf(line.submit(line.voice("south"), stale));
     assertThat(line.outcomes.get(refused).verdict()).isEqualTo(Verdict.REFUSED);
-    int notice = last(line.accepted("south", notice(TRUE)));
-    provesNothing(
-        lied(details(refused, answer(TRUE, "south/one"), true)),
+    int notice = indexOf(line.accepted("south", notice(TRUE)));
+    assertNotProved(
+        falseDetails(details(refused, answer(TRUE, "south/one"), true)),
         "not that the notice was accepted");
-    provesNothing(
-        lied(details(notice, answer(TRUE, "south/one"), true)), "what the notice is committed to");
+    assertNotProved(
+        falseDetails(details(notice, answer(TRUE, "south/one"), true)), "what the notice is committed to");
   }
 
   @Test
-  void aKeyThatTheRootKeyHasEnrolledConvictsAsWell() {
-    int notice = last(line.accepted("south", notice(TRUE)));
+  void falseDetailsSignedByEnrolledKeyAreProvedWithEnrolment() {
+    int notice = indexOf(line.accepted("south", notice(TRUE)));
     KeyBody enrol = new KeyBody.Enrol("one", TestLine.key("south/next"));
-    Statement word = line.draft(line.root("south"), enrol).sign();
+    Statement enrolment = line.draft(line.root("south"), enrol).sign();
     Map<String, byte[]> parts = details(notice, answer(FALSE, "south/next"), true);
-    provesNothing(lied(parts), "not one of south for this line");
-    proves(lied(with(parts, "enrolment", word.bytes())), "contradict what it committed to");
+    assertNotProved(falseDetails(parts), "not one of south for this line");
+    assertProved(falseDetails(with(parts, "enrolment", enrolment.bytes())), "contradict what it committed to");
     Voice.Draft others = line.draft(line.root("south"), enrol);
     others.with = Keyring.key("north/root");
-    provesNothing(
-        lied(with(parts, "enrolment", others.sign().bytes())), "none by the root key of south");
+    assertNotProved(
+        falseDetails(with(parts, "enrolment", others.sign().bytes())), "none by the root key of south");
   }
 }

@@ -31,13 +31,13 @@ class KeyPropertiesTest {
    * key.
    */
   private static final class Model {
-    private final Map<String, Set<String>> counting = new HashMap<>();
+    private final Map<String, Set<String>> valid = new HashMap<>();
     private final Map<String, Set<String>> known = new HashMap<>();
     private final Map<String, Set<String>> revoked = new HashMap<>();
 
     Model() {
       for (String party : PARTIES) {
-        counting.put(party, new HashSet<>(Set.of(party + "/one")));
+        valid.put(party, new HashSet<>(Set.of(party + "/one")));
         known.put(party, new HashSet<>(Set.of(party + "/one")));
         revoked.put(party, new HashSet<>());
       }
@@ -47,42 +47,42 @@ class KeyPropertiesTest {
       return Objects.requireNonNull(sets.get(party));
     }
 
-    String speaks(String party, String key) {
+    String codeForUse(String party, String key) {
       if (of(revoked, party).contains(key)) {
         return "key-revoked";
       }
-      return of(counting, party).contains(key) ? "ok" : "unknown-key";
+      return of(valid, party).contains(key) ? "ok" : "unknown-key";
     }
 
-    String enrols(String party, String key) {
+    String enrol(String party, String key) {
       if (of(revoked, party).contains(key)) {
         return "key-spent";
       }
       if (!of(known, party).add(key)) {
         return "key-known";
       }
-      of(counting, party).add(key);
+      of(valid, party).add(key);
       return "ok";
     }
 
-    String revokes(String party, String key) {
+    String revoke(String party, String key) {
       if (!of(revoked, party).add(key)) {
         return "key-spent";
       }
-      of(counting, party).remove(key);
+      of(valid, party).remove(key);
       return "ok";
     }
   }
 
   @Test
-  void aKeySaysWhatItsPartysRootKeyLetsIt() {
+  void keyValidityMatchesModelForRandomHistories() {
     Seeds.some(8)
         .forEach(seed -> {
           Story story = new Story(Chance.of(seed));
           for (int i = 0; i < STEPS; i++) {
             story.step("seed %d, step %d".formatted(seed, i));
           }
-          story.everyEntryThatWasNotVoidStillVerifies("seed " + seed);
+          story.assertNonVoidEntriesVerify("seed " + seed);
         });
   }
 
@@ -102,46 +102,46 @@ class KeyPropertiesTest {
       PublicKey named = TestLine.key(key);
       switch ((int) chance.between(0, 5)) {
         case 0 ->
-            assertThat(say(line.root(party), party + "/root", new KeyBody.Enrol("one", named)))
+            assertThat(submit(line.root(party), party + "/root", new KeyBody.Enrol("one", named)))
                 .as(where)
-                .isEqualTo(model.enrols(party, key));
+                .isEqualTo(model.enrol(party, key));
         case 1 ->
-            assertThat(say(line.root(party), party + "/root", new KeyBody.Revoke(named, "")))
+            assertThat(submit(line.root(party), party + "/root", new KeyBody.Revoke(named, "")))
                 .as(where)
-                .isEqualTo(model.revokes(party, key));
+                .isEqualTo(model.revoke(party, key));
         case 2 -> {
           // A node key cannot revoke keys.
           String with = party + "/" + chance.pick(List.of("one", "k1", "k2"));
-          String may = model.speaks(party, with);
-          assertThat(say(line.voice(party), with, new KeyBody.Revoke(named, "")))
+          String expected = model.codeForUse(party, with);
+          assertThat(submit(line.voice(party), with, new KeyBody.Revoke(named, "")))
               .as(where)
-              .isEqualTo(may.equals("ok") ? "keys-by-root" : may);
+              .isEqualTo(expected.equals("ok") ? "keys-by-root" : expected);
         }
         case 3 -> {
           // Another party's root key cannot revoke keys in this party's name.
           String other = party.equals("north") ? "south" : "north";
-          assertThat(say(line.root(party), other + "/root", new KeyBody.Revoke(named, "")))
+          assertThat(submit(line.root(party), other + "/root", new KeyBody.Revoke(named, "")))
               .as(where)
               .isEqualTo("unknown-key");
         }
         default ->
-            assertThat(say(line.voice(party), key, MessageBody.Message.bare(Kind.LINE_CHECK)))
+            assertThat(submit(line.voice(party), key, MessageBody.Message.bare(Kind.LINE_CHECK)))
                 .as(where)
-                .isEqualTo(model.speaks(party, key));
+                .isEqualTo(model.codeForUse(party, key));
       }
     }
 
-    private String say(Voice voice, String with, Body body) {
+    private String submit(Voice voice, String with, Body body) {
       Voice.Draft draft = line.draft(voice, body);
       draft.with = Keyring.key(with);
-      return line.say(voice, draft).code();
+      return line.submit(voice, draft).code();
     }
 
     /**
      * Asserts that the record verifies without its void entries, which have no effect and which an
      * honest host would not have recorded.
      */
-    void everyEntryThatWasNotVoidStillVerifies(String where) {
+    void assertNonVoidEntriesVerify(String where) {
       List<byte[]> honest = new ArrayList<>();
       for (int i = 0; i < line.entries.size(); i++) {
         if (line.outcomes.get(i).verdict() != Verdict.VOID) {

@@ -25,16 +25,16 @@ class KeyTest {
   private final TestLine line = TestLine.of(true, "north", "south");
 
   @Test
-  void aRevokedKeyIsVoidFromItsEntryOnAndWhatItSaidBeforeStands() {
+  void revocationVoidsLaterStatementsButNotEarlierOnes() {
     Outcome before = line.accepted("north", new WatchBody.Take("duty", "Anna"));
     Outcome revoked = revoke("north", "north/one");
     assertThat(revoked.verdict()).isEqualTo(Verdict.ACCEPTED);
 
-    Outcome after = line.say("north", new WatchBody.Take("duty", "Mallory"));
+    Outcome after = line.submit("north", new WatchBody.Take("duty", "Mallory"));
     assertThat(after.verdict()).isEqualTo(Verdict.VOID);
     assertThat(after.code()).isEqualTo("key-revoked");
     assertThat(after.sentence()).contains("entry " + revoked.index());
-    assertThat(line.say("north", MessageBody.Message.bare(Kind.STOP)).code())
+    assertThat(line.submit("north", MessageBody.Message.bare(Kind.STOP)).code())
         .as("in the urgent lane, too")
         .isEqualTo("key-revoked");
 
@@ -50,7 +50,7 @@ class KeyTest {
   }
 
   @Test
-  void anotherKeyIsEnrolledBesideTheOneBeforeAndOutlivesIt() {
+  void enrolledKeyIsValidAlongsideOldKeyAndAfterItsRevocation() {
     assertThat(with("north/next", "north", take()).code()).isEqualTo("unknown-key");
     enrol("north", "north/next");
     assertThat(with("north/next", "north", take()).code()).isEqualTo("ok");
@@ -64,27 +64,27 @@ class KeyTest {
   }
 
   @Test
-  void onlyTheRootKeyOfThePartyDoesIt() {
+  void onlyOwnRootKeyEnrolsAndRevokesKeys() {
     Body enrol = new KeyBody.Enrol("one", TestLine.key("mallory"));
     Body revoke = new KeyBody.Revoke(TestLine.key("south/one"), "");
-    assertThat(line.say("south", enrol).code()).isEqualTo("keys-by-root");
-    assertThat(line.say("south", revoke).code()).isEqualTo("keys-by-root");
+    assertThat(line.submit("south", enrol).code()).isEqualTo("keys-by-root");
+    assertThat(line.submit("south", revoke).code()).isEqualTo("keys-by-root");
     Voice.Draft forged = line.draft(line.root("south"), revoke);
     forged.with = Keyring.key("north/root");
-    assertThat(line.say(line.root("south"), forged).code()).isEqualTo("unknown-key");
+    assertThat(line.submit(line.root("south"), forged).code()).isEqualTo("unknown-key");
 
-    assertThat(line.say(line.root("north"), revoke).code())
+    assertThat(line.submit(line.root("north"), revoke).code())
         .as("North may revoke it for itself, which is nothing to South")
         .isEqualTo("ok");
-    assertThat(line.say("south", take()).code()).isEqualTo("ok");
-    line.say(line.root("north"), new KeyBody.Enrol("one", TestLine.key("south/next")));
+    assertThat(line.submit("south", take()).code()).isEqualTo("ok");
+    line.submit(line.root("north"), new KeyBody.Enrol("one", TestLine.key("south/next")));
     assertThat(enrol("south", "south/next").code())
         .as("nobody can take a key before its party does")
         .isEqualTo("ok");
   }
 
   @Test
-  void whatARootKeyMayNotDoWithKeys() {
+  void invalidKeyOperationsByRootKeyAreRefused() {
     assertThat(revoke("north", "north/root").code()).isEqualTo("key-by-terms");
     assertThat(revoke("north", "north/log").code()).isEqualTo("key-by-terms");
     assertThat(revoke("north", "north/outcomes").code()).isEqualTo("key-by-terms");
@@ -92,14 +92,14 @@ class KeyTest {
     assertThat(enrol("north", "north/one").code()).isEqualTo("key-known");
     assertThat(enrol("north", "north/log").code()).isEqualTo("key-known");
     Voice root = line.root("north");
-    assertThat(line.say(root, new KeyBody.Enrol("two", TestLine.key("north/two"))).code())
+    assertThat(line.submit(root, new KeyBody.Enrol("two", TestLine.key("north/two"))).code())
         .isEqualTo("node-unknown");
     Body enrol = new KeyBody.Enrol("one", TestLine.key("north/next"));
-    assertThat(line.say(root, line.draft(root, enrol).mode(Mode.EXERCISE)).code())
+    assertThat(line.submit(root, line.draft(root, enrol).mode(Mode.EXERCISE)).code())
         .isEqualTo("wrong-mode");
-    assertThat(line.say(root, line.draft(root, enrol).in(Lane.ROUTINE)).code())
+    assertThat(line.submit(root, line.draft(root, enrol).in(Lane.ROUTINE)).code())
         .isEqualTo("wrong-lane");
-    assertThat(line.say(root, take()).code()).isEqualTo("root-only-terms");
+    assertThat(line.submit(root, take()).code()).isEqualTo("root-only-terms");
   }
 
   /**
@@ -107,7 +107,7 @@ class KeyTest {
    * in either order.
    */
   @Test
-  void aRevocationThatComesBeforeItsEnrolmentCountsAllTheSame() {
+  void revocationAppliesEvenIfRecordedBeforeEnrolment() {
     revoke("north", "north/next");
     assertThat(enrol("north", "north/next").code()).isEqualTo("key-spent");
     assertThat(revoke("north", "north/next").code()).isEqualTo("key-spent");
@@ -115,10 +115,10 @@ class KeyTest {
   }
 
   @Test
-  void noTermsBringARevokedKeyBack() {
+  void newTermsDoNotRestoreRevokedKey() {
     revoke("north", "north/one");
     line.agree(line.terms().next().build());
-    assertThat(line.say("north", take()).code()).isEqualTo("key-revoked");
+    assertThat(line.submit("north", take()).code()).isEqualTo("key-revoked");
     enrol("north", "north/next");
     line.agree(line.terms().next().build());
     assertThat(with("north/next", "north", take()).code())
@@ -131,27 +131,27 @@ class KeyTest {
   }
 
   @Test
-  void underRulesOneAPartyRunsOutOfRoomForItselfAlone() {
+  void keyLimitIsPerPartyUnderRulesOne() {
     TestLine cheap = TestLine.under(RulesVersion.ONE);
     Voice root = cheap.root("north");
     for (int i = 0; i < KeyRules.KEYS_MAX; i++) {
       cheap.accepted(root, new KeyBody.Revoke(TestLine.key("north/key" + i), ""));
       cheap.accepted(root, new KeyBody.Enrol("one", TestLine.key("north/more" + i)));
     }
-    assertThat(cheap.say(root, new KeyBody.Revoke(TestLine.key("north/one"), "")).code())
+    assertThat(cheap.submit(root, new KeyBody.Revoke(TestLine.key("north/one"), "")).code())
         .isEqualTo("keys-full");
-    assertThat(cheap.say(root, new KeyBody.Enrol("one", TestLine.key("north/next"))).code())
+    assertThat(cheap.submit(root, new KeyBody.Enrol("one", TestLine.key("north/next"))).code())
         .isEqualTo("keys-full");
     cheap.accepted(cheap.root("south"), new KeyBody.Revoke(TestLine.key("south/one"), ""));
   }
 
   @Test
-  void beforeTheFirstTermsThereIsNothingToRevoke() {
+  void revocationBeforeFirstTermsIsRefused() {
     TestLine young = TestLine.unfounded(false, "north", "south");
     young.found();
     assertThat(
             young
-                .say(young.root("north"), new KeyBody.Revoke(TestLine.key("north/one"), ""))
+                .submit(young.root("north"), new KeyBody.Revoke(TestLine.key("north/one"), ""))
                 .code())
         .isEqualTo("no-terms");
   }
@@ -179,16 +179,16 @@ class KeyTest {
   }
 
   private Outcome enrol(String party, String key) {
-    return line.say(line.root(party), new KeyBody.Enrol("one", TestLine.key(key)));
+    return line.submit(line.root(party), new KeyBody.Enrol("one", TestLine.key(key)));
   }
 
   private Outcome revoke(String party, String key) {
-    return line.say(line.root(party), new KeyBody.Revoke(TestLine.key(key), "stolen"));
+    return line.submit(line.root(party), new KeyBody.Revoke(TestLine.key(key), "stolen"));
   }
 
   private Outcome with(String key, String party, Body body) {
     Voice.Draft draft = line.draft(line.voice(party), body);
     draft.with = Keyring.key(key);
-    return line.say(line.voice(party), draft);
+    return line.submit(line.voice(party), draft);
   }
 }

@@ -48,7 +48,7 @@ class LineVectorsTest {
   private static final Path FILE = Path.of("../docs/vectors/line-vectors.json");
 
   @Test
-  void theValuesAreThoseKept() throws IOException {
+  void encodingsMatchStoredVectors() throws IOException {
     String now = values();
     if ("write".equals(System.getProperty("hotline.golden"))) {
       Files.writeString(FILE, now);
@@ -203,68 +203,68 @@ class LineVectorsTest {
     Voice north = line.voice("north");
     Voice south = line.voice("south");
     line.found();
-    line.say(south, TestLine.begin());
+    line.submit(south, TestLine.begin());
     line.agree(terms);
-    line.say(north, TestLine.begin());
-    line.say(south, TestLine.begin());
-    line.say(north, new WatchBody.Take("duty", "Anna"));
+    line.submit(north, TestLine.begin());
+    line.submit(south, TestLine.begin());
+    line.submit(north, new WatchBody.Take("duty", "Anna"));
     NoticeBody.Declare sample =
         (NoticeBody.Declare)
             Samples.all().stream().filter(NoticeBody.Declare.class::isInstance).findFirst().get();
-    line.say(north, version(sample, 1));
-    line.say(south, Places.declare(7, 1, sample.extents().getFirst()));
-    line.say(north, new NoticeBody.ChangeState(sample.entity(), 1, NoticeState.ACTIVATED));
-    line.say(south, new NoticeBody.End(sample.entity(), 1));
-    Outcome stop = line.say(south, MessageBody.Message.bare(Kind.STOP));
+    line.submit(north, version(sample, 1));
+    line.submit(south, Places.declare(7, 1, sample.extents().getFirst()));
+    line.submit(north, new NoticeBody.ChangeState(sample.entity(), 1, NoticeState.ACTIVATED));
+    line.submit(south, new NoticeBody.End(sample.entity(), 1));
+    Outcome stop = line.submit(south, MessageBody.Message.bare(Kind.STOP));
     StatementId id = new StatementId(stop.id());
-    line.say(north, line.draft(north, new MessageBody.Delivered(id)).in(Lane.URGENT));
-    line.say(
+    line.submit(north, line.draft(north, new MessageBody.Delivered(id)).in(Lane.URGENT));
+    line.submit(
         north, line.draft(north, new MessageBody.Accepted(id, "duty", "Anna")).in(Lane.URGENT));
-    line.say(
+    line.submit(
         north,
         line.draft(
                 north, new MessageBody.Answer(id, Word.WILCO, Optional.empty(), Optional.empty()))
             .in(Lane.URGENT));
-    line.say(south, new StatusBody.State(ChannelState.SUSPENDED, 0, Optional.empty(), "enough"));
-    line.say(north, version(sample, 2));
+    line.submit(south, new StatusBody.State(ChannelState.SUSPENDED, 0, Optional.empty(), "enough"));
+    line.submit(north, version(sample, 2));
     Outcome offer =
-        line.say(south, new StatusBody.Offer(Optional.empty(), "let us", line.nowUs + 60_000_000));
-    line.say(north, new StatusBody.Accept(new StatementId(offer.id())));
-    line.say(north, version(sample, 2));
+        line.submit(south, new StatusBody.Offer(Optional.empty(), "let us", line.nowUs + 60_000_000));
+    line.submit(north, new StatusBody.Accept(new StatementId(offer.id())));
+    line.submit(north, version(sample, 2));
     line.order(new byte[] {0}, true, Optional.empty());
-    Outcome text = line.say(south, MessageBody.Message.bare(Kind.TEXT));
+    Outcome text = line.submit(south, MessageBody.Message.bare(Kind.TEXT));
     quarrel(line, north, south, new StatementId(text.id()));
   }
 
   private static void quarrel(TestLine line, Voice north, Voice south, StatementId text) {
-    StatementId breach = Quarrel.id(line.say(south, Quarrel.breach("north")));
-    line.say(
+    StatementId breach = Quarrel.id(line.submit(south, Quarrel.breach("north")));
+    line.submit(
         north,
         new BreachBody.Answer(
             breach, BreachBody.Reply.DISPUTES, Optional.empty(), Optional.of("not ours")));
-    line.say(north, new BreachBody.FollowUp(breach, BreachBody.Step.WITHDRAWN, "it is not"));
-    StatementId incident = Quarrel.id(line.say(north, Quarrel.incident()));
-    line.say(south, new IncidentBody.Account(incident, "as we saw it"));
-    line.say(south, new IncidentBody.Attach(incident, breach));
-    StatementId tape = Quarrel.id(line.say(north, Quarrel.evidence(Optional.of(incident))));
-    line.say(south, new IncidentBody.Assess(tape, IncidentBody.View.CANNOT_VERIFY, ""));
-    line.say(north, new IncidentBody.Disclosure(incident, new IncidentBody.What.Sealed(tape)));
-    StatementId claim = Quarrel.id(line.say(south, Quarrel.claim(Optional.of(incident))));
-    line.say(south, new FileBody.Retract(claim, "we were wrong"));
+    line.submit(north, new BreachBody.FollowUp(breach, BreachBody.Step.WITHDRAWN, "it is not"));
+    StatementId incident = Quarrel.id(line.submit(north, Quarrel.incident()));
+    line.submit(south, new IncidentBody.Account(incident, "as we saw it"));
+    line.submit(south, new IncidentBody.Attach(incident, breach));
+    StatementId tape = Quarrel.id(line.submit(north, Quarrel.evidence(Optional.of(incident))));
+    line.submit(south, new IncidentBody.Assess(tape, IncidentBody.View.CANNOT_VERIFY, ""));
+    line.submit(north, new IncidentBody.Disclosure(incident, new IncidentBody.What.Sealed(tape)));
+    StatementId claim = Quarrel.id(line.submit(south, Quarrel.claim(Optional.of(incident))));
+    line.submit(south, new FileBody.Retract(claim, "we were wrong"));
     StatementId fact =
-        Quarrel.id(line.say(north, new FileBody.Fact(incident, "at noon", List.of(tape))));
-    line.say(south, new FileBody.Agree(fact, Optional.empty(), Optional.empty()));
+        Quarrel.id(line.submit(north, new FileBody.Fact(incident, "at noon", List.of(tape))));
+    line.submit(south, new FileBody.Agree(fact, Optional.empty(), Optional.empty()));
     StatementId due =
-        Quarrel.id(line.say(north, new FileBody.Due(incident, "south", "the tape", line.nowUs)));
-    line.say(south, new FileBody.DueDone(due, "handed over"));
-    StatementId opened = Quarrel.id(line.say(south, Quarrel.open()));
-    line.say(north, new WorkingGroupBody.Position(opened, 0, "by day", "chair"));
-    StatementId proposal = Quarrel.id(line.say(north, Quarrel.proposal(opened)));
-    line.say(south, new FileBody.Veto(proposal, "zone east", "too wide", Optional.of("chair")));
-    line.say(south, new FileBody.Agree(proposal, Optional.empty(), Optional.of("chair")));
-    line.say(north, new WorkingGroupBody.HandOff(text, Optional.of(opened), "for the group"));
-    line.say(north, new ThirdPartyBody.Reach("civil", true, "by telephone"));
-    line.say(
+        Quarrel.id(line.submit(north, new FileBody.Due(incident, "south", "the tape", line.nowUs)));
+    line.submit(south, new FileBody.DueDone(due, "handed over"));
+    StatementId opened = Quarrel.id(line.submit(south, Quarrel.open()));
+    line.submit(north, new WorkingGroupBody.Position(opened, 0, "by day", "chair"));
+    StatementId proposal = Quarrel.id(line.submit(north, Quarrel.proposal(opened)));
+    line.submit(south, new FileBody.Veto(proposal, "zone east", "too wide", Optional.of("chair")));
+    line.submit(south, new FileBody.Agree(proposal, Optional.empty(), Optional.of("chair")));
+    line.submit(north, new WorkingGroupBody.HandOff(text, Optional.of(opened), "for the group"));
+    line.submit(north, new ThirdPartyBody.Reach("civil", true, "by telephone"));
+    line.submit(
         north,
         new ThirdPartyBody.Relay(
             new ThirdPartyBody.What.Message(text),

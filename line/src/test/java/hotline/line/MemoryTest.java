@@ -43,19 +43,19 @@ class MemoryTest {
    * Applies a statement directly to the state, so that the test line retains no copy that would
    * distort the measurement.
    */
-  private Outcome say(String party, Body body, Lane lane) {
+  private Outcome submit(String party, Body body, Lane lane) {
     Voice voice = line.voice(party);
-    Statement said = line.draft(voice, body).basis(basis).in(lane).sign();
+    Statement statement = line.draft(voice, body).basis(basis).in(lane).sign();
     Outcome outcome =
         line.state.apply(
             new Entry(
                 line.state.size(),
-                said.bytes(),
+                statement.bytes(),
                 true,
                 true,
                 false,
-                Keyring.vouch(said, TestLine.key(party + "/one"))));
-    voice.recorded(said);
+                Keyring.vouch(statement, TestLine.key(party + "/one"))));
+    voice.recorded(statement);
     return outcome;
   }
 
@@ -67,16 +67,16 @@ class MemoryTest {
   }
 
   /** Submits the given number of statements from South and returns the last outcome code. */
-  private String flood(int many, Lane lane, IntFunction<Body> next) {
+  private String flood(int count, Lane lane, IntFunction<Body> next) {
     String last = "";
-    for (int i = 0; i < many; i++) {
-      last = say("south", next.apply(i), lane).code();
+    for (int i = 0; i < count; i++) {
+      last = submit("south", next.apply(i), lane).code();
     }
     return last;
   }
 
   @Test
-  void theLongestOfEverything() {
+  void floodOfLargestStatementsUsesBoundedMemory() {
     StatementId group = Quarrel.id(line.accepted("south", Quarrel.open()));
     StatementId incident = Quarrel.id(line.accepted("south", Quarrel.incident()));
     line.accepted("north", Places.declare(1, 1, Places.extent(46, 8, 10, 0)));
@@ -101,10 +101,10 @@ class MemoryTest {
     assertThat(usedBytes() - before).isLessThan(25 * MIB);
 
     assertThat(
-            say("south", new FileBody.Close(incident, "", Optional.empty()), Lane.ROUTINE).code())
+            submit("south", new FileBody.Close(incident, "", Optional.empty()), Lane.ROUTINE).code())
         .as("what ends something always has room")
         .isEqualTo("ok");
-    assertThat(say("north", new IncidentBody.Account(incident, LONG), Lane.ROUTINE).code())
+    assertThat(submit("north", new IncidentBody.Account(incident, LONG), Lane.ROUTINE).code())
         .as("another party's room is its own")
         .isEqualTo("ok");
     assertThat(

@@ -116,11 +116,11 @@ class MessageTest {
   @Test
   void aRoutineMessageNamesWhomTheTermsKnow() {
     Voice south = line.voice("south");
-    assertThat(line.say(south, to(Kind.TEXT, address("moon"))).code())
+    assertThat(line.submit(south, to(Kind.TEXT, address("moon"))).code())
         .isEqualTo("addressee-unknown");
-    assertThat(line.say(south, to(Kind.TEXT, new Address("north", Optional.of("attic")))).code())
+    assertThat(line.submit(south, to(Kind.TEXT, new Address("north", Optional.of("attic")))).code())
         .isEqualTo("addressee-unknown");
-    assertThat(line.say(south, to(Kind.TEXT, address("south"))).code())
+    assertThat(line.submit(south, to(Kind.TEXT, address("south"))).code())
         .isEqualTo("addressee-unknown");
   }
 
@@ -145,7 +145,7 @@ class MessageTest {
         .isEqualTo("ok");
     assertThat(reply("north", Lane.URGENT, answer(id, Word.WILCO))).isEqualTo("ok");
     assertThat(reply("south", Lane.URGENT, answer(id, Word.WILCO))).isEqualTo("ok");
-    Outcome arrived = line.say(south, stop);
+    Outcome arrived = line.submit(south, stop);
     assertThat(arrived.code()).isEqualTo("ok");
     assertThat(delivery(id, "north").accepted()).isNotNull();
     assertThat(delivery(id, "north").finalAnswer()).isPresent();
@@ -159,10 +159,10 @@ class MessageTest {
   void aRoutineReplyToAnUnknownMessage(RulesVersion rules) {
     TestLine some = TestLine.under(rules);
     StatementId unknown = StatementId.of(new byte[32]);
-    Outcome said = some.say("north", new MessageBody.Delivered(unknown));
+    Outcome said = some.submit("north", new MessageBody.Delivered(unknown));
     assertThat(said.code()).isEqualTo(rules.has(RulesVersion.TWO) ? "ok" : "message-unknown");
     assertThat(said.effects()).hasSize(1);
-    assertThat(some.say("north", new MessageBody.Displayed(unknown, "attic")).code())
+    assertThat(some.submit("north", new MessageBody.Displayed(unknown, "attic")).code())
         .isEqualTo("message-unknown");
   }
 
@@ -173,7 +173,7 @@ class MessageTest {
     assertThat(line.state.messages().lineProven("north")).isEmpty();
     Voice north = line.voice("north");
     Outcome answered =
-        line.say(north, line.draft(north, answer(check, Word.ROGER)).in(Lane.URGENT));
+        line.submit(north, line.draft(north, answer(check, Word.ROGER)).in(Lane.URGENT));
     assertThat(answered.effects())
         .contains(new MessageEffect.LineProven("north", check, line.nowUs));
     assertThat(line.state.messages().lineProven("north").orElseThrow().timeUs())
@@ -190,7 +190,7 @@ class MessageTest {
     Voice north = old.voice("north");
     for (MessageBody.Reply reply :
         List.of(new MessageBody.Accepted(check, "duty", "Trainee"), answer(check, Word.ROGER))) {
-      assertThat(old.say(north, old.draft(north, reply).mode(Mode.EXERCISE).in(Lane.URGENT)).code())
+      assertThat(old.submit(north, old.draft(north, reply).mode(Mode.EXERCISE).in(Lane.URGENT)).code())
           .isEqualTo("ok");
     }
     Delivery delivery = old.state.messages().message(check).orElseThrow().delivery("north");
@@ -334,7 +334,7 @@ class MessageTest {
   private String conflict(long... entities) {
     List<NoticeRef> notices =
         Arrays.stream(entities).mapToObj(each -> new NoticeRef(Places.entity(each), 1)).toList();
-    return line.say(
+    return line.submit(
             "south",
             new MessageBody.Message(
                 Kind.CONFLICT,
@@ -383,7 +383,7 @@ class MessageTest {
   private String reply(String party, Lane lane, Body reply) {
     Voice voice = line.voice(party);
     Voice.Draft draft = line.draft(voice, reply).in(lane);
-    return line.say(voice, draft).code();
+    return line.submit(voice, draft).code();
   }
 
   private LineMessage message(StatementId id) {

@@ -32,15 +32,15 @@ class ModesTest {
   private final TestLine two = TestLine.under(RulesVersion.TWO);
 
   @Test
-  void aReplyIsInTheModeOfItsMessage() {
+  void replyMustMatchModeOfMessage() {
     for (TestLine line : List.of(one, two)) {
-      StatementId stop = said(line, "south", MessageBody.Message.bare(Kind.STOP), Mode.LIVE);
+      StatementId stop = submitAccepted(line, "south", MessageBody.Message.bare(Kind.STOP), Mode.LIVE);
       MessageBody.Accepted accepted = new MessageBody.Accepted(stop, "duty", "Anna");
-      assertThat(code(line, "north", accepted, Mode.EXERCISE)).isEqualTo(apart(line));
+      assertThat(code(line, "north", accepted, Mode.EXERCISE)).isEqualTo(codeForWrongMode(line));
       assertThat(code(line, "north", accepted, Mode.LIVE))
           .isEqualTo(line == one ? "already-said" : "ok");
       assertThat(code(line, "north", answer(stop, Word.WILCO), Mode.EXERCISE))
-          .isEqualTo(apart(line));
+          .isEqualTo(codeForWrongMode(line));
       assertThat(code(line, "north", answer(stop, Word.UNABLE), Mode.LIVE))
           .isEqualTo(line == one ? "already-said" : "ok");
     }
@@ -61,8 +61,8 @@ class ModesTest {
   }
 
   @Test
-  void aLineCheckProvesTheLineOfItsModeAlone() {
-    StatementId check = said(two, "south", MessageBody.Message.bare(Kind.LINE_CHECK), Mode.LIVE);
+  void lineCheckIsAnsweredOnlyInItsOwnMode() {
+    StatementId check = submitAccepted(two, "south", MessageBody.Message.bare(Kind.LINE_CHECK), Mode.LIVE);
     assertThat(code(two, "north", answer(check, Word.ROGER), Mode.EXERCISE))
         .isEqualTo("wrong-mode");
     assertThat(two.state.messages().lineProven("north")).isEmpty();
@@ -71,7 +71,7 @@ class ModesTest {
   }
 
   @Test
-  void eachModeHasItsWatch() {
+  void eachModeHasItsOwnWatch() {
     for (TestLine line : List.of(one, two)) {
       line.accepted("north", new WatchBody.Take("duty", "Anna"));
       assertThat(code(line, "north", new WatchBody.Take("duty", "Trainee"), Mode.EXERCISE))
@@ -84,25 +84,25 @@ class ModesTest {
   }
 
   @Test
-  void whatIsSaidOfANoticeIsInItsMode() {
+  void statementAboutNoticeMustMatchItsMode() {
     for (TestLine line : List.of(one, two)) {
       line.accepted("south", Places.declare(1, 1, Places.extent(46, 8, 10, 0)));
       Body dispute =
           new NoticeBody.Dispute(NOTICE.entity(), 1, NoticeBody.Ground.TIME, "an exercise");
-      assertThat(code(line, "north", dispute, Mode.EXERCISE)).isEqualTo(apart(line));
+      assertThat(code(line, "north", dispute, Mode.EXERCISE)).isEqualTo(codeForWrongMode(line));
       assertThat(code(line, "north", dispute, Mode.LIVE)).isEqualTo("ok");
-      assertThat(code(line, "north", about(Kind.QUERY), Mode.EXERCISE)).isEqualTo(apart(line));
+      assertThat(code(line, "north", about(Kind.QUERY), Mode.EXERCISE)).isEqualTo(codeForWrongMode(line));
       assertThat(code(line, "north", about(Kind.WARNING), Mode.EXERCISE))
           .as("what is urgent is never refused for it")
           .isEqualTo("ok");
       line.accepted("south", new NoticeBody.End(NOTICE.entity(), 1));
-      assertThat(code(line, "north", breach(), Mode.EXERCISE)).isEqualTo(apart(line));
+      assertThat(code(line, "north", breach(), Mode.EXERCISE)).isEqualTo(codeForWrongMode(line));
       assertThat(code(line, "north", breach(), Mode.LIVE)).isEqualTo("ok");
     }
   }
 
   @Test
-  void aLiveSuspensionStopsNoExercise() {
+  void liveSuspensionDoesNotBlockExercise() {
     for (TestLine line : List.of(one, two)) {
       line.accepted(
           "south", new StatusBody.State(ChannelState.SUSPENDED, 0, Optional.empty(), "words"));
@@ -114,8 +114,8 @@ class ModesTest {
   }
 
   @Test
-  void aTranslationIsOfItsModeAlone() {
-    StatementId text = said(two, "south", MessageBody.Message.bare(Kind.TEXT), Mode.LIVE);
+  void translationAttachesOnlyToMessageOfSameMode() {
+    StatementId text = submitAccepted(two, "south", MessageBody.Message.bare(Kind.TEXT), Mode.LIVE);
     MessageBody.Message bare = MessageBody.Message.bare(Kind.TEXT);
     MessageBody.Message translation =
         new MessageBody.Message(
@@ -135,7 +135,7 @@ class ModesTest {
     assertThat(two.state.messages().translations(text)).hasSize(1);
   }
 
-  private String apart(TestLine line) {
+  private String codeForWrongMode(TestLine line) {
     return line == one ? "ok" : "wrong-mode";
   }
 
@@ -166,20 +166,20 @@ class ModesTest {
     return new MessageBody.Answer(message, word, Optional.empty(), Optional.empty());
   }
 
-  private static StatementId said(TestLine line, String party, Body body, Mode mode) {
-    Outcome outcome = say(line, party, body, mode);
+  private static StatementId submitAccepted(TestLine line, String party, Body body, Mode mode) {
+    Outcome outcome = submit(line, party, body, mode);
     assertThat(outcome.code()).isEqualTo("ok");
     return new StatementId(outcome.id());
   }
 
   private static String code(TestLine line, String party, Body body, Mode mode) {
-    return say(line, party, body, mode).code();
+    return submit(line, party, body, mode).code();
   }
 
-  private static Outcome say(TestLine line, String party, Body body, Mode mode) {
+  private static Outcome submit(TestLine line, String party, Body body, Mode mode) {
     Voice voice = line.voice(party);
     Voice.Draft draft = line.draft(voice, body).mode(mode);
     boolean urgent = body instanceof MessageBody.Reply;
-    return line.say(voice, urgent ? draft.in(Lane.URGENT) : draft);
+    return line.submit(voice, urgent ? draft.in(Lane.URGENT) : draft);
   }
 }

@@ -42,7 +42,7 @@ class NoticeTest {
    * NoticeState.next}.
    */
   @Test
-  void everyTransition() {
+  void stateTransitionsMatchTransitionTable() {
     for (NoticeState from : NoticeState.values()) {
       for (NoticeState to : NoticeState.values()) {
         if (to == NoticeState.ACCEPTED) {
@@ -51,9 +51,9 @@ class NoticeTest {
         TestLine each = TestLine.ofTwo();
         each.accepted("north", Places.declare(1, 1, HERE));
         if (from != NoticeState.ACCEPTED) {
-          each.accepted("north", word(from));
+          each.accepted("north", changeTo(from));
         }
-        Outcome outcome = each.say("north", word(to));
+        Outcome outcome = each.submit("north", changeTo(to));
         boolean allowed = from.next().contains(to);
         assertThat(outcome.verdict() == Verdict.ACCEPTED)
             .as("%s to %s: %s", from, to, outcome.code())
@@ -66,7 +66,7 @@ class NoticeTest {
     }
   }
 
-  private static Body word(NoticeState to) {
+  private static Body changeTo(NoticeState to) {
     return to == NoticeState.ENDED
         ? new NoticeBody.End(Places.entity(1), 1)
         : new NoticeBody.ChangeState(Places.entity(1), 1, to);
@@ -93,7 +93,7 @@ class NoticeTest {
   }
 
   @Test
-  void aNoticeIsItsCreatorsForEver() {
+  void onlyCreatorChangesNoticeAndEndedNoticeStaysEnded() {
     north(Places.declare(1, 1, HERE));
     assertThat(south(Places.declare(1, 2, HERE))).isEqualTo("not-owner");
     assertThat(south(new NoticeBody.End(Places.entity(1), 1))).isEqualTo("not-owner");
@@ -122,18 +122,18 @@ class NoticeTest {
 
   /** Rules 1 allow terms and notices to have more volumes than a commitment can open. */
   @Test
-  void whatIsAllowedCanBeOpened() {
+  void volumeLimitIsCappedAtWhatCommitmentCanOpen() {
     for (RulesVersion rules : RulesVersion.values()) {
       TestLine each = TestLine.under(rules);
       boolean corrected = rules.has(Correction.OPENED_VOLUMES);
       Terms most = volumes(each.terms(), 1_024);
       Terms more = volumes(each.terms(), 4_096);
       Outcome outcome =
-          each.say(each.root("north"), new TermsBody.Propose(new CborBytes(more.encode())));
+          each.submit(each.root("north"), new TermsBody.Propose(new CborBytes(more.encode())));
       assertThat(outcome.code()).isEqualTo(corrected ? "terms-invalid" : "ok");
       each.agree(corrected ? most : volumes(each.terms(), 4_095));
-      assertThat(each.say("north", leaves(1, 1_024)).code()).isEqualTo("ok");
-      assertThat(each.say("north", leaves(2, 4_096)).code())
+      assertThat(each.submit("north", leaves(1, 1_024)).code()).isEqualTo("ok");
+      assertThat(each.submit("north", leaves(2, 4_096)).code())
           .isEqualTo(corrected ? "too-many-volumes" : "ok");
     }
   }
@@ -165,7 +165,7 @@ class NoticeTest {
   }
 
   @Test
-  void whereTheTermsHaveAnAreaANoticeIsWhollyInside() {
+  void noticeMustLieWhollyInsideAreaOfTerms() {
     Extent there = Places.extent(46, -8, 10, 0);
     assertThat(north(Places.declare(1, 1, HERE, there))).isEqualTo("ok");
     Zone east = line.terms().zone("east").orElseThrow();
@@ -215,7 +215,7 @@ class NoticeTest {
   }
 
   @Test
-  void extentsAreAsCoarseAsTheTermsAsk() {
+  void extentsMustMatchGranularityAndLimitsOfTerms() {
     assertThat(north(Places.declare(1, 1, "parade", HERE))).isEqualTo("unknown-category");
     Cells fine = Cells.covering(new Circle(Places.position(46, 8), 5_000_000L), 12, 64);
     assertThat(north(Places.declare(1, 1, with(fine, HERE.heights(), HERE.times()))))
@@ -248,40 +248,40 @@ class NoticeTest {
   }
 
   @Test
-  void meetingIsStrictInTimeAndHeight() {
+  void noticesThatOnlyTouchInTimeOrHeightDoNotOverlap() {
     south(Places.declare(2, 1, HERE));
-    assertThat(met(Places.declare(11, 1, Places.extent(46, 8, 10, 0)))).containsExactly(ref(2));
-    assertThat(met(Places.declare(12, 1, Places.extent(46, 8, 11, 0))))
+    assertThat(declareAndFindOverlaps(Places.declare(11, 1, Places.extent(46, 8, 10, 0)))).containsExactly(ref(2));
+    assertThat(declareAndFindOverlaps(Places.declare(12, 1, Places.extent(46, 8, 11, 0))))
         .as("touching in height")
         .isEmpty();
-    assertThat(met(Places.declare(13, 1, Places.extent(46, 8, 10, 10))))
+    assertThat(declareAndFindOverlaps(Places.declare(13, 1, Places.extent(46, 8, 10, 10))))
         .as("touching in time")
         .isEmpty();
-    assertThat(met(Places.declare(14, 1, Places.extent(46, 9, 10, 0)))).isEmpty();
+    assertThat(declareAndFindOverlaps(Places.declare(14, 1, Places.extent(46, 9, 10, 0)))).isEmpty();
     HeightBand metres = new HeightBand(Datum.W84, 3_900_000, 4_200_000);
-    assertThat(met(Places.declare(15, 1, with(HERE.cells(), metres, HERE.times()))))
+    assertThat(declareAndFindOverlaps(Places.declare(15, 1, with(HERE.cells(), metres, HERE.times()))))
         .as("3,900 m is above 11,000 ft, but not by the margin between datums")
         .containsExactly(ref(2));
   }
 
   @Test
-  void onlyLiveNoticesOfOthersInTheSameModeAreMet() {
+  void overlapsIncludeOnlyLiveNoticesOfOtherPartiesInSameMode() {
     north(Places.declare(1, 1, HERE));
     south(Places.declare(2, 1, HERE));
     Voice south = line.voice("south");
-    line.say(south, line.draft(south, Places.declare(3, 1, HERE)).mode(Mode.EXERCISE));
+    line.submit(south, line.draft(south, Places.declare(3, 1, HERE)).mode(Mode.EXERCISE));
     south(Places.declare(4, 1, HERE));
     south(new NoticeBody.End(Places.entity(4), 1));
-    assertThat(met(Places.declare(5, 1, HERE))).containsExactly(ref(2));
-    assertThat(line.say(south, line.draft(south, Places.declare(3, 2, HERE))).code())
+    assertThat(declareAndFindOverlaps(Places.declare(5, 1, HERE))).containsExactly(ref(2));
+    assertThat(line.submit(south, line.draft(south, Places.declare(3, 2, HERE))).code())
         .isEqualTo("wrong-mode");
   }
 
   @Test
-  void whatIsMetIsWhatOverlapsPairByPair() {
+  void overlapSearchMatchesPairwiseComparison() {
     Seeds.some(10)
         .forEach(seed -> {
-          TestLine each = Histories.of(Chance.of(seed)).go(120).line;
+          TestLine each = Histories.of(Chance.of(seed)).generate(120).line;
           List<Notice> live = List.copyOf(each.state.notices().live());
           for (Notice one : live) {
             List<NoticeRef> expected =
@@ -304,7 +304,7 @@ class NoticeTest {
         .anyMatch(a -> other.extents().stream().anyMatch(b -> a.overlaps(b, 3000)));
   }
 
-  private List<NoticeRef> met(NoticeBody.Declare declare) {
+  private List<NoticeRef> declareAndFindOverlaps(NoticeBody.Declare declare) {
     line.accepted("north", declare);
     Notice notice = line.state.notices().live(declare.entity()).orElseThrow();
     return line.state.notices().meeting(notice, 3000).stream().map(Notice::ref).toList();
@@ -323,10 +323,10 @@ class NoticeTest {
   }
 
   private String north(Body body) {
-    return line.say("north", body).code();
+    return line.submit("north", body).code();
   }
 
   private String south(Body body) {
-    return line.say("south", body).code();
+    return line.submit("south", body).code();
   }
 }

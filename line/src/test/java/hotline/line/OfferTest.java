@@ -56,7 +56,7 @@ class OfferTest {
     assertThat(at(whole).isOpen()).isTrue();
     assertThat(statuses.latest("north")).as("nothing is said of the whole line").isEmpty();
     for (String party : List.of("east", "north", "south")) {
-      assertThat(statuses.standing(party, line.nowUs))
+      assertThat(statuses.inEffectAt(party, line.nowUs))
           .singleElement()
           .satisfies(word -> {
             assertThat(word.scope()).isEqualTo(EAST);
@@ -67,7 +67,7 @@ class OfferTest {
   }
 
   @Test
-  void eightOffersOfAPartyAreOpenAtMostAndLapsedOnesMakeRoom() {
+  void partyHasAtMostEightOpenOffersExcludingLapsedOnes() {
     StatementId first = offer("north", Optional.empty(), Scope.WHOLE, Optional.empty());
     for (int i = 1; i < 8; i++) {
       offer("north", Optional.empty(), Scope.WHOLE, Optional.empty());
@@ -82,7 +82,7 @@ class OfferTest {
   }
 
   @Test
-  void openOffersAreNotForgottenForThoseThatAreOver() {
+  void endedOffersDoNotEvictOpenOnes() {
     StatementId first = offer("north", Optional.empty(), Scope.WHOLE, Optional.empty());
     for (int i = 0; i < 200; i++) {
       line.accepted(
@@ -94,7 +94,7 @@ class OfferTest {
   }
 
   @Test
-  void anOwnStatusEndsOnlyOffersThatSpeakOfTheSame() {
+  void ownStatusEndsOnlyOffersWithOverlappingScope() {
     StatementId east = offer("north", Optional.empty(), EAST, Optional.empty());
     StatementId west = offer("north", Optional.empty(), WEST, Optional.empty());
     StatementId survey =
@@ -113,7 +113,7 @@ class OfferTest {
   }
 
   @Test
-  void theTermsMayAskFewerThanAll() {
+  void termsCanLimitWhichPartiesMustAcceptOffer() {
     line.agree(
         line.terms()
             .next()
@@ -122,7 +122,7 @@ class OfferTest {
                 List.of(new RequiredSigners(ConsentSubject.OFFER, List.of("north", "south"))))
             .build());
     StatementId offer = offer("south", Optional.empty(), Scope.WHOLE, Optional.empty());
-    assertThat(statuses.asked(at(offer), line.terms())).containsExactly("north");
+    assertThat(statuses.requiredParties(at(offer), line.terms())).containsExactly("north");
     assertThat(code("east", new StatusBody.Refuse(offer, "no"))).isEqualTo("not-asked");
     StatementId easts = offer("east", Optional.empty(), Scope.WHOLE, Optional.empty());
     line.accepted("north", new StatusBody.Accept(offer));
@@ -130,11 +130,11 @@ class OfferTest {
     assertThat(at(easts).isOpen()).as("the offer of one that is not bound").isTrue();
     assertThat(statuses.latest("east")).as("nobody speaks for East").isEmpty();
     assertThat(statuses.latest("south").orElseThrow().statement()).isEqualTo(offer);
-    assertThat(statuses.asked(at(easts), line.terms())).containsExactly("north", "south");
+    assertThat(statuses.requiredParties(at(easts), line.terms())).containsExactly("north", "south");
   }
 
   @Test
-  void anOfferThatAsksOnlyItsOwnPartyAsksAllOthers() {
+  void allOtherPartiesMustAcceptIfOnlyRequiredSignerIsOfferor() {
     line.agree(
         line.terms()
             .next()
@@ -150,7 +150,7 @@ class OfferTest {
   }
 
   @Test
-  void whoJoinsWithoutBeingAskedIsBoundToo() {
+  void partyThatAcceptsVoluntarilyIsAlsoBound() {
     line.agree(
         line.terms()
             .next()
@@ -166,7 +166,7 @@ class OfferTest {
   }
 
   @Test
-  void aScopeNamesWhatTheTermsHave() {
+  void scopeMustNameZoneAndCategoryOfTerms() {
     Scope moon = new Scope(Optional.of("moon"), Optional.empty());
     Scope parade = new Scope(Optional.empty(), Optional.of("parade"));
     long lapsesUs = line.nowUs + 100 * TestLine.SECOND_US;
@@ -215,6 +215,6 @@ class OfferTest {
   }
 
   private String code(String party, Body body) {
-    return line.say(party, body).code();
+    return line.submit(party, body).code();
   }
 }

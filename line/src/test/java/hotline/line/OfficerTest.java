@@ -35,39 +35,39 @@ class OfficerTest {
   private final TestLine line = TestLine.of(true, "north", "south");
 
   @Test
-  void whatAnEnrolledOfficerSignsCountsAndNamesThePerson() {
+  void statementSignedByEnrolledOfficerIsAcceptedAndAttributed() {
     enrol("north", "Anna", "anna");
-    Outcome said = say("north", TAKE, "anna", 1);
-    assertThat(said.code()).isEqualTo("ok");
-    assertThat(signer(said)).isEqualTo("Anna");
-    assertThat(signer(line.say("north", TAKE))).as("its node alone").isEqualTo("nobody");
-    assertThat(signer(say("north", STOP, "anna", 2))).isEqualTo("Anna");
+    Outcome outcome = submitAsOfficer("north", TAKE, "anna", 1);
+    assertThat(outcome.code()).isEqualTo("ok");
+    assertThat(signer(outcome)).isEqualTo("Anna");
+    assertThat(signer(line.submit("north", TAKE))).as("its node alone").isEqualTo("nobody");
+    assertThat(signer(submitAsOfficer("north", STOP, "anna", 2))).isEqualTo("Anna");
   }
 
   @Test
   void aKeyThatThePartyHasNotEnrolledIsRefused() {
-    assertThat(say("north", TAKE, "anna", 1).code()).isEqualTo("officer-unknown");
+    assertThat(submitAsOfficer("north", TAKE, "anna", 1).code()).isEqualTo("officer-unknown");
     enrol("south", "Anna", "anna");
-    assertThat(say("north", TAKE, "anna", 2).code())
+    assertThat(submitAsOfficer("north", TAKE, "anna", 2).code())
         .as("an officer of another party")
         .isEqualTo("officer-unknown");
-    assertThat(say("south", TAKE, "anna", 3).code()).isEqualTo("ok");
-    assertThat(line.say("north", TAKE).code()).as("the chain goes on").isEqualTo("ok");
+    assertThat(submitAsOfficer("south", TAKE, "anna", 3).code()).isEqualTo("ok");
+    assertThat(line.submit("north", TAKE).code()).as("the chain goes on").isEqualTo("ok");
   }
 
   @Test
-  void afterItsRevocationNothingCountsAndWhatWasSaidBeforeStands() {
+  void officerRevocationRefusesLaterStatementsButNotEarlierOnes() {
     enrol("north", "Anna", "anna");
-    Outcome before = say("north", TAKE, "anna", 1);
+    Outcome before = submitAsOfficer("north", TAKE, "anna", 1);
     Outcome revoked =
-        line.say(line.root("north"), new KeyBody.Revoke(TestLine.key("anna"), "lost telephone"));
+        line.submit(line.root("north"), new KeyBody.Revoke(TestLine.key("anna"), "lost telephone"));
     assertThat(revoked.code()).isEqualTo("ok");
-    Outcome after = say("north", TAKE, "anna", 2);
+    Outcome after = submitAsOfficer("north", TAKE, "anna", 2);
     assertThat(after.code()).isEqualTo("officer-revoked");
     assertThat(after.sentence()).contains("entry " + revoked.index()).contains("Anna");
     assertThat(signer(before)).isEqualTo("Anna");
     assertThat(signer(after)).isEqualTo("officer-revoked");
-    assertThat(line.say(line.root("north"), enrolment("Anna", "anna")).code())
+    assertThat(line.submit(line.root("north"), enrolment("Anna", "anna")).code())
         .isEqualTo("key-spent");
 
     RecordCheck check = new RecordCheck(line.line(), line::rootAt);
@@ -75,61 +75,61 @@ class OfficerTest {
   }
 
   @Test
-  void theSignatureIsOverThisContentAndOfNow() {
+  void officerSignatureMustMatchContentAndBeRecent() {
     enrol("north", "Anna", "anna");
     Voice.Draft other = line.draft(line.voice("north"), TAKE).by(Keyring.key("anna"), 1);
     other.content = new WatchBody.Take("duty", "Mallory").content();
-    assertThat(line.say(line.voice("north"), other).code()).isEqualTo("officer-signature");
+    assertThat(line.submit(line.voice("north"), other).code()).isEqualTo("officer-signature");
 
     for (long agoUs : new long[] {-1, 600_000_001}) {
       Voice.Draft draft = line.draft(line.voice("north"), TAKE);
       draft.by(Keyring.key("anna"), 2 + agoUs, draft.timeUs - agoUs);
-      assertThat(line.say(line.voice("north"), draft).code()).isEqualTo("officer-stale");
+      assertThat(line.submit(line.voice("north"), draft).code()).isEqualTo("officer-stale");
     }
     Voice.Draft draft = line.draft(line.voice("north"), TAKE);
     draft.by(Keyring.key("anna"), 9, draft.timeUs - 600_000_000);
-    assertThat(line.say(line.voice("north"), draft).code()).isEqualTo("ok");
+    assertThat(line.submit(line.voice("north"), draft).code()).isEqualTo("ok");
   }
 
   @Test
-  void aSignatureIsUsedOnceAlsoWhenWhatItWasInWasRefused() {
+  void officerSignatureCannotBeReusedEvenAfterRefusal() {
     enrol("north", "Anna", "anna");
-    Officer once = once(line.draft(line.voice("north"), TAKE).timeUs);
-    assertThat(carrying(once).code()).isEqualTo("ok");
-    assertThat(carrying(once).code()).isEqualTo("officer-replayed");
+    Officer signatureAt = signatureAt(line.draft(line.voice("north"), TAKE).timeUs);
+    assertThat(submitWithSignature(signatureAt).code()).isEqualTo("ok");
+    assertThat(submitWithSignature(signatureAt).code()).isEqualTo("officer-replayed");
 
     // Refused by a rule: there is no such post.
     Body nowhere = new WatchBody.Take("nowhere", "Anna");
     Voice.Draft draft = line.draft(line.voice("north"), nowhere).by(Keyring.key("anna"), 7);
-    assertThat(line.say(line.voice("north"), draft).code()).isEqualTo("post-unknown");
+    assertThat(line.submit(line.voice("north"), draft).code()).isEqualTo("post-unknown");
     Voice.Draft again = line.draft(line.voice("north"), nowhere);
     again.officer = draft.officer;
-    assertThat(line.say(line.voice("north"), again).code()).isEqualTo("officer-replayed");
+    assertThat(line.submit(line.voice("north"), again).code()).isEqualTo("officer-replayed");
   }
 
   @Test
-  void whatWasForgottenIsRefusedUnseen() {
+  void replayIsRefusedAfterNonceHasBeenEvicted() {
     enrol("north", "Anna", "anna");
     long firstUs = line.nowUs + 1;
-    Officer first = once(firstUs);
-    assertThat(carrying(first).code()).isEqualTo("ok");
+    Officer first = signatureAt(firstUs);
+    assertThat(submitWithSignature(first).code()).isEqualTo("ok");
     for (int i = 0; i < 257; i++) {
       Voice.Draft draft = line.draft(line.voice("north"), TAKE);
       assertThat(
-              line.say(line.voice("north"), draft.by(Keyring.key("anna"), 100 + i, firstUs + i + 1))
+              line.submit(line.voice("north"), draft.by(Keyring.key("anna"), 100 + i, firstUs + i + 1))
                   .code())
           .isEqualTo("ok");
     }
-    assertThat(carrying(first).code()).isEqualTo("officer-replayed");
+    assertThat(submitWithSignature(first).code()).isEqualTo("officer-replayed");
   }
 
   @Test
-  void anAlarmIsNeverRefusedForItsOfficer() {
-    Outcome unknown = say("north", STOP, "anna", 1);
+  void stopIsAcceptedDespiteInvalidOfficerKey() {
+    Outcome unknown = submitAsOfficer("north", STOP, "anna", 1);
     enrol("north", "Anna", "anna");
-    Outcome revoked = line.say(line.root("north"), new KeyBody.Revoke(TestLine.key("anna"), ""));
+    Outcome revoked = line.submit(line.root("north"), new KeyBody.Revoke(TestLine.key("anna"), ""));
     assertThat(revoked.code()).isEqualTo("ok");
-    Outcome late = say("north", STOP, "anna", 2);
+    Outcome late = submitAsOfficer("north", STOP, "anna", 2);
     assertThat(unknown.code()).isEqualTo("ok");
     assertThat(signer(unknown)).isEqualTo("officer-unknown");
     assertThat(late.code()).isEqualTo("ok");
@@ -139,15 +139,15 @@ class OfficerTest {
 
   @Test
   void onlyTheRootKeyEnrolsAndAKeyHasOnePurpose() {
-    assertThat(line.say("north", enrolment("Anna", "anna")).code()).isEqualTo("keys-by-root");
-    assertThat(line.say(line.root("north"), enrolment("Anna", "north/one")).code())
+    assertThat(line.submit("north", enrolment("Anna", "anna")).code()).isEqualTo("keys-by-root");
+    assertThat(line.submit(line.root("north"), enrolment("Anna", "north/one")).code())
         .isEqualTo("key-known");
     enrol("north", "Anna", "anna");
-    assertThat(line.say(line.root("north"), new KeyBody.Enrol("one", TestLine.key("anna"))).code())
+    assertThat(line.submit(line.root("north"), new KeyBody.Enrol("one", TestLine.key("anna"))).code())
         .isEqualTo("key-known");
     Voice.Draft asNode = line.draft(line.voice("north"), TAKE);
     asNode.with = Keyring.key("anna");
-    assertThat(line.say(line.voice("north"), asNode).code())
+    assertThat(line.submit(line.voice("north"), asNode).code())
         .as("an officer's key signs nothing as a node")
         .isEqualTo("unknown-key");
   }
@@ -156,7 +156,7 @@ class OfficerTest {
    * Compares the outcomes with an independent model of enrolled keys, revoked keys and used nonces.
    */
   @Test
-  void anOfficerSaysWhatItsPartysRootKeyLetsIt() {
+  void officerKeyValidityMatchesModelForRandomHistories() {
     Seeds.some(8)
         .forEach(seed -> {
           Chance chance = Chance.of(seed);
@@ -166,22 +166,22 @@ class OfficerTest {
             String party = chance.pick(List.of("north", "south"));
             String name = chance.pick(List.of("a", "b", "c"));
             Set<String> known = sets.computeIfAbsent(party, _ -> new HashSet<>());
-            Set<String> gone = sets.computeIfAbsent("gone " + party, _ -> new HashSet<>());
+            Set<String> revokedKeys = sets.computeIfAbsent("gone " + party, _ -> new HashSet<>());
             Set<String> used = sets.computeIfAbsent("used " + party, _ -> new HashSet<>());
             String where = "seed %d, step %d".formatted(seed, i);
             switch ((int) chance.between(0, 3)) {
               case 0 -> {
-                String code = random.say(random.root(party), enrolment(name, name)).code();
+                String code = random.submit(random.root(party), enrolment(name, name)).code();
                 assertThat(code)
                     .as(where)
                     .isEqualTo(
-                        gone.contains(name) ? "key-spent" : known.add(name) ? "ok" : "key-known");
+                        revokedKeys.contains(name) ? "key-spent" : known.add(name) ? "ok" : "key-known");
               }
               case 1 -> {
                 Body revoke = new KeyBody.Revoke(TestLine.key(name), "");
-                assertThat(random.say(random.root(party), revoke).code())
+                assertThat(random.submit(random.root(party), revoke).code())
                     .as(where)
-                    .isEqualTo(gone.add(name) ? "ok" : "key-spent");
+                    .isEqualTo(revokedKeys.add(name) ? "ok" : "key-spent");
               }
               default -> {
                 long nonce = chance.between(0, 5);
@@ -190,10 +190,10 @@ class OfficerTest {
                 String expected =
                     !known.contains(name)
                         ? "officer-unknown"
-                        : gone.contains(name)
+                        : revokedKeys.contains(name)
                             ? "officer-revoked"
                             : used.add(name + nonce) ? "ok" : "officer-replayed";
-                assertThat(random.say(random.voice(party), draft).code())
+                assertThat(random.submit(random.voice(party), draft).code())
                     .as(where)
                     .isEqualTo(expected);
               }
@@ -206,15 +206,15 @@ class OfficerTest {
         });
   }
 
-  private Officer once(long timeUs) {
+  private Officer signatureAt(long timeUs) {
     Officer.Act act = new Officer.Act(TAKE.kind().code(), Mode.LIVE, TAKE.content());
     return Officer.sign(Keyring.key("anna"), line.line(), new byte[16], timeUs, act);
   }
 
-  private Outcome carrying(Officer officer) {
+  private Outcome submitWithSignature(Officer officer) {
     Voice.Draft draft = line.draft(line.voice("north"), TAKE);
     draft.officer = officer;
-    return line.say(line.voice("north"), draft);
+    return line.submit(line.voice("north"), draft);
   }
 
   private static KeyBody.EnrolOfficer enrolment(String officer, String key) {
@@ -222,13 +222,13 @@ class OfficerTest {
   }
 
   private void enrol(String party, String officer, String key) {
-    Outcome said = line.say(line.root(party), enrolment(officer, key));
-    assertThat(said.code()).isEqualTo("ok");
+    Outcome outcome = line.submit(line.root(party), enrolment(officer, key));
+    assertThat(outcome.code()).isEqualTo("ok");
   }
 
-  private Outcome say(String party, Body body, String officer, long nonce) {
+  private Outcome submitAsOfficer(String party, Body body, String officer, long nonce) {
     Voice voice = line.voice(party);
-    return line.say(voice, line.draft(voice, body).by(Keyring.key(officer), nonce));
+    return line.submit(voice, line.draft(voice, body).by(Keyring.key(officer), nonce));
   }
 
   /**

@@ -25,7 +25,7 @@ class OfficerVectorsTest {
   private static final Body TAKE = new WatchBody.Take("duty", "Anna");
 
   @Test
-  void theValuesAreThoseKept() throws IOException {
+  void encodingsMatchStoredVectors() throws IOException {
     String now = values();
     if ("write".equals(System.getProperty("hotline.golden"))) {
       Files.writeString(FILE, now);
@@ -37,13 +37,13 @@ class OfficerVectorsTest {
     TestLine line = TestLine.under(RulesVersion.ONE, true);
     Voice north = line.voice("north");
     say(line, TAKE, 1);
-    line.say(line.root("north"), new KeyBody.EnrolOfficer("Anna", TestLine.key("anna")));
+    line.submit(line.root("north"), new KeyBody.EnrolOfficer("Anna", TestLine.key("anna")));
     say(line, TAKE, 2);
     say(line, TAKE, 2);
     say(line, MessageBody.Message.bare(Kind.STOP), 3);
     Voice.Draft late = line.draft(north, TAKE);
-    line.say(north, late.by(Keyring.key("anna"), 4, late.timeUs - 600_000_001));
-    line.say(line.root("north"), new KeyBody.Revoke(TestLine.key("anna"), "lost telephone"));
+    line.submit(north, late.by(Keyring.key("anna"), 4, late.timeUs - 600_000_001));
+    line.submit(line.root("north"), new KeyBody.Revoke(TestLine.key("anna"), "lost telephone"));
     say(line, TAKE, 5);
     say(line, MessageBody.Message.bare(Kind.STOP), 6);
     StringJoiner entries = new StringJoiner(",\n");
@@ -72,6 +72,6 @@ class OfficerVectorsTest {
 
   private static void say(TestLine line, Body body, long nonce) {
     Voice north = line.voice("north");
-    line.say(north, line.draft(north, body).by(Keyring.key("anna"), nonce));
+    line.submit(north, line.draft(north, body).by(Keyring.key("anna"), nonce));
   }
 }

@@ -31,21 +31,21 @@ class OutsideTest {
   private final TestLine line = TestLine.ofTwo();
 
   @Test
-  void nothingIsOutsideWhereNothingIsRestricted() {
+  void noNoticeIsExcludedWithoutRestriction() {
     declare("north", 1, "transit", 8, 10);
     assertThat(now().sinceUs()).isEmpty();
-    says("north", ChannelState.IN_FORCE, Scope.WHOLE, null);
+    submitStatus("north", ChannelState.IN_FORCE, Scope.WHOLE, null);
     assertThat(now().outside()).isEmpty();
     assertThat(now().again()).isEmpty();
   }
 
   @Test
-  void aSuspensionTellsWhatRunsAndWhatBeginsSoonOfEitherParty() {
+  void suspensionExcludesActiveAndImminentNoticesOfBothParties() {
     EntityId running = declare("north", 1, "transit", 8, 10);
     line.accepted("north", new NoticeBody.ChangeState(running, 1, NoticeState.ACTIVATED));
     EntityId soon = declare("south", 2, "survey", 8, 100);
     EntityId later = declare("south", 3, "survey", 8, 600);
-    says("south", ChannelState.SUSPENDED, Scope.WHOLE, null);
+    submitStatus("south", ChannelState.SUSPENDED, Scope.WHOLE, null);
     assertThat(entities(now().outside())).containsExactly(running, soon).doesNotContain(later);
     assertThat(now().outside().getFirst().reasons())
         .singleElement()
@@ -58,24 +58,24 @@ class OutsideTest {
   }
 
   @Test
-  void aSuspensionTellsAtOnceAlsoWhereTheClockOfItsPartyIsAhead() {
+  void suspensionExcludesNoticesAtOnceEvenIfSignersClockIsAhead() {
     EntityId soon = declare("north", 1, "transit", 8, 10);
     Voice south = line.voice("south");
     long aheadUs = line.nowUs + 60 * MINUTE_US;
     StatusBody.State suspended =
         new StatusBody.State(ChannelState.SUSPENDED, aheadUs, Optional.empty(), "Near pass.");
-    assertThat(line.say(south, line.draft(south, suspended).at(aheadUs)).code()).isEqualTo("ok");
+    assertThat(line.submit(south, line.draft(south, suspended).at(aheadUs)).code()).isEqualTo("ok");
     assertThat(entities(now().outside())).containsExactly(soon);
   }
 
   @Test
-  void onlyWhatLiesInTheScopeIsTold() {
+  void onlyNoticesInSuspendedScopeAreExcluded() {
     EntityId inEast = declare("north", 1, "transit", 8, 10);
     declare("north", 2, "transit", -8, 10);
     EntityId survey = declare("south", 3, "survey", -8, 20);
-    says("north", ChannelState.SUSPENDED, EAST, null);
+    submitStatus("north", ChannelState.SUSPENDED, EAST, null);
     assertThat(entities(now().outside())).containsExactly(inEast);
-    says("south", ChannelState.SUSPENDED, SURVEY, null);
+    submitStatus("south", ChannelState.SUSPENDED, SURVEY, null);
     assertThat(entities(now().outside())).containsExactly(inEast, survey);
     assertThat(now().outside().getLast().reasons())
         .extracting(each -> each.why().toString())
@@ -83,21 +83,21 @@ class OutsideTest {
   }
 
   @Test
-  void aConditionTellsWhatItDoesNotCoverAndWhy() {
+  void conditionExcludesUncoveredNoticesWithReason() {
     declare("north", 1, "transit", 8, 10);
     EntityId survey = declare("north", 2, "survey", 8, 10);
-    says("south", ChannelState.IN_FORCE, Scope.WHOLE, transitOnly());
+    submitStatus("south", ChannelState.IN_FORCE, Scope.WHOLE, transitOnly());
     assertThat(entities(now().outside())).containsExactly(survey);
     assertThat(now().outside().getFirst().reasons().getFirst().why())
         .startsWith("not covered: rule 1, category transit anywhere: its category is survey");
-    says("south", ChannelState.SUSPENDED, Scope.WHOLE, transitOnly());
+    submitStatus("south", ChannelState.SUSPENDED, Scope.WHOLE, transitOnly());
     assertThat(entities(now().outside())).as("what is excepted stays").containsExactly(survey);
     assertThat(now().outside().getFirst().reasons().getFirst().why())
         .startsWith("suspended: the whole line; not covered: ");
   }
 
   @Test
-  void aWordCountsFromItsTimeAndARestorationSaysWhatIsInsideAgain() {
+  void statusAppliesFromEffectiveTimeAndRestorationListsReadmittedNotices() {
     EntityId first = declare("north", 1, "transit", 8, 10);
     line.accepted(
         "south",
@@ -110,7 +110,7 @@ class OutsideTest {
     assertThat(now().outside()).as("not in effect").isEmpty();
     line.nowUs += 5 * MINUTE_US;
     assertThat(entities(now().outside())).containsExactly(first);
-    says("south", ChannelState.IN_FORCE, Scope.WHOLE, null);
+    submitStatus("south", ChannelState.IN_FORCE, Scope.WHOLE, null);
     EntityId after = declare("north", 2, "transit", 8, 10);
     assertThat(now().outside()).isEmpty();
     assertThat(entities(now().again())).containsExactly(first).doesNotContain(after);
@@ -118,15 +118,15 @@ class OutsideTest {
   }
 
   @Test
-  void thatOnePartyRestoresDoesNotBringBackWhatAnotherHasSuspended() {
+  void restorationByOnePartyDoesNotLiftSuspensionByAnother() {
     EntityId first = declare("north", 1, "transit", 8, 10);
-    says("south", ChannelState.SUSPENDED, Scope.WHOLE, null);
-    says("north", ChannelState.SUSPENDED, EAST, null);
+    submitStatus("south", ChannelState.SUSPENDED, Scope.WHOLE, null);
+    submitStatus("north", ChannelState.SUSPENDED, EAST, null);
     assertThat(now().outside().getFirst().reasons()).hasSize(2);
-    says("south", ChannelState.IN_FORCE, Scope.WHOLE, null);
+    submitStatus("south", ChannelState.IN_FORCE, Scope.WHOLE, null);
     assertThat(entities(now().outside())).containsExactly(first);
     assertThat(now().again()).isEmpty();
-    says("north", ChannelState.IN_FORCE, EAST, null);
+    submitStatus("north", ChannelState.IN_FORCE, EAST, null);
     assertThat(entities(now().again())).containsExactly(first);
   }
 
@@ -135,40 +135,40 @@ class OutsideTest {
    * restricts it.
    */
   @Test
-  void outsideIsWhatSomePartysWordThatCountsRestricts() {
+  void excludedNoticesMatchModelForRandomStatuses() {
     Seeds.some(20).forEach(seed -> restrictedAtRandom(Chance.of(seed), TestLine.ofTwo()));
   }
 
-  private static void restrictedAtRandom(Chance chance, TestLine some) {
+  private static void restrictedAtRandom(Chance chance, TestLine randomLine) {
     for (int i = 0; i < 30; i++) {
       String party = chance.oneIn(2) ? "north" : "south";
       if (chance.oneIn(3)) {
         Scope scope = chance.pick(List.of(Scope.WHOLE, EAST, SURVEY));
-        some.say(
+        randomLine.submit(
             party,
             new StatusBody.State(
                 chance.oneIn(2) ? ChannelState.IN_FORCE : ChannelState.SUSPENDED,
-                some.nowUs + chance.between(0, 2) * MINUTE_US,
+                randomLine.nowUs + chance.between(0, 2) * MINUTE_US,
                 chance.oneIn(3) ? Optional.of(transitOnly()) : Optional.empty(),
                 "Words.",
                 scope));
       } else {
         declare(
-            some,
+            randomLine,
             party,
             100 + i,
             chance.oneIn(2) ? "transit" : "survey",
             chance.oneIn(2) ? 8 : -8,
             (int) chance.between(1, 60));
       }
-      some.nowUs += chance.between(0, 1) * MINUTE_US;
+      randomLine.nowUs += chance.between(0, 1) * MINUTE_US;
       List<EntityId> expected =
-          some.state.notices().live().stream()
-              .filter(notice -> notice.endUs() > some.nowUs)
-              .filter(notice -> restricted(some, notice))
+          randomLine.state.notices().live().stream()
+              .filter(notice -> notice.endUs() > randomLine.nowUs)
+              .filter(notice -> restricted(randomLine, notice))
               .map(Notice::entity)
               .toList();
-      assertThat(entities(at(some, some.nowUs).outside()))
+      assertThat(entities(at(randomLine, randomLine.nowUs).outside()))
           .containsExactlyInAnyOrderElementsOf(expected);
     }
   }
@@ -179,9 +179,9 @@ class OutsideTest {
             line.state
                 .statuses()
                 .now(party, line.nowUs, List.of(notice.activity()), line.terms())
-                .filter(word ->
-                    word.condition() == null
-                        ? word.state() == ChannelState.SUSPENDED
+                .filter(status ->
+                    status.condition() == null
+                        ? status.state() == ChannelState.SUSPENDED
                         : !notice.category().equals("transit"))
                 .isPresent());
   }
@@ -194,7 +194,7 @@ class OutsideTest {
                 Optional.of("transit"), Optional.empty(), Optional.empty(), Optional.empty())));
   }
 
-  private void says(
+  private void submitStatus(
       String party,
       ChannelState state,
       Scope scope,
@@ -213,7 +213,7 @@ class OutsideTest {
       TestLine line, String party, int id, String category, int lng, int inMinutes) {
     long minute = (line.nowUs - TestLine.NOON_US) / MINUTE_US + inMinutes;
     NoticeBody.Declare body = Places.declare(id, 1, category, Places.extent(46, lng, 10, minute));
-    line.say(party, body);
+    line.submit(party, body);
     return body.entity();
   }
 

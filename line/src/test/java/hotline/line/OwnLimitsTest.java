@@ -42,7 +42,7 @@ class OwnLimitsTest {
 
   @ParameterizedTest
   @EnumSource
-  void disputes(RulesVersion rules) {
+  void disputeLimitIsPerPartyUnderRulesTwo(RulesVersion rules) {
     TestLine line = ofThree(rules);
     line.accepted("north", Places.declare(1, 1, Places.extent(46, 8, 10, 0)));
     for (int i = 0; i < Notice.DISPUTES_MAX; i++) {
@@ -50,8 +50,8 @@ class OwnLimitsTest {
     }
     boolean two = rules.has(RulesVersion.TWO);
     String code = two ? "ok" : "too-many-disputes";
-    assertThat(line.say("south", dispute("south")).code()).isEqualTo(code);
-    assertThat(line.say("east", dispute("the latest")).code()).isEqualTo(code);
+    assertThat(line.submit("south", dispute("south")).code()).isEqualTo(code);
+    assertThat(line.submit("east", dispute("the latest")).code()).isEqualTo(code);
     List<Dispute> disputes = line.state.notices().live(Places.entity(1)).orElseThrow().disputes();
     assertThat(disputes)
         .hasSize(two ? Notice.DISPUTES_MAX + 1 : Notice.DISPUTES_MAX)
@@ -65,7 +65,7 @@ class OwnLimitsTest {
    */
   @ParameterizedTest
   @EnumSource
-  void offers(RulesVersion rules) {
+  void statusLimitOfOnePartyDoesNotBlockOfferUnderRulesTwo(RulesVersion rules) {
     TestLine line = ofThree(rules);
     line.agree(
         line.terms()
@@ -77,7 +77,7 @@ class OwnLimitsTest {
     long laterUs = line.nowUs;
     do {
       laterUs += 60 * TestLine.SECOND_US;
-    } while (line.say("east", announced(laterUs)).code().equals("ok"));
+    } while (line.submit("east", announced(laterUs)).code().equals("ok"));
     Scope zone = new Scope(Optional.of("east"), Optional.empty());
     StatementId offer =
         new StatementId(
@@ -87,7 +87,7 @@ class OwnLimitsTest {
                         Optional.empty(), "Open.", laterUs, Optional.empty(), zone))
                 .id());
     line.accepted("east", new StatusBody.Accept(offer));
-    assertThat(line.say("south", new StatusBody.Accept(offer)).code())
+    assertThat(line.submit("south", new StatusBody.Accept(offer)).code())
         .isEqualTo(rules.has(RulesVersion.TWO) ? "ok" : "statuses-full");
   }
 
@@ -101,7 +101,7 @@ class OwnLimitsTest {
 
   @ParameterizedTest
   @EnumSource
-  void translations(RulesVersion rules) {
+  void translationLimitIsPerParty(RulesVersion rules) {
     TestLine line = ofThree(rules);
     StatementId stop = stop(line);
     line.accepted("north", translation(stop, "north"));
@@ -135,7 +135,7 @@ class OwnLimitsTest {
   /** A node sends DELIVERED automatically, even for messages that never reach the record. */
   @ParameterizedTest
   @EnumSource
-  void acceptancesThatPrecedeTheirStop(RulesVersion rules) {
+  void floodOfReceiptsDoesNotBlockEarlyAcknowledgementUnderRulesTwo(RulesVersion rules) {
     TestLine line = ofThree(rules);
     assertThat(isAcceptedBeforeItIsRecorded(line)).isTrue();
     Voice south = line.voice("south");
@@ -156,7 +156,7 @@ class OwnLimitsTest {
 
   /** Receipts for messages that have been evicted from the state count towards the same limit. */
   @Test
-  void acceptancesAfterAFloodOfLineChecks() {
+  void earlyAcknowledgementWorksAfterFloodOfLineChecks() {
     TestLine line = TestLine.under(RulesVersion.TWO);
     List<StatementId> checks = new ArrayList<>();
     for (int i = 0; i < 11_100; i++) {
@@ -175,7 +175,7 @@ class OwnLimitsTest {
 
   private static String urgent(TestLine line, Body body) {
     Voice north = line.voice("north");
-    return line.say(north, line.draft(north, body).in(Lane.URGENT)).code();
+    return line.submit(north, line.draft(north, body).in(Lane.URGENT)).code();
   }
 
   /**
@@ -194,7 +194,7 @@ class OwnLimitsTest {
 
   @ParameterizedTest
   @EnumSource
-  void closings(RulesVersion rules) {
+  void fileCanBeClosedAfterManyReopeningsUnderRulesTwo(RulesVersion rules) {
     TestLine line = TestLine.under(rules);
     StatementId file = Quarrel.id(line.accepted("north", Quarrel.incident()));
     for (int i = 0; i < 16; i++) {
@@ -202,8 +202,8 @@ class OwnLimitsTest {
       line.accepted("north", new FileBody.Reopen(file, "the tape was found", Optional.empty()));
     }
     boolean two = rules.has(RulesVersion.TWO);
-    assertThat(line.say("north", close(file)).code()).isEqualTo(two ? "ok" : "said-enough");
-    assertThat(line.say("south", close(file)).code()).isEqualTo("ok");
+    assertThat(line.submit("north", close(file)).code()).isEqualTo(two ? "ok" : "said-enough");
+    assertThat(line.submit("south", close(file)).code()).isEqualTo("ok");
     Closings closings = line.state.matters().closings(file);
     assertThat(closings.closed()).isEqualTo(two);
     assertThat(closings.said()).as("the latest are known").hasSize(33);
@@ -216,7 +216,7 @@ class OwnLimitsTest {
   /** Each party's texts in files may use 8 MiB of a node's memory. */
   @ParameterizedTest
   @EnumSource
-  void textsOfCases(RulesVersion rules) {
+  void textBudgetForCasesIsPerPartyUnderRulesTwo(RulesVersion rules) {
     TestLine line = TestLine.under(rules);
     List<StatementId> files =
         List.of(
@@ -226,7 +226,7 @@ class OwnLimitsTest {
     String last = "";
     for (int i = 0; i < 600; i++) {
       last =
-          line.say(
+          line.submit(
                   "north",
                   new WorkingGroupBody.Minutes(
                       files.get(i % 2), longest, Optional.empty(), "chair"))
@@ -235,6 +235,6 @@ class OwnLimitsTest {
     assertThat(last).isEqualTo(rules.has(RulesVersion.TWO) ? "room-full" : "ok");
     assertThat(line.state.matters().bytesUsed("north"))
         .isGreaterThan(TextBudget.BYTES_MAX - 2L * longest.length() - 1_000);
-    assertThat(line.say("south", Quarrel.proposal(files.getFirst())).code()).isEqualTo("ok");
+    assertThat(line.submit("south", Quarrel.proposal(files.getFirst())).code()).isEqualTo("ok");
   }
 }

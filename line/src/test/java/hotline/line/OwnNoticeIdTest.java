@@ -27,14 +27,14 @@ class OwnNoticeIdTest {
   }
 
   private String say(String party, NoticeBody body) {
-    return line.say(party, body).code();
+    return line.submit(party, body).code();
   }
 
   /**
    * The host sees North's signed NOTICE before it is recorded, and so could declare the id first.
    */
   @Test
-  void bothDeclarationsCount() {
+  void declarationsOfSameIdByTwoPartiesAreBothAccepted() {
     for (RulesVersion rules : RulesVersion.values()) {
       TestLine each = TestLine.under(rules);
       var norths = each.draft(each.voice("north"), Places.declare(1, 1, HERE)).sign();
@@ -45,7 +45,7 @@ class OwnNoticeIdTest {
   }
 
   @Test
-  void eachSpeaksOfItsOwn() {
+  void sharedIdRefersToEachPartysOwnNotice() {
     line.accepted("south", Places.declare(1, 1, FAR));
     line.accepted("north", Places.declare(1, 1, HERE));
     Notice norths = only("north");
@@ -66,7 +66,7 @@ class OwnNoticeIdTest {
    * Each notice is stored under a unique id, so that references by other parties are unambiguous.
    */
   @Test
-  void othersNameEachByTheIdUnderWhichItStands() {
+  void otherPartiesReferToNoticeByItsStoredId() {
     line.accepted("south", Places.declare(1, 1, FAR));
     line.accepted("north", Places.declare(1, 1, HERE));
     EntityId norths = only("north").entity();
@@ -83,12 +83,12 @@ class OwnNoticeIdTest {
   }
 
   @Test
-  void aReservedIdIsNobodyElses() {
+  void reservedIdCannotBeUsedByAnotherParty() {
     EntityId reserved = Places.entity(7).reservedTo("north");
     assertThat(reserved.isReservedTo("north")).isTrue();
     assertThat(reserved.isReservedTo("south")).isFalse();
 
-    Outcome taken = line.say("south", declare(reserved, FAR));
+    Outcome taken = line.submit("south", declare(reserved, FAR));
 
     assertThat(taken.code()).isEqualTo("not-owner");
     assertThat(taken.sentence()).contains("north");

@@ -49,7 +49,7 @@ class OwnWordTest {
                   .acceptance(party)
                   .ifPresent(acceptance -> acceptances.put(offer.id(), acceptance)));
       return new Own(
-          state.statuses().said(party),
+          state.statuses().declaredBy(party),
           state.statuses().contradictions(party),
           state.agreement().ended().stream().filter(each -> each.end().by().equals(party)).toList(),
           acceptances);
@@ -57,7 +57,7 @@ class OwnWordTest {
   }
 
   @Test
-  void nobodysWordIsMadeChangedOrRemovedByAnother() {
+  void partyCannotCreateChangeOrRemoveStatementsOfAnother() {
     Map<Ending, Integer> offers = new EnumMap<>(Ending.class);
     Map<ProposalEnd.Ending, Integer> proposals = new EnumMap<>(ProposalEnd.Ending.class);
     Seeds.some(25)
@@ -72,21 +72,21 @@ class OwnWordTest {
             Map<String, Own> before = own(line);
             List<Offer> offersBefore = line.state.statuses().offers();
             Outcome outcome =
-                line.say(speaker, chance.oneIn(2) ? talks.status() : talks.terms(speaker));
-            record.heard(outcome);
+                line.submit(speaker, chance.oneIn(2) ? talks.status() : talks.terms(speaker));
+            record.onOutcome(outcome);
             Map<String, Own> after = own(line);
             for (String other : line.genesis.parties()) {
               if (!other.equals(speaker)) {
-                onlyItsOwnOfferBinds(
+                assertBoundOnlyByOwnSignature(
                     record,
                     outcome,
                     Objects.requireNonNull(before.get(other)),
                     Objects.requireNonNull(after.get(other)));
               }
             }
-            offersEndedByOthers(line, speaker, offersBefore, outcome);
-            everyWordIsItsPartys(line, record);
-            inForceIsWhatAllHaveSigned(line, record, outcome);
+            assertOffersEndedLegitimately(line, speaker, offersBefore, outcome);
+            assertStateMatchesRecord(line, record);
+            assertTermsSignedByAll(line, record, outcome);
             count(outcome, offers, proposals);
           }
         });
@@ -104,7 +104,7 @@ class OwnWordTest {
    * Asserts that another party's statement changes this party's state only by completing something
    * that this party signed.
    */
-  private static void onlyItsOwnOfferBinds(
+  private static void assertBoundOnlyByOwnSignature(
       Spokesman record, Outcome outcome, Own before, Own after) {
     assertThat(after.contradictions()).isEqualTo(before.contradictions());
     assertThat(after.ended()).isEqualTo(before.ended());
@@ -112,9 +112,9 @@ class OwnWordTest {
     boolean newTerms = outcome.effects().stream().anyMatch(TermsEffect.InForce.class::isInstance);
     if (!after.said().equals(before.said())) {
       assertThat(bound).as("a word came by an offer that all asked accepted").isTrue();
-      ChannelStatus word = after.said().getLast();
-      assertThat(record.said(word.statement()).party()).isEqualTo(word.party());
-      assertThat(record.said(word.statement()).body())
+      ChannelStatus status = after.said().getLast();
+      assertThat(record.said(status.statement()).party()).isEqualTo(status.party());
+      assertThat(record.said(status.statement()).body())
           .isInstanceOfAny(StatusBody.Offer.class, StatusBody.Accept.class);
     }
     if (!bound && !newTerms && outcome.effects().stream().noneMatch(OwnWordTest::isEnd)) {
@@ -140,7 +140,7 @@ class OwnWordTest {
    * Asserts that a party ends another's offer only by a refusal as a required signer, or through
    * something that both have signed.
    */
-  private static void offersEndedByOthers(
+  private static void assertOffersEndedLegitimately(
       TestLine line, String speaker, List<Offer> before, Outcome outcome) {
     boolean newTerms = outcome.effects().stream().anyMatch(TermsEffect.InForce.class::isInstance);
     List<Offer> bound =
@@ -157,9 +157,9 @@ class OwnWordTest {
       assertThat(end.by()).isEqualTo(speaker);
       switch (end.ending()) {
         case REFUSED ->
-            assertThat(line.state.statuses().asked(was, line.terms())).contains(speaker);
+            assertThat(line.state.statuses().requiredParties(was, line.terms())).contains(speaker);
         case ACCEPTED ->
-            assertThat(line.state.statuses().asked(was, line.terms()))
+            assertThat(line.state.statuses().requiredParties(was, line.terms()))
                 .allMatch(asked -> now.acceptance(asked).isPresent());
         case OVERTAKEN ->
             assertThat(
@@ -179,17 +179,17 @@ class OwnWordTest {
    * Asserts that every status, acceptance and veto in the state matches a recorded statement of its
    * party.
    */
-  private static void everyWordIsItsPartys(TestLine line, Spokesman record) {
+  private static void assertStateMatchesRecord(TestLine line, Spokesman record) {
     for (String party : line.genesis.parties()) {
-      List<ChannelStatus> words = new ArrayList<>(line.state.statuses().said(party));
+      List<ChannelStatus> statuses = new ArrayList<>(line.state.statuses().declaredBy(party));
       line.state
           .statuses()
           .contradictions(party)
-          .forEach(found -> words.addAll(List.of(found.earlier(), found.later())));
-      words.forEach(word -> {
-        assertThat(word.party()).isEqualTo(party);
-        assertThat(record.said(word.statement()).party()).isEqualTo(party);
-        record.assertSays(word);
+          .forEach(found -> statuses.addAll(List.of(found.earlier(), found.later())));
+      statuses.forEach(status -> {
+        assertThat(status.party()).isEqualTo(party);
+        assertThat(record.said(status.statement()).party()).isEqualTo(party);
+        record.assertMatchesStatement(status);
       });
     }
     for (Offer offer : line.state.statuses().offers()) {
@@ -202,26 +202,26 @@ class OwnWordTest {
             assertThat(said.body()).isEqualTo(new StatusBody.Accept(offer.id()));
           });
     }
-    for (EndedProposal over : line.state.agreement().ended()) {
-      Said said = record.said(over.end().statement());
-      assertThat(said.party()).isEqualTo(over.end().by());
-      switch (over.end().ending()) {
+    for (EndedProposal endedProposal : line.state.agreement().ended()) {
+      Said said = record.said(endedProposal.end().statement());
+      assertThat(said.party()).isEqualTo(endedProposal.end().by());
+      switch (endedProposal.end().ending()) {
         case REFUSED ->
             assertThat(said.body())
                 .isEqualTo(
                     new TermsBody.Refuse(
-                        over.proposal().hash(), over.end().reason(), over.end().scope()));
+                        endedProposal.proposal().hash(), endedProposal.end().reason(), endedProposal.end().scope()));
         case WITHDRAWN -> {
           assertThat(said.body())
-              .isEqualTo(new TermsBody.Withdraw(over.proposal().hash(), over.end().reason()));
-          assertThat(over.proposal().party()).isEqualTo(over.end().by());
+              .isEqualTo(new TermsBody.Withdraw(endedProposal.proposal().hash(), endedProposal.end().reason()));
+          assertThat(endedProposal.proposal().party()).isEqualTo(endedProposal.end().by());
         }
         case REPLACED, LAPSED, OVERTAKEN -> assertThat(said.body()).isInstanceOf(TermsBody.class);
       }
     }
   }
 
-  private static void inForceIsWhatAllHaveSigned(TestLine line, Spokesman record, Outcome outcome) {
+  private static void assertTermsSignedByAll(TestLine line, Spokesman record, Outcome outcome) {
     for (Proposal proposal : line.state.agreement().proposals()) {
       assertThat(record.signers(proposal.hash())).containsExactlyElementsOf(proposal.signedBy());
       assertThat(proposal.isAgreed()).isEqualTo(proposal.signedBy().equals(line.genesis.parties()));

@@ -57,7 +57,7 @@ class PartiesTest {
   }
 
   private String code(Voice voice, Body body) {
-    return line.say(voice, body).code();
+    return line.submit(voice, body).code();
   }
 
   private Terms eastJoins() {
@@ -98,7 +98,7 @@ class PartiesTest {
   }
 
   @Test
-  void underRules1ThePartiesStay() {
+  void partiesCannotChangeUnderRulesOne() {
     TestLine old = TestLine.under(RulesVersion.ONE);
     Terms three =
         old.terms()
@@ -108,13 +108,13 @@ class PartiesTest {
                 Stream.of("east", "north", "south").map(TestLine::partyTerms).toList())
             .build();
 
-    assertThat(old.say(old.root("north"), propose(three)).code()).isEqualTo("terms-parties");
-    assertThat(old.say("north", signature(eastRoot, three.hash())).code())
+    assertThat(old.submit(old.root("north"), propose(three)).code()).isEqualTo("terms-parties");
+    assertThat(old.submit("north", signature(eastRoot, three.hash())).code())
         .isEqualTo("unknown-kind");
   }
 
   @Test
-  void onlyTheNewcomersOwnRootKeyTakesItIn() {
+  void joiningRequiresNewcomersOwnRootKey() {
     Terms three = with("east", "north", "south");
     assertThat(code(line.voice("north"), signature(eastRoot, three.hash())))
         .isEqualTo("terms-unknown");
@@ -139,7 +139,7 @@ class PartiesTest {
   }
 
   @Test
-  void aPartyLeavesByItsOwnSignatureAndIsHeardNoMore() {
+  void partyLeavesWithOwnSignatureAndCannotSubmitAfterwards() {
     eastJoins();
     line.accepted("south", new WatchBody.Take("duty", "Anna"));
     line.accepted("south", Places.declare(1, 1, Places.extent(46, 8, 10, 0)));
@@ -147,7 +147,7 @@ class PartiesTest {
     southLeaves();
 
     assertThat(line.state.agreement().parties()).containsExactly("east", "north");
-    Outcome after = line.say("south", MessageBody.Message.bare(Kind.STOP));
+    Outcome after = line.submit("south", MessageBody.Message.bare(Kind.STOP));
     assertThat(after.code()).isEqualTo("party-left");
     assertThat(after.sentence()).startsWith("south has left the line");
     assertThat(line.state.watches().at("south", "duty")).isEmpty();

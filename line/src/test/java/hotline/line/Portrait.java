@@ -44,7 +44,7 @@ final class Portrait {
                 .toList(),
         "statuses "
             + parties.stream()
-                .flatMap(party -> rules.statuses.said(party).stream())
+                .flatMap(party -> rules.statuses.declaredBy(party).stream())
                 .map(ChannelStatus::encoded)
                 .toList(),
         "contradictions "

@@ -32,7 +32,7 @@ class ProposalTest {
   private final TestLine line = TestLine.under(RulesVersion.TWO, "east", "north", "south");
 
   @Test
-  void termsThatBeginLaterAreAgreedAndBeginWhenMostPartiesSaySo() {
+  void deferredTermsTakeEffectWhenMajorityConfirmsStartTime() {
     Terms later =
         line.terms().next().set(Clauses.EFFECTIVE_US, Optional.of(line.nowUs + HOUR_US)).build();
     agree(later);
@@ -44,14 +44,14 @@ class ProposalTest {
     Voice east = line.voice("east");
     long effectiveUs = later.effectiveUs().orElseThrow();
     assertThat(
-            line.say(east, line.draft(east, new TermsBody.Begin(later.hash())).at(effectiveUs - 1))
+            line.submit(east, line.draft(east, new TermsBody.Begin(later.hash())).at(effectiveUs - 1))
                 .code())
         .isEqualTo("terms-too-early");
     Voice south = line.voice("south");
     TermsBody.Begin begin = new TermsBody.Begin(later.hash());
-    assertThat(line.say(south, line.draft(south, begin).at(effectiveUs)).code()).isEqualTo("ok");
+    assertThat(line.submit(south, line.draft(south, begin).at(effectiveUs)).code()).isEqualTo("ok");
     assertThat(line.terms()).as("one clock of three").isEqualTo(line.firstTerms());
-    Outcome begun = line.say(east, line.draft(east, begin).at(effectiveUs));
+    Outcome begun = line.submit(east, line.draft(east, begin).at(effectiveUs));
     assertThat(begun.code()).isEqualTo("ok");
     TermsInForce now = line.state.agreement().inForce().orElseThrow();
     assertThat(now)
@@ -76,7 +76,7 @@ class ProposalTest {
   }
 
   @Test
-  void whatAllAgreeOnLaterGivesWayToWhatAllAgreeOnAfterIt() {
+  void laterAgreementReplacesTermsNotYetInForce() {
     Terms monday =
         line.terms().next().set(Clauses.EFFECTIVE_US, Optional.of(line.nowUs + HOUR_US)).build();
     Terms tuesday =
@@ -99,7 +99,7 @@ class ProposalTest {
   }
 
   @Test
-  void onlyItsProposerWithdrawsAndAlsoWhatAllHaveSigned() {
+  void onlyProposerCanWithdrawEvenAfterAllHaveSigned() {
     Terms later =
         line.terms().next().set(Clauses.EFFECTIVE_US, Optional.of(line.nowUs + HOUR_US)).build();
     agree(later);
@@ -152,8 +152,8 @@ class ProposalTest {
     Voice south = line.voice("south");
     Voice east = line.voice("east");
     TermsBody.Sign sign = new TermsBody.Sign(next.hash());
-    assertThat(line.say(south, line.draft(south, sign).at(lapsesUs)).code()).isEqualTo("ok");
-    assertThat(line.say(east, line.draft(east, sign).at(lapsesUs + 1)).code())
+    assertThat(line.submit(south, line.draft(south, sign).at(lapsesUs)).code()).isEqualTo("ok");
+    assertThat(line.submit(east, line.draft(east, sign).at(lapsesUs + 1)).code())
         .isEqualTo("terms-lapsed");
     line.nowUs = lapsesUs;
     assertThat(code("east", new TermsBody.Propose(bytes, Optional.of(lapsesUs))))
@@ -178,12 +178,12 @@ class ProposalTest {
     assertThat(fresh.state.terms()).isEmpty();
     fresh.nowUs += HOUR_US;
     fresh.accepted(fresh.root("south"), new TermsBody.Begin(first.hash()));
-    fresh.say(fresh.root("north"), new TermsBody.Begin(first.hash()));
+    fresh.submit(fresh.root("north"), new TermsBody.Begin(first.hash()));
     assertThat(fresh.terms()).isEqualTo(first);
   }
 
   @Test
-  void keysOfObserversAndWitnessesAreForRootKeysToo() {
+  void addingObserverKeyRequiresRootKey() {
     Terms seen =
         line.terms()
             .next()
@@ -196,14 +196,14 @@ class ProposalTest {
   }
 
   @Test
-  void termsThatAreNotInForceYetAreNamedAsThat() {
+  void refusalDistinguishesProposedTermsFromUnknownTerms() {
     Terms later =
         line.terms().next().set(Clauses.EFFECTIVE_US, Optional.of(line.nowUs + HOUR_US)).build();
     agree(later);
     Voice south = line.voice("south");
-    assertThat(line.say(south, line.draft(south, offer()).terms(later.hash())).sentence())
+    assertThat(line.submit(south, line.draft(south, offer()).terms(later.hash())).sentence())
         .contains("terms that are proposed and not in force");
-    assertThat(line.say(south, line.draft(south, offer()).terms(Hash.of(new byte[32]))).sentence())
+    assertThat(line.submit(south, line.draft(south, offer()).terms(Hash.of(new byte[32]))).sentence())
         .contains("not known here");
     assertThat(code("south", offer())).isEqualTo("ok");
   }
@@ -231,6 +231,6 @@ class ProposalTest {
   }
 
   private String code(String party, Body body) {
-    return line.say(party, body).code();
+    return line.submit(party, body).code();
   }
 }

@@ -64,7 +64,7 @@ class QuarrelPropertiesTest {
 
   /** No party can create, change or remove another's contributions, and none is ever removed. */
   @Test
-  void aStatementAddsToTheWordsOfItsSpeakerAndToNobodyElses() {
+  void statementAddsOnlyToContributionsOfItsSigner() {
     Seeds.some(6)
         .forEach(seed -> {
           TestLine line = line(seed);
@@ -74,7 +74,7 @@ class QuarrelPropertiesTest {
           Map<String, Set<String>> before = Words.of(line.state, parties);
           for (int i = 0; i < STATEMENTS; i++) {
             String speaker = chance.pick(parties);
-            Outcome outcome = say(line, quarrels, chance, speaker);
+            Outcome outcome = submitRandom(line, quarrels, chance, speaker);
             Map<String, Set<String>> after = Words.of(line.state, parties);
             for (String party : parties) {
               Set<String> had = before.getOrDefault(party, Set.of());
@@ -92,7 +92,7 @@ class QuarrelPropertiesTest {
 
   /** Compares the state of each motion with an independent model built from the statements. */
   @Test
-  void agreedIsWhatAllHaveSignedAndNothingElse() {
+  void motionIsAgreedExactlyWhenAllPartiesHaveSigned() {
     Set<Motion.State> seen = EnumSet.noneOf(Motion.State.class);
     Seeds.some(20)
         .forEach(seed -> {
@@ -102,7 +102,7 @@ class QuarrelPropertiesTest {
           for (int i = 0; i < line.entries.size(); i++) {
             if (line.outcomes.get(i).verdict() == Verdict.ACCEPTED
                 && Statements.parse(line.entries.get(i)) instanceof Statement statement) {
-              reckon(line, statement, signed, expected);
+              updateModel(line, statement, signed, expected);
             }
           }
           seen.addAll(expected.values());
@@ -117,7 +117,7 @@ class QuarrelPropertiesTest {
     }
   }
 
-  private static void reckon(
+  private static void updateModel(
       TestLine line,
       Statement statement,
       Map<StatementId, Set<String>> signed,
@@ -147,7 +147,7 @@ class QuarrelPropertiesTest {
   }
 
   @Test
-  void everyNodeComesToTheSame() {
+  void replayGivesSameOutcomesAndState() {
     Seeds.some(10)
         .forEach(seed -> {
           TestLine line = history(seed);
@@ -164,7 +164,7 @@ class QuarrelPropertiesTest {
   }
 
   @Test
-  void theEffectsAloneMakeTheState() {
+  void effectsAloneDetermineState() {
     Seeds.some(10)
         .forEach(seed -> {
           TestLine line = history(seed);
@@ -179,7 +179,7 @@ class QuarrelPropertiesTest {
   }
 
   @Test
-  void whatHasEndedStaysEnded() {
+  void motionOrClaimEndsAtMostOnce() {
     Seeds.some(10)
         .forEach(seed -> {
           Map<StatementId, Motion.End> ends = new HashMap<>();
@@ -216,17 +216,17 @@ class QuarrelPropertiesTest {
       line.accepted(party, MessageBody.Message.bare(Kind.STOP));
     }
     for (int i = 0; i < STATEMENTS; i++) {
-      say(line, quarrels, chance, chance.pick(line.genesis.parties()));
+      submitRandom(line, quarrels, chance, chance.pick(line.genesis.parties()));
     }
     return line;
   }
 
-  private static Outcome say(TestLine line, Quarrels quarrels, Chance chance, String party) {
+  private static Outcome submitRandom(TestLine line, Quarrels quarrels, Chance chance, String party) {
     Voice voice = line.voice(party);
     Voice.Draft draft = line.draft(voice, quarrels.body(party));
     if (chance.oneIn(30)) {
       draft.mode(Mode.EXERCISE);
     }
-    return line.say(voice, draft);
+    return line.submit(voice, draft);
   }
 }

@@ -44,19 +44,19 @@ final class Quarrels {
 
   /** Returns a random body for the party to submit. */
   Body body(String party) {
-    look();
+    indexNewEntries();
     return switch ((int) chance.between(0, 16)) {
       case 0 -> breach();
       case 1 -> aboutBreach();
       case 2, 3 -> exhibit();
-      case 4 -> new IncidentBody.Attach(incident(), one(Kind.EVIDENCE, Kind.CLAIM, Kind.BREACH));
-      case 5, 6 -> new IncidentBody.Assess(one(EXHIBITS), any(IncidentBody.View.values()), "why");
+      case 4 -> new IncidentBody.Attach(incident(), pickId(Kind.EVIDENCE, Kind.CLAIM, Kind.BREACH));
+      case 5, 6 -> new IncidentBody.Assess(pickId(EXHIBITS), any(IncidentBody.View.values()), "why");
       case 7 -> fileOrFinding();
       case 8, 9 ->
           new FileBody.Agree(
-              one(MOTIONS), chance.oneIn(4) ? Optional.of("but") : Optional.empty(), seatMaybe());
-      case 10 -> new FileBody.Veto(one(MOTIONS), "all", "no", seatMaybe());
-      case 11 -> new FileBody.Retract(one(concat(MOTIONS, Kind.CLAIM)), "wrong");
+              pickId(MOTIONS), chance.oneIn(4) ? Optional.of("but") : Optional.empty(), seatMaybe());
+      case 10 -> new FileBody.Veto(pickId(MOTIONS), "all", "no", seatMaybe());
+      case 11 -> new FileBody.Retract(pickId(concat(MOTIONS, Kind.CLAIM)), "wrong");
       case 12, 13 -> group();
       case 14 -> due();
       case 15 -> closing();
@@ -64,7 +64,7 @@ final class Quarrels {
     };
   }
 
-  private void look() {
+  private void indexNewEntries() {
     for (; seen < line.entries.size(); seen++) {
       if (line.outcomes.get(seen).verdict() == Verdict.ACCEPTED
           && Statements.parse(line.entries.get(seen)) instanceof Statement statement) {
@@ -78,7 +78,7 @@ final class Quarrels {
    * Usually returns the id of a recent accepted statement of one of these kinds, and otherwise an
    * arbitrary id.
    */
-  private StatementId one(Kind... kinds) {
+  private StatementId pickId(Kind... kinds) {
     Kind[] of = chance.oneIn(20) ? Kind.values() : kinds;
     List<StatementId> known =
         Arrays.stream(of).flatMap(kind -> accepted.getOrDefault(kind, List.of()).stream()).toList();
@@ -98,7 +98,7 @@ final class Quarrels {
   }
 
   private StatementId incident() {
-    return one(Kind.INCIDENT);
+    return pickId(Kind.INCIDENT);
   }
 
   private Optional<StatementId> incidentMaybe() {
@@ -106,7 +106,7 @@ final class Quarrels {
   }
 
   private StatementId file() {
-    return one(Kind.INCIDENT, Kind.CASE);
+    return pickId(Kind.INCIDENT, Kind.CASE);
   }
 
   private String seat() {
@@ -138,7 +138,7 @@ final class Quarrels {
   }
 
   private Body aboutBreach() {
-    StatementId breach = one(Kind.BREACH);
+    StatementId breach = pickId(Kind.BREACH);
     if (chance.oneIn(2)) {
       return new BreachBody.FollowUp(breach, any(BreachBody.Step.values()), "more");
     }
@@ -159,8 +159,8 @@ final class Quarrels {
           new IncidentBody.Disclosure(
               incident(),
               chance.oneIn(3)
-                  ? new IncidentBody.What.Volume(one(Kind.NOTICE), MatterSamples.opening())
-                  : new IncidentBody.What.Sealed(one(Kind.EVIDENCE)));
+                  ? new IncidentBody.What.Volume(pickId(Kind.NOTICE), MatterSamples.opening())
+                  : new IncidentBody.What.Sealed(pickId(Kind.EVIDENCE)));
       case 4 -> Quarrel.claim(incidentMaybe());
       default ->
           new IncidentBody.Claim(
@@ -168,14 +168,14 @@ final class Quarrels {
               "only one",
               Quarrel.TIME,
               Optional.empty(),
-              Optional.of(one(Kind.CLAIM)));
+              Optional.of(pickId(Kind.CLAIM)));
     };
   }
 
   private Body fileOrFinding() {
     return chance.oneIn(2)
         ? new FileBody.Fact(
-            file(), "it was noon", chance.oneIn(3) ? List.of(one(EXHIBITS)) : List.of())
+            file(), "it was noon", chance.oneIn(3) ? List.of(pickId(EXHIBITS)) : List.of())
         : new IncidentBody.Finding(incident(), "too close", List.of());
   }
 
@@ -183,27 +183,27 @@ final class Quarrels {
     return switch ((int) chance.between(0, 5)) {
       case 0 -> new WorkingGroupBody.Open("Zone", List.of("hours", "heights"), List.of(), seat());
       case 1 ->
-          new WorkingGroupBody.Position(one(Kind.CASE), (int) chance.between(0, 2), "so", seat());
+          new WorkingGroupBody.Position(pickId(Kind.CASE), (int) chance.between(0, 2), "so", seat());
       case 2 ->
           new WorkingGroupBody.Proposal(
-              one(Kind.CASE),
+              pickId(Kind.CASE),
               "by day",
               Optional.empty(),
               Optional.of(Hash.of(chance.bytes(32))),
               seat());
       case 3 ->
           new WorkingGroupBody.Proposal(
-              one(Kind.CASE),
+              pickId(Kind.CASE),
               "by night",
-              Optional.of(one(Kind.PROPOSAL)),
+              Optional.of(pickId(Kind.PROPOSAL)),
               Optional.empty(),
               seat());
       case 4 ->
-          new WorkingGroupBody.Minutes(one(Kind.CASE), "met", Optional.of(line.nowUs + 1), seat());
+          new WorkingGroupBody.Minutes(pickId(Kind.CASE), "met", Optional.of(line.nowUs + 1), seat());
       default ->
           new WorkingGroupBody.HandOff(
-              one(Kind.QUERY, Kind.TEXT, Kind.STOP),
-              chance.oneIn(2) ? Optional.empty() : Optional.of(one(Kind.CASE)),
+              pickId(Kind.QUERY, Kind.TEXT, Kind.STOP),
+              chance.oneIn(2) ? Optional.empty() : Optional.of(pickId(Kind.CASE)),
               "");
     };
   }
@@ -215,7 +215,7 @@ final class Quarrels {
             chance.oneIn(9) ? "moon" : chance.pick(line.genesis.parties()),
             "the tape",
             line.nowUs)
-        : new FileBody.DueDone(one(Kind.DUE), "done");
+        : new FileBody.DueDone(pickId(Kind.DUE), "done");
   }
 
   /**
@@ -238,7 +238,7 @@ final class Quarrels {
     return new ThirdPartyBody.Relay(
         notice.isPresent() && chance.oneIn(2)
             ? new ThirdPartyBody.What.Declared(notice.get())
-            : new ThirdPartyBody.What.Message(one(Kind.QUERY, Kind.TEXT, Kind.STOP)),
+            : new ThirdPartyBody.What.Message(pickId(Kind.QUERY, Kind.TEXT, Kind.STOP)),
         chance.oneIn(2)
             ? new ThirdPartyBody.To.ThirdParty(name)
             : new ThirdPartyBody.To.Unit("Tower 2"),

@@ -24,12 +24,12 @@ class RecordCheckTest {
   RecordCheckTest() {
     line.accepted("north", new WatchBody.Take("duty", "Anna"));
     line.accepted("south", Places.declare(1, 1, Places.extent(46, 8, 10, 0)));
-    line.say("north", new WatchBody.Take("attic", "Anna"));
+    line.submit("north", new WatchBody.Take("attic", "Anna"));
     line.accepted("south", MessageBody.Message.bare(Kind.STOP));
   }
 
   @Test
-  void aGoodRecordHasNoFaultAndItsCounts() {
+  void validRecordHasNoFaultAndCorrectSummary() {
     RecordCheck check = new RecordCheck(line.line(), line::rootAt);
     for (int i = 0; i < line.entries.size(); i++) {
       assertThat(check.next(line.entries.get(i), line.outcomes.get(i).bytes())).isEmpty();
@@ -41,7 +41,7 @@ class RecordCheckTest {
 
   /** The Merkle tree is rebuilt around the forged entry, as a dishonest host would do. */
   @Test
-  void aValidlyLoggedButForgedEntryIsNamed() {
+  void forgedEntryInValidLogIsReported() {
     for (int at = 0; at < line.entries.size(); at++) {
       List<byte[]> forged = new ArrayList<>(line.entries);
       byte[] entry = forged.get(at).clone();
@@ -52,7 +52,7 @@ class RecordCheckTest {
   }
 
   @Test
-  void aRepeatedLeftOutOrMovedEntryIsNamed() {
+  void repeatedOrOmittedEntryIsReported() {
     int last = line.entries.size() - 1;
     List<byte[]> repeated = new ArrayList<>(line.entries);
     repeated.add(line.entries.get(last));
@@ -64,7 +64,7 @@ class RecordCheckTest {
   }
 
   @Test
-  void aWordPutInAPartysMouthIsNamed() {
+  void statementSignedWithAnotherPartysKeyIsReported() {
     Voice north = line.voice("north");
     Voice.Draft forged = line.draft(north, new WatchBody.Take("duty", "Mallory"));
     forged.with = Keyring.key("south/one");
@@ -80,7 +80,7 @@ class RecordCheckTest {
   }
 
   @Test
-  void anOutcomeThatIsNotWhatTheRulesGiveIsNamed() {
+  void outcomeThatDiffersFromRulesIsReported() {
     RecordCheck check = new RecordCheck(line.line(), line::rootAt);
     int refused = line.entries.size() - 2;
     for (int i = 0; i < refused; i++) {

@@ -65,7 +65,7 @@ class RefusalsTest {
   }
 
   @Test
-  void sentencesAreWholeAndSaySomethingToDo() {
+  void messagesAreCompleteAndSuggestAnAction() {
     for (Refusal refusal : Refusal.all()) {
       String sentence = refusal.withoutDetails().toString();
       assertThat(sentence).as(refusal.code()).doesNotContain("{", "?").endsWith(".");
@@ -84,7 +84,7 @@ class RefusalsTest {
   }
 
   @Test
-  void aRuleAsksForEachCorrection() throws IOException {
+  void everyCorrectionIsCheckedBySomeRule() throws IOException {
     StringBuilder sources = new StringBuilder();
     try (Stream<Path> files = Files.walk(root().resolve("line/src/main/java"))) {
       for (Path file : files.filter(each -> each.toString().endsWith(".java")).toList()) {

@@ -25,7 +25,7 @@ class RevokedKeyTest {
   private static final PublicKey STOLEN = TestLine.key("north/stolen");
 
   @Test
-  void thereIsRoomToRevokeEachKeyOfTheParty() {
+  void ownKeysCanBeRevokedEvenWhenRevocationLimitIsReached() {
     TestLine line = TestLine.under(RulesVersion.TWO);
     line.accepted(line.root("north"), new KeyBody.Enrol("one", TestLine.key("north/next")));
     line.accepted(line.root("north"), new KeyBody.EnrolOfficer("Anna", TestLine.key("anna")));
@@ -39,7 +39,7 @@ class RevokedKeyTest {
   }
 
   @Test
-  void underRulesOneTermsNameARevokedKeyAsRootKeyAndItSpeaks() {
+  void termsCanReinstateRevokedKeyAsRootKeyUnderRulesOne() {
     TestLine line = TestLine.under(RulesVersion.ONE);
     revoke(line, STOLEN);
     line.agree(next(line, RevokedKeyTest::withRoot));
@@ -47,9 +47,9 @@ class RevokedKeyTest {
   }
 
   @Test
-  void noTermsNameARevokedKey() {
+  void termsThatNameRevokedKeyAreRefused() {
     TestLine line = TestLine.under(RulesVersion.TWO);
-    Outcome gone = revoke(line, STOLEN);
+    Outcome revocation = revoke(line, STOLEN);
     for (UnaryOperator<PartyTerms> change :
         List.<UnaryOperator<PartyTerms>>of(
             RevokedKeyTest::withRoot, RevokedKeyTest::withCosigner)) {
@@ -57,7 +57,7 @@ class RevokedKeyTest {
       assertThat(refused.code()).isEqualTo("terms-key-revoked");
       assertThat(refused.sentence())
           .contains(STOLEN.id().toString())
-          .contains("entry " + gone.index());
+          .contains("entry " + revocation.index());
     }
   }
 
@@ -67,12 +67,12 @@ class RevokedKeyTest {
     Terms next = next(line, RevokedKeyTest::withRoot);
     assertThat(propose(line, next).code()).isEqualTo("ok");
     revoke(line, STOLEN);
-    assertThat(line.say(line.root("south"), new TermsBody.Sign(next.hash())).code())
+    assertThat(line.submit(line.root("south"), new TermsBody.Sign(next.hash())).code())
         .isEqualTo("terms-key-revoked");
   }
 
   @Test
-  void noPartyUndoesWhatAllHaveSignedByRevokingAKeyOfIt() {
+  void keyNamedInAgreedTermsCannotBeRevoked() {
     TestLine line = TestLine.under(RulesVersion.TWO);
     Terms next =
         next(line, RevokedKeyTest::withRoot)
@@ -84,18 +84,18 @@ class RevokedKeyTest {
   }
 
   private static Outcome revoke(TestLine line, PublicKey key) {
-    return line.say(line.root("north"), new KeyBody.Revoke(key, "stolen"));
+    return line.submit(line.root("north"), new KeyBody.Revoke(key, "stolen"));
   }
 
   private static String revokeOneWith(TestLine line, PublicKey key) {
     Voice.Draft draft =
         line.draft(line.root("north"), new KeyBody.Revoke(TestLine.key("north/one"), ""));
     draft.with = new Keyring.Unsigned(key);
-    return line.say(line.root("north"), draft).code();
+    return line.submit(line.root("north"), draft).code();
   }
 
   private static Outcome propose(TestLine line, Terms terms) {
-    return line.say(line.root("north"), new TermsBody.Propose(new CborBytes(terms.encode())));
+    return line.submit(line.root("north"), new TermsBody.Propose(new CborBytes(terms.encode())));
   }
 
   private static Terms next(TestLine line, UnaryOperator<PartyTerms> change) {

@@ -26,8 +26,8 @@ class RoomPropertiesTest {
   private static final int STEPS = 2_000;
 
   @Test
-  void nothingRunsOutAndNothingComesBack() {
-    Seeds.some(1).forEach(seed -> new Story(seed).tell());
+  void revocationStopAndDuplicateDetectionSurviveManyRestarts() {
+    Seeds.some(1).forEach(seed -> new Story(seed).run());
   }
 
   /** One random history of North's key changes and restarts. */
@@ -37,7 +37,7 @@ class RoomPropertiesTest {
     private final String where;
     private final long seed;
     private final Chance chance;
-    private int made;
+    private int counter;
 
     Story(long seed) {
       this.seed = seed;
@@ -45,50 +45,50 @@ class RoomPropertiesTest {
       this.chance = Chance.of(seed);
     }
 
-    void tell() {
+    void run() {
       for (int i = 0; i < KeyRules.KEYS_MAX; i++) {
-        word(new KeyBody.Revoke(fresh(), "never ours"));
+        submitAsRoot(new KeyBody.Revoke(newKey(), "never ours"));
       }
       for (int i = 0; i < STEPS; i++) {
         step();
       }
-      starts();
-      assertThat(line.say("north", MessageBody.Message.bare(Kind.STOP)).code())
+      restartNode();
+      assertThat(line.submit("north", MessageBody.Message.bare(Kind.STOP)).code())
           .as(where)
           .isEqualTo("ok");
-      nothingComesBack();
+      assertReplaysAreDuplicates();
       keys.add(TestLine.key("north/one"));
-      keys.forEach(key -> assertThat(word(new KeyBody.Revoke(key, ""))).as(where).isEqualTo("ok"));
+      keys.forEach(key -> assertThat(submitAsRoot(new KeyBody.Revoke(key, ""))).as(where).isEqualTo("ok"));
     }
 
     private void step() {
       switch ((int) chance.between(0, 6)) {
-        case 0 -> starts();
-        case 1 -> line.say("north", MessageBody.Message.bare(Kind.WARNING));
-        case 2 -> line.say("north", new WatchBody.Take("duty", "Anna"));
-        case 3 -> word(new KeyBody.Revoke(fresh(), "never ours"));
-        case 4 -> enrol(new KeyBody.Enrol("one", fresh()));
-        case 5 -> enrol(new KeyBody.EnrolOfficer("Anna", fresh()));
+        case 0 -> restartNode();
+        case 1 -> line.submit("north", MessageBody.Message.bare(Kind.WARNING));
+        case 2 -> line.submit("north", new WatchBody.Take("duty", "Anna"));
+        case 3 -> submitAsRoot(new KeyBody.Revoke(newKey(), "never ours"));
+        case 4 -> enrol(new KeyBody.Enrol("one", newKey()));
+        case 5 -> enrol(new KeyBody.EnrolOfficer("Anna", newKey()));
         default -> {
           if (!keys.isEmpty()) {
             PublicKey key = keys.remove((int) chance.between(0, keys.size() - 1));
-            assertThat(word(new KeyBody.Revoke(key, ""))).as(where).isEqualTo("ok");
+            assertThat(submitAsRoot(new KeyBody.Revoke(key, ""))).as(where).isEqualTo("ok");
           }
         }
       }
     }
 
-    private void starts() {
-      line.voice("north").reincarnate(1_000_000 + made++);
+    private void restartNode() {
+      line.voice("north").reincarnate(1_000_000 + counter++);
       line.accepted("north", TestLine.begin());
     }
 
-    private PublicKey fresh() {
-      return TestLine.key("key" + made++);
+    private PublicKey newKey() {
+      return TestLine.key("key" + counter++);
     }
 
     private void enrol(KeyBody body) {
-      if (word(body).equals("ok")) {
+      if (submitAsRoot(body).equals("ok")) {
         keys.add(body.key());
       }
     }
@@ -96,12 +96,12 @@ class RoomPropertiesTest {
     /**
      * Submits a key statement with North's root key in a new chain, and returns the outcome code.
      */
-    private String word(KeyBody body) {
-      line.root("north").reincarnate(1_000_000 + made++);
-      return line.say(line.root("north"), body).code();
+    private String submitAsRoot(KeyBody body) {
+      line.root("north").reincarnate(1_000_000 + counter++);
+      return line.submit(line.root("north"), body).code();
     }
 
-    private void nothingComesBack() {
+    private void assertReplaysAreDuplicates() {
       List<byte[]> recorded = new ArrayList<>(line.entries);
       Collections.shuffle(recorded, new Random(seed));
       for (byte[] entry : recorded) {

@@ -25,7 +25,7 @@ class RulesVersionTest {
 
   private final TestLine line = TestLine.under(RulesVersion.ONE);
 
-  private Terms moving() {
+  private Terms termsWithRulesTwo() {
     return line.terms().next().set(Clauses.RULES, Optional.of(RulesVersion.TWO)).build();
   }
 
@@ -33,49 +33,49 @@ class RulesVersionTest {
     return new TermsBody.Propose(new CborBytes(terms.encode()));
   }
 
-  private void moves() {
-    line.say("north", KNOWN);
-    line.say("south", KNOWN);
-    Terms next = moving();
+  private void upgradeToRulesTwo() {
+    line.submit("north", KNOWN);
+    line.submit("south", KNOWN);
+    Terms next = termsWithRulesTwo();
     line.accepted("north", propose(next));
     line.accepted("south", new TermsBody.Sign(next.hash()));
   }
 
   @Test
-  void whatAProgramOfRules1DoesNotKnowIsRefusedAsItRefusesIt() {
-    Outcome known = line.say("north", KNOWN);
-    Outcome terms = line.say("north", propose(moving()));
+  void newerKindsAndTermsAreRefusedUnderRulesOne() {
+    Outcome known = line.submit("north", KNOWN);
+    Outcome terms = line.submit("north", propose(termsWithRulesTwo()));
 
     assertThat(known.code()).isEqualTo("unknown-kind");
-    assertThat(known.effectsDigest()).isEqualTo(onlyThePlaceInTheChain(known));
+    assertThat(known.effectsDigest()).isEqualTo(digestOfChainEffectOnly(known));
     assertThat(terms.code()).isEqualTo("terms-invalid");
-    assertThat(terms.effectsDigest()).isEqualTo(onlyThePlaceInTheChain(terms));
+    assertThat(terms.effectsDigest()).isEqualTo(digestOfChainEffectOnly(terms));
   }
 
-  private static hotline.record.merkle.Hash onlyThePlaceInTheChain(Outcome outcome) {
+  private static hotline.record.merkle.Hash digestOfChainEffectOnly(Outcome outcome) {
     return hotline.line.rule.Effect.digest(outcome.effects().subList(0, 1));
   }
 
   @Test
-  void termsMoveTheLineOnceEveryPartySaysThatItsProgramKnowsTheRules() {
-    line.say("north", KNOWN);
-    assertThat(line.say("north", propose(moving())).code())
+  void rulesUpgradeRequiresEveryPartyToDeclareSupport() {
+    line.submit("north", KNOWN);
+    assertThat(line.submit("north", propose(termsWithRulesTwo())).code())
         .as("south has not said so")
         .isEqualTo("terms-invalid");
 
-    line.say("south", KNOWN);
-    Terms next = moving();
+    line.submit("south", KNOWN);
+    Terms next = termsWithRulesTwo();
     line.accepted("north", propose(next));
     assertThat(line.state.agreement().rules()).isEqualTo(RulesVersion.ONE);
     line.accepted("south", new TermsBody.Sign(next.hash()));
 
     assertThat(line.state.agreement().rules()).isEqualTo(RulesVersion.TWO);
-    assertThat(line.say("north", KNOWN).code()).isEqualTo("ok");
+    assertThat(line.submit("north", KNOWN).code()).isEqualTo("ok");
   }
 
   @Test
   void rulesNeverGoBack() {
-    moves();
+    upgradeToRulesTwo();
     // Terms that name no rules leave them as they are.
     line.agree(line.terms().next().set(Clauses.RULES, Optional.empty()).build());
 
@@ -83,17 +83,17 @@ class RulesVersionTest {
   }
 
   @Test
-  void aWordOfNewerRulesThanThisProgramKnowsIsKept() {
-    line.say("north", new TermsBody.KnowRules(7));
-    line.say("north", KNOWN);
+  void declaredSupportForUnknownNewerRulesIsRetained() {
+    line.submit("north", new TermsBody.KnowRules(7));
+    line.submit("north", KNOWN);
 
     assertThat(line.state.agreement().rulesKnown())
         .containsExactly(java.util.Map.entry("north", 7));
   }
 
   @Test
-  void theStateOfEachSizeHasItsOwnRules() {
-    moves();
+  void replayedPrefixHasRulesOfItsTime() {
+    upgradeToRulesTwo();
 
     assertThat(before(1).agreement().rules()).isEqualTo(RulesVersion.ONE);
     assertThat(before(0).agreement().rules()).isEqualTo(RulesVersion.TWO);
@@ -115,7 +115,7 @@ class RulesVersionTest {
   }
 
   @Test
-  void theGenesisSaysTheRulesByItsFirstNumber() {
+  void genesisEncodesRulesVersionAsFirstNumber() {
     Genesis two = new Genesis(RulesVersion.TWO, "Line", line.genesis.founders(), new byte[16]);
     Genesis one = new Genesis(RulesVersion.ONE, "Line", line.genesis.founders(), new byte[16]);
 
@@ -129,33 +129,33 @@ class RulesVersionTest {
    * Returns a proposal of rules 3 as a newer program would encode it. The version is the last byte
    * of the terms.
    */
-  private TermsBody beyond() {
-    byte[] terms = moving().encode();
+  private TermsBody proposeUnknownRules() {
+    byte[] terms = termsWithRulesTwo().encode();
     terms[terms.length - 1] = 3;
     return new TermsBody.Propose(new CborBytes(terms));
   }
 
   @Test
-  void termsWithRulesThatOnlyNewerProgramsKnowAreRefusedWhileAPartyDoesNotKnowThem() {
-    line.say("north", new TermsBody.KnowRules(3));
+  void unknownRulesAreRefusedUnlessAllPartiesSupportThem() {
+    line.submit("north", new TermsBody.KnowRules(3));
 
-    assertThat(line.say("north", beyond()).code()).isEqualTo("terms-invalid");
+    assertThat(line.submit("north", proposeUnknownRules()).code()).isEqualTo("terms-invalid");
   }
 
   @Test
-  void theFoldStopsAtTermsWithRulesThatOnlyThisProgramDoesNotKnow() {
-    line.say("north", new TermsBody.KnowRules(3));
-    line.say("south", new TermsBody.KnowRules(3));
+  void applyingEntriesStopsAtRulesThatOnlyThisProgramLacks() {
+    line.submit("north", new TermsBody.KnowRules(3));
+    line.submit("south", new TermsBody.KnowRules(3));
     long size = line.state.size();
 
     assertThatExceptionOfType(UnknownRules.class)
-        .isThrownBy(() -> line.say("north", beyond()))
+        .isThrownBy(() -> line.submit("north", proposeUnknownRules()))
         .withMessageContaining("under rules 3, and this program knows rules 1 to 2. Install");
     assertThat(line.state.size()).as("nothing of it is taken").isEqualTo(size);
   }
 
   @Test
-  void aCheckOfARecordNamesTheEntryFromWhichOnRulesAreNotKnown() {
+  void recordCheckReportsFirstEntryWithUnknownRules() {
     byte[] genesis = line.genesis.encoded().encode();
     genesis[1] = 3;
     Genesis newer = Genesis.decode(genesis).orElseThrow();

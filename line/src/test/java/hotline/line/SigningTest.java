@@ -52,9 +52,9 @@ class SigningTest {
 
     String say(Step step) {
       boolean own = step.party().equals("north");
-      boolean over = state == State.VETOED || state == State.RETRACTED;
+      boolean hasEnded = state == State.VETOED || state == State.RETRACTED;
       return switch (step.act()) {
-        case AGREE -> over ? "item-ended" : signed.add(step.party()) ? signed() : "item-signed";
+        case AGREE -> hasEnded ? "item-ended" : signed.add(step.party()) ? signed() : "item-signed";
         case VETO ->
             own ? "own-item" : !needs.contains(step.party()) ? "veto-not-yours" : end(State.VETOED);
         case RETRACT -> own ? end(State.RETRACTED) : "not-yours";
@@ -78,14 +78,14 @@ class SigningTest {
   }
 
   @Test
-  void everyShortHistoryWhenAllMustAgree() {
+  void shortHistoriesMatchModelWhenAllMustAgree() {
     // Under newer rules, this many texts would exceed a party's text budget.
     TestLine line = TestLine.under(RulesVersion.ONE, "east", "north", "south");
-    exhaust(line, Set.copyOf(PARTIES), 4);
+    checkAllHistories(line, Set.copyOf(PARTIES), 4);
   }
 
   @Test
-  void everyShortHistoryWhenTheTermsNameWhoMustAgree() {
+  void shortHistoriesMatchModelWhenTermsNameRequiredSigners() {
     for (List<String> needs : List.of(List.of("north", "south"), List.of("north"))) {
       TestLine line = TestLine.unfounded(false, "east", "north", "south");
       line.found();
@@ -97,11 +97,11 @@ class SigningTest {
                   List.of(new RequiredSigners(ConsentSubject.PROPOSAL, needs)))
               .build());
       line.voices.values().forEach(voice -> line.accepted(voice, TestLine.begin()));
-      exhaust(line, Set.copyOf(needs), 3);
+      checkAllHistories(line, Set.copyOf(needs), 3);
     }
   }
 
-  private static void exhaust(TestLine line, Set<String> needs, int length) {
+  private static void checkAllHistories(TestLine line, Set<String> needs, int length) {
     StatementId file = Quarrel.id(line.accepted("north", Quarrel.open()));
     List<List<Step>> histories = histories(length);
     for (int i = 0; i < histories.size(); i++) {
@@ -111,7 +111,7 @@ class SigningTest {
       Oracle oracle = new Oracle(needs);
       StatementId id = Quarrel.id(line.accepted("north", Quarrel.proposal(file)));
       for (Step step : histories.get(i)) {
-        assertThat(line.say(step.party(), body(step.act(), id)).code())
+        assertThat(line.submit(step.party(), body(step.act(), id)).code())
             .as("%s of %s", step, histories.get(i))
             .isEqualTo(oracle.say(step));
       }
@@ -163,17 +163,17 @@ class SigningTest {
     StatementId fact = say(line, "north", new FileBody.Fact(incident, "at noon", List.of()));
     StatementId proposal = say(line, "north", Quarrel.proposal(file));
     for (StatementId takes : List.of(finding, minutes)) {
-      assertThat(line.say("south", dissent(takes)).code()).isEqualTo("ok");
+      assertThat(line.submit("south", dissent(takes)).code()).isEqualTo("ok");
       Motion motion = line.state.matters().motion(takes).orElseThrow();
       assertThat(motion.state()).isEqualTo(State.AGREED);
       assertThat(motion.signatures()).extracting(Signature::dissent).containsExactly(null, "but");
     }
     for (StatementId not : List.of(fact, proposal)) {
-      assertThat(line.say("south", dissent(not)).code()).isEqualTo("no-dissent");
+      assertThat(line.submit("south", dissent(not)).code()).isEqualTo("no-dissent");
     }
     StatementId another =
         say(line, "north", new IncidentBody.Finding(incident, "at noon", List.of()));
-    assertThat(line.say("south", body(Act.VETO, another)).code()).isEqualTo("no-veto");
+    assertThat(line.submit("south", body(Act.VETO, another)).code()).isEqualTo("no-veto");
   }
 
   @Test

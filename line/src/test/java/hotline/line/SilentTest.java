@@ -30,7 +30,7 @@ class SilentTest {
   @Test
   void everyKindInEveryLaneIsRefusedToBoth() {
     List<Row> rows = rows();
-    letIn();
+    addObserverAndWitness();
     Set<Kind> tried = EnumSet.noneOf(Kind.class);
     for (Row row : rows) {
       for (Lane lane : Lane.values()) {
@@ -44,10 +44,10 @@ class SilentTest {
 
   /** An observer's or witness's key is known only while the terms name it. */
   @Test
-  void whoIsNotNamedOrDoesNotSignIsAStranger() {
+  void keyNotNamedInCurrentTermsIsUnknown() {
     Row begin = rows().getFirst();
     assertThat(code(OBSERVER, begin, Lane.ROUTINE)).isEqualTo("unknown-key");
-    letIn();
+    addObserverAndWitness();
     assertThat(code(OBSERVER, "stranger", begin, Lane.ROUTINE)).isEqualTo("unknown-key");
     assertThat(code(WITNESS, OBSERVER, begin, Lane.ROUTINE)).isEqualTo("unknown-key");
     assertThat(code("north", OBSERVER, begin, Lane.ROUTINE)).isEqualTo("unknown-key");
@@ -64,11 +64,11 @@ class SilentTest {
 
   /** If a host wrongly records an observer's statement, the state does not change. */
   @Test
-  void inTheRecordItIsVoid() {
-    letIn();
+  void recordedStatementOfObserverIsVoid() {
+    addObserverAndWitness();
     Terms before = line.terms();
     Voice observer = voice(OBSERVER, OBSERVER);
-    Outcome outcome = line.say(observer, line.draft(observer, TestLine.begin()));
+    Outcome outcome = line.submit(observer, line.draft(observer, TestLine.begin()));
     assertThat(outcome.verdict()).isEqualTo(Verdict.VOID);
     assertThat(outcome.code()).isEqualTo("observer-silent");
     assertThat(outcome.effects()).isEmpty();
@@ -77,14 +77,14 @@ class SilentTest {
 
   /** The quorum counts only parties. */
   @Test
-  void aWitnessIsNeverCounted() {
+  void witnessDoesNotCountTowardsQuorum() {
     int before = line.terms().quorum();
-    letIn();
+    addObserverAndWitness();
     assertThat(line.terms().quorum()).isEqualTo(before);
     assertThat(line.terms().partyNames()).doesNotContain(OBSERVER, WITNESS);
   }
 
-  private void letIn() {
+  private void addObserverAndWitness() {
     line.agree(
         line.terms()
             .next()

@@ -15,18 +15,18 @@ class SnapshotPropertiesTest {
   private record Both(LineState state, Statistics statistics) {}
 
   @Test
-  void ofNoticesMessagesAndTerms() {
-    Seeds.some(6).forEach(seed -> check(Histories.of(Chance.of(seed)).go(150).line, seed));
+  void snapshotMatchesReplayForNoticesMessagesAndTerms() {
+    Seeds.some(6).forEach(seed -> check(Histories.of(Chance.of(seed)).generate(150).line, seed));
   }
 
   @Test
-  void ofIncidentsAndCases() {
+  void snapshotMatchesReplayForIncidentsAndCases() {
     Seeds.some(2).forEach(seed -> check(QuarrelPropertiesTest.history(seed), seed));
   }
 
   @Test
-  void aDecodedStateIsEqualToTheLastPrivateField() {
-    LineState state = Histories.of(Chance.of(1)).go(60).line.state;
+  void decodedStateEqualsOriginalIncludingPrivateFields() {
+    LineState state = Histories.of(Chance.of(1)).generate(60).line.state;
     assertThat(StateCodec.decode(StateCodec.encode(state), LineState.class))
         .usingRecursiveComparison()
         .ignoringFields("rules.notices.index", "rules.notices.news.index")

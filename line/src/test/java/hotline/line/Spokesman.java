@@ -40,7 +40,7 @@ final class Spokesman {
   }
 
   /** Reads the entry that has this outcome, if it was accepted. */
-  void heard(Outcome outcome) {
+  void onOutcome(Outcome outcome) {
     if (outcome.verdict() != Verdict.ACCEPTED) {
       return;
     }
@@ -48,29 +48,29 @@ final class Spokesman {
     Body body =
         Body.decode(Kind.ofCode(statement.header().kind()).orElseThrow(), statement.content())
             .orElseThrow();
-    Said heard = new Said(statement.header().chain().party(), body, statement.header().timeUs());
-    said.put(statement.id(), heard);
+    Said parsed = new Said(statement.header().chain().party(), body, statement.header().timeUs());
+    said.put(statement.id(), parsed);
     if (body instanceof TermsBody terms) {
-      signed(heard, terms);
+      signed(parsed, terms);
     }
   }
 
-  private void signed(Said heard, TermsBody body) {
+  private void signed(Said parsed, TermsBody body) {
     switch (body) {
       case TermsBody.Propose propose -> {
         String hash = Merkle.plain(propose.terms().bytes()).hex();
         Signing now = signatures.get(hash);
         boolean open =
-            now != null && (now.lapsesUs().isEmpty() || heard.timeUs() <= now.lapsesUs().get());
+            now != null && (now.lapsesUs().isEmpty() || parsed.timeUs() <= now.lapsesUs().get());
         if (!open) {
           signatures
               .values()
-              .removeIf(each -> each.proposer().equals(heard.party()) && !isComplete(each));
-          signatures.put(hash, new Signing(heard.party(), new TreeSet<>(), propose.lapsesUs()));
+              .removeIf(each -> each.proposer().equals(parsed.party()) && !isComplete(each));
+          signatures.put(hash, new Signing(parsed.party(), new TreeSet<>(), propose.lapsesUs()));
         }
-        signed(heard.party(), hash);
+        signed(parsed.party(), hash);
       }
-      case TermsBody.Sign sign -> signed(heard.party(), sign.terms().hex());
+      case TermsBody.Sign sign -> signed(parsed.party(), sign.terms().hex());
       case TermsBody.Refuse refuse -> signatures.remove(refuse.terms().hex());
       case TermsBody.Withdraw withdraw -> signatures.remove(withdraw.terms().hex());
       case TermsBody.KnowRules _, TermsBody.Join _ -> {}
@@ -108,24 +108,24 @@ final class Spokesman {
   }
 
   /** Asserts that a status in the state matches the statement that set it. */
-  void assertSays(ChannelStatus word) {
-    switch (said(word.statement()).body()) {
+  void assertMatchesStatement(ChannelStatus status) {
+    switch (said(status.statement()).body()) {
       case StatusBody.State state ->
-          assertThat(word)
+          assertThat(status)
               .returns(state.state(), ChannelStatus::state)
               .returns(state.scope(), ChannelStatus::scope)
               .returns(state.words(), ChannelStatus::words)
               .returns(state.effectiveUs(), ChannelStatus::claimedUs)
               .returns(state.condition().orElse(null), ChannelStatus::condition);
-      case StatusBody.Offer offer -> assertOffers(word, offer);
+      case StatusBody.Offer offer -> assertOffers(status, offer);
       case StatusBody.Accept accept ->
-          assertOffers(word, (StatusBody.Offer) said(accept.offer()).body());
+          assertOffers(status, (StatusBody.Offer) said(accept.offer()).body());
       case Body other -> throw new AssertionError("a word by " + other.kind());
     }
   }
 
-  private static void assertOffers(ChannelStatus word, StatusBody.Offer offer) {
-    assertThat(word)
+  private static void assertOffers(ChannelStatus status, StatusBody.Offer offer) {
+    assertThat(status)
         .returns(ChannelState.IN_FORCE, ChannelStatus::state)
         .returns(offer.scope(), ChannelStatus::scope)
         .returns(offer.words(), ChannelStatus::words)

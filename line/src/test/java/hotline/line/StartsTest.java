@@ -21,13 +21,13 @@ class StartsTest {
   private static final int STARTS = ChainHeads.INCARNATIONS_MAX + 10;
 
   @Test
-  void everyStartCanSayStopAndPlan() {
+  void stopAndNewChainAreAcceptedAfterEveryRestart() {
     TestLine line = TestLine.under(RulesVersion.TWO);
     assertThat(starts(line)).isEqualTo(STARTS);
   }
 
   @Test
-  void underRulesOneTheRoomForStartsEnds() {
+  void numberOfRestartsIsLimitedUnderRulesOne() {
     TestLine line = TestLine.under(RulesVersion.ONE);
     // The first routine chain was begun with the line.
     assertThat(starts(line)).isEqualTo(ChainHeads.INCARNATIONS_MAX - 1);
@@ -36,16 +36,16 @@ class StartsTest {
 
   /** The node declares support for rules 2 on the last chain that it was able to begin. */
   @Test
-  void aLineThatMovesToRulesTwoHasRoomAgain() {
+  void upgradeToRulesTwoLiftsRestartLimit() {
     TestLine line = TestLine.under(RulesVersion.ONE);
     int last = starts(line) - 1;
     line.voice("south").reincarnate(1000 + last);
     line.voice("south").recorded(lastOf(line, "south"));
-    line.say("south", new TermsBody.KnowRules(2));
-    line.say("north", new TermsBody.KnowRules(2));
+    line.submit("south", new TermsBody.KnowRules(2));
+    line.submit("north", new TermsBody.KnowRules(2));
     line.agree(line.terms().next().set(Clauses.RULES, Optional.of(RulesVersion.TWO)).build());
     line.voice("south").reincarnate(1);
-    assertThat(line.say("south", MessageBody.Message.bare(Kind.STOP)).code()).isEqualTo("ok");
+    assertThat(line.submit("south", MessageBody.Message.bare(Kind.STOP)).code()).isEqualTo("ok");
     assertThat(starts(line, 10_000)).isEqualTo(STARTS);
   }
 
@@ -68,8 +68,8 @@ class StartsTest {
     Voice south = line.voice("south");
     for (int i = 0; i < STARTS; i++) {
       south.reincarnate(from + i);
-      if (!line.say(south, MessageBody.Message.bare(Kind.STOP)).code().equals("ok")
-          || !line.say(south, TestLine.begin()).code().equals("ok")) {
+      if (!line.submit(south, MessageBody.Message.bare(Kind.STOP)).code().equals("ok")
+          || !line.submit(south, TestLine.begin()).code().equals("ok")) {
         return i;
       }
     }
@@ -77,7 +77,7 @@ class StartsTest {
   }
 
   @Test
-  void aForgottenChainBringsNothingBack() {
+  void statementsOfEvictedChainCannotBeReplayed() {
     TestLine line = TestLine.under(RulesVersion.TWO);
     Voice south = line.voice("south");
     Statement late = line.draft(south, MessageBody.Message.bare(Kind.WARNING)).sign();

@@ -47,7 +47,7 @@ class StatisticsTest {
     StatementId stop = Quarrel.id(line.accepted("south", MessageBody.Message.bare(Kind.STOP)));
     line.nowUs += 8 * TestLine.SECOND_US;
     Voice north = line.voice("north");
-    line.say(
+    line.submit(
         north,
         line.draft(
                 north, new MessageBody.Answer(stop, Word.WILCO, Optional.empty(), Optional.empty()))
@@ -76,7 +76,7 @@ class StatisticsTest {
     line.accepted("south", AgreementTest.propose(next));
     Voice north = line.voice("north");
     Voice.Draft sign = line.draft(north, new TermsBody.Sign(next.hash()));
-    assertThat(line.say(north, sign.at(Header.TIME_US_MAX)).code()).isEqualTo("ok");
+    assertThat(line.submit(north, sign.at(Header.TIME_US_MAX)).code()).isEqualTo("ok");
     long dayUs = 86_400_000_000L;
     assertThat(statistics(line).report(line.nowUs + dayUs).totalChecks("south").missed())
         .isEqualTo(48);
@@ -113,7 +113,7 @@ class StatisticsTest {
   void everyNodeReckonsTheSameWheneverItLooks() {
     Seeds.some(5)
         .forEach(seed -> {
-          TestLine history = Histories.of(Chance.of(seed)).go(200).line;
+          TestLine history = Histories.of(Chance.of(seed)).generate(200).line;
           LineState other = LineState.of(history.line());
           Statistics there = new Statistics();
           for (int i = 0; i < history.entries.size(); i++) {
@@ -132,7 +132,7 @@ class StatisticsTest {
   void theFiguresAreThoseOfTheWholeState() {
     Seeds.some(8)
         .forEach(seed -> {
-          TestLine history = Histories.of(Chance.of(seed)).go(300).line;
+          TestLine history = Histories.of(Chance.of(seed)).generate(300).line;
           Report report = statistics(history).report(history.nowUs);
           for (String party : history.genesis.parties()) {
             assertThat(report.total(party))
@@ -217,7 +217,7 @@ class StatisticsTest {
 
   @Test
   void aReportOfSomeWeeksIsThatPartOfTheWhole() {
-    TestLine history = Histories.of(Chance.of(3)).go(300).line;
+    TestLine history = Histories.of(Chance.of(3)).generate(300).line;
     Statistics statistics = statistics(history);
     Week now = Week.of(history.nowUs);
     Report week = statistics.report(now, now, history.nowUs);

@@ -29,7 +29,7 @@ class StatusTest {
   private final Statuses statuses = line.state.statuses();
 
   @Test
-  void partiesStandSideBySide() {
+  void eachPartyHasIndependentStatus() {
     suspend("south");
     line.accepted("north", inForce(Optional.of(ONLY_TRANSIT)));
     assertThat(statuses.latest("south").orElseThrow().state()).isEqualTo(ChannelState.SUSPENDED);
@@ -38,7 +38,7 @@ class StatusTest {
   }
 
   @Test
-  void aStatusTakesEffectWhenItSaysAndNotBeforeItIsSaid() {
+  void statusTakesEffectAtStatedTimeButNotBeforeSigning() {
     long laterUs = line.nowUs + 100 * TestLine.SECOND_US;
     line.accepted("south", status(ChannelState.SUSPENDED, laterUs));
     assertThat(statuses.isSuspended("south", laterUs - 1)).isFalse();
@@ -50,7 +50,7 @@ class StatusTest {
   }
 
   @Test
-  void theLaterWordCountsAlsoAgainstOneThatWouldTakeEffectLater() {
+  void laterStatusOverridesEarlierAnnouncedOne() {
     long laterUs = line.nowUs + 100 * TestLine.SECOND_US;
     line.accepted("south", status(ChannelState.SUSPENDED, laterUs));
     line.accepted("south", status(ChannelState.IN_FORCE, 0));
@@ -105,22 +105,22 @@ class StatusTest {
   }
 
   @Test
-  void aLapseIsToldByTheTimeOfTheAnswerThatComesTooLate() {
+  void offerLapseIsJudgedBySigningTimeOfAnswer() {
     StatementId offer = offer("south", Optional.empty());
     long lapsesUs = statuses.offer(offer).orElseThrow().lapsesUs();
     Voice north = line.voice("north");
     Voice east = line.voice("east");
     assertThat(
-            line.say(north, line.draft(north, new StatusBody.Accept(offer)).at(lapsesUs + 1))
+            line.submit(north, line.draft(north, new StatusBody.Accept(offer)).at(lapsesUs + 1))
                 .code())
         .isEqualTo("offer-lapsed");
-    assertThat(line.say(east, line.draft(east, new StatusBody.Accept(offer)).at(lapsesUs)).code())
+    assertThat(line.submit(east, line.draft(east, new StatusBody.Accept(offer)).at(lapsesUs)).code())
         .as("signed in time, ordered late")
         .isEqualTo("ok");
   }
 
   @Test
-  void aLaterStatusCountsMoreThanAnAcceptanceBeforeIt() {
+  void newStatusCancelsPartysEarlierAcceptance() {
     suspend("south");
     StatementId offer = offer("south", Optional.empty());
     line.accepted("north", new StatusBody.Accept(offer));
@@ -133,7 +133,7 @@ class StatusTest {
   }
 
   @Test
-  void aConditionNamesWhatTheTermsHave() {
+  void conditionMustNameZoneAndCategoryOfTerms() {
     assertThat(code("north", inForce(Optional.of(rule("parade", "east")))))
         .isEqualTo("unknown-category");
     assertThat(code("north", inForce(Optional.of(rule("transit", "moon")))))
@@ -150,11 +150,11 @@ class StatusTest {
         .forEach(seed -> {
           Chance chance = Chance.of(seed);
           TestLine both = TestLine.ofTwo();
-          Histories history = Histories.on(both, chance).go(60);
+          Histories history = Histories.on(both, chance).generate(60);
           takeBackWhatIsHalfAgreed(both);
           String souths = ofSouth(both.state);
           for (int i = 0; i < 60; i++) {
-            history.speak("north");
+            history.appendRandomEntry("north");
             assertThat(ofSouth(both.state)).as("seed %d", seed).isEqualTo(souths);
           }
         });
@@ -179,7 +179,7 @@ class StatusTest {
   /** Renders the state that belongs to South, or to both parties, as text. */
   private static String ofSouth(LineState state) {
     return state.agreement().inForce().map(now -> now.hash().hex()).orElse("none")
-        + state.statuses().said("south")
+        + state.statuses().declaredBy("south")
         + state.notices().live().stream()
             .filter(notice -> notice.party().equals("south"))
             .map(notice -> notice.ref() + " " + notice.state())
@@ -223,6 +223,6 @@ class StatusTest {
   }
 
   private String code(String party, Body body) {
-    return line.say(party, body).code();
+    return line.submit(party, body).code();
   }
 }

@@ -83,51 +83,51 @@ class SuspensionTest {
           new Situation(
               "all in force",
               Bars.NOTHING,
-              then(says("north", true, Scope.WHOLE), says("south", true, Scope.WHOLE))),
-          new Situation("own suspended", Bars.ALL, says("north", false, Scope.WHOLE)),
+              then(setsStatus("north", true, Scope.WHOLE), setsStatus("south", true, Scope.WHOLE))),
+          new Situation("own suspended", Bars.ALL, setsStatus("north", false, Scope.WHOLE)),
           new Situation("own suspended later", Bars.NOTHING, later("north", Scope.WHOLE)),
-          new Situation("other suspended", Bars.ALL, says("south", false, Scope.WHOLE)),
+          new Situation("other suspended", Bars.ALL, setsStatus("south", false, Scope.WHOLE)),
           new Situation("other suspended later", Bars.NOTHING, later("south", Scope.WHOLE)),
           new Situation(
               "both suspended",
               Bars.ALL,
-              then(says("north", false, Scope.WHOLE), says("south", false, Scope.WHOLE))),
+              then(setsStatus("north", false, Scope.WHOLE), setsStatus("south", false, Scope.WHOLE))),
           new Situation(
               "restored by itself",
               Bars.NOTHING,
-              then(says("north", false, Scope.WHOLE), says("north", true, Scope.WHOLE))),
+              then(setsStatus("north", false, Scope.WHOLE), setsStatus("north", true, Scope.WHOLE))),
           new Situation("restored by offer", Bars.NOTHING, restored(Scope.WHOLE)),
-          new Situation("own zone", Bars.WHAT_IS_IN_THE_SCOPE, says("north", false, EAST)),
-          new Situation("other zone", Bars.WHAT_IS_IN_THE_SCOPE, says("south", false, EAST)),
-          new Situation("own category", Bars.WHAT_IS_IN_THE_SCOPE, says("north", false, TRANSIT)),
-          new Situation("other category", Bars.WHAT_IS_IN_THE_SCOPE, says("south", false, TRANSIT)),
+          new Situation("own zone", Bars.WHAT_IS_IN_THE_SCOPE, setsStatus("north", false, EAST)),
+          new Situation("other zone", Bars.WHAT_IS_IN_THE_SCOPE, setsStatus("south", false, EAST)),
+          new Situation("own category", Bars.WHAT_IS_IN_THE_SCOPE, setsStatus("north", false, TRANSIT)),
+          new Situation("other category", Bars.WHAT_IS_IN_THE_SCOPE, setsStatus("south", false, TRANSIT)),
           new Situation(
               "own zone and category",
               Bars.WHAT_IS_IN_THE_SCOPE,
-              says("north", false, TRANSIT_IN_EAST)),
+              setsStatus("north", false, TRANSIT_IN_EAST)),
           new Situation(
               "other zone and category",
               Bars.WHAT_IS_IN_THE_SCOPE,
-              says("south", false, TRANSIT_IN_EAST)),
-          new Situation("own zone elsewhere", Bars.NOTHING, says("north", false, WEST)),
-          new Situation("other zone elsewhere", Bars.NOTHING, says("south", false, WEST)),
-          new Situation("own other category", Bars.NOTHING, says("north", false, SURVEY)),
-          new Situation("other other category", Bars.NOTHING, says("south", false, SURVEY)),
+              setsStatus("south", false, TRANSIT_IN_EAST)),
+          new Situation("own zone elsewhere", Bars.NOTHING, setsStatus("north", false, WEST)),
+          new Situation("other zone elsewhere", Bars.NOTHING, setsStatus("south", false, WEST)),
+          new Situation("own other category", Bars.NOTHING, setsStatus("north", false, SURVEY)),
+          new Situation("other other category", Bars.NOTHING, setsStatus("south", false, SURVEY)),
           new Situation(
-              "own zone other category", Bars.NOTHING, says("north", false, SURVEY_IN_EAST)),
+              "own zone other category", Bars.NOTHING, setsStatus("north", false, SURVEY_IN_EAST)),
           new Situation("own zone later", Bars.NOTHING, later("north", EAST)),
           new Situation(
               "whole then zone restored",
               Bars.WHAT_IS_NOT,
-              then(says("north", false, Scope.WHOLE), says("north", true, EAST))),
+              then(setsStatus("north", false, Scope.WHOLE), setsStatus("north", true, EAST))),
           new Situation(
               "whole then another zone restored",
               Bars.ALL,
-              then(says("north", false, Scope.WHOLE), says("north", true, WEST))),
+              then(setsStatus("north", false, Scope.WHOLE), setsStatus("north", true, WEST))),
           new Situation(
               "zone then whole restored",
               Bars.NOTHING,
-              then(says("north", false, EAST), says("north", true, Scope.WHOLE))),
+              then(setsStatus("north", false, EAST), setsStatus("north", true, Scope.WHOLE))),
           new Situation("zone restored by offer", Bars.WHAT_IS_NOT, restored(EAST)));
 
   private record Situation(String name, Bars bars, Consumer<TestLine> bring) {
@@ -156,7 +156,7 @@ class SuspensionTest {
   }
 
   @Test
-  void everyKindInEverySituation() {
+  void suspensionRefusesExactlyTheExpectedKinds() {
     for (List<Kind> survives : List.of(MINIMUM, TermsDefaults.SURVIVES)) {
       for (Situation situation : SITUATIONS) {
         Set<String> expected = new TreeSet<>(situation.bars().rows());
@@ -171,24 +171,24 @@ class SuspensionTest {
   }
 
   @Test
-  void whatTheTermsListPassesAlways() {
+  void kindsListedInTermsAreNeverSuspended() {
     for (Situation situation : SITUATIONS) {
       assertThat(situation.refused(EveryKind.OF_RULES_1)).as(situation.name()).isEmpty();
     }
   }
 
   @Test
-  void withThreePartiesTheTwoThatAreInForceGoOn() {
+  void twoPartiesContinueWhileThirdIsSuspended() {
     TestLine line = TestLine.of(false, "east", "north", "south");
-    says("south", false, Scope.WHOLE).accept(line);
+    setsStatus("south", false, Scope.WHOLE).accept(line);
     line.accepted("north", Places.declare(1, 1, Places.extent(46, 8, 10, 0)));
-    says("east", false, EAST).accept(line);
-    assertThat(line.say("north", Places.declare(2, 1, Places.extent(46, 8, 11, 0))).sentence())
+    setsStatus("east", false, EAST).accept(line);
+    assertThat(line.submit("north", Places.declare(2, 1, Places.extent(46, 8, 11, 0))).sentence())
         .contains("every other party (east for zone east, south for the whole line)");
-    assertThat(line.say("north", Places.declare(2, 1, Places.extent(46, -8, 11, 0))).code())
+    assertThat(line.submit("north", Places.declare(2, 1, Places.extent(46, -8, 11, 0))).code())
         .isEqualTo("ok");
     assertThat(
-            line.say(
+            line.submit(
                     "north",
                     Places.declare(3, 1, Places.extent(46, -8, 11, 0), Places.extent(46, 8, 11, 0)))
                 .code())
@@ -200,7 +200,7 @@ class SuspensionTest {
    * Checks the suspension table in docs/rules.md, in which kinds with the same results share a row.
    */
   @Test
-  void theDocumentSaysTheSame() throws IOException {
+  void suspensionTableInDocumentationMatchesRules() throws IOException {
     List<Set<String>> columns =
         Stream.of(
                 "own suspended", "other suspended", "own zone", "other zone", "own zone elsewhere")
@@ -242,7 +242,7 @@ class SuspensionTest {
     return first.andThen(second);
   }
 
-  private static Consumer<TestLine> says(String party, boolean inForce, Scope scope) {
+  private static Consumer<TestLine> setsStatus(String party, boolean inForce, Scope scope) {
     ChannelState state = inForce ? ChannelState.IN_FORCE : ChannelState.SUSPENDED;
     return line ->
         line.accepted(party, new StatusBody.State(state, 0, Optional.empty(), "words", scope));
@@ -262,8 +262,8 @@ class SuspensionTest {
 
   private static Consumer<TestLine> restored(Scope scope) {
     return line -> {
-      says("north", false, Scope.WHOLE).accept(line);
-      says("south", false, Scope.WHOLE).accept(line);
+      setsStatus("north", false, Scope.WHOLE).accept(line);
+      setsStatus("south", false, Scope.WHOLE).accept(line);
       Outcome offer =
           line.accepted(
               "south",

@@ -46,7 +46,7 @@ final class TestLine {
   final List<Boolean> basisHolds = new ArrayList<>();
   final List<@Nullable VerifiedSignature> vouched = new ArrayList<>();
   final List<Outcome> outcomes = new ArrayList<>();
-  private final Map<StatementId, Integer> places = new HashMap<>();
+  private final Map<StatementId, Integer> indexById = new HashMap<>();
   final Map<String, Voice> voices = new TreeMap<>();
   final Map<String, Voice> roots = new TreeMap<>();
 
@@ -211,15 +211,15 @@ final class TestLine {
     return new Basis(size, logRoots.get(size));
   }
 
-  Outcome say(Voice voice, Body body) {
-    return say(voice, draft(voice, body));
+  Outcome submit(Voice voice, Body body) {
+    return submit(voice, draft(voice, body));
   }
 
-  Outcome say(String party, Body body) {
-    return say(voice(party), body);
+  Outcome submit(String party, Body body) {
+    return submit(voice(party), body);
   }
 
-  Outcome say(Voice voice, Voice.Draft draft) {
+  Outcome submit(Voice voice, Voice.Draft draft) {
     Statement statement = draft.sign();
     Outcome outcome = order(statement);
     if (outcome.verdict() != Verdict.VOID) {
@@ -229,7 +229,7 @@ final class TestLine {
   }
 
   Outcome accepted(Voice voice, Body body) {
-    Outcome outcome = say(voice, body);
+    Outcome outcome = submit(voice, body);
     if (outcome.verdict() != Verdict.ACCEPTED) {
       throw new AssertionError(outcome.code() + ": " + outcome.sentence());
     }
@@ -273,7 +273,7 @@ final class TestLine {
         state.apply(new Entry(entries.size(), bytes, holds, refersHold, isRecorded, verified));
     if (outcome.verdict() != Verdict.VOID
         && Statements.parse(bytes) instanceof Statement statement) {
-      places.putIfAbsent(statement.id(), entries.size());
+      indexById.putIfAbsent(statement.id(), entries.size());
     }
     entries.add(bytes);
     basisHolds.add(holds);
@@ -286,12 +286,12 @@ final class TestLine {
 
   private boolean refersHold(byte[] bytes, int index) {
     return !(Statements.parse(bytes) instanceof Statement statement)
-        || Entry.refers(statement).stream().allMatch(id -> places.getOrDefault(id, index) < index);
+        || Entry.refers(statement).stream().allMatch(id -> indexById.getOrDefault(id, index) < index);
   }
 
   private boolean isRecorded(byte[] bytes, int index) {
     return Statements.parse(bytes) instanceof Statement statement
-        && places.getOrDefault(statement.id(), index) < index;
+        && indexById.getOrDefault(statement.id(), index) < index;
   }
 
   Optional<Hash> rootAt(long size) {

@@ -26,7 +26,7 @@ class ThirdPartyTest {
   private final TestLine line = TestLine.of(false, "east", "north", "south");
 
   @Test
-  void eachPartySaysWhomItCanReachAndTheLatestCounts() {
+  void latestReachabilityStatementOfEachPartyApplies() {
     assertThat(line.state.thirdParties().reach("north", "civil")).isEmpty();
     line.accepted("north", new ThirdPartyBody.Reach("civil", true, "by telephone"));
     line.accepted("north", new ThirdPartyBody.Reach("civil", false, "the line is dead"));
@@ -34,16 +34,16 @@ class ThirdPartyTest {
     assertThat(line.state.thirdParties().reach("north", "civil").orElseThrow().content().can())
         .isFalse();
     assertThat(line.state.thirdParties().reaches()).hasSize(2);
-    assertThat(line.say("north", new ThirdPartyBody.Reach("moon", true, "")).code())
+    assertThat(line.submit("north", new ThirdPartyBody.Reach("moon", true, "")).code())
         .isEqualTo("third-party-unknown");
     Voice north = line.voice("north");
     ThirdPartyBody.Reach drill = new ThirdPartyBody.Reach("civil", true, "");
-    assertThat(line.say(north, line.draft(north, drill).mode(Mode.EXERCISE)).code())
+    assertThat(line.submit(north, line.draft(north, drill).mode(Mode.EXERCISE)).code())
         .isEqualTo("wrong-mode");
   }
 
   @Test
-  void aNoticeIsHandedOnToWhomItIsReleased() {
+  void noticeIsRelayedOnlyToThirdPartiesItIsReleasedTo() {
     line.accepted("south", released(1, List.of("civil")));
     NoticeRef notice = new NoticeRef(Places.entity(1), 1);
     assertThat(relay("north", new What.Declared(notice), CIVIL, Step.HANDED_ON)).isEqualTo("ok");
@@ -66,7 +66,7 @@ class ThirdPartyTest {
   }
 
   @Test
-  void whatWasBegunIsTickedOffThoughTheNoticeHasEnded() {
+  void startedRelayCanBeConfirmedAfterNoticeEnds() {
     line.accepted("south", released(1, List.of("civil")));
     What notice = new What.Declared(new NoticeRef(Places.entity(1), 1));
     relay("north", notice, CIVIL, Step.HANDED_ON);
@@ -79,10 +79,10 @@ class ThirdPartyTest {
   }
 
   @Test
-  void aMessageIsHandedOnByThoseItIsForAndItsSenderSeesIt() {
+  void onlyAddresseesCanRelayMessage() {
     What stop = new What.Message(Quarrel.id(line.accepted("south", stop())));
     Outcome outcome =
-        line.say(
+        line.submit(
             "north", new ThirdPartyBody.Relay(stop, TOWER, Step.HANDED_ON, Optional.of("read")));
     assertThat(outcome.effects())
         .anySatisfy(effect -> assertThat(effect).isInstanceOf(ThirdPartyEffect.Relayed.class));
@@ -96,7 +96,7 @@ class ThirdPartyTest {
   }
 
   @Test
-  void receiversOfOneThingAreBoundedForEachParty() {
+  void limitOnRelayRecipientsIsPerParty() {
     What stop = new What.Message(Quarrel.id(line.accepted("south", stop())));
     for (int i = 0; i < 16; i++) {
       assertThat(relay("north", stop, new To.Unit("Tower " + i), Step.HANDED_ON)).isEqualTo("ok");
@@ -108,7 +108,7 @@ class ThirdPartyTest {
   }
 
   @Test
-  void anOldRelayOfOnePartyIsForgottenAndNoneOfAnothers() {
+  void floodOfRelaysEvictsOnlyOwnOldRelays() {
     What first = new What.Message(Quarrel.id(line.accepted("south", stop())));
     relay("north", first, TOWER, Step.HANDED_ON);
     relay("east", first, TOWER, Step.HANDED_ON);
@@ -142,6 +142,6 @@ class ThirdPartyTest {
   }
 
   private String relay(String party, What what, To to, Step step) {
-    return line.say(party, new ThirdPartyBody.Relay(what, to, step, Optional.empty())).code();
+    return line.submit(party, new ThirdPartyBody.Relay(what, to, step, Optional.empty())).code();
   }
 }

@@ -39,7 +39,7 @@ class TimesPropertiesTest {
   private static final String LIAR = "north";
 
   @Test
-  void oneWrongClockOpensNoDoorOfAnother() {
+  void falseTimesCannotBypassSuspensionsOrDeadlinesOfOthers() {
     Seeds.some(40)
         .forEach(seed -> {
           Chance chance = Chance.of(seed);
@@ -62,7 +62,7 @@ class TimesPropertiesTest {
     private final Set<String> suspended = new TreeSet<>();
     private final Map<String, Long> spokenUs = new HashMap<>();
     private final List<Statement> held = new ArrayList<>();
-    private long lives = 1000;
+    private long nextIncarnation = 1000;
     private int notices = 1;
 
     private World(Chance chance, TestLine line) {
@@ -75,16 +75,16 @@ class TimesPropertiesTest {
     private void step(String where) {
       line.nowUs += chance.between(0, 2 * HOUR_US);
       if (chance.oneIn(2)) {
-        honestWord(chance.pick(List.copyOf(honest)));
+        submitHonestStatement(chance.pick(List.copyOf(honest)));
       } else {
         lie(where);
       }
     }
 
-    private void honestWord(String party) {
+    private void submitHonestStatement(String party) {
       for (Offer each : line.state.statuses().offers()) {
         if (each.isOpen() && each.party().equals(party) && each.isLapsedAt(line.nowUs)) {
-          honestly(party, new StatusBody.Withdraw(each.id()));
+          submitHonestly(party, new StatusBody.Withdraw(each.id()));
         }
       }
       switch ((int) chance.between(0, 5)) {
@@ -92,7 +92,7 @@ class TimesPropertiesTest {
         case 1 -> status(party, ChannelState.IN_FORCE);
         case 2 -> {
           long lapsesUs = line.nowUs + chance.between(1, 10) * HOUR_US;
-          honestly(party, new StatusBody.Offer(Optional.empty(), "let us", lapsesUs));
+          submitHonestly(party, new StatusBody.Offer(Optional.empty(), "let us", lapsesUs));
         }
         case 3 -> {
           if (line.state.agreement().proposals().isEmpty()) {
@@ -103,14 +103,14 @@ class TimesPropertiesTest {
         case 4 ->
             agreed()
                 .filter(terms -> terms.effectiveUs().orElseThrow() <= line.nowUs)
-                .ifPresent(terms -> line.say(party, new TermsBody.Begin(terms.hash())));
-        default -> honestly(party, MessageBody.Message.bare(Kind.LINE_CHECK));
+                .ifPresent(terms -> line.submit(party, new TermsBody.Begin(terms.hash())));
+        default -> submitHonestly(party, MessageBody.Message.bare(Kind.LINE_CHECK));
       }
     }
 
     private void status(String party, ChannelState state) {
       long fromUs = line.nowUs + TestLine.SECOND_US;
-      honestly(party, new StatusBody.State(state, fromUs, Optional.empty(), "words"));
+      submitHonestly(party, new StatusBody.State(state, fromUs, Optional.empty(), "words"));
     }
 
     private Optional<Terms> agreed() {
@@ -129,9 +129,9 @@ class TimesPropertiesTest {
         held.clear();
         return;
       }
-      voice.reincarnate(lives++);
+      voice.reincarnate(nextIncarnation++);
       long us = time();
-      line.say(voice, line.draft(voice, TestLine.begin()).at(us));
+      line.submit(voice, line.draft(voice, TestLine.begin()).at(us));
       Statement lie = line.draft(voice, body()).at(us).sign();
       if (chance.oneIn(3)) {
         held.add(lie);
@@ -182,7 +182,7 @@ class TimesPropertiesTest {
             .as("%s: lapsed by the clock of its party", where)
             .isLessThanOrEqualTo(each.lapsesUs());
       });
-      seen(outcome);
+      trackSuspensions(outcome);
     }
 
     private Optional<Offer> offerOf(Statement lie) {
@@ -193,19 +193,19 @@ class TimesPropertiesTest {
           : Optional.empty();
     }
 
-    private void honestly(String party, Body body) {
-      seen(line.accepted(party, body));
+    private void submitHonestly(String party, Body body) {
+      trackSuspensions(line.accepted(party, body));
       spokenUs.put(party, line.nowUs);
     }
 
     /** Tracks which honest parties are suspended, regardless of the time that the status states. */
-    private void seen(Outcome outcome) {
+    private void trackSuspensions(Outcome outcome) {
       for (Effect effect : outcome.effects()) {
-        if (effect instanceof StatusEffect.StatusChanged(ChannelStatus word)
-            && honest.contains(word.party())) {
-          suspended.remove(word.party());
-          if (word.state() == ChannelState.SUSPENDED) {
-            suspended.add(word.party());
+        if (effect instanceof StatusEffect.StatusChanged(ChannelStatus status)
+            && honest.contains(status.party())) {
+          suspended.remove(status.party());
+          if (status.state() == ChannelState.SUSPENDED) {
+            suspended.add(status.party());
           }
         }
       }

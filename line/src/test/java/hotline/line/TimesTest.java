@@ -32,7 +32,7 @@ class TimesTest {
   private final TestLine two = TestLine.under(RulesVersion.TWO);
 
   @Test
-  void aSuspensionCountsFromItsEntryOnWhateverTimeIsSigned() {
+  void backdatedNoticeCannotBypassSuspensionUnderRulesTwo() {
     assertThat(noticeFrom1970(one)).isEqualTo("ok");
     assertThat(noticeFrom1970(two)).isEqualTo("suspended");
   }
@@ -70,7 +70,7 @@ class TimesTest {
   }
 
   @Test
-  void aPartyWhoseClockWasAYearAheadGoesOn() {
+  void partyRecoversAfterItsClockWasAYearAhead() {
     long nowUs = two.nowUs;
     long yearUs = nowUs + 365 * DAY_US;
     assertThat(codeAt(two, "south", status(ChannelState.SUSPENDED, yearUs), yearUs))
@@ -101,13 +101,13 @@ class TimesTest {
   }
 
   @Test
-  void whoWasToldThatAnOfferHasLapsedCannotSignAnEarlierTime() {
+  void lapsedOfferCannotBeAcceptedWithEarlierTimeAfterRefusal() {
     for (TestLine line : List.of(one, two)) {
       StatementId offer = offer(line, line.nowUs + HOUR_US);
       long offeredUs = line.nowUs;
       line.nowUs += DAY_US;
       StatusBody.Accept accept = new StatusBody.Accept(offer);
-      assertThat(line.say("north", accept).code()).isEqualTo("offer-lapsed");
+      assertThat(line.submit("north", accept).code()).isEqualTo("offer-lapsed");
       assertThat(codeAt(line, "north", accept, offeredUs + 1))
           .isEqualTo(line == one ? "ok" : "offer-lapsed");
     }
@@ -118,7 +118,7 @@ class TimesTest {
     for (TestLine line : List.of(one, two)) {
       StatementId offer = offer(line, line.nowUs + HOUR_US);
       line.nowUs += DAY_US;
-      String code = line.say("north", new StatusBody.Refuse(offer, "no")).code();
+      String code = line.submit("north", new StatusBody.Refuse(offer, "no")).code();
       assertThat(code).isEqualTo(line == one ? "offer-lapsed" : "ok");
     }
   }
@@ -139,7 +139,7 @@ class TimesTest {
   }
 
   @Test
-  void termsBeginByMoreThanOneClock() {
+  void deferredTermsNeedMoreThanOneConfirmationUnderRulesTwo() {
     for (TestLine line : List.of(one, two)) {
       Terms next =
           line.terms()
@@ -160,7 +160,7 @@ class TimesTest {
   }
 
   @Test
-  void ofFourPartiesThreeBeginTerms() {
+  void threeOfFourPartiesMustConfirmStartOfTerms() {
     TestLine four = TestLine.under(RulesVersion.TWO, "east", "north", "south", "west");
     Terms next = four.terms().next().set(Clauses.EFFECTIVE_US, Optional.of(four.nowUs)).build();
     four.agree(next);
@@ -185,7 +185,7 @@ class TimesTest {
   }
 
   @Test
-  void whoProposesTheSameAgainTakesNoSignatureAway() {
+  void reproposalByAnotherPartyDoesNotDiscardSignatures() {
     for (RulesVersion rules : RulesVersion.values()) {
       TestLine line = TestLine.under(rules, "east", "north", "south");
       long weekUs = line.nowUs + 7 * DAY_US;
@@ -210,10 +210,10 @@ class TimesTest {
   private static String codeAt(TestLine line, String party, Body body, long us) {
     Voice voice = line.voice(party);
     voice.reincarnate(line.entries.size() + 1000L);
-    line.say(voice, line.draft(voice, TestLine.begin()).at(us));
-    String code = line.say(voice, line.draft(voice, body).at(us)).code();
+    line.submit(voice, line.draft(voice, TestLine.begin()).at(us));
+    String code = line.submit(voice, line.draft(voice, body).at(us)).code();
     voice.reincarnate(line.entries.size() + 1000L);
-    line.say(voice, line.draft(voice, TestLine.begin()));
+    line.submit(voice, line.draft(voice, TestLine.begin()));
     return code;
   }
 

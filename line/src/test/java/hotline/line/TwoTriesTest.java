@@ -38,7 +38,7 @@ class TwoTriesTest {
 
   private static String declare(TestLine line, long entity, Basis basis, Extent where) {
     Voice north = line.voice("north");
-    return line.say(north, line.draft(north, Places.declare(entity, 1, where)).basis(basis)).code();
+    return line.submit(north, line.draft(north, Places.declare(entity, 1, where)).basis(basis)).code();
   }
 
   private static StatusBody.State inForce(Optional<String> zone, Optional<String> category) {
@@ -57,7 +57,7 @@ class TwoTriesTest {
   }
 
   @Test
-  void aStatusThatChangesNothingIsNoNews() {
+  void redundantOrUnrelatedStatusDoesNotMakeBasisStale() {
     StatusBody.State open = inForce(Optional.empty(), Optional.empty());
     for (RulesVersion rules : RulesVersion.values()) {
       TestLine each = TestLine.under(rules);
@@ -76,7 +76,7 @@ class TwoTriesTest {
   }
 
   @Test
-  void anAmendmentByNothingIsNoNews() {
+  void unchangedAmendmentDoesNotMakeBasisStale() {
     for (RulesVersion rules : RulesVersion.values()) {
       TestLine each = TestLine.under(rules);
       each.accepted("south", Places.declare(1, 1, HERE));
@@ -91,7 +91,7 @@ class TwoTriesTest {
 
   /** Between North's attempts, South changes its worldwide notices and its status. */
   @Test
-  void againstAnyFloodTheSecondTryCounts() {
+  void secondAttemptIsAcceptedDespiteFlood() {
     line.accepted("north", Places.declare(1, 1, HERE));
     line.accepted("south", Places.declare(2, 1, everywhere(0)));
     int version = 2;
@@ -117,7 +117,7 @@ class TwoTriesTest {
 
   private String activate(Basis basis) {
     Voice north = line.voice("north");
-    return line.say(
+    return line.submit(
             north,
             line.draft(
                     north, new NoticeBody.ChangeState(Places.entity(1), 1, NoticeState.ACTIVATED))
@@ -126,7 +126,7 @@ class TwoTriesTest {
   }
 
   @Test
-  void theSecondTryHasToKnowOfTheFirst() {
+  void secondAttemptNeedsBasisThatIncludesFirstRefusal() {
     Basis old = line.basis();
     line.accepted("south", Places.declare(1, 1, HERE));
     assertThat(declare(line, 2, old)).isEqualTo("stale");
@@ -141,20 +141,20 @@ class TwoTriesTest {
 
   /** Under rules 1, the 10,001st overlapping notice prevents the other parties from planning. */
   @Test
-  void wideNoticesStopNobody() {
+  void floodOfWorldwideNoticesDoesNotBlockPlanning() {
     line.accepted("north", Places.declare(1, 1, HERE));
     for (int i = 0; i < 10_001; i++) {
       line.accepted("south", Places.declare(100 + i, 1, everywhere(0)));
     }
-    assertThat(line.say("north", Places.declare(2, 1, HERE)).code()).isEqualTo("ok");
-    assertThat(line.say("north", Places.declare(1, 2, Places.extent(46, 8, 12, 0))).code())
+    assertThat(line.submit("north", Places.declare(2, 1, HERE)).code()).isEqualTo("ok");
+    assertThat(line.submit("north", Places.declare(1, 2, Places.extent(46, 8, 12, 0))).code())
         .isEqualTo("ok");
     assertThat(activateNew()).isEqualTo("ok");
     assertThat(declare(line, 3, line.basisAt(20))).as("far behind").isEqualTo("stale");
   }
 
   private String activateNew() {
-    return line.say("north", new NoticeBody.ChangeState(Places.entity(1), 2, NoticeState.ACTIVATED))
+    return line.submit("north", new NoticeBody.ChangeState(Places.entity(1), 2, NoticeState.ACTIVATED))
         .code();
   }
 
@@ -175,7 +175,7 @@ class TwoTriesTest {
   }
 
   @Test
-  void whatIsStaleIsWhatEveryPairSays() {
+  void stalenessMatchesPairwiseComparisonForRandomBases() {
     Seeds.some(4)
         .forEach(seed -> {
           Chance chance = Chance.of(seed);

@@ -29,7 +29,7 @@ class WatchTest {
   }
 
   @Test
-  void whoTakesItOtherwiseIsRecordedAsThat() {
+  void takeoverWithoutMatchingHandoverIsMarked() {
     take("Anna");
     assertThat(take("Boris").taken()).isEqualTo(Watch.Taken.UNNAMED);
     handOver("Chen");
@@ -37,16 +37,16 @@ class WatchTest {
   }
 
   @Test
-  void eachPartyAndPostHasItsOwn() {
+  void eachPartyAndPostHasItsOwnWatch() {
     take("Anna");
     assertThat(line.state.watches().at("south", "duty")).isEmpty();
     assertThat(line.state.watches().at("north", "watch")).isEmpty();
-    assertThat(line.say("north", new WatchBody.Take("attic", "Anna")).code())
+    assertThat(line.submit("north", new WatchBody.Take("attic", "Anna")).code())
         .isEqualTo("post-unknown");
   }
 
   @Test
-  void eachModeHasItsOwnForThePages() {
+  void eachModeHasItsOwnWatch() {
     take("Anna");
     drill(new WatchBody.Take("duty", "Trainee"));
     drill(new WatchBody.Handover("duty", "Other trainee", List.of()));
@@ -61,7 +61,7 @@ class WatchTest {
 
   private void drill(WatchBody body) {
     Voice north = line.voice("north");
-    assertThat(line.say(north, line.draft(north, body).mode(Mode.EXERCISE)).code()).isEqualTo("ok");
+    assertThat(line.submit(north, line.draft(north, body).mode(Mode.EXERCISE)).code()).isEqualTo("ok");
   }
 
   private Watch take(String officer) {
@@ -70,7 +70,7 @@ class WatchTest {
   }
 
   private String handOver(String officer) {
-    return line.say("north", new WatchBody.Handover("duty", officer, List.of(OPEN))).code();
+    return line.submit("north", new WatchBody.Handover("duty", officer, List.of(OPEN))).code();
   }
 
   private Watch watch() {

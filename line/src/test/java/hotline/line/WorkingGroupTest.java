@@ -23,17 +23,17 @@ import org.junit.jupiter.api.Test;
  */
 class WorkingGroupTest {
   private final TestLine line = TestLine.ofTwo();
-  private final StatementId file = say("north", Quarrel.open());
+  private final StatementId file = submitAccepted("north", Quarrel.open());
 
   @Test
-  void oneSpeaksFromASeatOfTheTerms() {
+  void statementRequiresSeatDefinedInTerms() {
     assertThat(
             code("south", new WorkingGroupBody.Open("Zone", List.of("hours"), List.of(), "throne")))
         .isEqualTo("seat-unknown");
     assertThat(code("south", new WorkingGroupBody.Position(file, 0, "no", "duty")))
         .as("a post of the safety line is no seat")
         .isEqualTo("seat-unknown");
-    StatementId proposal = say("north", Quarrel.proposal(file));
+    StatementId proposal = submitAccepted("north", Quarrel.proposal(file));
     assertThat(code("south", new FileBody.Agree(proposal, Optional.empty(), Optional.empty())))
         .isEqualTo("seat-missing");
     assertThat(code("south", new FileBody.Veto(proposal, "all", "no", Optional.of("throne"))))
@@ -41,10 +41,10 @@ class WorkingGroupTest {
   }
 
   @Test
-  void positionsStandSideBySide() {
-    say("north", new WorkingGroupBody.Position(file, 0, "by day", "chair"));
-    say("south", new WorkingGroupBody.Position(file, 0, "never", "chair"));
-    say("south", new WorkingGroupBody.Position(file, 0, "on weekdays", "scribe"));
+  void positionsOfAllPartiesAreRetained() {
+    submitAccepted("north", new WorkingGroupBody.Position(file, 0, "by day", "chair"));
+    submitAccepted("south", new WorkingGroupBody.Position(file, 0, "never", "chair"));
+    submitAccepted("south", new WorkingGroupBody.Position(file, 0, "on weekdays", "scribe"));
     CaseFile.AgendaItem hours = file().agenda().getFirst();
     assertThat(hours.text()).isEqualTo("hours");
     assertThat(hours.position("north").orElseThrow().content().words()).isEqualTo("by day");
@@ -57,7 +57,7 @@ class WorkingGroupTest {
 
   @Test
   void aVetoEndsAProposalBothStayVisibleAndANarrowerOneIsAgreed() {
-    StatementId wide = say("north", Quarrel.proposal(file));
+    StatementId wide = submitAccepted("north", Quarrel.proposal(file));
     assertThat(code("south", new FileBody.Veto(wide, "zone east", "no", Optional.of("chair"))))
         .isEqualTo("ok");
     Motion vetoed = file().differing().getFirst();
@@ -66,33 +66,33 @@ class WorkingGroupTest {
     assertThat(veto.said().party()).isEqualTo("south");
     assertThat(veto.scope()).isEqualTo("zone east");
     assertThat(vetoed.signatures()).as("the proposer's stays").hasSize(1);
-    StatementId narrow = say("south", narrower(wide));
-    say("north", new FileBody.Agree(narrow, Optional.empty(), Optional.of("chair")));
+    StatementId narrow = submitAccepted("south", narrower(wide));
+    submitAccepted("north", new FileBody.Agree(narrow, Optional.empty(), Optional.of("chair")));
     assertThat(file().agreed()).extracting(Motion::id).containsExactly(narrow);
     assertThat(file().differing()).extracting(Motion::id).containsExactly(wide);
     assertThat(code("south", narrower(narrow))).as("agreed already").isEqualTo("item-ended");
-    StatementId other = say("north", Quarrel.open());
-    StatementId elsewhere = say("north", Quarrel.proposal(other));
+    StatementId other = submitAccepted("north", Quarrel.open());
+    StatementId elsewhere = submitAccepted("north", Quarrel.proposal(other));
     assertThat(code("south", narrower(elsewhere))).isEqualTo("other-file");
     assertThat(code("south", narrower(file))).isEqualTo("item-unknown");
   }
 
   @Test
-  void theNextMeetingIsThatOfTheLatestMinutesThatStand() {
+  void nextMeetingComesFromLatestMinutesThatAreNotVetoed() {
     assertThat(file().next()).isEmpty();
-    StatementId first = say("north", minutes(100));
+    StatementId first = submitAccepted("north", minutes(100));
     assertThat(file().next()).contains(new CaseFile.Meeting(100, false));
-    say("south", new FileBody.Agree(first, Optional.empty(), Optional.of("chair")));
+    submitAccepted("south", new FileBody.Agree(first, Optional.empty(), Optional.of("chair")));
     assertThat(file().next()).contains(new CaseFile.Meeting(100, true));
-    StatementId second = say("north", minutes(200));
+    StatementId second = submitAccepted("north", minutes(200));
     assertThat(file().next()).contains(new CaseFile.Meeting(200, false));
-    say("south", new FileBody.Veto(second, "date", "no", Optional.of("chair")));
+    submitAccepted("south", new FileBody.Veto(second, "date", "no", Optional.of("chair")));
     assertThat(file().next()).contains(new CaseFile.Meeting(100, true));
     assertThat(file().minutes()).hasSize(2);
   }
 
   @Test
-  void aMessageOnTheWrongLineIsHandedOffByThoseItConcerns() {
+  void routineMessageIsHandedOffOnlyBySenderOrAddressee() {
     TestLine three = TestLine.of(false, "east", "north", "south");
     StatementId opened = Quarrel.id(three.accepted("north", Quarrel.open()));
     MessageBody.Message toNorth =
@@ -106,18 +106,18 @@ class WorkingGroupTest {
             Optional.empty(),
             List.of());
     StatementId text = Quarrel.id(three.accepted("south", toNorth));
-    assertThat(three.say("east", handOff(text, opened)).code()).isEqualTo("not-addressed");
-    assertThat(three.say("north", handOff(text, opened)).code()).isEqualTo("ok");
-    assertThat(three.say("north", handOff(text, opened)).code()).isEqualTo("already-said");
-    assertThat(three.say("south", new WorkingGroupBody.HandOff(text, Optional.empty(), "")).code())
+    assertThat(three.submit("east", handOff(text, opened)).code()).isEqualTo("not-addressed");
+    assertThat(three.submit("north", handOff(text, opened)).code()).isEqualTo("ok");
+    assertThat(three.submit("north", handOff(text, opened)).code()).isEqualTo("already-said");
+    assertThat(three.submit("south", new WorkingGroupBody.HandOff(text, Optional.empty(), "")).code())
         .isEqualTo("ok");
     assertThat(three.state.cases().file(opened).orElseThrow().handOffs()).hasSize(1);
     assertThat(three.state.cases().handOffs()).hasSize(1);
     assertThat(three.state.cases().handOffsOf(text)).hasSize(2);
-    assertThat(three.say("north", handOff(opened, opened)).code()).isEqualTo("message-unknown");
-    assertThat(three.say("north", handOff(text, text)).code()).isEqualTo("file-unknown");
+    assertThat(three.submit("north", handOff(opened, opened)).code()).isEqualTo("message-unknown");
+    assertThat(three.submit("north", handOff(text, text)).code()).isEqualTo("file-unknown");
     StatementId stop = Quarrel.id(three.accepted("south", MessageBody.Message.bare(Kind.STOP)));
-    assertThat(three.say("north", handOff(stop, opened)).code()).isEqualTo("urgent-stays");
+    assertThat(three.submit("north", handOff(stop, opened)).code()).isEqualTo("urgent-stays");
   }
 
   @Test
@@ -126,7 +126,7 @@ class WorkingGroupTest {
     bare.found();
     bare.agree(bare.firstTerms().draft().set(Seats.CLAUSE, List.of()).build());
     bare.voices.values().forEach(voice -> bare.accepted(voice, TestLine.begin()));
-    Outcome refused = bare.say("north", Quarrel.open());
+    Outcome refused = bare.submit("north", Quarrel.open());
     assertThat(refused.code()).isEqualTo("seat-unknown");
     assertThat(refused.sentence()).contains("none");
   }
@@ -144,12 +144,12 @@ class WorkingGroupTest {
         file, "on weekdays", Optional.of(of), Optional.empty(), "chair");
   }
 
-  private StatementId say(String party, Body body) {
+  private StatementId submitAccepted(String party, Body body) {
     return Quarrel.id(line.accepted(party, body));
   }
 
   private String code(String party, Body body) {
-    return line.say(party, body).code();
+    return line.submit(party, body).code();
   }
 
   private CaseFile file() {

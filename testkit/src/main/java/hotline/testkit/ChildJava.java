@@ -43,7 +43,7 @@ public final class ChildJava {
   /**
    * Lists the files from which the cache was built. It is written last, once the cache is complete.
    */
-  private static final Path MADE_FROM = FOLDER.resolve("made-from");
+  private static final Path CACHE_INPUTS = FOLDER.resolve("made-from");
 
   private final int heapMib;
   private final List<Path> classPath;
@@ -53,7 +53,7 @@ public final class ChildJava {
     /**
      * Returns the main class and its arguments. It may create files in the empty {@code folder}.
      */
-    List<String> words(Path folder) throws IOException;
+    List<String> commandLine(Path folder) throws IOException;
   }
 
   private ChildJava(int heapMib, List<Path> classPath) {
@@ -62,25 +62,25 @@ public final class ChildJava {
   }
 
   /**
-   * Returns a launcher for the class path entries that match {@code kept}, and builds the cache if
+   * Returns a launcher for the class path entries that match {@code included}, and builds the cache if
    * it is missing or out of date.
    */
-  public static synchronized ChildJava rehearsed(
-      int heapMib, Predicate<String> kept, Rehearsal rehearsal) throws IOException {
+  public static synchronized ChildJava trained(
+      int heapMib, Predicate<String> included, Rehearsal trainingRun) throws IOException {
     List<Path> parts =
         Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator, -1))
-            .filter(part -> !part.isEmpty() && Files.exists(Path.of(part)) && kept.test(part))
+            .filter(part -> !part.isEmpty() && Files.exists(Path.of(part)) && included.test(part))
             .map(part -> Path.of(part).toAbsolutePath())
             .toList();
     ChildJava java = new ChildJava(heapMib, parts);
-    String files = java.files();
+    String describeClassPath = java.describeClassPath();
     Files.createDirectories(FOLDER);
     try (FileChannel lock = FileChannel.open(FOLDER.resolve("lock"), CREATE, WRITE);
         FileLock _ = lock.lock()) {
-      if (!Files.exists(MADE_FROM) || !Files.readString(MADE_FROM).equals(files)) {
-        Files.deleteIfExists(MADE_FROM);
-        java.rehearse(rehearsal);
-        Files.writeString(MADE_FROM, files);
+      if (!Files.exists(CACHE_INPUTS) || !Files.readString(CACHE_INPUTS).equals(describeClassPath)) {
+        Files.deleteIfExists(CACHE_INPUTS);
+        java.train(trainingRun);
+        Files.writeString(CACHE_INPUTS, describeClassPath);
       }
     }
     return java;
@@ -97,7 +97,7 @@ public final class ChildJava {
         .redirectError(ProcessBuilder.Redirect.appendTo(FOLDER.resolve("stderr.log").toFile()));
   }
 
-  private String files() throws IOException {
+  private String describeClassPath() throws IOException {
     StringBuilder all = new StringBuilder(Runtime.version() + "\n");
     for (Path part : classPath) {
       for (Path file : filesOf(part)) {
@@ -113,7 +113,7 @@ public final class ChildJava {
     }
   }
 
-  private void rehearse(Rehearsal rehearsal) throws IOException {
+  private void train(Rehearsal trainingRun) throws IOException {
     for (Path part : classPath) {
       if (Files.isDirectory(part)) {
         pack(part, jarOf(part));
@@ -121,7 +121,7 @@ public final class ChildJava {
     }
     Files.deleteIfExists(CACHE);
     List<String> command = command("-XX:AOTCacheOutput=" + CACHE);
-    command.addAll(rehearsal.words(Files.createTempDirectory(FOLDER, "rehearsal")));
+    command.addAll(trainingRun.commandLine(Files.createTempDirectory(FOLDER, "rehearsal")));
     Path log = FOLDER.resolve("rehearsal.log");
     Process process =
         new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();

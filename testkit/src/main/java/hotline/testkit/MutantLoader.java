@@ -89,7 +89,7 @@ public final class MutantLoader extends ClassLoader {
               if (element instanceof java.lang.classfile.CodeModel code) {
                 changed = true;
                 MethodModel method = code.parent().orElseThrow();
-                into.withCode(body -> answer(body, method, change.substring(RETURN.length())));
+                into.withCode(body -> emitReturn(body, method, change.substring(RETURN.length())));
               } else {
                 into.with(element);
               }
@@ -98,21 +98,21 @@ public final class MutantLoader extends ClassLoader {
     return file.transformClass(
         file.parse(bytes),
         ClassTransform.transformingMethods(
-            method -> isMeant(method.methodName().stringValue()), transform));
+            method -> isTarget(method.methodName().stringValue()), transform));
   }
 
   /**
    * Returns whether a method is to be mutated. A redirection also applies to the method's lambdas;
    * a replaced body never reaches them.
    */
-  private boolean isMeant(String name) {
+  private boolean isTarget(String name) {
     return name.equals(methodName)
         || (!change.startsWith(RETURN) && name.startsWith("lambda$" + methodName + "$"));
   }
 
-  private static void answer(CodeBuilder body, MethodModel method, String what) {
+  private static void emitReturn(CodeBuilder body, MethodModel method, String value) {
     TypeKind kind = TypeKind.from(method.methodTypeSymbol().returnType());
-    switch (what) {
+    switch (value) {
       case "nothing" -> {}
       case "true" -> body.iconst_1();
       case "false" -> body.iconst_0();
@@ -123,7 +123,7 @@ public final class MutantLoader extends ClassLoader {
               Optional.class.describeConstable().orElseThrow(),
               "empty",
               MethodTypeDesc.of(Optional.class.describeConstable().orElseThrow()));
-      default -> throw new IllegalStateException("cannot return " + what);
+      default -> throw new IllegalStateException("cannot return " + value);
     }
     body.return_(kind);
   }

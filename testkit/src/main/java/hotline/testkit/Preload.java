@@ -56,7 +56,7 @@ public final class Preload {
   }
 
   /** Adds this library to those that a process will preload when it is started. */
-  public void under(ProcessBuilder process) {
+  public void installIn(ProcessBuilder process) {
     Map<String, String> environment = process.environment();
     String _ = environment.merge(VARIABLE, library.toString(), (all, next) -> all + " " + next);
   }

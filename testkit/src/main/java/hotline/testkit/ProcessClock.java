@@ -18,20 +18,20 @@ import java.util.concurrent.locks.LockSupport;
  * libraries, timeouts and the JDK itself.
  */
 public final class ProcessClock {
-  private static final VarHandle NUMBER =
+  private static final VarHandle LONG_AT =
       MethodHandles.byteBufferViewVarHandle(long[].class, ByteOrder.nativeOrder());
 
-  private static final int DAY = 0;
-  private static final int RUNNING = Long.BYTES;
+  private static final int WALL_OFFSET = 0;
+  private static final int MONOTONIC_OFFSET = Long.BYTES;
 
-  /** The step of {@link #run}. After each step, the processes get some real time to react. */
+  /** The step of {@link #fastForward}. After each step, the processes get some real time to react. */
   private static final Duration STEP = Duration.ofSeconds(1);
 
-  private static final Duration STEP_TAKES = Duration.ofMillis(15);
+  private static final Duration REAL_TIME_PER_STEP = Duration.ofMillis(15);
 
   private final Preload library;
   private final Path file;
-  private final ByteBuffer ahead;
+  private final ByteBuffer offsets;
 
   /** Creates a clock that starts at the system's time, and stores its files in {@code folder}. */
   public ProcessClock(Path folder) throws IOException, InterruptedException {
@@ -40,40 +40,40 @@ public final class ProcessClock {
     try (FileChannel channel =
         FileChannel.open(
             file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
-      ahead = channel.map(FileChannel.MapMode.READ_WRITE, 0, 2 * Long.BYTES);
+      offsets = channel.map(FileChannel.MapMode.READ_WRITE, 0, 2 * Long.BYTES);
     }
   }
 
   /** Makes a process use this clock when it is started. */
-  public void under(ProcessBuilder process) {
-    library.under(process);
+  public void installIn(ProcessBuilder process) {
+    library.installIn(process);
     String _ = process.environment().put("CLOCK_AHEAD", file.toString());
   }
 
   /** Returns the wall-clock time that the processes see. */
   public Instant now() {
-    return Instant.now().plusNanos((long) NUMBER.getVolatile(ahead, DAY));
+    return Instant.now().plusNanos((long) LONG_AT.getVolatile(offsets, WALL_OFFSET));
   }
 
   /** Returns the monotonic time that the processes see, in nanoseconds. */
-  public long runningNs() {
-    return System.nanoTime() + (long) NUMBER.getVolatile(ahead, RUNNING);
+  public long monotonicNs() {
+    return System.nanoTime() + (long) LONG_AT.getVolatile(offsets, MONOTONIC_OFFSET);
   }
 
   /** Advances the wall clock only, so that no timeout expires. */
   public void skip(Duration idle) {
-    long _ = (long) NUMBER.getAndAdd(ahead, DAY, idle.toNanos());
+    long _ = (long) LONG_AT.getAndAdd(offsets, WALL_OFFSET, idle.toNanos());
   }
 
   /**
    * Advances the wall clock and the monotonic clock in quick steps. Waiting threads wake up when
    * their timeouts expire, and a stopped process sees the elapsed time when it resumes.
    */
-  public void run(Duration time) {
+  public void fastForward(Duration time) {
     for (long steps = time.dividedBy(STEP); steps > 0; steps--) {
-      long _ = (long) NUMBER.getAndAdd(ahead, RUNNING, STEP.toNanos());
+      long _ = (long) LONG_AT.getAndAdd(offsets, MONOTONIC_OFFSET, STEP.toNanos());
       skip(STEP);
-      LockSupport.parkNanos(STEP_TAKES.toNanos());
+      LockSupport.parkNanos(REAL_TIME_PER_STEP.toNanos());
     }
   }
 }

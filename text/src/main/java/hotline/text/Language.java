@@ -29,7 +29,7 @@ import java.util.regex.Pattern;
  * <p>This class is immutable.
  */
 public final class Language {
-  static final Pattern PLACE = Pattern.compile("\\{([0-9])(?::([^{}]*))?}");
+  static final Pattern PLACEHOLDER = Pattern.compile("\\{([0-9])(?::([^{}]*))?}");
   private static final Pattern KEY = Pattern.compile("[A-Za-z0-9._-]+");
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss'Z'").withZone(ZoneOffset.UTC);
@@ -95,9 +95,9 @@ public final class Language {
   }
 
   Language without(Set<String> keys) {
-    Map<String, String> kept = new LinkedHashMap<>(texts);
-    kept.keySet().removeAll(keys);
-    return new Language(code, kept);
+    Map<String, String> remaining = new LinkedHashMap<>(texts);
+    remaining.keySet().removeAll(keys);
+    return new Language(code, remaining);
   }
 
   int pluralForms() {
@@ -144,18 +144,18 @@ public final class Language {
    * Returns the text for a key, split at its vertical bars. Such texts hold lists, such as table
    * headings or the names of the months.
    */
-  public List<String> words(String key) {
+  public List<String> columns(String key) {
     return List.of(text(key).split(" *\\| *", -1));
   }
 
   /** Returns whether the key has a text whose placeholders need at most {@code values} values. */
-  boolean fits(String key, int values) {
+  boolean canFormat(String key, int values) {
     return texts.containsKey(key)
-        && PLACE.matcher(text(key)).results().allMatch(p -> Integer.parseInt(p.group(1)) < values);
+        && PLACEHOLDER.matcher(text(key)).results().allMatch(p -> Integer.parseInt(p.group(1)) < values);
   }
 
   /** Formats a sentence or a value as plain text. */
-  public String plain(Object value) {
+  public String format(Object value) {
     StringBuilder out = new StringBuilder();
     write(
         value,
@@ -168,51 +168,51 @@ public final class Language {
    * Writes a sentence or a value in pieces, so that the caller can mark up text and values
    * differently.
    *
-   * @param words receives the text in this language
-   * @param values receives everything else: names, numbers, times, and sentences that exist only in
+   * @param textSink receives the text in this language
+   * @param valueSink receives everything else: names, numbers, times, and sentences that exist only in
    *     English
    */
-  public void write(Object value, Consumer<String> words, Consumer<Object> values) {
+  public void write(Object value, Consumer<String> textSink, Consumer<Object> valueSink) {
     switch (value) {
-      case Sentence sentence -> writeSentence(sentence, words, values);
-      case Sentence.Punctuation punctuation -> words.accept(punctuation.text());
-      case Duration duration -> write(units(duration.abs()), words, values);
+      case Sentence sentence -> writeSentence(sentence, textSink, valueSink);
+      case Sentence.Punctuation punctuation -> textSink.accept(punctuation.text());
+      case Duration duration -> write(formatDuration(duration.abs()), textSink, valueSink);
       case Collection<?> list ->
-          write(Sentence.join(text("format.comma") + " ", list), words, values);
-      default -> values.accept(value);
+          write(Sentence.join(text("format.comma") + " ", list), textSink, valueSink);
+      default -> valueSink.accept(value);
     }
   }
 
-  private void writeSentence(Sentence sentence, Consumer<String> words, Consumer<Object> values) {
-    List<Object> given = sentence.values();
+  private void writeSentence(Sentence sentence, Consumer<String> textSink, Consumer<Object> valueSink) {
+    List<Object> arguments = sentence.values();
     String text = texts.get(sentence.key());
     if (sentence.key().equals(Sentence.NO_KEY)) {
-      given.forEach(each -> write(each, words, values));
+      arguments.forEach(each -> write(each, textSink, valueSink));
     } else if (text != null) {
-      Matcher place = PLACE.matcher(text);
+      Matcher placeholder = PLACEHOLDER.matcher(text);
       int end = 0;
-      while (place.find()) {
-        words.accept(text.substring(end, place.start()));
-        int index = Integer.parseInt(place.group(1));
-        Object value = index < given.size() ? given.get(index) : "?";
-        if (place.group(2) == null) {
-          write(value, words, values);
+      while (placeholder.find()) {
+        textSink.accept(text.substring(end, placeholder.start()));
+        int index = Integer.parseInt(placeholder.group(1));
+        Object value = index < arguments.size() ? arguments.get(index) : "?";
+        if (placeholder.group(2) == null) {
+          write(value, textSink, valueSink);
         } else {
-          String[] forms = place.group(2).split("\\|", -1);
-          words.accept(forms[Math.min(plural.form(value), forms.length - 1)]);
+          String[] forms = placeholder.group(2).split("\\|", -1);
+          textSink.accept(forms[Math.min(plural.form(value), forms.length - 1)]);
         }
-        end = place.end();
+        end = placeholder.end();
       }
-      words.accept(text.substring(end));
+      textSink.accept(text.substring(end));
     } else if (ENGLISH.texts.containsKey(sentence.key())) {
-      values.accept(sentence);
+      valueSink.accept(sentence);
     } else {
-      write(Sentence.join(" ", List.of(sentence.key(), given)), words, values);
+      write(Sentence.join(" ", List.of(sentence.key(), arguments)), textSink, valueSink);
     }
   }
 
   /** Formats a duration such as {@code 3 h 38 min}, using every nonzero unit down to seconds. */
-  private static Sentence units(Duration length) {
+  private static Sentence formatDuration(Duration length) {
     long[] counts = {
       length.toDays(), length.toHoursPart(), length.toMinutesPart(), length.toSecondsPart()
     };

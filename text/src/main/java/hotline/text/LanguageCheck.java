@@ -33,61 +33,61 @@ public final class LanguageCheck {
   }
 
   /** Returns the keys of the texts that must not be shown, each with the reason. */
-  public static Map<String, Sentence> unfitting(Language language) {
-    Map<String, Sentence> faults = new LinkedHashMap<>();
+  public static Map<String, Sentence> invalidTexts(Language language) {
+    Map<String, Sentence> errors = new LinkedHashMap<>();
     for (String key : language.keys()) {
-      fault(language, key).ifPresent(fault -> faults.put(key, fault));
+      findError(language, key).ifPresent(findError -> errors.put(key, findError));
     }
-    return faults;
+    return errors;
   }
 
-  private static Optional<Sentence> fault(Language language, String key) {
+  private static Optional<Sentence> findError(Language language, String key) {
     String text = language.text(key);
     String english = ENGLISH.text(key);
-    Set<String> values = found(VALUE, english);
-    Set<String> codeWords = key.startsWith("phrase.kind.") ? Set.of() : found(CODE_WORD, english);
+    Set<String> values = matches(VALUE, english);
+    Set<String> codeWords = key.startsWith("phrase.kind.") ? Set.of() : matches(CODE_WORD, english);
     if (!ENGLISH.keys().contains(key)) {
-      return because("translator.unused");
+      return error("translator.unused");
     }
     if (text.isEmpty() && !english.isEmpty()) {
-      return because("translator.empty");
+      return error("translator.empty");
     }
     if (INVISIBLE.matcher(text).find()) {
-      return because("translator.invisible");
+      return error("translator.invisible");
     }
-    if (!found(VALUE, text).equals(values) || !marks(text).equals(marks(english))) {
-      return because("translator.values", english);
+    if (!matches(VALUE, text).equals(values) || !separators(text).equals(separators(english))) {
+      return error("translator.values", english);
     }
     if (!codeWords.stream().allMatch(text::contains)) {
-      return because("translator.code-words", codeWords);
+      return error("translator.code-words", codeWords);
     }
-    for (var place : Language.PLACE.matcher(text).results().toList()) {
+    for (var place : Language.PLACEHOLDER.matcher(text).results().toList()) {
       if (place.group(2) == null) {
         continue;
       }
       if (key.startsWith("script.") || !english.contains("{" + place.group(1))) {
-        return because("translator.no-number", place.group());
+        return error("translator.no-number", place.group());
       }
       if (place.group(2).split("\\|", -1).length != language.pluralForms()) {
-        return because("translator.forms", place.group(), language.pluralForms());
+        return error("translator.forms", place.group(), language.pluralForms());
       }
     }
     return Optional.empty();
   }
 
-  private static Optional<Sentence> because(String key, Object... values) {
+  private static Optional<Sentence> error(String key, Object... values) {
     return Optional.of(Sentence.of(key, values));
   }
 
-  private static Set<String> found(Pattern pattern, String text) {
-    Set<String> found = new TreeSet<>();
-    pattern.matcher(text).results().forEach(each -> found.add(each.group()));
-    return found;
+  private static Set<String> matches(Pattern pattern, String text) {
+    Set<String> matches = new TreeSet<>();
+    pattern.matcher(text).results().forEach(each -> matches.add(each.group()));
+    return matches;
   }
 
   /** Returns the list separators in a text, and any braces that are not part of a placeholder. */
-  private static String marks(String text) {
-    return Language.PLACE
+  private static String separators(String text) {
+    return Language.PLACEHOLDER
         .matcher(VALUE.matcher(text).replaceAll(""))
         .replaceAll("")
         .replaceAll("[^{|}]", "");

@@ -22,10 +22,10 @@ public record Languages(List<Language> all, List<Sentence> problems) {
   /** A regular expression for a language code, such as {@code ru} or {@code pt-BR}. */
   public static final String CODE = "[a-z]{2,3}(-[A-Za-z0-9]{2,4})?";
 
-  private static final String ENDING = ".properties";
+  private static final String EXTENSION = ".properties";
   private static final int FILES_MAX = 50;
   private static final int FILE_BYTES_MAX = 2 << 20;
-  private static final int FAULTS_NAMED_MAX = 20;
+  private static final int REPORTED_ERRORS_MAX = 20;
 
   /**
    * The languages that are shipped with the program. Their files are validated by tests, not at run
@@ -74,7 +74,7 @@ public record Languages(List<Language> all, List<Sentence> problems) {
     try {
       for (Path file : Files.exists(folder) ? files(folder) : List.<Path>of()) {
         try {
-          Language language = checked(read(file), file, found);
+          Language language = withoutInvalidTexts(read(file), file, found);
           languages.removeIf(each -> each.code().equals(language.code()));
           languages.add(language);
         } catch (BadInput | IOException bad) {
@@ -87,11 +87,11 @@ public record Languages(List<Language> all, List<Sentence> problems) {
     return new Languages(languages, found);
   }
 
-  private static Language checked(Language language, Path file, List<Sentence> problems) {
+  private static Language withoutInvalidTexts(Language language, Path file, List<Sentence> problems) {
     Path name = file.getFileName();
-    Map<String, Sentence> faults = LanguageCheck.unfitting(language);
+    Map<String, Sentence> faults = LanguageCheck.invalidTexts(language);
     faults.entrySet().stream()
-        .limit(FAULTS_NAMED_MAX)
+        .limit(REPORTED_ERRORS_MAX)
         .forEach(fault ->
             problems.add(Sentence.join(": ", List.of(name, fault.getKey(), fault.getValue()))));
     Language usable = language.without(faults.keySet());
@@ -105,7 +105,7 @@ public record Languages(List<Language> all, List<Sentence> problems) {
   private static List<Path> files(Path folder) throws IOException {
     try (Stream<Path> files = Files.list(folder)) {
       return files
-          .filter(file -> file.toString().endsWith(ENDING))
+          .filter(file -> file.toString().endsWith(EXTENSION))
           .sorted()
           .limit(FILES_MAX)
           .toList();
@@ -113,7 +113,7 @@ public record Languages(List<Language> all, List<Sentence> problems) {
   }
 
   private static String code(Path file) {
-    return file.getFileName().toString().replace(ENDING, "");
+    return file.getFileName().toString().replace(EXTENSION, "");
   }
 
   private static Language read(Path file) throws IOException {
@@ -125,7 +125,7 @@ public record Languages(List<Language> all, List<Sentence> problems) {
         || Files.size(file) > FILE_BYTES_MAX) {
       throw new BadInput("translator.file-size");
     }
-    return Language.parse(code(file), TextDecoder.strict(code(file)).all(Files.readAllBytes(file)));
+    return Language.parse(code(file), TextDecoder.strict(code(file)).decodeAll(Files.readAllBytes(file)));
   }
 
   /** Returns the language with the given code, or English if there is none. */

@@ -42,7 +42,7 @@ public final class Sentence implements CharSequence {
    * tests: a mistake in the wording must never suppress an alarm.
    */
   public static Sentence of(String key, @Nullable Object... values) {
-    assert Language.ENGLISH.fits(key, values.length) : "no text, or too few values, for " + key;
+    assert Language.ENGLISH.canFormat(key, values.length) : "no text, or too few values, for " + key;
     return new Sentence(key, Arrays.stream(values).map(Sentence::copy).toList());
   }
 
@@ -62,7 +62,7 @@ public final class Sentence implements CharSequence {
   public static Sentence word(String prefix, Object constant) {
     String name = constant instanceof Enum<?> known ? known.name() : constant.toString();
     String key = prefix + "." + name.toLowerCase(Locale.ROOT).replace('_', '-').replace(' ', '-');
-    return constant instanceof Enum<?> || Language.ENGLISH.fits(key, 0) ? of(key) : verbatim(name);
+    return constant instanceof Enum<?> || Language.ENGLISH.canFormat(key, 0) ? of(key) : verbatim(name);
   }
 
   /** Wraps text that is never translated, such as a name, a code or what a user typed. */
@@ -107,13 +107,13 @@ public final class Sentence implements CharSequence {
   }
 
   /** Returns a copy in which every occurrence of {@code part} is replaced, at any depth. */
-  public Sentence replace(Sentence part, CharSequence by) {
+  public Sentence replace(Sentence part, CharSequence replacement) {
     return equals(part)
-        ? from(by)
+        ? from(replacement)
         : new Sentence(
             key,
             values.stream()
-                .map(each -> each instanceof Sentence inner ? inner.replace(part, by) : each)
+                .map(each -> each instanceof Sentence inner ? inner.replace(part, replacement) : each)
                 .toList());
   }
 
@@ -130,7 +130,7 @@ public final class Sentence implements CharSequence {
   public String toString() {
     String text = english;
     if (text == null) {
-      text = Language.ENGLISH.plain(this);
+      text = Language.ENGLISH.format(this);
       english = text;
     }
     return text;

@@ -49,14 +49,14 @@ public final class TextDecoder {
   }
 
   /** Decodes a complete file. */
-  public String all(byte[] bytes) {
+  public String decodeAll(byte[] bytes) {
     return decode(ByteBuffer.wrap(bytes), true);
   }
 
   /**
    * Decodes the next chunk. A character that is split between chunks is returned by the next call.
    */
-  public String next(byte[] bytes, int offset, int length) {
+  public String decodeNext(byte[] bytes, int offset, int length) {
     pending =
         ByteBuffer.allocate(pending.remaining() + length)
             .put(pending)
@@ -66,7 +66,7 @@ public final class TextDecoder {
   }
 
   /** Decodes the bytes that remain after the last chunk. */
-  public String end() {
+  public String finish() {
     return decode(pending, true);
   }
 
@@ -77,7 +77,7 @@ public final class TextDecoder {
 
   private String decode(ByteBuffer bytes, boolean last) {
     if (decoder == null) {
-      decoder = charset(bytes).newDecoder();
+      decoder = detectCharset(bytes).newDecoder();
     }
     boolean utf8 = decoder.charset().equals(StandardCharsets.UTF_8);
     CharBuffer chars = CharBuffer.allocate(bytes.remaining());
@@ -87,7 +87,7 @@ public final class TextDecoder {
       chars.put(new String(new byte[] {bytes.get()}, ANSI));
       result = decoder.decode(bytes, chars, last);
     }
-    String text = lines(chars.array(), chars.position());
+    String text = normalize(chars.array(), chars.position());
     if (result.isError()) {
       throw new BadInput(utf8 ? "input.encoding" : "input.not-text", file, line, column);
     }
@@ -98,31 +98,31 @@ public final class TextDecoder {
    * Normalizes line endings and tracks the line and column. It also removes a byte order mark at
    * the start of a line, which results from concatenating files.
    */
-  private String lines(char[] chars, int count) {
-    int kept = 0;
+  private String normalize(char[] chars, int count) {
+    int length = 0;
     for (int i = 0; i < count; i++) {
       char c = chars[i];
       if (!lenient && (c == 0 || c == REPLACEMENT)) {
         throw new BadInput("input.not-text", file, line, column);
       }
       if (c == '\r' || (c == '\n' && !afterReturn)) {
-        chars[kept++] = '\n';
+        chars[length++] = '\n';
         line++;
         column = 1;
       } else if (c != '\n' && (c != BYTE_ORDER_MARK || column > 1)) {
-        chars[kept++] = c;
+        chars[length++] = c;
         column++;
       }
       afterReturn = c == '\r';
     }
-    return new String(chars, 0, kept);
+    return new String(chars, 0, length);
   }
 
   /**
    * Detects the encoding from the byte order mark, or from the zero bytes of ASCII letters in
    * UTF-16.
    */
-  private static Charset charset(ByteBuffer bytes) {
+  private static Charset detectCharset(ByteBuffer bytes) {
     int head = 0;
     for (int i = 0; i < HEAD_BYTES; i++) {
       head = (head << 8) | (i < bytes.limit() ? bytes.get(i) & 0xff : ' ');

@@ -82,8 +82,8 @@ class LanguageFilesTest {
 
   @ParameterizedTest
   @MethodSource("codes")
-  void translationFits(String code) {
-    assertThat(LanguageCheck.unfitting(Languages.BUILT_IN.get(code))).as(code).isEmpty();
+  void translationHasNoInvalidTexts(String code) {
+    assertThat(LanguageCheck.invalidTexts(Languages.BUILT_IN.get(code))).as(code).isEmpty();
   }
 
   /** A language file must contain either the coded phrases alone or every text. */

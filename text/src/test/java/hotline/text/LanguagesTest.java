@@ -28,11 +28,11 @@ class LanguagesTest {
   }
 
   @Test
-  void aFileInTheFolderIsALanguageAndEnglishFillsItsGaps() throws IOException {
+  void customLanguageFallsBackToEnglishForMissingTexts() throws IOException {
     Languages languages = with("\uFEFF" + HEAD + "format.hours = {0} {0:Stunde|Stunden}\r\n");
     Language german = languages.get("de");
     assertThat(german.name()).isEqualTo("Deutsch");
-    assertThat(german.plain(List.of(Duration.ofHours(1), Duration.ofMinutes(125))))
+    assertThat(german.format(List.of(Duration.ofHours(1), Duration.ofMinutes(125))))
         .isEqualTo("1 Stunde, 2 Stunden 5 min");
     assertThat(languages.problems()).singleElement().asString().contains("shown in English");
     assertThat(languages.get("xx")).isSameAs(Language.ENGLISH);
@@ -56,7 +56,7 @@ class LanguagesTest {
           phrase.message.STOP ; {party} sagt HALT ; code words
           phrase.part.place   ; Bei {ort}.        ; same values
           """)
-  void anUnfittingTextIsNamedAndNeverShown(String key, String text, String reason)
+  void invalidTextIsReportedAndNeverShown(String key, String text, String reason)
       throws IOException {
     Languages languages = with(HEAD + key + " = " + text);
     assertThat(languages.problems().getFirst()).contains("de.properties", key, reason);
@@ -64,25 +64,25 @@ class LanguagesTest {
   }
 
   @Test
-  void aFileThatCannotBeReadIsLeftOut() throws IOException {
-    isLeftOut(with(HEAD + "no equals sign"), "Line 4");
-    isLeftOut(with(HEAD + HEAD), "twice");
-    isLeftOut(with(""), "language.direction");
-    isLeftOut(with(HEAD.replace("n = 1", "n % 0 = 1")), "language.plural");
-    isLeftOut(with("#".repeat(3 << 20)), "2 MiB");
+  void unreadableFileIsSkipped() throws IOException {
+    assertSkipped(with(HEAD + "no equals sign"), "Line 4");
+    assertSkipped(with(HEAD + HEAD), "twice");
+    assertSkipped(with(""), "language.direction");
+    assertSkipped(with(HEAD.replace("n = 1", "n % 0 = 1")), "language.plural");
+    assertSkipped(with("#".repeat(3 << 20)), "2 MiB");
     Files.writeString(folder.resolve("de.properties"), HEAD + "# ü", StandardCharsets.ISO_8859_1);
-    isLeftOut(Languages.BUILT_IN.with(folder), "UTF-8");
+    assertSkipped(Languages.BUILT_IN.with(folder), "UTF-8");
     Files.move(folder.resolve("de.properties"), folder.resolve("en.properties"));
-    isLeftOut(Languages.BUILT_IN.with(folder), "English cannot be replaced");
+    assertSkipped(Languages.BUILT_IN.with(folder), "English cannot be replaced");
   }
 
-  private static void isLeftOut(Languages languages, String reason) {
+  private static void assertSkipped(Languages languages, String reason) {
     assertThat(languages.all()).isEqualTo(Languages.BUILT_IN.all());
     assertThat(languages.problems()).singleElement().asString().contains("is not used", reason);
   }
 
   @Test
-  void numbersChooseTheirFormsAsInCldr() {
+  void pluralFormsFollowCldr() {
     assertThat(forms("en", 0, 1, 2, 21, "1.5")).containsExactly(1, 0, 1, 1, 1);
     assertThat(forms("ru", 1, 2, 5, 11, 12, 21, 104, 112)).containsExactly(0, 1, 2, 2, 2, 0, 1, 2);
     assertThat(forms("ar", 0, 1, 2, 3, 10, 11, 99, 100, 102, 103, 111))
@@ -95,7 +95,7 @@ class LanguagesTest {
   }
 
   @Test
-  void aSentenceIsItsEnglishTextAndAValueIsNeverAPattern() {
+  void sentenceEqualsItsEnglishTextAndValuesAreNotExpanded() {
     Sentence sentence = Sentence.of("format.in", "{0} $1 %s");
     assertThat(sentence).isEqualTo(Sentence.verbatim("in {0} $1 %s"));
     assertThat(Sentence.EMPTY.then(Sentence.of("format.in", Instant.EPOCH)))

@@ -12,7 +12,7 @@ class TextDecoderTest {
   private static final String TEXT = "party = 1\n\nZoë Юг 🛩\n";
 
   @Test
-  void everyUnicodeFileGivesTheSameTextWhereverItIsCut() {
+  void decodesEveryUnicodeEncodingAtAnyChunkBoundary() {
     for (String charset : List.of("UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE")) {
       for (String end : List.of("\n", "\r\n", "\r")) {
         String mark = end.equals("\n") && !charset.contains("32") ? "" : "\ufeff";
@@ -20,9 +20,9 @@ class TextDecoderTest {
         for (int cut = 0; cut <= bytes.length; cut++) {
           TextDecoder decoder = TextDecoder.strict("a");
           assertThat(
-                  decoder.next(bytes, 0, cut)
-                      + decoder.next(bytes, cut, bytes.length - cut)
-                      + decoder.end())
+                  decoder.decodeNext(bytes, 0, cut)
+                      + decoder.decodeNext(bytes, cut, bytes.length - cut)
+                      + decoder.finish())
               .isEqualTo(TEXT);
         }
       }
@@ -30,12 +30,12 @@ class TextDecoderTest {
   }
 
   @Test
-  void ansiIsRefusedWithItsPlaceOrReadWhereThatIsHarmless() {
+  void strictDecoderRejectsAnsiAndLenientDecoderReadsIt() {
     byte[] ansi = "a\r\nZoë é".getBytes(StandardCharsets.ISO_8859_1);
-    assertThatThrownBy(() -> TextDecoder.strict("a.toml").all(ansi))
+    assertThatThrownBy(() -> TextDecoder.strict("a.toml").decodeAll(ansi))
         .hasMessageContainingAll("a.toml, line 2, column 3", "ANSI");
     TextDecoder lenient = TextDecoder.lenient("a.csv");
-    assertThat(lenient.all(ansi)).isEqualTo("a\nZoë é");
+    assertThat(lenient.decodeAll(ansi)).isEqualTo("a\nZoë é");
     assertThat(lenient.guessed()).isTrue();
   }
 
@@ -46,7 +46,7 @@ class TextDecoderTest {
             new byte[] {-1, -2, 'a', 0, 'b'},
             new byte[] {'a', 0, 0, 1},
             "a\ufffd".getBytes(StandardCharsets.UTF_8))) {
-      assertThatThrownBy(() -> TextDecoder.strict("a").all(bytes))
+      assertThatThrownBy(() -> TextDecoder.strict("a").decodeAll(bytes))
           .hasMessageContainingAll("line 1, column 2", "damaged");
     }
   }

@@ -55,13 +55,13 @@ public final class LossSearch {
   private static List<Loss> everyPair(
       List<RecordedTrack> first,
       List<RecordedTrack> second,
-      BiFunction<MeasuredTrack, MeasuredTrack, Inside> judge) {
-    List<MeasuredTrack> ones = first.stream().map(MeasuredTrack::new).toList();
-    List<MeasuredTrack> others = second.stream().map(MeasuredTrack::new).toList();
+      BiFunction<MeasuredTrack, MeasuredTrack, Inside> comparePair) {
+    List<MeasuredTrack> firstTracks = first.stream().map(MeasuredTrack::new).toList();
+    List<MeasuredTrack> secondTracks = second.stream().map(MeasuredTrack::new).toList();
     List<Loss> found = new ArrayList<>();
-    for (int i = 0; i < ones.size(); i++) {
-      for (int j = 0; j < others.size(); j++) {
-        judge.apply(ones.get(i), others.get(j)).loss(i, j).ifPresent(found::add);
+    for (int i = 0; i < firstTracks.size(); i++) {
+      for (int j = 0; j < secondTracks.size(); j++) {
+        comparePair.apply(firstTracks.get(i), secondTracks.get(j)).loss(i, j).ifPresent(found::add);
       }
     }
     return List.copyOf(found);
@@ -74,8 +74,8 @@ public final class LossSearch {
     while (i < one.size() && j < other.size()) {
       int order = Long.compare(one.timeUs(i), other.timeUs(j));
       if (order == 0) {
-        Relative still = Relative.between(one, other, one.timeUs(i), one.timeUs(i));
-        still.inside(minima).ifPresent(part -> inside.add(still, part));
+        Relative snapshot = Relative.between(one, other, one.timeUs(i), one.timeUs(i));
+        snapshot.inside(minima).ifPresent(part -> inside.add(snapshot, part));
         i++;
         j++;
       } else if (order < 0) {
@@ -91,12 +91,12 @@ public final class LossSearch {
     Inside inside = new Inside();
     long fromUs = Math.max(one.timeUs(0), other.timeUs(0));
     long endUs = Math.min(one.timeUs(one.size() - 1), other.timeUs(other.size() - 1));
-    boolean more = fromUs <= endUs;
-    while (more) {
+    boolean hasMore = fromUs <= endUs;
+    while (hasMore) {
       long untilUs = Math.min(endUs, Math.min(one.nextAfter(fromUs), other.nextAfter(fromUs)));
       Relative relative = Relative.between(one, other, fromUs, untilUs);
       relative.inside(minima).ifPresent(part -> inside.add(relative, part));
-      more = untilUs < endUs;
+      hasMore = untilUs < endUs;
       fromUs = untilUs;
     }
     return inside;
@@ -104,7 +104,7 @@ public final class LossSearch {
 
   /** Accumulates the periods in which one pair has lost separation. */
   private static final class Inside {
-    private boolean any;
+    private boolean hasLoss;
     private long fromUs;
     private long untilUs;
     private long closestUs;
@@ -112,9 +112,9 @@ public final class LossSearch {
     private double verticalFt;
 
     void add(Relative relative, Interval part) {
-      if (!any) {
+      if (!hasLoss) {
         fromUs = relative.floorUs(part.fromS());
-        any = true;
+        hasLoss = true;
       }
       untilUs = relative.ceilUs(part.untilS());
       double closest = relative.motion().nearest(part.fromS(), part.untilS());
@@ -127,7 +127,7 @@ public final class LossSearch {
     }
 
     Optional<Loss> loss(int first, int second) {
-      return any
+      return hasLoss
           ? Optional.of(
               new Loss(
                   first,

@@ -15,7 +15,7 @@ final class MeasuredTrack {
 
   private final List<TrackPoint> points;
   private final double[] ecefM;
-  private int last;
+  private int cursor;
 
   MeasuredTrack(RecordedTrack track) {
     points = track.points();
@@ -53,11 +53,11 @@ final class MeasuredTrack {
       return;
     }
     TrackPoint to = points.get(index + 1);
-    double part = (double) (timeUs - from.timeUs()) / (to.timeUs() - from.timeUs());
-    double lat = from.latNanodegrees() + part * (to.latNanodegrees() - from.latNanodegrees());
-    double lng = from.lngNanodegrees() + part * RecordedTrack.lngStep(from, to);
+    double fraction = (double) (timeUs - from.timeUs()) / (to.timeUs() - from.timeUs());
+    double lat = from.latNanodegrees() + fraction * (to.latNanodegrees() - from.latNanodegrees());
+    double lng = from.lngNanodegrees() + fraction * RecordedTrack.lngStep(from, to);
     Ellipsoid.put(lat * NANO, lng * NANO, into, 0);
-    into[3] = from.heightFt() + part * ((double) to.heightFt() - from.heightFt());
+    into[3] = from.heightFt() + fraction * ((double) to.heightFt() - from.heightFt());
   }
 
   /**
@@ -65,12 +65,12 @@ final class MeasuredTrack {
    * track.
    */
   private int seek(long timeUs) {
-    if (timeUs(last) > timeUs) {
-      last = 0;
+    if (timeUs(cursor) > timeUs) {
+      cursor = 0;
     }
-    while (last + 1 < points.size() && timeUs(last + 1) <= timeUs) {
-      last++;
+    while (cursor + 1 < points.size() && timeUs(cursor + 1) <= timeUs) {
+      cursor++;
     }
-    return last;
+    return cursor;
   }
 }

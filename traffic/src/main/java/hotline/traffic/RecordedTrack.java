@@ -60,15 +60,15 @@ public record RecordedTrack(String aircraft, String callsign, List<TrackPoint> p
    * points.
    */
   public Optional<RecordedTrack> during(long fromUs, long untilUs) {
-    List<TrackPoint> kept = new ArrayList<>();
+    List<TrackPoint> selected = new ArrayList<>();
     for (TrackPoint point : points) {
       if (point.timeUs() >= fromUs && point.timeUs() < untilUs) {
-        kept.add(point);
+        selected.add(point);
       }
     }
-    return kept.isEmpty()
+    return selected.isEmpty()
         ? Optional.empty()
-        : Optional.of(new RecordedTrack(aircraft, callsign, kept));
+        : Optional.of(new RecordedTrack(aircraft, callsign, selected));
   }
 
   /**
@@ -108,13 +108,13 @@ public record RecordedTrack(String aircraft, String callsign, List<TrackPoint> p
   }
 
   private static TrackPoint between(TrackPoint from, TrackPoint to, long timeUs) {
-    double part = (double) (timeUs - from.timeUs()) / (to.timeUs() - from.timeUs());
-    long lng = from.lngNanodegrees() + Math.round(part * lngStep(from, to));
+    double fraction = (double) (timeUs - from.timeUs()) / (to.timeUs() - from.timeUs());
+    long lng = from.lngNanodegrees() + Math.round(fraction * lngStep(from, to));
     return new TrackPoint(
         timeUs,
-        from.latNanodegrees() + Math.round(part * (to.latNanodegrees() - from.latNanodegrees())),
+        from.latNanodegrees() + Math.round(fraction * (to.latNanodegrees() - from.latNanodegrees())),
         wrap(lng),
-        (int) (from.heightFt() + Math.round(part * ((double) to.heightFt() - from.heightFt()))));
+        (int) (from.heightFt() + Math.round(fraction * ((double) to.heightFt() - from.heightFt()))));
   }
 
   /** Returns the difference in longitude between two points, by the shorter way round. */

@@ -17,8 +17,8 @@ record Relative(long fromUs, long untilUs, RelativeMotion motion) {
    * them.
    */
   static Relative between(MeasuredTrack one, MeasuredTrack other, long fromUs, long untilUs) {
-    double[] start = apart(one, other, fromUs);
-    double[] end = untilUs > fromUs ? apart(one, other, untilUs) : start;
+    double[] start = relativePosition(one, other, fromUs);
+    double[] end = untilUs > fromUs ? relativePosition(one, other, untilUs) : start;
     return new Relative(
         fromUs,
         untilUs,
@@ -34,7 +34,7 @@ record Relative(long fromUs, long untilUs, RelativeMotion motion) {
   }
 
   /** Returns the relative position: x, y and z in metres, followed by the height in feet. */
-  private static double[] apart(MeasuredTrack one, MeasuredTrack other, long timeUs) {
+  private static double[] relativePosition(MeasuredTrack one, MeasuredTrack other, long timeUs) {
     double[] a = new double[4];
     double[] b = new double[4];
     one.at(timeUs, a);
@@ -53,16 +53,16 @@ record Relative(long fromUs, long untilUs, RelativeMotion motion) {
   }
 
   /** Returns the time at the given fraction of the period, rounded down to a microsecond. */
-  long floorUs(double part) {
-    return fromUs + (long) Math.floor(part * (untilUs - fromUs));
+  long floorUs(double fraction) {
+    return fromUs + (long) Math.floor(fraction * (untilUs - fromUs));
   }
 
   /** Returns the time at the given fraction of the period, rounded up to a microsecond. */
-  long ceilUs(double part) {
-    return fromUs + (long) Math.ceil(part * (untilUs - fromUs));
+  long ceilUs(double fraction) {
+    return fromUs + (long) Math.ceil(fraction * (untilUs - fromUs));
   }
 
-  long nearestUs(double part) {
-    return fromUs + Math.round(part * (untilUs - fromUs));
+  long nearestUs(double fraction) {
+    return fromUs + Math.round(fraction * (untilUs - fromUs));
   }
 }

@@ -41,9 +41,9 @@ class DecoderFuzzTest {
       case 0 -> sbs(rest);
       case 1 -> beast(rest);
       case 2 -> modeS(rest, new ModeSReports());
-      case 3 -> keep(Asterix.decode(rest, NOW_US, 62).reports());
-      case 4 -> keep(Asterix.decode(rest, NOW_US, 21).reports());
-      case 5 -> keep(AircraftJson.decode(rest, NOW_US).reports());
+      case 3 -> feedTracks(Asterix.decode(rest, NOW_US, 62).reports());
+      case 4 -> feedTracks(Asterix.decode(rest, NOW_US, 21).reports());
+      case 5 -> feedTracks(AircraftJson.decode(rest, NOW_US).reports());
       case 6 -> capture(rest);
       default ->
           assertThat(RecordedLine.parse(new String(rest, StandardCharsets.UTF_8))).isNotNull();
@@ -53,7 +53,7 @@ class DecoderFuzzTest {
   private static void sbs(byte[] bytes) {
     for (String line : new SbsStream().add(bytes, bytes.length)) {
       if (SbsLine.parse(line) instanceof SbsLine.Message(TargetReport report)) {
-        keep(List.of(report));
+        feedTracks(List.of(report));
       }
     }
   }
@@ -67,17 +67,17 @@ class DecoderFuzzTest {
 
   private static void modeS(byte[] frame, ModeSReports reports) {
     if (ModeS.read(frame) instanceof ModeS.Read(ModeS message)) {
-      reports.report(message, NOW_US).ifPresent(report -> keep(List.of(report)));
+      reports.report(message, NOW_US).ifPresent(report -> feedTracks(List.of(report)));
     }
   }
 
   private static void capture(byte[] bytes) {
     for (Capture.Datagram datagram : Capture.read(bytes).datagrams()) {
-      keep(Asterix.decode(datagram.payload(), datagram.timeUs(), 0).reports());
+      feedTracks(Asterix.decode(datagram.payload(), datagram.timeUs(), 0).reports());
     }
   }
 
-  private static void keep(List<TargetReport> reports) {
+  private static void feedTracks(List<TargetReport> reports) {
     Tracks tracks = new Tracks();
     for (TargetReport each : reports) {
       tracks.hear("fuzz", each);

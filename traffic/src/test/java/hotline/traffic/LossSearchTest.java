@@ -21,7 +21,7 @@ class LossSearchTest {
   private static final double BOUND_MM = 1_000;
 
   @Test
-  void aCrossingBetweenTheInstantsIsSeenOnlyContinuously() {
+  void crossingBetweenSamplesIsFoundOnlyByContinuousSearch() {
     // Head-on at 0.3° a minute each, passing at 30 s: 0.3° at the equator is 33 km.
     RecordedTrack east = track(at(0, 0, 0, 30_000), at(60, 0, 300_000_000, 30_000));
     RecordedTrack west = track(at(0, 0, 300_000_000, 30_500), at(60, 0, 0, 30_500));
@@ -38,7 +38,7 @@ class LossSearchTest {
   }
 
   @Test
-  void exactlyAtTheMinimumIsSeparation() {
+  void distanceExactlyAtMinimumIsNotALoss() {
     RecordedTrack low = track(at(0, 0, 0, 30_000), at(10, 0, 1_000_000, 30_000));
     RecordedTrack high = track(at(0, 0, 0, 31_000), at(10, 0, 1_000_000, 31_000));
     RecordedTrack lower = track(at(0, 0, 0, 30_999), at(10, 0, 1_000_000, 30_999));
@@ -49,7 +49,7 @@ class LossSearchTest {
   }
 
   @Test
-  void nearInPlaceAndNearInHeightAtDifferentTimesIsNoLoss() {
+  void horizontalAndVerticalProximityAtDifferentTimesIsNotALoss() {
     // Together at the start 5,000 ft apart; level at the end 66 km apart.
     RecordedTrack one = track(at(0, 0, 0, 30_000), at(60, 0, -300_000_000, 30_000));
     RecordedTrack other = track(at(0, 0, 0, 35_000), at(60, 0, 300_000_000, 30_000));
@@ -57,7 +57,7 @@ class LossSearchTest {
   }
 
   @Test
-  void oneCommonInstantIsEnough() {
+  void lossAtSingleCommonInstantIsFound() {
     RecordedTrack until = track(at(0, 0, 0, 30_000), at(10, 0, 20_000_000, 30_000));
     RecordedTrack from = track(at(10, 0, 20_000_000, 30_000), at(20, 0, 40_000_000, 30_000));
     RecordedTrack after = track(at(11, 0, 20_000_000, 30_000), at(20, 0, 40_000_000, 30_000));
@@ -69,7 +69,7 @@ class LossSearchTest {
   }
 
   @Test
-  void indexesNameThePairAndEveryPairIsLookedAt() {
+  void everyPairIsCheckedAndIdentifiedByIndex() {
     RecordedTrack here = track(at(0, 0, 0, 30_000), at(10, 0, 1_000_000, 30_000));
     RecordedTrack far =
         track(at(0, 50_000_000_000L, 0, 30_000), at(10, 50_000_000_000L, 0, 30_000));

@@ -58,7 +58,7 @@ class ReceiversTest {
   }
 
   /** Formats each track as its ID, position, pressure altitude and speed in knots. */
-  private static List<String> seen(List<TargetReport> reports) {
+  private static List<String> describeTracks(List<TargetReport> reports) {
     return tracks(reports).stream()
         .map(each -> {
           Place place = Objects.requireNonNull(each.place(), each.id());
@@ -105,7 +105,7 @@ class ReceiversTest {
   void multilateratedAndRebroadcastAircraftAreTracks() {
     Map.of(0x90, "", 0x91, "~", 0x92, "", 0x95, "~", 0x96, "", 0x98, "")
         .forEach((first, mark) ->
-            assertThat(seen(beast("beast_mlat.bin", frame -> frame[0] = first.byteValue())))
+            assertThat(describeTracks(beast("beast_mlat.bin", frame -> frame[0] = first.byteValue())))
                 .containsExactly(
                     mark + "3c0481 48.000 7.900 35000 450",
                     mark + "3c0480 48.000 8.100 35000 450"));
@@ -124,7 +124,7 @@ class ReceiversTest {
             frame[4] |= 1;
           }
         };
-    assertThat(seen(beast("beast_mlat.bin", flag)))
+    assertThat(describeTracks(beast("beast_mlat.bin", flag)))
         .hasSize(2)
         .startsWith("~3c0481 48.000 7.900 35000 450");
   }
@@ -138,7 +138,7 @@ class ReceiversTest {
   }
 
   @Test
-  void gpsTimeIsToldFromTicks() {
+  void gpsTimestampsAreDistinguishedFromCounterTicks() {
     List<TargetReport> reports = beast("beast_gps_time.bin");
     assertThat(reports.subList(1, 12)).allMatch(each -> each.place() != null);
     assertThat(reports.get(2).timeUs() - reports.get(1).timeUs()).isEqualTo(500_000);
@@ -147,7 +147,7 @@ class ReceiversTest {
   }
 
   @Test
-  void statusFramesAreNoDamage() {
+  void statusFramesAreNotCountedAsSkippedBytes() {
     BeastStream stream = new BeastStream();
     assertThat(stream.add(HEX.parseHex("1a34" + "001a1a33".repeat(7) + "1ae30102030405060708")))
         .isEmpty();
@@ -163,7 +163,7 @@ class ReceiversTest {
     assertThat(read.reports())
         .extracting(TargetReport::callsign)
         .containsExactly("TAXI2", "TEST12AB");
-    assertThat(seen(read.reports())).endsWith("4b1f05 48.200 11.500 35000 450");
+    assertThat(describeTracks(read.reports())).endsWith("4b1f05 48.200 11.500 35000 450");
     assertThat(read.reports().getLast().trackMillidegrees()).isEqualTo(90_000);
     byte[] old = sample("cat021_ed023.bin");
     assertThat(Asterix.decode(old, 0, 21))
@@ -209,7 +209,7 @@ class ReceiversTest {
 
   @Test
   void aSimplePacketIsRead() {
-    assertThat(seen(capture("pcapng_simple_packet.pcapng")))
+    assertThat(describeTracks(capture("pcapng_simple_packet.pcapng")))
         .containsExactly("feed/77 52.000 7.800 35000 450");
   }
 
@@ -220,7 +220,7 @@ class ReceiversTest {
   }
 
   @Test
-  void whatNoSensorSeesIsCountedAndNoSighting() {
+  void coastedAndFlightPlanTracksAreRejected() {
     assertThat(systemTrack("004d", "01010180"))
         .isEqualTo(new Asterix(List.of(), Map.of(Asterix.Reject.COASTED, 1L)));
     assertThat(systemTrack("004d", "0101010102"))
@@ -231,7 +231,7 @@ class ReceiversTest {
   }
 
   @Test
-  void anEndedTrackLeavesNoGhostBesideItsSuccessor() {
+  void endedTrackIsLostWhileItsSuccessorIsLive() {
     Asterix end = systemTrack("004d", "0140");
     assertThat(end.rejects()).isEqualTo(Map.of(Asterix.Reject.ENDED, 1L));
     List<TargetReport> reports =
@@ -253,10 +253,10 @@ class ReceiversTest {
 
   @Test
   void theDialectsOfBaseStationAreRead() {
-    assertThat(seen(sbs("sbs_mlat_server.txt"))).containsExactly("3c0501 50.000 7.906 35000 450");
-    assertThat(seen(sbs("sbs_extended_mlat.txt")))
+    assertThat(describeTracks(sbs("sbs_mlat_server.txt"))).containsExactly("3c0501 50.000 7.906 35000 450");
+    assertThat(describeTracks(sbs("sbs_extended_mlat.txt")))
         .containsExactly("a7f000 36.835 -120.488 28211 497", "a7f001 36.835 -120.488 28211 497");
-    assertThat(seen(sbs("sbs_gnss_height.txt"))).containsExactly("3c0510 51.000 7.907 null 0");
+    assertThat(describeTracks(sbs("sbs_gnss_height.txt"))).containsExactly("3c0510 51.000 7.907 null 0");
     assertThat(sbs("sbs_gnss_height.txt"))
         .extracting(TargetReport::geometricFt)
         .containsExactly(35_200, 35_200, 35_200);
@@ -277,20 +277,20 @@ class ReceiversTest {
   }
 
   @Test
-  void anAddressThatIsNotIcaosIsAnAircraft() {
-    assertThat(seen(AircraftJson.decode(sample("json_tisb.json"), NOW_US).reports()))
+  void nonIcaoAddressIsTracked() {
+    assertThat(describeTracks(AircraftJson.decode(sample("json_tisb.json"), NOW_US).reports()))
         .containsExactly("~2c0551 35.570 -106.130 7500 140");
   }
 
   @Test
-  void aValueThatCannotBeIsLeftOutAndHidesNoAircraft() {
+  void impossibleValueIsDroppedWithoutHidingAircraft() {
     String json =
         Samples.lines("feeds/json_tisb.json")
             .getFirst()
             .replace("7500", "1e9, \"baro_rate\": -32640");
     List<TargetReport> reports =
         AircraftJson.decode(json.getBytes(StandardCharsets.UTF_8), NOW_US).reports();
-    assertThat(seen(reports)).containsExactly("~2c0551 35.570 -106.130 null 140");
+    assertThat(describeTracks(reports)).containsExactly("~2c0551 35.570 -106.130 null 140");
     assertThat(tracks(reports).getFirst().climbFpm()).isNull();
   }
 
@@ -304,7 +304,7 @@ class ReceiversTest {
   }
 
   @Test
-  void everySpellingOfNotKnownAndOfOnTheGround() {
+  void allSpellingsOfUnknownAndOnGroundAreParsed() {
     for (String unknown : List.of("NA", "NULL", "None", "nan", "-", "", "#N/A")) {
       Replay replay = replay("replay_NA_rate.csv", "NA", unknown);
       assertThat(List.of(replay.flights(), replay.losses().size(), replay.alerts().size()))

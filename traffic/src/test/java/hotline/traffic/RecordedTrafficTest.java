@@ -18,7 +18,7 @@ class RecordedTrafficTest {
   private static final long SECOND_US = 1_000_000;
 
   @Test
-  void aRowBecomesIntegersExactly() {
+  void rowIsParsedToExactIntegers() {
     RecordedTraffic read =
         RecordedTraffic.read(HEADING + "1533099600,4067f2,TOM2XE,46.679232,-10.202179001,38000\n");
     assertThat(read.rejects()).isEmpty();
@@ -43,7 +43,7 @@ class RecordedTrafficTest {
   }
 
   @Test
-  void eachKindOfBadRowIsCountedAndLeftOut() {
+  void invalidRowsAreCountedByReasonAndSkipped() {
     RecordedTraffic read =
         RecordedTraffic.read(
             HEADING
@@ -83,7 +83,7 @@ class RecordedTrafficTest {
   }
 
   @Test
-  void aGapOfMoreThanAMinuteSplitsAndAnotherCallsignDoesNot() {
+  void longGapSplitsTrackButCallsignChangeDoesNot() {
     RecordedTraffic read =
         RecordedTraffic.read(
             HEADING
@@ -98,7 +98,7 @@ class RecordedTrafficTest {
   }
 
   @Test
-  void tracksComeByAircraftThenByTimeWhateverTheOrderOfTheRows() {
+  void tracksAreSortedByAircraftThenTime() {
     RecordedTraffic read =
         RecordedTraffic.read(
             HEADING
@@ -109,7 +109,7 @@ class RecordedTrafficTest {
   }
 
   @Test
-  void noTextThrows() {
+  void parserNeverThrowsOnCorruptedText() {
     String seedText = HEADING + "10,4067f2,A,46.5,7.5,38000\n20,4067f2,A,46.6,7.4,38025\n";
     Chance.seeds()
         .forEach(seed -> {
@@ -126,7 +126,7 @@ class RecordedTrafficTest {
   }
 
   @Test
-  void interpolationIsEvenAndGoesTheShortWayRound() {
+  void interpolationIsLinearAndCrossesAntimeridian() {
     RecordedTrack track =
         new RecordedTrack(
             "aaaaaa",
@@ -145,7 +145,7 @@ class RecordedTrafficTest {
   }
 
   @Test
-  void aTrackIsCutHalfOpenAndMovedWhole() {
+  void duringIsHalfOpenAndMovedShiftsAllPoints() {
     RecordedTrack track =
         new RecordedTrack(
             "aaaaaa", "A", List.of(new TrackPoint(0, 0, 0, 100), new TrackPoint(10, 0, 10, 200)));

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An aircraft is leaving if it is inside, but would exceed the tolerance, in space or in time,
  * within {@link #AHEAD_S} seconds on its present course. This is reported once the prediction has
- * persisted for {@link #CONFIRM_US}, or immediately if at most {@link #AT_ONCE_S} seconds remain.
- * It continues to be reported for {@link #HELD_US} after the last such prediction.
+ * persisted for {@link #CONFIRM_US}, or immediately if at most {@link #IMMEDIATE_S} seconds remain.
+ * It continues to be reported for {@link #HOLD_US} after the last such prediction.
  *
  * <p>This class is not thread-safe.
  */
@@ -26,10 +26,10 @@ public final class Conformance {
    */
   public static final int AHEAD_S = 60;
 
-  private static final int AT_ONCE_S = 10;
+  private static final int IMMEDIATE_S = 10;
   private static final int STEP_S = 5;
   private static final long CONFIRM_US = 3_000_000;
-  private static final long HELD_US = 5_000_000;
+  private static final long HOLD_US = 5_000_000;
   private static final long NEVER = Long.MIN_VALUE / 2;
 
   private @Nullable Boolean outside;
@@ -81,7 +81,7 @@ public final class Conformance {
       Sighting sighting, List<Volume> volumes, Tolerance tolerance, long datumMarginFeet) {
     return switch (Fit.of(sighting, volumes, tolerance, datumMarginFeet)) {
       case Fit.NoHeight _ -> {
-        forgetLeaving();
+        resetLeaving();
         yield new Verdict.NoHeight(isOutside() ? outsideSinceUs : null);
       }
       case Fit.Outside fit -> {
@@ -90,7 +90,7 @@ public final class Conformance {
           outsideSinceUs = sighting.timeUs();
         }
         if (isOutside()) {
-          forgetLeaving();
+          resetLeaving();
           yield new Verdict.Outside(fit, outsideSinceUs);
         }
         yield inside(fit, sighting, volumes, tolerance, datumMarginFeet);
@@ -106,7 +106,7 @@ public final class Conformance {
     return Boolean.TRUE.equals(outside);
   }
 
-  private void forgetLeaving() {
+  private void resetLeaving() {
     leavingSinceUs = NEVER;
     leavingLastUs = NEVER;
     leavingConfirmed = false;
@@ -117,12 +117,12 @@ public final class Conformance {
     int inS = leavesInS(now, volumes, tolerance, datumMarginFeet);
     long nowUs = now.timeUs();
     if (inS > 0) {
-      leavingSinceUs = nowUs - leavingLastUs > HELD_US ? nowUs : leavingSinceUs;
+      leavingSinceUs = nowUs - leavingLastUs > HOLD_US ? nowUs : leavingSinceUs;
       leavingLastUs = nowUs;
       leavesInS = inS;
-      leavingConfirmed |= inS <= AT_ONCE_S || nowUs - leavingSinceUs >= CONFIRM_US;
-    } else if (nowUs - leavingLastUs > HELD_US) {
-      forgetLeaving();
+      leavingConfirmed |= inS <= IMMEDIATE_S || nowUs - leavingSinceUs >= CONFIRM_US;
+    } else if (nowUs - leavingLastUs > HOLD_US) {
+      resetLeaving();
     }
     return leavingConfirmed ? new Verdict.Leaving(fit, leavesInS) : new Verdict.Inside(fit);
   }
@@ -138,10 +138,10 @@ public final class Conformance {
       return 0;
     }
     for (int seconds = STEP_S; seconds <= AHEAD_S; seconds += STEP_S) {
-      if (isBeyond(now.moved(seconds), volumes, tolerance, datumMarginFeet)) {
+      if (isBeyond(now.extrapolated(seconds), volumes, tolerance, datumMarginFeet)) {
         int first = seconds;
         while (first > seconds - STEP_S + 1
-            && isBeyond(now.moved(first - 1), volumes, tolerance, datumMarginFeet)) {
+            && isBeyond(now.extrapolated(first - 1), volumes, tolerance, datumMarginFeet)) {
           first--;
         }
         return first;
@@ -151,8 +151,8 @@ public final class Conformance {
   }
 
   private static boolean isBeyond(
-      Sighting there, List<Volume> volumes, Tolerance tolerance, long datumMarginFeet) {
-    return Fit.of(there, volumes, tolerance, datumMarginFeet) instanceof Fit.Outside fit
+      Sighting predicted, List<Volume> volumes, Tolerance tolerance, long datumMarginFeet) {
+    return Fit.of(predicted, volumes, tolerance, datumMarginFeet) instanceof Fit.Outside fit
         && fit.beyond();
   }
 }

@@ -57,16 +57,16 @@ public sealed interface Fit {
       throw new IllegalArgumentException("volumes must not be empty");
     }
     boolean mayBeInside = false;
-    double least = Double.POSITIVE_INFINITY;
+    double minRatio = Double.POSITIVE_INFINITY;
     Outside nearest = new Outside(0, null, 0, false, true);
     for (Volume volume : volumes) {
       long timeUs = outsideUs(volume.times(), sighting.timeUs());
-      if (tolerance.times(0, 0, Math.abs(timeUs)) >= least) {
+      if (tolerance.ratio(0, 0, Math.abs(timeUs)) >= minRatio) {
         continue;
       }
       Vertical vertical = Vertical.of(volume.heights(), sighting, datumMarginFeet);
       long feet = vertical.feet == null ? 0 : vertical.feet;
-      if (tolerance.times(0, feet, Math.abs(timeUs)) >= least) {
+      if (tolerance.ratio(0, feet, Math.abs(timeUs)) >= minRatio) {
         continue;
       }
       long mm = volume.footprint().distanceMm(sighting.position());
@@ -77,10 +77,10 @@ public sealed interface Fit {
         mayBeInside = true;
         continue;
       }
-      double times = tolerance.times(mm, feet, Math.abs(timeUs));
-      if (times < least) {
-        least = times;
-        nearest = new Outside(mm, vertical.feet, timeUs, vertical.datumsDiffer, times > 1);
+      double ratio = tolerance.ratio(mm, feet, Math.abs(timeUs));
+      if (ratio < minRatio) {
+        minRatio = ratio;
+        nearest = new Outside(mm, vertical.feet, timeUs, vertical.datumsDiffer, ratio > 1);
       }
     }
     return mayBeInside ? new NoHeight() : nearest;

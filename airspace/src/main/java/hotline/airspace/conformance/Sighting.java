@@ -25,11 +25,11 @@ public record Sighting(
 
   /** Treats a height outside its datum's range as unknown. */
   public Sighting {
-    pressureFt = known(Datum.STANDARD_PRESSURE, pressureFt);
-    geometricMm = known(Datum.W84, geometricMm);
+    pressureFt = nullIfOutOfRange(Datum.STANDARD_PRESSURE, pressureFt);
+    geometricMm = nullIfOutOfRange(Datum.W84, geometricMm);
   }
 
-  private static @Nullable Long known(Datum datum, @Nullable Long height) {
+  private static @Nullable Long nullIfOutOfRange(Datum datum, @Nullable Long height) {
     return height == null || height < datum.least() || height > datum.most() ? null : height;
   }
 
@@ -58,7 +58,7 @@ public record Sighting(
   }
 
   /** Returns this sighting extrapolated by the given time, along a geodesic at constant rates. */
-  Sighting moved(long seconds) {
+  Sighting extrapolated(long seconds) {
     if (motion == null) {
       return this;
     }

@@ -31,7 +31,7 @@ public record Tolerance(long horizontalMm, long verticalFeet, long timeUs) {
    * Returns the largest of the three deviations as a multiple of its tolerance. A value above 1
    * exceeds the tolerance.
    */
-  double times(long mm, long feet, long us) {
+  double ratio(long mm, long feet, long us) {
     return Math.max(
         (double) mm / horizontalMm, Math.max((double) feet / verticalFeet, (double) us / timeUs));
   }

@@ -41,7 +41,7 @@ public record InputReader(
   private static final Pattern CIRCLE =
       Pattern.compile(
           "(?:CIRCLE OF |WITHIN |RADIUS )?(.+?) (?:RADIUS (?:OF|AROUND|CENTE?RED (?:ON|AT))|AROUND|ROUND|ВОКРУГ|حول) (.+)");
-  private static final Pattern LASTING = Pattern.compile("(?:FOR|НА|لمدة) (.+)");
+  private static final Pattern FOR_DURATION = Pattern.compile("(?:FOR|НА|لمدة) (.+)");
 
   /** Returns a reader without named points or a datum margin. */
   public static InputReader at(long nowUs) {
@@ -55,11 +55,11 @@ public record InputReader(
       return TypedBearing.looksLike(plain)
           ? TypedBearing.position(plain, points)
           : TypedPosition.position(plain);
-    } catch (BadInput noCoordinates) {
+    } catch (BadInput invalidCoordinates) {
       // Names come second: a point whose title looks like coordinates must not replace them.
       boolean isName = !plain.isEmpty() && plain.chars().noneMatch(Character::isDigit);
       return TypedBearing.named(plain, points)
-          .orElseThrow(() -> isName ? TypedBearing.unknown(points) : noCoordinates);
+          .orElseThrow(() -> isName ? TypedBearing.unknown(points) : invalidCoordinates);
     }
   }
 
@@ -85,16 +85,16 @@ public record InputReader(
 
   /** Parses a circle or an outline. An outline may repeat its first corner at the end. */
   public Footprint footprint(List<String> lines, @Nullable String radius) {
-    String apart = Objects.requireNonNullElse(radius, "");
+    String radiusText = Objects.requireNonNullElse(radius, "");
     Optional<Circle> circle = lines.size() == 1 ? circle(lines.getFirst()) : Optional.empty();
     if (circle.isPresent()) {
-      if (!apart.isBlank() && TypedDistance.mm(apart) != circle.get().radiusMm()) {
+      if (!radiusText.isBlank() && TypedDistance.mm(radiusText) != circle.get().radiusMm()) {
         throw new BadInput("input.impossible.radius-twice");
       }
       return circle.get();
     }
-    if (lines.size() == 1 && !apart.isBlank()) {
-      return circle(lines.getFirst(), apart);
+    if (lines.size() == 1 && !radiusText.isBlank()) {
+      return circle(lines.getFirst(), radiusText);
     }
     List<Position> corners = new ArrayList<>();
     for (String line : lines) {
@@ -106,7 +106,7 @@ public record InputReader(
     if (corners.size() > 1 && corners.getFirst().equals(corners.getLast())) {
       corners.removeLast();
     }
-    if (!apart.isBlank() || corners.size() < 3 || corners.size() > Outline.VERTICES_MAX) {
+    if (!radiusText.isBlank() || corners.size() < 3 || corners.size() > Outline.VERTICES_MAX) {
       throw new BadInput("input.impossible.footprint", Outline.VERTICES_MAX);
     }
     if (Outline.check(corners).isPresent()) {
@@ -154,9 +154,9 @@ public record InputReader(
    */
   public long endUs(String text, long startUs) {
     String plain = Spelling.value(text);
-    Matcher lasting = LASTING.matcher(plain);
-    return lasting.matches()
-        ? TypedTime.inRange(startUs + TypedDuration.us(lasting.group(1)))
+    Matcher duration = FOR_DURATION.matcher(plain);
+    return duration.matches()
+        ? TypedTime.inRange(startUs + TypedDuration.us(duration.group(1)))
         : TypedTime.us(plain, plain.startsWith("+") ? startUs : nowUs, startUs - HOUR_US);
   }
 

@@ -37,13 +37,13 @@ public record Kept<T>(T value, String typed) {
     }
     return typed
         .codePoints()
-        .filter(Kept::isUnseen)
+        .filter(Kept::isInvisible)
         .mapToObj(c -> "Type only characters that can be seen; U+%04X is not one.".formatted(c))
         .findFirst();
   }
 
   /** Returns whether the character is unprintable. This includes all bidirectional controls. */
-  private static boolean isUnseen(int c) {
+  private static boolean isInvisible(int c) {
     return switch (Character.getType(c)) {
       case Character.CONTROL,
           Character.FORMAT,

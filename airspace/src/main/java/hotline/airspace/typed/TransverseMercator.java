@@ -15,8 +15,8 @@ final class TransverseMercator {
   private static final double N = FLATTENING / (2 - FLATTENING);
   private static final double ECCENTRICITY = StrictMath.sqrt(FLATTENING * (2 - FLATTENING));
   private static final double SCALE = 0.9996;
-  private static final double EAST_M = 500_000;
-  private static final int ROUNDS_MAX = 8;
+  private static final double FALSE_EASTING_M = 500_000;
+  private static final int ITERATIONS_MAX = 8;
 
   private static final double[][] ALPHA = {
     {1 / 2.0, -2 / 3.0, 5 / 16.0, 41 / 180.0, -127 / 288.0, 7891 / 37800.0},
@@ -74,7 +74,7 @@ final class TransverseMercator {
       x += FORWARD[j] * StrictMath.cos(k * xi) * StrictMath.sinh(k * eta);
       y += FORWARD[j] * StrictMath.sin(k * xi) * StrictMath.cosh(k * eta);
     }
-    return new double[] {EAST_M + SCALE * RADIUS_M * x, SCALE * RADIUS_M * y};
+    return new double[] {FALSE_EASTING_M + SCALE * RADIUS_M * x, SCALE * RADIUS_M * y};
   }
 
   /**
@@ -82,7 +82,7 @@ final class TransverseMercator {
    * northing may be negative.
    */
   static double[] inverse(double eastM, double northM) {
-    double x = (eastM - EAST_M) / (SCALE * RADIUS_M);
+    double x = (eastM - FALSE_EASTING_M) / (SCALE * RADIUS_M);
     double y = northM / (SCALE * RADIUS_M);
     double eta = x;
     double xi = y;
@@ -115,15 +115,15 @@ final class TransverseMercator {
    * suffice.
    */
   private static double geographic(double conformal) {
-    double least = 1 - ECCENTRICITY * ECCENTRICITY;
-    double tau = conformal / least;
-    for (int i = 0; i < ROUNDS_MAX; i++) {
-      double now = conformal(tau);
+    double oneMinusE2 = 1 - ECCENTRICITY * ECCENTRICITY;
+    double tau = conformal / oneMinusE2;
+    for (int i = 0; i < ITERATIONS_MAX; i++) {
+      double estimate = conformal(tau);
       double step =
-          (conformal - now)
-              / StrictMath.hypot(1, now)
-              * (1 + least * tau * tau)
-              / (least * StrictMath.hypot(1, tau));
+          (conformal - estimate)
+              / StrictMath.hypot(1, estimate)
+              * (1 + oneMinusE2 * tau * tau)
+              / (oneMinusE2 * StrictMath.hypot(1, tau));
       tau += step;
       if (Math.abs(step) < 1e-15 * Math.max(1, Math.abs(tau))) {
         break;

@@ -24,8 +24,8 @@ public sealed interface Typed<T> {
   static <T> Typed<T> of(Supplier<T> reader) {
     try {
       return new Value<>(reader.get());
-    } catch (BadInput wrong) {
-      return new Wrong<>(wrong.sentence().toString());
+    } catch (BadInput e) {
+      return new Wrong<>(e.sentence().toString());
     }
   }
 
@@ -47,7 +47,7 @@ public sealed interface Typed<T> {
 
   /** Normalises case, spaces, digits and punctuation, so that one pattern matches all variants. */
   static String plain(String text) {
-    String cut = text.length() > LENGTH_MAX ? text.substring(0, LENGTH_MAX + 1) : text;
-    return Spelling.plain(cut);
+    String truncated = text.length() > LENGTH_MAX ? text.substring(0, LENGTH_MAX + 1) : text;
+    return Spelling.plain(truncated);
   }
 }

@@ -30,7 +30,7 @@ public final class TypedBearing {
           Pattern.compile(DISTANCE + BETWEEN + "(?:AT |ON )?" + BEARING + FROM));
   private static final Pattern LIKE = Pattern.compile(" (?:FROM|OF) ");
   private static final Pattern ACCENTS = Pattern.compile("\\p{M}");
-  private static final int CIRCLE = 360;
+  private static final int FULL_TURN_DEGREES = 360;
   private static final long DISTANCE_MAX_MM = 1_852_000_000L;
 
   private TypedBearing() {}
@@ -62,12 +62,12 @@ public final class TypedBearing {
     }
     int degrees = Integer.parseInt(form.group("degrees"));
     long mm = TypedDistance.mm(form.group("distance"));
-    if (degrees > CIRCLE || mm > DISTANCE_MAX_MM) {
+    if (degrees > FULL_TURN_DEGREES || mm > DISTANCE_MAX_MM) {
       throw new BadInput("input.bearing");
     }
     return named(form.group("name"), points)
         .orElseThrow(() -> unknown(points))
-        .toward(degrees % CIRCLE * 1_000L, mm);
+        .toward(degrees % FULL_TURN_DEGREES * 1_000L, mm);
   }
 
   /** Returns the point with the given name, ignoring case and accents. */

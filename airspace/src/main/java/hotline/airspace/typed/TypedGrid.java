@@ -27,8 +27,8 @@ public final class TypedGrid {
   private static final String ROWS = "ABCDEFGHJKLMNPQRSTUV";
   private static final String[] COLUMNS = {"STUVWXYZ", "ABCDEFGH", "JKLMNPQR"};
   private static final int SQUARE_M = 100_000;
-  private static final int ROUND_M = 2_000_000;
-  private static final int SOUTH_M = 10_000_000;
+  private static final int ROW_CYCLE_M = 2_000_000;
+  private static final int FALSE_NORTHING_M = 10_000_000;
   private static final int DIGITS_MIN = 3;
   private static final int DIGITS_MAX = 5;
   private static final int EVEN_ROWS_FROM = 5;
@@ -58,8 +58,8 @@ public final class TypedGrid {
     if (!form.matches()) {
       throw new BadInput("input.grid");
     }
-    Optional<int[]> inside = digits(form.group(5).strip());
-    if (inside.isEmpty()) {
+    Optional<int[]> offsets = digits(form.group(5).strip());
+    if (offsets.isEmpty()) {
       throw new BadInput("input.grid");
     }
     int zone = Integer.parseInt(form.group(1));
@@ -72,9 +72,9 @@ public final class TypedGrid {
       throw new BadInput("input.grid-square", zone + "" + band);
     }
     int row = ROWS.indexOf(form.group(4).charAt(0)) - (zone % 2 == 0 ? EVEN_ROWS_FROM : 0);
-    long east = (column + 1L) * SQUARE_M + inside.get()[0];
-    long north = Math.floorMod(row, ROWS.length()) * (long) SQUARE_M + inside.get()[1];
-    return place(zone, band, east, north, inside.get()[2]);
+    long east = (column + 1L) * SQUARE_M + offsets.get()[0];
+    long north = Math.floorMod(row, ROWS.length()) * (long) SQUARE_M + offsets.get()[1];
+    return squareCentre(zone, band, east, north, offsets.get()[2]);
   }
 
   /**
@@ -84,15 +84,15 @@ public final class TypedGrid {
   private static Position utm(Matcher utm) {
     char letter = utm.group(2).charAt(0);
     List<Position> readings = new ArrayList<>();
-    for (int falseNorth : new int[] {0, SOUTH_M}) {
-      double[] at =
+    for (int falseNorth : new int[] {0, FALSE_NORTHING_M}) {
+      double[] coordinates =
           TransverseMercator.inverse(
               Double.parseDouble(utm.group(3)), Double.parseDouble(utm.group(4)) - falseNorth);
-      double inBand = at[0] - Zones.south(letter);
+      double inBand = coordinates[0] - Zones.south(letter);
       if (letter == (falseNorth == 0 ? 'N' : 'S')
           || (inBand >= 0 && inBand <= Zones.height(letter))) {
         readings.add(
-            Position.ofDegrees(at[0], Zones.middle(Integer.parseInt(utm.group(1))) + at[1]));
+            Position.ofDegrees(coordinates[0], Zones.middle(Integer.parseInt(utm.group(1))) + coordinates[1]));
       }
     }
     if (readings.size() > 1) {
@@ -131,20 +131,20 @@ public final class TypedGrid {
    * Returns the centre of a grid square. Row letters repeat every 2,000 km, so the latitude band
    * selects the repetition.
    */
-  private static Position place(int zone, char band, long east, long north, int size) {
+  private static Position squareCentre(int zone, char band, long east, long north, int size) {
     boolean south = band < 'N';
     double low = Zones.south(band);
-    double more = size / METRES_PER_DEGREE;
-    for (long from = north; from < SOUTH_M; from += ROUND_M) {
-      double middle = from + size / 2.0 - (south ? SOUTH_M : 0);
-      double[] at = TransverseMercator.inverse(east + size / 2.0, middle);
-      double lat = at[0];
+    double latMargin = size / METRES_PER_DEGREE;
+    for (long from = north; from < FALSE_NORTHING_M; from += ROW_CYCLE_M) {
+      double middle = from + size / 2.0 - (south ? FALSE_NORTHING_M : 0);
+      double[] coordinates = TransverseMercator.inverse(east + size / 2.0, middle);
+      double lat = coordinates[0];
       // The middle of a square that reaches into the band may lie outside of it.
-      if (lat >= low - more && lat < low + Zones.height(band) + more) {
-        double lng = Zones.middle(zone) + at[1];
-        double wider = more / StrictMath.cos(StrictMath.toRadians(lat));
+      if (lat >= low - latMargin && lat < low + Zones.height(band) + latMargin) {
+        double lng = Zones.middle(zone) + coordinates[1];
+        double lngMargin = latMargin / StrictMath.cos(StrictMath.toRadians(lat));
         double west = Zones.west(zone, band);
-        if (lng < west - wider || lng > west + Zones.width(zone, band) + wider) {
+        if (lng < west - lngMargin || lng > west + Zones.width(zone, band) + lngMargin) {
           throw new BadInput("input.grid-square", zone + "" + band);
         }
         return new Position(Math.round(lat * NANO), wrapped(Math.round(lng * NANO)));
@@ -170,10 +170,10 @@ public final class TypedGrid {
     char band = BANDS.charAt(Math.min(BANDS.length() - 1, (int) Math.floor((lat + 80) / 8)));
     int zone = Zones.of(lng, band);
     double turn = lng - Zones.middle(zone);
-    double[] at =
+    double[] coordinates =
         TransverseMercator.forward(lat, turn > 180 ? turn - 360 : turn < -180 ? turn + 360 : turn);
-    long east = (long) Math.floor(at[0]);
-    long north = (long) Math.floor(at[1] + (lat < 0 ? SOUTH_M : 0));
+    long east = (long) Math.floor(coordinates[0]);
+    long north = (long) Math.floor(coordinates[1] + (lat < 0 ? FALSE_NORTHING_M : 0));
     int row = (int) (north / SQUARE_M + (zone % 2 == 0 ? EVEN_ROWS_FROM : 0)) % ROWS.length();
     return Optional.of(
         "%02d%c %c%c %05d %05d"

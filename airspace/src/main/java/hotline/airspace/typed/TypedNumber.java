@@ -15,7 +15,7 @@ public final class TypedNumber {
   static final String FORM = "[-+]? ?[.,]?\\d(?:[\\d.,' ]*\\d)?";
 
   private static final Pattern SIGN = Pattern.compile("^[-+] ?");
-  private static final Pattern BOTH = Pattern.compile("[1-9]\\d{0,2}[.,]\\d{3}|0\\d{0,2},\\d{3}");
+  private static final Pattern AMBIGUOUS = Pattern.compile("[1-9]\\d{0,2}[.,]\\d{3}|0\\d{0,2},\\d{3}");
   private static final Pattern SIMPLE = Pattern.compile("\\d{1,9}|\\d{0,9}[.,]\\d{1,20}");
   private static final Pattern GROUPED =
       Pattern.compile("[1-9]\\d{0,2}([.,' ])\\d{3}(?:\\1\\d{3})?(?:(?!\\1)[.,]\\d{1,20})?");
@@ -27,10 +27,10 @@ public final class TypedNumber {
     String plain = Spelling.value(text);
     String sign = plain.startsWith("-") ? "-" : "";
     String digits = SIGN.matcher(plain).replaceFirst("");
-    if (BOTH.matcher(digits).matches()) {
-      BigDecimal small = new BigDecimal(sign + digits.replace(',', '.'));
+    if (AMBIGUOUS.matcher(digits).matches()) {
+      BigDecimal asDecimal = new BigDecimal(sign + digits.replace(',', '.'));
       throw new BadInput(
-          "input.number-ambiguous", plain, write(small.movePointRight(3)), write(small));
+          "input.number-ambiguous", plain, write(asDecimal.movePointRight(3)), write(asDecimal));
     }
     Matcher grouped = GROUPED.matcher(digits);
     if (grouped.matches()) {
@@ -47,11 +47,11 @@ public final class TypedNumber {
    */
   public static BigDecimal readAtLeast(String text, BigDecimal least) {
     String plain = Spelling.value(text);
-    if (!BOTH.matcher(plain).matches()) {
+    if (!AMBIGUOUS.matcher(plain).matches()) {
       return read(plain);
     }
-    BigDecimal small = new BigDecimal(plain.replace(',', '.'));
-    return plain.startsWith("0") || small.compareTo(least) >= 0 ? small : small.movePointRight(3);
+    BigDecimal asDecimal = new BigDecimal(plain.replace(',', '.'));
+    return plain.startsWith("0") || asDecimal.compareTo(least) >= 0 ? asDecimal : asDecimal.movePointRight(3);
   }
 
   /** Reads a whole number, or throws {@link BadInput}. */
@@ -69,6 +69,6 @@ public final class TypedNumber {
    */
   public static String write(BigDecimal number) {
     String text = number.stripTrailingZeros().toPlainString();
-    return BOTH.matcher(text.replace("-", "")).matches() ? text + "0" : text;
+    return AMBIGUOUS.matcher(text.replace("-", "")).matches() ? text + "0" : text;
   }
 }

@@ -192,7 +192,7 @@ public final class TypedPosition {
         (west ? -1 : 1) * nanodegrees(lng, Position.LNG_MAX_NANODEGREES));
   }
 
-  private static long nanodegrees(Matcher angle, long most) {
+  private static long nanodegrees(Matcher angle, long max) {
     String degrees = angle.group(1);
     String minutes = angle.group(2);
     String seconds = angle.group(3);
@@ -207,13 +207,13 @@ public final class TypedPosition {
             .movePointRight(9)
             .divide(SIXTY.multiply(SIXTY), 0, RoundingMode.HALF_EVEN)
             .longValueExact();
-    if (fractionInside || sixty(minutes) || sixty(seconds) || total > most) {
+    if (fractionInside || isSixtyOrMore(minutes) || isSixtyOrMore(seconds) || total > max) {
       throw new BadInput("input.position-range");
     }
     return total;
   }
 
-  private static boolean sixty(@Nullable String part) {
+  private static boolean isSixtyOrMore(@Nullable String part) {
     return part != null && number(part).compareTo(SIXTY) >= 0;
   }
 

@@ -61,10 +61,10 @@ public final class TypedTime {
       return nowUs;
     }
     if (ahead.matches()) {
-      return inRange(nowUs + distanceUs(ahead));
+      return inRange(nowUs + relativeUs(ahead));
     }
     if (back.matches()) {
-      return inRange(nowUs - distanceUs(back));
+      return inRange(nowUs - relativeUs(back));
     }
     plain = GROUP.matcher(plain).replaceFirst("$1 $3 20$4 $2");
     plain = DIGITS.matcher(plain).replaceFirst("20$1$2 $3");
@@ -74,7 +74,7 @@ public final class TypedTime {
           date.isPresent()
               ? date.get().day().toEpochDay() * DAY_US + clockUs(date.get().rest(), true)
               : earliestUs + Math.floorMod(clockUs(plain, false) - earliestUs, DAY_US));
-    } catch (DateTimeException noSuchTime) {
+    } catch (DateTimeException e) {
       throw new BadInput("input.time");
     }
   }
@@ -90,7 +90,7 @@ public final class TypedTime {
       return plain.matches(".*[-+].*") || us % SECOND_US != 0
           ? OptionalInt.empty()
           : OptionalInt.of((int) (us / SECOND_US));
-    } catch (BadInput | DateTimeException noClockTime) {
+    } catch (BadInput | DateTimeException e) {
       return OptionalInt.empty();
     }
   }
@@ -99,7 +99,7 @@ public final class TypedTime {
    * Parses a relative time. A bare number after a sign means minutes; +0100 is rejected, because it
    * could be a zone or an hour.
    */
-  private static long distanceUs(Matcher relative) {
+  private static long relativeUs(Matcher relative) {
     String signed = relative.group(1);
     return signed == null
         ? TypedDuration.us(relative.group(2))
@@ -145,8 +145,8 @@ public final class TypedTime {
     // 10:00-11:00 may be a span, and 10:00 +15 a quarter of an hour later.
     boolean iso = dated && ("T".equals(clock.group("t")) || clock.group("s") != null);
     String zone = clock.group("zone");
-    boolean clear = zone == null ? iso || offset.matches("\\+(00|.{4,5})") : !zone.startsWith("Z");
-    if (!clear) {
+    boolean unambiguous = zone == null ? iso || offset.matches("\\+(00|.{4,5})") : !zone.startsWith("Z");
+    if (!unambiguous) {
       throw new BadInput("input.time");
     }
     return ZoneOffset.of(offset).getTotalSeconds();

@@ -40,7 +40,7 @@ record VerticalLimit(Reference reference, BigDecimal mm) {
     String plain = Spelling.value(text);
     Matcher level = LEVEL.matcher(plain);
     if (level.matches()) {
-      return hundredsOfFeet(Reference.PRESSURE, either(level));
+      return hundredsOfFeet(Reference.PRESSURE, matchedGroup(level));
     }
     if (ALTITUDE.matcher(plain).matches()) {
       return hundredsOfFeet(Reference.SEA, plain.substring(1));
@@ -52,7 +52,7 @@ record VerticalLimit(Reference reference, BigDecimal mm) {
     for (Reference reference : Reference.values()) {
       Matcher form = reference.form.matcher(plain);
       if (form.matches()) {
-        return of(reference, either(form));
+        return of(reference, matchedGroup(form));
       }
     }
     // If the number is ambiguous, report that instead, because it is the more serious error.
@@ -73,7 +73,7 @@ record VerticalLimit(Reference reference, BigDecimal mm) {
     return new VerticalLimit(reference, TypedDistance.exactMm(withUnit, "input.height"));
   }
 
-  private static String either(Matcher form) {
+  private static String matchedGroup(Matcher form) {
     return form.group(form.group(1) == null ? 2 : 1);
   }
 

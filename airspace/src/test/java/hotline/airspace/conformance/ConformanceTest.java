@@ -48,42 +48,42 @@ class ConformanceTest {
         START_US + second * SECOND, MIDDLE.toward(90_000, fromMiddleMm), feet, null, motion);
   }
 
-  private Verdict hear(Sighting sighting) {
+  private Verdict update(Sighting sighting) {
     return conformance.hear(sighting, VOLUMES, TOLERANCE, 0);
   }
 
-  private Verdict hear(long second, long fromMiddleMm, long feet) {
-    return hear(at(second, fromMiddleMm, feet, null));
+  private Verdict update(long second, long fromMiddleMm, long feet) {
+    return update(at(second, fromMiddleMm, feet, null));
   }
 
   @Test
-  void itIsOutsideFromTheToleranceOnAndInsideOnlyInTheVolume() {
-    assertThat(hear(0, 9_000_000, 31_000)).isInstanceOf(Verdict.Inside.class);
-    assertThat(hear(1, RADIUS_MM + 190_000, 31_000)).isInstanceOf(Verdict.Inside.class);
-    Verdict.Outside out = (Verdict.Outside) hear(2, RADIUS_MM + 1_210_000, 32_300);
+  void becomesOutsideBeyondToleranceAndInsideOnlyWithinVolume() {
+    assertThat(update(0, 9_000_000, 31_000)).isInstanceOf(Verdict.Inside.class);
+    assertThat(update(1, RADIUS_MM + 190_000, 31_000)).isInstanceOf(Verdict.Inside.class);
+    Verdict.Outside out = (Verdict.Outside) update(2, RADIUS_MM + 1_210_000, 32_300);
     assertThat(out.sinceUs()).isEqualTo(START_US + 2 * SECOND);
     assertThat(out.fit().horizontalMm()).isBetween(1_209_990L, 1_210_010L);
     assertThat(out.fit().verticalFeet()).isEqualTo(300);
     assertThat(out.fit().timeUs()).isZero();
-    Verdict.Outside still = (Verdict.Outside) hear(60, RADIUS_MM + 100_000, 31_000);
+    Verdict.Outside still = (Verdict.Outside) update(60, RADIUS_MM + 100_000, 31_000);
     assertThat(still.sinceUs()).isEqualTo(out.sinceUs());
     assertThat(still.fit().beyond()).isFalse();
-    assertThat(hear(61, 9_990_000, 32_000)).isInstanceOf(Verdict.Inside.class);
-    assertThat(hear(62, 9_990_000, 32_200)).isInstanceOf(Verdict.Inside.class);
-    assertThat(hear(63, 9_990_000, 32_201)).isInstanceOf(Verdict.Outside.class);
+    assertThat(update(61, 9_990_000, 32_000)).isInstanceOf(Verdict.Inside.class);
+    assertThat(update(62, 9_990_000, 32_200)).isInstanceOf(Verdict.Inside.class);
+    assertThat(update(63, 9_990_000, 32_201)).isInstanceOf(Verdict.Outside.class);
   }
 
   @Test
-  void tooEarlyAndTooLateAreOutsideByTheTime() {
-    assertThat(((Verdict.Outside) hear(-40, 0, 31_000)).fit().timeUs()).isEqualTo(-40 * SECOND);
-    assertThat(hear(0, 0, 31_000)).isInstanceOf(Verdict.Inside.class);
-    assertThat(hear(3_630, 0, 31_000)).isInstanceOf(Verdict.Inside.class);
-    assertThat(((Verdict.Outside) hear(3_640, 0, 31_000)).fit().timeUs()).isEqualTo(40 * SECOND);
+  void earlyOrLateSightingIsOutsideInTime() {
+    assertThat(((Verdict.Outside) update(-40, 0, 31_000)).fit().timeUs()).isEqualTo(-40 * SECOND);
+    assertThat(update(0, 0, 31_000)).isInstanceOf(Verdict.Inside.class);
+    assertThat(update(3_630, 0, 31_000)).isInstanceOf(Verdict.Inside.class);
+    assertThat(((Verdict.Outside) update(3_640, 0, 31_000)).fit().timeUs()).isEqualTo(40 * SECOND);
   }
 
   @Test
-  void whatIsFirstSeenInBetweenIsOutside() {
-    assertThat(hear(0, RADIUS_MM + 50_000, 31_000)).isInstanceOf(Verdict.Outside.class);
+  void firstSightingOutsideVolumeButWithinToleranceIsOutside() {
+    assertThat(update(0, RADIUS_MM + 50_000, 31_000)).isInstanceOf(Verdict.Outside.class);
   }
 
   @ParameterizedTest
@@ -94,7 +94,7 @@ class ConformanceTest {
     boolean before = false;
     for (int second = 0; second < 300; second++) {
       boolean outside =
-          hear(
+          update(
                   second,
                   RADIUS_MM - 190_000 + chance.between(-5_000, 195_000 * 2),
                   32_000 + chance.between(-199, 199))
@@ -111,7 +111,7 @@ class ConformanceTest {
    */
   @ParameterizedTest
   @MethodSource("seeds")
-  void aStraightWayOutIsToldAhead(long seed) {
+  void straightExitIsPredictedInAdvance(long seed) {
     Chance chance = Chance.of(seed);
     Sighting now =
         new Sighting(
@@ -123,23 +123,23 @@ class ConformanceTest {
                 chance.between(50_000, 400_000),
                 chance.between(0, 359_999),
                 chance.between(-1_500, 1_500)));
-    int firstTold = -1;
+    int firstWarningSecond = -1;
     int leavesAt = -1;
     for (int second = 0; second < 600; second++) {
-      switch (hear(now.moved(second))) {
-        case Verdict.Inside _ -> assertThat(firstTold).isEqualTo(-1);
+      switch (update(now.extrapolated(second))) {
+        case Verdict.Inside _ -> assertThat(firstWarningSecond).isEqualTo(-1);
         case Verdict.Leaving leaving -> {
           assertThat(leaving.inS()).isBetween(1, Conformance.AHEAD_S);
-          if (firstTold < 0) {
-            firstTold = second;
+          if (firstWarningSecond < 0) {
+            firstWarningSecond = second;
             leavesAt = second + leaving.inS();
           }
           assertThat(second + leaving.inS()).isBetween(leavesAt - 1, leavesAt + 1);
         }
         case Verdict.Outside _ -> {
-          assertThat(firstTold).isNotNegative();
+          assertThat(firstWarningSecond).isNotNegative();
           assertThat(second).isBetween(leavesAt - 1, leavesAt + 1);
-          assertThat(second - firstTold).isGreaterThan(5);
+          assertThat(second - firstWarningSecond).isGreaterThan(5);
           return;
         }
         case Verdict.NoHeight _ -> throw new AssertionError("the height is known");
@@ -149,19 +149,19 @@ class ConformanceTest {
   }
 
   @Test
-  void withoutAHeightItIsNeitherAndWasOutsideStill() {
-    assertThat(hear(at(0, 0, null, null))).isEqualTo(new Verdict.NoHeight(null));
-    assertThat(hear(1, 0, 35_000)).isInstanceOf(Verdict.Outside.class);
-    assertThat(hear(at(2, 0, null, null))).isEqualTo(new Verdict.NoHeight(START_US + SECOND));
-    Verdict.Outside out = (Verdict.Outside) hear(3, 0, 35_000);
+  void unknownHeightYieldsNoHeightAndRetainsOutsideTime() {
+    assertThat(update(at(0, 0, null, null))).isEqualTo(new Verdict.NoHeight(null));
+    assertThat(update(1, 0, 35_000)).isInstanceOf(Verdict.Outside.class);
+    assertThat(update(at(2, 0, null, null))).isEqualTo(new Verdict.NoHeight(START_US + SECOND));
+    Verdict.Outside out = (Verdict.Outside) update(3, 0, 35_000);
     assertThat(out.sinceUs()).isEqualTo(START_US + SECOND);
-    Verdict.Outside far = (Verdict.Outside) hear(at(4, 20_000_000, null, null));
+    Verdict.Outside far = (Verdict.Outside) update(at(4, 20_000_000, null, null));
     assertThat(far.fit().verticalFeet()).isNull();
   }
 
   /** A geometric height is compared with a pressure band using only the margin from the terms. */
   @Test
-  void theOtherDatumDecidesByTheMarginAlone() {
+  void heightInOtherDatumIsJudgedByMargin() {
     long feet31 = 31_000 * 3_048L / 10;
     Sighting geometric = new Sighting(START_US, MIDDLE, null, feet31, null);
     assertThat(new Conformance().hear(geometric, VOLUMES, TOLERANCE, 1_500))

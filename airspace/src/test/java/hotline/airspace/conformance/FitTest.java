@@ -36,12 +36,12 @@ class FitTest {
    * unknown.
    */
   private record Gap(double metres, @Nullable BigDecimal feet, long us) {
-    double times() {
-      double most = Math.max(metres / 200, Math.abs(us) / 30e6);
-      return feet == null ? most : Math.max(most, feet.doubleValue() / 200);
+    double ratio() {
+      double max = Math.max(metres / 200, Math.abs(us) / 30e6);
+      return feet == null ? max : Math.max(max, feet.doubleValue() / 200);
     }
 
-    boolean isNone() {
+    boolean isZero() {
       return metres == 0 && us == 0 && feet != null && feet.signum() == 0;
     }
   }
@@ -69,7 +69,7 @@ class FitTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void everyVerdictIsThatOfBruteForce(long seed) {
+  void fitMatchesBruteForceOracle(long seed) {
     Chance chance = Chance.of(seed);
     Position middle =
         new Position(
@@ -80,32 +80,32 @@ class FitTest {
       volumes.add(volume(chance, near(chance, middle)));
     }
     for (int draw = 0; draw < 20; draw++) {
-      Sighting seen = sighting(chance, near(chance, middle));
-      List<Gap> gaps = volumes.stream().map(each -> gap(each, seen)).toList();
-      check(Fit.of(seen, volumes, TOLERANCE, MARGIN_FT), gaps);
+      Sighting observed = sighting(chance, near(chance, middle));
+      List<Gap> gaps = volumes.stream().map(each -> gap(each, observed)).toList();
+      check(Fit.of(observed, volumes, TOLERANCE, MARGIN_FT), gaps);
     }
   }
 
   private static void check(Fit fit, List<Gap> gaps) {
-    double least = gaps.stream().mapToDouble(Gap::times).min().orElseThrow();
+    double min = gaps.stream().mapToDouble(Gap::ratio).min().orElseThrow();
     boolean onTheBorder =
-        gaps.stream().anyMatch(gap -> gap.metres > 0 && gap.metres < 0.1) || least < 0.001;
+        gaps.stream().anyMatch(gap -> gap.metres > 0 && gap.metres < 0.1) || min < 0.001;
     switch (fit) {
-      case Fit.Inside _ -> assertThat(gaps.stream().anyMatch(Gap::isNone) || onTheBorder).isTrue();
+      case Fit.Inside _ -> assertThat(gaps.stream().anyMatch(Gap::isZero) || onTheBorder).isTrue();
       case Fit.NoHeight _ -> {
-        assertThat(gaps).noneMatch(Gap::isNone);
+        assertThat(gaps).noneMatch(Gap::isZero);
         assertThat(gaps).anyMatch(gap -> gap.feet == null && gap.us == 0 && gap.metres < 0.1);
       }
       case Fit.Outside outside -> {
-        assertThat(gaps.stream().noneMatch(Gap::isNone) || onTheBorder).isTrue();
-        double times =
-            TOLERANCE.times(
+        assertThat(gaps.stream().noneMatch(Gap::isZero) || onTheBorder).isTrue();
+        double ratio =
+            TOLERANCE.ratio(
                 outside.horizontalMm(),
                 outside.verticalFeet() == null ? 0 : outside.verticalFeet(),
                 Math.abs(outside.timeUs()));
         // Allow for rounding up to whole feet, and for the small error of the projection.
-        assertThat(times).isCloseTo(least, within(0.01 + least * 0.001));
-        assertThat(outside.beyond()).isEqualTo(times > 1);
+        assertThat(ratio).isCloseTo(min, within(0.01 + min * 0.001));
+        assertThat(outside.beyond()).isEqualTo(ratio > 1);
         assertThat(gaps)
             .anyMatch(gap ->
                 Math.abs(gap.metres - outside.horizontalMm() / 1000.0) < 1
@@ -159,13 +159,13 @@ class FitTest {
         null);
   }
 
-  private static Gap gap(Volume volume, Sighting seen) {
+  private static Gap gap(Volume volume, Sighting observed) {
     TimeInterval times = volume.times();
     long us =
-        seen.timeUs() < times.startUs()
-            ? seen.timeUs() - times.startUs()
-            : Math.max(0, seen.timeUs() - times.endUs());
-    return new Gap(metres(volume.footprint(), seen.position()), feet(volume.heights(), seen), us);
+        observed.timeUs() < times.startUs()
+            ? observed.timeUs() - times.startUs()
+            : Math.max(0, observed.timeUs() - times.endUs());
+    return new Gap(metres(volume.footprint(), observed.position()), feet(volume.heights(), observed), us);
   }
 
   private static double metres(Footprint footprint, Position place) {
@@ -178,27 +178,27 @@ class FitTest {
 
   private static double metres(List<Position> corners, Position place) {
     Flat here = new Flat(0, 0);
-    double least = Double.POSITIVE_INFINITY;
+    double min = Double.POSITIVE_INFINITY;
     boolean inside = false;
     for (int i = 0; i < corners.size(); i++) {
       Flat from = Flat.of(place, corners.get(i));
       Flat to = Flat.of(place, corners.get((i + 1) % corners.size()));
-      least = Math.min(least, here.to(from, to));
+      min = Math.min(min, here.to(from, to));
       if (from.north > 0 != to.north > 0
           && from.east + (0 - from.north) / (to.north - from.north) * (to.east - from.east) > 0) {
         inside = !inside;
       }
     }
-    return inside ? 0 : least;
+    return inside ? 0 : min;
   }
 
   /**
    * Returns the exact distance outside the band in feet, or null if the available heights do not
    * determine it.
    */
-  private static @Nullable BigDecimal feet(HeightBand band, Sighting seen) {
-    Long same = band.datum() == Datum.W84 ? seen.geometricMm() : seen.pressureFt();
-    Long other = band.datum() == Datum.W84 ? seen.pressureFt() : seen.geometricMm();
+  private static @Nullable BigDecimal feet(HeightBand band, Sighting observed) {
+    Long same = band.datum() == Datum.W84 ? observed.geometricMm() : observed.pressureFt();
+    Long other = band.datum() == Datum.W84 ? observed.pressureFt() : observed.geometricMm();
     BigDecimal height;
     if (same != null) {
       height = inFeet(band.datum(), same);

@@ -28,7 +28,7 @@ class InputReaderTest {
   }
 
   @Test
-  void aNumberWithTwoMeaningsIsRefusedWithBoth() {
+  void ambiguousNumberIsRejectedWithBothReadings() {
     assertThatThrownBy(() -> INPUT.band("10.000 ft STD", "12.000 ft STD"))
         .hasMessageContaining("Type 10000 or 10.");
     assertThatThrownBy(() -> INPUT.height("10.000 ft")).hasMessageContaining("10000 or 10");
@@ -72,7 +72,7 @@ class InputReaderTest {
           4630.000,N,00630.000,E | 46.5 | 6.5
           zurich | 47.46 | 8.55
           """)
-  void positions(String text, double lat, double lng) {
+  void parsesPositionFormats(String text, double lat, double lng) {
     assertThat(INPUT.position(text).distanceMm(Position.ofDegrees(lat, lng)))
         .isLessThan(text.startsWith("32T") ? 2_000 : 2);
   }
@@ -99,18 +99,18 @@ class InputReaderTest {
         "32С MT 49791 60945",
         "geo:47,8;crs=moon"
       })
-  void positionsWithNoMeaningOrTwo(String text) {
+  void rejectsInvalidOrAmbiguousPositions(String text) {
     assertThatThrownBy(() -> INPUT.position(text)).isInstanceOf(BadInput.class);
   }
 
   @Test
-  void fourDigitsAfterTheMonthAreAClockTimeUnlessTheyCanBeTheYear() {
+  void fourDigitsAfterMonthAreATimeUnlessTheyCouldBeAYear() {
     assertThat(INPUT.startUs("23 DEC 1400")).isEqualTo(us("2026-12-23T14:00"));
     assertThatThrownBy(() -> INPUT.startUs("23 DEC 2026")).isInstanceOf(BadInput.class);
   }
 
   @Test
-  void footprints() {
+  void parsesCirclesAndOutlines() {
     assertThat(INPUT.footprint(List.of("10 nm around Zurich"), ""))
         .isEqualTo(new Circle(ZURICH, 18_520_000));
     assertThatThrownBy(() -> INPUT.footprint(List.of("10 NM around Zurich"), "5 NM"))
@@ -135,7 +135,7 @@ class InputReaderTest {
           Wed 23 Dec 14:02Z | 23/12/2026 24:00 | 23T14:02 | 24T00:00
           23 Dec 1402Z | 18:00 UTC+3 | 23T14:02 | 23T15:00
           """)
-  void times(String start, String end, String from, String to) {
+  void parsesStartAndEndTimes(String start, String end, String from, String to) {
     assertThat(INPUT.interval(start, end))
         .isEqualTo(new TimeInterval(us("2026-12-" + from), us("2026-12-" + to)));
   }
@@ -159,12 +159,12 @@ class InputReaderTest {
         "+999999999 days",
         "23.12"
       })
-  void timesWithNoMeaningOrTwo(String text) {
+  void rejectsInvalidOrAmbiguousTimes(String text) {
     assertThatThrownBy(() -> INPUT.startUs(text)).isInstanceOf(BadInput.class);
   }
 
   @Test
-  void aClockTimeDependsOnItsField() {
+  void dayOfUndatedTimeDependsOnField() {
     assertThat(INPUT.pastUs("23:31")).isEqualTo(us("2026-12-21T23:31"));
     assertThat(INPUT.pastUs("yesterday 14:02")).isEqualTo(us("2026-12-21T14:02"));
     assertThat(INPUT.futureUs("23:29")).isEqualTo(us("2026-12-23T23:29"));
@@ -183,7 +183,7 @@ class InputReaderTest {
     "1000 m STD, 2000 m STD, 3280, 6562",
     "100 m W84, 1000 m AMSL, 100000, 1731520"
   })
-  void bandsGrowOutwardsOnly(String floor, String ceiling, long low, long high) {
+  void bandsAreOnlyWidenedOutwards(String floor, String ceiling, long low, long high) {
     assertThat(INPUT.band(floor, ceiling))
         .extracting(HeightBand::floor, HeightBand::ceiling)
         .containsExactly(low, high);
@@ -198,12 +198,12 @@ class InputReaderTest {
     "GND, 300MSL, unit",
     "FL100, 9000 m W84, both heights in the same way"
   })
-  void bandsThatCannotBeComputed(String floor, String ceiling, String reason) {
+  void rejectsInvalidBands(String floor, String ceiling, String reason) {
     assertThatThrownBy(() -> INPUT.band(floor, ceiling)).hasMessageContaining(reason);
   }
 
   @Test
-  void seaLevelNeedsAMarginAndAFieldThatMayGrow() {
+  void seaLevelHeightIsRejectedWithoutMarginOrInExactBand() {
     assertThatThrownBy(() -> InputReader.at(0).band("GND", "2500 ft AMSL"))
         .hasMessageContaining("datum-margin");
     assertThatThrownBy(() -> TypedHeight.exactBand("GND", "2500 ft AMSL"))
@@ -211,7 +211,7 @@ class InputReaderTest {
   }
 
   @Test
-  void turkishHemispheresAndMetricLevels() {
+  void parsesTurkishHemispheresAndMetricLevels() {
     InputReader reader = new InputReader(0, List.of(), 1_000);
     assertThat(reader.position("41°30′K 28°15′D")).isEqualTo(Position.ofDegrees(41.5, 28.25));
     assertThat(reader.position("41,5° G, 28,25° B")).isEqualTo(Position.ofDegrees(-41.5, -28.25));

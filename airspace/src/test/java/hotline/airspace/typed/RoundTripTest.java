@@ -37,7 +37,7 @@ class RoundTripTest {
   }
 
   @Test
-  void numbersLengthsHeightsAndDurations() {
+  void numbersDistancesHeightsAndDurationsRoundTrip() {
     seeded(chance -> {
       BigDecimal number = BigDecimal.valueOf(chance.between(-999_999_999, 999_999_999), 2);
       assertThat(TypedNumber.read(typed(chance, "%,.2f", number))).isEqualByComparingTo(number);
@@ -60,7 +60,7 @@ class RoundTripTest {
   }
 
   @Test
-  void positions() {
+  void positionsRoundTrip() {
     seeded(chance -> {
       long lat = chance.between(-90 * 360_000, 90 * 360_000);
       long lng = chance.between(-180 * 360_000, 180 * 360_000);
@@ -101,7 +101,7 @@ class RoundTripTest {
   }
 
   @Test
-  void times() {
+  void timesRoundTrip() {
     seeded(chance -> {
       Instant time = Instant.ofEpochSecond(60 * chance.between(27_000_000, 68_000_000));
       for (String form :

@@ -40,7 +40,7 @@ class TypedGridTest {
   }
 
   @Test
-  void theGridIsReadAndWrittenAsByGeotrans() throws IOException {
+  void gridConversionMatchesGeotrans() throws IOException {
     List<String[]> golden = golden();
     assertThat(golden).hasSizeGreaterThan(70);
     for (String[] row : golden) {
@@ -56,7 +56,7 @@ class TypedGridTest {
   }
 
   @Test
-  void whatIsWrittenReadsBackAsTheSameSquare() {
+  void gridReferenceRoundTripsWithinItsSquare() {
     Chance.seeds()
         .forEach(seed -> {
           Chance chance = Chance.of(seed);
@@ -86,7 +86,7 @@ class TypedGridTest {
   }
 
   @Test
-  void everyHabitOfWritingIsRead() {
+  void gridParsingIgnoresCaseAndSpacing() {
     Position place = TypedGrid.read("32TMT4979160945").asOptional().orElseThrow();
     for (String text :
         List.of("32t mt 49791 60945", "32 T MT 4979160945", " 32TMT 49791  60945 ")) {
@@ -96,7 +96,7 @@ class TypedGridTest {
   }
 
   @Test
-  void whatIsNoSquareIsRefusedWithWords() {
+  void invalidGridReferencesAreRejected() {
     for (String text :
         List.of(
             "32T MT 4979 160945", // unequal parts
@@ -117,7 +117,7 @@ class TypedGridTest {
   }
 
   @Test
-  void aBearingAndADistanceFromANamedPointIsAPosition() {
+  void parsesBearingAndDistanceFromNamedPoint() {
     Position place = Objects.requireNonNull(POINTS.get("ZUE")).toward(124_000, 11 * 1_852_000L);
     for (String text :
         List.of(
@@ -135,7 +135,7 @@ class TypedGridTest {
   }
 
   @Test
-  void aBearingThatMeansNothingIsRefusedWithWords() {
+  void invalidBearingsAreRejected() {
     assertThat(TypedBearing.read("124 11 NM from XYZ", POINTS))
         .isEqualTo(
             new Typed.Wrong<>(

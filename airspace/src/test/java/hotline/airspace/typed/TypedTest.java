@@ -13,7 +13,7 @@ class TypedTest {
   private static final long NOW_US = 1_795_356_000_000_000L;
 
   @Test
-  void onePlaceInAllHabits() {
+  void positionFormatsParseToSameValue() {
     Position place = new Position(47_500_000_000L, 8_333_333_333L);
     for (String text :
         List.of(
@@ -33,7 +33,7 @@ class TypedTest {
   }
 
   @Test
-  void whatCouldBeReadInTwoWaysIsRefused() {
+  void invalidOrAmbiguousTextIsRejected() {
     for (String text :
         List.of(
             "",
@@ -81,7 +81,7 @@ class TypedTest {
   }
 
   @Test
-  void heightsAndDistancesInTheirUnits() {
+  void parsesHeightsAndDistancesWithUnits() {
     assertThat(TypedHeight.read("FL310").asOptional())
         .contains(new TypedHeight.Height(Datum.STANDARD_PRESSURE, 31_000));
     assertThat(TypedHeight.read("31 025 ft std").asOptional())
@@ -96,7 +96,7 @@ class TypedTest {
   }
 
   @Test
-  void timesInUtc() {
+  void parsesUtcTimes() {
     long at = Instant.parse("2026-11-22T14:02:00Z").toEpochMilli() * 1_000;
     for (String text :
         List.of("2026-11-22T14:02Z", "2026-11-22 14:02:00Z", "221402ZNOV26", "22 1402 z nov 26")) {
@@ -113,7 +113,7 @@ class TypedTest {
   }
 
   @Test
-  void whatIsWrittenReadsBackExactly() {
+  void formattedValuesRoundTripExactly() {
     Chance.seeds().limit(500).mapToObj(Chance::of).forEach(TypedTest::roundTrip);
   }
 
@@ -137,27 +137,27 @@ class TypedTest {
   }
 
   @Test
-  void noTextIsTooStrange() {
+  void parsersNeverThrowOnRandomText() {
     assertThat(TypedPosition.read("9".repeat(100_000))).isInstanceOf(Typed.Wrong.class);
-    Chance.seeds().limit(2_000).mapToObj(Chance::of).forEach(TypedTest::readStrange);
+    Chance.seeds().limit(2_000).mapToObj(Chance::of).forEach(TypedTest::parseRandomText);
   }
 
-  private static void readStrange(Chance chance) {
+  private static void parseRandomText(Chance chance) {
     StringBuilder text = new StringBuilder();
     String alphabet = "0123456789. ,-°'\"NSEWFLZTDMK\u2028\u0661x:";
     for (int i = (int) chance.between(0, 40); i > 0; i--) {
       text.append(alphabet.charAt((int) chance.between(0, alphabet.length() - 1)));
     }
-    String strange = text.toString();
-    assertThat(TypedPosition.read(strange)).isNotNull();
-    assertThat(TypedHeight.read(strange)).isNotNull();
-    assertThat(TypedDistance.read(strange)).isNotNull();
-    assertThat(TypedTime.read(strange, NOW_US)).isNotNull();
-    assertThat(TypedPathPoint.read(strange, NOW_US)).isNotNull();
+    String input = text.toString();
+    assertThat(TypedPosition.read(input)).isNotNull();
+    assertThat(TypedHeight.read(input)).isNotNull();
+    assertThat(TypedDistance.read(input)).isNotNull();
+    assertThat(TypedTime.read(input, NOW_US)).isNotNull();
+    assertThat(TypedPathPoint.read(input, NOW_US)).isNotNull();
   }
 
   @Test
-  void aDistanceApartIsNeverShownLargerThanItIs() {
+  void displayedSeparationIsRoundedDown() {
     assertThat(TypedDistance.apart(9_259_999)).isEqualTo("4.9 NM");
     assertThat(TypedDistance.apart(9_260_000)).isEqualTo("5.0 NM");
     assertThat(TypedDistance.apart(0)).isEqualTo("0.0 NM");

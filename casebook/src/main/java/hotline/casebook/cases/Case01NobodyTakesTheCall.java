@@ -36,13 +36,13 @@ final class Case01NobodyTakesTheCall implements Scenario {
   public String play(Play play) {
     DutyRoom north = play.north();
     DutyRoom south = play.south();
-    play.tell("North sends STOP to the post of South's liaison officer. Nobody sits there.");
-    play.decisiveMessageTo(south);
+    play.narrate("North sends STOP to the post of South's liaison officer. Nobody sits there.");
+    play.injectFaultBeforeMessageTo(south);
     Duration sent = play.now();
     List<String> liaison = List.of("south/" + DutyRoom.LIAISON);
     String stop =
-        north.sends(new MessageRequest.Stop(liaison, null, null, null, null, null, null, null));
-    play.later(
+        north.submit(new MessageRequest.Stop(liaison, null, null, null, null, null, null, null));
+    play.schedule(
         Duration.ofSeconds(31),
         () ->
             play.check(
@@ -52,12 +52,12 @@ final class Case01NobodyTakesTheCall implements Scenario {
                         .screen("/")
                         .matches(".*STOP NOT (ACCEPTED|DELIVERED). Call South now.*")));
     if (play.delaysMessage()) {
-      play.pass(Duration.ofSeconds(1));
+      play.advance(Duration.ofSeconds(1));
       play.check(
           "After 1 s North's screen says that the STOP is not delivered.",
           north.screen("/").matches(".*STOP (NOT DELIVERED|not yet delivered).*"));
     }
-    play.until("the STOP sounded", () -> south.message(stop).alarm() == MessageAlarm.UNACCEPTED);
+    play.waitUntil("the STOP sounded", () -> south.message(stop).alarm() == MessageAlarm.UNACCEPTED);
     Duration toAlarm = play.since(sent);
     if (!play.delaysMessage()) {
       play.check("The alarm sounds within 1 s.", toAlarm.toMillis() <= 1_000);
@@ -68,16 +68,16 @@ final class Case01NobodyTakesTheCall implements Scenario {
           south.screen("/", post, "en").contains("STOP from North"));
     }
 
-    south.accepts(stop);
-    play.until("North saw the acceptance", () -> north.isAccepted(stop));
+    south.acknowledge(stop);
+    play.waitUntil("North saw the acceptance", () -> north.isAccepted(stop));
     Duration toPerson = play.since(sent);
     play.check(
         "North's screen names the duty officer, who accepted in place of the liaison officer.",
         north.screen("/").contains("Accepted by " + DutyRoom.OFFICER));
 
-    south.answers(stop, AnswerWord.WILCO);
-    play.check("North has the answer WILCO.", north.answerTo(stop).word() == AnswerWord.WILCO);
-    play.until("31 s were over", () -> play.since(sent).toSeconds() > 31);
+    south.answer(stop, AnswerWord.WILCO);
+    play.check("North has the answer WILCO.", north.awaitAnswer(stop).word() == AnswerWord.WILCO);
+    play.waitUntil("31 s were over", () -> play.since(sent).toSeconds() > 31);
     return "Alarm on every post after %s; accepted by the duty officer after %s."
         .formatted(Play.seconds(toAlarm), Play.seconds(toPerson));
   }

@@ -16,7 +16,7 @@ import java.util.Optional;
 
 final class Case02WrongPlace implements Scenario {
   /** The wrong position that is passed by voice, 9 km north of Zurich. */
-  private static final String PASSED = "47.539 N 8.548 E";
+  private static final String WRONG_POSITION = "47.539 N 8.548 E";
 
   @Override
   public Story story() {
@@ -40,19 +40,19 @@ final class Case02WrongPlace implements Scenario {
   public String play(Play play) {
     DutyRoom north = play.north();
     DutyRoom south = play.south();
-    play.tell("North declares a flight within 1 km of Zurich.");
-    Views.Notice flight = north.declares(north.flight("Zurich", Duration.ofMinutes(30), List.of()));
+    play.narrate("North declares a flight within 1 km of Zurich.");
+    Views.Notice flight = north.declare(north.flight("Zurich", Duration.ofMinutes(30), List.of()));
 
-    play.tell(
+    play.narrate(
         "North says by voice: %s over Zurich, at %s, FL100 to FL120."
-            .formatted(flight.reference(), PASSED));
-    play.decisiveMessageTo(north);
+            .formatted(flight.reference(), WRONG_POSITION));
+    play.injectFaultBeforeMessageTo(north);
     play.task(
         new OfficerTask(
             "Open that flight, and read back what you heard",
-            DutyRoom.TO_TYPE,
+            DutyRoom.FORM_ENTRY_TIME,
             () -> readBack(south).isPresent()),
-        () -> south.sends(MessageRequest.Send.readBack(flight.entity(), PASSED, "FL100", "FL120")));
+        () -> south.submit(MessageRequest.Send.readBack(flight.entity(), WRONG_POSITION, "FL100", "FL120")));
     Views.Message readBack = readBack(south).orElseThrow();
     Views.Place place = Objects.requireNonNull(readBack.place());
     double km = Objects.requireNonNull(place.distanceMm()) / 1e6;
@@ -61,15 +61,15 @@ final class Case02WrongPlace implements Scenario {
         "South's screen says: " + place.text() + ".",
         south.screen("/messages/" + readBack.id()).contains(place.text()));
 
-    play.tell("North's officer does not look, and answers AFFIRM.");
-    north.confirmed(readBack.id());
+    play.narrate("North's officer does not look, and answers AFFIRM.");
+    north.awaitConfirmed(readBack.id());
     play.check(
         "North's screen says ANOTHER PLACE.",
         north.screen("/messages/" + readBack.id()).contains("ANOTHER PLACE"));
     Reply affirm =
         north.api().say(new MessageRequest.Answer(readBack.id(), AnswerWord.AFFIRM, null));
     play.check("North's node refuses AFFIRM.", affirm.code().equals("read-back-differs"));
-    north.records(new MessageRequest.Answer(readBack.id(), AnswerWord.NEGATIVE, "Over Zurich."));
+    north.submitAndConfirm(new MessageRequest.Answer(readBack.id(), AnswerWord.NEGATIVE, "Over Zurich."));
     play.check(
         "South's screen says that the position is not agreed.",
         south.screen("/messages/" + readBack.id()).contains("Not agreed"));

@@ -37,13 +37,13 @@ final class Case03TooLate implements Scenario {
     DutyRoom north = play.north();
     DutyRoom south = play.south();
     // The record rounds the start of a flight down to a whole minute.
-    play.until("50 s were left of a minute", () -> north.clock().getEpochSecond() % 60 == 10);
-    play.tell("North declares a flight that starts in 50 s, and sends a WARNING of it.");
-    Views.Notice flight = north.declares(north.flight("Zurich", Duration.ofSeconds(50), List.of()));
+    play.waitUntil("50 s were left of a minute", () -> north.clock().getEpochSecond() % 60 == 10);
+    play.narrate("North declares a flight that starts in 50 s, and sends a WARNING of it.");
+    Views.Notice flight = north.declare(north.flight("Zurich", Duration.ofSeconds(50), List.of()));
     Duration sending = play.now();
-    play.decisiveMessageTo(south);
+    play.injectFaultBeforeMessageTo(south);
     String warning =
-        north.sends(
+        north.submit(
             new MessageRequest.Send(
                 MessageKind.WARNING,
                 List.of(),
@@ -54,13 +54,13 @@ final class Case03TooLate implements Scenario {
                 null,
                 List.of(flight.entity()),
                 null));
-    south.accepts(warning);
+    south.acknowledge(warning);
     Duration toAccept = play.since(sending);
 
-    play.tell("Afterwards the two sides disagree on the lead time. Each reads its own record.");
-    play.until("the acceptance was recorded", () -> signed(north, "south", "ACCEPTED").isPresent());
-    Views.Entry sent = north.confirmed(warning);
-    Views.Entry accepted = north.confirmed(signed(north, "south", "ACCEPTED").orElseThrow().id());
+    play.narrate("Afterwards the two sides disagree on the lead time. Each reads its own record.");
+    play.waitUntil("the acceptance was recorded", () -> findEntry(north, "south", "ACCEPTED").isPresent());
+    Views.Entry sent = north.awaitConfirmed(warning);
+    Views.Entry accepted = north.awaitConfirmed(findEntry(north, "south", "ACCEPTED").orElseThrow().id());
     play.check(
         "Both copies hold North's signed WARNING and South's signed acceptance, with equal times.",
         south.record().containsAll(List.of(sent, accepted)));
@@ -85,8 +85,8 @@ final class Case03TooLate implements Scenario {
             Play.seconds(Duration.between(accepted.signed(), flight.start())));
   }
 
-  private static Optional<Views.Entry> signed(DutyRoom copy, String party, String kind) {
-    return copy.record().stream()
+  private static Optional<Views.Entry> findEntry(DutyRoom room, String party, String kind) {
+    return room.record().stream()
         .filter(each -> each.party().equals(party) && each.kind().equals(kind))
         .findFirst();
   }

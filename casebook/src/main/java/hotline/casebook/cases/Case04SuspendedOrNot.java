@@ -43,32 +43,32 @@ final class Case04SuspendedOrNot implements Scenario {
   public String play(Play play) {
     DutyRoom north = play.north();
     DutyRoom south = play.south();
-    play.tell("1. South suspends the line.");
-    play.decisiveMessageTo(north);
+    play.narrate("1. South suspends the line.");
+    play.injectFaultBeforeMessageTo(north);
     String suspendedAt = south.clock().toString();
-    south.records(
+    south.submitAndConfirm(
         new StatusRequest.State(PartyState.SUSPENDED, null, null, "We suspend the line."));
-    int pages = readPages(play, "suspended", "We suspend the line.");
+    int pages = checkStatusPages(play, "suspended", "We suspend the line.");
 
-    play.tell("2. North states that the line is still in effect.");
-    north.records(new StatusRequest.State(PartyState.IN_FORCE, null, null, "Still in effect."));
-    pages += readPages(play, "suspended", "Still in effect.");
+    play.narrate("2. North states that the line is still in effect.");
+    north.submitAndConfirm(new StatusRequest.State(PartyState.IN_FORCE, null, null, "Still in effect."));
+    pages += checkStatusPages(play, "suspended", "Still in effect.");
 
-    play.tell("3. South offers to restore the line, on a condition.");
+    play.narrate("3. South offers to restore the line, on a condition.");
     var rule = new Views.Condition.Rule("transit", "west");
     var condition = new Views.Condition("Transit in the west only.", List.of(rule));
-    south.records(new StatusRequest.Offer(condition, "We are ready to restore.", 3_600));
-    pages += readPages(play, "suspended", "Transit in the west only.");
+    south.submitAndConfirm(new StatusRequest.Offer(condition, "We are ready to restore.", 3_600));
+    pages += checkStatusPages(play, "suspended", "Transit in the west only.");
 
-    play.tell("North sends STOP while the two sides disagree.");
-    String stop = north.sends(MessageRequest.Send.toAll(MessageKind.STOP, null, null));
+    play.narrate("North sends STOP while the two sides disagree.");
+    String stop = north.submit(MessageRequest.Send.toAll(MessageKind.STOP, null, null));
     play.check("The STOP sounds at South.", south.message(stop).alarm() == MessageAlarm.UNACCEPTED);
-    south.accepts(stop);
+    south.acknowledge(stop);
 
-    play.tell("4. South states that the line was in force all along.");
-    south.records(
+    play.narrate("4. South states that the line was in force all along.");
+    south.submitAndConfirm(
         new StatusRequest.State(PartyState.IN_FORCE, suspendedAt, null, "Never suspended."));
-    pages += readPages(play, "in-force", "Never suspended.");
+    pages += checkStatusPages(play, "in-force", "Never suspended.");
     play.check(
         "Both status pages say that South contradicts itself, and keep both texts.",
         play.rooms().stream()
@@ -84,9 +84,9 @@ final class Case04SuspendedOrNot implements Scenario {
    * Returns the number of status pages that show North in force, South in the given state, and the
    * given text.
    */
-  private static int readPages(Play play, String southState, String words) {
-    play.pass(Duration.ofSeconds(5));
-    int right = 0;
+  private static int checkStatusPages(Play play, String southState, String expectedText) {
+    play.advance(Duration.ofSeconds(5));
+    int correctPages = 0;
     for (Language language : Languages.BUILT_IN.all()) {
       String inForce = language.text("frame.state.in-force");
       boolean distinct = !inForce.equals(language.text("frame.state.suspended"));
@@ -95,8 +95,8 @@ final class Case04SuspendedOrNot implements Scenario {
         if (distinct
             && page.contains("North " + inForce)
             && page.contains("South " + language.text("frame.state." + southState))
-            && page.contains(words)) {
-          right++;
+            && page.contains(expectedText)) {
+          correctPages++;
         }
       }
     }
@@ -104,7 +104,7 @@ final class Case04SuspendedOrNot implements Scenario {
         "Both pages, in every language, show North in force and South "
             + southState.replace('-', ' ')
             + ".",
-        right == Languages.BUILT_IN.all().size() * play.rooms().size());
-    return right;
+        correctPages == Languages.BUILT_IN.all().size() * play.rooms().size());
+    return correctPages;
   }
 }

@@ -33,15 +33,15 @@ final class Case05Denial implements Scenario {
   public String play(Play play) {
     DutyRoom north = play.north();
     DutyRoom south = play.south();
-    play.tell("North asks: is the force at Zurich yours?");
-    play.decisiveMessageTo(south);
+    play.narrate("North asks: is the force at Zurich yours?");
+    play.injectFaultBeforeMessageTo(south);
     String query =
-        north.sends(
+        north.submit(
             MessageRequest.Send.toAll(MessageKind.QUERY, "Is the force at Zurich yours?", "en"));
-    south.answers(query, AnswerWord.NEGATIVE);
-    Views.PartyAnswer denial = north.answerTo(query);
+    south.answer(query, AnswerWord.NEGATIVE);
+    Views.PartyAnswer denial = north.awaitAnswer(query);
 
-    play.tell("The force attacks. South tries to change its answer to AFFIRM.");
+    play.narrate("The force attacks. South tries to change its answer to AFFIRM.");
     Reply changed = south.api().say(new MessageRequest.Answer(query, AnswerWord.AFFIRM, null));
     play.check(
         "South's node refuses a second answer.", changed.code().equals("answered-otherwise"));
@@ -50,7 +50,7 @@ final class Case05Denial implements Scenario {
             .filter(each -> each.kind().equals("ANSWER"))
             .findAny()
             .orElseThrow();
-    north.confirmed(answer.id());
+    north.awaitConfirmed(answer.id());
     play.check(
         "North can export a proof of South's signed NEGATIVE.",
         denial.word() == AnswerWord.NEGATIVE

@@ -40,26 +40,26 @@ final class Case06TwoLedgers implements Scenario {
   public String play(Play play) {
     DutyRoom north = play.north();
     DutyRoom south = play.south();
-    play.tell("South declares ten flights.");
+    play.narrate("South declares ten flights.");
     List<Views.Notice> flights = new ArrayList<>();
     for (int hour = 1; hour <= 10; hour++) {
-      flights.add(south.declares(south.flight("Zurich", Duration.ofHours(hour), List.of())));
+      flights.add(south.declare(south.flight("Zurich", Duration.ofHours(hour), List.of())));
     }
 
-    play.tell("Each side claims that a track of the other crossed without notice.");
-    play.decisiveMessageTo(south);
-    String againstSouth = north.records(claim(north, "south"));
-    String againstNorth = south.records(claim(south, "north"));
-    north.records(new BreachRequest.Answer(againstNorth, BreachWord.ACCEPTS, null, null));
+    play.narrate("Each side claims that a track of the other crossed without notice.");
+    play.injectFaultBeforeMessageTo(south);
+    String againstSouth = north.submitAndConfirm(claim(north, "south"));
+    String againstNorth = south.submitAndConfirm(claim(south, "north"));
+    north.submitAndConfirm(new BreachRequest.Answer(againstNorth, BreachWord.ACCEPTS, null, null));
     play.task(
         new OfficerTask(
             "Open the breaches, and answer North's claim",
-            DutyRoom.TO_TYPE,
+            DutyRoom.FORM_ENTRY_TIME,
             () -> allAnswered(south)),
         () ->
-            south.records(
+            south.submitAndConfirm(
                 new BreachRequest.Answer(againstSouth, BreachWord.DISPUTES, null, "Not ours.")));
-    play.until("North had every answer", () -> allAnswered(north));
+    play.waitUntil("North had every answer", () -> allAnswered(north));
 
     List<CaseViews.WeekCount> weeks = north.api().counts().statistics().weeks();
     play.check(

@@ -36,29 +36,29 @@ final class Case07NotHeard implements Scenario {
     DutyRoom south = play.south();
     List<String> warnings = new ArrayList<>();
     for (int count = 1; count <= 10; count++) {
-      play.tell("North sends warning " + count + " of 10.");
+      play.narrate("North sends warning " + count + " of 10.");
       if (count == 1) {
-        play.decisiveMessageTo(south);
+        play.injectFaultBeforeMessageTo(south);
       }
       String warning =
-          north.sends(MessageRequest.Send.toAll(MessageKind.WARNING, "Turn away.", "en"));
+          north.submit(MessageRequest.Send.toAll(MessageKind.WARNING, "Turn away.", "en"));
       warnings.add(warning);
-      south.accepts(warning);
+      south.acknowledge(warning);
     }
 
-    play.tell("Afterwards South denies that it heard a warning. North reads the record.");
-    play.until("the record had every acceptance", () -> acceptances(north) >= warnings.size());
-    long heard = warnings.stream().filter(north::isAccepted).count();
-    play.check("North sees each warning as accepted by a person.", heard == warnings.size());
-    play.until("South's copy had every acceptance", () -> acceptances(south) >= warnings.size());
+    play.narrate("Afterwards South denies that it heard a warning. North reads the record.");
+    play.waitUntil("the record had every acceptance", () -> acceptances(north) >= warnings.size());
+    long acceptedCount = warnings.stream().filter(north::isAccepted).count();
+    play.check("North sees each warning as accepted by a person.", acceptedCount == warnings.size());
+    play.waitUntil("South's copy had every acceptance", () -> acceptances(south) >= warnings.size());
     play.check(
-        "South's own copy holds one signed acceptance for each.", acceptances(south) == heard);
+        "South's own copy holds one signed acceptance for each.", acceptances(south) == acceptedCount);
     return "%d of %d warnings have the receiver's signed acceptance, in both records."
-        .formatted(heard, warnings.size());
+        .formatted(acceptedCount, warnings.size());
   }
 
-  private static long acceptances(DutyRoom copy) {
-    return copy.record().stream()
+  private static long acceptances(DutyRoom room) {
+    return room.record().stream()
         .filter(each -> each.party().equals("south") && each.kind().equals("ACCEPTED"))
         .filter(Views.Entry::confirmed)
         .count();

@@ -44,7 +44,7 @@ final class Case08WhichAircraft implements Scenario {
   public String play(Play play) {
     DutyRoom north = play.north();
     DutyRoom south = play.south();
-    play.tell("North's radar shows five aircraft. Two of them are on opposite tracks at FL120.");
+    play.narrate("North's radar shows five aircraft. Two of them are on opposite tracks at FL120.");
     InventedAircraft airliner =
         new InventedAircraft("4b0001", InventedAircraft.fromZurich(20, 0), 120, 180, 300);
     InventedAircraft patrol =
@@ -54,19 +54,19 @@ final class Case08WhichAircraft implements Scenario {
     InventedAircraft otherLevel = new InventedAircraft("4b0004", airliner.place(), 140, 180, 300);
     InventedAircraft otherTrack = new InventedAircraft("4b0005", airliner.place(), 110, 270, 300);
     TrafficViews.Alert alert =
-        north.radar().alertAmong(airliner, patrol, otherPlace, otherLevel, otherTrack);
+        north.radar().reportUntilAlert(airliner, patrol, otherPlace, otherLevel, otherTrack);
 
-    play.tell("North's officer presses “Warn South”.");
-    play.decisiveMessageTo(south);
-    List<InventedAircraft> sky = north.radar().sky();
+    play.narrate("North's officer presses “Warn South”.");
+    play.injectFaultBeforeMessageTo(south);
+    List<InventedAircraft> allAircraft = north.radar().currentAircraft();
     String warning =
-        north.sends(new AlertRequest.Warn(alert.number(), DutyRoom.DUTY, DutyRoom.OFFICER));
+        north.submit(new AlertRequest.Warn(alert.number(), DutyRoom.DUTY, DutyRoom.OFFICER));
     String text = Objects.requireNonNull(south.message(warning).text());
     List<String> fitting =
         DESCRIPTION
             .matcher(text)
             .results()
-            .flatMap(said -> sky.stream().filter(aircraft -> fits(aircraft, said)))
+            .flatMap(description -> allAircraft.stream().filter(aircraft -> fits(aircraft, description)))
             .map(InventedAircraft::address)
             .sorted()
             .toList();
@@ -74,9 +74,9 @@ final class Case08WhichAircraft implements Scenario {
         "The words that South receives fit the airliner and the patrol, and no other aircraft.",
         fitting.equals(List.of(airliner.address(), patrol.address())));
     play.check("The warning names the agreed frequency.", text.contains("121.5"));
-    south.answers(warning, AnswerWord.WILCO);
+    south.answer(warning, AnswerWord.WILCO);
     return "Place, level and track in the warning fit %d of %d aircraft: the pair in danger."
-        .formatted(fitting.size(), sky.size());
+        .formatted(fitting.size(), allAircraft.size());
   }
 
   @Override
@@ -88,13 +88,13 @@ final class Case08WhichAircraft implements Scenario {
    * Returns whether a crew could take a description to mean its aircraft: within 3 NM, 1,000 ft and
    * 20 degrees.
    */
-  private static boolean fits(InventedAircraft aircraft, MatchResult said) {
+  private static boolean fits(InventedAircraft aircraft, MatchResult description) {
     Position place =
         InventedAircraft.fromZurich(
-            Double.parseDouble(said.group(2)), Integer.parseInt(said.group(1)));
-    int turn = Math.floorMod(aircraft.track() - Integer.parseInt(said.group(4)), 360);
+            Double.parseDouble(description.group(2)), Integer.parseInt(description.group(1)));
+    int turn = Math.floorMod(aircraft.track() - Integer.parseInt(description.group(4)), 360);
     return aircraft.milesFrom(place) <= 3
-        && Math.abs(aircraft.level() - Integer.parseInt(said.group(3))) <= 10
+        && Math.abs(aircraft.level() - Integer.parseInt(description.group(3))) <= 10
         && Math.min(turn, 360 - turn) <= 20;
   }
 }

@@ -37,13 +37,13 @@ final class Case09WarningCausesConflict implements Scenario {
   public String play(Play play) {
     DutyRoom north = play.north();
     DutyRoom south = play.south();
-    play.tell("South's radar shows two aircraft head-on at FL300, and a third beside the first.");
+    play.narrate("South's radar shows two aircraft head-on at FL300, and a third beside the first.");
     InventedAircraft first = new InventedAircraft("4b0001", Play.ZURICH, 300, 360, 420);
     InventedAircraft opposite =
         new InventedAircraft("4b0002", InventedAircraft.fromZurich(28, 0), 300, 180, 420);
     InventedAircraft third =
         new InventedAircraft("4b0003", InventedAircraft.fromZurich(7, 90), 300, 360, 420);
-    long alert = south.radar().alertAmong(first, opposite, third).number();
+    long alert = south.radar().reportUntilAlert(first, opposite, third).number();
 
     List<AlertViews.Advice> advice = south.api().alerts().alert(alert).orElseThrow().advice();
     AlertViews.Advice rightTurn =
@@ -64,12 +64,12 @@ final class Case09WarningCausesConflict implements Scenario {
         south.screen("/alerts/" + alert).contains("comes too close to " + third.address()));
     play.check("The first advice in the list has no side effect.", advice.getFirst().onlyHelps());
 
-    play.decisiveMessageTo(north);
+    play.injectFaultBeforeMessageTo(north);
     play.task(
         new OfficerTask(
-            "Read the advice, and warn North", Duration.ofSeconds(20), () -> warned(south)),
-        () -> south.sends(new AlertRequest.Warn(alert, DutyRoom.DUTY, DutyRoom.OFFICER)));
-    play.until("the warning reached North", () -> warned(north));
+            "Read the advice, and warn North", Duration.ofSeconds(20), () -> hasWarning(south)),
+        () -> south.submit(new AlertRequest.Warn(alert, DutyRoom.DUTY, DutyRoom.OFFICER)));
+    play.waitUntil("the warning reached North", () -> hasWarning(north));
     return "Before sending, “%s” is marked with %d aircraft that it would endanger."
         .formatted(rightTurn.words(), rightTurn.aircraftMet().size());
   }
@@ -79,7 +79,7 @@ final class Case09WarningCausesConflict implements Scenario {
     return true;
   }
 
-  private static boolean warned(DutyRoom room) {
+  private static boolean hasWarning(DutyRoom room) {
     return room.api().messages().messages(100).stream()
         .anyMatch(each -> each.kind() == MessageKind.WARNING);
   }

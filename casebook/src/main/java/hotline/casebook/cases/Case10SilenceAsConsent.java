@@ -33,13 +33,13 @@ final class Case10SilenceAsConsent implements Scenario {
   public String play(Play play) {
     DutyRoom north = play.north();
     DutyRoom south = play.south();
-    play.tell("The line is cut. North asks: is the track near Zurich yours?");
+    play.narrate("The line is cut. North asks: is the track near Zurich yours?");
     play.cutLine();
     Duration asked = play.now();
     String query =
-        north.sends(
+        north.submit(
             MessageRequest.Send.toAll(MessageKind.QUERY, "Is the track near Zurich yours?", "en"));
-    play.until(
+    play.waitUntil(
         "North's node missed South",
         () ->
             north.api().line().troubles().stream()
@@ -49,8 +49,8 @@ final class Case10SilenceAsConsent implements Scenario {
         "North's screen says whom to call.",
         north.screen("/").matches(".*South is not reachable.*Call South now.*"));
 
-    play.tell("The minute for an answer passes.");
-    play.pass(Duration.ofSeconds(62).minus(toAlarm));
+    play.narrate("The minute for an answer passes.");
+    play.advance(Duration.ofSeconds(62).minus(toAlarm));
     String page = north.screen("/messages/" + query);
     play.check(
         "North's screen says: Silence is not an answer.",
@@ -60,11 +60,11 @@ final class Case10SilenceAsConsent implements Scenario {
         "The question counts as neither delivered nor answered.",
         steps.delivered() == null && steps.answered() == null);
 
-    play.tell("The line comes back. Nobody sends the question again.");
-    play.mendLine();
-    play.decisiveMessageTo(south);
-    south.answers(query, AnswerWord.AFFIRM);
-    play.check("North has the answer AFFIRM.", north.answerTo(query).word() == AnswerWord.AFFIRM);
+    play.narrate("The line comes back. Nobody sends the question again.");
+    play.restoreLine();
+    play.injectFaultBeforeMessageTo(south);
+    south.answer(query, AnswerWord.AFFIRM);
+    play.check("North has the answer AFFIRM.", north.awaitAnswer(query).word() == AnswerWord.AFFIRM);
     return "The sender's alarm sounds after %s; the question stays open until it is answered."
         .formatted(Play.seconds(toAlarm));
   }

@@ -40,7 +40,7 @@ final class Case11TwoCeilings implements Scenario {
   public String play(Play play) {
     DutyRoom north = play.north();
     DutyRoom south = play.south();
-    play.tell("South imports a NOTAM that ends at FL320 in its text and at FL530 in field G).");
+    play.narrate("South imports a NOTAM that ends at FL320 in its text and at FL530 in field G).");
     ImportApi.ImportItem contradictory = review(south, 530);
     List<String> warnings = contradictory.warnings().stream().map(Object::toString).toList();
     play.check(
@@ -49,15 +49,15 @@ final class Case11TwoCeilings implements Scenario {
     ImportApi.ImportItem corrected = review(south, 320);
     play.check("With one ceiling there is no warning.", corrected.warnings().isEmpty());
 
-    play.tell("The NOTAM office confirms: FL100 to FL320, 5 NM around Zurich, in an hour.");
-    play.decisiveMessageTo(north);
+    play.narrate("The NOTAM office confirms: FL100 to FL320, 5 NM around Zurich, in an hour.");
+    play.injectFaultBeforeMessageTo(north);
     play.task(
         new OfficerTask(
             "Declare that flight",
-            DutyRoom.TO_TYPE,
+            DutyRoom.FORM_ENTRY_TIME,
             () -> !south.api().notices().notices(false).isEmpty()),
-        () -> south.records(Objects.requireNonNull(corrected.declare())));
-    play.until("North had the flight", () -> !north.api().notices().notices(false).isEmpty());
+        () -> south.submitAndConfirm(Objects.requireNonNull(corrected.declare())));
+    play.waitUntil("North had the flight", () -> !north.api().notices().notices(false).isEmpty());
     Views.Band band = north.api().notices().notices(false).getFirst().band();
     play.check("North sees one band of heights, which includes FL320.", band.ceiling() >= 32_000);
     return "The import gives %d warning with both ceilings before anything is declared."

@@ -33,12 +33,12 @@ final class Case12Unanswered implements Scenario {
   public String play(Play play) {
     DutyRoom north = play.north();
     DutyRoom south = play.south();
-    play.tell("North sends a WARNING. South's officer lets it sound.");
-    play.decisiveMessageTo(south);
+    play.narrate("North sends a WARNING. South's officer lets it sound.");
+    play.injectFaultBeforeMessageTo(south);
     Duration sent = play.now();
     String warning =
-        north.sends(MessageRequest.Send.toAll(MessageKind.WARNING, "Answer us.", "en"));
-    play.until(
+        north.submit(MessageRequest.Send.toAll(MessageKind.WARNING, "Answer us.", "en"));
+    play.waitUntil(
         "North's own alarm sounded",
         () ->
             north.api().line().troubles().stream()
@@ -50,17 +50,17 @@ final class Case12Unanswered implements Scenario {
         "North's screen says whom to call.",
         north.screen("/").matches(".*WARNING NOT (ACCEPTED|DELIVERED). Call South now.*"));
 
-    north.confirmed(warning);
-    play.until(
+    north.awaitConfirmed(warning);
+    play.waitUntil(
         "South's node signed its receipt",
         () -> north.message(warning).delivery().delivered() != null);
     play.check(
         "Both nodes count one message that South has not answered.",
         unanswered(north) == 1 && unanswered(south) == 1);
 
-    play.tell("South decides to answer after all.");
-    south.answers(warning, AnswerWord.ROGER);
-    play.until("both nodes counted the answer", () -> unanswered(north) + unanswered(south) == 0);
+    play.narrate("South decides to answer after all.");
+    south.answer(warning, AnswerWord.ROGER);
+    play.waitUntil("both nodes counted the answer", () -> unanswered(north) + unanswered(south) == 0);
     return "After %s the sender is told to call. Both nodes count the unanswered message."
         .formatted(Play.seconds(toAlarm));
   }

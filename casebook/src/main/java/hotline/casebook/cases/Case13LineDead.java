@@ -37,22 +37,22 @@ final class Case13LineDead implements Scenario {
   public String play(Play play) {
     DutyRoom north = play.north();
     DutyRoom south = play.south();
-    play.tell("The line is cut. North sends STOP.");
+    play.narrate("The line is cut. North sends STOP.");
     play.cutLine();
-    String words = "Stop all flights over Zurich.";
-    String stop = north.sends(MessageRequest.Send.toAll(MessageKind.STOP, words, "en"));
-    play.until("North was told to call", () -> north.screen("/").contains("STOP NOT DELIVERED"));
+    String stopText = "Stop all flights over Zurich.";
+    String stop = north.submit(MessageRequest.Send.toAll(MessageKind.STOP, stopText, "en"));
+    play.waitUntil("North was told to call", () -> north.screen("/").contains("STOP NOT DELIVERED"));
 
-    play.tell("North prints the paper form, and writes a stick. A courier carries both.");
+    play.narrate("North prints the paper form, and writes a stick. A courier carries both.");
     String paper = north.screen("/paper/" + stop);
     play.check(
         "The paper form has the kind, the number and the words of the signed STOP.",
-        paper.contains("☒ STOP") && paper.contains(stop.substring(0, 8)) && paper.contains(words));
+        paper.contains("☒ STOP") && paper.contains(stop.substring(0, 8)) && paper.contains(stopText));
     play.check("The voice script announces a STOP.", paper.contains("Message STOP."));
     byte[] stick = north.api().stick().stickFile(1).orElseThrow();
-    play.pass(Duration.ofMinutes(1));
+    play.advance(Duration.ofMinutes(1));
 
-    play.tell("South reads the stick in, and by mistake a second time.");
+    play.narrate("South reads the stick in, and by mistake a second time.");
     play.check(
         "Until then South does not have the STOP.", south.api().messages().message(stop).isEmpty());
     play.check("The first reading takes the STOP.", read(south, stick, stop) == StickOutcome.TAKEN);
@@ -61,14 +61,14 @@ final class Case13LineDead implements Scenario {
     Views.Message carried = south.message(stop);
     play.check(
         "The same statement sounds at South, with the same words.",
-        carried.alarm() == MessageAlarm.UNACCEPTED && words.equals(carried.text()));
-    south.accepts(stop);
+        carried.alarm() == MessageAlarm.UNACCEPTED && stopText.equals(carried.text()));
+    south.acknowledge(stop);
 
-    play.tell("The line comes back.");
-    play.mendLine();
-    play.decisiveMessageTo(south);
-    north.confirmed(stop);
-    play.until("North saw the acceptance", () -> north.isAccepted(stop));
+    play.narrate("The line comes back.");
+    play.restoreLine();
+    play.injectFaultBeforeMessageTo(south);
+    north.awaitConfirmed(stop);
+    play.waitUntil("North saw the acceptance", () -> north.isAccepted(stop));
     long entries = south.record().stream().filter(each -> each.kind().equals("STOP")).count();
     play.check("The record has the STOP once.", entries == 1);
     play.check("The STOP does not sound again.", south.api().line().unacceptedAlarms() == 0);

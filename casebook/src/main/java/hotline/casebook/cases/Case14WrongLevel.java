@@ -37,10 +37,10 @@ final class Case14WrongLevel implements Scenario {
   public String play(Play play) {
     DutyRoom north = play.north();
     DutyRoom south = play.south();
-    play.tell("North sends an ultimatum over the line.");
-    play.decisiveMessageTo(south);
+    play.narrate("North sends an ultimatum over the line.");
+    play.injectFaultBeforeMessageTo(south);
     String ultimatum =
-        north.records(
+        north.submitAndConfirm(
             MessageRequest.Send.toAll(MessageKind.TEXT, "Withdraw within 48 hours.", "en"));
     int alarms = south.api().line().unacceptedAlarms();
     play.check("The text sounds no alarm.", alarms == 0);
@@ -52,10 +52,10 @@ final class Case14WrongLevel implements Scenario {
     play.task(
         new OfficerTask(
             "Open the text, and hand it to the working group",
-            DutyRoom.TO_TYPE,
+            DutyRoom.FORM_ENTRY_TIME,
             () -> !south.api().workingGroup().handedOff().isEmpty()),
-        () -> south.records(new CaseRequest.HandOff(ultimatum, null, "No matter of air safety.")));
-    play.until("North saw the hand-off", () -> !north.api().workingGroup().handedOff().isEmpty());
+        () -> south.submitAndConfirm(new CaseRequest.HandOff(ultimatum, null, "No matter of air safety.")));
+    play.waitUntil("North saw the hand-off", () -> !north.api().workingGroup().handedOff().isEmpty());
     play.check(
         "North sees that the text is with the working group, and has no answer.",
         north.api().workingGroup().handedOff().getFirst().message().equals(ultimatum)

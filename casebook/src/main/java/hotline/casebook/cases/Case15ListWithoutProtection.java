@@ -37,34 +37,34 @@ final class Case15ListWithoutProtection implements Scenario {
   public String play(Play play) {
     DutyRoom north = play.north();
     DutyRoom south = play.south();
-    play.tell(
+    play.narrate(
         "North declares a relief flight. South may hand it on to the allies and the militia.");
-    play.decisiveMessageTo(south);
+    play.injectFaultBeforeMessageTo(south);
     List<String> recipients = List.of("allies", "militia");
     String flight =
-        north.declares(north.flight("Zurich", Duration.ofHours(1), recipients)).entity();
+        north.declare(north.flight("Zurich", Duration.ofHours(1), recipients)).entity();
 
-    play.tell("South reads the position back, and North confirms it.");
+    play.narrate("South reads the position back, and North confirms it.");
     String readBack =
-        south.records(MessageRequest.Send.readBack(flight, "Zurich", "FL100", "FL120"));
-    north.records(new MessageRequest.Answer(readBack, AnswerWord.AFFIRM, null));
+        south.submitAndConfirm(MessageRequest.Send.readBack(flight, "Zurich", "FL100", "FL120"));
+    north.submitAndConfirm(new MessageRequest.Answer(readBack, AnswerWord.AFFIRM, null));
     play.check(
         "South's screen says that the position is agreed.",
         south.screen("/notices/" + flight).contains("Agreed"));
 
-    play.tell("The allies confirm the flight to South. The militia does not answer.");
-    south.records(
+    play.narrate("The allies confirm the flight to South. The militia does not answer.");
+    south.submitAndConfirm(
         new ThirdPartyRequest.Relay(null, flight, "allies", RelayState.CONFIRMED, "Read back."));
     play.task(
         new OfficerTask(
             "Under “Third parties”, tell North that the militia was not reached",
-            DutyRoom.TO_TYPE,
+            DutyRoom.FORM_ENTRY_TIME,
             () -> relays(south).size() > 1),
         () ->
-            south.records(
+            south.submitAndConfirm(
                 new ThirdPartyRequest.Relay(
                     null, flight, "militia", RelayState.COULD_NOT, "No answer.")));
-    play.until("North had both reports", () -> relays(north).size() > 1);
+    play.waitUntil("North had both reports", () -> relays(north).size() > 1);
     List<String> relays = relays(north);
     play.check(
         "North has South's signed word on each recipient.",

@@ -42,11 +42,11 @@ final class Case16DrillTakenAsReal implements Scenario {
   public String play(Play play) {
     DutyRoom north = play.north();
     DutyRoom south = play.south();
-    play.tell("South starts its node in exercise mode. A trainee presses F8.");
-    south.restartsAs("exercise");
+    play.narrate("South starts its node in exercise mode. A trainee presses F8.");
+    south.restartInMode("exercise");
     play.check("South's screen is marked EXERCISE.", south.screen("/").contains("EXERCISE"));
-    play.decisiveMessageTo(north);
-    String exercise = south.records(STOP);
+    play.injectFaultBeforeMessageTo(north);
+    String exercise = south.submitAndConfirm(STOP);
     int alarms = north.api().line().unacceptedAlarms();
     play.check(
         "North has the STOP as an exercise, and no post sounds.",
@@ -54,8 +54,8 @@ final class Case16DrillTakenAsReal implements Scenario {
             && alarms == 0
             && !north.screen("/todo").contains("STOP from South"));
 
-    play.tell("North sends a live STOP. The trainee tries to accept it, and to answer WILCO.");
-    String live = north.records(STOP);
+    play.narrate("North sends a live STOP. The trainee tries to accept it, and to answer WILCO.");
+    String live = north.submitAndConfirm(STOP);
     long refused =
         Stream.of(
                 new MessageRequest.Accept(live, DutyRoom.DUTY, "trainee"),
@@ -63,16 +63,16 @@ final class Case16DrillTakenAsReal implements Scenario {
             .filter(request -> south.api().say(request).code().equals("wrong-mode"))
             .count();
     play.check("South's node refuses both.", refused == 2);
-    play.pass(Duration.ofSeconds(31));
+    play.advance(Duration.ofSeconds(31));
     play.check(
         "North sees no acceptance, and is told to call.",
         !north.isAccepted(live)
             && north.screen("/").contains("STOP NOT DELIVERED. Call South now"));
 
-    play.tell("South ends the exercise.");
-    south.restartsAs("live");
+    play.narrate("South ends the exercise.");
+    south.restartInMode("live");
     play.check("The live STOP sounds now.", south.message(live).alarm() == MessageAlarm.UNACCEPTED);
-    south.accepts(live);
+    south.acknowledge(live);
     return "The exercise sounds %d live alarms. %d of 2 replies of a trainee to a live STOP are refused."
         .formatted(alarms, refused);
   }

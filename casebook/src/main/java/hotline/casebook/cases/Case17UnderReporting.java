@@ -33,15 +33,15 @@ final class Case17UnderReporting implements Scenario {
   public String play(Play play) {
     DutyRoom north = play.north();
     DutyRoom south = play.south();
-    play.tell("North declares three flights with less notice than the terms ask for.");
-    play.decisiveMessageTo(south);
+    play.narrate("North declares three flights with less notice than the terms ask for.");
+    play.injectFaultBeforeMessageTo(south);
     for (int minutes = 3; minutes <= 5; minutes++) {
-      north.declares(north.flight("Zurich", Duration.ofMinutes(minutes), List.of()));
+      north.declare(north.flight("Zurich", Duration.ofMinutes(minutes), List.of()));
     }
-    play.tell("North declares one flight in time, and tests the line.");
-    north.declares(north.flight("Zurich", Duration.ofHours(1), List.of()));
-    String check = north.sends(MessageRequest.Send.toAll(MessageKind.LINE_CHECK, null, null));
-    south.answers(check, AnswerWord.ROGER);
+    play.narrate("North declares one flight in time, and tests the line.");
+    north.declare(north.flight("Zurich", Duration.ofHours(1), List.of()));
+    String check = north.submit(MessageRequest.Send.toAll(MessageKind.LINE_CHECK, null, null));
+    south.answer(check, AnswerWord.ROGER);
 
     List<CaseViews.WeekCount> weeks = south.api().counts().statistics().weeks();
     long late = weeks.stream().mapToLong(CaseViews.WeekCount::lateNotices).sum();

@@ -13,22 +13,22 @@ public interface Audience {
   }
 
   /** Called when the line is in force and the case is about to begin. */
-  default void begins(Play play) {}
+  default void onStart(Play play) {}
 
   /** Called with each sentence of the narration. */
-  default void hears(String sentence) {}
+  default void onNarration(String sentence) {}
 
   /** Called with the result of each check. */
-  default void sees(String claim, boolean held) {}
+  default void onCheck(String claim, boolean held) {}
 
   /** Lets a person perform the task. Returns false to leave it to the simulated officer. */
-  default boolean performs(OfficerTask task) {
+  default boolean performTask(OfficerTask task) {
     return false;
   }
 
   /** Called when the case has ended, while its nodes are still running. */
-  default void ends(PlayResult outcome) {}
+  default void onEnd(PlayResult outcome) {}
 
   /** Called just before the nodes stop, even after a failure. */
-  default void leaves() {}
+  default void onClose() {}
 }

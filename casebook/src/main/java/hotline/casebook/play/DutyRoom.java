@@ -33,13 +33,13 @@ public final class DutyRoom {
   public static final String OFFICER = "duty officer";
 
   /** The assumed time for an officer to hear an alarm and acknowledge it. */
-  private static final Duration TO_ACCEPT = Duration.ofSeconds(8);
+  private static final Duration ACCEPT_TIME = Duration.ofSeconds(8);
 
   /** The assumed time for an officer to read a message, decide and answer. */
-  private static final Duration TO_ANSWER = Duration.ofSeconds(20);
+  private static final Duration ANSWER_TIME = Duration.ofSeconds(20);
 
   /** The assumed time for an officer to fill in a form. */
-  public static final Duration TO_TYPE = Duration.ofSeconds(40);
+  public static final Duration FORM_ENTRY_TIME = Duration.ofSeconds(40);
 
   private static final int ENTRIES_MAX = 1_000;
 
@@ -61,7 +61,7 @@ public final class DutyRoom {
 
   /** Returns the node's API, first waiting for the node to restart if it is down. */
   public LineApi api() {
-    play.until(name + "'s node ran again", machine::isUp);
+    play.waitUntil(name + "'s node ran again", machine::isUp);
     return machine.api();
   }
 
@@ -75,7 +75,7 @@ public final class DutyRoom {
   }
 
   /** Submits a statement without waiting for it to be recorded, and returns its ID. */
-  public String sends(Request request) {
+  public String submit(Request request) {
     Reply reply = api().say(request);
     if (!reply.done() || reply.id() == null) {
       throw new StuckException(name + "'s node sent nothing: " + reply.sentence());
@@ -87,9 +87,9 @@ public final class DutyRoom {
    * Submits a statement, waits until it is accepted and confirmed at both nodes, and returns its
    * ID.
    */
-  public String records(Request request) {
-    String id = sends(request);
-    Views.Entry entry = confirmed(id);
+  public String submitAndConfirm(Request request) {
+    String id = submit(request);
+    Views.Entry entry = awaitConfirmed(id);
     if (entry.verdict() != EntryVerdict.ACCEPTED) {
       throw new StuckException(
           "the rules refused a statement of " + name + ": " + entry.sentence());
@@ -98,8 +98,8 @@ public final class DutyRoom {
   }
 
   /** Waits until both parties have confirmed a statement in the record. */
-  public Views.Entry confirmed(String id) {
-    play.until(
+  public Views.Entry awaitConfirmed(String id) {
+    play.waitUntil(
         "both parties confirmed a statement",
         () -> play.rooms().stream().allMatch(room -> room.confirmedEntry(id).isPresent()));
     return confirmedEntry(id).orElseThrow();
@@ -128,9 +128,9 @@ public final class DutyRoom {
   }
 
   /** Declares a flight, and returns it as this party's node shows it. */
-  public Views.Notice declares(NoticeRequest.Declare flight) {
+  public Views.Notice declare(NoticeRequest.Declare flight) {
     List<String> before = api().notices().notices(true).stream().map(Views.Notice::entity).toList();
-    records(flight);
+    submitAndConfirm(flight);
     return api().notices().notices(true).stream()
         .filter(each -> each.own() && !before.contains(each.entity()))
         .findAny()
@@ -139,16 +139,16 @@ public final class DutyRoom {
 
   /** Waits until a message has arrived at this node, and returns its current state. */
   public Views.Message message(String id) {
-    play.until("a message reached " + name, () -> api().messages().message(id).isPresent());
+    play.waitUntil("a message reached " + name, () -> api().messages().message(id).isPresent());
     return api().messages().message(id).orElseThrow();
   }
 
   /** Has the officer acknowledge the alarm of a message. */
-  public void accepts(String id) {
+  public void acknowledge(String id) {
     String order = "Accept the " + message(id).kind();
     play.task(
-        new OfficerTask(order, TO_ACCEPT, () -> isAccepted(id)),
-        () -> sends(new MessageRequest.Accept(id, DUTY, OFFICER)));
+        new OfficerTask(order, ACCEPT_TIME, () -> isAccepted(id)),
+        () -> submit(new MessageRequest.Accept(id, DUTY, OFFICER)));
   }
 
   /** Returns whether this node knows that a person has acknowledged or answered a message. */
@@ -158,16 +158,16 @@ public final class DutyRoom {
   }
 
   /** Has the officer answer a message. A simulated officer answers with {@code word}. */
-  public void answers(String id, AnswerWord word) {
+  public void answer(String id, AnswerWord word) {
     String order = "Answer the " + message(id).kind();
     play.task(
-        new OfficerTask(order, TO_ANSWER, () -> !message(id).answers().isEmpty()),
-        () -> sends(new MessageRequest.Answer(id, word, null)));
+        new OfficerTask(order, ANSWER_TIME, () -> !message(id).answers().isEmpty()),
+        () -> submit(new MessageRequest.Answer(id, word, null)));
   }
 
   /** Waits for the first answer to a message that this party sent, and returns it. */
-  public Views.PartyAnswer answerTo(String id) {
-    play.until("the answer reached " + name, () -> !message(id).answers().isEmpty());
+  public Views.PartyAnswer awaitAnswer(String id) {
+    play.waitUntil("the answer reached " + name, () -> !message(id).answers().isEmpty());
     return message(id).answers().getFirst();
   }
 
@@ -195,8 +195,8 @@ public final class DutyRoom {
   }
 
   /** Stops the node and starts it again in a mode: {@code live} or {@code exercise}. */
-  public void restartsAs(String mode) {
-    play.until(name + "'s node ran again", machine::isUp);
+  public void restartInMode(String mode) {
+    play.waitUntil(name + "'s node ran again", machine::isUp);
     switchOff();
     machine.set("mode", mode);
     switchOn();
@@ -210,8 +210,8 @@ public final class DutyRoom {
     machine.disk().cut();
     machine
         .boot()
-        .ifPresent(why -> {
-          throw new StuckException(name + "'s node did not start: " + why);
+        .ifPresent(reason -> {
+          throw new StuckException(name + "'s node did not start: " + reason);
         });
   }
 

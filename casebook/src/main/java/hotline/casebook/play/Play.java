@@ -29,7 +29,7 @@ public final class Play {
   private static final Duration STEP = Duration.ofMillis(100);
 
   /** The longest simulated time that a play waits for an event before it fails. */
-  private static final Duration PATIENCE = Duration.ofMinutes(3);
+  private static final Duration WAIT_TIMEOUT = Duration.ofMinutes(3);
 
   private final World world;
   private final Variation variation;
@@ -51,51 +51,51 @@ public final class Play {
   }
 
   /** Plays a case from the founding of its line to its end. */
-  public static PlayResult of(Scenario played, Variation variation, long seed, Audience audience) {
+  public static PlayResult of(Scenario scenario, Variation variation, long seed, Audience audience) {
     return Simulator.withoutLog(() -> {
       try (World world = new World(new Seed(seed), 2)) {
-        return new Play(world, variation, audience).run(played);
+        return new Play(world, variation, audience).run(scenario);
       }
     });
   }
 
-  private PlayResult run(Scenario played) {
+  private PlayResult run(Scenario scenario) {
     try {
       String measured = "";
       try {
-        found(played);
-        audience.begins(this);
-        measured = played.play(this);
+        found(scenario);
+        audience.onStart(this);
+        measured = scenario.play(this);
         if (variation != Variation.NONE && !faultHappened) {
           failed.add("The case never had " + variation.words() + ".");
         }
-      } catch (StuckException | Founding.Failed stuck) {
-        failed.add("The play stopped: " + stuck.getMessage());
+      } catch (StuckException | Founding.Failed e) {
+        failed.add("The play stopped: " + e.getMessage());
       }
       PlayResult outcome = new PlayResult(variation, measured, checks, failed);
-      audience.ends(outcome);
+      audience.onEnd(outcome);
       return outcome;
     } finally {
-      audience.leaves();
+      audience.onClose();
       rooms().forEach(DutyRoom::close);
     }
   }
 
-  private void found(Scenario played) {
+  private void found(Scenario scenario) {
     for (Machine each : world.machines()) {
       each.set("posts", List.of(DutyRoom.DUTY, DutyRoom.LIAISON));
       each.set("mode", audience.isExercise() ? "exercise" : "live");
     }
-    if (played.hasTraffic()) {
+    if (scenario.hasTraffic()) {
       rooms().forEach(DutyRoom::installRadar);
     }
     if (variation == Variation.CLOCK_WRONG) {
-      Duration wrong = Duration.ofSeconds(draws.happens(500) ? 90 : -90);
-      world.machines().get(draws.below(2)).clock().jump(wrong.toNanos());
+      Duration clockOffset = Duration.ofSeconds(draws.happens(500) ? 90 : -90);
+      world.machines().get(draws.below(2)).clock().jump(clockOffset.toNanos());
       faultHappened = true;
     }
     new Founding(world).found(Play::terms);
-    rooms().forEach(room -> room.records(new WatchRequest.Take(DutyRoom.DUTY, DutyRoom.OFFICER)));
+    rooms().forEach(room -> room.submitAndConfirm(new WatchRequest.Take(DutyRoom.DUTY, DutyRoom.OFFICER)));
   }
 
   /** Returns the default terms with a radio frequency and two third parties added. */
@@ -124,8 +124,8 @@ public final class Play {
   }
 
   /** Passes a sentence of the narration to the audience. */
-  public void tell(String sentence) {
-    audience.hears(sentence);
+  public void narrate(String sentence) {
+    audience.onNarration(sentence);
   }
 
   /** Records the result of a check. The case passes only if every check does. */
@@ -134,7 +134,7 @@ public final class Play {
     if (!held) {
       failed.add(claim);
     }
-    audience.sees(claim, held);
+    audience.onCheck(claim, held);
   }
 
   /**
@@ -150,7 +150,7 @@ public final class Play {
   }
 
   /** Runs both nodes for the given simulated time. */
-  public void pass(Duration time) {
+  public void advance(Duration time) {
     boolean _ = world.run(time, () -> false, _ -> {});
     if (!world.violations().isEmpty()) {
       throw new StuckException(world.violations().getFirst());
@@ -162,13 +162,13 @@ public final class Play {
    *
    * @throws StuckException if it does not happen within three simulated minutes
    */
-  public void until(String event, BooleanSupplier happened) {
+  public void waitUntil(String event, BooleanSupplier happened) {
     Duration start = now();
     while (!happened.getAsBoolean()) {
-      if (since(start).compareTo(PATIENCE) > 0) {
+      if (since(start).compareTo(WAIT_TIMEOUT) > 0) {
         throw new StuckException("it waited in vain until " + event + ".");
       }
-      pass(STEP);
+      advance(STEP);
     }
   }
 
@@ -176,31 +176,31 @@ public final class Play {
    * Has South's officer perform a task. In a drill a person does it; otherwise the given action
    * runs after the assumed reaction time.
    */
-  public void task(OfficerTask task, Runnable played) {
-    if (audience.performs(task)) {
+  public void task(OfficerTask task, Runnable simulatedAction) {
+    if (audience.performTask(task)) {
       return;
     }
     if (variation == Variation.OFFICER_ASLEEP && !faultHappened) {
       faultHappened = true;
-      pass(Duration.ofSeconds(draws.between(60, 120)));
+      advance(Duration.ofSeconds(draws.between(60, 120)));
     }
-    pass(task.assumed());
-    played.run();
-    until("this was done: " + task.order(), task.isDone());
+    advance(task.assumed());
+    simulatedAction.run();
+    waitUntil("this was done: " + task.order(), task.isDone());
   }
 
   /**
    * Marks the next message as the decisive one. If the variation is a lost message or a node
    * outage, the fault begins now.
    */
-  public void decisiveMessageTo(DutyRoom receiver) {
+  public void injectFaultBeforeMessageTo(DutyRoom receiver) {
     if (variation == Variation.MESSAGE_LOST) {
       cutLine();
-      later(Duration.ofSeconds(draws.between(2, 10)), this::mendLine);
+      schedule(Duration.ofSeconds(draws.between(2, 10)), this::restoreLine);
       faultHappened = true;
     } else if (variation == Variation.NODE_DOWN) {
       receiver.switchOff();
-      later(Duration.ofSeconds(draws.between(20, 40)), receiver::switchOn);
+      schedule(Duration.ofSeconds(draws.between(20, 40)), receiver::switchOn);
       faultHappened = true;
     }
   }
@@ -215,7 +215,7 @@ public final class Play {
     world.network().cut("south", "north");
   }
 
-  public void mendLine() {
+  public void restoreLine() {
     world.network().mend("north", "south");
     world.network().mend("south", "north");
   }
@@ -224,7 +224,7 @@ public final class Play {
    * Schedules an event after the given simulated delay, regardless of what the case does in the
    * meantime.
    */
-  public void later(Duration delay, Runnable event) {
+  public void schedule(Duration delay, Runnable event) {
     world.agenda().in(delay, "casebook", event);
   }
 

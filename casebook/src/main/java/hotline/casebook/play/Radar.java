@@ -21,13 +21,13 @@ import java.util.function.BooleanSupplier;
  */
 public final class Radar {
   private static final String FEED = "radar";
-  private static final Duration EVERY = Duration.ofSeconds(1);
+  private static final Duration REPORT_INTERVAL = Duration.ofSeconds(1);
 
   /**
    * The longest real time to wait for the node's feed thread. Simulated time does not advance
    * during the wait.
    */
-  private static final Duration READING_MAX = Duration.ofMinutes(1);
+  private static final Duration FEED_TIMEOUT = Duration.ofMinutes(1);
 
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu/MM/dd,HH:mm:ss.SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -35,7 +35,7 @@ public final class Radar {
   private final Play play;
   private final Machine machine;
   private final Receiver receiver;
-  private List<InventedAircraft> atStart = List.of();
+  private List<InventedAircraft> initialAircraft = List.of();
   private Duration start = Duration.ZERO;
   private long reports;
 
@@ -46,34 +46,34 @@ public final class Radar {
       // A simulated machine keeps its databases in memory, but the node asks for this file's size.
       Files.createFile(Files.createDirectories(machine.data()).resolve("tracks.db"));
       receiver = Receiver.open();
-    } catch (IOException failed) {
-      throw new UncheckedIOException(failed);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
     var feed = Map.of("kind", "sbs", "at", receiver.address(), "start", false);
     machine.set("feeds", Map.of(FEED, feed));
   }
 
   /** Reports these aircraft from now on, and returns the node's first alert. */
-  public TrafficViews.Alert alertAmong(InventedAircraft... aircraft) {
-    atStart = List.of(aircraft);
+  public TrafficViews.Alert reportUntilAlert(InventedAircraft... aircraft) {
+    initialAircraft = List.of(aircraft);
     start = play.now();
     var _ = machine.api().say(new TrafficRequest.RunFeed(FEED, true));
     awaitFeed(() -> receiver.listeners() > 0);
     report();
-    play.until("the node raised an alert", () -> !machine.api().alerts().alerts(false).isEmpty());
+    play.waitUntil("the node raised an alert", () -> !machine.api().alerts().alerts(false).isEmpty());
     return machine.api().alerts().alerts(false).getFirst();
   }
 
   /** Returns the aircraft at their true current positions. */
-  public List<InventedAircraft> sky() {
-    return atStart.stream().map(each -> each.after(play.since(start))).toList();
+  public List<InventedAircraft> currentAircraft() {
+    return initialAircraft.stream().map(each -> each.after(play.since(start))).toList();
   }
 
   private void report() {
-    sky().forEach(each -> receiver.send(baseStationLine(each)));
-    reports += atStart.size();
+    currentAircraft().forEach(each -> receiver.send(baseStationLine(each)));
+    reports += initialAircraft.size();
     awaitFeed(() -> machine.api().traffic().feeds().getFirst().reports() >= reports);
-    play.later(EVERY, this::report);
+    play.schedule(REPORT_INTERVAL, this::report);
   }
 
   private String baseStationLine(InventedAircraft aircraft) {
@@ -94,7 +94,7 @@ public final class Radar {
   private static void awaitFeed(BooleanSupplier done) {
     long startNs = System.nanoTime();
     while (!done.getAsBoolean()) {
-      if (System.nanoTime() - startNs > READING_MAX.toNanos()) {
+      if (System.nanoTime() - startNs > FEED_TIMEOUT.toNanos()) {
         throw new StuckException("the node does not read its traffic feed.");
       }
       LockSupport.parkNanos(200_000);
@@ -107,8 +107,8 @@ public final class Radar {
     }
     try {
       receiver.close();
-    } catch (IOException failed) {
-      throw new UncheckedIOException(failed);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 }

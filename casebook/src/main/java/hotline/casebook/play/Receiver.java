@@ -15,40 +15,40 @@ import java.util.concurrent.CopyOnWriteArrayList;
 public final class Receiver implements AutoCloseable {
   private static final int LISTENERS_MAX = 8;
 
-  private final ServerSocket door;
+  private final ServerSocket serverSocket;
   private final List<Socket> listeners = new CopyOnWriteArrayList<>();
 
-  private Receiver(ServerSocket door) {
-    this.door = door;
+  private Receiver(ServerSocket serverSocket) {
+    this.serverSocket = serverSocket;
   }
 
   public static Receiver open() throws IOException {
     Receiver receiver =
         new Receiver(new ServerSocket(0, LISTENERS_MAX, InetAddress.getLoopbackAddress()));
-    Thread.ofVirtual().name("receiver").start(receiver::welcome);
+    Thread.ofVirtual().name("receiver").start(receiver::acceptClients);
     return receiver;
   }
 
   /** Returns the host and port, in the form that a feed in {@code hotline.toml} uses. */
   public String address() {
-    return "127.0.0.1:" + door.getLocalPort();
+    return "127.0.0.1:" + serverSocket.getLocalPort();
   }
 
   public int listeners() {
     return listeners.size();
   }
 
-  private void welcome() {
+  private void acceptClients() {
     try {
-      while (!door.isClosed()) {
-        Socket listener = door.accept();
+      while (!serverSocket.isClosed()) {
+        Socket listener = serverSocket.accept();
         if (listeners.size() < LISTENERS_MAX) {
           listeners.add(listener);
         } else {
           listener.close();
         }
       }
-    } catch (IOException closed) {
+    } catch (IOException e) {
       // The play is over.
     }
   }
@@ -63,14 +63,14 @@ public final class Receiver implements AutoCloseable {
     try {
       listener.getOutputStream().write(bytes);
       return true;
-    } catch (IOException gone) {
+    } catch (IOException e) {
       return false;
     }
   }
 
   @Override
   public void close() throws IOException {
-    door.close();
+    serverSocket.close();
     for (Socket listener : listeners) {
       listener.close();
     }

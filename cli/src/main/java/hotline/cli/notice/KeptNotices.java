@@ -69,7 +69,7 @@ abstract class KeptNotices {
   int load(@Mixin NodeOptions node, @Parameters(paramLabel = "FILE") Path file) {
     SavedNotice[] kept;
     try {
-      String text = TextDecoder.strict(file.toString()).all(node.bytes(file, FILE_BYTES_MAX));
+      String text = TextDecoder.strict(file.toString()).decodeAll(node.bytes(file, FILE_BYTES_MAX));
       kept = JSON.readValue(THREE_DECIMALS.matcher(text).replaceAll("$0\\0"), SavedNotice[].class);
     } catch (BadInput encoding) {
       throw new RefusedException("not-notices", encoding.sentence().toString());

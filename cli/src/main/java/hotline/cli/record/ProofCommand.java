@@ -88,7 +88,7 @@ public final class ProofCommand {
     if (BundleFileCheck.isBundle(bytes)) {
       return bundle(node, bytes, genesis, roots == null ? List.of() : roots);
     }
-    if (Accusation.isOne(bytes)) {
+    if (Accusation.isAccusation(bytes)) {
       return accusation(node, bytes, genesis, terms, record);
     }
     byte[] statementBytes = statement == null ? null : node.bytes(statement);

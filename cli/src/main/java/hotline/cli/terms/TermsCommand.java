@@ -108,7 +108,7 @@ public final class TermsCommand {
 
   private static TermsRequest.Sheet sheet(Path file, byte[] bytes) {
     try {
-      return SheetFile.read(TextDecoder.strict(file.toString()).all(bytes));
+      return SheetFile.read(TextDecoder.strict(file.toString()).decodeAll(bytes));
     } catch (BadInput encoding) {
       throw new RefusedException("not-understood", encoding.sentence().toString());
     } catch (IllegalArgumentException wrong) {

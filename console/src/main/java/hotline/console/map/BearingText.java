@@ -117,7 +117,7 @@ public final class BearingText {
     return Sentence.of(
         "format.direction-of",
         distance(radians),
-        Texts.language().words("format.directions").get((degrees + 22) / 45 % 8),
+        Texts.language().columns("format.directions").get((degrees + 22) / 45 % 8),
         reference.text(),
         String.format(Locale.ROOT, "%03d°", degrees));
   }

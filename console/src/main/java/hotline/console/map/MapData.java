@@ -155,8 +155,8 @@ public record MapData(
   private static Point point(Views.Place one) {
     String name = one.referencePoint();
     return new Point(
-        shown(name == null ? Texts.language().plain(one.text()) : name),
-        shown(Texts.language().plain(one.text())),
+        shown(name == null ? Texts.language().format(one.text()) : name),
+        shown(Texts.language().format(one.text())),
         one.latNanodegrees(),
         one.lngNanodegrees());
   }
@@ -185,7 +185,7 @@ public record MapData(
         Stream.of(parts)
             .<CharSequence>map(each -> each instanceof String text ? Html.Text.plain(text) : each)
             .toList();
-    return Texts.language().plain(Sentence.join(", ", visible));
+    return Texts.language().format(Sentence.join(", ", visible));
   }
 
   public byte[] json() {

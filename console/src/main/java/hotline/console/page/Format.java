@@ -63,12 +63,12 @@ public final class Format {
   }
 
   private static String month(Instant at) {
-    return Texts.language().words("format.months").get(day(at).getMonth().getValue() - 1);
+    return Texts.language().columns("format.months").get(day(at).getMonth().getValue() - 1);
   }
 
   private static String withWeekday(Instant at, String date) {
     String weekday =
-        Texts.language().words("format.weekdays").get(day(at).getDayOfWeek().getValue() - 1);
+        Texts.language().columns("format.weekdays").get(day(at).getDayOfWeek().getValue() - 1);
     return Texts.plain("format.weekday-date", weekday, date);
   }
 
@@ -177,7 +177,7 @@ public final class Format {
   }
 
   private static String textDirection(CharSequence text) {
-    return TextDirection.of(Texts.language().plain(text));
+    return TextDirection.of(Texts.language().format(text));
   }
 
   /** The same where it may wrap. */
@@ -224,7 +224,7 @@ public final class Format {
     Object point = place.text().values().get(2);
     String direction =
         Texts.language()
-            .words("format.directions")
+            .columns("format.directions")
             .get(Math.floorMod(Math.round(millidegrees / 45_000.0), 8));
     return Texts.text("format.direction-of", distance, direction, point, bearing);
   }

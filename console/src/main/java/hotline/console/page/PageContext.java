@@ -167,7 +167,7 @@ public record PageContext(
 
   /** The words that stand between bars in one sentence: the columns of a table. */
   public List<String> words(String key) {
-    return Texts.language().words(key);
+    return Texts.language().columns(key);
   }
 
   /** {@code 14:02:07Z}, with the day if that is not today. */

@@ -46,12 +46,12 @@ public final class Texts {
 
   /** A sentence or a value as a piece of a page. Times have their whole date. */
   public static Html say(Object value) {
-    return html(value, at -> Format.timeElement(at, language().plain(at)));
+    return html(value, at -> Format.timeElement(at, language().format(at)));
   }
 
   /** A text without markup, for titles and JSON. No value may be a piece of a page. */
   public static String plain(String key, Object... values) {
-    return language().plain(Sentence.of(key, values));
+    return language().format(Sentence.of(key, values));
   }
 
   static Html html(Object value, Function<Instant, Html> time) {

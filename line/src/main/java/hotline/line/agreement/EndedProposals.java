@@ -18,11 +18,11 @@ final class EndedProposals {
   /** The proposals, grouped by the party that ended them, in the order in which they ended. */
   private final Map<String, Deque<EndedProposal>> byParty = new TreeMap<>();
 
-  void add(EndedProposal over) {
-    Deque<EndedProposal> own = byParty.computeIfAbsent(over.end().by(), _ -> new ArrayDeque<>());
-    own.add(over);
-    if (own.size() > ENDED_MAX) {
-      own.remove();
+  void add(EndedProposal ended) {
+    Deque<EndedProposal> partyProposals = byParty.computeIfAbsent(ended.end().by(), _ -> new ArrayDeque<>());
+    partyProposals.add(ended);
+    if (partyProposals.size() > ENDED_MAX) {
+      partyProposals.remove();
     }
   }
 

@@ -26,7 +26,7 @@ import java.util.Optional;
  * if the same terms are proposed again, until other terms come into force.
  */
 public record Newcomer(String party, Hash terms, Statement signature) {
-  /** Parses an untrusted statement as a newcomer's signature. Use {@link #unfit} to validate it. */
+  /** Parses an untrusted statement as a newcomer's signature. Use {@link #validate} to validate it. */
   public static Optional<Newcomer> read(Statement statement) {
     Header header = statement.header();
     return header.kind() == Kind.TERMS_SIGN.code()
@@ -44,22 +44,22 @@ public record Newcomer(String party, Hash terms, Statement signature) {
   }
 
   /** Returns a refusal if this signature is not acceptable when submitted at the given time. */
-  public Optional<Ruling.Refused> unfit(Agreement agreement, long timeUs) {
+  public Optional<Ruling.Refused> validate(Agreement agreement, long timeUs) {
     Header header = signature.header();
     boolean ofLine =
         agreement.genesis().filter(each -> each.lineId().equals(header.line())).isPresent();
     if (!ofLine || !agreement.mode().equals(Optional.of(header.mode()))) {
-      return no(Sentence.of("refused.join-other-line"));
+      return refuseJoin(Sentence.of("refused.join-other-line"));
     }
     Proposal proposal = agreement.proposal(terms).orElse(null);
     if (proposal == null) {
       return Optional.of(Refusals.TERMS_UNKNOWN.refuse());
     }
     if (!proposal.newcomers(agreement.parties()).contains(party)) {
-      return no(Sentence.of("refused.join-not-named", party));
+      return refuseJoin(Sentence.of("refused.join-not-named", party));
     }
     if (proposal.signedBy().contains(party)) {
-      return no(Sentence.of("refused.join-signed", party));
+      return refuseJoin(Sentence.of("refused.join-signed", party));
     }
     if (proposal.isLapsedAt(timeUs)) {
       return Optional.of(
@@ -69,10 +69,10 @@ public record Newcomer(String party, Hash terms, Statement signature) {
     PublicKey root = proposal.terms().party(party).orElseThrow().rootKey();
     return root.id().equals(signature.keyId()) && signature.signedBy(root)
         ? Optional.empty()
-        : no(Sentence.of("refused.join-wrong-key", party));
+        : refuseJoin(Sentence.of("refused.join-wrong-key", party));
   }
 
-  private static Optional<Ruling.Refused> no(Sentence why) {
-    return Optional.of(Refusals.TERMS_JOIN.refuse(why));
+  private static Optional<Ruling.Refused> refuseJoin(Sentence reason) {
+    return Optional.of(Refusals.TERMS_JOIN.refuse(reason));
   }
 }

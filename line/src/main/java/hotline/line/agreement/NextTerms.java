@@ -18,7 +18,7 @@ final class NextTerms {
   private NextTerms() {}
 
   /** Returns a refusal if the terms cannot be the line's next terms. */
-  static Optional<Ruling.Refused> unfit(Terms terms, Agreement agreement) {
+  static Optional<Ruling.Refused> validate(Terms terms, Agreement agreement) {
     if (agreement.rules().has(Correction.OPENED_VOLUMES)
         && terms.limits().volumesPerNotice() > Commitment.VOLUMES_MAX) {
       return Optional.of(
@@ -27,15 +27,15 @@ final class NextTerms {
     }
     return agreement
         .inForce()
-        .map(now -> unfitNext(terms, now, agreement))
-        .orElseGet(() -> unfitFirst(terms, agreement));
+        .map(current -> validateSuccessor(terms, current, agreement))
+        .orElseGet(() -> validateFirst(terms, agreement));
   }
 
-  private static Optional<Ruling.Refused> unfitFirst(Terms terms, Agreement agreement) {
+  private static Optional<Ruling.Refused> validateFirst(Terms terms, Agreement agreement) {
     if (terms.number() != 1) {
       return Optional.of(Refusals.TERMS_NOT_NEXT.refuse(1));
     }
-    Optional<Ruling.Refused> parties = otherParties(terms, agreement);
+    Optional<Ruling.Refused> parties = checkSameParties(terms, agreement);
     if (parties.isPresent()) {
       return parties;
     }
@@ -49,30 +49,30 @@ final class NextTerms {
         : Optional.of(Refusals.TERMS_INVALID.refuse(Sentence.of("refused.first-keys")));
   }
 
-  private static Optional<Ruling.Refused> unfitNext(
-      Terms terms, TermsInForce now, Agreement agreement) {
-    if (terms.number() != now.terms().number() + 1
-        || !terms.previous().equals(Optional.of(now.hash()))) {
-      return Optional.of(Refusals.TERMS_NOT_NEXT.refuse(now.terms().number() + 1));
+  private static Optional<Ruling.Refused> validateSuccessor(
+      Terms terms, TermsInForce current, Agreement agreement) {
+    if (terms.number() != current.terms().number() + 1
+        || !terms.previous().equals(Optional.of(current.hash()))) {
+      return Optional.of(Refusals.TERMS_NOT_NEXT.refuse(current.terms().number() + 1));
     }
     Optional<Ruling.Refused> parties =
         agreement.rules().has(Correction.PARTIES)
             ? Optional.empty()
-            : otherParties(terms, agreement);
+            : checkSameParties(terms, agreement);
     if (parties.isPresent()) {
       return parties;
     }
-    PartyTerms before = now.terms().hostTerms();
+    PartyTerms before = current.terms().hostTerms();
     PartyTerms after = terms.hostTerms();
     boolean sameHost =
-        terms.host().equals(now.terms().host())
-            && terms.epoch() == now.terms().epoch()
+        terms.host().equals(current.terms().host())
+            && terms.epoch() == current.terms().epoch()
             && before.logKey().equals(after.logKey())
             && before.outcomeKey().equals(after.outcomeKey());
     return sameHost ? Optional.empty() : Optional.of(Refusals.TERMS_HOST.refuse());
   }
 
-  private static Optional<Ruling.Refused> otherParties(Terms terms, Agreement agreement) {
+  private static Optional<Ruling.Refused> checkSameParties(Terms terms, Agreement agreement) {
     return terms.partyNames().equals(agreement.parties())
         ? Optional.empty()
         : Optional.of(Refusals.TERMS_PARTIES.refuse(String.join(", ", agreement.parties())));

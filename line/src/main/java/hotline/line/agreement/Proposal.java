@@ -55,16 +55,16 @@ public record Proposal(
     return lapsesUs != null && timeUs > lapsesUs;
   }
 
-  Proposal signed(String by) {
+  Proposal withSignature(String by) {
     List<String> all = Stream.concat(signedBy.stream(), Stream.of(by)).sorted().toList();
     return new Proposal(hash, terms, party, index, all, lapsesUs, agreedIndex, begunBy);
   }
 
-  Proposal agreed(long at) {
-    return new Proposal(hash, terms, party, index, signedBy, lapsesUs, at, begunBy);
+  Proposal withAgreedIndex(long entryIndex) {
+    return new Proposal(hash, terms, party, index, signedBy, lapsesUs, entryIndex, begunBy);
   }
 
-  Proposal begun(String by) {
+  Proposal withBegunBy(String by) {
     List<String> all = Stream.concat(begunBy.stream(), Stream.of(by)).sorted().toList();
     return new Proposal(hash, terms, party, index, signedBy, lapsesUs, agreedIndex, all);
   }

@@ -83,7 +83,7 @@ final class RulesAgreed {
    * Returns the effect of a RULES-KNOWN statement under rules version 1, which refuses it as an
    * unknown kind.
    */
-  Optional<RulesKnown> despiteRefusal(OrderedStatement ordered) {
+  Optional<RulesKnown> effectDespiteRefusal(OrderedStatement ordered) {
     return ordered.statement().header().kind() == Kind.RULES_KNOWN.code()
             && !inForce.has(Kind.RULES_KNOWN.since())
             && Body.decode(Kind.RULES_KNOWN, ordered.statement().content())

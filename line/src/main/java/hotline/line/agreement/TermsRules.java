@@ -116,19 +116,19 @@ public final class TermsRules implements Agreement {
 
   private Ruling propose(
       OrderedStatement ordered, Terms terms, Hash hash, Optional<Long> lapsesUs) {
-    Proposal same = proposals.get(hash);
-    boolean anew =
-        same != null
-            && !same.isAgreed()
-            && same.isLapsedAt(ordered.timeUs())
-            && (same.party().equals(ordered.party())
+    Proposal existing = proposals.get(hash);
+    boolean renewsLapsed =
+        existing != null
+            && !existing.isAgreed()
+            && existing.isLapsedAt(ordered.timeUs())
+            && (existing.party().equals(ordered.party())
                 || !ordered.rules().has(Correction.SIGNATURES_STAY));
-    if (same != null && !anew) {
-      return sign(ordered, same);
+    if (existing != null && !renewsLapsed) {
+      return sign(ordered, existing);
     }
-    Optional<Ruling.Refused> unfit = NextTerms.unfit(terms, this);
-    if (unfit.isPresent()) {
-      return unfit.get();
+    Optional<Ruling.Refused> refusal = NextTerms.validate(terms, this);
+    if (refusal.isPresent()) {
+      return refusal.get();
     }
     if (needsRoot(terms) && !ordered.byRoot()) {
       return Refusals.NEEDS_ROOT.refuse();
@@ -159,7 +159,7 @@ public final class TermsRules implements Agreement {
       return Refusals.TERMS_LAPSED.refuse(
           UtcText.instant(Objects.requireNonNull(proposal.lapsesUs())));
     }
-    return signed(ordered, proposal, ordered.party());
+    return addSignature(ordered, proposal, ordered.party());
   }
 
   /**
@@ -174,15 +174,15 @@ public final class TermsRules implements Agreement {
 
   private Ruling join(OrderedStatement ordered, Newcomer newcomer) {
     return Ruling.unless(
-        newcomer.unfit(
+        newcomer.validate(
             this,
             proposal(newcomer.terms())
                 .map(proposal -> latestUs(ordered, proposal))
                 .orElse(ordered.timeUs())),
-        () -> signed(ordered, proposal(newcomer.terms()).orElseThrow(), newcomer.party()));
+        () -> addSignature(ordered, proposal(newcomer.terms()).orElseThrow(), newcomer.party()));
   }
 
-  private Ruling signed(OrderedStatement ordered, Proposal proposal, String party) {
+  private Ruling addSignature(OrderedStatement ordered, Proposal proposal, String party) {
     List<Effect> effects = new ArrayList<>();
     effects.add(new Signed(proposal.hash(), party));
     if (proposal.signedBy().size() + 1 == proposal.signers(parties()).size()) {
@@ -272,8 +272,8 @@ public final class TermsRules implements Agreement {
   }
 
   /** Returns the effect, if any, that a statement has even though the rules refuse it. */
-  public Optional<RulesKnown> despiteRefusal(OrderedStatement ordered) {
-    return rules.despiteRefusal(ordered);
+  public Optional<RulesKnown> effectDespiteRefusal(OrderedStatement ordered) {
+    return rules.effectDespiteRefusal(ordered);
   }
 
   /** Applies the founding of the line. */
@@ -301,15 +301,15 @@ public final class TermsRules implements Agreement {
                   List.of()));
       case RulesKnown known -> rules.on(known);
       case Signed(Hash hash, String party) ->
-          proposals.computeIfPresent(hash, (_, before) -> before.signed(party));
+          proposals.computeIfPresent(hash, (_, before) -> before.withSignature(party));
       case BeginSaid(Hash hash, String party) ->
-          proposals.computeIfPresent(hash, (_, before) -> before.begun(party));
+          proposals.computeIfPresent(hash, (_, before) -> before.withBegunBy(party));
       case Agreed(Hash hash, String _, long index) ->
-          proposals.computeIfPresent(hash, (_, before) -> before.agreed(index));
+          proposals.computeIfPresent(hash, (_, before) -> before.withAgreedIndex(index));
       case Ended(Hash hash, ProposalEnd end) -> {
-        Proposal over = proposals.remove(hash);
-        if (over != null) {
-          ended.add(new EndedProposal(over, end));
+        Proposal removed = proposals.remove(hash);
+        if (removed != null) {
+          ended.add(new EndedProposal(removed, end));
         }
       }
       case InForce(Hash hash, Terms terms, long index, String by, long sinceUs) -> {

@@ -41,7 +41,7 @@ public final class GeometryCodecs {
 
   /** Refuses a position that is out of range, or not in its canonical form. */
   public static Position canonical(long lat, long lng) {
-    refuse(Position.check(lat, lng));
+    throwIfPresent(Position.check(lat, lng));
     return new Position(lat, lng);
   }
 
@@ -83,7 +83,7 @@ public final class GeometryCodecs {
     List<Long> ids =
         field.list(1, countMax, each -> ByteBuffer.wrap(each.bytes(Long.BYTES)).getLong());
     long[] raw = ids.stream().mapToLong(Long::longValue).toArray();
-    refuse(Cells.check(raw, Cells.LEVEL_MAX, countMax));
+    throwIfPresent(Cells.check(raw, Cells.LEVEL_MAX, countMax));
     return Cells.of(raw);
   }
 
@@ -102,7 +102,7 @@ public final class GeometryCodecs {
     return all[field.small(0, all.length - 1)];
   }
 
-  private static void refuse(Optional<String> fault) {
+  private static void throwIfPresent(Optional<String> fault) {
     if (fault.isPresent()) {
       throw new IllegalArgumentException(fault.get());
     }

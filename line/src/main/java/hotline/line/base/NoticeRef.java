@@ -42,11 +42,11 @@ public record NoticeRef(EntityId entity, long version) implements Comparable<Not
    * Returns the codec for a record that contains only a notice reference, encoded with the keys 1
    * and 2.
    */
-  public static <T> RecordCodec<T> codec(Function<T, NoticeRef> part, Function<NoticeRef, T> make) {
+  public static <T> RecordCodec<T> codec(Function<T, NoticeRef> getter, Function<NoticeRef, T> factory) {
     return RecordCodec.of(
-        key(1, "entity", ENTITY, record -> part.apply(record).entity()),
-        key(2, "version", VERSION, record -> part.apply(record).version()),
-        (entity, version) -> make.apply(new NoticeRef(entity, version)));
+        key(1, "entity", ENTITY, record -> getter.apply(record).entity()),
+        key(2, "version", VERSION, record -> getter.apply(record).version()),
+        (entity, version) -> factory.apply(new NoticeRef(entity, version)));
   }
 
   @Override

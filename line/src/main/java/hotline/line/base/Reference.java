@@ -34,9 +34,9 @@ public final class Reference {
     return of('K', opened.bytes());
   }
 
-  private static String of(char sort, byte[] id) {
+  private static String of(char prefix, byte[] id) {
     long bits = ByteBuffer.wrap(id).getLong() >>> 1;
-    StringBuilder reference = new StringBuilder().append(sort).append('-');
+    StringBuilder reference = new StringBuilder().append(prefix).append('-');
     for (int i = 0; i < LENGTH; i++) {
       reference.append(LETTERS.charAt((int) (bits % LETTERS.length())));
       bits /= LETTERS.length();

@@ -17,14 +17,14 @@ public final class Require {
     }
   }
 
-  /** Requires the list to have {@code least} to {@code most} items, both inclusive. */
-  public static void count(List<?> items, int least, int most, Sentence label) {
+  /** Requires the list to have {@code min} to {@code max} items, both inclusive. */
+  public static void count(List<?> items, int min, int max, Sentence label) {
     that(
-        items.size() >= least && items.size() <= most,
+        items.size() >= min && items.size() <= max,
         "clause.error.count",
         label,
-        least,
-        most,
+        min,
+        max,
         items.size());
   }
 

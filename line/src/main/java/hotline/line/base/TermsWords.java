@@ -30,8 +30,8 @@ public final class TermsWords {
    */
   public static String distance(long mm) {
     return mm % (NAUTICAL_MILE_MM / 4) == 0
-        ? typed(mm, NAUTICAL_MILE_MM) + " NM"
-        : typed(mm, KILOMETRE_MM) + " km";
+        ? formatNumber(mm, NAUTICAL_MILE_MM) + " NM"
+        : formatNumber(mm, KILOMETRE_MM) + " km";
   }
 
   /**
@@ -48,7 +48,7 @@ public final class TermsWords {
     if (us > 0 && us % MINUTE_US == 0) {
       return us / MINUTE_US + " min";
     }
-    return typed(us, SECOND_US) + " s";
+    return formatNumber(us, SECOND_US) + " s";
   }
 
   /** Formats a position exactly and without trailing zeros, such as {@code 47.5 N 8.3333 E}. */
@@ -65,8 +65,8 @@ public final class TermsWords {
   /**
    * Formats positions separated by semicolons, such as {@code 47.5 N 8 E; 47.5 N 9 E; 46 N 9 E}.
    */
-  public static String positions(List<Position> all) {
-    return all.stream().map(TermsWords::position).collect(Collectors.joining("; "));
+  public static String positions(List<Position> positions) {
+    return positions.stream().map(TermsWords::position).collect(Collectors.joining("; "));
   }
 
   /**
@@ -89,7 +89,7 @@ public final class TermsWords {
   }
 
   /** Formats a number so that a terms sheet parses it unambiguously. */
-  private static String typed(long value, long unit) {
+  private static String formatNumber(long value, long unit) {
     return TypedNumber.write(new BigDecimal(decimal(value, unit)));
   }
 }

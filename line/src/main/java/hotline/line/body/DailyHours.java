@@ -46,7 +46,7 @@ public record DailyHours(int fromS, int toS) {
    * Returns whether the interval lies entirely within one occurrence of this period, both ends
    * included.
    */
-  public boolean holds(TimeInterval times) {
+  public boolean contains(TimeInterval times) {
     if (isAllDay()) {
       return true;
     }
@@ -57,10 +57,10 @@ public record DailyHours(int fromS, int toS) {
 
   /** Returns a description such as {@code 22:00 to 06:00 UTC}. */
   public Sentence words() {
-    return Sentence.of("coverage.daily", clock(fromS), clock(toS));
+    return Sentence.of("coverage.daily", formatTimeOfDay(fromS), formatTimeOfDay(toS));
   }
 
-  private static String clock(int second) {
+  private static String formatTimeOfDay(int second) {
     String minutes = "%02d:%02d".formatted(second / 3600, second / 60 % 60);
     return second % 60 == 0 ? minutes : minutes + ":%02d".formatted(second % 60);
   }

@@ -23,11 +23,11 @@ public record EventTime(long fromUs, long toUs) {
   /**
    * Returns a codec key that stores the start under {@code from} and the end under the next key.
    */
-  static <T> Key<T, EventTime> keys(int from, Function<T, EventTime> part) {
+  static <T> Key<T, EventTime> keys(int from, Function<T, EventTime> getter) {
     return new Key<>(
         at -> new EventTime(TIME_US.read(at.at(from)), TIME_US.read(at.at(from + 1))),
         (record, map) ->
-            map.put(from, part.apply(record).fromUs()).put(from + 1, part.apply(record).toUs()),
+            map.put(from, getter.apply(record).fromUs()).put(from + 1, getter.apply(record).toUs()),
         from + " fromUs; " + (from + 1) + " toUs");
   }
 
@@ -36,7 +36,7 @@ public record EventTime(long fromUs, long toUs) {
    * absent.
    */
   static <T> Key<T, Optional<EventTime>> keysOrNull(
-      int from, Function<T, Optional<EventTime>> part) {
+      int from, Function<T, Optional<EventTime>> getter) {
     Codec<Optional<Long>> end = TIME_US.nullable();
     return new Key<>(
         at -> {
@@ -48,7 +48,7 @@ public record EventTime(long fromUs, long toUs) {
           return fromUs.map(start -> new EventTime(start, toUs.orElseThrow()));
         },
         (record, map) -> {
-          Optional<EventTime> time = part.apply(record);
+          Optional<EventTime> time = getter.apply(record);
           map.put(from, end.write(time.map(EventTime::fromUs)))
               .put(from + 1, end.write(time.map(EventTime::toUs)));
         },

@@ -35,21 +35,21 @@ public sealed interface KeyBody extends Body {
   }
 
   /** Returns the enrolment of a node key, if the given party's root key signed the statement. */
-  static Optional<Enrol> enrolment(Statement statement, PartyTerms by) {
-    return signed(statement, by, Enrol.class);
+  static Optional<Enrol> enrolment(Statement statement, PartyTerms party) {
+    return verifiedBody(statement, party, Enrol.class);
   }
 
   /**
    * Returns the enrolment of an officer key, if the given party's root key signed the statement.
    */
-  static Optional<EnrolOfficer> officer(Statement statement, PartyTerms by) {
-    return signed(statement, by, EnrolOfficer.class);
+  static Optional<EnrolOfficer> officer(Statement statement, PartyTerms party) {
+    return verifiedBody(statement, party, EnrolOfficer.class);
   }
 
-  private static <B> Optional<B> signed(Statement statement, PartyTerms by, Class<B> type) {
-    boolean ofParty = statement.header().chain().party().equals(by.party());
+  private static <B> Optional<B> verifiedBody(Statement statement, PartyTerms party, Class<B> type) {
+    boolean ofParty = statement.header().chain().party().equals(party.party());
     return of(statement)
-        .filter(body -> ofParty && type.isInstance(body) && statement.signedBy(by.rootKey()))
+        .filter(body -> ofParty && type.isInstance(body) && statement.signedBy(party.rootKey()))
         .map(type::cast);
   }
 

@@ -113,7 +113,7 @@ public sealed interface MessageBody extends Body {
      * Returns when the message was issued, in µs: the earlier of {@code passedUs} and {@code
      * signedUs}.
      */
-    public long saidUs(long signedUs) {
+    public long issuedUs(long signedUs) {
       return passedUs.map(passed -> Math.min(passed, signedUs)).orElse(signedUs);
     }
 

@@ -18,7 +18,7 @@ public sealed interface MotionBody extends Body
   String words();
 
   /** Returns whether the motion can be signed with a dissent. */
-  default boolean takesDissent() {
+  default boolean allowsDissent() {
     return switch (this) {
       case IncidentBody.Finding _, WorkingGroupBody.Minutes _ -> true;
       case FileBody.Fact _, WorkingGroupBody.Proposal _ -> false;
@@ -29,7 +29,7 @@ public sealed interface MotionBody extends Body
    * Returns whether the motion can be vetoed. A finding cannot, because it speaks only for its
    * signers; a party that disagrees signs with a dissent.
    */
-  default boolean takesVeto() {
+  default boolean allowsVeto() {
     return switch (this) {
       case FileBody.Fact _, WorkingGroupBody.Proposal _, WorkingGroupBody.Minutes _ -> true;
       case IncidentBody.Finding _ -> false;

@@ -59,7 +59,7 @@ public final class FileRules implements OpenMotions {
     return switch (body) {
       case FileBody.Fact fact ->
           Ruling.unless(
-              files.barred(ordered, fact.file()),
+              files.checkWritable(ordered, fact.file()),
               () -> put(ordered, fact, terms.partyNames(), null));
       case FileBody.Agree agree -> agree(ordered, agree, terms);
       case FileBody.Veto veto -> veto(ordered, veto, terms);
@@ -82,14 +82,14 @@ public final class FileRules implements OpenMotions {
    * limits.
    */
   public Ruling put(
-      OrderedStatement ordered, MotionBody content, List<String> needs, @Nullable String seat) {
-    Attribution said = Attribution.of(ordered);
+      OrderedStatement ordered, MotionBody content, List<String> requiredSigners, @Nullable String seat) {
+    Attribution attribution = Attribution.of(ordered);
     Motion motion =
-        new Motion(said, content, needs, List.of(new Signature(said, null, seat)), null);
+        new Motion(attribution, content, requiredSigners, List.of(new Signature(attribution, null, seat)), null);
     List<Effect> effects = new ArrayList<>();
     effects.add(new MotionPut(motion));
     if (motion.missing().isEmpty()) {
-      effects.add(agreed(motion.id(), said));
+      effects.add(agreed(motion.id(), attribution));
     }
     return new Ruling.Granted(effects);
   }
@@ -101,30 +101,30 @@ public final class FileRules implements OpenMotions {
   private Ruling agree(OrderedStatement ordered, FileBody.Agree agree, Terms terms) {
     Motion motion = motions.get(agree.item());
     if (motion == null) {
-      return unknown();
+      return refuseUnknownItem();
     }
-    Optional<Ruling.Refused> refused = cannotDecide(ordered, motion, agree.seat(), terms);
+    Optional<Ruling.Refused> refused = checkMayDecide(ordered, motion, agree.seat(), terms);
     if (refused.isPresent()) {
       return refused.get();
     }
     // A party that need not sign may also sign after the motion was agreed.
     if (motion.state() == State.VETOED || motion.state() == State.RETRACTED) {
-      return ended(motion);
+      return refuseEnded(motion);
     }
     if (motion.isSignedBy(ordered.party())) {
       return CaseRefusals.ITEM_SIGNED.refuse();
     }
-    if (agree.dissent().isPresent() && !motion.content().takesDissent()) {
+    if (agree.dissent().isPresent() && !motion.content().allowsDissent()) {
       return CaseRefusals.NO_DISSENT.refuse(motion.content().kind().word());
     }
-    Attribution said = Attribution.of(ordered);
+    Attribution attribution = Attribution.of(ordered);
     List<Effect> effects = new ArrayList<>();
     effects.add(
         new MotionSigned(
             motion.id(),
-            new Signature(said, agree.dissent().orElse(null), agree.seat().orElse(null))));
+            new Signature(attribution, agree.dissent().orElse(null), agree.seat().orElse(null))));
     if (motion.state() == State.OPEN && motion.missing().equals(List.of(ordered.party()))) {
-      effects.add(agreed(motion.id(), said));
+      effects.add(agreed(motion.id(), attribution));
     }
     return new Ruling.Granted(effects);
   }
@@ -132,13 +132,13 @@ public final class FileRules implements OpenMotions {
   private Ruling veto(OrderedStatement ordered, FileBody.Veto veto, Terms terms) {
     Motion motion = motions.get(veto.item());
     if (motion == null) {
-      return unknown();
+      return refuseUnknownItem();
     }
-    Optional<Ruling.Refused> refused = cannotDecide(ordered, motion, veto.seat(), terms);
+    Optional<Ruling.Refused> refused = checkMayDecide(ordered, motion, veto.seat(), terms);
     if (refused.isPresent()) {
       return refused.get();
     }
-    if (!motion.content().takesVeto()) {
+    if (!motion.content().allowsVeto()) {
       return CaseRefusals.NO_VETO.refuse(motion.content().kind().word());
     }
     if (motion.said().party().equals(ordered.party())) {
@@ -148,7 +148,7 @@ public final class FileRules implements OpenMotions {
       return CaseRefusals.VETO_NOT_YOURS.refuse(String.join(", ", motion.needs()));
     }
     if (motion.state() != State.OPEN) {
-      return ended(motion);
+      return refuseEnded(motion);
     }
     return Ruling.grant(
         new MotionEnded(
@@ -164,7 +164,7 @@ public final class FileRules implements OpenMotions {
   private Ruling retract(OrderedStatement ordered, FileBody.Retract retract) {
     Motion motion = motions.get(retract.item());
     if (motion == null) {
-      return unknown();
+      return refuseUnknownItem();
     }
     if (!motion.said().party().equals(ordered.party())) {
       return CaseRefusals.NOT_YOURS.refuse(motion.said().party());
@@ -172,7 +172,7 @@ public final class FileRules implements OpenMotions {
     Optional<Ruling.Refused> refused =
         ordered
             .wrongMode(motion.said().mode())
-            .or(() -> files.cannotReply(ordered, motion.content().file()));
+            .or(() -> files.checkMayReply(ordered, motion.content().file()));
     if (refused.isPresent()) {
       return refused.get();
     }
@@ -182,7 +182,7 @@ public final class FileRules implements OpenMotions {
                 motion.id(),
                 new Motion.End(
                     State.RETRACTED, Attribution.of(ordered), "", retract.reason(), null)))
-        : ended(motion);
+        : refuseEnded(motion);
   }
 
   private Ruling due(OrderedStatement ordered, FileBody.Due due, Terms terms) {
@@ -190,14 +190,14 @@ public final class FileRules implements OpenMotions {
       return CaseRefusals.PARTY_UNKNOWN.refuse(due.party());
     }
     return Ruling.unless(
-        files.barred(ordered, due.file()),
+        files.checkWritable(ordered, due.file()),
         () -> Ruling.grant(new DuePut(new DueAction(Attribution.of(ordered), due, null))));
   }
 
   private Ruling done(OrderedStatement ordered, FileBody.DueDone done) {
     DueAction due = dues.get(done.due());
     if (due == null) {
-      return unknown();
+      return refuseUnknownItem();
     }
     if (!due.content().party().equals(ordered.party())) {
       return CaseRefusals.NOT_YOURS.refuse(due.content().party());
@@ -205,7 +205,7 @@ public final class FileRules implements OpenMotions {
     Optional<Ruling.Refused> refused =
         ordered
             .wrongMode(due.said().mode())
-            .or(() -> files.cannotReply(ordered, due.content().file()));
+            .or(() -> files.checkMayReply(ordered, due.content().file()));
     if (refused.isPresent()) {
       return refused.get();
     }
@@ -219,20 +219,20 @@ public final class FileRules implements OpenMotions {
    * Applies the checks that are common to signatures and vetoes, and returns the refusal if one
    * fails.
    */
-  private Optional<Ruling.Refused> cannotDecide(
+  private Optional<Ruling.Refused> checkMayDecide(
       OrderedStatement ordered, Motion motion, Optional<String> seat, Terms terms) {
     StatementId file = motion.content().file();
     return ordered
         .wrongMode(motion.said().mode())
         .or(() -> SeatRules.check(ordered, seat, files.sort(file), terms))
-        .or(() -> files.cannotReply(ordered, file));
+        .or(() -> files.checkMayReply(ordered, file));
   }
 
-  private static Ruling unknown() {
+  private static Ruling refuseUnknownItem() {
     return CaseRefusals.ITEM_UNKNOWN.refuse();
   }
 
-  private static Ruling ended(Motion motion) {
+  private static Ruling refuseEnded(Motion motion) {
     return CaseRefusals.ITEM_ENDED.refuse(Sentence.word("refused.item", motion.state()));
   }
 

@@ -69,7 +69,7 @@ public final class FileStore {
   private static final class File {
     private final Sort sort;
     private final Mode mode;
-    private final Map<String, Integer> said = new TreeMap<>();
+    private final Map<String, Integer> closingsBy = new TreeMap<>();
     private final List<Closing> closings = new ArrayList<>();
 
     /** The index of the last entry that added to the file or reopened it. */
@@ -93,7 +93,7 @@ public final class FileStore {
           .toList();
     }
 
-    private List<Closing> said(String party, Closing.Step step) {
+    private List<Closing> closingsBy(String party, Closing.Step step) {
       return closings.stream()
           .filter(each -> each.said().party().equals(party))
           .filter(each -> (each.step() == Closing.Step.REOPEN) == (step == Closing.Step.REOPEN))
@@ -102,13 +102,13 @@ public final class FileStore {
 
     private boolean isFullFor(OrderedStatement ordered, Closing.Step step) {
       return !ordered.rules().has(Correction.CLOSINGS)
-          && said(ordered.party(), step).size() >= CLOSINGS_MAX;
+          && closingsBy(ordered.party(), step).size() >= CLOSINGS_MAX;
     }
 
     /** Adds a closing, and returns the oldest one if it had to be evicted. */
     private Optional<Closing> add(Closing closing) {
       closings.add(closing);
-      List<Closing> own = said(closing.said().party(), closing.step());
+      List<Closing> own = closingsBy(closing.said().party(), closing.step());
       return own.size() > CLOSINGS_MAX && closings.remove(own.getFirst())
           ? Optional.of(own.getFirst())
           : Optional.empty();
@@ -126,47 +126,47 @@ public final class FileStore {
   }
 
   /** Refuses a new file beyond the party's limits. */
-  public Optional<Ruling.Refused> fullForFile(OrderedStatement ordered) {
+  public Optional<Ruling.Refused> checkRoomForFile(OrderedStatement ordered) {
     return opened.getOrDefault(ordered.party(), 0) < FILES_MAX
-        ? full(ordered)
+        ? checkRoom(ordered)
         : Optional.of(CaseRefusals.FILES_FULL.refuse(Sentence.of("refused.files", FILES_MAX)));
   }
 
   /** Refuses a statement beyond the party's overall limits. */
-  public Optional<Ruling.Refused> full(OrderedStatement ordered) {
+  public Optional<Ruling.Refused> checkRoom(OrderedStatement ordered) {
     return inAll.getOrDefault(ordered.party(), 0) < IN_ALL_MAX
-        ? budget.full(ordered)
+        ? budget.checkRoom(ordered)
         : Optional.of(
             CaseRefusals.FILES_FULL.refuse(Sentence.of("refused.statements", IN_ALL_MAX)));
   }
 
   /**
-   * Applies the checks of {@link #barred(OrderedStatement, StatementId)}, and also refuses a file
+   * Applies the checks of {@link #checkWritable(OrderedStatement, StatementId)}, and also refuses a file
    * that is not of the given type.
    */
-  public Optional<Ruling.Refused> barred(OrderedStatement ordered, StatementId id, Sort sort) {
+  public Optional<Ruling.Refused> checkWritable(OrderedStatement ordered, StatementId id, Sort sort) {
     return sort(id).filter(sort::equals).isEmpty()
         ? Optional.of(CaseRefusals.FILE_UNKNOWN.refuse(Sentence.word("refused.file", sort.word())))
-        : barred(ordered, id);
+        : checkWritable(ordered, id);
   }
 
   /** Refuses a statement in an unknown, closed or full file, or in one of another mode. */
-  public Optional<Ruling.Refused> barred(OrderedStatement ordered, StatementId id) {
+  public Optional<Ruling.Refused> checkWritable(OrderedStatement ordered, StatementId id) {
     File file = files.get(id);
     if (file == null) {
       return Optional.of(CaseRefusals.FILE_UNKNOWN.refuse(Sentence.of("refused.file.any")));
     }
     return ordered
         .wrongMode(file.mode)
-        .or(() -> closed(id))
+        .or(() -> checkNotClosed(id))
         .or(() ->
-            file.said.getOrDefault(ordered.party(), 0) < IN_FILE_MAX
-                ? full(ordered)
+            file.closingsBy.getOrDefault(ordered.party(), 0) < IN_FILE_MAX
+                ? checkRoom(ordered)
                 : Optional.of(CaseRefusals.FILE_FULL.refuse(IN_FILE_MAX)));
   }
 
   /** Refuses a statement in a closed file. */
-  Optional<Ruling.Refused> closed(StatementId id) {
+  Optional<Ruling.Refused> checkNotClosed(StatementId id) {
     File file = files.get(id);
     return file != null && file.isClosed()
         ? Optional.of(
@@ -179,14 +179,14 @@ public final class FileStore {
   /**
    * Refuses a statement about an item of a closed file; {@code id} is null for an item in no file.
    */
-  public Optional<Ruling.Refused> closedAround(@Nullable StatementId id) {
-    return id == null ? Optional.empty() : closed(id);
+  public Optional<Ruling.Refused> checkFileOfItemNotClosed(@Nullable StatementId id) {
+    return id == null ? Optional.empty() : checkNotClosed(id);
   }
 
   /** Refuses to sign or end something in a closed file, or beyond the text budget. */
-  public Optional<Ruling.Refused> cannotReply(
+  public Optional<Ruling.Refused> checkMayReply(
       OrderedStatement ordered, @Nullable StatementId file) {
-    return closedAround(file).or(() -> budget.fullForReply(ordered));
+    return checkFileOfItemNotClosed(file).or(() -> budget.checkRoomForReply(ordered));
   }
 
   /** Accepts or refuses a CLOSE statement. The caller checks the seat. */
@@ -196,25 +196,25 @@ public final class FileStore {
       return CaseRefusals.FILE_UNKNOWN.refuse(Sentence.of("refused.file.any"));
     }
     Optional<Ruling.Refused> refused =
-        ordered.wrongMode(file.mode).or(() -> cannotReply(ordered, close.file()));
+        ordered.wrongMode(file.mode).or(() -> checkMayReply(ordered, close.file()));
     if (refused.isPresent()) {
       return refused.get();
     }
-    List<String> by = file.closedBy();
-    if (by.contains(ordered.party())) {
+    List<String> closedBy = file.closedBy();
+    if (closedBy.contains(ordered.party())) {
       return CaseRefusals.ITEM_SIGNED.refuse();
     }
     if (file.isFullFor(ordered, Closing.Step.CLOSE)) {
       return CaseRefusals.SAID_ENOUGH.refuse(CLOSINGS_MAX);
     }
-    boolean last =
-        parties.stream().allMatch(party -> party.equals(ordered.party()) || by.contains(party));
+    boolean isLastToClose =
+        parties.stream().allMatch(party -> party.equals(ordered.party()) || closedBy.contains(party));
     return Ruling.grant(
         new FileEffect.FileClosing(
             new Closing(
                 Attribution.of(ordered),
                 close.file(),
-                last ? Closing.Step.CLOSED : Closing.Step.CLOSE,
+                isLastToClose ? Closing.Step.CLOSED : Closing.Step.CLOSE,
                 close.words(),
                 close.seat().orElse(null))));
   }
@@ -226,7 +226,7 @@ public final class FileStore {
       return CaseRefusals.FILE_UNKNOWN.refuse(Sentence.of("refused.file.any"));
     }
     Optional<Ruling.Refused> refused =
-        ordered.wrongMode(file.mode).or(() -> budget.fullForReply(ordered));
+        ordered.wrongMode(file.mode).or(() -> budget.checkRoomForReply(ordered));
     if (refused.isPresent()) {
       return refused.get();
     }
@@ -266,28 +266,28 @@ public final class FileStore {
   }
 
   /** Adds a file. */
-  public void open(Sort sort, Attribution said) {
-    files.put(said.id(), new File(sort, said.mode()));
-    opened.merge(said.party(), 1, Integer::sum);
-    count(said, Optional.of(said.id()));
+  public void open(Sort sort, Attribution attribution) {
+    files.put(attribution.id(), new File(sort, attribution.mode()));
+    opened.merge(attribution.party(), 1, Integer::sum);
+    count(attribution, Optional.of(attribution.id()));
   }
 
   /** Counts a statement against its party's limits, in a file or outside. */
-  public void count(Attribution said, Optional<StatementId> in) {
-    inAll.merge(said.party(), 1, Integer::sum);
-    in.map(files::get).ifPresent(file -> file.said.merge(said.party(), 1, Integer::sum));
-    touch(said, in.orElse(null));
+  public void count(Attribution attribution, Optional<StatementId> fileId) {
+    inAll.merge(attribution.party(), 1, Integer::sum);
+    fileId.map(files::get).ifPresent(file -> file.closingsBy.merge(attribution.party(), 1, Integer::sum));
+    touch(attribution, fileId.orElse(null));
   }
 
   /**
    * Charges a statement to its party's text budget. If it belongs to a file, this also cancels
    * earlier closings of that file.
    */
-  public void touch(Attribution said, @Nullable StatementId in) {
-    budget.add(said);
-    File file = in == null ? null : files.get(in);
+  public void touch(Attribution attribution, @Nullable StatementId fileId) {
+    budget.add(attribution);
+    File file = fileId == null ? null : files.get(fileId);
     if (file != null) {
-      file.lastIndex = said.index();
+      file.lastIndex = attribution.index();
     }
   }
 }

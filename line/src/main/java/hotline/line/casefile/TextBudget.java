@@ -18,7 +18,7 @@ public final class TextBudget {
   private static final long RESERVE = 512 << 10;
 
   /** A statement up to this size that signs or ends something is never refused. */
-  private static final int BRIEF = HeapBytes.STATEMENT + 400;
+  private static final int SHORT_STATEMENT_BYTES = HeapBytes.STATEMENT + 400;
 
   private final Map<String, Long> used = new TreeMap<>();
 
@@ -29,27 +29,27 @@ public final class TextBudget {
   private long counted = -1;
 
   /** Refuses a new text beyond the budget. */
-  public Optional<Ruling.Refused> full(OrderedStatement ordered) {
-    return full(ordered, 0, BYTES_MAX);
+  public Optional<Ruling.Refused> checkRoom(OrderedStatement ordered) {
+    return checkRoom(ordered, 0, BYTES_MAX);
   }
 
   /**
    * Refuses a long statement that signs or ends an item if it exceeds both the budget and the
    * reserve.
    */
-  public Optional<Ruling.Refused> fullForReply(OrderedStatement ordered) {
-    return full(ordered, BRIEF, BYTES_MAX + RESERVE);
+  public Optional<Ruling.Refused> checkRoomForReply(OrderedStatement ordered) {
+    return checkRoom(ordered, SHORT_STATEMENT_BYTES, BYTES_MAX + RESERVE);
   }
 
   /**
-   * Refuses a statement larger than {@code always} that takes its party over {@code most} bytes.
+   * Refuses a statement larger than {@code exemptBytes} that takes its party over {@code maxBytes} bytes.
    */
-  private Optional<Ruling.Refused> full(OrderedStatement ordered, long always, long most) {
+  private Optional<Ruling.Refused> checkRoom(OrderedStatement ordered, long exemptBytes, long maxBytes) {
     if (!ordered.rules().has(Correction.MEMORY)) {
       return Optional.empty();
     }
     long bytes = Attribution.of(ordered).bytes();
-    return bytes > always && used(ordered.party()) + bytes > most
+    return bytes > exemptBytes && used(ordered.party()) + bytes > maxBytes
         ? Optional.of(CaseRefusals.ROOM_FULL.refuse())
         : Optional.empty();
   }
@@ -60,10 +60,10 @@ public final class TextBudget {
   }
 
   /** Charges a statement to its party, once. */
-  public void add(Attribution said) {
-    if (said.index() > counted) {
-      counted = said.index();
-      add(said.party(), said.bytes());
+  public void add(Attribution attribution) {
+    if (attribution.index() > counted) {
+      counted = attribution.index();
+      add(attribution.party(), attribution.bytes());
     }
   }
 
@@ -73,7 +73,7 @@ public final class TextBudget {
   }
 
   /** Refunds the bytes of a statement that has been evicted from memory. */
-  public void remove(Attribution said) {
-    used.merge(said.party(), -said.bytes(), Long::sum);
+  public void remove(Attribution attribution) {
+    used.merge(attribution.party(), -attribution.bytes(), Long::sum);
   }
 }

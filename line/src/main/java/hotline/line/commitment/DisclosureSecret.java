@@ -40,10 +40,10 @@ public final class DisclosureSecret {
     return derive(PADDING, subject, item);
   }
 
-  private byte[] derive(String use, Subject subject, int item) {
+  private byte[] derive(String purpose, Subject subject, int item) {
     byte[] input =
         CborArray.builder()
-            .add(use)
+            .add(purpose)
             .add(subject.line().bytes())
             .add(subject.notice().entity().bytes())
             .add(subject.notice().version())
@@ -54,8 +54,8 @@ public final class DisclosureSecret {
       Mac mac = Mac.getInstance("HmacSHA256");
       mac.init(key);
       return mac.doFinal(input);
-    } catch (GeneralSecurityException impossible) {
-      throw new IllegalStateException("every Java has HMAC-SHA256", impossible);
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("every Java has HMAC-SHA256", e);
     }
   }
 

@@ -33,8 +33,8 @@ public final class VolumeCodec {
    */
   public static final int BYTES_MAX = 4_096;
 
-  private static final long ANY_LEAST = Long.MIN_VALUE;
-  private static final long ANY_MOST = Long.MAX_VALUE;
+  private static final long UNBOUNDED_MIN = Long.MIN_VALUE;
+  private static final long UNBOUNDED_MAX = Long.MAX_VALUE;
   private static final int CIRCLE = 0;
   private static final int OUTLINE = 1;
 
@@ -124,7 +124,7 @@ public final class VolumeCodec {
 
   private static List<Position> vertices(Field field) {
     List<Long> numbers =
-        field.list(6, 2 * Outline.VERTICES_MAX, number -> number.integer(ANY_LEAST, ANY_MOST));
+        field.list(6, 2 * Outline.VERTICES_MAX, number -> number.integer(UNBOUNDED_MIN, UNBOUNDED_MAX));
     field.require(numbers.size() % 2 == 0, "a latitude and a longitude of each vertex");
     List<Position> vertices = new ArrayList<>(numbers.size() / 2);
     for (int i = 0; i < numbers.size(); i += 2) {
@@ -140,11 +140,11 @@ public final class VolumeCodec {
             new PathPoint(
                 at.integer(0, 0, TimeInterval.MAX_US),
                 position(at, 1),
-                at.integer(3, ANY_LEAST, ANY_MOST)));
+                at.integer(3, UNBOUNDED_MIN, UNBOUNDED_MAX)));
   }
 
   private static Position position(Fields at, int lat) {
     return GeometryCodecs.canonical(
-        at.integer(lat, ANY_LEAST, ANY_MOST), at.integer(lat + 1L, ANY_LEAST, ANY_MOST));
+        at.integer(lat, UNBOUNDED_MIN, UNBOUNDED_MAX), at.integer(lat + 1L, UNBOUNDED_MIN, UNBOUNDED_MAX));
   }
 }

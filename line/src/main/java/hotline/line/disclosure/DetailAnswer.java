@@ -132,43 +132,43 @@ public record DetailAnswer(Hash request, List<Opened> opened, List<Kept> withhel
    * <p>Only {@link Told.Volumes} can be relied on; a notice with any other result remains a
    * possible conflict. A fault means that the answer does not match the request at all.
    *
-   * @param asked the digest of the request
+   * @param requestDigest the digest of the request
    * @param answerer the party that was asked and that signed the answer
    * @param record looks up a notice in the record
    * @return the result for each requested notice
    */
   public Decoded<SortedMap<NoticeRef, Told>> check(
-      Hash asked,
+      Hash requestDigest,
       DetailRequest question,
       LineId line,
       String answerer,
       Function<NoticeRef, Optional<RecordedNotice>> record) {
-    if (!request.equals(asked)) {
+    if (!request.equals(requestDigest)) {
       return new Decoded.Fault<>("the answer is to another question");
     }
-    SortedMap<NoticeRef, Told> told = new TreeMap<>();
-    for (Opened one : opened) {
-      told.put(one.notice(), judge(one, line, answerer, record.apply(one.notice())));
+    SortedMap<NoticeRef, Told> results = new TreeMap<>();
+    for (Opened item : opened) {
+      results.put(item.notice(), verifyOpenings(item, line, answerer, record.apply(item.notice())));
     }
-    for (Kept one : withheld) {
-      if (told.put(one.notice(), new Told.Nothing(one.code())) != null) {
+    for (Kept item : withheld) {
+      if (results.put(item.notice(), new Told.Nothing(item.code())) != null) {
         return new Decoded.Fault<>("a notice is both opened and withheld");
       }
     }
-    return told.keySet().equals(new TreeSet<>(question.wanted()))
-        ? new Decoded.Value<>(Collections.unmodifiableSortedMap(told))
+    return results.keySet().equals(new TreeSet<>(question.wanted()))
+        ? new Decoded.Value<>(Collections.unmodifiableSortedMap(results))
         : new Decoded.Fault<>("the answer is not about the notices that were asked about");
   }
 
   /** Returns the verified result for one notice, or empty if the notice was not disclosed. */
-  public Optional<Told> told(RecordedNotice notice, LineId line) {
+  public Optional<Told> resultFor(RecordedNotice notice, LineId line) {
     return opened.stream()
         .filter(each -> each.notice().equals(notice.notice()))
         .findFirst()
-        .map(each -> judge(each, line, notice.party(), Optional.of(notice)));
+        .map(each -> verifyOpenings(each, line, notice.party(), Optional.of(notice)));
   }
 
-  private static Told judge(
+  private static Told verifyOpenings(
       Opened opened, LineId line, String answerer, Optional<RecordedNotice> record) {
     RecordedNotice notice = record.filter(known -> known.party().equals(answerer)).orElse(null);
     if (notice == null) {

@@ -67,20 +67,20 @@ public final class Disclosure {
    */
   public DetailAnswer answer(String asker, Hash request, DetailRequest asked, Known known) {
     List<DetailAnswer.Opened> opened = new ArrayList<>();
-    List<DetailAnswer.Kept> kept = new ArrayList<>();
+    List<DetailAnswer.Kept> withheld = new ArrayList<>();
     Standing standing = standing(asker, asked.onBehalfOf(), known);
-    int left = OPENINGS_BYTES_MAX;
+    int remainingBytes = OPENINGS_BYTES_MAX;
     for (NoticeRef notice : asked.wanted()) {
-      switch (verdict(notice, standing, known, left)) {
+      switch (verdict(notice, standing, known, remainingBytes)) {
         case Verdict.Keep(WithholdReason reason) ->
-            kept.add(new DetailAnswer.Kept(notice, reason.code()));
+            withheld.add(new DetailAnswer.Kept(notice, reason.code()));
         case Verdict.Open(List<Opening> openings) -> {
-          left -= size(openings);
+          remainingBytes -= size(openings);
           opened.add(new DetailAnswer.Opened(notice, openings));
         }
       }
     }
-    return new DetailAnswer(request, opened, kept);
+    return new DetailAnswer(request, opened, withheld);
   }
 
   /** The requester's extents, or the reason why it is not entitled to ask. */
@@ -130,10 +130,10 @@ public final class Disclosure {
         : Optional.empty();
   }
 
-  private Verdict verdict(NoticeRef notice, Standing standing, Known known, int left) {
+  private Verdict verdict(NoticeRef notice, Standing standing, Known known, int remainingBytes) {
     return switch (standing) {
       case Standing.None(WithholdReason reason) -> new Verdict.Keep(reason);
-      case Standing.Given(Extents asked) -> {
+      case Standing.Given(Extents requesterExtents) -> {
         RecordedNotice recorded = known.recorded(notice).orElse(null);
         if (recorded == null || !recorded.party().equals(party)) {
           yield new Verdict.Keep(WithholdReason.UNKNOWN_NOTICE);
@@ -141,8 +141,8 @@ public final class Disclosure {
         if (!recorded.live()) {
           yield new Verdict.Keep(WithholdReason.NOT_LIVE);
         }
-        yield recorded.extents().overlaps(asked, rules.datumMarginFt())
-            ? meeting(recorded, asked, known, left)
+        yield recorded.extents().overlaps(requesterExtents, rules.datumMarginFt())
+            ? openIntersecting(recorded, requesterExtents, known, remainingBytes)
             : new Verdict.Keep(WithholdReason.DOES_NOT_MEET);
       }
     };
@@ -152,7 +152,7 @@ public final class Disclosure {
    * Discloses the volumes that intersect the requester's extents, provided that the stored volumes
    * match the commitment.
    */
-  private Verdict meeting(RecordedNotice recorded, Extents asked, Known known, int left) {
+  private Verdict openIntersecting(RecordedNotice recorded, Extents requesterExtents, Known known, int remainingBytes) {
     List<ExactVolume> volumes = known.ownVolumes(recorded.notice()).orElse(List.of());
     if (volumes.isEmpty() || volumes.size() > recorded.leaves()) {
       return new Verdict.Keep(WithholdReason.VOLUMES_MISSING);
@@ -163,11 +163,11 @@ public final class Disclosure {
     }
     List<Opening> openings = new ArrayList<>();
     for (int item = 0; item < volumes.size(); item++) {
-      if (asked.meets(volumes.get(item), rules.datumMarginFt())) {
+      if (requesterExtents.meets(volumes.get(item), rules.datumMarginFt())) {
         openings.add(commitment.open(item));
       }
     }
-    return size(openings) <= left
+    return size(openings) <= remainingBytes
         ? new Verdict.Open(openings)
         : new Verdict.Keep(WithholdReason.ANSWER_FULL);
   }

@@ -130,13 +130,13 @@ public final class Document {
   }
 
   private static Decoded<Document> open(CoseSign1 envelope) {
-    byte[] inside = envelope.payload().orElse(null);
-    if (inside == null) {
+    byte[] payloadBytes = envelope.payload().orElse(null);
+    if (payloadBytes == null) {
       return new Decoded.Fault<>("the payload is not inside");
     }
     return Field.decode(envelope.header(), Header.CODEC::read)
         .then(header ->
-            CborReader.read(inside, BYTES_MAX)
+            CborReader.read(payloadBytes, BYTES_MAX)
                 .then(value ->
                     value instanceof CborMap payload
                         ? new Decoded.Value<>(new Document(header, payload, envelope))

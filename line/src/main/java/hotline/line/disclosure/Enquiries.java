@@ -55,10 +55,10 @@ public final class Enquiries {
   }
 
   private static Optional<List<Extent>> split(
-      Extent whole, Granularity granularity, Limits limits) {
+      Extent extent, Granularity granularity, Limits limits) {
     long longestUs = Rounding.down(limits.enquiryDurationUs(), granularity.timeUs());
     List<Extent> parts = new ArrayList<>();
-    Deque<Extent> pending = new ArrayDeque<>(List.of(whole));
+    Deque<Extent> pending = new ArrayDeque<>(List.of(extent));
     while (!pending.isEmpty()) {
       if (longestUs == 0 || parts.size() + pending.size() > PARTS_MAX) {
         return Optional.empty();

@@ -52,19 +52,19 @@ final class Grouping {
     int count = ordered.size();
     // room[g][end] is the minimum size of the first `end` volumes in g + 1 runs, and from[g][end]
     // is the start of the last of those runs.
-    double[][] room = new double[groupsMax][count + 1];
+    double[][] size = new double[groupsMax][count + 1];
     int[][] from = new int[groupsMax][count + 1];
-    for (double[] row : room) {
+    for (double[] row : size) {
       Arrays.fill(row, Double.POSITIVE_INFINITY);
     }
     for (int begin = 0; begin < count; begin++) {
       Box box = new Box();
       for (int end = begin + 1; end <= count && box.add(ordered.get(end - 1)); end++) {
-        double here = box.room();
+        double runSize = box.size();
         for (int g = 0; g < groupsMax; g++) {
-          double before = begin == 0 ? 0 : g == 0 ? Double.POSITIVE_INFINITY : room[g - 1][begin];
-          if (before + here < room[g][end]) {
-            room[g][end] = before + here;
+          double before = begin == 0 ? 0 : g == 0 ? Double.POSITIVE_INFINITY : size[g - 1][begin];
+          if (before + runSize < size[g][end]) {
+            size[g][end] = before + runSize;
             from[g][end] = begin;
           }
         }
@@ -72,7 +72,7 @@ final class Grouping {
     }
     int best = 0;
     for (int g = 1; g < groupsMax; g++) {
-      best = room[g][count] < room[best][count] ? g : best;
+      best = size[g][count] < size[best][count] ? g : best;
     }
     List<List<ExactVolume>> groups = new ArrayList<>();
     for (int end = count, g = best; end > 0; g--) {
@@ -121,21 +121,21 @@ final class Grouping {
       return true;
     }
 
-    private void add(Position position, double aroundDegrees) {
+    private void add(Position position, double radiusDegrees) {
       double lat = position.latNanodegrees() * NANO;
       double lng = position.lngNanodegrees() * NANO;
       if (Double.isNaN(originLng)) {
         originLng = lng;
       }
-      double along = Math.IEEEremainder(lng - originLng, 360);
-      double wide = aroundDegrees / Math.max(0.01, Math.cos(Math.toRadians(lat)));
-      south = Math.min(south, lat - aroundDegrees);
-      north = Math.max(north, lat + aroundDegrees);
-      west = Math.min(west, along - wide);
-      east = Math.max(east, along + wide);
+      double lngOffset = Math.IEEEremainder(lng - originLng, 360);
+      double lngRadius = radiusDegrees / Math.max(0.01, Math.cos(Math.toRadians(lat)));
+      south = Math.min(south, lat - radiusDegrees);
+      north = Math.max(north, lat + radiusDegrees);
+      west = Math.min(west, lngOffset - lngRadius);
+      east = Math.max(east, lngOffset + lngRadius);
     }
 
-    double room() {
+    double size() {
       long unit = granularity.heightStep(heights.datum());
       double levels = Rounding.up(heights.ceiling(), unit) - Rounding.down(heights.floor(), unit);
       double us =

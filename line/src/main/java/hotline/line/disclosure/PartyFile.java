@@ -131,8 +131,8 @@ public record PartyFile(
     require(!nodes.isEmpty() && nodes.size() <= NODES_MAX, "give 1 to " + NODES_MAX + " nodes");
     require(!posts.isEmpty() && posts.size() <= POSTS_MAX, "give 1 to " + POSTS_MAX + " posts");
     require(urls.size() <= URLS_MAX, "give at most " + URLS_MAX + " addresses");
-    requireRisingNames(nodes.stream().map(Node::name).toList());
-    requireRisingNames(posts);
+    requireSortedNames(nodes.stream().map(Node::name).toList());
+    requireSortedNames(posts);
     require(
         nodes.stream().noneMatch(node -> node.name().equals(ROOT_NODE)),
         "no node may be called " + ROOT_NODE);
@@ -144,11 +144,11 @@ public record PartyFile(
         telephone.stream().allMatch(TELEPHONE_NUMBER.asMatchPredicate()),
         "give the telephone number in digits, as in +41 22 555 0142");
     Set<PublicKey> keys = new HashSet<>(List.of(root));
-    boolean differ = keys.add(log) && keys.add(outcome) && keys.add(cosigner);
+    boolean allDistinct = keys.add(log) && keys.add(outcome) && keys.add(cosigner);
     for (Node node : nodes) {
-      differ &= keys.add(node.key());
+      allDistinct &= keys.add(node.key());
     }
-    require(differ, "all keys of a party are different");
+    require(allDistinct, "all keys of a party are different");
   }
 
   /** Returns a copy with the given telephone number, or without one if it is empty. */
@@ -208,7 +208,7 @@ public record PartyFile(
     return LineId.of(new byte[LineId.BYTES]);
   }
 
-  private static void requireRisingNames(List<String> names) {
+  private static void requireSortedNames(List<String> names) {
     for (int i = 0; i < names.size(); i++) {
       require(Names.isName(names.get(i)), "nodes and posts have names");
       require(
@@ -217,9 +217,9 @@ public record PartyFile(
     }
   }
 
-  private static void require(boolean holds, String sentence) {
-    if (!holds) {
-      throw new IllegalArgumentException(sentence);
+  private static void require(boolean condition, String message) {
+    if (!condition) {
+      throw new IllegalArgumentException(message);
     }
   }
 }

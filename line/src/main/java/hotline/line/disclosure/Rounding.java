@@ -77,18 +77,18 @@ final class Rounding {
     Datum datum = heights.datum();
     long stepUnits = granularity.heightStep(datum);
     TimeInterval times = extent.times();
-    if (!onStep(times.startUs(), granularity.timeUs())
-        || !(onStep(times.endUs(), granularity.timeUs()) || times.endUs() == TimeInterval.MAX_US)) {
+    if (!isMultipleOf(times.startUs(), granularity.timeUs())
+        || !(isMultipleOf(times.endUs(), granularity.timeUs()) || times.endUs() == TimeInterval.MAX_US)) {
       return Optional.of("round times outward to " + granularity.timeUs() + " us");
     }
-    if (!(onStep(heights.floor(), stepUnits) || heights.floor() == datum.least())
-        || !(onStep(heights.ceiling(), stepUnits) || heights.ceiling() == datum.most())) {
+    if (!(isMultipleOf(heights.floor(), stepUnits) || heights.floor() == datum.least())
+        || !(isMultipleOf(heights.ceiling(), stepUnits) || heights.ceiling() == datum.most())) {
       return Optional.of("round heights outward to " + stepUnits + " " + datum.unit());
     }
     return Cells.check(extent.cells().ids(), granularity.cellLevelMax(), granularity.cellsMax());
   }
 
-  private static boolean onStep(long value, long step) {
+  private static boolean isMultipleOf(long value, long step) {
     return Math.floorMod(value, step) == 0;
   }
 

@@ -30,10 +30,10 @@ public record Telemetry(
     Optional<Integer> pressureFt,
     Optional<Integer> trackMillidegrees,
     Optional<Integer> speedMilliknots) {
-  private static final int HEIGHT_LEAST_FT = -2_000;
-  private static final int HEIGHT_MOST_FT = 100_000;
+  private static final int HEIGHT_MIN_FT = -2_000;
+  private static final int HEIGHT_MAX_FT = 100_000;
   private static final int CIRCLE_MILLIDEGREES = 360_000;
-  private static final int SPEED_MOST_MILLIKNOTS = 5_000_000;
+  private static final int SPEED_MAX_MILLIKNOTS = 5_000_000;
 
   public static final RecordCodec<Telemetry> CODEC =
       RecordCodec.of(
@@ -43,7 +43,7 @@ public record Telemetry(
           key(
               4,
               "pressureFt",
-              Codec.small(HEIGHT_LEAST_FT, HEIGHT_MOST_FT).nullable(),
+              Codec.small(HEIGHT_MIN_FT, HEIGHT_MAX_FT).nullable(),
               Telemetry::pressureFt),
           key(
               5,
@@ -53,16 +53,16 @@ public record Telemetry(
           key(
               6,
               "speedMilliknots",
-              Codec.small(0, SPEED_MOST_MILLIKNOTS).nullable(),
+              Codec.small(0, SPEED_MAX_MILLIKNOTS).nullable(),
               Telemetry::speedMilliknots),
           Telemetry::new);
 
   /** Drops impossible values, so that a feed's error does not suppress the position. */
   public Telemetry {
-    pressureFt = pressureFt.filter(feet -> feet >= HEIGHT_LEAST_FT && feet <= HEIGHT_MOST_FT);
+    pressureFt = pressureFt.filter(feet -> feet >= HEIGHT_MIN_FT && feet <= HEIGHT_MAX_FT);
     trackMillidegrees =
         trackMillidegrees.filter(track -> track >= 0 && track < CIRCLE_MILLIDEGREES);
-    speedMilliknots = speedMilliknots.filter(speed -> speed >= 0 && speed <= SPEED_MOST_MILLIKNOTS);
+    speedMilliknots = speedMilliknots.filter(speed -> speed >= 0 && speed <= SPEED_MAX_MILLIKNOTS);
   }
 
   /** Encodes this telemetry as the payload of a document. */

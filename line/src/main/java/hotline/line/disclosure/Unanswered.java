@@ -28,19 +28,19 @@ public final class Unanswered {
    */
   public static List<Extent> of(
       Extents wanted, Extents notice, List<Extent> answered, long datumMarginFeet) {
-    List<Extent> open = new ArrayList<>();
-    for (Extent mine : wanted.list()) {
+    List<Extent> unanswered = new ArrayList<>();
+    for (Extent ownExtent : wanted.list()) {
       List<Extent> missing =
           notice.list().stream()
-              .filter(theirs -> mine.overlaps(theirs, datumMarginFeet))
-              .map(theirs -> common(mine, theirs))
+              .filter(otherExtent -> ownExtent.overlaps(otherExtent, datumMarginFeet))
+              .map(otherExtent -> common(ownExtent, otherExtent))
               .filter(common -> !isAnswered(common, answered))
               .toList();
       if (!missing.isEmpty()) {
-        open.add(hull(missing));
+        unanswered.add(hull(missing));
       }
     }
-    return open;
+    return unanswered;
   }
 
   /** Returns the smallest extent that holds the given ones, which are of one datum. */
@@ -58,10 +58,10 @@ public final class Unanswered {
    * Returns the intersection of two overlapping extents. If their datums differ, the heights of the
    * first are used unchanged.
    */
-  private static Extent common(Extent mine, Extent theirs) {
-    HeightBand own = mine.heights();
-    HeightBand other = theirs.heights();
-    Optional<Cells> cells = CellSets.intersection(mine.cells(), theirs.cells());
+  private static Extent common(Extent ownExtent, Extent otherExtent) {
+    HeightBand own = ownExtent.heights();
+    HeightBand other = otherExtent.heights();
+    Optional<Cells> cells = CellSets.intersection(ownExtent.cells(), otherExtent.cells());
     return new Extent(
         cells.orElseThrow(),
         own.datum() != other.datum()
@@ -70,7 +70,7 @@ public final class Unanswered {
                 own.datum(),
                 Math.max(own.floor(), other.floor()),
                 Math.min(own.ceiling(), other.ceiling())),
-        mine.times().common(theirs.times()).orElseThrow());
+        ownExtent.times().common(otherExtent.times()).orElseThrow());
   }
 
   /** Checks each stretch of time in which the set of answered extents does not change. */

@@ -72,9 +72,9 @@ public final class KeyRules implements KeyBook {
             .map(TermsInForce::terms)
             .flatMap(now -> now.party(ordered.party()))
             .orElseThrow();
-    Revocation gone = of(revoked, ordered.party()).get(body.key().id());
-    if (gone != null) {
-      return Refusals.KEY_SPENT.refuse(body.key().id(), gone.index());
+    Revocation revocation = keysOf(revoked, ordered.party()).get(body.key().id());
+    if (revocation != null) {
+      return Refusals.KEY_SPENT.refuse(body.key().id(), revocation.index());
     }
     return switch (body) {
       case KeyBody.Enrol enrol -> enrol(ordered, enrol, terms);
@@ -93,7 +93,7 @@ public final class KeyRules implements KeyBook {
     if (isKnown(terms, kid)) {
       return Refusals.KEY_KNOWN.refuse(kid);
     }
-    if (of(enrolled, ordered.party()).size() >= enrolledMax(ordered.rules())) {
+    if (keysOf(enrolled, ordered.party()).size() >= enrolledMax(ordered.rules())) {
       return Refusals.KEYS_FULL.refuse();
     }
     return Ruling.grant(
@@ -120,12 +120,12 @@ public final class KeyRules implements KeyBook {
    * Returns whether the key can change only through terms and is listed in agreed terms. Revoking
    * it would let one party undo those terms.
    */
-  private boolean isAgreed(OrderedStatement ordered, PublicKey key) {
+  private boolean isInAgreedTerms(OrderedStatement ordered, PublicKey key) {
     return ordered.rules().has(Correction.REVOKED_FOR_GOOD)
         && agreement.proposals().stream()
             .filter(Proposal::isAgreed)
             .flatMap(each -> each.terms().party(ordered.party()).stream())
-            .flatMap(PartyTerms::byTermsAlone)
+            .flatMap(PartyTerms::irrevocableKeys)
             .anyMatch(key::equals);
   }
 
@@ -134,7 +134,7 @@ public final class KeyRules implements KeyBook {
   }
 
   private boolean isKnown(PartyTerms terms, KeyId kid) {
-    return of(enrolled, terms.party()).containsKey(kid)
+    return keysOf(enrolled, terms.party()).containsKey(kid)
         || officers.has(terms.party(), kid)
         || terms.keys().anyMatch(each -> each.id().equals(kid));
   }
@@ -144,7 +144,7 @@ public final class KeyRules implements KeyBook {
    * in transit.
    */
   private Ruling revoke(OrderedStatement ordered, KeyBody.Revoke body, PartyTerms terms) {
-    if (terms.byTermsAlone().anyMatch(body.key()::equals) || isAgreed(ordered, body.key())) {
+    if (terms.irrevocableKeys().anyMatch(body.key()::equals) || isInAgreedTerms(ordered, body.key())) {
       return Refusals.KEY_BY_TERMS.refuse();
     }
     if (isRevocationFull(ordered, body.key())) {
@@ -165,47 +165,47 @@ public final class KeyRules implements KeyBook {
         ordered.rules().has(Correction.ROOM_TO_REVOKE)
             ? isOwn(ordered.party(), key)
             : officers.has(ordered.party(), key.id());
-    return !hasRoom && counted(ordered.party(), ordered.rules()) >= KEYS_MAX;
+    return !hasRoom && countRevocationsAgainstQuota(ordered.party(), ordered.rules()) >= KEYS_MAX;
   }
 
   /** Returns how many of a party's revocations count against its quota. */
-  private int counted(String party, RulesVersion rules) {
+  private int countRevocationsAgainstQuota(String party, RulesVersion rules) {
     return rules.has(Correction.ROOM_TO_REVOKE)
         ? revokedUnknown.getOrDefault(party, 0)
         : (int)
-            of(revoked, party).keySet().stream().filter(kid -> !officers.has(party, kid)).count();
+            keysOf(revoked, party).keySet().stream().filter(kid -> !officers.has(party, kid)).count();
   }
 
   @Override
   public int keysLeft(String party) {
     RulesVersion rules = agreement.rules();
-    int enrolments = Math.max(of(enrolled, party).size(), officers.size(party));
-    return Math.min(enrolledMax(rules) - enrolments, KEYS_MAX - counted(party, rules));
+    int enrolments = Math.max(keysOf(enrolled, party).size(), officers.size(party));
+    return Math.min(enrolledMax(rules) - enrolments, KEYS_MAX - countRevocationsAgainstQuota(party, rules));
   }
 
   private boolean isOwn(String party, PublicKey key) {
-    return of(enrolled, party).containsKey(key.id())
+    return keysOf(enrolled, party).containsKey(key.id())
         || officers.has(party, key.id())
-        || isNamed(party, key)
-        || agreement.earlier().stream().anyMatch(terms -> isNamed(terms, party, key));
+        || isListedInTerms(party, key)
+        || agreement.earlier().stream().anyMatch(terms -> isListedInTerms(terms, party, key));
   }
 
   /**
    * Returns a refusal if the terms list a revoked key, from rules version 2. A revoked node or
    * cosigner key that is already in the terms in force may remain listed, but is not valid.
    */
-  public Optional<Ruling.Refused> namesRevoked(Terms terms) {
+  public Optional<Ruling.Refused> checkNoRevokedKeys(Terms terms) {
     if (!terms.rules().orElse(agreement.rules()).has(Correction.REVOKED_FOR_GOOD)) {
       return Optional.empty();
     }
     Stream<Revocation> ofParties =
         terms.parties().stream()
             .flatMap(each ->
-                of(revoked, each.party()).values().stream()
-                    .filter(gone ->
-                        each.byTermsAlone().anyMatch(gone.key()::equals)
-                            || (each.keys().anyMatch(gone.key()::equals)
-                                && !isNamed(each.party(), gone.key()))));
+                keysOf(revoked, each.party()).values().stream()
+                    .filter(revocation ->
+                        each.irrevocableKeys().anyMatch(revocation.key()::equals)
+                            || (each.keys().anyMatch(revocation.key()::equals)
+                                && !isListedInTerms(each.party(), revocation.key()))));
     // Witnesses and observers have no root key, so any party can revoke their keys.
     List<PublicKey> others =
         Stream.concat(
@@ -215,40 +215,40 @@ public final class KeyRules implements KeyBook {
     Stream<Revocation> ofOthers =
         revoked.values().stream()
             .flatMap(each -> each.values().stream())
-            .filter(gone -> others.contains(gone.key()));
+            .filter(revocation -> others.contains(revocation.key()));
     return Stream.concat(ofParties, ofOthers)
         .findFirst()
         .map(
-            gone -> Refusals.TERMS_KEY_REVOKED.refuse(gone.key().id(), gone.party(), gone.index()));
+            revocation -> Refusals.TERMS_KEY_REVOKED.refuse(revocation.key().id(), revocation.party(), revocation.index()));
   }
 
-  private boolean isNamed(String party, PublicKey key) {
-    return agreement.inForce().filter(now -> isNamed(now.terms(), party, key)).isPresent();
+  private boolean isListedInTerms(String party, PublicKey key) {
+    return agreement.inForce().filter(now -> isListedInTerms(now.terms(), party, key)).isPresent();
   }
 
-  private static boolean isNamed(Terms terms, String party, PublicKey key) {
+  private static boolean isListedInTerms(Terms terms, String party, PublicKey key) {
     return terms.party(party).filter(own -> own.keys().anyMatch(key::equals)).isPresent();
   }
 
   /** Checks the officer's signature in a statement that is being recorded. */
-  public OfficerCheck recorded(OrderedStatement ordered) {
-    return officers.recorded(ordered);
+  public OfficerCheck checkOfficerOnRecording(OrderedStatement ordered) {
+    return officers.checkOnRecording(ordered);
   }
 
   /** Applies an effect. */
   public void on(KeyEffect effect) {
     switch (effect) {
-      case Enrolled(Enrolment one) ->
+      case Enrolled(Enrolment item) ->
           enrolled
-              .computeIfAbsent(one.party(), _ -> new LinkedHashMap<>())
-              .put(one.key().id(), one);
-      case OfficerEnrolled(OfficerKey one) -> officers.enrol(one);
+              .computeIfAbsent(item.party(), _ -> new LinkedHashMap<>())
+              .put(item.key().id(), item);
+      case OfficerEnrolled(OfficerKey item) -> officers.enrol(item);
       case OfficerSigned signed -> officers.use(signed);
-      case Revoked(Revocation one) -> {
-        if (!isOwn(one.party(), one.key())) {
-          int _ = revokedUnknown.merge(one.party(), 1, Integer::sum);
+      case Revoked(Revocation item) -> {
+        if (!isOwn(item.party(), item.key())) {
+          int _ = revokedUnknown.merge(item.party(), 1, Integer::sum);
         }
-        revoked.computeIfAbsent(one.party(), _ -> new LinkedHashMap<>()).put(one.key().id(), one);
+        revoked.computeIfAbsent(item.party(), _ -> new LinkedHashMap<>()).put(item.key().id(), item);
       }
     }
   }
@@ -270,29 +270,29 @@ public final class KeyRules implements KeyBook {
   }
 
   private Optional<PublicKey> enrolled(String party, String node, KeyId kid) {
-    return Optional.ofNullable(of(enrolled, party).get(kid))
+    return Optional.ofNullable(keysOf(enrolled, party).get(kid))
         .filter(each -> each.node().equals(node) && agreement.key(party, node).isPresent())
         .map(Enrolment::key);
   }
 
   @Override
   public Optional<Revocation> revoked(String party, KeyId kid) {
-    return Optional.ofNullable(of(revoked, party).get(kid));
+    return Optional.ofNullable(keysOf(revoked, party).get(kid));
   }
 
   @Override
   public boolean isRevoked(String party, PublicKey key) {
-    return revoked(party, key.id()).filter(gone -> gone.key().equals(key)).isPresent();
+    return revoked(party, key.id()).filter(revocation -> revocation.key().equals(key)).isPresent();
   }
 
   @Override
   public List<Enrolment> enrolled(String party) {
-    return List.copyOf(of(enrolled, party).values());
+    return List.copyOf(keysOf(enrolled, party).values());
   }
 
   @Override
   public List<Revocation> revoked(String party) {
-    return List.copyOf(of(revoked, party).values());
+    return List.copyOf(keysOf(revoked, party).values());
   }
 
   @Override
@@ -305,8 +305,8 @@ public final class KeyRules implements KeyBook {
     return officers.check(ordered);
   }
 
-  private static <T> Map<KeyId, T> of(Map<String, SequencedMap<KeyId, T>> all, String party) {
-    SequencedMap<KeyId, T> own = all.get(party);
-    return own == null ? Map.of() : own;
+  private static <T> Map<KeyId, T> keysOf(Map<String, SequencedMap<KeyId, T>> byParty, String party) {
+    SequencedMap<KeyId, T> partyKeys = byParty.get(party);
+    return partyKeys == null ? Map.of() : partyKeys;
   }
 }

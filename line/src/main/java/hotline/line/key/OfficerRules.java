@@ -40,16 +40,16 @@ final class OfficerRules {
     if (key == null || key.index() >= ordered.index()) {
       return bad(Refusals.OFFICER_UNKNOWN, ordered.party(), kid);
     }
-    Optional<Revocation> gone =
+    Optional<Revocation> revocation =
         keys.revoked(ordered.party(), kid).filter(each -> each.index() < ordered.index());
-    if (gone.isPresent()) {
-      return bad(Refusals.OFFICER_REVOKED, kid, key.officer(), gone.get().index());
+    if (revocation.isPresent()) {
+      return bad(Refusals.OFFICER_REVOKED, kid, key.officer(), revocation.get().index());
     }
     if (!officer.signedBy(key.key(), ordered.statement().act())) {
       return bad(Refusals.OFFICER_SIGNATURE, key.officer());
     }
-    long agoUs = ordered.timeUs() - officer.timeUs();
-    if (agoUs < 0 || agoUs > SIGNED_WITHIN_US) {
+    long ageUs = ordered.timeUs() - officer.timeUs();
+    if (ageUs < 0 || ageUs > SIGNED_WITHIN_US) {
       return bad(Refusals.OFFICER_STALE, key.officer());
     }
     OfficerUse use = OfficerUse.of(officer, ordered.index());
@@ -63,7 +63,7 @@ final class OfficerRules {
    * Checks like {@link #check}, but also refuses a signature so old that its nonce may have been
    * evicted.
    */
-  OfficerCheck recorded(OrderedStatement ordered) {
+  OfficerCheck checkOnRecording(OrderedStatement ordered) {
     OfficerCheck check = check(ordered);
     if (check instanceof OfficerCheck.Signed(OfficerKey by, OfficerUse use)) {
       OfficerUses before = uses.getOrDefault(by.party(), Map.of()).get(by.key().id());
@@ -74,12 +74,12 @@ final class OfficerRules {
     return check;
   }
 
-  private static OfficerCheck bad(Refusals why, Object... details) {
-    return new OfficerCheck.Bad(why.refuse(details));
+  private static OfficerCheck bad(Refusals refusal, Object... details) {
+    return new OfficerCheck.Bad(refusal.refuse(details));
   }
 
-  void enrol(OfficerKey one) {
-    enrolled.computeIfAbsent(one.party(), _ -> new LinkedHashMap<>()).put(one.key().id(), one);
+  void enrol(OfficerKey officerKey) {
+    enrolled.computeIfAbsent(officerKey.party(), _ -> new LinkedHashMap<>()).put(officerKey.key().id(), officerKey);
   }
 
   void use(OfficerSigned signed) {
@@ -101,7 +101,7 @@ final class OfficerRules {
   }
 
   private Map<KeyId, OfficerKey> of(String party) {
-    SequencedMap<KeyId, OfficerKey> own = enrolled.get(party);
-    return own == null ? Map.of() : own;
+    SequencedMap<KeyId, OfficerKey> partyKeys = enrolled.get(party);
+    return partyKeys == null ? Map.of() : partyKeys;
   }
 }

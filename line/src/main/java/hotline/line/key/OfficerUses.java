@@ -50,8 +50,8 @@ final class OfficerUses {
     return new long[] {0, bytes.getLong(), bytes.getLong(), 0};
   }
 
-  private boolean isAfter(int place, long[] row) {
-    int first = place * COLUMNS;
+  private boolean isAfter(int rowIndex, long[] row) {
+    int first = rowIndex * COLUMNS;
     int byTime = Long.compare(rows[first], row[0]);
     int byHigh = Long.compareUnsigned(rows[first + 1], row[1]);
     int byLow = Long.compareUnsigned(rows[first + 2], row[2]);

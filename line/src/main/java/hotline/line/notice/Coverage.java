@@ -63,27 +63,27 @@ public record Coverage(boolean covered, Sentence why, List<Finding> rules) {
       findings.add(finding);
       if (finding.covers()) {
         Sentence why =
-            noted(Sentence.of("coverage.covered", findings.size(), finding.rule()), finding);
+            withNote(Sentence.of("coverage.covered", findings.size(), finding.rule()), finding);
         return new Coverage(true, why, findings);
       }
     }
     List<Sentence> all =
         IntStream.range(0, findings.size())
-            .mapToObj(i -> Sentence.of("coverage.rule", (i + 1), lack(findings.get(i))))
+            .mapToObj(i -> Sentence.of("coverage.rule", (i + 1), describeFailures(findings.get(i))))
             .toList();
     return new Coverage(
         false, Sentence.of("coverage.not-covered", Sentence.join("; ", all)), findings);
   }
 
-  private static Sentence lack(Finding finding) {
+  private static Sentence describeFailures(Finding finding) {
     Sentence lacks =
         finding.lacks().stream()
             .reduce((one, other) -> Sentence.of("format.and", one, other))
             .orElseThrow();
-    return noted(Sentence.join(": ", List.of(finding.rule(), lacks)), finding);
+    return withNote(Sentence.join(": ", List.of(finding.rule(), lacks)), finding);
   }
 
-  private static Sentence noted(Sentence text, Finding finding) {
+  private static Sentence withNote(Sentence text, Finding finding) {
     return finding.note().isEmpty() ? text : Sentence.of("format.remark", text, finding.note());
   }
 
@@ -98,7 +98,7 @@ public record Coverage(boolean covered, Sentence why, List<Finding> rules) {
           if (zone.isEmpty()) {
             lacks.add(Sentence.of("coverage.no-zone"));
           } else {
-            unless(
+            checkExtents(
                 activity,
                 extent -> zone.get().cells().contains(extent.cells()),
                 Sentence.of("coverage.outside-zone"),
@@ -107,14 +107,14 @@ public record Coverage(boolean covered, Sentence why, List<Finding> rules) {
         });
     rule.times()
         .ifPresent(daily ->
-            unless(
+            checkExtents(
                 activity,
-                extent -> daily.holds(extent.times()),
+                extent -> daily.contains(extent.times()),
                 Sentence.of("coverage.outside-times"),
                 lacks));
     rule.band()
         .ifPresent(band ->
-            unless(
+            checkExtents(
                 activity,
                 extent -> band.holds(extent.heights(), terms.separation().datumMarginFt()),
                 Sentence.of("coverage.outside-heights"),
@@ -126,12 +126,12 @@ public record Coverage(boolean covered, Sentence why, List<Finding> rules) {
    * Adds a message to {@code lacks} if any extent fails the test. If the activity has several
    * extents, the message lists the failing ones, numbered from 1.
    */
-  private static void unless(
-      Activity activity, Predicate<Extent> holds, Sentence lack, List<Sentence> lacks) {
+  private static void checkExtents(
+      Activity activity, Predicate<Extent> test, Sentence message, List<Sentence> lacks) {
     List<Extent> extents = activity.extents();
     List<String> failing =
         IntStream.range(0, extents.size())
-            .filter(i -> !holds.test(extents.get(i)))
+            .filter(i -> !test.test(extents.get(i)))
             .mapToObj(i -> String.valueOf(i + 1))
             .toList();
     if (failing.isEmpty()) {
@@ -139,8 +139,8 @@ public record Coverage(boolean covered, Sentence why, List<Finding> rules) {
     }
     lacks.add(
         extents.size() == 1
-            ? Sentence.of("coverage.whole", lack)
-            : Sentence.of("coverage.parts", failing, extents.size(), lack, failing.size()));
+            ? Sentence.of("coverage.whole", message)
+            : Sentence.of("coverage.parts", failing, extents.size(), message, failing.size()));
   }
 
   private static Sentence note(Activity activity, Condition.Rule rule, Terms terms) {

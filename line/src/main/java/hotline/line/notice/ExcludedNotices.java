@@ -71,11 +71,11 @@ public record ExcludedNotices(
       long timeUs, Notices notices, Statuses statuses, Terms terms, Mode mode) {
     OptionalLong sinceUs =
         terms.partyNames().stream()
-            .flatMap(party -> statuses.said(party).stream())
+            .flatMap(party -> statuses.declaredBy(party).stream())
             .mapToLong(ChannelStatus::effectiveUs)
             .filter(us -> us <= timeUs)
             .max();
-    if (sinceUs.isEmpty() && isAnyStanding(timeUs, statuses, terms)) {
+    if (sinceUs.isEmpty() && isAnyStatusInEffect(timeUs, statuses, terms)) {
       // This happens for a party whose clock is ahead.
       sinceUs = OptionalLong.of(timeUs);
     }
@@ -83,26 +83,26 @@ public record ExcludedNotices(
       return new ExcludedNotices(sinceUs, List.of(), 0, List.of());
     }
     long beforeUs = sinceUs.getAsLong() - 1;
-    boolean now = restricts(party -> statuses.standingNow(party, timeUs), terms);
-    boolean before = restricts(party -> statuses.standing(party, beforeUs), terms);
-    if (!now && !before) {
+    boolean isRestrictedNow = restricts(party -> statuses.inEffectNow(party, timeUs), terms);
+    boolean wasRestricted = restricts(party -> statuses.inEffectAt(party, beforeUs), terms);
+    if (!isRestrictedNow && !wasRestricted) {
       return new ExcludedNotices(sinceUs, List.of(), 0, List.of());
     }
     List<Item> outside = new ArrayList<>();
     List<Item> again = new ArrayList<>();
     for (Notice notice : runningOrImminent(timeUs, notices, mode)) {
-      List<Activity> about = List.of(notice.activity());
+      List<Activity> activities = List.of(notice.activity());
       List<Reason> reasons =
-          now
-              ? reasons(notice, party -> statuses.now(party, timeUs, about, terms), terms)
+          isRestrictedNow
+              ? reasons(notice, party -> statuses.now(party, timeUs, activities, terms), terms)
               : List.of();
       if (!reasons.isEmpty()) {
         outside.add(new Item(notice, reasons));
-      } else if (before && notice.saidUs() < sinceUs.getAsLong()) {
-        List<Reason> then =
-            reasons(notice, party -> statuses.at(party, beforeUs, about, terms), terms);
-        if (!then.isEmpty()) {
-          again.add(new Item(notice, then));
+      } else if (wasRestricted && notice.saidUs() < sinceUs.getAsLong()) {
+        List<Reason> earlierReasons =
+            reasons(notice, party -> statuses.at(party, beforeUs, activities, terms), terms);
+        if (!earlierReasons.isEmpty()) {
+          again.add(new Item(notice, earlierReasons));
         }
       }
     }
@@ -114,16 +114,16 @@ public record ExcludedNotices(
         again.subList(0, Math.min(LISTED_MAX, again.size())));
   }
 
-  private static boolean isAnyStanding(long timeUs, Statuses statuses, Terms terms) {
+  private static boolean isAnyStatusInEffect(long timeUs, Statuses statuses, Terms terms) {
     return terms.partyNames().stream()
-        .anyMatch(party -> !statuses.standingNow(party, timeUs).isEmpty());
+        .anyMatch(party -> !statuses.inEffectNow(party, timeUs).isEmpty());
   }
 
   /** Returns whether any party has a status in effect that is suspended or conditional. */
-  private static boolean restricts(Function<String, List<ChannelStatus>> standing, Terms terms) {
+  private static boolean restricts(Function<String, List<ChannelStatus>> statusesInEffect, Terms terms) {
     return terms.partyNames().stream()
-        .flatMap(party -> standing.apply(party).stream())
-        .anyMatch(word -> word.state() == ChannelState.SUSPENDED || word.condition() != null);
+        .flatMap(party -> statusesInEffect.apply(party).stream())
+        .anyMatch(status -> status.state() == ChannelState.SUSPENDED || status.condition() != null);
   }
 
   /**
@@ -140,30 +140,30 @@ public record ExcludedNotices(
   }
 
   private static List<Reason> reasons(
-      Notice notice, Function<String, Optional<ChannelStatus>> words, Terms terms) {
+      Notice notice, Function<String, Optional<ChannelStatus>> statusOfParty, Terms terms) {
     List<Reason> reasons = new ArrayList<>();
     for (String party : terms.partyNames()) {
-      words.apply(party).flatMap(each -> reason(notice, each, terms)).ifPresent(reasons::add);
+      statusOfParty.apply(party).flatMap(each -> reason(notice, each, terms)).ifPresent(reasons::add);
     }
     return reasons;
   }
 
-  private static Optional<Reason> reason(Notice notice, ChannelStatus word, Terms terms) {
+  private static Optional<Reason> reason(Notice notice, ChannelStatus status, Terms terms) {
     Optional<Coverage> coverage =
-        Optional.ofNullable(word.condition())
+        Optional.ofNullable(status.condition())
             .map(condition -> Coverage.of(notice, condition, terms));
     if (coverage.filter(Coverage::covered).isPresent()) {
       return Optional.empty();
     }
-    boolean suspended = word.state() == ChannelState.SUSPENDED;
+    boolean suspended = status.state() == ChannelState.SUSPENDED;
     if (!suspended && coverage.isEmpty()) {
       return Optional.empty();
     }
     List<Sentence> parts = new ArrayList<>();
     if (suspended) {
-      parts.add(Sentence.of("coverage.suspended", word.scope().words()));
+      parts.add(Sentence.of("coverage.suspended", status.scope().words()));
     }
     coverage.ifPresent(each -> parts.add(each.why()));
-    return Optional.of(new Reason(word, Sentence.join("; ", parts)));
+    return Optional.of(new Reason(status, Sentence.join("; ", parts)));
   }
 }

@@ -81,18 +81,18 @@ final class ExtentRules {
         : Optional.empty();
   }
 
-  private static Optional<Sentence> fault(Extent extent, Granularity coarse) {
+  private static Optional<Sentence> fault(Extent extent, Granularity granularity) {
     Optional<String> cells =
-        Cells.check(extent.cells().ids(), coarse.cellLevelMax(), coarse.cellsMax());
+        Cells.check(extent.cells().ids(), granularity.cellLevelMax(), granularity.cellsMax());
     if (cells.isPresent()) {
       return cells.map(Sentence::verbatim);
     }
-    if (extent.times().startUs() % coarse.timeUs() != 0
-        || extent.times().endUs() % coarse.timeUs() != 0) {
-      return Optional.of(Sentence.of("refused.time-steps", coarse.timeUs()));
+    if (extent.times().startUs() % granularity.timeUs() != 0
+        || extent.times().endUs() % granularity.timeUs() != 0) {
+      return Optional.of(Sentence.of("refused.time-steps", granularity.timeUs()));
     }
     HeightBand heights = extent.heights();
-    long step = coarse.heightStep(heights.datum());
+    long step = granularity.heightStep(heights.datum());
     return heights.floor() % step == 0 && heights.ceiling() % step == 0
         ? Optional.empty()
         : Optional.of(Sentence.of("refused.height-steps", step, heights.datum().unit()));

@@ -123,7 +123,7 @@ public record Notice(
   /**
    * Returns a copy with the given id, and with shared instances of the party and category strings.
    */
-  Notice called(EntityId other, String sameParty, String sameCategory) {
+  Notice withId(EntityId other, String sameParty, String sameCategory) {
     return new Notice(
         other,
         sameParty,
@@ -142,8 +142,8 @@ public record Notice(
         disputes);
   }
 
-  Notice in(NoticeState next, long at) {
-    return changed(next, at, disputes);
+  Notice withState(NoticeState next, long entryIndex) {
+    return changed(next, entryIndex, disputes);
   }
 
   Notice with(Dispute dispute) {
@@ -163,7 +163,7 @@ public record Notice(
         disputes.stream().filter(each -> !each.statement().equals(dispute)).toList());
   }
 
-  private Notice changed(NoticeState next, long at, List<Dispute> all) {
+  private Notice changed(NoticeState next, long entryIndex, List<Dispute> all) {
     return new Notice(
         entity,
         party,
@@ -178,7 +178,7 @@ public record Notice(
         release,
         saidUs,
         index,
-        at,
+        entryIndex,
         all);
   }
 }

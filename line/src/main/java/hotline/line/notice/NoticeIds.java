@@ -53,21 +53,21 @@ final class NoticeIds {
    * Returns the id under which the signing party's notice is or will be stored, given the id in its
    * statement.
    */
-  EntityId own(OrderedStatement ordered, EntityId said) {
-    Optional<String> holder = holder(said);
+  EntityId resolveOwnId(OrderedStatement ordered, EntityId statedId) {
+    Optional<String> holder = holder(statedId);
     if (!ordered.rules().has(Correction.OWN_NOTICE_IDS)
         || holder.filter(ordered.party()::equals).isPresent()) {
-      return said;
+      return statedId;
     }
-    EntityId reserved = said.reservedTo(ordered.party());
-    return holder.isPresent() || holder(reserved).isPresent() ? reserved : said;
+    EntityId reserved = statedId.reservedTo(ordered.party());
+    return holder.isPresent() || holder(reserved).isPresent() ? reserved : statedId;
   }
 
   /** Returns the other party to which this id is reserved, if any. */
-  static Optional<String> reserved(OrderedStatement ordered, EntityId said, Terms terms) {
+  static Optional<String> reserved(OrderedStatement ordered, EntityId statedId, Terms terms) {
     return ordered.rules().has(Correction.OWN_NOTICE_IDS)
         ? terms.partyNames().stream()
-            .filter(said::isReservedTo)
+            .filter(statedId::isReservedTo)
             .filter(party -> !party.equals(ordered.party()))
             .findFirst()
         : Optional.empty();
@@ -78,53 +78,53 @@ final class NoticeIds {
    * ambiguous, a dispute refers to another party's notice and any other statement to the signing
    * party's own.
    */
-  @Nullable Notice meant(OrderedStatement ordered, NoticeBody body, Terms terms) {
-    EntityId said = body.entity();
+  @Nullable Notice resolve(OrderedStatement ordered, NoticeBody body, Terms terms) {
+    EntityId statedId = body.entity();
     if (!(body instanceof NoticeBody.Dispute)) {
-      EntityId own = own(ordered, said);
-      return live.get(holder(own).isPresent() ? own : said);
+      EntityId resolveOwnId = resolveOwnId(ordered, statedId);
+      return live.get(holder(resolveOwnId).isPresent() ? resolveOwnId : statedId);
     }
-    Notice named = live.get(said);
+    Notice named = live.get(statedId);
     if (!ordered.rules().has(Correction.OWN_NOTICE_IDS)
         || (named != null && !named.party().equals(ordered.party()))) {
       return named;
     }
     return terms.partyNames().stream()
         .filter(party -> !party.equals(ordered.party()))
-        .map(party -> live.get(said.reservedTo(party)))
+        .map(party -> live.get(statedId.reservedTo(party)))
         .filter(Objects::nonNull)
         .findFirst()
         .orElse(named);
   }
 
-  void over(EndedNotice notice) {
-    SequencedMap<EntityId, EndedNotice> own =
+  void addEnded(EndedNotice notice) {
+    SequencedMap<EntityId, EndedNotice> resolveOwnId =
         ended.computeIfAbsent(notice.party(), _ -> new LinkedHashMap<>());
-    own.put(notice.entity(), notice);
-    int most = agreement.rules().has(Correction.NOTICE_BYTES) ? ENDED_MAX : ENDED_MAX_RULES_ONE;
-    while (own.size() > most) {
-      own.pollFirstEntry();
+    resolveOwnId.put(notice.entity(), notice);
+    int max = agreement.rules().has(Correction.NOTICE_BYTES) ? ENDED_MAX : ENDED_MAX_RULES_ONE;
+    while (resolveOwnId.size() > max) {
+      resolveOwnId.pollFirstEntry();
     }
   }
 
   Optional<EndedNotice> ended(EntityId entity) {
-    return ended.values().stream().map(own -> own.get(entity)).filter(Objects::nonNull).findFirst();
+    return ended.values().stream().map(resolveOwnId -> resolveOwnId.get(entity)).filter(Objects::nonNull).findFirst();
   }
 
   List<EndedNotice> endedOf(String party, int limit) {
-    SequencedMap<EntityId, EndedNotice> own = ended.get(party);
-    return own == null
+    SequencedMap<EntityId, EndedNotice> resolveOwnId = ended.get(party);
+    return resolveOwnId == null
         ? List.of()
-        : own.sequencedValues().reversed().stream().limit(limit).toList();
+        : resolveOwnId.sequencedValues().reversed().stream().limit(limit).toList();
   }
 
   Optional<String> owner(NoticeRef notice) {
-    Notice now = live.get(notice.entity());
-    if (now != null) {
-      return notice.version() <= now.version() ? Optional.of(now.party()) : Optional.empty();
+    Notice current = live.get(notice.entity());
+    if (current != null) {
+      return notice.version() <= current.version() ? Optional.of(current.party()) : Optional.empty();
     }
     return ended(notice.entity())
-        .filter(over -> notice.version() <= over.version())
+        .filter(endedNotice -> notice.version() <= endedNotice.version())
         .map(EndedNotice::party);
   }
 }

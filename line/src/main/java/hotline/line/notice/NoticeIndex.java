@@ -45,7 +45,7 @@ final class NoticeIndex {
   }
 
   /** Returns the sorted ids of the other parties' notices that overlap the extents. */
-  SortedSet<EntityId> meeting(String party, Mode mode, List<Extent> extents, long datumMarginFeet) {
+  SortedSet<EntityId> overlapping(String party, Mode mode, List<Extent> extents, long datumMarginFeet) {
     SortedSet<EntityId> found = new TreeSet<>();
     indexes.forEach((shelf, index) -> {
       if (!shelf.party().equals(party) && shelf.mode() == mode) {
@@ -59,14 +59,14 @@ final class NoticeIndex {
    * Returns the id of any notice of another party that overlaps the given notice and matches the
    * predicate.
    */
-  Optional<EntityId> anyMeeting(Notice notice, long datumMarginFeet, Predicate<EntityId> isWanted) {
+  Optional<EntityId> anyOverlapping(Notice notice, long datumMarginFeet, Predicate<EntityId> filter) {
     return indexes.entrySet().stream()
         .filter(each -> !each.getKey().party().equals(notice.party()))
         .filter(each -> each.getKey().mode() == notice.mode())
         .flatMap(each ->
             notice.extents().stream()
                 .flatMap(extent ->
-                    each.getValue().anyOverlapping(extent, datumMarginFeet, isWanted).stream()))
+                    each.getValue().anyOverlapping(extent, datumMarginFeet, filter).stream()))
         .findFirst();
   }
 }

@@ -77,8 +77,8 @@ public final class NoticeRules implements Notices {
       return notice == null ? NONE : new Load(1, notice.extents().size(), notice.bytes());
     }
 
-    private Load plus(Load more) {
-      return new Load(live + more.live, extents + more.extents, bytes + more.bytes);
+    private Load plus(Load delta) {
+      return new Load(live + delta.live, extents + delta.extents, bytes + delta.bytes);
     }
 
     private Load minus(Load less) {
@@ -96,7 +96,7 @@ public final class NoticeRules implements Notices {
       OrderedStatement ordered, NoticeBody body, TermsInForce terms, Statuses statuses) {
     return switch (body) {
       case NoticeBody.Declare declare -> declare(ordered, declare, terms, statuses);
-      case NoticeBody.ChangeState move -> move(ordered, move, terms, statuses);
+      case NoticeBody.ChangeState change -> change(ordered, change, terms, statuses);
       case NoticeBody.End end -> end(ordered, end, terms.terms());
       case NoticeBody.Dispute dispute -> dispute(ordered, dispute, terms.terms());
     };
@@ -104,29 +104,29 @@ public final class NoticeRules implements Notices {
 
   private Ruling declare(
       OrderedStatement ordered, NoticeBody.Declare body, TermsInForce terms, Statuses statuses) {
-    EntityId entity = names.own(ordered, body.entity());
-    Notice now = live.get(entity);
+    EntityId entity = names.resolveOwnId(ordered, body.entity());
+    Notice current = live.get(entity);
     Notice notice =
         Notice.declared(
-                body, ordered.party(), ordered.mode(), ordered.timeUs(), ordered.index(), now)
-            .called(
+                body, ordered.party(), ordered.mode(), ordered.timeUs(), ordered.index(), current)
+            .withId(
                 entity,
-                same(terms.terms().partyNames(), ordered.party()),
-                same(terms.terms().categories(), body.category()));
+                intern(terms.terms().partyNames(), ordered.party()),
+                intern(terms.terms().categories(), body.category()));
     Optional<Ruling.Refused> refused =
-        now == null
-            ? unfitFirst(ordered, body, entity, terms.terms())
-            : notOf(ordered, now).or(() -> notNext(body, now.version() + 1));
+        current == null
+            ? checkFirstVersion(ordered, body, entity, terms.terms())
+            : checkOwnerAndMode(ordered, current).or(() -> checkNextVersion(body, current.version() + 1));
     refused =
         refused
             .or(() -> ExtentRules.check(ordered, body, terms.terms()))
-            .or(() -> tooMany(ordered, now, notice));
+            .or(() -> checkQuota(ordered, current, notice));
     if (refused.isPresent()) {
       return refused.get();
     }
     return ordered.rules().has(Correction.MEETINGS)
         ? Ruling.unless(
-            stale(ordered, notice, terms, statuses), () -> Ruling.grant(new Declared(notice)))
+            checkStale(ordered, notice, terms, statuses), () -> Ruling.grant(new Declared(notice)))
         : declaredByRulesOne(ordered, notice, terms, statuses);
   }
 
@@ -134,7 +134,7 @@ public final class NoticeRules implements Notices {
    * Returns the known instance of an equal string, so that a million notices share one copy of a
    * party's name.
    */
-  private static String same(Collection<String> known, String text) {
+  private static String intern(Collection<String> known, String text) {
     return known.stream().filter(text::equals).findFirst().orElse(text);
   }
 
@@ -144,18 +144,18 @@ public final class NoticeRules implements Notices {
    */
   private Ruling declaredByRulesOne(
       OrderedStatement ordered, Notice notice, TermsInForce terms, Statuses statuses) {
-    List<Notice> met = meeting(notice, margin(terms.terms()));
-    return met.size() > MEETS_MAX
+    List<Notice> overlapping = meeting(notice, margin(terms.terms()));
+    return overlapping.size() > MEETS_MAX
         ? Refusals.MEETS_TOO_MANY.refuse(MEETS_MAX)
         : Ruling.unless(
-            staleness.check(ordered, notice, terms, statuses, size -> newest(met, size)),
+            staleness.check(ordered, notice, terms, statuses, size -> newest(overlapping, size)),
             () ->
                 Ruling.grant(
                     new Declared(notice),
-                    new NoticeMeets(notice.ref(), met.stream().map(Notice::ref).toList())));
+                    new NoticeMeets(notice.ref(), overlapping.stream().map(Notice::ref).toList())));
   }
 
-  private Optional<Ruling.Refused> stale(
+  private Optional<Ruling.Refused> checkStale(
       OrderedStatement ordered, Notice notice, TermsInForce terms, Statuses statuses) {
     long marginFt = margin(terms.terms());
     return staleness.check(
@@ -164,16 +164,16 @@ public final class NoticeRules implements Notices {
         terms,
         statuses,
         ordered.rules().has(Correction.STALE)
-            ? size -> news.met(notice, size, marginFt)
+            ? size -> news.findOverlapSince(notice, size, marginFt)
             : size -> newest(meeting(notice, marginFt), size));
   }
 
-  private static Optional<Notice> newest(List<Notice> met, long size) {
-    return met.stream().filter(other -> other.index() >= size).findFirst();
+  private static Optional<Notice> newest(List<Notice> overlapping, long size) {
+    return overlapping.stream().filter(other -> other.index() >= size).findFirst();
   }
 
   /** Refuses an invalid first version; {@code entity} is the id that it would get. */
-  private Optional<Ruling.Refused> unfitFirst(
+  private Optional<Ruling.Refused> checkFirstVersion(
       OrderedStatement ordered, NoticeBody.Declare body, EntityId entity, Terms terms) {
     Optional<String> owner = names.holder(entity);
     if (owner.filter(ordered.party()::equals).isPresent()) {
@@ -183,77 +183,77 @@ public final class NoticeRules implements Notices {
         .or(() -> NoticeIds.reserved(ordered, body.entity(), terms))
         .or(() -> body.version() == 1 ? Optional.empty() : names.holder(body.entity()))
         .map(Refusals.NOT_OWNER::refuse)
-        .or(() -> notNext(body, 1));
+        .or(() -> checkNextVersion(body, 1));
   }
 
-  private static Optional<Ruling.Refused> notNext(NoticeBody.Declare body, long next) {
+  private static Optional<Ruling.Refused> checkNextVersion(NoticeBody.Declare body, long next) {
     return body.version() == next
         ? Optional.empty()
         : Optional.of(Refusals.VERSION_NOT_NEXT.refuse(next));
   }
 
-  private Optional<Ruling.Refused> tooMany(
-      OrderedStatement ordered, @Nullable Notice now, Notice next) {
-    Load load =
-        loads.getOrDefault(ordered.party(), Load.NONE).plus(Load.of(next)).minus(Load.of(now));
+  private Optional<Ruling.Refused> checkQuota(
+      OrderedStatement ordered, @Nullable Notice current, Notice next) {
+    Load addLoad =
+        loads.getOrDefault(ordered.party(), Load.NONE).plus(Load.of(next)).minus(Load.of(current));
     boolean fits =
         ordered.rules().has(Correction.NOTICE_BYTES)
-            ? load.bytes() <= BYTES_MAX || (now != null && next.bytes() <= now.bytes())
-            : load.live() <= LIVE_MAX && load.extents() <= EXTENTS_MAX;
+            ? addLoad.bytes() <= BYTES_MAX || (current != null && next.bytes() <= current.bytes())
+            : addLoad.live() <= LIVE_MAX && addLoad.extents() <= EXTENTS_MAX;
     return fits ? Optional.empty() : Optional.of(Refusals.TOO_MANY_NOTICES.refuse());
   }
 
-  private Ruling move(
+  private Ruling change(
       OrderedStatement ordered,
       NoticeBody.ChangeState body,
       TermsInForce terms,
       Statuses statuses) {
-    Notice now = names.meant(ordered, body, terms.terms());
-    if (now == null) {
-      return notLive(ordered, body);
+    Notice current = names.resolve(ordered, body, terms.terms());
+    if (current == null) {
+      return refuseNotLive(ordered, body);
     }
-    Optional<Ruling.Refused> refused = notOf(ordered, now).or(() -> old(body, now));
+    Optional<Ruling.Refused> refused = checkOwnerAndMode(ordered, current).or(() -> checkCurrentVersion(body, current));
     if (refused.isPresent()) {
       return refused.get();
     }
-    if (!now.state().next().contains(body.state())) {
+    if (!current.state().next().contains(body.state())) {
       return Refusals.WRONG_TRANSITION.refuse(
-          Sentence.word("refused.notice", now.state()),
+          Sentence.word("refused.notice", current.state()),
           Sentence.word("refused.notice", body.state()));
     }
     if (body.state() == NoticeState.ACTIVATED) {
-      Optional<Ruling.Refused> stale = stale(ordered, now, terms, statuses);
-      if (stale.isPresent()) {
-        return stale.get();
+      Optional<Ruling.Refused> checkStale = checkStale(ordered, current, terms, statuses);
+      if (checkStale.isPresent()) {
+        return checkStale.get();
       }
     }
-    return Ruling.grant(new Moved(now.entity(), body.state(), ordered.index()));
+    return Ruling.grant(new Moved(current.entity(), body.state(), ordered.index()));
   }
 
   private Ruling end(OrderedStatement ordered, NoticeBody.End body, Terms terms) {
-    Notice now = names.meant(ordered, body, terms);
-    if (now == null) {
-      return notLive(ordered, body);
+    Notice current = names.resolve(ordered, body, terms);
+    if (current == null) {
+      return refuseNotLive(ordered, body);
     }
     return Ruling.unless(
-        notOf(ordered, now).or(() -> old(body, now)),
-        () -> Ruling.grant(new Ended(now.entity(), ordered.index(), ordered.timeUs())));
+        checkOwnerAndMode(ordered, current).or(() -> checkCurrentVersion(body, current)),
+        () -> Ruling.grant(new Ended(current.entity(), ordered.index(), ordered.timeUs())));
   }
 
   private Ruling dispute(OrderedStatement ordered, NoticeBody.Dispute body, Terms terms) {
-    Notice now = names.meant(ordered, body, terms);
-    if (now == null) {
-      return notLive(ordered, body);
+    Notice current = names.resolve(ordered, body, terms);
+    if (current == null) {
+      return refuseNotLive(ordered, body);
     }
-    if (now.party().equals(ordered.party())) {
+    if (current.party().equals(ordered.party())) {
       return Refusals.OWN_NOTICE.refuse();
     }
-    Optional<Ruling.Refused> otherMode = ordered.barredFrom(now.mode());
+    Optional<Ruling.Refused> otherMode = ordered.barredFrom(current.mode());
     if (otherMode.isPresent()) {
       return otherMode.get();
     }
-    if (body.version() > now.version()) {
-      return Refusals.NOTICE_UNKNOWN.refuse(now.entity());
+    if (body.version() > current.version()) {
+      return Refusals.NOTICE_UNKNOWN.refuse(current.entity());
     }
     Dispute dispute =
         new Dispute(
@@ -266,30 +266,30 @@ public final class NoticeRules implements Notices {
             ordered.index(),
             ordered.mode());
     return ordered.rules().has(Correction.OWN_DISPUTES)
-            || now.disputes().size() < Notice.DISPUTES_MAX
-        ? Ruling.grant(new Disputed(now.entity(), dispute))
+            || current.disputes().size() < Notice.DISPUTES_MAX
+        ? Ruling.grant(new Disputed(current.entity(), dispute))
         : Refusals.TOO_MANY_DISPUTES.refuse();
   }
 
-  private Ruling.Refused notLive(OrderedStatement ordered, NoticeBody body) {
+  private Ruling.Refused refuseNotLive(OrderedStatement ordered, NoticeBody body) {
     return names
-        .holder(names.own(ordered, body.entity()))
+        .holder(names.resolveOwnId(ordered, body.entity()))
         .or(() -> names.holder(body.entity()))
         .<Ruling.Refused>map(_ -> Refusals.NOTICE_ENDED.refuse())
         .orElseGet(() -> Refusals.NOTICE_UNKNOWN.refuse(body.entity()));
   }
 
-  private static Optional<Ruling.Refused> notOf(OrderedStatement ordered, Notice now) {
-    if (!now.party().equals(ordered.party())) {
-      return Optional.of(Refusals.NOT_OWNER.refuse(now.party()));
+  private static Optional<Ruling.Refused> checkOwnerAndMode(OrderedStatement ordered, Notice current) {
+    if (!current.party().equals(ordered.party())) {
+      return Optional.of(Refusals.NOT_OWNER.refuse(current.party()));
     }
-    return ordered.wrongMode(now.mode());
+    return ordered.wrongMode(current.mode());
   }
 
-  private static Optional<Ruling.Refused> old(NoticeBody body, Notice now) {
-    return body.version() == now.version()
+  private static Optional<Ruling.Refused> checkCurrentVersion(NoticeBody body, Notice current) {
+    return body.version() == current.version()
         ? Optional.empty()
-        : Optional.of(Refusals.VERSION_OLD.refuse(now.version()));
+        : Optional.of(Refusals.VERSION_OLD.refuse(current.version()));
   }
 
   private static long margin(Terms terms) {
@@ -300,8 +300,8 @@ public final class NoticeRules implements Notices {
    * Returns the live notice that a statement refers to: another party's for a dispute, otherwise
    * the signing party's own.
    */
-  public Optional<Notice> meant(OrderedStatement ordered, NoticeBody body, Terms terms) {
-    return Optional.ofNullable(names.meant(ordered, body, terms));
+  public Optional<Notice> resolve(OrderedStatement ordered, NoticeBody body, Terms terms) {
+    return Optional.ofNullable(names.resolve(ordered, body, terms));
   }
 
   /** Applies an effect. */
@@ -311,40 +311,40 @@ public final class NoticeRules implements Notices {
         Notice before = live.put(notice.entity(), notice);
         index.put(notice);
         news.declared(notice, before);
-        staleness.done(notice.party(), notice.entity());
-        load(notice.party(), Load.of(notice).minus(Load.of(before)));
+        staleness.clear(notice.party(), notice.entity());
+        addLoad(notice.party(), Load.of(notice).minus(Load.of(before)));
       }
       case NoticeMeets _ -> {
         // Nothing is stored: overlaps are recomputed on demand.
       }
-      case NextCounts refused -> staleness.refused(refused);
+      case NextCounts refused -> staleness.onRefused(refused);
       case Moved(EntityId entity, NoticeState state, long at) ->
           live.computeIfPresent(
               entity,
               (_, notice) -> {
                 if (state == NoticeState.ACTIVATED) {
-                  staleness.done(notice.party(), entity);
+                  staleness.clear(notice.party(), entity);
                 }
-                return notice.in(state, at);
+                return notice.withState(state, at);
               });
       case Ended(EntityId entity, long at, long timeUs) -> {
-        Notice over = live.remove(entity);
-        if (over != null) {
-          index.remove(over);
+        Notice removed = live.remove(entity);
+        if (removed != null) {
+          index.remove(removed);
           news.ended(entity);
-          staleness.done(over.party(), entity);
-          load(over.party(), Load.NONE.minus(Load.of(over)));
-          names.over(
+          staleness.clear(removed.party(), entity);
+          addLoad(removed.party(), Load.NONE.minus(Load.of(removed)));
+          names.addEnded(
               new EndedNotice(
-                  entity, over.party(), over.version(), over.index(), at, timeUs, over.mode()));
+                  entity, removed.party(), removed.version(), removed.index(), at, timeUs, removed.mode()));
         }
       }
       case Disputed(EntityId entity, Dispute dispute) -> disputes.add(entity, dispute);
     }
   }
 
-  private void load(String party, Load more) {
-    loads.merge(party, more, Load::plus);
+  private void addLoad(String party, Load delta) {
+    loads.merge(party, delta, Load::plus);
   }
 
   @Override
@@ -374,7 +374,7 @@ public final class NoticeRules implements Notices {
 
   @Override
   public List<Notice> meeting(String party, Mode mode, List<Extent> extents, long datumMarginFeet) {
-    return index.meeting(party, mode, extents, datumMarginFeet).stream()
+    return index.overlapping(party, mode, extents, datumMarginFeet).stream()
         .map(entity -> Objects.requireNonNull(live.get(entity)))
         .toList();
   }

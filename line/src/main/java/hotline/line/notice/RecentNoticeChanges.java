@@ -75,11 +75,11 @@ final class RecentNoticeChanges {
    * Returns another party's notice that overlaps the given one and whose extents were set at index
    * {@code size} or later, if there is one.
    */
-  Optional<Notice> met(Notice notice, long size, long datumMarginFeet) {
+  Optional<Notice> findOverlapSince(Notice notice, long size, long datumMarginFeet) {
     if (forgotten >= size) {
       return index
-          .anyMeeting(notice, datumMarginFeet, entity -> since(there(entity)) >= size)
-          .map(this::there);
+          .anyOverlapping(notice, datumMarginFeet, entity -> since(liveNotice(entity)) >= size)
+          .map(this::liveNotice);
     }
     Iterator<News> newestFirst = latest.descendingIterator();
     while (newestFirst.hasNext()) {
@@ -88,14 +88,14 @@ final class RecentNoticeChanges {
         break;
       }
       Notice other = live.get(news.entity());
-      if (other != null && since(other) == news.index() && meet(notice, other, datumMarginFeet)) {
+      if (other != null && since(other) == news.index() && overlaps(notice, other, datumMarginFeet)) {
         return Optional.of(other);
       }
     }
     return Optional.empty();
   }
 
-  private Notice there(EntityId entity) {
+  private Notice liveNotice(EntityId entity) {
     return Objects.requireNonNull(live.get(entity));
   }
 
@@ -103,7 +103,7 @@ final class RecentNoticeChanges {
    * Returns whether notices of different parties overlap in the same mode. Uses loops instead of
    * streams for speed, because a notice is compared with up to {@value #LATEST_MAX} others.
    */
-  private static boolean meet(Notice one, Notice other, long datumMarginFeet) {
+  private static boolean overlaps(Notice one, Notice other, long datumMarginFeet) {
     if (one.mode() != other.mode() || one.party().equals(other.party())) {
       return false;
     }

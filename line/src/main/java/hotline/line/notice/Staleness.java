@@ -47,43 +47,43 @@ final class Staleness {
    * Returns a refusal if the notice is stale.
    *
    * @param notice the notice as it would be if accepted
-   * @param met given a record size, finds another party's overlapping notice that is new since then
+   * @param findOverlap given a record size, finds another party's overlapping notice that is new since then
    */
   Optional<Ruling.Refused> check(
       OrderedStatement ordered,
       Notice notice,
       TermsInForce terms,
       Statuses statuses,
-      LongFunction<Optional<Notice>> met) {
+      LongFunction<Optional<Notice>> findOverlap) {
     Basis basis = ordered.basis();
     if (basis == null) {
       return Optional.of(Refusals.BASIS_MISSING.refuse());
     }
     if (!ordered.rules().has(Correction.STALE)) {
-      return newer(ordered.party(), basis, notice, terms, statuses, met)
+      return findChangeSinceBasis(ordered.party(), basis, notice, terms, statuses, findOverlap)
           .map(Refusals.STALE::refuse);
     }
-    Long refused = next.getOrDefault(ordered.party(), NONE).get(notice.entity());
-    return refused != null && refused < basis.size()
+    Long onRefused = next.getOrDefault(ordered.party(), NONE).get(notice.entity());
+    return onRefused != null && onRefused < basis.size()
         ? Optional.empty()
-        : newer(ordered.party(), basis, notice, terms, statuses, met)
-            .map(what -> refuse(what, ordered, notice.entity()));
+        : findChangeSinceBasis(ordered.party(), basis, notice, terms, statuses, findOverlap)
+            .map(change -> refuse(change, ordered, notice.entity()));
   }
 
-  private static Ruling.Refused refuse(Sentence what, OrderedStatement ordered, EntityId entity) {
+  private static Ruling.Refused refuse(Sentence change, OrderedStatement ordered, EntityId entity) {
     return new Ruling.Refused(
         Refusals.STALE,
-        Refusals.STALE.sentence(what),
+        Refusals.STALE.sentence(change),
         List.of(new NextCounts(ordered.party(), entity, ordered.index())));
   }
 
-  private static Optional<Sentence> newer(
+  private static Optional<Sentence> findChangeSinceBasis(
       String party,
       Basis basis,
       Notice notice,
       TermsInForce terms,
       Statuses statuses,
-      LongFunction<Optional<Notice>> met) {
+      LongFunction<Optional<Notice>> findOverlap) {
     if (terms.index() >= basis.size() && !terms.by().equals(party)) {
       return Optional.of(Sentence.of("refused.stale-terms", terms.index()));
     }
@@ -93,7 +93,7 @@ final class Staleness {
       return Optional.of(
           Sentence.of("refused.stale-status", decided.get().party(), decided.get().index()));
     }
-    return met.apply(basis.size())
+    return findOverlap.apply(basis.size())
         .map(other ->
             Sentence.of(
                 "refused.stale-notice",
@@ -103,20 +103,20 @@ final class Staleness {
                 other.index()));
   }
 
-  void refused(NextCounts effect) {
-    SequencedMap<EntityId, Long> own =
+  void onRefused(NextCounts effect) {
+    SequencedMap<EntityId, Long> partyRefusals =
         next.computeIfAbsent(effect.party(), _ -> new LinkedHashMap<>());
-    own.putIfAbsent(effect.entity(), effect.index());
-    if (own.size() > NEXT_MAX) {
-      own.pollFirstEntry();
+    partyRefusals.putIfAbsent(effect.entity(), effect.index());
+    if (partyRefusals.size() > NEXT_MAX) {
+      partyRefusals.pollFirstEntry();
     }
   }
 
   /** Forgets the refusal of a notice once it has been accepted, activated or ended. */
-  void done(String party, EntityId entity) {
-    SequencedMap<EntityId, Long> own = next.get(party);
-    if (own != null) {
-      own.remove(entity);
+  void clear(String party, EntityId entity) {
+    SequencedMap<EntityId, Long> partyRefusals = next.get(party);
+    if (partyRefusals != null) {
+      partyRefusals.remove(entity);
     }
   }
 }

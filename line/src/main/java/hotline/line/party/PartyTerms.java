@@ -95,7 +95,7 @@ public record PartyTerms(
   }
 
   /** Returns the keys that cannot be revoked, but only replaced by new terms. */
-  public Stream<PublicKey> byTermsAlone() {
+  public Stream<PublicKey> irrevocableKeys() {
     return Stream.of(rootKey, logKey, outcomeKey);
   }
 

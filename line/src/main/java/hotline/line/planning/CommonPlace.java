@@ -46,7 +46,7 @@ final class CommonPlace {
     double lng = 0;
     for (Position place : places) {
       lat += (double) place.latNanodegrees() / places.size();
-      lng += along(first, place) / places.size();
+      lng += eastwardOffset(first, place) / places.size();
     }
     Position middle = at(lat, first.lngNanodegrees() + lng);
     return one.contains(middle) && other.contains(middle) ? middle : first;
@@ -77,11 +77,11 @@ final class CommonPlace {
         Position b = ones.get((i + 1) % ones.size());
         Position c = others.get(j);
         Position d = others.get((j + 1) % others.size());
-        double abX = along(a, b);
+        double abX = eastwardOffset(a, b);
         double abY = (double) b.latNanodegrees() - a.latNanodegrees();
-        double acX = along(a, c);
+        double acX = eastwardOffset(a, c);
         double acY = (double) c.latNanodegrees() - a.latNanodegrees();
-        double cdX = along(c, d);
+        double cdX = eastwardOffset(c, d);
         double cdY = (double) d.latNanodegrees() - c.latNanodegrees();
         double cross = abX * cdY - abY * cdX;
         double onAb = (acX * cdY - acY * cdX) / cross;
@@ -96,11 +96,11 @@ final class CommonPlace {
 
   private static Position nearest(Footprint one, Footprint other) {
     return Stream.concat(places(one), places(other))
-        .min(Comparator.comparingLong(place -> apartMm(place, one) + apartMm(place, other)))
+        .min(Comparator.comparingLong(place -> distanceMm(place, one) + distanceMm(place, other)))
         .orElseThrow();
   }
 
-  private static long apartMm(Position place, Footprint footprint) {
+  private static long distanceMm(Position place, Footprint footprint) {
     return Separation.horizontalMm(new Circle(place, 1), footprint);
   }
 
@@ -108,7 +108,7 @@ final class CommonPlace {
    * Returns the eastward difference in longitude, in nanodegrees, taking the shorter way around the
    * globe.
    */
-  private static double along(Position from, Position to) {
+  private static double eastwardOffset(Position from, Position to) {
     return Math.IEEEremainder(
         (double) to.lngNanodegrees() - from.lngNanodegrees(), FULL_TURN_NANODEGREES);
   }

@@ -80,29 +80,29 @@ public final class Crossings {
   /**
    * Returns the lines that a notice's extents may cross, in the order of the terms.
    *
-   * @param saidUs when the notice was signed
+   * @param signedAtUs when the notice was signed
    */
-  public List<LineCrossing> coarse(List<Extent> extents, long saidUs) {
+  public List<LineCrossing> coarse(List<Extent> extents, long signedAtUs) {
     List<LineCrossing> found = new ArrayList<>();
     for (Drawn drawn : lines) {
       extents.stream()
-          .filter(extent -> isFor(drawn.line(), extent.heights()))
+          .filter(extent -> appliesTo(drawn.line(), extent.heights()))
           .filter(extent -> drawn.cover().meets(extent.cells()))
           .mapToLong(extent -> extent.times().startUs())
           .min()
-          .ifPresent(atUs -> found.add(new LineCrossing(drawn.line(), false, atUs, atUs - saidUs)));
+          .ifPresent(atUs -> found.add(new LineCrossing(drawn.line(), false, atUs, atUs - signedAtUs)));
     }
     return found;
   }
 
   /** Returns the lines that the exact volumes cross, in the order of the terms. */
-  public List<LineCrossing> exact(List<ExactVolume> volumes, long saidUs) {
+  public List<LineCrossing> exact(List<ExactVolume> volumes, long signedAtUs) {
     List<LineCrossing> found = new ArrayList<>();
     for (Drawn drawn : lines) {
       volumes.stream()
-          .flatMapToLong(volume -> at(drawn, volume).stream())
+          .flatMapToLong(volume -> crossingTimeUs(drawn, volume).stream())
           .min()
-          .ifPresent(atUs -> found.add(new LineCrossing(drawn.line(), true, atUs, atUs - saidUs)));
+          .ifPresent(atUs -> found.add(new LineCrossing(drawn.line(), true, atUs, atUs - signedAtUs)));
     }
     return found;
   }
@@ -111,24 +111,24 @@ public final class Crossings {
    * Returns the crossings of another party's notice. They are exact where a disclosed volume
    * crosses, and otherwise based on its cells.
    */
-  public List<LineCrossing> known(List<Extent> extents, List<ExactVolume> opened, long saidUs) {
-    List<LineCrossing> coarse = coarse(extents, saidUs);
+  public List<LineCrossing> known(List<Extent> extents, List<ExactVolume> opened, long signedAtUs) {
+    List<LineCrossing> coarse = coarse(extents, signedAtUs);
     if (coarse.isEmpty() || opened.isEmpty()) {
       return coarse;
     }
-    List<LineCrossing> exact = exact(opened, saidUs);
+    List<LineCrossing> exact = exact(opened, signedAtUs);
     return coarse.stream()
-        .map(may ->
-            exact.stream().filter(each -> each.line().equals(may.line())).findFirst().orElse(may))
+        .map(possible ->
+            exact.stream().filter(each -> each.line().equals(possible.line())).findFirst().orElse(possible))
         .toList();
   }
 
-  private boolean isFor(AgreedLine line, HeightBand heights) {
+  private boolean appliesTo(AgreedLine line, HeightBand heights) {
     return line.band().map(band -> band.overlaps(heights, datumMarginFt)).orElse(true);
   }
 
-  private OptionalLong at(Drawn drawn, ExactVolume volume) {
-    if (!isFor(drawn.line(), volume.volume().heights())
+  private OptionalLong crossingTimeUs(Drawn drawn, ExactVolume volume) {
+    if (!appliesTo(drawn.line(), volume.volume().heights())
         || drawn.pieces().stream().noneMatch(volume.volume().footprint()::intersects)) {
       return OptionalLong.empty();
     }
@@ -147,7 +147,7 @@ public final class Crossings {
     List<PathPoint> points = path.points();
     for (int i = 0; i < points.size(); i++) {
       PathPoint to = points.get(i);
-      OptionalLong on = i == 0 ? OptionalLong.empty() : crossed(drawn, points.get(i - 1), to);
+      OptionalLong on = i == 0 ? OptionalLong.empty() : legCrossingTimeUs(drawn, points.get(i - 1), to);
       if (on.isPresent()) {
         return on;
       }
@@ -162,7 +162,7 @@ public final class Crossings {
    * Returns when a leg of a path crosses the centre line. Both are treated as straight in latitude
    * and longitude, which is accurate enough for a time in minutes.
    */
-  private static OptionalLong crossed(Drawn drawn, PathPoint from, PathPoint to) {
+  private static OptionalLong legCrossingTimeUs(Drawn drawn, PathPoint from, PathPoint to) {
     List<Position> line = drawn.line().points();
     double abX = east(from.position(), to.position());
     double abY = north(from.position(), to.position());

@@ -55,23 +55,23 @@ public final class KnownVolumes {
         .map(this::protect)
         .anyMatch(own ->
             byTime.overlapping(
-                own.times(), place -> own.conflictsWith(entries.get(place).volume())));
+                own.times(), index -> own.conflictsWith(entries.get(index).volume())));
   }
 
   /** Returns the conflicts between the given notice and the indexed notices, soonest first. */
   public List<Conflict> conflictsOf(NoticeVolumes own) {
     SortedMap<NoticeRef, Overlap> overlaps = new TreeMap<>();
     for (ExactVolume exact : own.volumes()) {
-      ProtectedVolume mine = protect(exact);
+      ProtectedVolume ownVolume = protect(exact);
       byTime.overlapping(
-          mine.times(),
-          place -> {
-            Entry entry = entries.get(place);
-            if (mine.conflictsWith(entry.volume())) {
+          ownVolume.times(),
+          index -> {
+            Entry entry = entries.get(index);
+            if (ownVolume.conflictsWith(entry.volume())) {
               NoticeVolumes other = notices.get(entry.notice());
               overlaps
                   .computeIfAbsent(other.notice(), any -> new Overlap(own, other, separation))
-                  .add(mine, entry.volume());
+                  .add(ownVolume, entry.volume());
             }
             return false;
           });

@@ -31,21 +31,21 @@ public record LineCrossing(AgreedLine line, boolean exact, long atUs, long given
     if (line.crossingLeadUs() == 0) {
       return crossing;
     }
-    Duration asked = Duration.of(line.crossingLeadUs(), ChronoUnit.MICROS);
+    Duration requiredLead = Duration.of(line.crossingLeadUs(), ChronoUnit.MICROS);
     return givenUs < 0
-        ? Sentence.of("crossing.no-notice", crossing, asked)
+        ? Sentence.of("crossing.no-notice", crossing, requiredLead)
         : Sentence.of(
             isLate() ? "crossing.late" : "crossing.in-time",
             crossing,
-            asked,
-            Duration.of(givenUs - givenUs % minutes(), ChronoUnit.MICROS));
+            requiredLead,
+            Duration.of(givenUs - givenUs % roundingUnitUs(), ChronoUnit.MICROS));
   }
 
   /**
    * Returns the unit to which the lead time is rounded down: a minute or, below one minute, a
    * second.
    */
-  private long minutes() {
+  private long roundingUnitUs() {
     return givenUs >= MINUTE_US ? MINUTE_US : 1_000_000;
   }
 }

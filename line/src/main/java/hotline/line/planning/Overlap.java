@@ -46,13 +46,13 @@ final class Overlap {
      * of both volumes; if the datums differ, the own heights.
      */
     HeightBand heights(long verticalFeet) {
-      HeightBand mine = own.heights();
+      HeightBand ownVolume = own.heights();
       if (datumsDiffer()) {
-        return mine;
+        return ownVolume;
       }
-      Datum datum = mine.datum();
-      long floor = Math.max(mine.floor(), other.heights().floor());
-      long ceiling = Math.min(mine.ceiling(), other.heights().ceiling());
+      Datum datum = ownVolume.datum();
+      long floor = Math.max(ownVolume.floor(), other.heights().floor());
+      long ceiling = Math.min(ownVolume.ceiling(), other.heights().ceiling());
       if (floor < ceiling) {
         return new HeightBand(datum, floor, ceiling);
       }
@@ -68,15 +68,15 @@ final class Overlap {
       return own.heights().datum() != other.heights().datum();
     }
 
-    boolean hold(Position position) {
+    boolean bothContain(Position position) {
       return own.footprint().contains(position) && other.footprint().contains(position);
     }
   }
 
-  void add(ProtectedVolume mine, ProtectedVolume theirs) {
+  void add(ProtectedVolume ownVolume, ProtectedVolume otherVolume) {
     pairs.add(
         new Pair(
-            mine.volume(), theirs.volume(), mine.times().common(theirs.times()).orElseThrow()));
+            ownVolume.volume(), otherVolume.volume(), ownVolume.times().common(otherVolume.times()).orElseThrow()));
   }
 
   Conflict conflict() {
@@ -120,7 +120,7 @@ final class Overlap {
     Position a = closest.positionOfA();
     Position b = closest.positionOfB();
     Position middle = a.toward(a.initialBearingMillidegrees(b), a.distanceMm(b) / 2);
-    return pairs.stream().anyMatch(pair -> pair.hold(middle))
+    return pairs.stream().anyMatch(pair -> pair.bothContain(middle))
         ? Optional.of(middle)
         : Optional.empty();
   }
@@ -131,18 +131,18 @@ final class Overlap {
    */
   private Optional<ClosestApproach> closest() {
     return pieces(own)
-        .flatMap(mine ->
+        .flatMap(ownPath ->
             pieces(other)
-                .map(theirs -> FlightPath.closestApproach(mine, theirs, minima))
+                .map(otherPath -> FlightPath.closestApproach(ownPath, otherPath, minima))
                 .flatMap(Optional::stream))
-        .min(Comparator.comparingDouble(this::measure).thenComparingLong(ClosestApproach::timeUs));
+        .min(Comparator.comparingDouble(this::fractionOfMinima).thenComparingLong(ClosestApproach::timeUs));
   }
 
   private static Stream<FlightPath> pieces(NoticeVolumes notice) {
     return notice.volumes().stream().map(ExactVolume::path).filter(Objects::nonNull);
   }
 
-  private double measure(ClosestApproach approach) {
+  private double fractionOfMinima(ClosestApproach approach) {
     return minima.share((double) approach.horizontalMm(), (double) approach.verticalFeet());
   }
 }

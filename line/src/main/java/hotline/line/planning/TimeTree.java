@@ -37,13 +37,13 @@ final class TimeTree {
   }
 
   /**
-   * Passes the list index of each strictly overlapping interval to {@code enough}, in order of
+   * Passes the list index of each strictly overlapping interval to {@code visitor}, in order of
    * start time, until it returns true.
    *
-   * @return whether {@code enough} returned true
+   * @return whether {@code visitor} returned true
    */
-  boolean overlapping(TimeInterval query, IntPredicate enough) {
-    return places.length > 0 && visit(1, 0, places.length, query, enough);
+  boolean overlapping(TimeInterval query, IntPredicate visitor) {
+    return places.length > 0 && visit(1, 0, places.length, query, visitor);
   }
 
   private long fill(int node, int from, int until) {
@@ -56,15 +56,15 @@ final class TimeTree {
     return latestUs[node];
   }
 
-  private boolean visit(int node, int from, int until, TimeInterval query, IntPredicate enough) {
+  private boolean visit(int node, int from, int until, TimeInterval query, IntPredicate visitor) {
     if (latestUs[node] <= query.startUs() || startsUs[from] >= query.endUs()) {
       return false;
     }
     if (until - from == 1) {
-      return enough.test(places[from]);
+      return visitor.test(places[from]);
     }
     int middle = (from + until) >>> 1;
-    return visit(2 * node, from, middle, query, enough)
-        || visit(2 * node + 1, middle, until, query, enough);
+    return visit(2 * node, from, middle, query, visitor)
+        || visit(2 * node + 1, middle, until, query, visitor);
   }
 }

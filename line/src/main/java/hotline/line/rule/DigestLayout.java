@@ -115,8 +115,8 @@ public final class DigestLayout {
         record -> {
           try {
             return value.write(getter.invoke(record));
-          } catch (ReflectiveOperationException notPublic) {
-            throw new IllegalStateException(notPublic);
+          } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(e);
           }
         },
         name + value.form());

@@ -45,14 +45,14 @@ public final class RecentStatements<K> {
     Room<K> room = rooms.computeIfAbsent(party, _ -> new Room<>());
     room.statements.put(statement, bytes);
     room.bytes += bytes;
-    long most = source.rules().has(Correction.MEMORY) ? bytesMax : Long.MAX_VALUE;
-    List<K> over = new ArrayList<>();
-    while (room.statements.size() > countMax || room.bytes > most) {
+    long byteLimit = source.rules().has(Correction.MEMORY) ? bytesMax : Long.MAX_VALUE;
+    List<K> evicted = new ArrayList<>();
+    while (room.statements.size() > countMax || room.bytes > byteLimit) {
       Map.Entry<K, Long> oldest = room.statements.pollFirstEntry();
       room.bytes -= oldest.getValue();
-      over.add(oldest.getKey());
+      evicted.add(oldest.getKey());
     }
-    return over;
+    return evicted;
   }
 
   /** Stops tracking a statement that has left the state for another reason. */

@@ -47,22 +47,22 @@ public final class SignedTimes {
    * is the signed time, unless that is more than a day ahead of the affected party's own last
    * signed time.
    *
-   * @param saidUs the signed time of the change
+   * @param signedUs the signed time of the change
    * @param ownUs the affected party's last signed time
    */
-  public static long dated(long saidUs, long ownUs) {
-    return saidUs - ownUs <= DATED_WITHIN_US ? saidUs : ownUs;
+  public static long dated(long signedUs, long ownUs) {
+    return signedUs - ownUs <= DATED_WITHIN_US ? signedUs : ownUs;
   }
 
   /** Records the signed time of a party's statement. */
   public void add(String party, long index, long timeUs) {
     last.put(party, timeUs);
-    Deque<Peak> own = peaks.computeIfAbsent(party, _ -> new ArrayDeque<>());
-    while (!own.isEmpty() && own.getLast().timeUs() <= timeUs) {
-      own.removeLast();
+    Deque<Peak> partyPeaks = peaks.computeIfAbsent(party, _ -> new ArrayDeque<>());
+    while (!partyPeaks.isEmpty() && partyPeaks.getLast().timeUs() <= timeUs) {
+      partyPeaks.removeLast();
     }
     // If the deque is full, merge with the last peak and retain the later time.
-    own.addLast(new Peak(index, own.size() < KEPT_MAX ? timeUs : own.removeLast().timeUs()));
+    partyPeaks.addLast(new Peak(index, partyPeaks.size() < KEPT_MAX ? timeUs : partyPeaks.removeLast().timeUs()));
   }
 
   /** Returns the time in a party's most recent statement, in µs since 1970 UTC. */
@@ -74,10 +74,10 @@ public final class SignedTimes {
    * Returns the maximum time that a party signed at or after the given index, in µs since 1970 UTC.
    */
   public long latestSince(String party, long index) {
-    Deque<Peak> own = peaks.get(party);
-    return own == null
+    Deque<Peak> partyPeaks = peaks.get(party);
+    return partyPeaks == null
         ? NONE
-        : own.stream()
+        : partyPeaks.stream()
             .filter(peak -> peak.index() >= index)
             .mapToLong(Peak::timeUs)
             .findFirst()

@@ -97,7 +97,7 @@ public final class Sheet {
       }
     });
     return unknown.isEmpty()
-        ? new Filling(new SheetValues(given, nowUs)).done(given.keySet())
+        ? new Filling(new SheetValues(given, nowUs)).validate(given.keySet())
         : new SheetResult.Bad(unknown);
   }
 
@@ -109,29 +109,29 @@ public final class Sheet {
       this.values = values;
     }
 
-    SheetResult done(Set<String> names) {
-      if (sentence(names) == null) {
+    SheetResult validate(Set<String> names) {
+      if (errorFor(names) == null) {
         Terms built = build(values.only(names));
-        return Terms.decode(built.encode()) instanceof Decoded.Fault<Terms>(String sentence)
+        return Terms.decode(built.encode()) instanceof Decoded.Fault<Terms>(String errorFor)
             ? new SheetResult.Bad(
                 List.of(
                     new SheetResult.Wrong(
-                        "terms", "", Sentence.of("clause.error.encoding", sentence))))
+                        "terms", "", Sentence.of("clause.error.encoding", errorFor))))
             : new SheetResult.Good(built);
       }
       Set<String> good = new LinkedHashSet<>();
-      List<String> left = new ArrayList<>(names);
+      List<String> remaining = new ArrayList<>(names);
       boolean found = true;
       while (found) {
-        found = left.removeIf(name -> sentence(with(good, name)) == null && good.add(name));
-        found |= addPair(good, left);
+        found = remaining.removeIf(name -> errorFor(with(good, name)) == null && good.add(name));
+        found |= addPair(good, remaining);
       }
       return new SheetResult.Bad(
-          left.stream()
+          remaining.stream()
               .map(name ->
                   new SheetResult.Wrong(
-                      name, number(name), Objects.requireNonNull(sentence(with(good, name)))))
-              .sorted(Comparator.comparingInt(wrong -> order(wrong.name())))
+                      name, number(name), Objects.requireNonNull(errorFor(with(good, name)))))
+              .sorted(Comparator.comparingInt(e -> order(e.name())))
               .toList());
     }
 
@@ -139,13 +139,13 @@ public final class Sheet {
      * Accepts one pair of fields that are valid only together, such as a step and a limit that must
      * be a multiple of it. Returns whether it found one.
      */
-    private boolean addPair(Set<String> good, List<String> left) {
-      for (String one : left) {
-        for (String other : left) {
+    private boolean addPair(Set<String> good, List<String> remaining) {
+      for (String one : remaining) {
+        for (String other : remaining) {
           Set<String> pair = with(with(good, one), other);
-          if (!one.equals(other) && isRelated(one, other) && sentence(pair) == null) {
+          if (!one.equals(other) && isRelated(one, other) && errorFor(pair) == null) {
             good.addAll(pair);
-            left.removeAll(pair);
+            remaining.removeAll(pair);
             return true;
           }
         }
@@ -158,12 +158,12 @@ public final class Sheet {
     }
 
     /** Returns the error in the terms built from these fields, or null if they are valid. */
-    private @Nullable Sentence sentence(Set<String> names) {
+    private @Nullable Sentence errorFor(Set<String> names) {
       try {
         var _ = build(values.only(names));
         return null;
-      } catch (IllegalArgumentException wrong) {
-        return SheetValues.sentence(wrong);
+      } catch (IllegalArgumentException e) {
+        return SheetValues.sentence(e);
       }
     }
 

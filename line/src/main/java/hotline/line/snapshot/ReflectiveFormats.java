@@ -42,8 +42,8 @@ final class ReflectiveFormats {
     }
     try {
       return type.isRecord() ? record(type) : object(type);
-    } catch (ReflectiveOperationException closed) {
-      throw new IllegalArgumentException("a state cannot hold a " + type.getName(), closed);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalArgumentException("a state cannot hold a " + type.getName(), e);
     }
   }
 
@@ -88,8 +88,8 @@ final class ReflectiveFormats {
           }
           try {
             return canonical.newInstance(values);
-          } catch (ReflectiveOperationException refused) {
-            throw new IllegalArgumentException("not a " + type.getName(), refused);
+          } catch (ReflectiveOperationException e) {
+            throw new IllegalArgumentException("not a " + type.getName(), e);
           }
         });
   }
@@ -111,13 +111,13 @@ final class ReflectiveFormats {
         writer(fields),
         in -> {
           try {
-            Object object = isValue ? blank.newInstance() : in.created(blank.newInstance());
+            Object object = isValue ? blank.newInstance() : in.register(blank.newInstance());
             for (Field field : fields) {
               field.set(object, in.value());
             }
             return object;
-          } catch (ReflectiveOperationException refused) {
-            throw new IllegalArgumentException("not a " + type.getName(), refused);
+          } catch (ReflectiveOperationException e) {
+            throw new IllegalArgumentException("not a " + type.getName(), e);
           }
         });
   }
@@ -139,9 +139,9 @@ final class ReflectiveFormats {
       for (Field field : fields) {
         try {
           out.value(field.get(object));
-        } catch (IllegalAccessException | IllegalArgumentException refused) {
+        } catch (IllegalAccessException | IllegalArgumentException e) {
           throw new IllegalArgumentException(
-              field.getName() + ": " + refused.getMessage(), refused);
+              field.getName() + ": " + e.getMessage(), e);
         }
       }
     };

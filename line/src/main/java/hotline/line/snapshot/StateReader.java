@@ -43,13 +43,13 @@ final class StateReader {
   }
 
   /** Registers a shared object before its content is read, which may refer back to it. */
-  <T> T created(T empty) {
+  <T> T register(T empty) {
     shared.set(shared.size() - 1, empty);
     return empty;
   }
 
   <C extends Collection<Object>> C values(C target) {
-    for (int left = count(); left > 0; left--) {
+    for (int remaining = count(); remaining > 0; remaining--) {
       target.add(value());
     }
     return target;

@@ -96,7 +96,7 @@ final class TypeFormats {
               TypeFormats::writeMap,
               in -> Map.copyOf(readMap(in, new HashMap<>()))));
 
-  private static final ClassValue<TypeFormat> FOUND =
+  private static final ClassValue<TypeFormat> CACHE =
       new ClassValue<>() {
         @Override
         protected TypeFormat computeValue(Class<?> type) {
@@ -111,25 +111,25 @@ final class TypeFormats {
   private TypeFormats() {}
 
   static TypeFormat of(Class<?> type) {
-    return FOUND.get(type);
+    return CACHE.get(type);
   }
 
   static TypeFormat named(String name) {
     try {
       return of(Class.forName(name, false, TypeFormats.class.getClassLoader()));
-    } catch (ClassNotFoundException unknown) {
-      throw new IllegalArgumentException("this build has no class " + name, unknown);
+    } catch (ClassNotFoundException e) {
+      throw new IllegalArgumentException("this build has no class " + name, e);
     }
   }
 
   private static TypeFormat collection(Class<?> type, Supplier<Collection<Object>> empty) {
     return new TypeFormat(
-        type, IDENTITY, TypeFormats::writeItems, in -> in.values(in.created(empty.get())));
+        type, IDENTITY, TypeFormats::writeItems, in -> in.values(in.register(empty.get())));
   }
 
   private static TypeFormat map(Class<?> type, Supplier<Map<Object, Object>> empty) {
     return new TypeFormat(
-        type, IDENTITY, TypeFormats::writeMap, in -> readMap(in, in.created(empty.get())));
+        type, IDENTITY, TypeFormats::writeMap, in -> readMap(in, in.register(empty.get())));
   }
 
   private static void writeItems(StateWriter out, Object collection) {
@@ -157,7 +157,7 @@ final class TypeFormats {
   }
 
   private static Map<Object, Object> readMap(StateReader in, Map<Object, Object> target) {
-    for (int left = in.count(); left > 0; left--) {
+    for (int remaining = in.count(); remaining > 0; remaining--) {
       target.put(in.value(), in.value());
     }
     return target;
@@ -199,8 +199,8 @@ final class TypeFormats {
   }
 
   private static VolumeIndex<EntityId> readIndex(StateReader in) {
-    VolumeIndex<EntityId> index = in.created(new VolumeIndex<EntityId>());
-    for (int left = in.count(); left > 0; left--) {
+    VolumeIndex<EntityId> index = in.register(new VolumeIndex<EntityId>());
+    for (int remaining = in.count(); remaining > 0; remaining--) {
       EntityId key = (EntityId) Objects.requireNonNull(in.value());
       index.put(key, in.values(new ArrayList<>()).stream().map(Extent.class::cast).toList());
     }

@@ -51,7 +51,7 @@ public record ChannelStatus(
    * Returns the start of the period that the status covers. A restoration by an offer does not
    * cover any earlier time.
    */
-  long speaksFromUs() {
+  long coversFromUs() {
     return effectiveUs > saidUs ? effectiveUs : claimedUs;
   }
 

@@ -53,8 +53,8 @@ final class OfferBook {
 
   Ruling offer(OrderedStatement ordered, StatusBody.Offer body, Terms terms) {
     Optional<Ruling.Refused> refused =
-        Scopes.unknown(body.condition(), terms)
-            .or(() -> Scopes.unknown(body.scope(), terms))
+        Scopes.checkKnown(body.condition(), terms)
+            .or(() -> Scopes.checkKnown(body.scope(), terms))
             .or(() -> body.counters().flatMap(id -> notAnswerable(ordered, id)));
     if (refused.isPresent()) {
       return refused.get();
@@ -93,7 +93,7 @@ final class OfferBook {
 
   /** A counter-offer must answer another party's offer, which may have ended. */
   private Optional<Ruling.Refused> notAnswerable(OrderedStatement ordered, StatementId id) {
-    return othersOffer(ordered, id) instanceof Ruling.Refused refused
+    return checkOthersOffer(ordered, id) instanceof Ruling.Refused refused
         ? Optional.of(refused)
         : Optional.empty();
   }
@@ -102,7 +102,7 @@ final class OfferBook {
    * Returns a refusal unless the id identifies another party's offer, and otherwise a grant without
    * effects.
    */
-  private Ruling othersOffer(OrderedStatement ordered, StatementId id) {
+  private Ruling checkOthersOffer(OrderedStatement ordered, StatementId id) {
     Offer offer = offers.get(id);
     if (offer == null) {
       return Refusals.OFFER_UNKNOWN.refuse();
@@ -113,17 +113,17 @@ final class OfferBook {
   /**
    * Decides on an acceptance.
    *
-   * @param fits tests whether a party's history has room for a status
+   * @param hasRoom tests whether a party's history has room for a status
    */
   Ruling accept(
-      OrderedStatement ordered, StatementId id, Terms terms, Predicate<ChannelStatus> fits) {
-    if (othersOffer(ordered, id) instanceof Ruling.Refused refused) {
+      OrderedStatement ordered, StatementId id, Terms terms, Predicate<ChannelStatus> hasRoom) {
+    if (checkOthersOffer(ordered, id) instanceof Ruling.Refused refused) {
       return refused;
     }
-    Offer offer = known(id);
-    Optional<Ruling.Refused> over = ended(offer).or(() -> lapsed(offer, ordered));
-    if (over.isPresent()) {
-      return over.get();
+    Offer offer = requireOffer(id);
+    Optional<Ruling.Refused> refusal = checkNotEnded(offer).or(() -> checkNotLapsed(offer, ordered));
+    if (refusal.isPresent()) {
+      return refusal.get();
     }
     if (offer.acceptance(ordered.party()).isPresent()) {
       return Refusals.OFFER_ACCEPTED.refuse();
@@ -133,48 +133,48 @@ final class OfferBook {
     if (!asked.stream().allMatch(each -> accepted.acceptance(each).isPresent())) {
       return Ruling.grant(new OfferChanged(accepted));
     }
-    List<ChannelStatus> words = restored(accepted, ordered);
+    List<ChannelStatus> statuses = restoredStatuses(accepted, ordered);
     if (ordered.rules().has(Correction.UNASKED_BLOCK_NO_OFFER)) {
-      words =
-          words.stream()
-              .filter(word ->
-                  word.party().equals(offer.party())
-                      || asked.contains(word.party())
-                      || fits.test(word))
+      statuses =
+          statuses.stream()
+              .filter(status ->
+                  status.party().equals(offer.party())
+                      || asked.contains(status.party())
+                      || hasRoom.test(status))
               .toList();
     }
-    return ruling(accepted, words, ordered, fits);
+    return ruling(accepted, statuses, ordered, hasRoom);
   }
 
   private Ruling ruling(
       Offer accepted,
-      List<ChannelStatus> words,
+      List<ChannelStatus> statuses,
       OrderedStatement ordered,
-      Predicate<ChannelStatus> fits) {
-    return words.stream()
-        .filter(fits.negate())
+      Predicate<ChannelStatus> hasRoom) {
+    return statuses.stream()
+        .filter(hasRoom.negate())
         .findFirst()
-        .<Ruling>map(word -> Refusals.STATUSES_FULL.refuse(word.party()))
-        .orElseGet(() -> new Ruling.Granted(binding(accepted, words, ordered)));
+        .<Ruling>map(status -> Refusals.STATUSES_FULL.refuse(status.party()))
+        .orElseGet(() -> new Ruling.Granted(bindingEffects(accepted, statuses, ordered)));
   }
 
   /** Returns the effects of the acceptance that makes an offer binding. */
-  private List<Effect> binding(Offer offer, List<ChannelStatus> words, OrderedStatement last) {
+  private List<Effect> bindingEffects(Offer offer, List<ChannelStatus> statuses, OrderedStatement last) {
     List<Effect> effects = new ArrayList<>();
     effects.add(new OfferDecided(offer.ended(end(Ending.ACCEPTED, last, ""))));
-    for (ChannelStatus word : words) {
-      openOf(word.party()).stream()
+    for (ChannelStatus status : statuses) {
+      openOf(status.party()).stream()
           .filter(open -> !open.id().equals(offer.id()) && open.scope().equals(offer.scope()))
           .forEach(
               open -> effects.add(new OfferDecided(open.ended(end(Ending.OVERTAKEN, last, "")))));
     }
-    words.forEach(word -> effects.add(new StatusChanged(word)));
+    statuses.forEach(status -> effects.add(new StatusChanged(status)));
     effects.add(new Decided(last.party(), last.index(), Scope.WHOLE));
     return effects;
   }
 
   /** Returns the new status of each bound party, based on that party's own statement. */
-  private List<ChannelStatus> restored(Offer offer, OrderedStatement last) {
+  private List<ChannelStatus> restoredStatuses(Offer offer, OrderedStatement last) {
     boolean ownClocks = last.rules().has(Correction.RESTORED_AT_ONCE);
     long latestUs =
         Math.max(
@@ -205,16 +205,16 @@ final class OfferBook {
   }
 
   Ruling refuse(OrderedStatement ordered, StatusBody.Refuse body, Terms terms) {
-    if (othersOffer(ordered, body.offer()) instanceof Ruling.Refused refused) {
+    if (checkOthersOffer(ordered, body.offer()) instanceof Ruling.Refused refused) {
       return refused;
     }
-    Offer offer = known(body.offer());
-    Optional<Ruling.Refused> over =
+    Offer offer = requireOffer(body.offer());
+    Optional<Ruling.Refused> refusal =
         ordered.rules().has(Correction.LAPSE_BY_EITHER_CLOCK)
-            ? ended(offer)
-            : ended(offer).or(() -> lapsed(offer, ordered));
-    if (over.isPresent()) {
-      return over.get();
+            ? checkNotEnded(offer)
+            : checkNotEnded(offer).or(() -> checkNotLapsed(offer, ordered));
+    if (refusal.isPresent()) {
+      return refusal.get();
     }
     List<String> asked = asked(offer, terms);
     return asked.contains(ordered.party())
@@ -230,13 +230,13 @@ final class OfferBook {
     if (!offer.party().equals(ordered.party())) {
       return Refusals.OTHERS_OFFER.refuse(offer.party());
     }
-    return ended(offer)
+    return checkNotEnded(offer)
         .<Ruling>map(each -> each)
         .orElseGet(
             () -> Ruling.grant(new OfferDecided(offer.ended(end(Ending.WITHDRAWN, ordered, "")))));
   }
 
-  private static Optional<Ruling.Refused> ended(Offer offer) {
+  private static Optional<Ruling.Refused> checkNotEnded(Offer offer) {
     return Optional.ofNullable(offer.end())
         .map(end -> Refusals.OFFER_ENDED.refuse(Sentence.word("refused.offer", end.ending())));
   }
@@ -245,7 +245,7 @@ final class OfferBook {
    * Returns a refusal if the offer has lapsed by the signer's clock or, from rules version 2, by
    * the offering party's.
    */
-  private Optional<Ruling.Refused> lapsed(Offer offer, OrderedStatement ordered) {
+  private Optional<Ruling.Refused> checkNotLapsed(Offer offer, OrderedStatement ordered) {
     long latestUs =
         ordered.rules().has(Correction.LAPSE_BY_EITHER_CLOCK)
             ? times.latestSince(offer.index(), ordered, offer.party())
@@ -262,7 +262,7 @@ final class OfferBook {
   List<Effect> overtakenBy(OrderedStatement ordered, Scope scope, Terms terms) {
     List<Effect> effects = new ArrayList<>();
     for (Offer open : open()) {
-      if (!Scopes.meet(open.scope(), scope, terms)) {
+      if (!Scopes.mayOverlap(open.scope(), scope, terms)) {
         continue;
       }
       if (open.party().equals(ordered.party())) {
@@ -285,7 +285,7 @@ final class OfferBook {
     return new End(ending, ordered.party(), reason, ordered.timeUs(), ordered.index());
   }
 
-  /** See {@link Statuses#asked}. */
+  /** See {@link Statuses#requiredParties}. */
   static List<String> asked(Offer offer, Terms terms) {
     List<String> named =
         terms.mustAgree(ConsentSubject.OFFER).stream()
@@ -296,7 +296,7 @@ final class OfferBook {
         : named;
   }
 
-  private Offer known(StatementId id) {
+  private Offer requireOffer(StatementId id) {
     return Optional.ofNullable(offers.get(id)).orElseThrow();
   }
 

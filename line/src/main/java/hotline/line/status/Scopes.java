@@ -19,12 +19,12 @@ final class Scopes {
    * Returns whether all the activities lie entirely within a scope. An empty list lies only within
    * the whole line. Nothing lies within a zone that the terms do not define.
    */
-  static boolean holds(Scope scope, List<Activity> about, Terms terms) {
+  static boolean contains(Scope scope, List<Activity> activities, Terms terms) {
     return scope.isWhole()
-        || (!about.isEmpty() && about.stream().allMatch(each -> holds(scope, each, terms)));
+        || (!activities.isEmpty() && activities.stream().allMatch(each -> contains(scope, each, terms)));
   }
 
-  private static boolean holds(Scope scope, Activity activity, Terms terms) {
+  private static boolean contains(Scope scope, Activity activity, Terms terms) {
     if (scope.category().filter(category -> !category.equals(activity.category())).isPresent()) {
       return false;
     }
@@ -38,7 +38,7 @@ final class Scopes {
   }
 
   /** Returns whether two scopes may overlap. In case of doubt, returns true. */
-  static boolean meet(Scope one, Scope other, Terms terms) {
+  static boolean mayOverlap(Scope one, Scope other, Terms terms) {
     if (one.category().isPresent()
         && other.category().isPresent()
         && !one.category().equals(other.category())) {
@@ -53,19 +53,19 @@ final class Scopes {
   }
 
   /** Refuses a scope with an unknown zone or category. */
-  static Optional<Ruling.Refused> unknown(Scope scope, Terms terms) {
-    return unknown(scope.category(), scope.zone(), terms);
+  static Optional<Ruling.Refused> checkKnown(Scope scope, Terms terms) {
+    return checkKnown(scope.category(), scope.zone(), terms);
   }
 
   /** Refuses a condition with an unknown zone or category. */
-  static Optional<Ruling.Refused> unknown(Optional<Condition> condition, Terms terms) {
+  static Optional<Ruling.Refused> checkKnown(Optional<Condition> condition, Terms terms) {
     return condition.stream()
         .flatMap(each -> each.rules().stream())
-        .flatMap(rule -> unknown(rule.category(), rule.zone(), terms).stream())
+        .flatMap(rule -> checkKnown(rule.category(), rule.zone(), terms).stream())
         .findFirst();
   }
 
-  private static Optional<Ruling.Refused> unknown(
+  private static Optional<Ruling.Refused> checkKnown(
       Optional<String> category, Optional<String> zone, Terms terms) {
     if (category.filter(name -> !terms.categories().contains(name)).isPresent()) {
       return Optional.of(

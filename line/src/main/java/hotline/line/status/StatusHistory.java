@@ -34,36 +34,36 @@ record StatusHistory(List<ChannelStatus> said) {
 
   /** Returns this history with a status added, or empty if there is no room for it. */
   Optional<StatusHistory> with(ChannelStatus next, RulesVersion rules) {
-    List<ChannelStatus> kept = new ArrayList<>();
+    List<ChannelStatus> retained = new ArrayList<>();
     for (ChannelStatus earlier : said) {
       if (!next.scope().includes(earlier.scope())
           || earlier.effectiveUs() < next.effectiveUs()
           || (rules.has(Correction.SUSPENSION_FROM_ENTRY)
               && next.isAnnounced()
               && !earlier.isAnnounced())) {
-        kept.add(earlier);
+        retained.add(earlier);
       }
     }
-    kept.add(next);
-    for (int i = 0; kept.size() > KEPT_MAX && i < kept.size() - 1; ) {
-      if (endUs(kept, i) <= next.saidUs()) {
-        kept.remove(i);
+    retained.add(next);
+    for (int i = 0; retained.size() > KEPT_MAX && i < retained.size() - 1; ) {
+      if (endUs(retained, i) <= next.saidUs()) {
+        retained.remove(i);
       } else {
         i++;
       }
     }
-    return kept.size() > KEPT_MAX ? Optional.empty() : Optional.of(new StatusHistory(kept));
+    return retained.size() > KEPT_MAX ? Optional.empty() : Optional.of(new StatusHistory(retained));
   }
 
   /**
    * Returns whether a new status changes nothing. That is so if the last status with an overlapping
    * scope includes its scope, agrees with it and starts no later.
    *
-   * @param meet tests whether two scopes overlap
+   * @param overlaps tests whether two scopes overlap
    */
-  boolean isRepeatedBy(ChannelStatus next, BiPredicate<Scope, Scope> meet) {
+  boolean isRepeatedBy(ChannelStatus next, BiPredicate<Scope, Scope> overlaps) {
     return said.reversed().stream()
-        .filter(earlier -> meet.test(earlier.scope(), next.scope()))
+        .filter(earlier -> overlaps.test(earlier.scope(), next.scope()))
         .findFirst()
         .filter(last -> last.scope().includes(next.scope()))
         .filter(last -> last.agreesWith(next) && last.effectiveUs() <= next.effectiveUs())
@@ -74,18 +74,18 @@ record StatusHistory(List<ChannelStatus> said) {
    * Returns when a status stops applying to its entire scope, or {@link Long#MAX_VALUE} if it never
    * does.
    */
-  private static long endUs(List<ChannelStatus> said, int place) {
-    Scope scope = said.get(place).scope();
-    return endUs(said, place, later -> later.includes(scope));
+  private static long endUs(List<ChannelStatus> statuses, int index) {
+    Scope scope = statuses.get(index).scope();
+    return endUs(statuses, index, later -> later.includes(scope));
   }
 
   /**
    * Returns when the status at the given index is replaced by a later one with a matching scope.
    */
-  private static long endUs(List<ChannelStatus> said, int place, Predicate<Scope> covers) {
+  private static long endUs(List<ChannelStatus> statuses, int index, Predicate<Scope> covers) {
     return LongStream.concat(
             LongStream.of(Long.MAX_VALUE),
-            said.subList(place + 1, said.size()).stream()
+            statuses.subList(index + 1, statuses.size()).stream()
                 .filter(later -> covers.test(later.scope()))
                 .mapToLong(ChannelStatus::effectiveUs))
         .min()
@@ -93,32 +93,32 @@ record StatusHistory(List<ChannelStatus> said) {
   }
 
   /** Returns the status in effect at the given time, among those with a matching scope. */
-  Optional<ChannelStatus> at(long timeUs, Predicate<Scope> isIn) {
-    return last(each -> each.effectiveUs() <= timeUs && isIn.test(each.scope()));
+  Optional<ChannelStatus> at(long timeUs, Predicate<Scope> scopeFilter) {
+    return last(each -> each.effectiveUs() <= timeUs && scopeFilter.test(each.scope()));
   }
 
   /** Returns the last status that matches the predicate. */
-  Optional<ChannelStatus> last(Predicate<ChannelStatus> counts) {
-    return said.reversed().stream().filter(counts).findFirst();
+  Optional<ChannelStatus> last(Predicate<ChannelStatus> filter) {
+    return said.reversed().stream().filter(filter).findFirst();
   }
 
   /** Returns the statuses of all scopes that are in effect at the given time. */
-  List<ChannelStatus> standing(long timeUs) {
-    return standing(each -> each.effectiveUs() <= timeUs);
+  List<ChannelStatus> inEffect(long timeUs) {
+    return inEffect(each -> each.effectiveUs() <= timeUs);
   }
 
   /** Returns the matching statuses that no later one has replaced. */
-  List<ChannelStatus> standing(Predicate<ChannelStatus> counts) {
-    List<ChannelStatus> counting = said.stream().filter(counts).toList();
-    List<ChannelStatus> standing = new ArrayList<>();
-    for (int i = 0; i < counting.size(); i++) {
-      Scope scope = counting.get(i).scope();
-      if (counting.subList(i + 1, counting.size()).stream()
+  List<ChannelStatus> inEffect(Predicate<ChannelStatus> filter) {
+    List<ChannelStatus> matching = said.stream().filter(filter).toList();
+    List<ChannelStatus> inEffect = new ArrayList<>();
+    for (int i = 0; i < matching.size(); i++) {
+      Scope scope = matching.get(i).scope();
+      if (matching.subList(i + 1, matching.size()).stream()
           .noneMatch(later -> later.scope().includes(scope))) {
-        standing.add(counting.get(i));
+        inEffect.add(matching.get(i));
       }
     }
-    return standing;
+    return inEffect;
   }
 
   /**
@@ -126,22 +126,22 @@ record StatusHistory(List<ChannelStatus> said) {
    * from its declared start until it is replaced. A change for the future is not a contradiction,
    * but a claim about the past or a cancelled announcement is.
    *
-   * @param begun tests whether a status has begun
-   * @param meet tests whether two scopes overlap
+   * @param hasBegun tests whether a status has begun
+   * @param overlaps tests whether two scopes overlap
    */
   List<Contradiction> contradictedBy(
-      ChannelStatus next, Predicate<ChannelStatus> begun, BiPredicate<Scope, Scope> meet) {
+      ChannelStatus next, Predicate<ChannelStatus> hasBegun, BiPredicate<Scope, Scope> overlaps) {
     List<Contradiction> found = new ArrayList<>();
     for (int i = 0; i < said.size(); i++) {
       ChannelStatus earlier = said.get(i);
-      if (earlier.agreesWith(next) || !meet.test(earlier.scope(), next.scope())) {
+      if (earlier.agreesWith(next) || !overlaps.test(earlier.scope(), next.scope())) {
         continue;
       }
       // A later status for either scope ends the time that both cover.
       long endUs =
           endUs(said, i, later -> later.includes(earlier.scope()) || later.includes(next.scope()));
-      boolean announced = earlier.effectiveUs() > next.saidUs() && !begun.test(earlier);
-      long fromUs = Math.max(next.claimedUs(), earlier.speaksFromUs());
+      boolean announced = earlier.effectiveUs() > next.saidUs() && !hasBegun.test(earlier);
+      long fromUs = Math.max(next.claimedUs(), earlier.coversFromUs());
       if (announced
           && next.effectiveUs() <= earlier.effectiveUs()
           && earlier.effectiveUs() < endUs) {

@@ -79,9 +79,9 @@ public final class StatusRules implements Statuses {
   private Ruling status(OrderedStatement ordered, StatusBody.State body, Terms terms) {
     Optional<Ruling.Refused> unknown =
         body.state() == ChannelState.IN_FORCE
-            ? Scopes.unknown(body.condition(), terms)
+            ? Scopes.checkKnown(body.condition(), terms)
             : Optional.empty();
-    unknown = unknown.or(() -> Scopes.unknown(body.scope(), terms));
+    unknown = unknown.or(() -> Scopes.checkKnown(body.scope(), terms));
     if (unknown.isPresent()) {
       return unknown.get();
     }
@@ -105,20 +105,20 @@ public final class StatusRules implements Statuses {
     List<Contradiction> contradicted =
         history.contradictedBy(
             status,
-            earlier -> correctsTimes() && hasBegun(earlier),
-            (one, other) -> Scopes.meet(one, other, terms));
-    ChannelStatus said =
+            earlier -> hasTimeCorrection() && hasBegun(earlier),
+            (one, other) -> Scopes.mayOverlap(one, other, terms));
+    ChannelStatus declared =
         status.contradicting(
             contradicted.stream().map(each -> each.earlier().statement()).toList());
     List<Effect> effects = new ArrayList<>(book.overtakenBy(ordered, body.scope(), terms));
-    effects.add(new StatusChanged(said));
+    effects.add(new StatusChanged(declared));
     for (Contradiction each : contradicted) {
       effects.add(
-          new Contradicted(new Contradiction(each.earlier(), said, each.fromUs(), each.toUs())));
+          new Contradicted(new Contradiction(each.earlier(), declared, each.fromUs(), each.toUs())));
     }
     if (!ordered.rules().has(Correction.STALE)) {
       effects.add(new Decided(ordered.party(), ordered.index(), Scope.WHOLE));
-    } else if (!history.isRepeatedBy(status, (one, other) -> Scopes.meet(one, other, terms))) {
+    } else if (!history.isRepeatedBy(status, (one, other) -> Scopes.mayOverlap(one, other, terms))) {
       effects.add(new Decided(ordered.party(), ordered.index(), body.scope()));
     }
     return new Ruling.Granted(effects);
@@ -137,7 +137,7 @@ public final class StatusRules implements Statuses {
    * Returns whether the rules include the correction under which the signer's time does not alone
    * determine which statuses apply.
    */
-  private boolean correctsTimes() {
+  private boolean hasTimeCorrection() {
     return agreement.rules().has(Correction.SUSPENSION_FROM_ENTRY);
   }
 
@@ -154,11 +154,11 @@ public final class StatusRules implements Statuses {
    * Returns whether a status is in effect for a statement by the given party. That party's clock
    * can start another party's suspension, but never end it.
    */
-  private boolean counts(ChannelStatus status, String speaker, long timeUs) {
+  private boolean isInEffect(ChannelStatus status, String signer, long timeUs) {
     boolean due = status.effectiveUs() <= timeUs;
-    return correctsTimes()
+    return hasTimeCorrection()
         ? hasBegun(status)
-            || (due && (status.state() == ChannelState.SUSPENDED || status.party().equals(speaker)))
+            || (due && (status.state() == ChannelState.SUSPENDED || status.party().equals(signer)))
         : due;
   }
 
@@ -166,12 +166,12 @@ public final class StatusRules implements Statuses {
    * Returns a refusal if a planning statement's activities lie entirely within a scope that its own
    * party, or every other party, has suspended.
    *
-   * @param about the statement's activities; if empty, only statuses of the whole line apply
+   * @param activities the statement's activities; if empty, only statuses of the whole line apply
    */
   public Optional<Ruling.Refused> suspension(
-      OrderedStatement ordered, List<Activity> about, Terms terms) {
+      OrderedStatement ordered, List<Activity> activities, Terms terms) {
     String party = ordered.party();
-    Optional<ChannelStatus> own = suspended(party, ordered, about, terms);
+    Optional<ChannelStatus> own = suspended(party, ordered, activities, terms);
     if (own.isPresent()) {
       return Optional.of(
           Refusals.SUSPENDED.refuse(
@@ -180,30 +180,30 @@ public final class StatusRules implements Statuses {
                   UtcText.instant(own.get().effectiveUs()),
                   own.get().scope().words())));
     }
-    List<Sentence> words = new ArrayList<>();
+    List<Sentence> suspensions = new ArrayList<>();
     for (String other : terms.partyNames()) {
       if (!other.equals(party)) {
-        Optional<ChannelStatus> status = suspended(other, ordered, about, terms);
+        Optional<ChannelStatus> status = suspended(other, ordered, activities, terms);
         if (status.isEmpty()) {
           return Optional.empty();
         }
-        words.add(Sentence.of("refused.party-for-scope", other, status.get().scope().words()));
+        suspensions.add(Sentence.of("refused.party-for-scope", other, status.get().scope().words()));
       }
     }
-    return Optional.of(Refusals.SUSPENDED.refuse(Sentence.of("refused.suspended-others", words)));
+    return Optional.of(Refusals.SUSPENDED.refuse(Sentence.of("refused.suspended-others", suspensions)));
   }
 
   private Optional<ChannelStatus> suspended(
-      String party, OrderedStatement ordered, List<Activity> about, Terms terms) {
-    return now(party, ordered.party(), ordered.timeUs(), about, terms)
+      String party, OrderedStatement ordered, List<Activity> activities, Terms terms) {
+    return now(party, ordered.party(), ordered.timeUs(), activities, terms)
         .filter(status -> status.state() == ChannelState.SUSPENDED);
   }
 
   private Optional<ChannelStatus> now(
-      String party, String speaker, long timeUs, List<Activity> about, Terms terms) {
+      String party, String signer, long timeUs, List<Activity> activities, Terms terms) {
     return history(party)
         .last(status ->
-            counts(status, speaker, timeUs) && Scopes.holds(status.scope(), about, terms));
+            isInEffect(status, signer, timeUs) && Scopes.contains(status.scope(), activities, terms));
   }
 
   /** Applies an effect. */
@@ -221,15 +221,15 @@ public final class StatusRules implements Statuses {
       }
       case OfferChanged(Offer offer) -> book.put(offer);
       case OfferDecided(Offer offer) -> book.put(offer);
-      case Decided(String speaker, long index, Scope scope) -> decided(speaker, index, scope);
+      case Decided(String signer, long index, Scope scope) -> recordDecision(signer, index, scope);
     }
   }
 
-  private void decided(String speaker, long index, Scope scope) {
-    Map<Scope, Long> own = decisions.computeIfAbsent(speaker, _ -> new LinkedHashMap<>());
-    Scope kept = own.size() < DECIDED_MAX ? scope : Scope.WHOLE;
-    own.keySet().removeIf(kept::includes);
-    own.put(kept, index);
+  private void recordDecision(String signer, long index, Scope scope) {
+    Map<Scope, Long> own = decisions.computeIfAbsent(signer, _ -> new LinkedHashMap<>());
+    Scope trackedScope = own.size() < DECIDED_MAX ? scope : Scope.WHOLE;
+    own.keySet().removeIf(trackedScope::includes);
+    own.put(trackedScope, index);
   }
 
   private StatusHistory history(String party) {
@@ -247,39 +247,39 @@ public final class StatusRules implements Statuses {
   }
 
   @Override
-  public Optional<ChannelStatus> at(String party, long timeUs, List<Activity> about, Terms terms) {
-    return history(party).at(timeUs, scope -> Scopes.holds(scope, about, terms));
+  public Optional<ChannelStatus> at(String party, long timeUs, List<Activity> activities, Terms terms) {
+    return history(party).at(timeUs, scope -> Scopes.contains(scope, activities, terms));
   }
 
   @Override
-  public Optional<ChannelStatus> now(String party, long nowUs, List<Activity> about, Terms terms) {
-    return now(party, "", nowUs, about, terms);
+  public Optional<ChannelStatus> now(String party, long nowUs, List<Activity> activities, Terms terms) {
+    return now(party, "", nowUs, activities, terms);
   }
 
   @Override
   public Optional<ChannelStatus> now(String party, long nowUs) {
-    return history(party).last(status -> counts(status, "", nowUs) && status.scope().isWhole());
+    return history(party).last(status -> isInEffect(status, "", nowUs) && status.scope().isWhole());
   }
 
   @Override
-  public List<ChannelStatus> standingNow(String party, long nowUs) {
-    return history(party).standing(status -> counts(status, "", nowUs));
+  public List<ChannelStatus> inEffectNow(String party, long nowUs) {
+    return history(party).inEffect(status -> isInEffect(status, "", nowUs));
   }
 
   @Override
   public boolean isAnyDue(String party, long timeUs) {
-    return correctsTimes()
-        && said(party).stream()
+    return hasTimeCorrection()
+        && declaredBy(party).stream()
             .anyMatch(status -> status.effectiveUs() <= timeUs && !hasBegun(status));
   }
 
   @Override
-  public List<ChannelStatus> standing(String party, long timeUs) {
-    return history(party).standing(timeUs);
+  public List<ChannelStatus> inEffectAt(String party, long timeUs) {
+    return history(party).inEffect(timeUs);
   }
 
   @Override
-  public List<ChannelStatus> said(String party) {
+  public List<ChannelStatus> declaredBy(String party) {
     return history(party).said();
   }
 
@@ -305,18 +305,18 @@ public final class StatusRules implements Statuses {
   }
 
   @Override
-  public List<String> asked(Offer offer, Terms terms) {
+  public List<String> requiredParties(Offer offer, Terms terms) {
     return OfferBook.asked(offer, terms);
   }
 
   @Override
-  public Optional<Decision> decidedSince(long size, String exceptBy, Activity about, Terms terms) {
+  public Optional<Decision> decidedSince(long size, String exceptBy, Activity activities, Terms terms) {
     return decisions.entrySet().stream()
         .filter(party -> !party.getKey().equals(exceptBy))
         .flatMap(party ->
             party.getValue().entrySet().stream()
                 .filter(each -> each.getValue() >= size)
-                .filter(each -> Scopes.holds(each.getKey(), List.of(about), terms))
+                .filter(each -> Scopes.contains(each.getKey(), List.of(activities), terms))
                 .map(each -> new Decision(party.getKey(), each.getValue())))
         .findFirst();
   }

@@ -20,7 +20,7 @@ public interface Statuses {
    *
    * @param terms the terms that define the zones
    */
-  Optional<ChannelStatus> at(String party, long timeUs, List<Activity> about, Terms terms);
+  Optional<ChannelStatus> at(String party, long timeUs, List<Activity> activity, Terms terms);
 
   /**
    * Returns a party's current status for the whole line. Unlike {@link #at(String, long)}, this
@@ -34,10 +34,10 @@ public interface Statuses {
    * Returns a party's current status whose scope contains all the activities. See {@link
    * #now(String, long)}.
    */
-  Optional<ChannelStatus> now(String party, long nowUs, List<Activity> about, Terms terms);
+  Optional<ChannelStatus> now(String party, long nowUs, List<Activity> activity, Terms terms);
 
   /** Returns a party's current statuses of all scopes. See {@link #now(String, long)}. */
-  List<ChannelStatus> standingNow(String party, long nowUs);
+  List<ChannelStatus> inEffectNow(String party, long nowUs);
 
   /**
    * Returns whether a status that the party announced is due by the given time, but the party has
@@ -49,10 +49,10 @@ public interface Statuses {
    * Returns a party's statuses of all scopes that are in effect at the given time, oldest first. A
    * later one overrides an earlier one where they overlap.
    */
-  List<ChannelStatus> standing(String party, long timeUs);
+  List<ChannelStatus> inEffectAt(String party, long timeUs);
 
   /** Returns all retained statuses of a party, including announced ones, oldest first. */
-  List<ChannelStatus> said(String party);
+  List<ChannelStatus> declaredBy(String party);
 
   /**
    * Returns whether a party has suspended its whole channel. A party that has declared no status
@@ -77,7 +77,7 @@ public interface Statuses {
    * by refusing. These are the parties whose consent the terms require, except the offering party,
    * or all other parties if that leaves none.
    */
-  List<String> asked(Offer offer, Terms terms);
+  List<String> requiredParties(Offer offer, Terms terms);
 
   /**
    * Returns a status change by another party, at index {@code size} or later, that applies to the
@@ -85,7 +85,7 @@ public interface Statuses {
    *
    * @param terms the terms that define the zones
    */
-  Optional<Decision> decidedSince(long size, String exceptBy, Activity about, Terms terms);
+  Optional<Decision> decidedSince(long size, String exceptBy, Activity activity, Terms terms);
 
   /**
    * The party and entry index of a statement that changed a status, directly or by accepting an

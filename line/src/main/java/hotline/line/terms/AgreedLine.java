@@ -96,7 +96,7 @@ public record AgreedLine(
               CODEC,
               32,
               SheetPart.list(
-                  Sentence.of("clause.form.lines", FORM), AgreedLine::typed, AgreedLine::parse),
+                  Sentence.of("clause.form.lines", FORM), AgreedLine::toSheetText, AgreedLine::parse),
               AgreedLine::name,
               AgreedLine::text)
           .paragraphs((lines, _) -> lines.stream().map(AgreedLine::paragraph).toList())
@@ -158,17 +158,17 @@ public record AgreedLine(
     List<Sentence> facts = new ArrayList<>();
     facts.add(Sentence.of("clause.text.line", title, TermsWords.positions(points)));
     if (widthMm > 0) {
-      facts.add(Sentence.of("clause.text.line-width", Unit.DISTANCE.shown(widthMm)));
+      facts.add(Sentence.of("clause.text.line-width", Unit.DISTANCE.format(widthMm)));
     }
     band.ifPresent(
         heights -> facts.add(Sentence.of("clause.text.line-band", TermsWords.heights(heights))));
     left.ifPresent(party -> facts.add(Sentence.of("clause.text.line-left", party)));
     right.ifPresent(party -> facts.add(Sentence.of("clause.text.line-right", party)));
-    facts.add(Sentence.of("clause.text.line-lead", Unit.DURATION.shown(crossingLeadUs)));
+    facts.add(Sentence.of("clause.text.line-lead", Unit.DURATION.format(crossingLeadUs)));
     return facts;
   }
 
-  private String typed() {
+  private String toSheetText() {
     List<String> parts = new ArrayList<>();
     parts.add(name);
     parts.add(title);

@@ -60,14 +60,14 @@ public final class Clause<T> {
       int key,
       String name,
       Codec<E> item,
-      int most,
+      int maxItems,
       SheetPart<List<E>> sheet,
       Function<E, String> itemName,
       Function<E, Object> text) {
-    return new Clause<>(key, name, item.list(0, most), sheet)
+    return new Clause<>(key, name, item.list(0, maxItems), sheet)
         .initially(List.of())
         .check((items, _) -> {
-          Require.count(items, 0, most, label(name));
+          Require.count(items, 0, maxItems, label(name));
           Require.distinct(items.stream().map(itemName).toList());
         })
         .paragraphs((items, _) ->

@@ -133,12 +133,12 @@ public final class Clauses {
       int key,
       String name,
       Codec<String> codec,
-      int most,
+      int maxNames,
       Sentence form,
       UnaryOperator<String> parser) {
-    return new Clause<>(key, name, codec.list(1, most), SheetPart.list(form, each -> each, parser))
+    return new Clause<>(key, name, codec.list(1, maxNames), SheetPart.list(form, each -> each, parser))
         .check((names, _) -> {
-          Require.count(names, 1, most, Clause.label(name));
+          Require.count(names, 1, maxNames, Clause.label(name));
           Require.distinct(names);
         });
   }

@@ -12,12 +12,12 @@ import java.util.function.ToLongFunction;
 record Figure<T>(
     String name, ToLongFunction<T> getter, Unit unit, long least, long most, boolean optional) {
 
-  long in(T value) {
+  long valueIn(T value) {
     return getter.applyAsLong(value);
   }
 
   boolean isNone(T value) {
-    return optional && in(value) == 0;
+    return optional && valueIn(value) == 0;
   }
 
   String form() {

@@ -44,16 +44,16 @@ final class Figures<T> {
   }
 
   /** Adds a number with its name on the sheet and its bounds. */
-  Figures<T> figure(String name, ToLongFunction<T> getter, Unit unit, long least, long most) {
-    return add(new Figure<>(name, getter, unit, least, most, false));
+  Figures<T> figure(String name, ToLongFunction<T> getter, Unit unit, long min, long max) {
+    return add(new Figure<>(name, getter, unit, min, max, false));
   }
 
   /**
    * Adds a number that can be 0 for "none", and is then omitted at the end of the array. Every new
    * number must be optional, so that the encoding of terms that are already signed does not change.
    */
-  Figures<T> optional(String name, ToLongFunction<T> getter, Unit unit, long least, long most) {
-    return add(new Figure<>(name, getter, unit, least, most, true));
+  Figures<T> optional(String name, ToLongFunction<T> getter, Unit unit, long min, long max) {
+    return add(new Figure<>(name, getter, unit, min, max, true));
   }
 
   private Figures<T> add(Figure<T> figure) {
@@ -100,7 +100,7 @@ final class Figures<T> {
    * Creates the clause's value. Checks the bounds first, so that the constructor can safely narrow
    * a number to 32 bits.
    */
-  private T make(LongStream numbers) {
+  private T create(LongStream numbers) {
     long[] array = numbers.toArray();
     check(array);
     return constructor.apply(array);
@@ -110,7 +110,7 @@ final class Figures<T> {
     int required = (int) all.stream().filter(each -> !each.optional()).count();
     List<Long> given = field.list(required, all.size(), Codecs.NUMBER::read);
     field.require(given.size() == required || given.getLast() != 0, "no optional 0 at the end");
-    return make(IntStream.range(0, all.size()).mapToLong(i -> i < given.size() ? given.get(i) : 0));
+    return create(IntStream.range(0, all.size()).mapToLong(i -> i < given.size() ? given.get(i) : 0));
   }
 
   private CborValue write(T value) {
@@ -118,13 +118,13 @@ final class Figures<T> {
     while (all.get(size - 1).isNone(value)) {
       size--;
     }
-    return CborArray.of(all.subList(0, size), each -> CborValue.of(each.in(value)));
+    return CborArray.of(all.subList(0, size), each -> CborValue.of(each.valueIn(value)));
   }
 
   private Clause.Paragraph paragraph(Part<T> part, T value) {
     boolean none = part.figures().stream().allMatch(each -> each.isNone(value));
     Object[] shown =
-        part.figures().stream().map(each -> each.unit().shown(each.in(value))).toArray();
+        part.figures().stream().map(each -> each.unit().format(each.valueIn(value))).toArray();
     return new Clause.Paragraph(
         number(part),
         Clause.heading(part.name()),
@@ -136,7 +136,7 @@ final class Figures<T> {
     for (Part<T> part : parts) {
       String number = clause.number(number(part));
       for (Figure<T> each : part.figures()) {
-        List<String> typed = List.of(each.unit().printer().apply(each.in(terms.get(clause))));
+        List<String> typed = List.of(each.unit().printer().apply(each.valueIn(terms.get(clause))));
         fields.add(
             new SheetClause(
                 each.name(), number, Clause.label(each.name()), Sentence.EMPTY, false, typed));
@@ -147,9 +147,9 @@ final class Figures<T> {
 
   private T fromSheet(Clause<T> clause, Terms before, SheetValues values) {
     T old = before.get(clause);
-    return make(
+    return create(
         all.stream()
             .mapToLong(
-                each -> values.one(each.name(), each.in(old), each.unit().parser()::applyAsLong)));
+                each -> values.one(each.name(), each.valueIn(old), each.unit().parser()::applyAsLong)));
   }
 }

@@ -18,8 +18,8 @@ import java.util.List;
  *     band
  */
 public record Frequency(String name, long kilohertz) {
-  static final long LEAST_KHZ = 2_000;
-  private static final long MOST_KHZ = 400_000;
+  static final long MIN_KHZ = 2_000;
+  private static final long MAX_KHZ = 400_000;
 
   private static final Codec<Frequency> CODEC =
       RecordCodec.of(
@@ -43,7 +43,7 @@ public record Frequency(String name, long kilohertz) {
           .optional();
 
   public Frequency {
-    Unit.WHOLE.require("kilohertz", kilohertz, LEAST_KHZ, MOST_KHZ);
+    Unit.WHOLE.require("kilohertz", kilohertz, MIN_KHZ, MAX_KHZ);
   }
 
   /** Returns the frequency in the form {@code 121.5 MHz}. */

@@ -47,11 +47,11 @@ public final class Membership {
   public static Terms without(Terms terms, String party) {
     Require.that(!terms.host().equals(party), "clause.error.host-leaves", party);
     Require.that(terms.parties().size() > Genesis.PARTIES_MIN, "clause.error.two-parties");
-    List<PartyTerms> left =
+    List<PartyTerms> remaining =
         terms.parties().stream().filter(each -> !each.party().equals(party)).toList();
     return terms
         .draft()
-        .set(PartyClauses.PARTIES, left)
+        .set(PartyClauses.PARTIES, remaining)
         .set(
             Seats.CLAUSE,
             terms.seats().stream().filter(each -> !each.party().equals(party)).toList())
@@ -59,14 +59,14 @@ public final class Membership {
             RequiredSigners.CLAUSE,
             terms.agreement().stream()
                 .filter(each -> !each.parties().equals(List.of(party)))
-                .map(each -> new RequiredSigners(each.matter(), others(each.parties(), party)))
+                .map(each -> new RequiredSigners(each.matter(), partiesOnlyIn(each.parties(), party)))
                 .toList())
         .set(AgreedLine.CLAUSE, terms.lines().stream().map(each -> without(each, party)).toList())
-        .set(Clauses.MAX_FAULTY_PARTIES, Math.min(terms.maxFaultyParties(), left.size() - 1))
+        .set(Clauses.MAX_FAULTY_PARTIES, Math.min(terms.maxFaultyParties(), remaining.size() - 1))
         .build();
   }
 
-  private static List<String> others(List<String> parties, String party) {
+  private static List<String> partiesOnlyIn(List<String> parties, String party) {
     return parties.stream().filter(each -> !each.equals(party)).toList();
   }
 
@@ -89,18 +89,18 @@ public final class Membership {
    */
   public static List<TermsText.Change> diff(Terms before, Terms after) {
     List<TermsText.Change> changes = new ArrayList<>();
-    for (String party : others(after, before)) {
+    for (String party : partiesOnlyIn(after, before)) {
       changes.add(change("joins", party, "clause.none.party"));
     }
-    for (String party : others(before, after)) {
+    for (String party : partiesOnlyIn(before, after)) {
       changes.add(change("leaves", party, "clause.text.party"));
     }
     changes.addAll(TermsText.diff(before, after));
     return changes;
   }
 
-  private static List<String> others(Terms of, Terms than) {
-    return of.partyNames().stream().filter(each -> than.party(each).isEmpty()).toList();
+  private static List<String> partiesOnlyIn(Terms terms, Terms other) {
+    return terms.partyNames().stream().filter(each -> other.party(each).isEmpty()).toList();
   }
 
   private static TermsText.Change change(String name, String party, String beforeKey) {

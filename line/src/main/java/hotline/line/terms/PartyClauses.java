@@ -64,7 +64,7 @@ public final class PartyClauses {
               "observers",
               Observer.CODEC,
               16,
-              keyed(each -> typed(each.name(), each.title(), each.key()), Observer::new),
+              keyed(each -> toSheetText(each.name(), each.title(), each.key()), Observer::new),
               Observer::name,
               each -> Sentence.of("clause.text.observers", each.title(), each.key().id()))
           .affects(Kind.NOTICE);
@@ -75,7 +75,7 @@ public final class PartyClauses {
           "witnesses",
           WitnessParty.CODEC,
           16,
-          keyed(each -> typed(each.name(), each.title(), each.cosignerKey()), WitnessParty::new),
+          keyed(each -> toSheetText(each.name(), each.title(), each.cosignerKey()), WitnessParty::new),
           WitnessParty::name,
           each -> Sentence.of("clause.text.witnesses", each.title(), each.cosignerKey().id()));
 
@@ -187,7 +187,7 @@ public final class PartyClauses {
     return new ThirdParty(SheetText.name(parts[0]), SheetText.title(parts[1]));
   }
 
-  private static String typed(String name, String title, PublicKey key) {
+  private static String toSheetText(String name, String title, PublicKey key) {
     return String.join(" = ", name, title, SheetText.key(key));
   }
 

@@ -39,7 +39,7 @@ public record ReferencePoint(String name, String title, Position position) {
           "points",
           CODEC,
           64,
-          SheetPart.list(SheetPart.eachLine(FORM), ReferencePoint::typed, ReferencePoint::parse),
+          SheetPart.list(SheetPart.eachLine(FORM), ReferencePoint::toSheetText, ReferencePoint::parse),
           ReferencePoint::name,
           each ->
               Sentence.of("clause.text.points", each.title, TermsWords.position(each.position)));
@@ -48,7 +48,7 @@ public record ReferencePoint(String name, String title, Position position) {
     Require.title(title);
   }
 
-  private String typed() {
+  private String toSheetText() {
     return String.join(" = ", name, title, TermsWords.position(position));
   }
 

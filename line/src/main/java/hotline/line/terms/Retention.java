@@ -13,13 +13,13 @@ import hotline.line.base.Require;
  *     and sealed files
  */
 public record Retention(long recordUs, long privateUs) {
-  private static final long MOST_US = 100 * 366 * DAY_US;
+  private static final long MAX_US = 100 * 366 * DAY_US;
 
   private static final Figures<Retention> FIGURES =
       new Figures<>(at -> new Retention(at[0], at[1]))
           .part("retention")
-          .figure("keep-record", Retention::recordUs, DURATION, DAY_US, MOST_US)
-          .figure("keep-private", Retention::privateUs, DURATION, DAY_US, MOST_US);
+          .figure("keep-record", Retention::recordUs, DURATION, DAY_US, MAX_US)
+          .figure("keep-private", Retention::privateUs, DURATION, DAY_US, MAX_US);
 
   public static final Clause<Retention> CLAUSE =
       FIGURES.clause(25, "retention", new Retention(3_653 * DAY_US, 366 * DAY_US));

@@ -40,14 +40,14 @@ public final class SheetText {
     String[] parts = exactly(text, 2, FREQUENCY);
     Matcher typed = HERTZ.matcher(Typed.plain(parts[1]));
     if (!typed.matches()) {
-      throw misshapen(FREQUENCY);
+      throw formatError(FREQUENCY);
     }
     int decimals = typed.group(2) == null ? 0 : 3;
     BigDecimal kilohertz =
-        TypedNumber.readAtLeast(typed.group(1), BigDecimal.valueOf(Frequency.LEAST_KHZ, decimals))
+        TypedNumber.readAtLeast(typed.group(1), BigDecimal.valueOf(Frequency.MIN_KHZ, decimals))
             .movePointRight(decimals);
     if (kilohertz.stripTrailingZeros().scale() > 0) {
-      throw misshapen(FREQUENCY);
+      throw formatError(FREQUENCY);
     }
     return new Frequency(name(parts[0]), kilohertz.longValueExact());
   }
@@ -104,7 +104,7 @@ public final class SheetText {
     try {
       return PublicKey.decode(Base64.getDecoder().decode(base64))
           .orElseThrow(() -> new IllegalArgumentException("This is no key that may be used."));
-    } catch (IllegalArgumentException wrong) {
+    } catch (IllegalArgumentException e) {
       throw new BadInput("clause.error.key", base64);
     }
   }
@@ -114,13 +114,13 @@ public final class SheetText {
   }
 
   /** Splits at the equals signs and strips each part. */
-  public static String[] parts(String text, int least, String form) {
+  public static String[] parts(String text, int minParts, String form) {
     String[] parts = text.split("=", -1);
     for (int i = 0; i < parts.length; i++) {
       parts[i] = parts[i].strip();
     }
-    if (parts.length < least) {
-      throw misshapen(form);
+    if (parts.length < minParts) {
+      throw formatError(form);
     }
     return parts;
   }
@@ -129,12 +129,12 @@ public final class SheetText {
   public static String[] exactly(String text, int count, String form) {
     String[] parts = parts(text, count, form);
     if (parts.length != count) {
-      throw misshapen(form);
+      throw formatError(form);
     }
     return parts;
   }
 
-  private static IllegalArgumentException misshapen(String form) {
+  private static IllegalArgumentException formatError(String form) {
     return new BadInput("clause.error.form", form);
   }
 }

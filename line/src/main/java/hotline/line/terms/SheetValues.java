@@ -68,8 +68,8 @@ public final class SheetValues {
     before.forEach(each -> known.put(writer.apply(each), each));
     List<T> all = new ArrayList<>();
     for (String typed : given.getOrDefault(name, List.of())) {
-      T same = known.get(typed);
-      all.add(same == null ? read(name, typed, reader) : same);
+      T unchanged = known.get(typed);
+      all.add(unchanged == null ? read(name, typed, reader) : unchanged);
     }
     return all;
   }
@@ -87,8 +87,8 @@ public final class SheetValues {
             _ -> {
               try {
                 return reader.apply(typed);
-              } catch (IllegalArgumentException wrong) {
-                throw new BadInput("clause.error.in", typed, sentence(wrong));
+              } catch (IllegalArgumentException e) {
+                throw new BadInput("clause.error.in", typed, sentence(e));
               }
             });
   }
@@ -100,11 +100,11 @@ public final class SheetValues {
   /** Returns an error's message as a complete sentence, with a capital letter and a full stop. */
   public static Sentence sentence(IllegalArgumentException error) {
     if (error instanceof BadInput bad) {
-      boolean ends = bad.sentence().toString().matches("(?s).*[.…?]");
-      return ends ? bad.sentence() : Sentence.join("", List.of(bad.sentence(), "."));
+      boolean hasFinalPunctuation = bad.sentence().toString().matches("(?s).*[.…?]");
+      return hasFinalPunctuation ? bad.sentence() : Sentence.join("", List.of(bad.sentence(), "."));
     }
     String message = String.valueOf(error.getMessage());
-    String begun = message.substring(0, 1).toUpperCase(Locale.ROOT) + message.substring(1);
-    return Sentence.verbatim(begun.endsWith(".") || begun.endsWith("…") ? begun : begun + ".");
+    String capitalised = message.substring(0, 1).toUpperCase(Locale.ROOT) + message.substring(1);
+    return Sentence.verbatim(capitalised.endsWith(".") || capitalised.endsWith("…") ? capitalised : capitalised + ".");
   }
 }

@@ -46,15 +46,15 @@ public final class TermsText {
     Map<Sentence, ClauseText> before = new LinkedHashMap<>();
     clauses(from).forEach(clause -> before.put(clause.what(), clause));
     List<Change> changes = new ArrayList<>();
-    for (ClauseText now : clauses(to)) {
-      ClauseText was = before.remove(now.what());
-      if (was == null || !was.text().equals(now.text())) {
+    for (ClauseText current : clauses(to)) {
+      ClauseText previous = before.remove(current.what());
+      if (previous == null || !previous.text().equals(current.text())) {
         changes.add(
-            new Change(now.number(), now.what(), was == null ? null : was.text(), now.text()));
+            new Change(current.number(), current.what(), previous == null ? null : previous.text(), current.text()));
       }
     }
-    for (ClauseText gone : before.values()) {
-      changes.add(new Change(gone.number(), gone.what(), gone.text(), null));
+    for (ClauseText removed : before.values()) {
+      changes.add(new Change(removed.number(), removed.what(), removed.text(), null));
     }
     return List.copyOf(changes);
   }

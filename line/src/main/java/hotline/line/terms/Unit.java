@@ -23,7 +23,7 @@ record Unit(String symbol, LongFunction<String> printer, ToLongFunction<String> 
   static final long DAY_US = 24 * HOUR_US;
 
   /** Returns the exact value for display. Only units of time are translated. */
-  Sentence shown(long value) {
+  Sentence format(long value) {
     String typed = printer.apply(value);
     String[] parts = typed.split(" ", 2);
     return equals(DURATION)
@@ -35,10 +35,10 @@ record Unit(String symbol, LongFunction<String> printer, ToLongFunction<String> 
    * Throws if the value is outside the inclusive bounds. The error message begins with the label of
    * the named field.
    */
-  void require(String name, long value, long least, long most) {
-    if (value < least || value > most) {
+  void require(String name, long value, long min, long max) {
+    if (value < min || value > max) {
       throw new BadInput(
-          "clause.error.range", Clause.label(name), shown(least), shown(most), shown(value));
+          "clause.error.range", Clause.label(name), format(min), format(max), format(value));
     }
   }
 }

@@ -53,10 +53,10 @@ public record Zone(
               SheetPart.field(
                   Sentence.of("clause.form.zones", FORM),
                   true,
-                  zones -> zones.stream().map(Zone::typed).toList(),
+                  zones -> zones.stream().map(Zone::toSheetText).toList(),
                   (clause, before, values) ->
                       values.many(
-                          clause.name(), before.zones(), Zone::typed, text -> parse(text, before))),
+                          clause.name(), before.zones(), Zone::toSheetText, text -> parse(text, before))),
               Zone::zone,
               Zone::text)
           .affects(Kind.STATUS, Kind.OFFER, Kind.OFFER_ACCEPT, Kind.NOTICE, Kind.NOTICE_STATE);
@@ -80,9 +80,9 @@ public record Zone(
             "clause.text.zones-minima", title, corners, minima.text(), Area.cellsText(cells));
   }
 
-  private String typed() {
+  private String toSheetText() {
     return String.join(" = ", zone, title, TermsWords.positions(outline))
-        + (minima == null ? "" : " = " + minima.typed());
+        + (minima == null ? "" : " = " + minima.toSheetText());
   }
 
   /**

@@ -36,10 +36,10 @@ public record ZoneMinima(long horizontalMm, long verticalFt) {
 
   Sentence text() {
     return Sentence.of(
-        "clause.text.separation", Unit.DISTANCE.shown(horizontalMm), Unit.FEET.shown(verticalFt));
+        "clause.text.separation", Unit.DISTANCE.format(horizontalMm), Unit.FEET.format(verticalFt));
   }
 
-  String typed() {
+  String toSheetText() {
     return TermsWords.distance(horizontalMm) + " = " + SheetText.feet(verticalFt);
   }
 }

@@ -55,50 +55,50 @@ public final class WatchRules implements Watches {
     if (!terms.hasPost(ordered.party(), body.post())) {
       return Refusals.POST_UNKNOWN.refuse(body.post());
     }
-    Watch now =
+    Watch current =
         ordered.rules().has(Correction.MODES_APART)
             ? at(ordered.party(), body.post(), ordered.mode()).orElse(null)
             : watches.get(new PostId(ordered.party(), body.post()));
     return switch (body) {
-      case WatchBody.Take take -> Ruling.grant(new WatchChanged(taken(ordered, take, now)));
+      case WatchBody.Take take -> Ruling.grant(new WatchChanged(taken(ordered, take, current)));
       case WatchBody.Handover handover ->
-          now == null
+          current == null
               ? Refusals.NO_WATCH.refuse(body.post())
-              : Ruling.grant(new WatchChanged(handingOver(ordered, handover, now)));
+              : Ruling.grant(new WatchChanged(handingOver(ordered, handover, current)));
     };
   }
 
-  private static Watch taken(OrderedStatement ordered, WatchBody.Take take, @Nullable Watch now) {
+  private static Watch taken(OrderedStatement ordered, WatchBody.Take take, @Nullable Watch current) {
     return new Watch(
         ordered.party(),
         take.post(),
         take.officer(),
         ordered.timeUs(),
-        how(take.officer(), now),
+        howTaken(take.officer(), current),
         null,
-        now == null ? List.of() : now.open(),
+        current == null ? List.of() : current.open(),
         ordered.index(),
         ordered.mode());
   }
 
-  private static Taken how(String officer, @Nullable Watch now) {
-    if (now == null) {
+  private static Taken howTaken(String officer, @Nullable Watch current) {
+    if (current == null) {
       return Taken.FRESH;
     }
-    if (now.handingTo() == null) {
+    if (current.handingTo() == null) {
       return Taken.UNNAMED;
     }
-    return now.handingTo().equals(officer) ? Taken.AS_NAMED : Taken.OTHER_THAN_NAMED;
+    return current.handingTo().equals(officer) ? Taken.AS_NAMED : Taken.OTHER_THAN_NAMED;
   }
 
   private static Watch handingOver(
-      OrderedStatement ordered, WatchBody.Handover handover, Watch now) {
+      OrderedStatement ordered, WatchBody.Handover handover, Watch current) {
     return new Watch(
-        now.party(),
-        now.post(),
-        now.officer(),
-        now.sinceUs(),
-        now.taken(),
+        current.party(),
+        current.post(),
+        current.officer(),
+        current.sinceUs(),
+        current.taken(),
         handover.to(),
         handover.open(),
         ordered.index(),

@@ -74,7 +74,7 @@ class BodyTest {
 
   /** Replaces each field of each sample in turn with values of the wrong type or range. */
   @Test
-  void whatDoesNotBelongIsAFaultAndNeverAnException() {
+  void invalidContentIsReportedAsFaultWithoutException() {
     for (Body body : Samples.all()) {
       CborMap content = body.content();
       for (CborMap mutant : mutants(content)) {
@@ -94,7 +94,7 @@ class BodyTest {
   }
 
   @Test
-  void noContentByChanceMakesItThrow() {
+  void decodingRandomContentNeverThrows() {
     Chance.seeds()
         .limit(100)
         .forEach(seed -> {
@@ -113,14 +113,14 @@ class BodyTest {
   }
 
   @Test
-  void aStopMayBeQuiteEmpty() {
+  void stopNeedsNoOptionalFields() {
     MessageBody.Message stop = MessageBody.Message.bare(Kind.STOP);
     assertThat(stop.content().encode()).asHexString().isEqualTo("A7018002F603F604F605F606F60780");
   }
 
   private static List<CborMap> mutants(CborMap content) {
     List<CborMap> mutants = new ArrayList<>();
-    List<CborValue> wrong =
+    List<CborValue> invalidValues =
         List.of(
             CborNull.NULL,
             CborBool.TRUE,
@@ -133,11 +133,11 @@ class BodyTest {
             CborArray.of(),
             CborMap.empty());
     for (long key : content.keys()) {
-      wrong.forEach(value -> mutants.add(with(content, key, value)));
+      invalidValues.forEach(value -> mutants.add(with(content, key, value)));
       mutants.add(without(content, key));
       if (content.get(key).orElseThrow() instanceof CborArray array) {
         for (int i = 0; i < array.size(); i++) {
-          for (CborValue value : wrong) {
+          for (CborValue value : invalidValues) {
             List<CborValue> items = new ArrayList<>(array.items());
             items.set(i, value);
             mutants.add(with(content, key, new CborArray(items)));

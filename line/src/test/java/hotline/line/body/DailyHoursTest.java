@@ -17,7 +17,7 @@ class DailyHoursTest {
    * check.
    */
   @Test
-  void everySpanHoldsExactlyTheIntervalsWhoseHoursAreAllInOneRunOfIt() {
+  void rangeContainsIntervalExactlyWhenItContainsEveryHour() {
     for (int from = 0; from < 24; from++) {
       for (int to = 1; to <= 24; to++) {
         if (from == to) {
@@ -27,7 +27,7 @@ class DailyHoursTest {
         for (int start = 0; start < 24; start++) {
           for (int end = start + 1; end <= start + 48; end++) {
             assertThat(
-                    daily.holds(
+                    daily.contains(
                         new TimeInterval(
                             MIDNIGHT_US + start * HOUR_US, MIDNIGHT_US + end * HOUR_US)))
                 .as("%d–%d in %s", start, end, daily.words())
@@ -51,27 +51,27 @@ class DailyHoursTest {
   }
 
   @Test
-  void aMicrosecondDecides() {
+  void boundsAreExactToTheMicrosecond() {
     DailyHours night = new DailyHours(22 * HOUR_S, 6 * HOUR_S);
     long fromUs = MIDNIGHT_US - 2 * HOUR_US;
     long toUs = MIDNIGHT_US + 6 * HOUR_US;
-    assertThat(night.holds(new TimeInterval(fromUs, toUs))).isTrue();
-    assertThat(night.holds(new TimeInterval(fromUs - 1, toUs))).isFalse();
-    assertThat(night.holds(new TimeInterval(fromUs, toUs + 1))).isFalse();
-    assertThat(night.holds(new TimeInterval(0, 6 * HOUR_US)))
+    assertThat(night.contains(new TimeInterval(fromUs, toUs))).isTrue();
+    assertThat(night.contains(new TimeInterval(fromUs - 1, toUs))).isFalse();
+    assertThat(night.contains(new TimeInterval(fromUs, toUs + 1))).isFalse();
+    assertThat(night.contains(new TimeInterval(0, 6 * HOUR_US)))
         .as("the first night of 1970")
         .isTrue();
-    assertThat(night.holds(new TimeInterval(fromUs, TimeInterval.MAX_US))).isFalse();
+    assertThat(night.contains(new TimeInterval(fromUs, TimeInterval.MAX_US))).isFalse();
   }
 
   @Test
-  void thereIsOneWayToWriteASpan() {
+  void rangeHasOneCanonicalForm() {
     for (int[] wrong : new int[][] {{0, 0}, {5, 5}, {86_400, 1}, {5, 0}, {-1, 5}, {0, 86_401}}) {
       assertThatThrownBy(() -> new DailyHours(wrong[0], wrong[1]))
           .isInstanceOf(IllegalArgumentException.class);
     }
     assertThat(new DailyHours(0, 86_400).isAllDay()).isTrue();
-    assertThat(new DailyHours(0, 86_400).holds(new TimeInterval(0, TimeInterval.MAX_US))).isTrue();
+    assertThat(new DailyHours(0, 86_400).contains(new TimeInterval(0, TimeInterval.MAX_US))).isTrue();
     assertThat(new DailyHours(79_200, 21_630).words()).hasToString("22:00 to 06:00:30 UTC");
   }
 }

@@ -34,7 +34,7 @@ class CommitmentTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  void everyVolumeOpensAloneAndOnlyInItsPlace(long seed) {
+  void openingVerifiesOnlyForItsSubjectAndLeafCount(long seed) {
     Chance chance = Chance.of(seed);
     Subject subject = Draws.subject(chance, "north");
     List<ExactVolume> volumes = Draws.volumes(chance, 9);
@@ -90,18 +90,18 @@ class CommitmentTest {
     DisclosureSecret secret = Draws.secret(chance);
     Commitment commitment = Commitment.of(subject, volumes, secret);
     for (int item = 0; item < volumes.size(); item++) {
-      String told = HexFormat.of().formatHex(commitment.open(item).encoded().encode());
+      String openingHex = HexFormat.of().formatHex(commitment.open(item).encoded().encode());
       for (int other = 0; other < volumes.size(); other++) {
         String volume = HexFormat.of().formatHex(VolumeCodec.encode(volumes.get(other)));
-        assertThat(told.contains(volume)).isEqualTo(other == item);
-        assertThat(told.contains(secret.salt(subject, other).toString())).isEqualTo(other == item);
+        assertThat(openingHex.contains(volume)).isEqualTo(other == item);
+        assertThat(openingHex.contains(secret.salt(subject, other).toString())).isEqualTo(other == item);
       }
     }
   }
 
   /** The leaf count and an opening do not reveal how many leaves are padding. */
   @Test
-  void paddingHasTheCountAndTheLengthOfVolumes() {
+  void paddingHidesNumberOfVolumes() {
     Chance chance = Chance.of(1);
     DisclosureSecret secret = Draws.secret(chance);
     Subject subject = Draws.subject(chance, "north");
@@ -134,7 +134,7 @@ class CommitmentTest {
   }
 
   @Test
-  void theSecretTellsSaltsApartAndIsNotPrinted() {
+  void secretDerivesDistinctSaltsAndIsNotPrinted() {
     Chance chance = Chance.of(2);
     Subject subject = Draws.subject(chance, "north");
     DisclosureSecret secret = Draws.secret(chance);

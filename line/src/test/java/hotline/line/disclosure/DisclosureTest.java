@@ -74,7 +74,7 @@ class DisclosureTest {
   }
 
   @Test
-  void onlyWhatMeetsTheAskersNoticeIsOpened() {
+  void onlyVolumesOverlappingRequestersNoticeAreDisclosed() {
     DetailAnswer answer = answer("north", new DetailRequest.OnBehalfOf.Own(ASKERS), ASKED);
     assertThat(answer.withheld()).isEmpty();
     Told told = check(answer).orElseThrow().get(ASKED);
@@ -85,7 +85,7 @@ class DisclosureTest {
   }
 
   @Test
-  void withoutStandingNothingIsOpened() {
+  void nothingIsDisclosedWithoutOwnLiveNotice() {
     // Cite another party's notice, an unrecorded notice and an ended notice.
     NoticeRef ended = ref(3);
     declare("north", ended, false, List.of(at(0, 34_000, 0)));
@@ -100,7 +100,7 @@ class DisclosureTest {
   }
 
   @Test
-  void whatIsNotOursNotLiveOrNotNearIsWithheldWithItsReason() {
+  void unknownEndedOrDistantNoticeIsWithheldWithReason() {
     DetailRequest.OnBehalfOf own = new DetailRequest.OnBehalfOf.Own(ASKERS);
     declare("south", ref(4), false, List.of(at(0, 34_200, 60)));
     declare("south", ref(5), true, List.of(at(9, 34_200, 60)));
@@ -115,7 +115,7 @@ class DisclosureTest {
   }
 
   @Test
-  void aNodeThatLostOrChangedItsVolumesSaysSo() {
+  void lostOrChangedVolumesAreReportedAsMissing() {
     DetailRequest.OnBehalfOf own = new DetailRequest.OnBehalfOf.Own(ASKERS);
     store.put(ASKED, List.of(at(0, 34_201, 60)));
     assertThat(code("north", own, ASKED)).isEqualTo("volumes-missing");
@@ -175,7 +175,7 @@ class DisclosureTest {
   }
 
   @Test
-  void anAnswerStaysWithinItsSizeAndTheRestMayBeAskedForAgain() {
+  void answerWithholdsNoticesThatExceedItsSizeLimit() {
     List<NoticeRef> many = new ArrayList<>();
     for (int i = 0; i < DetailRequest.WANTED_MAX; i++) {
       NoticeRef notice = ref(1_000 + i);
@@ -199,7 +199,7 @@ class DisclosureTest {
   }
 
   @Test
-  void answersToOtherQuestionsOrAboutOtherNoticesAreNone() {
+  void answerThatDoesNotMatchRequestIsRejected() {
     DetailAnswer answer = answer("north", new DetailRequest.OnBehalfOf.Own(ASKERS), ASKED);
     DetailRequest question =
         new DetailRequest(new DetailRequest.OnBehalfOf.Own(ASKERS), List.of(ASKED, ref(5)));
@@ -217,7 +217,7 @@ class DisclosureTest {
   }
 
   @Test
-  void whatTheRecordContradictsIsFalse() {
+  void answerThatContradictsRecordIsMarkedFalse() {
     DetailAnswer answer = answer("north", new DetailRequest.OnBehalfOf.Own(ASKERS), ASKED);
     // Openings of another commitment.
     RecordedNotice asked = Optional.ofNullable(record.get(ASKED)).orElseThrow();
@@ -260,7 +260,7 @@ class DisclosureTest {
   }
 
   @Test
-  void changedPayloadsAreFaultsOrOtherPayloadsInTheirOneForm() {
+  void corruptedPayloadIsRejectedOrReencodesIdentically() {
     byte[] request = question(ASKED).content().encode();
     byte[] answer =
         answer("north", new DetailRequest.OnBehalfOf.Own(ASKERS), ASKED, ref(98))

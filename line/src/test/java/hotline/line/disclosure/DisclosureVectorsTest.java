@@ -57,7 +57,7 @@ class DisclosureVectorsTest {
                   new TimeInterval(START_US, START_US + 180_000_000))));
 
   @Test
-  void theValuesAreThoseKept() throws IOException {
+  void encodingsMatchStoredVectors() throws IOException {
     String now = values();
     if ("write".equals(System.getProperty("hotline.golden"))) {
       Files.writeString(FILE, now);

@@ -78,13 +78,13 @@ class DocumentTest {
   }
 
   @Test
-  void whatIsTooLargeIsNotSigned() {
+  void oversizedDocumentCannotBeSigned() {
     CborMap huge = CborMap.builder().put(1, new byte[Document.BYTES_MAX]).build();
     assertThatIllegalArgumentException().isThrownBy(() -> Document.sign(NODE, HEADER, huge));
   }
 
   @Test
-  void aPartyFileHoldsBySignatureOfItsOwnRootKey() {
+  void partyFileIsVerifiedWithItsOwnRootKey() {
     Document signed = FILE.sign(ROOT, HEADER.nonce(), Draws.NEW_YEAR_US);
     assertThat(PartyFile.open(signed.bytes()).orElseThrow()).isEqualTo(FILE);
     byte[] bytes = signed.bytes();
@@ -109,7 +109,7 @@ class DocumentTest {
   }
 
   @Test
-  void aPartyFileWithWhatCannotStandIsRefused() {
+  void partyFileWithInvalidNameNodesOrUrlIsRejected() {
     List<PartyFile.Node> nodes = FILE.nodes();
     assertThatIllegalArgumentException().isThrownBy(() -> file("North", nodes, "http://a"));
     assertThatIllegalArgumentException().isThrownBy(() -> file("north", List.of(), "http://a"));
@@ -135,7 +135,7 @@ class DocumentTest {
   }
 
   @Test
-  void aTlsAuthorityMayBeMissingButItsPlaceMayNot() {
+  void tlsAuthorityIsOptionalButItsFieldIsRequired() {
     PartyFile without = file("north", FILE.nodes(), "http://a");
     assertThat(PartyFile.decode(without.content()).orElseThrow()).isEqualTo(without);
     var old = CborMap.builder();

@@ -29,10 +29,10 @@ public final class Draws {
 
   private Draws() {}
 
-  /** Returns 1 to {@code most} random volumes within about 60 km and ten minutes of one another. */
-  public static List<ExactVolume> volumes(Chance chance, int most) {
+  /** Returns 1 to {@code maxCount} random volumes within about 60 km and ten minutes of one another. */
+  public static List<ExactVolume> volumes(Chance chance, int maxCount) {
     List<ExactVolume> volumes = new ArrayList<>();
-    for (long i = chance.between(1, most); i > 0; i--) {
+    for (long i = chance.between(1, maxCount); i > 0; i--) {
       volumes.add(volume(chance));
     }
     return volumes;

@@ -93,7 +93,7 @@ class EnquiriesTest {
   }
 
   @Test
-  void whatTheTermsCannotCoverHasNoEnquiries() {
+  void areaBeyondLimitsOfTermsYieldsNoEnquiries() {
     assertThat(Enquiries.covering(block(Circle.RADIUS_MAX_MM).list(), DEFAULT, LIMITS)).isEmpty();
     Limits belowOneStep = new Limits(256, DAY_US, 256, MINUTE_US / 2, 600);
     assertThat(Enquiries.covering(block(1_000).list(), DEFAULT, belowOneStep)).isEmpty();

@@ -36,7 +36,7 @@ class ExtentsTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  void everyVolumeLiesInAnExtentAndTheStepsAreKept(long seed) {
+  void extentsContainAllVolumesAndRespectGranularity(long seed) {
     Chance chance = Chance.of(seed);
     List<ExactVolume> volumes = Draws.volumes(chance, 20);
     Granularity granularity =
@@ -81,7 +81,7 @@ class ExtentsTest {
    * one.
    */
   @Test
-  void aLongFlightIsToldInPartsAndNotAsOneHull() {
+  void longFlightIsSplitIntoSeveralExtents() {
     List<ExactVolume> flight = new ArrayList<>();
     for (int i = 0; i < 32; i++) {
       flight.add(circle(47_000_000_000L, 2_000_000_000L + i * 400_000_000L, 34_000, i * 120L));
@@ -108,7 +108,7 @@ class ExtentsTest {
   }
 
   @Test
-  void theEndsOfWhatCanBeWrittenCutTheStepsShort() {
+  void roundingIsClampedAtLimitsOfHeightAndTime() {
     Granularity coarse = new Granularity(10, 32, 7_000_000, 999_983, 4_999);
     for (Datum datum : Datum.values()) {
       ExactVolume whole =
@@ -125,7 +125,7 @@ class ExtentsTest {
   }
 
   @Test
-  void finerThanTheTermsIsFound() {
+  void extentFinerThanGranularityIsDetected() {
     Extents rounded = Extents.around(List.of(Draws.volume(Chance.of(3))), USUAL);
     Extent extent = rounded.list().getFirst();
     HeightBand heights = extent.heights();
@@ -143,7 +143,7 @@ class ExtentsTest {
   }
 
   @Test
-  void volumesOutsideAreNotHeld() {
+  void extentsDoNotContainOutsideVolumes() {
     ExactVolume inside = circle(47_000_000_000L, 8_000_000_000L, 34_000, 0);
     Extents extents = Extents.around(List.of(inside), USUAL);
     assertThat(extents.hold(circle(47_000_000_000L, 8_000_000_000L, 34_000, 3_600))).isFalse();
@@ -166,7 +166,7 @@ class ExtentsTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  void hostileBytesAreAFaultOrExtentsInTheirOneForm(long seed) {
+  void corruptedBytesAreRejectedOrReencodeIdentically(long seed) {
     Chance chance = Chance.of(seed);
     byte[] bytes = Extents.around(Draws.volumes(chance, 3), USUAL).encoded().encode();
     for (int i = 0; i < 50; i++) {
@@ -179,7 +179,7 @@ class ExtentsTest {
   }
 
   @Test
-  void noneAndTooManyAreRefused() {
+  void emptyOrOversizedExtentListIsRejected() {
     Extent one = Extents.around(List.of(Draws.volume(Chance.of(4))), USUAL).list().getFirst();
     assertThatIllegalArgumentException().isThrownBy(() -> new Extents(List.of()));
     assertThatIllegalArgumentException()

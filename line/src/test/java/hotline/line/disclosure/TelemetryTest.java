@@ -17,7 +17,7 @@ class TelemetryTest {
   private static final Position PLACE = new Position(47_000_000_000L, -8_000_000_000L);
 
   @Test
-  void itReadsBackAsItself() {
+  void telemetrySurvivesRoundTrip() {
     for (Telemetry each :
         new Telemetry[] {
           new Telemetry(
@@ -29,7 +29,7 @@ class TelemetryTest {
   }
 
   @Test
-  void aFeedsMistakeKeepsThePlaceNotBack() {
+  void implausibleValuesAreDroppedButPositionIsRetained() {
     Telemetry made =
         new Telemetry(
             NOTICE, 5, PLACE, Optional.of(200_000), Optional.of(360_000), Optional.of(9_000_000));
@@ -40,7 +40,7 @@ class TelemetryTest {
   }
 
   @Test
-  void whatNoAircraftDoesIsRefused() {
+  void outOfRangeOrUnknownFieldsAreRejected() {
     assertThat(Telemetry.decode(with(4, 100_001)).fault()).isPresent();
     assertThat(Telemetry.decode(with(5, 360_000)).fault()).isPresent();
     assertThat(Telemetry.decode(with(6, -1)).fault()).isPresent();

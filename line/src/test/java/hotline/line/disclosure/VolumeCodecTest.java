@@ -37,7 +37,7 @@ class VolumeCodecTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  void whatIsWrittenIsReadBack(long seed) {
+  void volumeSurvivesRoundTrip(long seed) {
     ExactVolume volume = Draws.volume(Chance.of(seed));
     assertThat(VolumeCodec.decode(VolumeCodec.encode(volume)).orElseThrow()).isEqualTo(volume);
   }
@@ -47,7 +47,7 @@ class VolumeCodecTest {
    */
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  void changedBytesAreAFaultOrAnotherVolumeInItsOneForm(long seed) {
+  void corruptedBytesAreRejectedOrReencodeIdentically(long seed) {
     Chance chance = Chance.of(seed);
     byte[] bytes = VolumeCodec.encode(Draws.volume(chance));
     for (int i = 0; i < 40; i++) {
@@ -87,7 +87,7 @@ class VolumeCodecTest {
   }
 
   @Test
-  void impossibleVolumesAreFaultsThatSayWhatToDo() {
+  void invalidVolumesAreRejectedWithExplanation() {
     CborValue circle = ints(0, 47_000_000_000L, 8_000_000_000L, 1_000);
     CborValue band = ints(1, 30_000, 31_000);
     CborValue times = ints(10, 20);
@@ -121,7 +121,7 @@ class VolumeCodecTest {
   }
 
   @Test
-  void aPathIsOfItsVolume() {
+  void pathMustUseDatumOfItsVolume() {
     FlightPath path =
         new FlightPath(
             List.of(

@@ -26,7 +26,7 @@ class OfficerUsesTest {
   private long forgottenUs = -1;
 
   @Test
-  void theLatestAreKnownByName() {
+  void latestUsesAreFoundByNonce() {
     Chance chance = Chance.of(7);
     for (int i = 0; i < 3 * KEPT; i++) {
       // Many uses share a time, and they arrive out of order.

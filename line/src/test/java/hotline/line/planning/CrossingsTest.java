@@ -63,7 +63,7 @@ class CrossingsTest {
   }
 
   @Test
-  void thePathSaysWhen() {
+  void crossingTimeIsTakenFromPath() {
     FlightPath path = path(at(48, 7.8), at(48, 8.2));
     LineCrossing river = only(exact(volume(around(path), 5_000, 9_000, path), 4));
     assertThat(river.atUs())
@@ -73,7 +73,7 @@ class CrossingsTest {
   }
 
   @Test
-  void lessNoticeThanIsAskedIsLateAndSaidSo() {
+  void crossingWithInsufficientNoticeIsReportedAsLate() {
     ExactVolume volume = volume(circle(48.0, 8.0, 5), 5_000, 9_000, null);
     assertThat(only(exact(volume, 4)).words())
         .hasToString("crosses the river: 10 min notice is asked, 4 min given: late");
@@ -100,7 +100,7 @@ class CrossingsTest {
   }
 
   @Test
-  void cellsSayMayAndAnOpenedVolumeSaysMore() {
+  void cellsGivePossibleCrossingAndOpenedVolumeConfirmsIt() {
     ExactVolume near = volume(circle(48.0, 8.02, 1), 5_000, 9_000, null);
     var extents = Extents.around(List.of(near), TERMS.granularity()).list();
     assertThat(exact(near, 5)).isEmpty();
@@ -115,7 +115,7 @@ class CrossingsTest {
   }
 
   @Test
-  void linesOfAnyLengthAreDrawn() {
+  void longLinesAndWideCorridorsAreSupported() {
     Terms wide =
         TERMS
             .draft()
@@ -143,7 +143,7 @@ class CrossingsTest {
   }
 
   @Test
-  void coarseNeverDeniesWhatIsExact() {
+  void crossingsFromCellsIncludeAllExactCrossings() {
     Chance.seeds()
         .forEach(seed -> {
           Chance chance = Chance.of(seed);

@@ -40,7 +40,7 @@ class NoticeConflictsTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  void theConflictsAreThoseOfComparingAll(long seed) {
+  void searchMatchesPairwiseComparison(long seed) {
     Chance chance = Chance.of(seed);
     List<NoticeVolumes> own = notices(chance);
     List<NoticeVolumes> others = notices(chance);
@@ -73,7 +73,7 @@ class NoticeConflictsTest {
    * separated pairs.
    */
   @Test
-  void theDrawsHoldConflictsAndNone() {
+  void randomNoticesIncludeConflictingAndSeparatedPairs() {
     int found = 0;
     for (int seed = 0; seed < 20; seed++) {
       Chance chance = Chance.of(seed);
@@ -114,7 +114,7 @@ class NoticeConflictsTest {
   /** The reported position lies within 100 m of both footprints. */
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  void thePlaceLiesInBoth(long seed) {
+  void commonPositionLiesInBothFootprints(long seed) {
     Chance chance = Chance.of(seed);
     for (int i = 0; i < 20; i++) {
       Footprint one = Draws.volume(chance).volume().footprint();
@@ -151,7 +151,7 @@ class NoticeConflictsTest {
    * metres.
    */
   @Test
-  void heightsOfTwoDatumsAreComparedWithTheMarginAndSaidSo() {
+  void differentDatumsAreComparedWithMarginAndFlagged() {
     NoticeVolumes feet = notice(1, Datum.STANDARD_PRESSURE, 34_000, 0);
     NoticeVolumes near = notice(2, Datum.W84, 11_000_000, 20);
     NoticeVolumes far = notice(3, Datum.W84, 12_000_000, 20);

@@ -60,7 +60,7 @@ class SwissTwoHoursTest {
   }
 
   @Test
-  void theConflictsAreThoseOfComparingAllAndHoldEveryLoss() {
+  void conflictsMatchBruteForceAndIncludeEveryLossOfSeparation() {
     List<Conflict> conflicts = NoticeConflicts.search(north, south, TERMS);
     assertThat(pairs(conflicts)).hasSameSizeAs(conflicts).isEqualTo(everyPair(north, south));
     assertThat(conflicts).isSortedAccordingTo(Conflict.SOONEST_FIRST).hasSizeBetween(200, 500);
@@ -85,7 +85,7 @@ class SwissTwoHoursTest {
 
   /** The volumes that North receives by asking notice by notice reveal exactly its conflicts. */
   @Test
-  void theExchangeOfDetailsTellsEnough() {
+  void disclosedVolumesSufficeToFindAllConflicts() {
     DisclosureSecret secret = new DisclosureSecret(new byte[DisclosureSecret.LENGTH]);
     SortedMap<NoticeRef, RecordedNotice> record = new TreeMap<>();
     north.forEach(notice -> record.put(notice.notice(), recorded("north", notice, secret)));

@@ -73,7 +73,7 @@ class TrackNoticesTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  void thePiecesJoinAndTheirVolumesHoldThem(long seed) {
+  void pathSegmentsAreContiguousAndContainedInTheirVolumes(long seed) {
     Chance chance = Chance.of(seed);
     FlightPath path = TrackNotices.path(track(chance)).orElseThrow();
     List<ExactVolume> volumes = volumes(path);
@@ -135,7 +135,7 @@ class TrackNoticesTest {
   }
 
   @Test
-  void whatTheTermsHaveNoPlaceForIsRefusedWithWhatToDo() {
+  void flightThatExceedsLimitsIsRefusedWithSpecificCode() {
     FlightPath tenPieces = path(34_000, 34_000, 1_200, 47);
     assertThat(code(tenPieces, new Limits(9, LIMITS.noticeDurationUs(), 256, SECOND_US, 1)))
         .isEqualTo("too-many-volumes");
@@ -150,7 +150,7 @@ class TrackNoticesTest {
   }
 
   @Test
-  void oneInstantIsNoFlight() {
+  void trackWithSinglePointHasNoPath() {
     assertThat(
             TrackNotices.path(
                 new RecordedTrack("aaaaaa", "", List.of(new TrackPoint(0, 0, 0, 30_000)))))
@@ -160,7 +160,7 @@ class TrackNoticesTest {
   /** One enquiry covers the notice under every shift in height and time that the terms allow. */
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("fewSeeds")
-  void anEnquiryHoldsEveryShift(long seed) {
+  void enquiryCoversEveryAllowedShift(long seed) {
     Chance chance = Chance.of(seed);
     List<ExactVolume> volumes = List.of(Draws.volume(chance), Draws.volume(chance));
     Extents reach =

@@ -180,7 +180,7 @@ class SheetTest {
   }
 
   @Test
-  void everyClauseIsTriedHere() {
+  void testDataCoversEveryClause() {
     List<String> names = SHEET.clauses().stream().map(SheetClause::name).toList();
     assertThat(OTHER.keySet()).containsExactlyElementsOf(names);
     assertThat(BAD.keySet()).containsExactlyElementsOf(names);
@@ -188,7 +188,7 @@ class SheetTest {
   }
 
   @Test
-  void aSheetSaysAllThatTermsSay() {
+  void termsSurviveRoundTripThroughSheet() {
     Terms plain =
         TermsDefaults.first(
             "south",
@@ -222,7 +222,7 @@ class SheetTest {
   }
 
   @Test
-  void everyClauseIsChangedAlone() {
+  void changingOneClauseChangesNoOther() {
     OTHER.forEach((name, values) -> {
       Terms changed = good(SHEET.fill(Map.of(name, values), NOW_US));
       assertThat(TermsText.diff(TermsSamples.FULL, changed))
@@ -233,7 +233,7 @@ class SheetTest {
   }
 
   @Test
-  void whatCannotStandIsSaidOfItsClauseAlone() {
+  void invalidValueIsReportedOnlyForItsClause() {
     BAD.forEach((name, bad) -> {
       SheetResult filled = SHEET.fill(Map.of(name, List.of(bad.getFirst())), NOW_US);
       assertThat(filled).as(name).isInstanceOf(SheetResult.Bad.class);
@@ -246,7 +246,7 @@ class SheetTest {
   }
 
   @Test
-  void severalMistakesAreSaidAtOnceAndGoodClausesAreNotBlamed() {
+  void allInvalidClausesAreReportedAndValidOnesAreNot() {
     Map<String, List<String>> filled = new LinkedHashMap<>(OTHER);
     for (String name : List.of("reply-by", "points", "languages")) {
       filled.put(name, List.of(BAD.getOrDefault(name, List.of()).getFirst()));
@@ -297,7 +297,7 @@ class SheetTest {
   }
 
   @Test
-  void aClauseThatIsNotOnTheSheetIsNamed() {
+  void unknownClauseNameIsReported() {
     assertThat(SHEET.fill(Map.of("reply-bye", List.of("1 s")), NOW_US))
         .isEqualTo(
             new SheetResult.Bad(

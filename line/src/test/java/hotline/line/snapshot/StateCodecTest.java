@@ -106,7 +106,7 @@ class StateCodecTest {
   }
 
   @Test
-  void theLayoutOfAHashTableDoesNotShow() {
+  void encodingIsIndependentOfHashTableLayout() {
     Set<Holder> small = new HashSet<>();
     Set<Holder> large = new HashSet<>(4_096);
     for (int i = 0; i < 10; i++) {

@@ -16,7 +16,7 @@ class CheckBookTest {
   private static final Week LAST = new Week(Integer.MAX_VALUE);
 
   @Test
-  void aCheckIsMissedWhenItsTimePassesAndNotAtIt() {
+  void checkIsMissedOnlyAfterItsDueTime() {
     for (long gap = 1; gap <= 12; gap++) {
       CheckBook book = new CheckBook();
       book.terms(new TreeMap<>(Map.of("north", FOUNDED_US)), 3, HORIZON);
@@ -26,7 +26,7 @@ class CheckBookTest {
   }
 
   @Test
-  void theSameAsSteppingFromDueTimeToDueTime() {
+  void missedChecksMatchStepwiseModel() {
     Chance.seeds()
         .forEach(seed -> {
           Chance chance = Chance.of(seed);
@@ -58,7 +58,7 @@ class CheckBookTest {
 
   /** Also checks that a time in the year 9999 gives a report of bounded size. */
   @Test
-  void whatIsOpenIsReckonedAndNotKept() {
+  void missedChecksSinceLastProofAreComputedWithoutBeingStored() {
     CheckBook book = new CheckBook();
     book.terms(new TreeMap<>(Map.of("north", FOUNDED_US, "south", FOUNDED_US)), HOUR_US, HORIZON);
     assertThat(missed(book, FOUNDED_US + 10 * HOUR_US)).isEqualTo(18);

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
  */
 class DurationsTest {
   @Test
-  void everyStepEndsWhereTheNextBegins() {
+  void bucketsAreContiguousAndNarrow() {
     long begin = 0;
     for (int step = 0; begin < 400_000_000_000L; step++) {
       long end = Durations.endMs(step);
@@ -47,7 +47,7 @@ class DurationsTest {
   }
 
   @Test
-  void togetherTheyAreWhatTheyAreApart() {
+  void mergedHistogramsEqualSingleHistogram() {
     Durations all = new Durations();
     Durations one = new Durations();
     Durations other = new Durations();

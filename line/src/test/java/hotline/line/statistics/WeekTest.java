@@ -27,7 +27,7 @@ class WeekTest {
   }
 
   @Test
-  void whatIsOutsideOfTheHorizonIsOneWeek() {
+  void timesBeyondHorizonShareOutsideWeek() {
     CountedWeeks horizon = CountedWeeks.of(1_800_000_000_000_000L);
     assertThat(horizon.week(1_800_000_000_000_000L).toString()).isEqualTo("2027-W02");
     assertThat(horizon.week(0)).isEqualTo(Week.OUTSIDE);

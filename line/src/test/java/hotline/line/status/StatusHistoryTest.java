@@ -37,34 +37,34 @@ class StatusHistoryTest {
    * activity and time.
    */
   @Test
-  void everyShortHistory() {
-    int words = SCOPES.size() * TIMES;
-    for (int number = 0; number < words * words * words; number++) {
-      List<ChannelStatus> said = new ArrayList<>();
+  void allShortHistoriesMatchModel() {
+    int variants = SCOPES.size() * TIMES;
+    for (int number = 0; number < variants * variants * variants; number++) {
+      List<ChannelStatus> statuses = new ArrayList<>();
       int rest = number;
       for (int i = 0; i < 3; i++) {
-        said.add(word(i, rest % SCOPES.size(), rest / SCOPES.size() % TIMES));
-        rest /= words;
+        statuses.add(status(i, rest % SCOPES.size(), rest / SCOPES.size() % TIMES));
+        rest /= variants;
       }
-      assertAlike(said);
+      assertMatchesModel(statuses);
     }
   }
 
   @Test
-  void longHistoriesForgetNothingThatCounts() {
+  void longHistoriesRetainEveryStatusThatStillApplies() {
     for (long seed = 0; seed < 20; seed++) {
       Chance chance = Chance.of(seed);
       StatusHistory history = StatusHistory.EMPTY;
       List<ChannelStatus> all = new ArrayList<>();
       for (int i = 0; i < 300; i++) {
         ChannelStatus next =
-            word(i, (int) chance.between(0, SCOPES.size() - 1), i + (int) chance.between(0, 50));
+            status(i, (int) chance.between(0, SCOPES.size() - 1), i + (int) chance.between(0, 50));
         history = history.with(next, RulesVersion.ONE).orElseThrow();
         all.add(next);
         assertThat(history.said().size()).isLessThanOrEqualTo(StatusHistory.KEPT_MAX);
-        for (Predicate<Scope> thing : THINGS) {
+        for (Predicate<Scope> activity : THINGS) {
           for (int time = i; time < i + 60; time += 7) {
-            assertThat(history.at(time, thing)).isEqualTo(oracle(all, time, thing));
+            assertThat(history.at(time, activity)).isEqualTo(oracle(all, time, activity));
           }
         }
       }
@@ -72,60 +72,60 @@ class StatusHistoryTest {
   }
 
   @Test
-  void whereNothingMayBeForgottenThereIsNoRoom() {
+  void fullHistoryRejectsStatusUnlessItSupersedesAnother() {
     StatusHistory history = StatusHistory.EMPTY;
     for (int i = 0; i < StatusHistory.KEPT_MAX; i++) {
-      history = history.with(word(i, scope("z" + i, null), 0), RulesVersion.ONE).orElseThrow();
+      history = history.with(status(i, scope("z" + i, null), 0), RulesVersion.ONE).orElseThrow();
     }
-    assertThat(history.with(word(99, scope("z99", null), 0), RulesVersion.ONE)).isEmpty();
-    assertThat(history.with(word(99, Scope.WHOLE, 1_000), RulesVersion.ONE))
+    assertThat(history.with(status(99, scope("z99", null), 0), RulesVersion.ONE)).isEmpty();
+    assertThat(history.with(status(99, Scope.WHOLE, 1_000), RulesVersion.ONE))
         .as("nor for what is only announced")
         .isEmpty();
-    assertThat(history.with(word(99, Scope.WHOLE, 99), RulesVersion.ONE).map(StatusHistory::said))
+    assertThat(history.with(status(99, Scope.WHOLE, 99), RulesVersion.ONE).map(StatusHistory::said))
         .as("the whole line, from now on, always gets through")
-        .hasValueSatisfying(said -> assertThat(said.size()).isLessThanOrEqualTo(64));
-    assertThat(history.with(word(99, scope("z7", null), 99), RulesVersion.ONE))
+        .hasValueSatisfying(statuses -> assertThat(statuses.size()).isLessThanOrEqualTo(64));
+    assertThat(history.with(status(99, scope("z7", null), 99), RulesVersion.ONE))
         .as("a word in the place of another")
         .isPresent();
   }
 
-  private static void assertAlike(List<ChannelStatus> said) {
+  private static void assertMatchesModel(List<ChannelStatus> statuses) {
     StatusHistory history = StatusHistory.EMPTY;
-    for (ChannelStatus next : said) {
+    for (ChannelStatus next : statuses) {
       history = history.with(next, RulesVersion.ONE).orElseThrow();
     }
-    for (Predicate<Scope> thing : THINGS) {
+    for (Predicate<Scope> activity : THINGS) {
       for (int time = -1; time <= TIMES; time++) {
-        assertThat(history.at(time, thing)).isEqualTo(oracle(said, time, thing));
+        assertThat(history.at(time, activity)).isEqualTo(oracle(statuses, time, activity));
       }
     }
     for (int time = -1; time <= TIMES; time++) {
-      List<ChannelStatus> standing = history.standing(time);
-      for (Predicate<Scope> thing : THINGS) {
+      List<ChannelStatus> standing = history.inEffect(time);
+      for (Predicate<Scope> activity : THINGS) {
         assertThat(
-                standing.reversed().stream().filter(each -> thing.test(each.scope())).findFirst())
+                standing.reversed().stream().filter(each -> activity.test(each.scope())).findFirst())
             .as("what stands is all that is needed")
-            .isEqualTo(oracle(said, time, thing));
+            .isEqualTo(oracle(statuses, time, activity));
       }
     }
   }
 
   private static Optional<ChannelStatus> oracle(
-      List<ChannelStatus> said, long time, Predicate<Scope> thing) {
+      List<ChannelStatus> statuses, long time, Predicate<Scope> activity) {
     @Nullable ChannelStatus last = null;
-    for (ChannelStatus each : said) {
-      if (each.effectiveUs() <= time && thing.test(each.scope())) {
+    for (ChannelStatus each : statuses) {
+      if (each.effectiveUs() <= time && activity.test(each.scope())) {
         last = each;
       }
     }
     return Optional.ofNullable(last);
   }
 
-  private static ChannelStatus word(int number, int scope, long effectiveUs) {
-    return word(number, SCOPES.get(scope), effectiveUs);
+  private static ChannelStatus status(int number, int scope, long effectiveUs) {
+    return status(number, SCOPES.get(scope), effectiveUs);
   }
 
-  private static ChannelStatus word(int number, Scope scope, long effectiveUs) {
+  private static ChannelStatus status(int number, Scope scope, long effectiveUs) {
     return new ChannelStatus(
         "north",
         scope,

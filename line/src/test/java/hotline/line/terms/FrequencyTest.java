@@ -18,7 +18,7 @@ class FrequencyTest {
         "121.500 kHz",
         "121,5 МГц"
       })
-  void theRadioBandLeavesOneMeaning(String typed) {
+  void ambiguousSeparatorsAreResolvedByRadioBand(String typed) {
     assertThat(SheetText.frequency("guard = " + typed).kilohertz()).isEqualTo(121_500);
   }
 

@@ -21,7 +21,7 @@ class MembershipTest {
   }
 
   @Test
-  void whoLeavesHasNoSeatNoSideAndNoSay() {
+  void leavingPartyIsRemovedFromSeatsSidesAndRequiredSigners() {
     Terms without = Membership.without(THREE, "south");
     assertThat(without.partyNames()).containsExactly("east", "north");
     assertThat(without.seats("south")).isEmpty();
@@ -31,7 +31,7 @@ class MembershipTest {
   }
 
   @Test
-  void whereItAloneHadToAgreeAllHaveTo() {
+  void allMustAgreeAfterOnlyRequiredSignerLeaves() {
     Terms alone =
         THREE
             .draft()
@@ -44,13 +44,13 @@ class MembershipTest {
   }
 
   @Test
-  void theHostAndTheLastButOneStay() {
+  void hostCannotLeaveAndTwoPartiesMustRemain() {
     assertThatThrownBy(() -> Membership.without(THREE, "north")).hasMessageContaining("line renew");
     assertThatThrownBy(() -> Membership.without(TWO, "south")).hasMessageContaining("two parties");
   }
 
   @Test
-  void whatItMeansComesFirst() {
+  void diffExplainsJoiningOrLeavingFirst() {
     assertThat(Membership.diff(TWO, THREE).getFirst().toString())
         .startsWith("6.1 east joins the line: east reads the whole record, from its first entry");
     assertThat(Membership.diff(THREE, TWO).getFirst().toString())

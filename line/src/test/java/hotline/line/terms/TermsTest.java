@@ -41,7 +41,7 @@ class TermsTest {
           List.of(new ReferencePoint("alpha", "Point alpha", at(46, 8))));
 
   @Test
-  void theyReadBackAsThemselvesAndAreNamedByTheirHash() {
+  void termsSurviveRoundTripAndAreIdentifiedByHash() {
     assertThat(Terms.decode(TERMS.encode())).isEqualTo(new Decoded.Value<>(TERMS));
     assertThat(TERMS.hash()).isEqualTo(Merkle.plain(TERMS.encode()));
     Terms full = TermsSamples.FULL;
@@ -50,7 +50,7 @@ class TermsTest {
   }
 
   @Test
-  void noByteCanBeChangedUnnoticedAndNoneMakesItThrow() {
+  void corruptedBytesAreRejectedOrDecodeToDifferentTerms() {
     byte[] bytes = TermsSamples.FULL.encode();
     Chance chance = Chance.of(1);
     for (int i = 0; i < 800; i++) {
@@ -119,7 +119,7 @@ class TermsTest {
   }
 
   @Test
-  void whoElseIsInTheTermsIsToldApart() {
+  void thirdPartyNamesAndObserverAndWitnessKeysMustBeUnique() {
     TermsDraft draft = TermsSamples.FULL.draft();
     assertThatThrownBy(() ->
             draft
@@ -143,7 +143,7 @@ class TermsTest {
   }
 
   @Test
-  void agreementSeatsAndSidesAreOfPartiesOfTheTerms() {
+  void signersSeatsAndSidesMustNamePartiesOfTerms() {
     Terms full = TermsSamples.FULL;
     assertThatThrownBy(() ->
             full.draft()
@@ -188,7 +188,7 @@ class TermsTest {
    * reachable and any two quorums share an honest party.
    */
   @Test
-  void receiptsShareAPartyThatDoesNotLie() {
+  void anyTwoQuorumsShareAnHonestParty() {
     for (int parties = 2; parties <= 10; parties++) {
       List<PartyTerms> all =
           Stream.of("a", "b", "c", "d", "e", "f", "g", "h", "i", "j")
@@ -215,7 +215,7 @@ class TermsTest {
   }
 
   @Test
-  void theDefaultsAreThoseThatWereAskedFor() {
+  void defaultTermsHaveExpectedValues() {
     assertThat(TermsText.clauses(TERMS).stream().map(ClauseText::toString))
         .contains(
             "7.1 Separation: 5 NM or 1000 ft",
@@ -230,7 +230,7 @@ class TermsTest {
   }
 
   @Test
-  void theLineIdIsTheHashOfAllThatTheGenesisSays() {
+  void lineIdIsHashOfWholeGenesis() {
     List<Genesis.Founder> founders =
         List.of(new Genesis.Founder("north", key("n")), new Genesis.Founder("south", key("s")));
     Genesis genesis = new Genesis("Syria East 2", founders, new byte[16]);

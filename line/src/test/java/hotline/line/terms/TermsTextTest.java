@@ -137,7 +137,7 @@ class TermsTextTest {
   }
 
   @Test
-  void everyPartThatChangesIsNamedAndNoOther() {
+  void diffNamesOnlyTheChangedClause() {
     CHANGES.forEach((topic, change) -> {
       List<Change> diff = TermsText.diff(TERMS, change.apply(TERMS.draft()).build());
       assertThat(diff.stream().map(Change::number).distinct()).as(topic).containsExactly(topic);
@@ -160,7 +160,7 @@ class TermsTextTest {
   }
 
   @Test
-  void aChangeSaysWhatItWasAndWhatItIs() {
+  void changeShowsOldAndNewValues() {
     Terms after =
         TERMS
             .draft()
@@ -182,7 +182,7 @@ class TermsTextTest {
   }
 
   @Test
-  void aZoneThatIsOnlyRenamedStaysWhereItIs() {
+  void renamingZoneChangesOnlyItsTitleInText() {
     Zone east = TERMS.zones().getFirst();
     Zone renamed = new Zone(east.zone(), "Sector 1", east.cells(), east.outline(), east.minima());
     Change change =
@@ -265,7 +265,7 @@ class TermsTextTest {
   }
 
   @Test
-  void onlyWhatMattersToAKindIsSaidForIt() {
+  void diffForKindListsOnlyRelevantClauses() {
     Terms after =
         TERMS
             .draft()

@@ -41,7 +41,7 @@ final class PowerCut {
    */
   ProcessBuilder under(ProcessBuilder process, Path data, Optional<String> lie) throws IOException {
     delete(image);
-    library.under(process);
+    library.installIn(process);
     Map<String, String> environment = process.environment();
     environment.put("POWERCUT_FOLDER", data.toRealPath().toString());
     environment.put("POWERCUT_IMAGE", image.toString());
@@ -51,7 +51,7 @@ final class PowerCut {
 
   /** Puts a disk under it that is full while the file {@code full} exists. */
   ProcessBuilder underFull(ProcessBuilder process, Path data, Path full) throws IOException {
-    library.under(process);
+    library.installIn(process);
     Map<String, String> environment = process.environment();
     environment.put("POWERCUT_FOLDER", data.toRealPath().toString());
     environment.put("POWERCUT_FULL", full.toString());

@@ -24,7 +24,7 @@ public final class TextFiles {
       if (in.read() >= 0) {
         throw new BadInput("input.file-too-large", file.toString(), MIB_MAX);
       }
-      return decoder.all(bytes);
+      return decoder.decodeAll(bytes);
     } catch (BadInput unreadable) {
       throw new IOException(unreadable.getMessage(), unreadable);
     }

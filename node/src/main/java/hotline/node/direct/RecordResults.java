@@ -171,7 +171,7 @@ final class RecordResults {
     long signedUs = direct.statement().header().timeUs();
     long nowUs = Micros.of(clock.instant());
     return direct.body() instanceof StatusBody.State status
-        && record.read(state -> state.statuses().standingNow(direct.party(), nowUs)).stream()
+        && record.read(state -> state.statuses().inEffectNow(direct.party(), nowUs)).stream()
             .anyMatch(later -> later.saidUs() > signedUs && later.scope().includes(status.scope()));
   }
 }

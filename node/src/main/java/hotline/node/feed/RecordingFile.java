@@ -99,7 +99,7 @@ public final class RecordingFile implements Closeable {
       byte[] piece = bytes(PIECE);
       ended = piece.length == 0;
       try {
-        return ended ? decoder.end() : decoder.next(piece, 0, piece.length);
+        return ended ? decoder.finish() : decoder.decodeNext(piece, 0, piece.length);
       } catch (BadInput noText) {
         throw new UncheckedIOException(new FeedException(noText.sentence()));
       }

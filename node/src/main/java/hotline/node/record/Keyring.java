@@ -239,7 +239,7 @@ public final class Keyring {
     boolean isRefused =
         KeyBody.of(statement).orElse(null) instanceof KeyBody.Revoke revoke
             && party(statement.header().chain().party())
-                .filter(own -> own.byTermsAlone().anyMatch(revoke.key()::equals))
+                .filter(own -> own.irrevocableKeys().anyMatch(revoke.key()::equals))
                 .isPresent();
     if (!isRefused) {
       heard.hear(statement);

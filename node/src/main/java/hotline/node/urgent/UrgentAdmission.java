@@ -102,7 +102,7 @@ final class UrgentAdmission {
   static long saidUs(Statement statement) {
     long signedUs = statement.header().timeUs();
     return UrgentLane.decode(statement).orElse(null) instanceof MessageBody.Message message
-        ? message.saidUs(signedUs)
+        ? message.issuedUs(signedUs)
         : signedUs;
   }
 

@@ -78,7 +78,7 @@ final class KillableHost {
    * itself for half a second when it is loaded, and every engine gives the same verdicts.
    */
   static ChildJava java() throws IOException {
-    return ChildJava.rehearsed(
+    return ChildJava.trained(
         256,
         part -> !part.contains("AmazonCorrettoCryptoProvider"),
         folder -> List.of(KillableHost.class.getName(), prepare(folder).toString(), "40"));

@@ -34,33 +34,33 @@ class OutsideCheckTest {
   @TempDir Path folder;
 
   @BeforeAll
-  static void bringTheTool() throws IOException, InterruptedException {
+  static void installFsck() throws IOException, InterruptedException {
     Process go = new ProcessBuilder("go", "install", TOOL).redirectErrorStream(true).start();
     go.getOutputStream().close();
-    String said = new String(go.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(go.waitFor()).as(said).isZero();
-    Process where = new ProcessBuilder("go", "env", "GOBIN", "GOPATH").start();
+    String output = new String(go.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertThat(go.waitFor()).as(output).isZero();
+    Process goEnv = new ProcessBuilder("go", "env", "GOBIN", "GOPATH").start();
     List<String> answer =
-        new String(where.getInputStream().readAllBytes(), StandardCharsets.UTF_8).lines().toList();
+        new String(goEnv.getInputStream().readAllBytes(), StandardCharsets.UTF_8).lines().toList();
     Path bin = answer.get(0).isEmpty() ? Path.of(answer.get(1), "bin") : Path.of(answer.get(0));
     fsck = bin.resolve("fsck").toString();
   }
 
   @ParameterizedTest
   @ValueSource(ints = {1, 5, 255, 256, 257, 300, 70_000})
-  void findsNothingWrong(int size) throws IOException, InterruptedException {
+  void fsckAcceptsIntactLog(int size) throws IOException, InterruptedException {
     write(size);
-    assertThat(check()).contains("Successfully fsck'd");
+    assertThat(runFsck()).contains("Successfully fsck'd");
   }
 
   @Test
-  void isAJudgeThatCanSayNo() throws IOException, InterruptedException {
+  void fsckRejectsCorruptedBundle() throws IOException, InterruptedException {
     write(300);
     Path bundle = folder.resolve("log/tile/entries/000");
     byte[] bytes = Files.readAllBytes(bundle);
     bytes[100] ^= 1;
     Files.write(bundle, bytes);
-    assertThat(check()).doesNotContain("Successfully fsck'd");
+    assertThat(runFsck()).doesNotContain("Successfully fsck'd");
   }
 
   private void write(int size) throws IOException {
@@ -82,9 +82,9 @@ class OutsideCheckTest {
     log.publish(LOG.sign(new Checkpoint(ORIGIN, log.size(), log.rootAt(log.size()))).bytes());
   }
 
-  private String check() throws IOException, InterruptedException {
-    Path said = folder.resolve("said.txt");
-    Process judge =
+  private String runFsck() throws IOException, InterruptedException {
+    Path output = folder.resolve("said.txt");
+    Process process =
         new ProcessBuilder(
                 fsck,
                 "--ui=false",
@@ -95,10 +95,10 @@ class OutsideCheckTest {
                 "--public_key=" + folder.resolve("record.vkey"),
                 "--storage_url=" + folder.resolve("log").toUri())
             .redirectErrorStream(true)
-            .redirectOutput(said.toFile())
+            .redirectOutput(output.toFile())
             .start();
-    assertThat(judge.waitFor(2, TimeUnit.MINUTES)).as("fsck finishes within the timeout").isTrue();
-    try (Stream<String> lines = Files.lines(said)) {
+    assertThat(process.waitFor(2, TimeUnit.MINUTES)).as("fsck finishes within the timeout").isTrue();
+    try (Stream<String> lines = Files.lines(output)) {
       return String.join("\n", lines.toList());
     }
   }

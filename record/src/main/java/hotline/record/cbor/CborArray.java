@@ -20,7 +20,7 @@ public final class CborArray implements CborValue {
    */
   public CborArray(List<? extends CborValue> items) {
     this.items = List.copyOf(items);
-    this.depth = Depth.above(this.items);
+    this.depth = Depth.ofContainer(this.items);
   }
 
   /** Returns an array of the given values. */
@@ -30,10 +30,10 @@ public final class CborArray implements CborValue {
 
   /** Returns an array of the converted elements, in iteration order. */
   public static <T> CborArray of(
-      Collection<T> elements, Function<? super T, ? extends CborValue> each) {
+      Collection<T> elements, Function<? super T, ? extends CborValue> encoder) {
     List<CborValue> items = new ArrayList<>(elements.size());
     for (T element : elements) {
-      items.add(each.apply(element));
+      items.add(encoder.apply(element));
     }
     return new CborArray(items);
   }
@@ -101,8 +101,8 @@ public final class CborArray implements CborValue {
     }
 
     /** Adds the encoded value if it is present, and CBOR null otherwise. */
-    public <T> Builder addOrNull(Optional<T> value, Function<? super T, ? extends CborValue> form) {
-      return add(value.<CborValue>map(form).orElse(CborNull.NULL));
+    public <T> Builder addOrNull(Optional<T> value, Function<? super T, ? extends CborValue> encoder) {
+      return add(value.<CborValue>map(encoder).orElse(CborNull.NULL));
     }
 
     /** Returns an array of the items added so far. */

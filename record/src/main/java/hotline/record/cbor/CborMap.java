@@ -16,7 +16,7 @@ public final class CborMap implements CborValue {
   private CborMap(long[] keys, List<CborValue> values) {
     this.keys = keys;
     this.values = values;
-    this.depth = Depth.above(values);
+    this.depth = Depth.ofContainer(values);
   }
 
   /** Returns an empty map. */
@@ -36,8 +36,8 @@ public final class CborMap implements CborValue {
 
   /** Returns the value of a key, or empty if the key is absent. */
   public Optional<CborValue> get(long key) {
-    int at = indexOf(key);
-    return at < 0 ? Optional.empty() : Optional.of(values.get(at));
+    int index = indexOf(key);
+    return index < 0 ? Optional.empty() : Optional.of(values.get(index));
   }
 
   /** Returns the number of entries. */
@@ -127,22 +127,22 @@ public final class CborMap implements CborValue {
      * @throws IllegalArgumentException if the key is already present
      */
     public Builder put(long key, CborValue value) {
-      int at = keys.size();
-      while (at > 0 && compareKeys(keys.get(at - 1), key) > 0) {
-        at--;
+      int index = keys.size();
+      while (index > 0 && compareKeys(keys.get(index - 1), key) > 0) {
+        index--;
       }
-      if (at > 0 && keys.get(at - 1) == key) {
+      if (index > 0 && keys.get(index - 1) == key) {
         throw new IllegalArgumentException("key " + key + " is already present");
       }
-      keys.add(at, key);
-      values.add(at, value);
+      keys.add(index, key);
+      values.add(index, value);
       return this;
     }
 
     /** Adds an entry with the encoded value if it is present, and with CBOR null otherwise. */
     public <T> Builder putOrNull(
-        long key, Optional<T> value, Function<? super T, ? extends CborValue> form) {
-      return put(key, value.<CborValue>map(form).orElse(CborNull.NULL));
+        long key, Optional<T> value, Function<? super T, ? extends CborValue> encoder) {
+      return put(key, value.<CborValue>map(encoder).orElse(CborNull.NULL));
     }
 
     /** Returns a map of the entries added so far. */

@@ -17,7 +17,7 @@ import java.util.List;
  */
 public final class CborReader {
   private final byte[] in;
-  private int at;
+  private int position;
 
   private CborReader(byte[] in) {
     this.in = in;
@@ -35,13 +35,13 @@ public final class CborReader {
     CborReader reader = new CborReader(bytes);
     return ReadFault.boundary(() -> {
       CborValue value = reader.value(0);
-      reader.require(reader.at == bytes.length, reader.at, "bytes follow the value");
+      reader.require(reader.position == bytes.length, reader.position, "bytes follow the value");
       return value;
     });
   }
 
-  private CborValue value(int above) {
-    int start = at;
+  private CborValue value(int parentDepth) {
+    int start = position;
     int first = unsignedByte();
     int major = first >>> 5;
     int info = first & 0x1f;
@@ -50,12 +50,12 @@ public final class CborReader {
     }
     long argument = argument(start, info);
     return switch (major) {
-      case Head.UNSIGNED -> new CborInt(within64(start, argument));
-      case Head.NEGATIVE -> new CborInt(-1 - within64(start, argument));
-      case Head.BYTES -> new CborBytes(take(start, argument));
+      case Head.UNSIGNED -> new CborInt(requireSigned64(start, argument));
+      case Head.NEGATIVE -> new CborInt(-1 - requireSigned64(start, argument));
+      case Head.BYTES -> new CborBytes(readBytes(start, argument));
       case Head.TEXT -> text(start, argument);
-      case Head.ARRAY -> array(start, argument, above + 1);
-      case Head.MAP -> map(start, argument, above + 1);
+      case Head.ARRAY -> array(start, argument, parentDepth + 1);
+      case Head.MAP -> map(start, argument, parentDepth + 1);
       default -> throw fault(start, "a tag is not allowed here");
     };
   }
@@ -79,7 +79,7 @@ public final class CborReader {
     require(info != Head.INDEFINITE, start, "an indefinite length is not allowed");
     require(info < 28, start, "a reserved head is not allowed");
     int width = 1 << (info - 24);
-    require(in.length - at >= width, start, "the bytes end inside a head");
+    require(in.length - position >= width, start, "the bytes end inside a head");
     long argument = 0;
     for (int i = 0; i < width; i++) {
       argument = argument << 8 | unsignedByte();
@@ -88,21 +88,21 @@ public final class CborReader {
     return argument;
   }
 
-  private long within64(int start, long argument) {
+  private long requireSigned64(int start, long argument) {
     require(argument >= 0, start, "a number is beyond 64 bits");
     return argument;
   }
 
-  private byte[] take(int start, long length) {
-    require(length >= 0 && length <= in.length - at, start, "a string is longer than what follows");
-    int end = at + (int) length;
-    byte[] taken = Arrays.copyOfRange(in, at, end);
-    at = end;
+  private byte[] readBytes(int start, long length) {
+    require(length >= 0 && length <= in.length - position, start, "a string is longer than what follows");
+    int end = position + (int) length;
+    byte[] taken = Arrays.copyOfRange(in, position, end);
+    position = end;
     return taken;
   }
 
   private CborText text(int start, long length) {
-    byte[] utf8 = take(start, length);
+    byte[] utf8 = readBytes(start, length);
     try {
       return new CborText(
           StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(utf8)).toString());
@@ -113,11 +113,11 @@ public final class CborReader {
 
   private CborArray array(int start, long count, int depth) {
     int items = count(start, count, 1, depth);
-    List<CborValue> read = new ArrayList<>(items);
+    List<CborValue> values = new ArrayList<>(items);
     for (int i = 0; i < items; i++) {
-      read.add(value(depth));
+      values.add(value(depth));
     }
-    return new CborArray(read);
+    return new CborArray(values);
   }
 
   private CborMap map(int start, long count, int depth) {
@@ -125,7 +125,7 @@ public final class CborReader {
     long[] keys = new long[entries];
     List<CborValue> values = new ArrayList<>(entries);
     for (int i = 0; i < entries; i++) {
-      int keyStart = at;
+      int keyStart = position;
       require(
           value(depth) instanceof CborInt(long key) && put(keys, i, key),
           keyStart,
@@ -139,8 +139,8 @@ public final class CborReader {
     return CborMap.ordered(keys, values);
   }
 
-  private static boolean put(long[] keys, int at, long key) {
-    keys[at] = key;
+  private static boolean put(long[] keys, int index, long key) {
+    keys[index] = key;
     return true;
   }
 
@@ -151,24 +151,24 @@ public final class CborReader {
         start,
         "arrays or maps are nested more than " + CborValue.DEPTH_MAX + " deep");
     require(
-        count >= 0 && count <= (in.length - at) / bytesEach,
+        count >= 0 && count <= (in.length - position) / bytesEach,
         start,
         "a list is longer than what follows");
     return (int) count;
   }
 
   private int unsignedByte() {
-    require(at < in.length, at, "the bytes end before the value does");
-    return in[at++] & 0xff;
+    require(position < in.length, position, "the bytes end before the value does");
+    return in[position++] & 0xff;
   }
 
-  private void require(boolean holds, int offset, String sentence) {
-    if (!holds) {
-      throw fault(offset, sentence);
+  private void require(boolean condition, int offset, String message) {
+    if (!condition) {
+      throw fault(offset, message);
     }
   }
 
-  private static ReadFault fault(int offset, String sentence) {
-    return new ReadFault("byte " + offset + ": " + sentence);
+  private static ReadFault fault(int offset, String message) {
+    return new ReadFault("byte " + offset + ": " + message);
   }
 }

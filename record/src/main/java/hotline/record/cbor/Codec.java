@@ -28,13 +28,13 @@ public record Codec<T>(
   }
 
   /** Returns a codec for an integer within inclusive bounds. */
-  public static Codec<Long> integer(long least, long most) {
-    return new Codec<>(field -> field.integer(least, most), CborValue::of);
+  public static Codec<Long> integer(long min, long max) {
+    return new Codec<>(field -> field.integer(min, max), CborValue::of);
   }
 
   /** Returns a codec for a 32-bit integer within inclusive bounds. */
-  public static Codec<Integer> small(int least, int most) {
-    return new Codec<>(field -> field.small(least, most), CborValue::of);
+  public static Codec<Integer> small(int min, int max) {
+    return new Codec<>(field -> field.small(min, max), CborValue::of);
   }
 
   /** Returns a codec for a byte string of a fixed length. */
@@ -82,14 +82,14 @@ public record Codec<T>(
   }
 
   /**
-   * Returns a codec that also rejects values that fail a test. The error contains {@code needed},
+   * Returns a codec that also rejects values that fail a test. The error contains {@code expected},
    * which describes a valid value.
    */
-  public Codec<T> where(Predicate<T> holds, String needed) {
+  public Codec<T> where(Predicate<T> test, String expected) {
     return new Codec<>(
         field -> {
           T value = read(field);
-          field.require(holds.test(value), needed);
+          field.require(test.test(value), expected);
           return value;
         },
         writer,

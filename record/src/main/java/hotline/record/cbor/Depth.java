@@ -7,9 +7,9 @@ final class Depth {
   private Depth() {}
 
   /** Returns the depth of an array or map that contains the given values. */
-  static int above(List<? extends CborValue> inside) {
+  static int ofContainer(List<? extends CborValue> items) {
     int depth = 1;
-    for (CborValue value : inside) {
+    for (CborValue value : items) {
       depth = Math.max(depth, 1 + value.depth());
     }
     if (depth > CborValue.DEPTH_MAX) {

@@ -25,28 +25,28 @@ public final class Field {
   }
 
   /**
-   * Decodes a value. An {@link IllegalArgumentException} from {@code reading} also becomes an
+   * Decodes a value. An {@link IllegalArgumentException} from {@code decoder} also becomes an
    * error, so a rule needs to be checked only in the record's constructor.
    */
-  public static <T> Decoded<T> decode(CborValue value, Function<Field, T> reading) {
-    return ReadFault.boundary(() -> new Field("", value).read(reading));
+  public static <T> Decoded<T> decode(CborValue value, Function<Field, T> decoder) {
+    return ReadFault.boundary(() -> new Field("", value).read(decoder));
   }
 
   public CborValue value() {
     return value;
   }
 
-  /** Reads an integer from {@code least} to {@code most}, both inclusive. */
-  public long integer(long least, long most) {
-    if (value instanceof CborInt(long number) && number >= least && number <= most) {
+  /** Reads an integer from {@code min} to {@code max}, both inclusive. */
+  public long integer(long min, long max) {
+    if (value instanceof CborInt(long number) && number >= min && number <= max) {
       return number;
     }
-    throw refused("a whole number from " + least + " to " + most);
+    throw refused("a whole number from " + min + " to " + max);
   }
 
-  /** Reads a 32-bit integer from {@code least} to {@code most}, both inclusive. */
-  public int small(int least, int most) {
-    return Math.toIntExact(integer(least, most));
+  /** Reads a 32-bit integer from {@code min} to {@code max}, both inclusive. */
+  public int small(int min, int max) {
+    return Math.toIntExact(integer(min, max));
   }
 
   /** Reads a boolean. */
@@ -98,71 +98,71 @@ public final class Field {
     throw refused("a name of 1 to 31 of a–z, 0–9 and -, beginning with a letter");
   }
 
-  /** Returns empty if the value is null, and otherwise the result of {@code reading}. */
-  public <T> Optional<T> nullable(Function<Field, T> reading) {
-    return value == CborNull.NULL ? Optional.empty() : Optional.of(read(reading));
+  /** Returns empty if the value is null, and otherwise the result of {@code decoder}. */
+  public <T> Optional<T> nullable(Function<Field, T> decoder) {
+    return value == CborNull.NULL ? Optional.empty() : Optional.of(read(decoder));
   }
 
-  /** Reads a map. A key that {@code reading} does not read is an error. */
-  public <T> T map(Function<Fields, T> reading) {
+  /** Reads a map. A key that {@code decoder} does not read is an error. */
+  public <T> T map(Function<Fields, T> decoder) {
     if (value instanceof CborMap map) {
-      return new Fields(path, map).readAll(reading);
+      return new Fields(path, map).readAll(decoder);
     }
     throw refused("a map");
   }
 
-  /** Reads an array of a fixed size. An item that {@code reading} does not read is an error. */
-  public <T> T tuple(int size, Function<Fields, T> reading) {
+  /** Reads an array of a fixed size. An item that {@code decoder} does not read is an error. */
+  public <T> T tuple(int size, Function<Fields, T> decoder) {
     if (value instanceof CborArray array && array.size() == size) {
-      return new Fields(path, array).readAll(reading);
+      return new Fields(path, array).readAll(decoder);
     }
     throw refused("an array of " + size);
   }
 
   /** Reads an array like {@link #tuple(int, Function)}, except that its last items are optional. */
-  public <T> T tuple(int sizeMin, int sizeMax, Function<Fields, T> reading) {
+  public <T> T tuple(int sizeMin, int sizeMax, Function<Fields, T> decoder) {
     if (value instanceof CborArray array && array.size() >= sizeMin && array.size() <= sizeMax) {
-      return new Fields(path, array).readAll(reading);
+      return new Fields(path, array).readAll(decoder);
     }
     throw refused("an array of " + sizeMin + " to " + sizeMax);
   }
 
   /** Reads an array of values of one type, whose size is within inclusive bounds. */
-  public <T> List<T> list(int sizeMin, int sizeMax, Function<Field, T> each) {
+  public <T> List<T> list(int sizeMin, int sizeMax, Function<Field, T> itemDecoder) {
     if (value instanceof CborArray array && array.size() >= sizeMin && array.size() <= sizeMax) {
       List<T> read = new ArrayList<>(array.size());
       for (int i = 0; i < array.size(); i++) {
-        read.add(new Field(path + "[" + i + "]", array.items().get(i)).read(each));
+        read.add(new Field(path + "[" + i + "]", array.items().get(i)).read(itemDecoder));
       }
       return List.copyOf(read);
     }
     throw refused("an array of " + sizeMin + " to " + sizeMax);
   }
 
-  /** Rejects the value unless {@code holds} is true; {@code needed} describes a valid value. */
-  public void require(boolean holds, String needed) {
-    if (!holds) {
-      throw refused(needed);
+  /** Rejects the value unless {@code condition} is true; {@code expected} describes a valid value. */
+  public void require(boolean condition, String expected) {
+    if (!condition) {
+      throw refused(expected);
     }
   }
 
   /**
-   * Applies {@code reading}, and turns its {@link IllegalArgumentException} into a fault at this
+   * Applies {@code decoder}, and turns its {@link IllegalArgumentException} into a fault at this
    * path.
    */
-  <T> T read(Function<Field, T> reading) {
+  <T> T read(Function<Field, T> decoder) {
     try {
-      return reading.apply(this);
+      return decoder.apply(this);
     } catch (IllegalArgumentException refused) {
-      throw new ReadFault(where() + refused.getMessage());
+      throw new ReadFault(pathPrefix() + refused.getMessage());
     }
   }
 
-  ReadFault refused(String needed) {
-    return new ReadFault(where() + "expected " + needed);
+  ReadFault refused(String expected) {
+    return new ReadFault(pathPrefix() + "expected " + expected);
   }
 
-  private String where() {
+  private String pathPrefix() {
     return path.isEmpty() ? "" : "key " + path + ": ";
   }
 }

@@ -14,35 +14,35 @@ public final class Fields {
   private final String path;
   private final long[] keys;
   private final List<CborValue> values;
-  private final boolean[] asked;
+  private final boolean[] wasRead;
 
   Fields(String path, CborMap map) {
     this.path = path.isEmpty() ? "" : path + ".";
     this.keys = map.keys();
     this.values = map.values();
-    this.asked = new boolean[keys.length];
+    this.wasRead = new boolean[keys.length];
   }
 
   Fields(String path, CborArray array) {
     this.path = path.isEmpty() ? "" : path + ".";
     this.values = array.items();
     this.keys = new long[values.size()];
-    this.asked = new boolean[keys.length];
+    this.wasRead = new boolean[keys.length];
     for (int i = 0; i < keys.length; i++) {
       keys[i] = i;
     }
   }
 
   /** Decodes a map as described at {@link Field#decode}. */
-  public static <T> Decoded<T> decode(CborMap map, Function<Fields, T> reading) {
-    return Field.decode(map, field -> field.map(reading));
+  public static <T> Decoded<T> decode(CborMap map, Function<Fields, T> decoder) {
+    return Field.decode(map, field -> field.map(decoder));
   }
 
   /** Returns the value of a key, and rejects the input if the key is missing. */
   public Field at(long key) {
     for (int i = 0; i < keys.length; i++) {
       if (keys[i] == key) {
-        asked[i] = true;
+        wasRead[i] = true;
         return new Field(path + key, values.get(i));
       }
     }
@@ -60,13 +60,13 @@ public final class Fields {
   }
 
   /** Reads the value of a key with {@link Field#integer}. */
-  public long integer(long key, long least, long most) {
-    return at(key).integer(least, most);
+  public long integer(long key, long min, long max) {
+    return at(key).integer(min, max);
   }
 
   /** Reads the value of a key with {@link Field#small}. */
-  public int small(long key, int least, int most) {
-    return at(key).small(least, most);
+  public int small(long key, int min, int max) {
+    return at(key).small(min, max);
   }
 
   /** Reads the value of a key with {@link Field#bool}. */
@@ -95,8 +95,8 @@ public final class Fields {
   }
 
   /** Reads the value of a key with {@link Field#nullable}. */
-  public <T> Optional<T> nullable(long key, Function<Field, T> reading) {
-    return at(key).nullable(reading);
+  public <T> Optional<T> nullable(long key, Function<Field, T> decoder) {
+    return at(key).nullable(decoder);
   }
 
   /** Reads the value of a key with {@link Field#list}. */
@@ -105,29 +105,29 @@ public final class Fields {
   }
 
   /** Reads the value of a key with {@link Field#map}. */
-  public <T> T map(long key, Function<Fields, T> reading) {
-    return at(key).map(reading);
+  public <T> T map(long key, Function<Fields, T> decoder) {
+    return at(key).map(decoder);
   }
 
   /** Reads the value of a key with {@link Field#tuple}. */
-  public <T> T tuple(long key, int size, Function<Fields, T> reading) {
-    return at(key).tuple(size, reading);
+  public <T> T tuple(long key, int size, Function<Fields, T> decoder) {
+    return at(key).tuple(size, decoder);
   }
 
-  /** Applies {@code reading}, then refuses every key that was not read. */
-  <T> T readAll(Function<Fields, T> reading) {
-    T read;
+  /** Applies {@code decoder}, then refuses every key that was not read. */
+  <T> T readAll(Function<Fields, T> decoder) {
+    T result;
     try {
-      read = reading.apply(this);
+      result = decoder.apply(this);
     } catch (IllegalArgumentException refused) {
       String where = path.isEmpty() ? "" : "key " + path.substring(0, path.length() - 1) + ": ";
       throw new ReadFault(where + refused.getMessage());
     }
     for (int i = 0; i < keys.length; i++) {
-      if (!asked[i]) {
+      if (!wasRead[i]) {
         throw new ReadFault("key " + path + keys[i] + " is unknown");
       }
     }
-    return read;
+    return result;
   }
 }

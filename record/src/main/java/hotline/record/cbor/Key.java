@@ -21,10 +21,10 @@ public record Key<T, V>(
   }
 
   /** Returns a required component with the given key. */
-  public static <T, V> Key<T, V> key(int key, String name, Codec<V> codec, Function<T, V> part) {
+  public static <T, V> Key<T, V> key(int key, String name, Codec<V> codec, Function<T, V> getter) {
     return new Key<>(
-        at -> at.at(key).read(codec::read),
-        (record, map) -> map.put(key, codec.write(part.apply(record))),
+        fields -> fields.at(key).read(codec::read),
+        (record, map) -> map.put(key, codec.write(getter.apply(record))),
         key + " " + name + codec.form());
   }
 
@@ -33,15 +33,15 @@ public record Key<T, V>(
    * that is added to a released format, so that existing contents encode to the same bytes.
    */
   public static <T, V> Key<T, Optional<V>> addedKey(
-      int key, String name, Codec<V> codec, Function<T, Optional<V>> part) {
+      int key, String name, Codec<V> codec, Function<T, Optional<V>> getter) {
     return new Key<>(
-        at -> at.has(key) ? Optional.of(at.at(key).read(codec::read)) : Optional.empty(),
-        (record, map) -> part.apply(record).ifPresent(value -> map.put(key, codec.write(value))),
+        fields -> fields.has(key) ? Optional.of(fields.at(key).read(codec::read)) : Optional.empty(),
+        (record, map) -> getter.apply(record).ifPresent(value -> map.put(key, codec.write(value))),
         key + " " + name + "°" + codec.form(),
         true);
   }
 
-  V in(Fields at) {
-    return reader.apply(at);
+  V read(Fields fields) {
+    return reader.apply(fields);
   }
 }

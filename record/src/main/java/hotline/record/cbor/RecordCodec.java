@@ -76,31 +76,31 @@ public final class RecordCodec<T> {
   }
 
   /** Returns the codec of a record without components. */
-  public static <T> RecordCodec<T> of(Supplier<T> make) {
-    return new RecordCodec<>(_ -> make.get(), List.of());
+  public static <T> RecordCodec<T> of(Supplier<T> constructor) {
+    return new RecordCodec<>(_ -> constructor.get(), List.of());
   }
 
   /** Returns the codec of a record with 1 component. */
-  public static <T, A> RecordCodec<T> of(Key<T, A> a, Function<A, T> make) {
-    return new RecordCodec<>(at -> make.apply(a.in(at)), List.of(a));
+  public static <T, A> RecordCodec<T> of(Key<T, A> a, Function<A, T> constructor) {
+    return new RecordCodec<>(at -> constructor.apply(a.read(at)), List.of(a));
   }
 
   /** Returns the codec of a record with 2 components. */
-  public static <T, A, B> RecordCodec<T> of(Key<T, A> a, Key<T, B> b, BiFunction<A, B, T> make) {
-    return new RecordCodec<>(at -> make.apply(a.in(at), b.in(at)), List.of(a, b));
+  public static <T, A, B> RecordCodec<T> of(Key<T, A> a, Key<T, B> b, BiFunction<A, B, T> constructor) {
+    return new RecordCodec<>(at -> constructor.apply(a.read(at), b.read(at)), List.of(a, b));
   }
 
   /** Returns the codec of a record with 3 components. */
   public static <T, A, B, C> RecordCodec<T> of(
-      Key<T, A> a, Key<T, B> b, Key<T, C> c, Make3<A, B, C, T> make) {
-    return new RecordCodec<>(at -> make.apply(a.in(at), b.in(at), c.in(at)), List.of(a, b, c));
+      Key<T, A> a, Key<T, B> b, Key<T, C> c, Make3<A, B, C, T> constructor) {
+    return new RecordCodec<>(at -> constructor.apply(a.read(at), b.read(at), c.read(at)), List.of(a, b, c));
   }
 
   /** Returns the codec of a record with 4 components. */
   public static <T, A, B, C, D> RecordCodec<T> of(
-      Key<T, A> a, Key<T, B> b, Key<T, C> c, Key<T, D> d, Make4<A, B, C, D, T> make) {
+      Key<T, A> a, Key<T, B> b, Key<T, C> c, Key<T, D> d, Make4<A, B, C, D, T> constructor) {
     return new RecordCodec<>(
-        at -> make.apply(a.in(at), b.in(at), c.in(at), d.in(at)), List.of(a, b, c, d));
+        at -> constructor.apply(a.read(at), b.read(at), c.read(at), d.read(at)), List.of(a, b, c, d));
   }
 
   /** Returns the codec of a record with 5 components. */
@@ -110,9 +110,9 @@ public final class RecordCodec<T> {
       Key<T, C> c,
       Key<T, D> d,
       Key<T, E> e,
-      Make5<A, B, C, D, E, T> make) {
+      Make5<A, B, C, D, E, T> constructor) {
     return new RecordCodec<>(
-        at -> make.apply(a.in(at), b.in(at), c.in(at), d.in(at), e.in(at)), List.of(a, b, c, d, e));
+        at -> constructor.apply(a.read(at), b.read(at), c.read(at), d.read(at), e.read(at)), List.of(a, b, c, d, e));
   }
 
   /** Returns the codec of a record with 6 components. */
@@ -123,9 +123,9 @@ public final class RecordCodec<T> {
       Key<T, D> d,
       Key<T, E> e,
       Key<T, F> f,
-      Make6<A, B, C, D, E, F, T> make) {
+      Make6<A, B, C, D, E, F, T> constructor) {
     return new RecordCodec<>(
-        at -> make.apply(a.in(at), b.in(at), c.in(at), d.in(at), e.in(at), f.in(at)),
+        at -> constructor.apply(a.read(at), b.read(at), c.read(at), d.read(at), e.read(at), f.read(at)),
         List.of(a, b, c, d, e, f));
   }
 
@@ -138,9 +138,9 @@ public final class RecordCodec<T> {
       Key<T, E> e,
       Key<T, F> f,
       Key<T, G> g,
-      Make7<A, B, C, D, E, F, G, T> make) {
+      Make7<A, B, C, D, E, F, G, T> constructor) {
     return new RecordCodec<>(
-        at -> make.apply(a.in(at), b.in(at), c.in(at), d.in(at), e.in(at), f.in(at), g.in(at)),
+        at -> constructor.apply(a.read(at), b.read(at), c.read(at), d.read(at), e.read(at), f.read(at), g.read(at)),
         List.of(a, b, c, d, e, f, g));
   }
 
@@ -154,11 +154,11 @@ public final class RecordCodec<T> {
       Key<T, F> f,
       Key<T, G> g,
       Key<T, H> h,
-      Make8<A, B, C, D, E, F, G, H, T> make) {
+      Make8<A, B, C, D, E, F, G, H, T> constructor) {
     return new RecordCodec<>(
         at ->
-            make.apply(
-                a.in(at), b.in(at), c.in(at), d.in(at), e.in(at), f.in(at), g.in(at), h.in(at)),
+            constructor.apply(
+                a.read(at), b.read(at), c.read(at), d.read(at), e.read(at), f.read(at), g.read(at), h.read(at)),
         List.of(a, b, c, d, e, f, g, h));
   }
 
@@ -173,12 +173,12 @@ public final class RecordCodec<T> {
       Key<T, G> g,
       Key<T, H> h,
       Key<T, I> i,
-      Make9<A, B, C, D, E, F, G, H, I, T> make) {
+      Make9<A, B, C, D, E, F, G, H, I, T> constructor) {
     return new RecordCodec<>(
         at ->
-            make.apply(
-                a.in(at), b.in(at), c.in(at), d.in(at), e.in(at), f.in(at), g.in(at), h.in(at),
-                i.in(at)),
+            constructor.apply(
+                a.read(at), b.read(at), c.read(at), d.read(at), e.read(at), f.read(at), g.read(at), h.read(at),
+                i.read(at)),
         List.of(a, b, c, d, e, f, g, h, i));
   }
 
@@ -194,12 +194,12 @@ public final class RecordCodec<T> {
       Key<T, H> h,
       Key<T, I> i,
       Key<T, J> j,
-      Make10<A, B, C, D, E, F, G, H, I, J, T> make) {
+      Make10<A, B, C, D, E, F, G, H, I, J, T> constructor) {
     return new RecordCodec<>(
         at ->
-            make.apply(
-                a.in(at), b.in(at), c.in(at), d.in(at), e.in(at), f.in(at), g.in(at), h.in(at),
-                i.in(at), j.in(at)),
+            constructor.apply(
+                a.read(at), b.read(at), c.read(at), d.read(at), e.read(at), f.read(at), g.read(at), h.read(at),
+                i.read(at), j.read(at)),
         List.of(a, b, c, d, e, f, g, h, i, j));
   }
 

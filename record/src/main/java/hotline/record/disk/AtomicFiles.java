@@ -22,14 +22,14 @@ public final class AtomicFiles {
   /** The directory that holds files until they are complete. */
   static final String STAGING = ".staging";
 
-  private static final int SETTLED_MAX = 4096;
+  private static final int DURABLE_DIRECTORIES_MAX = 4096;
 
   private final Disk disk;
 
   /** Caches the directories whose own entries are known to be durable. Cleared when it is full. */
-  private final Set<String> settled = new HashSet<>();
+  private final Set<String> durableDirectories = new HashSet<>();
 
-  private long next;
+  private long nextTemporaryId;
 
   /** Creates a writer for the given disk. */
   public AtomicFiles(Disk disk) {
@@ -71,7 +71,7 @@ public final class AtomicFiles {
 
     /** Writes a file under a temporary name. */
     public void stage(String path, byte[] bytes) throws IOException {
-      String temporary = STAGING + "/" + next++;
+      String temporary = STAGING + "/" + nextTemporaryId++;
       staged.add(temporary);
       paths.add(path);
       disk.write(temporary, bytes);
@@ -90,25 +90,25 @@ public final class AtomicFiles {
       Set<String> created = new LinkedHashSet<>();
       for (int i = 0; i < paths.size(); i++) {
         String folder = parent(paths.get(i));
-        prepare(folder, created, changed);
+        createDirectories(folder, created, changed);
         disk.rename(staged.get(i), paths.get(i));
         changed.add(folder);
       }
       staged.clear();
       disk.forceDirectories(List.copyOf(changed));
-      if (settled.size() > SETTLED_MAX) {
-        settled.clear();
+      if (durableDirectories.size() > DURABLE_DIRECTORIES_MAX) {
+        durableDirectories.clear();
       }
-      settled.addAll(created);
+      durableDirectories.addAll(created);
     }
 
     /** Creates a directory and its ancestors, and collects the directories that must be synced. */
-    private void prepare(String folder, Set<String> created, Set<String> changed)
+    private void createDirectories(String folder, Set<String> created, Set<String> changed)
         throws IOException {
-      if (folder.isEmpty() || settled.contains(folder) || created.contains(folder)) {
+      if (folder.isEmpty() || durableDirectories.contains(folder) || created.contains(folder)) {
         return;
       }
-      prepare(parent(folder), created, changed);
+      createDirectories(parent(folder), created, changed);
       disk.createDirectory(folder);
       created.add(folder);
       // Sync the parent even if the directory exists, since an earlier attempt may have failed
@@ -122,7 +122,7 @@ public final class AtomicFiles {
       for (String temporary : staged) {
         try {
           disk.delete(temporary);
-        } catch (IOException left) {
+        } catch (IOException ignored) {
           // The file is never read, and is removed at the next start.
         }
       }

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 
 /** A {@link Disk} backed by a directory of a POSIX file system. This class is thread-safe. */
 public final class FileDisk implements Disk {
-  private static final int FORCED_AT_ONCE = 16;
+  private static final int PARALLEL_SYNCS_MAX = 16;
 
   /** Syncs run on platform threads, because a virtual thread would block its carrier. */
   private static final ExecutorService SYNC_THREADS =
@@ -49,13 +49,13 @@ public final class FileDisk implements Disk {
     return new FileDisk(Files.createDirectories(root));
   }
 
-  private Path at(String path) {
+  private Path resolve(String path) {
     return path.isEmpty() ? root : root.resolve(path);
   }
 
   @Override
   public Optional<byte[]> read(String path, int bytesMax) throws IOException {
-    try (InputStream in = Files.newInputStream(at(path))) {
+    try (InputStream in = Files.newInputStream(resolve(path))) {
       return Optional.of(in.readNBytes(bytesMax + 1));
     } catch (NoSuchFileException absent) {
       return Optional.empty();
@@ -64,7 +64,7 @@ public final class FileDisk implements Disk {
 
   @Override
   public void write(String path, byte[] bytes) throws IOException {
-    try (FileChannel file = FileChannel.open(at(path), CREATE, TRUNCATE_EXISTING, WRITE)) {
+    try (FileChannel file = FileChannel.open(resolve(path), CREATE, TRUNCATE_EXISTING, WRITE)) {
       ByteBuffer rest = ByteBuffer.wrap(bytes);
       while (rest.hasRemaining()) {
         file.write(rest);
@@ -93,12 +93,12 @@ public final class FileDisk implements Disk {
       }
       return;
     }
-    int slice = Math.ceilDiv(paths.size(), FORCED_AT_ONCE);
+    int slice = Math.ceilDiv(paths.size(), PARALLEL_SYNCS_MAX);
     List<Callable<Boolean>> tasks = new ArrayList<>();
     for (int from = 0; from < paths.size(); from += slice) {
-      List<String> some = paths.subList(from, Math.min(from + slice, paths.size()));
+      List<String> group = paths.subList(from, Math.min(from + slice, paths.size()));
       tasks.add(() -> {
-        for (String path : some) {
+        for (String path : group) {
           forceOne(path, mode);
         }
         return true;
@@ -110,42 +110,42 @@ public final class FileDisk implements Disk {
       }
     } catch (ExecutionException failed) {
       throw new IOException("cannot sync a file to disk", failed.getCause());
-    } catch (InterruptedException stopped) {
+    } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("interrupted while syncing files to disk");
     }
   }
 
   private void forceOne(String path, StandardOpenOption mode) throws IOException {
-    try (FileChannel file = FileChannel.open(at(path), mode)) {
+    try (FileChannel file = FileChannel.open(resolve(path), mode)) {
       file.force(true);
     }
   }
 
   @Override
   public void rename(String from, String to) throws IOException {
-    Files.move(at(from), at(to), StandardCopyOption.ATOMIC_MOVE);
+    Files.move(resolve(from), resolve(to), StandardCopyOption.ATOMIC_MOVE);
   }
 
   @Override
   public void createDirectory(String path) throws IOException {
     try {
-      Files.createDirectory(at(path));
-    } catch (FileAlreadyExistsException there) {
-      if (!Files.isDirectory(at(path))) {
-        throw there;
+      Files.createDirectory(resolve(path));
+    } catch (FileAlreadyExistsException exists) {
+      if (!Files.isDirectory(resolve(path))) {
+        throw exists;
       }
     }
   }
 
   @Override
   public void delete(String path) throws IOException {
-    Files.deleteIfExists(at(path));
+    Files.deleteIfExists(resolve(path));
   }
 
   @Override
   public List<String> list(String path) throws IOException {
-    try (Stream<Path> names = Files.list(at(path))) {
+    try (Stream<Path> names = Files.list(resolve(path))) {
       return names.map(name -> String.valueOf(name.getFileName())).sorted().toList();
     } catch (NoSuchFileException absent) {
       return List.of();
@@ -154,17 +154,17 @@ public final class FileDisk implements Disk {
 
   @Override
   public Lock lock(String path) throws IOException {
-    FileChannel channel = FileChannel.open(at(path), CREATE, WRITE);
+    FileChannel channel = FileChannel.open(resolve(path), CREATE, WRITE);
     try {
       FileLock held = channel.tryLock();
       if (held != null) {
         return channel::close;
       }
-    } catch (OverlappingFileLockException here) {
+    } catch (OverlappingFileLockException alreadyHeld) {
       // This process already holds the lock, which is reported like any other holder.
     }
     channel.close();
-    throw new IOException(at(path) + " is locked by another user of this folder");
+    throw new IOException(resolve(path) + " is locked by another user of this folder");
   }
 
   /** Returns the path of the root directory. */

@@ -6,7 +6,7 @@ import java.security.NoSuchAlgorithmException;
 /** The two hash functions of RFC 6962 §2.1: one for leaves, one for inner nodes. */
 public final class Merkle {
   /** A prototype that is only cloned, which is cheaper than looking up the algorithm each time. */
-  private static final MessageDigest FRESH = first();
+  private static final MessageDigest PROTOTYPE = createPrototype();
 
   /** The root of the empty tree, which is the SHA-256 hash of empty input. */
   public static final Hash EMPTY_ROOT = Hash.owning(sha256().digest());
@@ -45,13 +45,13 @@ public final class Merkle {
 
   private static MessageDigest sha256() {
     try {
-      return (MessageDigest) FRESH.clone();
+      return (MessageDigest) PROTOTYPE.clone();
     } catch (CloneNotSupportedException impossible) {
       throw new IllegalStateException("the JDK's SHA-256 digest cannot be cloned", impossible);
     }
   }
 
-  private static MessageDigest first() {
+  private static MessageDigest createPrototype() {
     try {
       return MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException impossible) {

@@ -27,7 +27,7 @@ public final class MerkleProofs {
     if (size == 0) {
       return Merkle.EMPTY_ROOT;
     }
-    return range(source, 0, size);
+    return rangeRoot(source, 0, size);
   }
 
   /**
@@ -45,10 +45,10 @@ public final class MerkleProofs {
     while (end - begin > 1) {
       long middle = begin + split(end - begin);
       if (index < middle) {
-        downwards.add(range(source, middle, end));
+        downwards.add(rangeRoot(source, middle, end));
         end = middle;
       } else {
-        downwards.add(range(source, begin, middle));
+        downwards.add(rangeRoot(source, begin, middle));
         begin = middle;
       }
     }
@@ -73,15 +73,15 @@ public final class MerkleProofs {
     while (oldSize < end) {
       long middle = begin + split(end - begin);
       if (oldSize <= middle) {
-        downwards.add(range(source, middle, end));
+        downwards.add(rangeRoot(source, middle, end));
         end = middle;
       } else {
-        downwards.add(range(source, begin, middle));
+        downwards.add(rangeRoot(source, begin, middle));
         begin = middle;
       }
     }
     if (begin > 0) {
-      downwards.add(range(source, begin, end));
+      downwards.add(rangeRoot(source, begin, end));
     }
     return List.copyOf(downwards.reversed());
   }
@@ -92,7 +92,7 @@ public final class MerkleProofs {
     if (index < 0 || index >= size) {
       return false;
     }
-    Hash reached = climb(leaf, index, size, proof);
+    Hash reached = rootFromInclusionProof(leaf, index, size, proof);
     return reached != null && reached.equals(root);
   }
 
@@ -113,7 +113,7 @@ public final class MerkleProofs {
     if (oldSize == newSize) {
       return proof.isEmpty() && oldRoot.equals(newRoot);
     }
-    return joins(oldSize, oldRoot, newSize, newRoot, proof);
+    return reconstructsBothRoots(oldSize, oldRoot, newSize, newRoot, proof);
   }
 
   /*
@@ -123,7 +123,7 @@ public final class MerkleProofs {
    * left child combines with its right sibling in the new root only, and a node without a sibling
    * is promoted unchanged.
    */
-  private static boolean joins(
+  private static boolean reconstructsBothRoots(
       long oldSize, Hash oldRoot, long newSize, Hash newRoot, List<Hash> proof) {
     int height = Long.numberOfTrailingZeros(oldSize);
     long node = (oldSize >>> height) - 1;
@@ -156,7 +156,7 @@ public final class MerkleProofs {
     return next == proof.size() && before.equals(oldRoot) && after.equals(newRoot);
   }
 
-  private static @Nullable Hash climb(Hash leaf, long index, long size, List<Hash> proof) {
+  private static @Nullable Hash rootFromInclusionProof(Hash leaf, long index, long size, List<Hash> proof) {
     Hash hash = leaf;
     long node = index;
     long last = size - 1;
@@ -176,7 +176,7 @@ public final class MerkleProofs {
   }
 
   /** Returns the root of a range of leaves that the recursive split of RFC 6962 produces. */
-  private static <X extends Exception> Hash range(HashSource<X> source, long begin, long end)
+  private static <X extends Exception> Hash rangeRoot(HashSource<X> source, long begin, long end)
       throws X {
     return Frontier.join(Frontier.peaks(source, begin, end));
   }
@@ -186,9 +186,9 @@ public final class MerkleProofs {
     return Long.highestOneBit(count - 1);
   }
 
-  private static void require(boolean holds, String rule) {
-    if (!holds) {
-      throw new IllegalArgumentException(rule);
+  private static void require(boolean condition, String message) {
+    if (!condition) {
+      throw new IllegalArgumentException(message);
     }
   }
 }

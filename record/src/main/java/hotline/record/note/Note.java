@@ -26,9 +26,9 @@ public record Note(String text, List<NoteSignature> signatures) {
 
   /** Rejects an invalid text, or too many signatures. */
   public Note {
-    Optional<String> wrong = flaw(text);
-    if (wrong.isPresent() || signatures.size() > SIGNATURES_MAX) {
-      throw new IllegalArgumentException(wrong.orElse("a note has at most 100 signatures"));
+    Optional<String> error = validateText(text);
+    if (error.isPresent() || signatures.size() > SIGNATURES_MAX) {
+      throw new IllegalArgumentException(error.orElse("a note has at most 100 signatures"));
     }
     signatures = List.copyOf(signatures);
   }
@@ -47,29 +47,29 @@ public record Note(String text, List<NoteSignature> signatures) {
     if (decoded.isEmpty()) {
       return refused("the note is not valid UTF-8");
     }
-    String whole = decoded.get();
-    int split = whole.lastIndexOf("\n\n");
-    if (split < 0 || !whole.endsWith("\n") || split + 2 == whole.length()) {
+    String content = decoded.get();
+    int split = content.lastIndexOf("\n\n");
+    if (split < 0 || !content.endsWith("\n") || split + 2 == content.length()) {
       return refused("a note is a text, an empty line and signature lines, each with a newline");
     }
-    String text = whole.substring(0, split + 1);
-    Optional<String> wrong = flaw(text);
-    if (wrong.isPresent()) {
-      return refused(wrong.get());
+    String text = content.substring(0, split + 1);
+    Optional<String> error = validateText(text);
+    if (error.isPresent()) {
+      return refused(error.get());
     }
-    return signatures(whole, split + 2)
+    return signatures(content, split + 2)
         .then(lines ->
             lines.size() > SIGNATURES_MAX
                 ? refused("the note has more than " + SIGNATURES_MAX + " signature lines")
                 : good(new Note(text, lines)));
   }
 
-  private static Parsed<List<NoteSignature>> signatures(String whole, int from) {
+  private static Parsed<List<NoteSignature>> signatures(String content, int from) {
     List<NoteSignature> lines = new ArrayList<>();
     int at = from;
-    while (at < whole.length() && lines.size() <= SIGNATURES_MAX) {
-      int end = whole.indexOf('\n', at);
-      Optional<NoteSignature> line = NoteSignature.parse(whole.substring(at, end));
+    while (at < content.length() && lines.size() <= SIGNATURES_MAX) {
+      int end = content.indexOf('\n', at);
+      Optional<NoteSignature> line = NoteSignature.parse(content.substring(at, end));
       if (line.isEmpty()) {
         return Parsed.refused(
             "note.malformed", "signature line " + (lines.size() + 1) + " is malformed");
@@ -143,7 +143,7 @@ public record Note(String text, List<NoteSignature> signatures) {
     return out.toString().getBytes(StandardCharsets.UTF_8);
   }
 
-  private static Optional<String> flaw(String text) {
+  private static Optional<String> validateText(String text) {
     if (text.length() > TEXT_BYTES_MAX
         || text.getBytes(StandardCharsets.UTF_8).length > TEXT_BYTES_MAX) {
       return Optional.of("the text is longer than " + TEXT_BYTES_MAX + " bytes");

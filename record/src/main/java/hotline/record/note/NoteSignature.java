@@ -24,9 +24,9 @@ public record NoteSignature(String name, String base64) {
 
   /** Returns the line for a signature made with the given key. */
   static NoteSignature of(VerifierKey key, byte[] blob) {
-    byte[] whole =
+    byte[] bytes =
         ByteBuffer.allocate(KEY_ID_BYTES + blob.length).putInt(key.id()).put(blob).array();
-    return new NoteSignature(key.name(), Base64.getEncoder().encodeToString(whole));
+    return new NoteSignature(key.name(), Base64.getEncoder().encodeToString(bytes));
   }
 
   /** Parses a line without its newline, or returns empty if it is malformed. */
@@ -52,8 +52,8 @@ public record NoteSignature(String name, String base64) {
 
   /** Returns the bytes after the key ID: the signature, preceded by a time for a cosigner. */
   public byte[] blob() {
-    byte[] whole = decoded();
-    return Arrays.copyOfRange(whole, KEY_ID_BYTES, whole.length);
+    byte[] bytes = decoded();
+    return Arrays.copyOfRange(bytes, KEY_ID_BYTES, bytes.length);
   }
 
   /** Returns the line as it appears in a note, including its newline. */

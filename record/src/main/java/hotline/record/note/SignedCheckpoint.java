@@ -35,16 +35,16 @@ public record SignedCheckpoint(Checkpoint checkpoint, Note note) {
    * repeated line, the whole note is refused.
    */
   public Parsed<List<Cosignature>> cosignatures(List<VerifierKey> cosigners) {
-    List<Cosignature> held = new ArrayList<>();
+    List<Cosignature> valid = new ArrayList<>();
     Parsed<List<VerifierKey>> verified = note.verify(cosigners);
     return switch (verified) {
       case Parsed.Refused<List<VerifierKey>> refused ->
-          refused.code().equals("note.unsigned") ? Parsed.good(held) : refused.as();
+          refused.code().equals("note.unsigned") ? Parsed.good(valid) : refused.as();
       case Parsed.Good<List<VerifierKey>> good -> {
         for (VerifierKey key : good.value()) {
-          note.lineOf(key).flatMap(Cosignature::parse).ifPresent(held::add);
+          note.lineOf(key).flatMap(Cosignature::parse).ifPresent(valid::add);
         }
-        yield Parsed.good(List.copyOf(held));
+        yield Parsed.good(List.copyOf(valid));
       }
     };
   }

@@ -93,9 +93,9 @@ public record VerifierKey(String name, Type type, PublicKey key) {
     if (key.isEmpty()) {
       return refused("the public key of the vkey is not a canonical Ed25519 key");
     }
-    VerifierKey read = new VerifierKey(name, type.get(), key.get());
-    return HexFormat.of().toHexDigits(read.id()).equals(id)
-        ? Parsed.good(read)
+    VerifierKey parsed = new VerifierKey(name, type.get(), key.get());
+    return HexFormat.of().toHexDigits(parsed.id()).equals(id)
+        ? Parsed.good(parsed)
         : refused("the key id of the vkey does not belong to its name and key");
   }
 
@@ -123,15 +123,15 @@ public record VerifierKey(String name, Type type, PublicKey key) {
       case SIGNATURE -> key.verifies(text.getBytes(StandardCharsets.UTF_8), blob);
       case COSIGNATURE ->
           Cosignature.parse(line)
-              .flatMap(read ->
-                  cosigned(text, read.unixSeconds())
-                      .map(message -> key.verifies(message, read.raw())))
+              .flatMap(parsed ->
+                  cosignedMessage(text, parsed.unixSeconds())
+                      .map(message -> key.verifies(message, parsed.raw())))
               .orElse(false);
     };
   }
 
   /** Returns the message that this cosigner signs, or empty if it cannot sign this text. */
-  private Optional<byte[]> cosigned(String text, long unixSeconds) {
+  private Optional<byte[]> cosignedMessage(String text, long unixSeconds) {
     return key.algorithm() == Algorithm.ML_DSA_44
         ? Checkpoint.parse(text)
             .asOptional()

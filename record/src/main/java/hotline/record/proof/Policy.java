@@ -36,8 +36,8 @@ public record Policy(List<Log> logs, List<Witness> witnesses, List<Group> groups
     witnesses = List.copyOf(witnesses);
     groups = List.copyOf(groups);
     PolicyRules.check(logs, witnesses, groups, quorum)
-        .ifPresent(wrong -> {
-          throw new IllegalArgumentException(wrong);
+        .ifPresent(error -> {
+          throw new IllegalArgumentException(error);
         });
   }
 

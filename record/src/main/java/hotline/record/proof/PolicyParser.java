@@ -36,9 +36,9 @@ final class PolicyParser {
     PolicyParser parser = new PolicyParser();
     String[] lines = text.get().split("\n", -1);
     for (int i = 0; i < lines.length; i++) {
-      Optional<String> wrong = parser.line(lines[i]);
-      if (wrong.isPresent()) {
-        return refused(i + 1, wrong.get());
+      Optional<String> error = parser.parseLine(lines[i]);
+      if (error.isPresent()) {
+        return refused(i + 1, error.get());
       }
     }
     return parser.finish(lines.length);
@@ -52,12 +52,12 @@ final class PolicyParser {
   }
 
   /** Parses one line, and returns an error message if it is invalid. */
-  private Optional<String> line(String line) {
-    if (line.chars().anyMatch(c -> (c < ' ' && c != '\t') || c == 0x7f)) {
+  private Optional<String> parseLine(String parseLine) {
+    if (parseLine.chars().anyMatch(c -> (c < ' ' && c != '\t') || c == 0x7f)) {
       return Optional.of("there is a control character");
     }
     List<String> words =
-        Arrays.stream(line.split("[ \t]+")).filter(word -> !word.isEmpty()).toList();
+        Arrays.stream(parseLine.split("[ \t]+")).filter(word -> !word.isEmpty()).toList();
     if (words.isEmpty() || words.getFirst().startsWith("#")) {
       return Optional.empty();
     }
@@ -78,7 +78,7 @@ final class PolicyParser {
       case Parsed.Refused<VerifierKey> refused -> Optional.of(refused.sentence());
       case Parsed.Good<VerifierKey> key -> {
         logs.add(new Policy.Log(key.value(), words.stream().skip(2).findFirst()));
-        yield soFar();
+        yield validateSoFar();
       }
     };
   }
@@ -92,7 +92,7 @@ final class PolicyParser {
       case Parsed.Good<VerifierKey> key -> {
         witnesses.add(
             new Policy.Witness(words.get(1), key.value(), words.stream().skip(3).findFirst()));
-        yield soFar();
+        yield validateSoFar();
       }
     };
   }
@@ -112,7 +112,7 @@ final class PolicyParser {
       return Optional.of("the threshold is not all, any or a number up to the members");
     }
     groups.add(new Policy.Group(words.get(1), (int) threshold.getAsLong(), members));
-    return soFar();
+    return validateSoFar();
   }
 
   private Optional<String> quorum(List<String> words) {
@@ -120,11 +120,11 @@ final class PolicyParser {
       return Optional.of("there is one quorum line: quorum <name>");
     }
     quorum = words.get(1);
-    return soFar();
+    return validateSoFar();
   }
 
   /** Checks the lines so far: names must be defined before their use. */
-  private Optional<String> soFar() {
+  private Optional<String> validateSoFar() {
     return PolicyRules.check(logs, witnesses, groups, quorum == null ? Policy.NONE : quorum);
   }
 

@@ -15,7 +15,7 @@ abstract class Engine {
   @FunctionalInterface
   interface Verification {
     /** Returns whether the signature is valid for the message. It never throws for any input. */
-    boolean holds(byte[] message, byte[] signature);
+    boolean isValid(byte[] message, byte[] signature);
   }
 
   /** A signer for one private key. */

@@ -62,22 +62,22 @@ final class JcaEngine extends Engine {
         case ED25519 -> {
           java.security.PublicKey point =
               publicKey("Ed25519", new X509EncodedKeySpec(join(X509_ED25519, key.bytes())));
-          yield (message, signature) -> check(point, message, signature);
+          yield (message, signature) -> verify(point, message, signature);
         }
         case ES256 -> {
           java.security.PublicKey point =
               publicKey("EC", new ECPublicKeySpec(point(key.bytes()), P256));
           yield (message, signature) ->
-              isLowAndInRange(signature) && check(point, message, der(signature));
+              isLowAndInRange(signature) && verify(point, message, der(signature));
         }
         case ML_DSA_44 -> {
           java.security.PublicKey point =
               publicKey("ML-DSA-44", new X509EncodedKeySpec(join(X509_ML_DSA_44, key.bytes())));
-          yield (message, signature) -> check(point, message, signature);
+          yield (message, signature) -> verify(point, message, signature);
         }
       };
-    } catch (GeneralSecurityException broken) {
-      throw new IllegalStateException(name() + " refuses an enrolled key", broken);
+    } catch (GeneralSecurityException failure) {
+      throw new IllegalStateException(name() + " refuses an enrolled key", failure);
     }
   }
 
@@ -94,18 +94,18 @@ final class JcaEngine extends Engine {
     };
   }
 
-  private boolean check(java.security.PublicKey key, byte[] message, byte[] encoded) {
+  private boolean verify(java.security.PublicKey key, byte[] message, byte[] encoded) {
     try {
       Signature signature = signature();
       signature.initVerify(key);
       signature.update(message);
       return signature.verify(encoded);
-    } catch (SignatureException notOne) {
+    } catch (SignatureException malformed) {
       return false;
-    } catch (InvalidKeyException broken) {
-      throw new IllegalStateException(name() + " refuses an enrolled key", broken);
-    } catch (GeneralSecurityException broken) {
-      throw new IllegalStateException(name() + " no longer has " + signatureName, broken);
+    } catch (InvalidKeyException failure) {
+      throw new IllegalStateException(name() + " refuses an enrolled key", failure);
+    } catch (GeneralSecurityException failure) {
+      throw new IllegalStateException(name() + " no longer has " + signatureName, failure);
     }
   }
 

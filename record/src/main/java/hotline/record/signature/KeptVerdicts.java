@@ -58,26 +58,26 @@ final class KeptVerdicts {
     // Many vectors share a key, and enrolling a key takes longer than verifying a signature.
     Map<String, Optional<Engine.Verification>> keys = new HashMap<>();
     return all().stream()
-        .filter(kept -> kept.algorithm() == algorithm)
-        .filter(kept ->
-            verdict(keys.computeIfAbsent(kept.keyHex(), _ -> enrol(engine, kept)), kept)
-                != kept.verdict())
+        .filter(vector -> vector.algorithm() == algorithm)
+        .filter(vector ->
+            verdict(keys.computeIfAbsent(vector.keyHex(), _ -> enrol(engine, vector)), vector)
+                != vector.verdict())
         .map(Kept::name)
         .findFirst();
   }
 
   /** Returns the engine's verdict on a vector. */
-  static Verdict verdict(Engine engine, Kept kept) {
-    return verdict(enrol(engine, kept), kept);
+  static Verdict verdict(Engine engine, Kept vector) {
+    return verdict(enrol(engine, vector), vector);
   }
 
-  private static Optional<Engine.Verification> enrol(Engine engine, Kept kept) {
-    return PublicKey.enrol(kept.algorithm(), kept.key()).map(engine::prepare);
+  private static Optional<Engine.Verification> enrol(Engine engine, Kept vector) {
+    return PublicKey.enrol(vector.algorithm(), vector.key()).map(engine::prepare);
   }
 
-  private static Verdict verdict(Optional<Engine.Verification> key, Kept kept) {
+  private static Verdict verdict(Optional<Engine.Verification> key, Kept vector) {
     return key.map(
-            ready -> ready.holds(kept.message(), kept.signature()) ? Verdict.HOLDS : Verdict.FAILS)
+            verifier -> verifier.isValid(vector.message(), vector.signature()) ? Verdict.HOLDS : Verdict.FAILS)
         .orElse(Verdict.NO_KEY);
   }
 
@@ -93,8 +93,8 @@ final class KeptVerdicts {
         throw new IllegalStateException("this build lacks its own resource " + RESOURCE);
       }
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException broken) {
-      throw new UncheckedIOException("cannot read " + RESOURCE, broken);
+    } catch (IOException failure) {
+      throw new UncheckedIOException("cannot read " + RESOURCE, failure);
     }
   }
 

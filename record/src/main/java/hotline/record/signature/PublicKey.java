@@ -39,15 +39,15 @@ public final class PublicKey {
    *     bytes of FIPS 204
    */
   public static Optional<PublicKey> enrol(Algorithm algorithm, byte[] bytes) {
-    byte[] own = bytes.clone();
-    boolean sound =
-        own.length == algorithm.keyBytes()
+    byte[] copy = bytes.clone();
+    boolean valid =
+        copy.length == algorithm.keyBytes()
             && switch (algorithm) {
-              case ED25519 -> Ed25519.validatePublicKeyFull(own, 0);
-              case ES256 -> isOnP256(own);
+              case ED25519 -> Ed25519.validatePublicKeyFull(copy, 0);
+              case ES256 -> isOnP256(copy);
               case ML_DSA_44 -> true; // Any 1,312 bytes are a key (FIPS 204, pkDecode).
             };
-    return sound ? Optional.of(new PublicKey(algorithm, own)) : Optional.empty();
+    return valid ? Optional.of(new PublicKey(algorithm, copy)) : Optional.empty();
   }
 
   /** Decodes and validates the {@link #encoded} form, and returns empty if it is not acceptable. */
@@ -87,12 +87,12 @@ public final class PublicKey {
    * @throws IllegalStateException if no engine on this machine passes the test vectors
    */
   public boolean verifies(byte[] message, byte[] signature) {
-    Engine.Verification ready = prepared;
-    if (ready == null) {
-      ready = Engines.used(algorithm).prepare(this);
-      prepared = ready;
+    Engine.Verification verifier = prepared;
+    if (verifier == null) {
+      verifier = Engines.used(algorithm).prepare(this);
+      prepared = verifier;
     }
-    return signature.length == algorithm.signatureBytes() && ready.holds(message, signature);
+    return signature.length == algorithm.signatureBytes() && verifier.isValid(message, signature);
   }
 
   @Override

@@ -68,14 +68,14 @@ public final class ChainRules {
     if (ordered.id().equals(later.id())) {
       return new Duplicate();
     }
-    if (isLawful(ordered, later)) {
+    if (isValidWithdrawal(ordered, later)) {
       return new Withdrawn(ordered.id());
     }
-    return isLawful(later, ordered) ? new TooLate(ordered.id()) : new DoubleUsed(ordered.id());
+    return isValidWithdrawal(later, ordered) ? new TooLate(ordered.id()) : new DoubleUsed(ordered.id());
   }
 
   /** Returns whether the first statement is a valid withdrawal of the second. */
-  private static boolean isLawful(Claim withdraw, Claim original) {
+  private static boolean isValidWithdrawal(Claim withdraw, Claim original) {
     return withdraw.header().chain().lane() == Lane.ROUTINE
         && withdraw.header().sequence() > 0
         && withdraw.isWithdraw()
@@ -134,14 +134,14 @@ public final class ChainRules {
     if (claim.id().equals(head.id())) {
       return new Duplicate();
     }
-    boolean linksAlike = Objects.equals(header.previous(), head.before());
-    if (linksAlike
+    boolean samePrevious = Objects.equals(header.previous(), head.before());
+    if (samePrevious
         && !claim.isWithdraw()
         && head.isWithdrawal()
         && claim.id().equals(head.link())) {
       return new Withdrawn(head.id());
     }
-    return linksAlike && !head.isWithdrawal() && head.id().equals(claim.withdraws())
+    return samePrevious && !head.isWithdrawal() && head.id().equals(claim.withdraws())
         ? new TooLate(head.id())
         : new DoubleUsed(head.id());
   }

@@ -74,7 +74,7 @@ public final class CoseSign1 {
       CborValue header,
       byte[] externalAad,
       byte[] payload,
-      boolean inside) {
+      boolean attached) {
     PublicKey key = signer.publicKey();
     byte[] protectedBytes =
         CborMap.builder()
@@ -85,7 +85,7 @@ public final class CoseSign1 {
             .encode();
     byte[] signature = signer.sign(signedBytes(protectedBytes, externalAad, payload));
     return new CoseSign1(
-        key.algorithm(), key.id(), header, protectedBytes, inside ? payload : null, signature);
+        key.algorithm(), key.id(), header, protectedBytes, attached ? payload : null, signature);
   }
 
   /** Parses an envelope with the given label. The signature is not verified. */
@@ -100,9 +100,9 @@ public final class CoseSign1 {
     return CborReader.read(Arrays.copyOfRange(bytes, 1, bytes.length), bytesMax)
         .then(array -> Field.decode(array, Parts::read))
         .then(parts -> parts.open(label))
-        .then(read ->
-            Arrays.equals(read.bytes(), bytes)
-                ? new Decoded.Value<>(read)
+        .then(envelope ->
+            Arrays.equals(envelope.bytes(), bytes)
+                ? new Decoded.Value<>(envelope)
                 : new Decoded.Fault<>("it is not in its one form"));
   }
 
@@ -111,28 +111,28 @@ public final class CoseSign1 {
     static Parts read(Field field) {
       return field.tuple(
           4,
-          at -> {
+          fields -> {
             // The unprotected header must be empty. No key is read, so any key is rejected as
             // unknown.
-            at.map(1, _ -> Optional.empty());
+            fields.map(1, _ -> Optional.empty());
             return new Parts(
-                CborValue.of(at.bytes(0, 0, Integer.MAX_VALUE)),
-                at.nullable(2, inside -> CborValue.of(inside.bytes(0, Integer.MAX_VALUE))),
-                CborValue.of(at.bytes(3, Algorithm.SIGNATURE_BYTES)));
+                CborValue.of(fields.bytes(0, 0, Integer.MAX_VALUE)),
+                fields.nullable(2, inside -> CborValue.of(inside.bytes(0, Integer.MAX_VALUE))),
+                CborValue.of(fields.bytes(3, Algorithm.SIGNATURE_BYTES)));
           });
     }
 
     Decoded<CoseSign1> open(long label) {
       byte[] bytes = protectedBytes.bytes();
       return CborReader.read(bytes, bytes.length)
-          .then(map -> Field.decode(map, field -> field.map(at -> open(at, label))));
+          .then(map -> Field.decode(map, field -> field.map(fields -> open(fields, label))));
     }
 
-    private CoseSign1 open(Fields at, long label) {
+    private CoseSign1 open(Fields fields, long label) {
       return new CoseSign1(
-          algorithm(at.at(ALGORITHM)),
-          KeyId.of(at.bytes(KEY_ID, KeyId.BYTES)).orElseThrow(),
-          at.at(label).value(),
+          algorithm(fields.at(ALGORITHM)),
+          KeyId.of(fields.bytes(KEY_ID, KeyId.BYTES)).orElseThrow(),
+          fields.at(label).value(),
           protectedBytes.bytes(),
           payload.map(CborBytes::bytes).orElse(null),
           signature.bytes());
@@ -185,7 +185,7 @@ public final class CoseSign1 {
    * payload.
    */
   public boolean signedBy(PublicKey key, byte[] externalAad) {
-    return payload != null && holds(key, externalAad, payload);
+    return payload != null && verify(key, externalAad, payload);
   }
 
   /**
@@ -193,15 +193,15 @@ public final class CoseSign1 {
    * payload.
    */
   public boolean signedDetachedBy(PublicKey key, byte[] externalAad, byte[] detached) {
-    return payload == null && holds(key, externalAad, detached);
+    return payload == null && verify(key, externalAad, detached);
   }
 
-  private boolean holds(PublicKey key, byte[] externalAad, byte[] over) {
-    return isNamed(key) && key.verifies(signedBytes(protectedBytes, externalAad, over), signature);
+  private boolean verify(PublicKey key, byte[] externalAad, byte[] signedPayload) {
+    return namesKey(key) && key.verifies(signedBytes(protectedBytes, externalAad, signedPayload), signature);
   }
 
   /** Returns whether the envelope's algorithm and key ID are those of the given key. */
-  boolean isNamed(PublicKey key) {
+  boolean namesKey(PublicKey key) {
     return key.algorithm() == algorithm && key.id().equals(keyId);
   }
 

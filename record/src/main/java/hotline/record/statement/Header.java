@@ -85,32 +85,32 @@ public record Header(
     return field.tuple(FIELDS, Header::read);
   }
 
-  private static Header read(Fields at) {
-    at.integer(0, FORMAT_VERSION, FORMAT_VERSION);
+  private static Header read(Fields fields) {
+    fields.integer(0, FORMAT_VERSION, FORMAT_VERSION);
     return new Header(
-        LineId.of(at.bytes(1, LineId.BYTES)),
+        LineId.of(fields.bytes(1, LineId.BYTES)),
         new Chain(
-            at.name(2),
-            at.name(3),
-            Incarnation.of(at.bytes(4, Incarnation.BYTES)),
-            Lane.ofCode(at.integer(5, 0, 1)).orElseThrow()),
-        at.integer(6, 0, SEQUENCE_MAX),
-        at.nullable(7, id -> StatementId.of(id.bytes(StatementId.BYTES))).orElse(null),
-        at.nullable(8, Header::readBasis).orElse(null),
-        at.nullable(9, hash -> Hash.of(hash.bytes(Hash.LENGTH))).orElse(null),
-        Mode.ofCode(at.integer(10, 0, 2)).orElseThrow(),
-        at.small(11, 0, Integer.MAX_VALUE),
-        at.integer(12, 0, TIME_US_MAX));
+            fields.name(2),
+            fields.name(3),
+            Incarnation.of(fields.bytes(4, Incarnation.BYTES)),
+            Lane.ofCode(fields.integer(5, 0, 1)).orElseThrow()),
+        fields.integer(6, 0, SEQUENCE_MAX),
+        fields.nullable(7, id -> StatementId.of(id.bytes(StatementId.BYTES))).orElse(null),
+        fields.nullable(8, Header::readBasis).orElse(null),
+        fields.nullable(9, hash -> Hash.of(hash.bytes(Hash.LENGTH))).orElse(null),
+        Mode.ofCode(fields.integer(10, 0, 2)).orElseThrow(),
+        fields.small(11, 0, Integer.MAX_VALUE),
+        fields.integer(12, 0, TIME_US_MAX));
   }
 
   private static Basis readBasis(Field field) {
     return field.tuple(
-        2, at -> new Basis(at.integer(0, 0, Long.MAX_VALUE), Hash.of(at.bytes(1, Hash.LENGTH))));
+        2, fields -> new Basis(fields.integer(0, 0, Long.MAX_VALUE), Hash.of(fields.bytes(1, Hash.LENGTH))));
   }
 
-  private static void require(boolean holds, String sentence) {
-    if (!holds) {
-      throw new IllegalArgumentException(sentence);
+  private static void require(boolean condition, String message) {
+    if (!condition) {
+      throw new IllegalArgumentException(message);
     }
   }
 }

@@ -80,12 +80,12 @@ public final class Officer {
     header.require(envelope.payload().isEmpty(), "no payload: the content is the statement's");
     return header.tuple(
         3,
-        at ->
+        fields ->
             new Officer(
                 envelope,
-                LineId.of(at.bytes(0, LineId.BYTES)),
-                CborValue.of(at.bytes(1, NONCE_BYTES)),
-                at.integer(2, 0, Header.TIME_US_MAX)));
+                LineId.of(fields.bytes(0, LineId.BYTES)),
+                CborValue.of(fields.bytes(1, NONCE_BYTES)),
+                fields.integer(2, 0, Header.TIME_US_MAX)));
   }
 
   /** Returns the line for which the officer signed. */

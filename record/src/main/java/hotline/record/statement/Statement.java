@@ -72,8 +72,8 @@ public final class Statement implements Parsed {
   }
 
   /** Returns whether the given bytes equal this statement's encoding. */
-  public boolean consistsOf(byte[] others) {
-    return Arrays.equals(bytes, others);
+  public boolean consistsOf(byte[] encoded) {
+    return Arrays.equals(bytes, encoded);
   }
 
   /** Returns the size of the encoding, in bytes. */
@@ -97,7 +97,7 @@ public final class Statement implements Parsed {
 
   /** Returns whether the statement names this key and has a valid signature by it. */
   public boolean signedBy(PublicKey key) {
-    return envelope.isNamed(key) && key.verifies(signedBytes, envelope.sharedSignature());
+    return envelope.namesKey(key) && key.verifies(signedBytes, envelope.sharedSignature());
   }
 
   /** Returns this statement's position in its chain, for checking by {@link ChainRules}. */
@@ -107,8 +107,8 @@ public final class Statement implements Parsed {
   }
 
   private static Optional<StatementId> asId(CborValue value) {
-    return value instanceof CborBytes named && named.length() == StatementId.BYTES
-        ? Optional.of(StatementId.of(named.bytes()))
+    return value instanceof CborBytes idBytes && idBytes.length() == StatementId.BYTES
+        ? Optional.of(StatementId.of(idBytes.bytes()))
         : Optional.empty();
   }
 

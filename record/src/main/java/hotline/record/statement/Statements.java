@@ -20,7 +20,7 @@ public final class Statements {
 
   /** Signs a statement that carries no officer's signature. */
   public static Statement sign(Signer signer, Header header, CborMap content) {
-    return signed(signer, header, content, null);
+    return createSigned(signer, header, content, null);
   }
 
   /**
@@ -31,10 +31,10 @@ public final class Statements {
     if (officer != null && !officer.line().equals(header.line())) {
       throw new IllegalArgumentException("the officer signed for another line");
     }
-    return signed(signer, header, content, officer);
+    return createSigned(signer, header, content, officer);
   }
 
-  private static Statement signed(
+  private static Statement createSigned(
       Signer signer, Header header, CborMap content, @Nullable Officer officer) {
     byte[] payload =
         CborArray.builder()
@@ -65,7 +65,7 @@ public final class Statements {
               Malformed.FORMAT_UNKNOWN,
               "the statement is of a format version that this program does not read");
       case Decoded.Value<CoseSign1>(CoseSign1 envelope) -> open(envelope, bytes);
-      case Decoded.Fault<CoseSign1>(String sentence) -> malformed("envelope", sentence);
+      case Decoded.Fault<CoseSign1>(String message) -> malformed("envelope", message);
     };
   }
 
@@ -77,32 +77,32 @@ public final class Statements {
   }
 
   private static Parsed open(CoseSign1 envelope, byte[] bytes) {
-    Optional<byte[]> inside = envelope.payload();
-    if (inside.isEmpty()) {
+    Optional<byte[]> payloadBytes = envelope.payload();
+    if (payloadBytes.isEmpty()) {
       return malformed("envelope", "the payload is not inside");
     }
     Decoded<Header> header = Field.decode(envelope.header(), Header::read);
     Decoded<Payload> payload =
-        CborReader.read(inside.get(), Statement.BYTES_MAX)
+        CborReader.read(payloadBytes.get(), Statement.BYTES_MAX)
             .then(value -> Field.decode(value, Payload::read));
     return switch (header) {
-      case Decoded.Fault<Header>(String sentence) -> malformed("header", sentence);
-      case Decoded.Value<Header>(Header read) ->
+      case Decoded.Fault<Header>(String message) -> malformed("header", message);
+      case Decoded.Value<Header>(Header decoded) ->
           switch (payload) {
-            case Decoded.Fault<Payload>(String sentence) -> malformed("payload", sentence);
-            case Decoded.Value<Payload>(Payload parts) -> join(read, parts, envelope, bytes);
+            case Decoded.Fault<Payload>(String message) -> malformed("payload", message);
+            case Decoded.Value<Payload>(Payload parts) -> assemble(decoded, parts, envelope, bytes);
           };
     };
   }
 
-  private static Parsed join(Header header, Payload payload, CoseSign1 envelope, byte[] bytes) {
+  private static Parsed assemble(Header header, Payload payload, CoseSign1 envelope, byte[] bytes) {
     Officer officer = null;
     if (payload.officer().isPresent()) {
       switch (Officer.parse(payload.officer().get().bytes())) {
-        case Decoded.Fault<Officer>(String sentence) -> {
-          return malformed("officer", sentence);
+        case Decoded.Fault<Officer>(String message) -> {
+          return malformed("officer", message);
         }
-        case Decoded.Value<Officer>(Officer read) -> officer = read;
+        case Decoded.Value<Officer>(Officer decoded) -> officer = decoded;
       }
       if (!officer.line().equals(header.line())) {
         return malformed("officer", "the officer signed for another line");
@@ -111,8 +111,8 @@ public final class Statements {
     return new Statement(header, payload.content(), officer, envelope, bytes.clone());
   }
 
-  private static Malformed malformed(String part, String sentence) {
-    return new Malformed(Malformed.MALFORMED, part + ": " + sentence);
+  private static Malformed malformed(String part, String message) {
+    return new Malformed(Malformed.MALFORMED, part + ": " + message);
   }
 
   /** The payload of a statement: its content and the encoded signature of an officer, if any. */
@@ -120,10 +120,10 @@ public final class Statements {
     static Payload read(Field field) {
       return field.tuple(
           2,
-          at ->
+          fields ->
               new Payload(
-                  content(at.at(0)),
-                  at.nullable(1, inner -> CborValue.of(inner.bytes(0, Statement.BYTES_MAX)))));
+                  content(fields.at(0)),
+                  fields.nullable(1, inner -> CborValue.of(inner.bytes(0, Statement.BYTES_MAX)))));
     }
 
     private static CborMap content(Field field) {

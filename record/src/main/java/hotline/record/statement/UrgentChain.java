@@ -79,19 +79,19 @@ final class UrgentChain {
                     .build()));
   }
 
-  static UrgentChain read(Fields at) {
+  static UrgentChain read(Fields fields) {
     UrgentChain chain = new UrgentChain();
-    at.list(0, 1, RUNS_MAX, chain::readRun);
-    at.list(1, 1, RECENT_MAX, chain::readRecent);
+    fields.list(0, 1, RUNS_MAX, chain::readRun);
+    fields.list(1, 1, RECENT_MAX, chain::readRecent);
     return chain;
   }
 
   private long readRun(Field field) {
     return field.tuple(
         2,
-        at -> {
-          long first = at.integer(0, 0, Header.SEQUENCE_MAX);
-          long last = at.integer(1, first, Header.SEQUENCE_MAX);
+        fields -> {
+          long first = fields.integer(0, 0, Header.SEQUENCE_MAX);
+          long last = fields.integer(1, first, Header.SEQUENCE_MAX);
           field.require(runs.isEmpty() || highest() + 1 < first, "a run above the others");
           runs.put(first, last);
           return last;
@@ -101,9 +101,9 @@ final class UrgentChain {
   private long readRecent(Field field) {
     return field.tuple(
         2,
-        at -> {
-          long sequence = at.integer(0, 0, Header.SEQUENCE_MAX);
-          StatementId id = StatementId.of(at.bytes(1, StatementId.BYTES));
+        fields -> {
+          long sequence = fields.integer(0, 0, Header.SEQUENCE_MAX);
+          StatementId id = StatementId.of(fields.bytes(1, StatementId.BYTES));
           field.require(
               isUsed(sequence) && recent.put(sequence, id) == null, "a used number, once");
           order.add(sequence);

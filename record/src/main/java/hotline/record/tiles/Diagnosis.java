@@ -31,9 +31,9 @@ final class Diagnosis {
   }
 
   /** Diagnoses a full tile whose root differs from its hash in the level above. */
-  LogDamage tile(TilePath path, List<Hash> hashes, Hash above) throws IOException {
+  LogDamage tile(TilePath path, List<Hash> hashes, Hash parentHash) throws IOException {
     List<Hash> corrected = corrected(path, hashes);
-    if (Tiles.root(corrected).equals(above)) {
+    if (Tiles.root(corrected).equals(parentHash)) {
       return wrongHash(path, hashes, corrected);
     }
     return damage(
@@ -51,9 +51,9 @@ final class Diagnosis {
             .root()
             .equals(checkpoint.root());
     for (Map.Entry<TilePath, List<Hash>> tile : edge.entrySet()) {
-      List<Hash> right = corrected.getOrDefault(tile.getKey(), tile.getValue());
-      if (explained && !right.equals(tile.getValue())) {
-        return wrongHash(tile.getKey(), tile.getValue(), right);
+      List<Hash> expectedHashes = corrected.getOrDefault(tile.getKey(), tile.getValue());
+      if (explained && !expectedHashes.equals(tile.getValue())) {
+        return wrongHash(tile.getKey(), tile.getValue(), expectedHashes);
       }
     }
     return new LogDamage(
@@ -70,11 +70,11 @@ final class Diagnosis {
 
   private static Hash node(Map<TilePath, List<Hash>> edge, int height, long index) {
     int level = height / TilePath.HEIGHT;
-    int inside = height % TilePath.HEIGHT;
+    int heightInTile = height % TilePath.HEIGHT;
     for (Map.Entry<TilePath, List<Hash>> tile : edge.entrySet()) {
       if (tile.getKey().level() == level) {
-        int from = (int) ((index << inside) % TilePath.FULL);
-        return Tiles.root(tile.getValue().subList(from, from + (1 << inside)));
+        int from = (int) ((index << heightInTile) % TilePath.FULL);
+        return Tiles.root(tile.getValue().subList(from, from + (1 << heightInTile)));
       }
     }
     throw new IllegalStateException("no edge at level " + level);
@@ -115,18 +115,18 @@ final class Diagnosis {
     try {
       TilePath path = TilePath.hashes(level, index, TilePath.FULL);
       return Tiles.root(Tiles.hashes(TileReader.read(source, path)));
-    } catch (LogDamage unreadable) {
+    } catch (LogDamage e) {
       return null;
     }
   }
 
-  private static LogDamage wrongHash(TilePath path, List<Hash> hashes, List<Hash> right) {
+  private static LogDamage wrongHash(TilePath path, List<Hash> hashes, List<Hash> expectedHashes) {
     int first = 0;
-    while (hashes.get(first).equals(right.get(first))) {
+    while (hashes.get(first).equals(expectedHashes.get(first))) {
       first++;
     }
     int last = hashes.size() - 1;
-    while (hashes.get(last).equals(right.get(last))) {
+    while (hashes.get(last).equals(expectedHashes.get(last))) {
       last--;
     }
     String below =
@@ -138,17 +138,17 @@ final class Diagnosis {
   }
 
   /** Reports an entry that does not match its already verified leaf hash. */
-  static LogDamage entry(TilePath bundle, int at) {
-    long entry = bundle.firstEntry() + at;
+  static LogDamage entry(TilePath bundle, int offset) {
+    long entry = bundle.firstEntry() + offset;
     String leaf = TilePath.hashes(0, bundle.index(), bundle.width()).toString();
     return damage(
         bundle,
-        at,
-        at + 1,
+        offset,
+        offset + 1,
         "entry " + entry + " of " + bundle + " does not hash to its leaf in " + leaf + REMEDY);
   }
 
-  static LogDamage longer(TilePath bundle) {
+  static LogDamage trailingBytes(TilePath bundle) {
     return damage(
         bundle,
         bundle.width() - 1,
@@ -161,16 +161,16 @@ final class Diagnosis {
   }
 
   static LogDamage length(TilePath path, int bytes, int expected) {
-    String has = bytes > expected ? "more than " + expected : bytes + " instead of " + expected;
-    return damage(path, 0, path.width(), path + " has " + has + " bytes" + REMEDY);
+    String actualSize = bytes > expected ? "more than " + expected : bytes + " instead of " + expected;
+    return damage(path, 0, path.width(), path + " has " + actualSize + " bytes" + REMEDY);
   }
 
-  private static LogDamage damage(TilePath path, int from, int to, String sentence) {
+  private static LogDamage damage(TilePath path, int from, int to, String message) {
     int shift = TilePath.HEIGHT * Math.max(path.level(), 0);
     return new LogDamage(
         path.toString(),
         path.firstEntry() + ((long) from << shift),
         path.firstEntry() + ((long) to << shift),
-        sentence);
+        message);
   }
 }

@@ -56,7 +56,7 @@ public final class EntryBundle {
   /** Reads a bundle one entry at a time, so that damage can be attributed to a specific entry. */
   static final class Reader {
     private final byte[] bundle;
-    private int at;
+    private int position;
 
     Reader(byte[] bundle) {
       this.bundle = bundle;
@@ -64,21 +64,21 @@ public final class EntryBundle {
 
     /** Returns the next entry, or null if the remaining bytes do not hold a complete one. */
     byte @Nullable [] next() {
-      if (bundle.length - at < 2) {
+      if (bundle.length - position < 2) {
         return null;
       }
-      int length = Byte.toUnsignedInt(bundle[at]) << 8 | Byte.toUnsignedInt(bundle[at + 1]);
-      if (bundle.length - at - 2 < length) {
+      int length = Byte.toUnsignedInt(bundle[position]) << 8 | Byte.toUnsignedInt(bundle[position + 1]);
+      if (bundle.length - position - 2 < length) {
         return null;
       }
       byte[] entry = new byte[length];
-      System.arraycopy(bundle, at + 2, entry, 0, length);
-      at += 2 + length;
+      System.arraycopy(bundle, position + 2, entry, 0, length);
+      position += 2 + length;
       return entry;
     }
 
     boolean atEnd() {
-      return at == bundle.length;
+      return position == bundle.length;
     }
   }
 }

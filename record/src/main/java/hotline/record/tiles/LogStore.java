@@ -52,21 +52,21 @@ public final class LogStore implements AutoCloseable {
   private final TileReader reader;
 
   /** Held while files are written. Operations that touch only memory do not take it. */
-  private final Object writing = new Object();
+  private final Object writeLock = new Object();
 
-  /** The last checkpoint that was published; written under {@link #writing}. */
+  /** The last checkpoint that was published; written under {@link #writeLock}. */
   private volatile Optional<Note> published;
 
   private volatile Checkpoint checkpoint;
 
-  /** Written under both {@link #pruning} and {@link #writing}. */
+  /** Written under both {@link #pruneLock} and {@link #writeLock}. */
   private boolean closed;
 
-  /** Held while partial tiles are removed; guards {@link #pruned}. */
-  private final Object pruning = new Object();
+  /** Held while partial tiles are removed; guards {@link #prunedSize}. */
+  private final Object pruneLock = new Object();
 
   /** The log size up to which superseded partial tiles have been removed. */
-  private long pruned;
+  private long prunedSize;
 
   private LogStore(
       Disk disk, Disk.Lock lock, AtomicFiles files, VerifiedLog log, Optional<Note> published)
@@ -78,7 +78,7 @@ public final class LogStore implements AutoCloseable {
     this.reader = new TileReader(disk::read, tail::hash);
     this.checkpoint = log.checkpoint();
     this.published = published;
-    this.pruned = Math.max(0, checkpoint.size() - PRUNE_LOOKBACK * TilePath.FULL);
+    this.prunedSize = Math.max(0, checkpoint.size() - PRUNE_LOOKBACK * TilePath.FULL);
   }
 
   /** Opens the log in the given directory, creating the directory if necessary. */
@@ -102,9 +102,9 @@ public final class LogStore implements AutoCloseable {
           note.map(Checkpoint::of).orElse(new Checkpoint("unpublished", 0, Merkle.EMPTY_ROOT));
       VerifiedLog log = VerifiedLog.open(disk::read, checkpoint);
       return new LogStore(disk, lock, files, log, note);
-    } catch (IOException | RuntimeException failed) {
+    } catch (IOException | RuntimeException e) {
       lock.close();
-      throw failed;
+      throw e;
     }
   }
 
@@ -113,10 +113,10 @@ public final class LogStore implements AutoCloseable {
     if (bytes.isEmpty()) {
       return Optional.empty();
     }
-    Parsed<Note> read =
+    Parsed<Note> parsed =
         Note.parse(bytes.get())
             .then(note -> Checkpoint.parse(note.text()).then(_ -> Parsed.good(note)));
-    return switch (read) {
+    return switch (parsed) {
       case Parsed.Good<Note> good -> Optional.of(good.value());
       case Parsed.Refused<Note> refused ->
           throw new LogException(
@@ -154,12 +154,12 @@ public final class LogStore implements AutoCloseable {
    * @throws IOException if the disk failed or is full; nothing is lost, and the call may be retried
    */
   public long sync() throws IOException {
-    synchronized (writing) {
+    synchronized (writeLock) {
       requireOpen();
       Tail.Unsynced unsynced = tail.unsynced();
       if (unsynced.size() > tail.synced()) {
         write(unsynced);
-        tail.synced(unsynced);
+        tail.markSynced(unsynced);
       }
       return unsynced.size();
     }
@@ -171,14 +171,14 @@ public final class LogStore implements AutoCloseable {
         byte[] bytes = EntryBundle.encode(bundle.entries());
         batch.stage(bundle.path().toString(), bytes);
         if (bundle.path().isFull()) {
-          reader.remember(bundle.path(), bundle.entries(), bytes.length);
+          reader.cache(bundle.path(), bundle.entries(), bytes.length);
         }
       }
       for (Tail.Unsynced.Tile tile : unsynced.tiles()) {
         byte[] bytes = Tiles.bytes(tile.hashes());
         batch.stage(tile.path().toString(), bytes);
         if (tile.path().isFull()) {
-          reader.remember(tile.path(), bytes);
+          reader.cache(tile.path(), bytes);
         }
       }
       batch.commit();
@@ -200,7 +200,7 @@ public final class LogStore implements AutoCloseable {
       throw refused(refused.sentence());
     }
     Checkpoint next = parsed.orThrow();
-    synchronized (writing) {
+    synchronized (writeLock) {
       requireOpen();
       check(next);
       if (next.size() != tail.synced() && next.size() != checkpoint.size()) {
@@ -236,19 +236,19 @@ public final class LogStore implements AutoCloseable {
    * @throws IOException if the disk failed; nothing is lost, and the call may be retried
    */
   public void prune() throws IOException {
-    synchronized (pruning) {
+    synchronized (pruneLock) {
       requireOpen();
       long size = checkpoint.size();
       for (int level = 0; level <= TilePath.LEVEL_MAX; level++) {
-        long end = Tiles.hashes(size, level) / TilePath.FULL;
-        for (long i = Tiles.hashes(pruned, level) / TilePath.FULL; i < end; i++) {
+        long end = Tiles.hashCount(size, level) / TilePath.FULL;
+        for (long i = Tiles.hashCount(prunedSize, level) / TilePath.FULL; i < end; i++) {
           remove(TilePath.hashes(level, i, TilePath.FULL).partialFolder());
           if (level == 0) {
             remove(TilePath.entries(i, TilePath.FULL).partialFolder());
           }
         }
       }
-      pruned = size;
+      prunedSize = size;
     }
   }
 
@@ -311,9 +311,9 @@ public final class LogStore implements AutoCloseable {
   /** Returns a copy of the entry at the given index. */
   public byte[] entry(long index) throws IOException {
     Objects.checkIndex(index, size());
-    Optional<byte[]> here = tail.entry(index);
-    return here.isPresent()
-        ? here.get().clone()
+    Optional<byte[]> inMemory = tail.entry(index);
+    return inMemory.isPresent()
+        ? inMemory.get().clone()
         : reader
             .bundle(index / TilePath.FULL, TilePath.FULL)
             .get((int) (index % TilePath.FULL))
@@ -361,8 +361,8 @@ public final class LogStore implements AutoCloseable {
    */
   @Override
   public void close() throws IOException {
-    synchronized (pruning) {
-      synchronized (writing) {
+    synchronized (pruneLock) {
+      synchronized (writeLock) {
         closed = true;
         lock.close();
       }

@@ -73,21 +73,21 @@ public final class LogVerifier {
     };
   }
 
-  private static void readAll(VerifiedLog read, EntryConsumer consumer) throws IOException {
+  private static void readAll(VerifiedLog verifiedLog, EntryConsumer consumer) throws IOException {
     long index = 0;
-    while (index < read.size()) {
-      List<byte[]> entries = read.entries(index, TilePath.FULL);
+    while (index < verifiedLog.size()) {
+      List<byte[]> entries = verifiedLog.entries(index, TilePath.FULL);
       for (byte[] entry : entries) {
         consumer.accept(index++, entry);
       }
     }
   }
 
-  private static Verdict checkpointDamaged(String why) {
+  private static Verdict checkpointDamaged(String reason) {
     return new Verdict.Damaged(
         TileSource.CHECKPOINT,
         0,
         0,
-        TileSource.CHECKPOINT + ": " + why + "; nothing can be checked without it");
+        TileSource.CHECKPOINT + ": " + reason + "; nothing can be checked without it");
   }
 }

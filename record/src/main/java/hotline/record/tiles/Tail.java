@@ -48,7 +48,7 @@ final class Tail {
     entries = new ArrayList<>(log.lastEntries());
     for (int level = 0; level <= TilePath.LEVEL_MAX; level++) {
       Row row = new Row();
-      row.first = Tiles.hashes(synced, level) / TilePath.FULL * TilePath.FULL;
+      row.first = Tiles.hashCount(synced, level) / TilePath.FULL * TilePath.FULL;
       row.hashes.addAll(log.edge(level));
       rows.add(row);
     }
@@ -103,24 +103,24 @@ final class Tail {
     long size = frontier.size();
     for (int level = 0; level <= TilePath.LEVEL_MAX; level++) {
       Row row = rows.get(level);
-      if (Tiles.hashes(size, level) == Tiles.hashes(synced, level)) {
+      if (Tiles.hashCount(size, level) == Tiles.hashCount(synced, level)) {
         break;
       }
-      for (int at = 0; at < row.hashes.size(); at += TilePath.FULL) {
-        int width = Math.min(TilePath.FULL, row.hashes.size() - at);
+      for (int offset = 0; offset < row.hashes.size(); offset += TilePath.FULL) {
+        int width = Math.min(TilePath.FULL, row.hashes.size() - offset);
         tiles.add(
             new Unsynced.Tile(
-                TilePath.hashes(level, (row.first + at) / TilePath.FULL, width),
-                List.copyOf(row.hashes.subList(at, at + width))));
+                TilePath.hashes(level, (row.first + offset) / TilePath.FULL, width),
+                List.copyOf(row.hashes.subList(offset, offset + width))));
       }
     }
     List<Unsynced.Bundle> bundles = new ArrayList<>();
-    for (int at = 0; at < entries.size() && size > synced; at += TilePath.FULL) {
-      int width = Math.min(TilePath.FULL, entries.size() - at);
+    for (int offset = 0; offset < entries.size() && size > synced; offset += TilePath.FULL) {
+      int width = Math.min(TilePath.FULL, entries.size() - offset);
       bundles.add(
           new Unsynced.Bundle(
-              TilePath.entries((firstEntry + at) / TilePath.FULL, width),
-              List.copyOf(entries.subList(at, at + width))));
+              TilePath.entries((firstEntry + offset) / TilePath.FULL, width),
+              List.copyOf(entries.subList(offset, offset + width))));
     }
     return new Unsynced(size, unsyncedBytes, tiles, bundles);
   }
@@ -149,14 +149,14 @@ final class Tail {
   }
 
   /** Marks the given data as durable and releases the full tiles from memory. */
-  synchronized void synced(Unsynced done) {
-    synced = done.size();
-    unsyncedBytes -= done.bytes();
+  synchronized void markSynced(Unsynced written) {
+    synced = written.size();
+    unsyncedBytes -= written.bytes();
     long first = synced / TilePath.FULL * TilePath.FULL;
     entries.subList(0, (int) (first - firstEntry)).clear();
     firstEntry = first;
     for (int level = 0; level <= TilePath.LEVEL_MAX; level++) {
-      rows.get(level).dropBefore(Tiles.hashes(synced, level) / TilePath.FULL * TilePath.FULL);
+      rows.get(level).dropBefore(Tiles.hashCount(synced, level) / TilePath.FULL * TilePath.FULL);
     }
   }
 

@@ -78,9 +78,9 @@ public record TilePath(int level, long index, int width) {
         || width.getAsLong() > FULL) {
       return Optional.empty();
     }
-    TilePath read =
+    TilePath parsed =
         new TilePath((int) levelNumber.getAsLong(), index.getAsLong(), (int) width.getAsLong());
-    return read.toString().equals(path) ? Optional.of(read) : Optional.empty();
+    return parsed.toString().equals(path) ? Optional.of(parsed) : Optional.empty();
   }
 
   /** Joins the three-digit groups of an index and strips the leading zeros. */

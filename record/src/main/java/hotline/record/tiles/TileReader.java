@@ -56,8 +56,8 @@ final class TileReader implements HashSource<IOException> {
       return last.hash();
     }
     int level = height / TilePath.HEIGHT;
-    int inside = height % TilePath.HEIGHT;
-    Hash hash = Tiles.root(hashes(level, index << inside, 1 << inside));
+    int heightInTile = height % TilePath.HEIGHT;
+    Hash hash = Tiles.root(hashes(level, index << heightInTile, 1 << heightInTile));
     computed.set(height, new Computed(index, hash));
     return hash;
   }
@@ -89,13 +89,13 @@ final class TileReader implements HashSource<IOException> {
     if (cached != null) {
       return cached;
     }
-    byte[] read = read(source, path);
-    Hash above = hash(level + 1, index);
-    if (!Tiles.root(Tiles.hashes(read)).equals(above)) {
-      throw new Diagnosis(source).tile(path, Tiles.hashes(read), above);
+    byte[] bytes = read(source, path);
+    Hash parentHash = hash(level + 1, index);
+    if (!Tiles.root(Tiles.hashes(bytes)).equals(parentHash)) {
+      throw new Diagnosis(source).tile(path, Tiles.hashes(bytes), parentHash);
     }
-    tiles.put(path, read, read.length);
-    return read;
+    tiles.put(path, bytes, bytes.length);
+    return bytes;
   }
 
   /** Returns the first {@code width} entries of a bundle, each verified against its leaf hash. */
@@ -120,12 +120,12 @@ final class TileReader implements HashSource<IOException> {
   }
 
   /** Caches a bundle that has just been written. */
-  void remember(TilePath path, List<byte[]> entries, long bytes) {
+  void cache(TilePath path, List<byte[]> entries, long bytes) {
     bundles.put(path, entries, bytes);
   }
 
   /** Caches a full hash tile that has just been written. */
-  void remember(TilePath path, byte[] tile) {
+  void cache(TilePath path, byte[] tile) {
     tiles.put(path, tile, tile.length);
   }
 
@@ -141,7 +141,7 @@ final class TileReader implements HashSource<IOException> {
       entries.add(entry);
     }
     if (found.width() == leaves.size() && !reader.atEnd()) {
-      throw Diagnosis.longer(found);
+      throw Diagnosis.trailingBytes(found);
     }
     return List.copyOf(entries);
   }

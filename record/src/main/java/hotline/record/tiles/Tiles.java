@@ -10,7 +10,7 @@ final class Tiles {
   private Tiles() {}
 
   /** Returns the number of hashes at the given level in a log of the given size. */
-  static long hashes(long size, int level) {
+  static long hashCount(long size, int level) {
     return size >>> (TilePath.HEIGHT * level);
   }
 
@@ -18,7 +18,7 @@ final class Tiles {
   static List<TilePath> edge(long size) {
     List<TilePath> edge = new ArrayList<>();
     for (int level = 0; level <= TilePath.LEVEL_MAX; level++) {
-      long hashes = hashes(size, level);
+      long hashes = hashCount(size, level);
       int width = (int) (hashes % TilePath.FULL);
       if (width > 0) {
         edge.add(TilePath.hashes(level, hashes / TilePath.FULL, width));
@@ -28,15 +28,15 @@ final class Tiles {
   }
 
   /** Returns the hash at the given position in an encoded tile. */
-  static Hash hash(byte[] tile, int at) {
-    return Hash.of(tile, at * Hash.LENGTH, Hash.LENGTH);
+  static Hash hash(byte[] tile, int index) {
+    return Hash.of(tile, index * Hash.LENGTH, Hash.LENGTH);
   }
 
   /** Decodes all hashes of a tile. */
   static List<Hash> hashes(byte[] tile) {
     List<Hash> hashes = new ArrayList<>(tile.length / Hash.LENGTH);
-    for (int at = 0; at < tile.length / Hash.LENGTH; at++) {
-      hashes.add(hash(tile, at));
+    for (int index = 0; index < tile.length / Hash.LENGTH; index++) {
+      hashes.add(hash(tile, index));
     }
     return hashes;
   }
@@ -44,8 +44,8 @@ final class Tiles {
   /** Encodes the hashes as a tile. */
   static byte[] bytes(List<Hash> hashes) {
     byte[] tile = new byte[hashes.size() * Hash.LENGTH];
-    for (int at = 0; at < hashes.size(); at++) {
-      hashes.get(at).copyTo(tile, at * Hash.LENGTH);
+    for (int index = 0; index < hashes.size(); index++) {
+      hashes.get(index).copyTo(tile, index * Hash.LENGTH);
     }
     return tile;
   }
@@ -54,11 +54,11 @@ final class Tiles {
   static Hash root(List<Hash> hashes) {
     List<Hash> row = hashes;
     while (row.size() > 1) {
-      List<Hash> above = new ArrayList<>(row.size() / 2);
+      List<Hash> parents = new ArrayList<>(row.size() / 2);
       for (int i = 0; i < row.size(); i += 2) {
-        above.add(Merkle.node(row.get(i), row.get(i + 1)));
+        parents.add(Merkle.node(row.get(i), row.get(i + 1)));
       }
-      row = above;
+      row = parents;
     }
     return row.getFirst();
   }

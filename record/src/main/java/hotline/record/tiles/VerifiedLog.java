@@ -32,7 +32,7 @@ public final class VerifiedLog {
       throws IOException {
     this.checkpoint = checkpoint;
     this.edge = edge;
-    this.reader = new TileReader(source, this::known);
+    this.reader = new TileReader(source, this::edgeHash);
     this.frontier = Frontier.of(reader, checkpoint.size());
   }
 
@@ -96,8 +96,8 @@ public final class VerifiedLog {
       return List.of();
     }
     List<byte[]> bundle = bundleOf(from);
-    int at = (int) (from % TilePath.FULL);
-    return bundle.subList(at, (int) Math.min(bundle.size(), (long) at + max)).stream()
+    int offset = (int) (from % TilePath.FULL);
+    return bundle.subList(offset, (int) Math.min(bundle.size(), (long) offset + max)).stream()
         .map(byte[]::clone)
         .toList();
   }
@@ -137,7 +137,7 @@ public final class VerifiedLog {
     return reader.bundle(bundle, (int) Math.min(TilePath.FULL, size() - bundle * TilePath.FULL));
   }
 
-  private Optional<Hash> known(int level, long index) {
+  private Optional<Hash> edgeHash(int level, long index) {
     Map.Entry<Long, List<Hash>> row = edge.get(level);
     if (row == null || index < row.getKey() || index - row.getKey() >= row.getValue().size()) {
       return Optional.empty();

@@ -10,7 +10,7 @@ final class WeightedCache<V> {
   private record Weighed<V>(V value, long bytes) {}
 
   private final long bytesMax;
-  private final Map<TilePath, Weighed<V>> held = new LinkedHashMap<>(16, 0.75f, true);
+  private final Map<TilePath, Weighed<V>> entries = new LinkedHashMap<>(16, 0.75f, true);
   private long bytes;
 
   WeightedCache(long bytesMax) {
@@ -18,14 +18,14 @@ final class WeightedCache<V> {
   }
 
   synchronized @Nullable V get(TilePath path) {
-    Weighed<V> found = held.get(path);
+    Weighed<V> found = entries.get(path);
     return found == null ? null : found.value();
   }
 
   synchronized void put(TilePath path, V value, long weight) {
-    Weighed<V> before = held.put(path, new Weighed<>(value, weight));
-    bytes += weight - (before == null ? 0 : before.bytes());
-    Iterator<Weighed<V>> eldest = held.values().iterator();
+    Weighed<V> replaced = entries.put(path, new Weighed<>(value, weight));
+    bytes += weight - (replaced == null ? 0 : replaced.bytes());
+    Iterator<Weighed<V>> eldest = entries.values().iterator();
     while (bytes > bytesMax && eldest.hasNext()) {
       bytes -= eldest.next().bytes();
       eldest.remove();

@@ -43,13 +43,13 @@ public record AddCheckpointRequest(long oldSize, List<Hash> proof, Note note) {
       return refused("the body is longer than " + BYTES_MAX + " bytes");
     }
     List<String> lines = new ArrayList<>();
-    int at = 0;
+    int position = 0;
     while (true) {
-      Optional<String> line = line(body, at);
+      Optional<String> line = line(body, position);
       if (line.isEmpty()) {
         return refused("there is no empty line after the old size and the proof");
       }
-      at += line.get().length() + 1;
+      position += line.get().length() + 1;
       if (line.get().isEmpty()) {
         break;
       }
@@ -73,7 +73,7 @@ public record AddCheckpointRequest(long oldSize, List<Hash> proof, Note note) {
       }
       proof.add(hash.get());
     }
-    return Note.parse(Arrays.copyOfRange(body, at, body.length))
+    return Note.parse(Arrays.copyOfRange(body, position, body.length))
         .then(note -> Parsed.good(new AddCheckpointRequest(oldSize.getAsLong(), proof, note)));
   }
 
@@ -92,15 +92,15 @@ public record AddCheckpointRequest(long oldSize, List<Hash> proof, Note note) {
    * unterminated or too long.
    */
   private static Optional<String> line(byte[] body, int from) {
-    for (int at = from; at < body.length && at - from <= LINE_MAX; at++) {
-      if (body[at] == '\n') {
-        return Optional.of(new String(body, from, at - from, StandardCharsets.ISO_8859_1));
+    for (int position = from; position < body.length && position - from <= LINE_MAX; position++) {
+      if (body[position] == '\n') {
+        return Optional.of(new String(body, from, position - from, StandardCharsets.ISO_8859_1));
       }
     }
     return Optional.empty();
   }
 
-  private static Parsed<AddCheckpointRequest> refused(String sentence) {
-    return Parsed.refused("witness.malformed", sentence);
+  private static Parsed<AddCheckpointRequest> refused(String message) {
+    return Parsed.refused("witness.malformed", message);
   }
 }

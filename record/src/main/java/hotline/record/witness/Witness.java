@@ -67,7 +67,7 @@ public final class Witness {
     return switch (AddCheckpointRequest.parse(body)) {
       case Parsed.Refused<AddCheckpointRequest> refused ->
           WitnessReply.refused(400, refused.sentence());
-      case Parsed.Good<AddCheckpointRequest> good -> recognise(good.value(), unixSeconds);
+      case Parsed.Good<AddCheckpointRequest> good -> authenticate(good.value(), unixSeconds);
     };
   }
 
@@ -79,7 +79,7 @@ public final class Witness {
   /**
    * Checks that the note is a checkpoint signed by a known log, and then checks its consistency.
    */
-  private WitnessReply recognise(AddCheckpointRequest request, long unixSeconds)
+  private WitnessReply authenticate(AddCheckpointRequest request, long unixSeconds)
       throws IOException {
     Note note = request.note();
     Parsed<Checkpoint> checkpoint = Checkpoint.parse(note.text());
@@ -100,14 +100,14 @@ public final class Witness {
           switch (checkpoint) {
             case Parsed.Refused<Checkpoint> emptyRoot ->
                 WitnessReply.refused(422, emptyRoot.sentence());
-            case Parsed.Good<Checkpoint> read ->
-                compare(request, read.value(), signed(note, good.value()), unixSeconds);
+            case Parsed.Good<Checkpoint> parsed ->
+                checkConsistency(request, parsed.value(), withLogSignaturesOnly(note, good.value()), unixSeconds);
           };
     };
   }
 
   /** Returns the note with only the log's own signature lines. */
-  private static Note signed(Note note, List<VerifierKey> signers) {
+  private static Note withLogSignaturesOnly(Note note, List<VerifierKey> signers) {
     return new Note(
         note.text(),
         note.signatures().stream()
@@ -116,43 +116,43 @@ public final class Witness {
   }
 
   /** Checks that the new tree extends the stored one. */
-  private WitnessReply compare(
+  private WitnessReply checkConsistency(
       AddCheckpointRequest request, Checkpoint next, Note signed, long unixSeconds)
       throws IOException {
     if (request.oldSize() > next.size()) {
       return WitnessReply.refused(400, "the old size is larger than the checkpoint's");
     }
-    Optional<WitnessState> held = store.load(next.origin());
-    long heldSize = held.map(state -> state.checkpoint().size()).orElse(0L);
-    if (request.oldSize() != heldSize) {
-      return WitnessReply.conflict(heldSize);
+    Optional<WitnessState> stored = store.load(next.origin());
+    long storedSize = stored.map(state -> state.checkpoint().size()).orElse(0L);
+    if (request.oldSize() != storedSize) {
+      return WitnessReply.conflict(storedSize);
     }
-    Hash heldRoot = held.map(state -> state.checkpoint().root()).orElse(Merkle.EMPTY_ROOT);
+    Hash storedRoot = stored.map(state -> state.checkpoint().root()).orElse(Merkle.EMPTY_ROOT);
     if (!MerkleProofs.verifyConsistency(
-        heldSize, heldRoot, next.size(), next.root(), request.proof())) {
+        storedSize, storedRoot, next.size(), next.root(), request.proof())) {
       return WitnessReply.refused(422, "the checkpoint is not shown to continue the one held");
     }
-    return cosign(next, signed, heldSize, Math.max(unixSeconds, cosignedAt(held)));
+    return cosign(next, signed, storedSize, Math.max(unixSeconds, cosignedAt(stored)));
   }
 
   /**
    * Returns the time of the stored cosignature, or 0 if there is none. A cosignature asserts the
    * largest tree seen at its time, so times must not decrease when the clock is set back.
    */
-  private long cosignedAt(Optional<WitnessState> held) {
-    return held.flatMap(state -> state.note().lineOf(signer.verifierKey()))
+  private long cosignedAt(Optional<WitnessState> stored) {
+    return stored.flatMap(state -> state.note().lineOf(signer.verifierKey()))
         .flatMap(Cosignature::parse)
         .map(Cosignature::unixSeconds)
         .orElse(0L);
   }
 
-  private WitnessReply cosign(Checkpoint next, Note signed, long heldSize, long unixSeconds)
+  private WitnessReply cosign(Checkpoint next, Note signed, long storedSize, long unixSeconds)
       throws IOException {
     NoteSignature line = signer.cosign(signed.text(), unixSeconds);
     WitnessState state = new WitnessState(next, signed.with(line));
-    if (!store.replace(next.origin(), heldSize, state)) {
-      long now = store.load(next.origin()).map(other -> other.checkpoint().size()).orElse(0L);
-      return WitnessReply.conflict(now);
+    if (!store.replace(next.origin(), storedSize, state)) {
+      long currentSize = store.load(next.origin()).map(other -> other.checkpoint().size()).orElse(0L);
+      return WitnessReply.conflict(currentSize);
     }
     return WitnessReply.cosigned(line);
   }

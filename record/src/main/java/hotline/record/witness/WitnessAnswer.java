@@ -77,7 +77,7 @@ public sealed interface WitnessAnswer {
           ? new Behind(size.getAsLong())
           : new Malformed("the size in a 409 is not a plain decimal number and a newline");
     }
-    return new Refused(status, readable(body));
+    return new Refused(status, printableExcerpt(body));
   }
 
   /** Returns the media type in lower case and without parameters (RFC 9110 §8.3.1). */
@@ -89,10 +89,10 @@ public sealed interface WitnessAnswer {
     // As C2SP suggests, append the signature lines to the text that was sent, and parse the result
     // as a note.
     byte[] head = (note.text() + "\n").getBytes(StandardCharsets.UTF_8);
-    byte[] whole = Arrays.copyOf(head, head.length + body.length);
-    System.arraycopy(body, 0, whole, head.length, body.length);
+    byte[] noteBytes = Arrays.copyOf(head, head.length + body.length);
+    System.arraycopy(body, 0, noteBytes, head.length, body.length);
     Parsed<Note> read =
-        Note.parse(whole)
+        Note.parse(noteBytes)
             .then(reply ->
                 reply.text().equals(note.text())
                     ? Parsed.good(reply)
@@ -109,7 +109,7 @@ public sealed interface WitnessAnswer {
     };
   }
 
-  private static String readable(byte[] body) {
+  private static String printableExcerpt(byte[] body) {
     String text = new String(body, 0, Math.min(body.length, 200), StandardCharsets.US_ASCII);
     return text.replaceAll("[^ -~]+", " ").strip();
   }

@@ -37,9 +37,9 @@ public final class WitnessFiles implements WitnessStore, AutoCloseable {
     AtomicFiles files = new AtomicFiles(disk);
     try {
       files.clean();
-    } catch (IOException failed) {
+    } catch (IOException e) {
       lock.close();
-      throw failed;
+      throw e;
     }
     return new WitnessFiles(disk, files, lock);
   }
@@ -55,12 +55,12 @@ public final class WitnessFiles implements WitnessStore, AutoCloseable {
     if (bytes.isEmpty()) {
       return Optional.empty();
     }
-    Parsed<WitnessState> read =
+    Parsed<WitnessState> parsed =
         Note.parse(bytes.get())
             .then(note ->
                 Checkpoint.parse(note.text())
                     .then(checkpoint -> Parsed.good(new WitnessState(checkpoint, note))));
-    return switch (read) {
+    return switch (parsed) {
       case Parsed.Good<WitnessState> good when good.value().checkpoint().origin().equals(origin) ->
           Optional.of(good.value());
       case Parsed.Good<WitnessState> _ -> throw damaged(origin, "it is of another origin");
@@ -72,12 +72,12 @@ public final class WitnessFiles implements WitnessStore, AutoCloseable {
    * Returns the error for a damaged state file. The witness must stop, because without its state it
    * could cosign a conflicting tree.
    */
-  private static IOException damaged(String origin, String why) {
+  private static IOException damaged(String origin, String reason) {
     return new IOException(
         "the witness state "
             + path(origin)
             + " is damaged ("
-            + why
+            + reason
             + "); take it from a backup of the same witness, or retire this cosigner key");
   }
 
@@ -87,8 +87,8 @@ public final class WitnessFiles implements WitnessStore, AutoCloseable {
     if (closed) {
       throw new IOException("the witness has stopped; ask again when it runs");
     }
-    long held = load(origin).map(state -> state.checkpoint().size()).orElse(0L);
-    if (held != expectedSize) {
+    long storedSize = load(origin).map(state -> state.checkpoint().size()).orElse(0L);
+    if (storedSize != expectedSize) {
       return false;
     }
     files.replace(path(origin), next.note().bytes());

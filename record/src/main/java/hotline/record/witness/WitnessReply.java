@@ -25,11 +25,11 @@ public record WitnessReply(int status, String contentType, String body) {
     return new WitnessReply(200, TEXT_TYPE, line.line());
   }
 
-  static WitnessReply conflict(long heldSize) {
-    return new WitnessReply(409, SIZE_TYPE, heldSize + "\n");
+  static WitnessReply conflict(long storedSize) {
+    return new WitnessReply(409, SIZE_TYPE, storedSize + "\n");
   }
 
-  static WitnessReply refused(int status, String sentence) {
-    return new WitnessReply(status, TEXT_TYPE, sentence + "\n");
+  static WitnessReply refused(int status, String message) {
+    return new WitnessReply(status, TEXT_TYPE, message + "\n");
   }
 }

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class CborPropertyTest {
-  private static final int ENOUGH = 1 << 20;
+  private static final int BYTES_MAX = 1 << 20;
 
   static LongStream seeds() {
     return Chance.seeds();
@@ -22,12 +22,12 @@ class CborPropertyTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  void whatIsWrittenIsReadBackAndWritesTheSame(long seed) {
+  void valueRoundTripsThroughEncoding(long seed) {
     CborValue value = Values.draw(Chance.of(seed), CborValue.DEPTH_MAX);
     byte[] bytes = value.encode();
-    assertThat(CborReader.read(bytes, ENOUGH)).isEqualTo(new Decoded.Value<>(value));
-    assertThat(CborReader.read(bytes, ENOUGH).orElseThrow().encode()).isEqualTo(bytes);
-    assertThat(CborReader.read(bytes, ENOUGH).orElseThrow()).hasSameHashCodeAs(value);
+    assertThat(CborReader.read(bytes, BYTES_MAX)).isEqualTo(new Decoded.Value<>(value));
+    assertThat(CborReader.read(bytes, BYTES_MAX).orElseThrow().encode()).isEqualTo(bytes);
+    assertThat(CborReader.read(bytes, BYTES_MAX).orElseThrow()).hasSameHashCodeAs(value);
   }
 
   /**
@@ -36,7 +36,7 @@ class CborPropertyTest {
    */
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  void theOracleReadsWhatIsWritten(long seed) throws IOException {
+  void independentDecoderReadsOurEncoding(long seed) throws IOException {
     CborValue value = Values.draw(Chance.of(seed), CborValue.DEPTH_MAX);
     assertSame(value, new CBORDecoder(value.encode()).next().parse());
   }
@@ -47,29 +47,29 @@ class CborPropertyTest {
    */
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  void whateverIsAcceptedIsInItsOneForm(long seed) {
+  void readerAcceptsMutatedInputOnlyIfCanonical(long seed) {
     Chance chance = Chance.of(seed);
-    byte[] good = Values.draw(chance, 3).encode();
+    byte[] valid = Values.draw(chance, 3).encode();
     for (int i = 0; i < 300; i++) {
-      byte[] near = near(chance, good);
-      if (CborReader.read(near, ENOUGH) instanceof Decoded.Value<CborValue>(CborValue value)) {
-        assertThat(value.encode()).isEqualTo(near);
+      byte[] mutated = mutate(chance, valid);
+      if (CborReader.read(mutated, BYTES_MAX) instanceof Decoded.Value<CborValue>(CborValue value)) {
+        assertThat(value.encode()).isEqualTo(mutated);
       }
     }
   }
 
-  private static byte[] near(Chance chance, byte[] good) {
-    int at = (int) chance.between(0, good.length - 1);
-    int length = good.length + (int) chance.between(-1, 1);
-    byte[] near = new byte[length];
+  private static byte[] mutate(Chance chance, byte[] valid) {
+    int index = (int) chance.between(0, valid.length - 1);
+    int length = valid.length + (int) chance.between(-1, 1);
+    byte[] mutated = new byte[length];
     for (int i = 0; i < length; i++) {
-      int from = i < at || length == good.length ? i : i + good.length - length;
-      near[i] = from >= 0 && from < good.length ? good[from] : 0;
+      int from = i < index || length == valid.length ? i : i + valid.length - length;
+      mutated[i] = from >= 0 && from < valid.length ? valid[from] : 0;
     }
-    if (at < length) {
-      near[at] = chance.bytes(1)[0];
+    if (index < length) {
+      mutated[index] = chance.bytes(1)[0];
     }
-    return near;
+    return mutated;
   }
 
   private static void assertSame(CborValue value, @Nullable Object read) {

@@ -30,7 +30,7 @@ class CborReaderTest {
     "9223372036854775807, 1b7fffffffffffffff",
     "-9223372036854775808, 3b7fffffffffffffff"
   })
-  void wholeNumbersAsInTheStandard(long value, String hex) {
+  void integersEncodeAsInRfc8949(long value, String hex) {
     assertThat(HEX.formatHex(CborValue.of(value).encode())).isEqualTo(hex);
     assertThat(read(hex)).isEqualTo(new Decoded.Value<>(CborValue.of(value)));
   }
@@ -88,25 +88,25 @@ class CborReaderTest {
         "more than 8 arrays|818181818181818180",
         "more than 8 arrays|a100a100a100a100a100a100a100a10080"
       })
-  void whatIsNotTheOneFormIsRefusedWithASentence(String sentence, String hex) {
+  void readerRejectsNonCanonicalInputWithMessage(String sentence, String hex) {
     assertThat(read(hex == null ? "" : hex).fault().orElse("accepted"))
         .startsWith("byte ")
         .contains(sentence);
   }
 
   @Test
-  void eightArraysInsideOneAnotherAreRead() {
+  void readerAcceptsEightNestedArrays() {
     assertThat(read("8181818181818180").toOptional().map(CborValue::depth)).contains(8);
   }
 
   @Test
-  void whatIsTooLargeIsRefusedUnread() {
+  void readerRejectsOversizedInput() {
     assertThat(CborReader.read(new byte[17], 16).fault())
         .contains("17 bytes are more than the 16 allowed");
   }
 
   @Test
-  void valuesThatCouldNotBeReadBackCannotBeMade() {
+  void constructorsRejectValuesThatCannotBeDecoded() {
     CborArray eight =
         IntStream.rangeClosed(2, 8)
             .boxed()
@@ -120,7 +120,7 @@ class CborReaderTest {
   }
 
   @Test
-  void mapsStandInTheOrderOfTheirBytes() {
+  void mapKeysAreSortedByTheirEncoding() {
     CborMap map = CborMap.builder().put(-1, 1).put(100, 1).put(-2, 1).put(10, 1).build();
     assertThat(HEX.formatHex(map.encode())).isEqualTo("a40a0118640120012101");
     assertThat(map.keys()).containsExactly(10, 100, -1, -2);
@@ -131,20 +131,20 @@ class CborReaderTest {
   }
 
   @Test
-  void everyStringOfUpToThreeBytes() {
+  void readerAcceptsExactlyTheGrammarUpToThreeBytes() {
     assertThat(CborReader.read(new byte[0], 3).fault()).isPresent();
     for (int length = 1; length <= 3; length++) {
-      BitSet lawful = Grammar.strings(length);
+      BitSet valid = Grammar.strings(length);
       byte[] bytes = new byte[length];
       for (int number = 0; number < 1 << (8 * length); number++) {
         for (int i = 0; i < length; i++) {
           bytes[i] = (byte) (number >>> (8 * (length - 1 - i)));
         }
         Decoded<CborValue> read = CborReader.read(bytes, 3);
-        if (read.toOptional().isPresent() != lawful.get(number)) {
+        if (read.toOptional().isPresent() != valid.get(number)) {
           throw new AssertionError(HEX.formatHex(bytes) + ": " + read);
         }
-        if (lawful.get(number)) {
+        if (valid.get(number)) {
           assertThat(read.orElseThrow().encode()).isEqualTo(bytes);
         }
       }

@@ -23,15 +23,15 @@ class FieldTest {
   private static Decoded<Body> body(CborMap map) {
     return Fields.decode(
         map,
-        at ->
+        fields ->
             new Body(
-                at.list(
+                fields.list(
                     1,
                     0,
                     2,
                     item -> item.tuple(2, head -> new Head(head.name(0), head.integer(1, 0, 9)))),
-                at.nullable(2, words -> words.text(5)),
-                at.bool(3)));
+                fields.nullable(2, words -> words.text(5)),
+                fields.bool(3)));
   }
 
   private static CborMap map(CborValue words, CborValue... heads) {
@@ -47,7 +47,7 @@ class FieldTest {
   }
 
   @Test
-  void aWholeBodyIsRead() {
+  void decodesValidBody() {
     assertThat(body(map(CborNull.NULL, head("north", 3))).orElseThrow())
         .isEqualTo(new Body(List.of(new Head("north", 3)), Optional.empty(), true));
     assertThat(body(map(CborValue.of("a\nb"))).orElseThrow())
@@ -55,7 +55,7 @@ class FieldTest {
   }
 
   @Test
-  void theFirstFaultNamesItsKey() {
+  void errorNamesKeyOfFirstInvalidField() {
     assertThat(body(map(CborNull.NULL, head("north", 10))).fault())
         .contains("key 1[0].1: expected a whole number from 0 to 9");
     assertThat(body(map(CborNull.NULL, head("north", 1), head("nobody", 1))).fault())
@@ -71,21 +71,21 @@ class FieldTest {
   @Test
   void missingAndUnknownKeysAreRefused() {
     assertThat(body(CborMap.empty()).fault()).contains("key 1 is missing");
-    CborMap more =
+    CborMap withUnknownKey =
         CborMap.builder()
             .put(1, CborArray.of())
             .put(2, CborNull.NULL)
             .put(3, CborBool.FALSE)
             .put(-4, 0)
             .build();
-    assertThat(body(more).fault()).contains("key -4 is unknown");
-    Function<Field, Long> half = pair -> pair.tuple(2, at -> at.integer(0, 0, 9));
-    assertThat(Field.decode(CborArray.builder().add(1).add(2).build(), half).fault())
+    assertThat(body(withUnknownKey).fault()).contains("key -4 is unknown");
+    Function<Field, Long> readFirstOnly = pair -> pair.tuple(2, fields -> fields.integer(0, 0, 9));
+    assertThat(Field.decode(CborArray.builder().add(1).add(2).build(), readFirstOnly).fault())
         .contains("key 1 is unknown");
   }
 
   @Test
-  void everyAccessorRefusesEveryOtherKind() {
+  void accessorsRejectValuesOfOtherTypes() {
     List<CborValue> kinds =
         List.of(
             CborValue.of(1),
@@ -112,7 +112,7 @@ class FieldTest {
   }
 
   @Test
-  void boundsAreIncluded() {
+  void rangeBoundsAreInclusive() {
     assertThat(number(4).fault()).isPresent();
     assertThat(number(5).toOptional()).contains(5);
     assertThat(number(6).toOptional()).contains(6);
@@ -132,7 +132,7 @@ class FieldTest {
 
   /** The length limit counts code points, so a surrogate pair is one character. */
   @Test
-  void charactersAreCodePoints() {
+  void textLengthIsCountedInCodePoints() {
     String five = "✈".repeat(2) + "🛩".repeat(3);
     assertThat(Field.decode(CborValue.of(five), field -> field.text(5)).orElseThrow())
         .isEqualTo(five);
@@ -151,21 +151,21 @@ class FieldTest {
    */
   @ParameterizedTest
   @ValueSource(strings = {"\u202e", "\u2066", "\u200d", "e\u0301", "\ufffe"})
-  void whatOnlyLooksOddIsKept(String text) {
+  void textPreservesUnusualCharacters(String text) {
     assertThat(Field.decode(CborValue.of(text), field -> field.text(9)).orElseThrow())
         .isEqualTo(text);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"a", "north", "n-1", "a--", "abcdefghijklmnopqrstuvwxyz01234"})
-  void names(String name) {
+  void acceptsValidNames(String name) {
     assertThat(Names.isName(name)).isTrue();
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {"", "A", "1a", "-a", "a_b", "a b", "ä", "а", "abcdefghijklmnopqrstuvwxyz012345"})
-  void noNames(String text) {
+  void rejectsInvalidNames(String text) {
     assertThat(Names.isName(text)).isFalse();
     assertThat(Field.decode(CborValue.of(text), Field::name).fault()).isPresent();
   }

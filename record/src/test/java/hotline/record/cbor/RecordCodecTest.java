@@ -36,7 +36,7 @@ class RecordCodecTest {
             key(
                 2,
                 "words",
-                text(5).where(said -> !said.isBlank(), "words").nullable(),
+                text(5).where(value -> !value.isBlank(), "words").nullable(),
                 Path::words),
             key(3, "points", Point.CODEC.inArray().list(1, 2), Path::points),
             addedKey(4, "closed", BOOL, Path::closed),
@@ -50,7 +50,7 @@ class RecordCodecTest {
       new Path("way", Optional.empty(), List.of(new Point(1, 2)), Optional.empty());
 
   @Test
-  void whatIsWrittenReadsBack() {
+  void recordRoundTripsThroughCodec() {
     assertThat(Path.CODEC.encode(FULL))
         .hasToString(
             "{1: "
@@ -67,7 +67,7 @@ class RecordCodecTest {
   }
 
   @Test
-  void aFaultNamesItsPath() {
+  void errorNamesPathOfInvalidField() {
     assertThat(fault(1, CborValue.of("Way"))).startsWith("key 1: expected a name");
     assertThat(fault(2, CborValue.of(" "))).isEqualTo("key 2: expected words");
     assertThat(fault(3, CborArray.of())).isEqualTo("key 3: expected an array of 1 to 2");
@@ -81,7 +81,7 @@ class RecordCodecTest {
   }
 
   @Test
-  void theDocumentsCanBeHeldAgainstIt() {
+  void formDescribesFieldsForComparisonWithDocs() {
     assertThat(Path.CODEC.form()).isEqualTo("1 name; 2 words? ≤5; 3 points 1..2×[x, y]; 4 closed°");
   }
 

@@ -24,7 +24,7 @@ class TextsTest {
   }
 
   @Test
-  void aTextIsRefusedIfItHasNoUtf8() {
+  void textIsRejectedIfNotEncodableAsUtf8() {
     for (String text : upToThree('a', 0xd7ff, 0xd800, 0xdbff, 0xdc00, 0xdfff, 0xe000)) {
       assertThat(catchThrowable(() -> new CborText(text)) == null)
           .as("%s", text.chars().boxed().toList())
@@ -33,7 +33,7 @@ class TextsTest {
   }
 
   @Test
-  void aNameIsWhatTheFormatSays() {
+  void nameValidationMatchesSpecifiedPattern() {
     for (String text : upToThree("`az{/09:-A,.é".chars().toArray())) {
       assertThat(Names.isName(text)).as(text).isEqualTo(text.matches("[a-z][a-z0-9-]{0,30}"));
     }

@@ -25,7 +25,7 @@ public final class CrashDisk implements Disk {
 
   /** The current and the durable content of a file, independent of its name. */
   private static final class Inode {
-    private byte[] now = {};
+    private byte[] current = {};
     private byte[] durable = {};
     private final boolean folder;
 
@@ -44,7 +44,7 @@ public final class CrashDisk implements Disk {
     CHANCE
   }
 
-  private final Map<String, Inode> now = new TreeMap<>();
+  private final Map<String, Inode> current = new TreeMap<>();
   private final Map<String, Inode> durable = new TreeMap<>();
   private final TreeSet<String> locked = new TreeSet<>();
   private long stepsLeft = Long.MAX_VALUE;
@@ -56,7 +56,7 @@ public final class CrashDisk implements Disk {
   /** Creates an empty disk. */
   public CrashDisk() {
     Inode root = new Inode(true);
-    now.put("", root);
+    current.put("", root);
     durable.put("", root);
   }
 
@@ -113,54 +113,54 @@ public final class CrashDisk implements Disk {
     return crash(Fate.KEPT, 0, length);
   }
 
-  private CrashDisk crash(Fate fate, long seed, int cut) {
+  private CrashDisk crash(Fate fate, long seed, int truncatedLength) {
     Chance chance = Chance.of(seed);
-    Map<Inode, byte[]> left = new HashMap<>();
+    Map<Inode, byte[]> survivingBytes = new HashMap<>();
     CrashDisk after = new CrashDisk();
-    TreeSet<String> names = new TreeSet<>(now.keySet());
+    TreeSet<String> names = new TreeSet<>(current.keySet());
     names.addAll(durable.keySet());
     for (String name : names) {
       Inode old = durable.get(name);
-      Inode young = now.get(name);
-      Inode kept =
+      Inode latest = current.get(name);
+      Inode survivor =
           switch (fate) {
             case LOST -> old;
-            case KEPT -> young;
-            case CHANCE -> chance.between(0, 1) == 0 ? old : young;
+            case KEPT -> latest;
+            case CHANCE -> chance.between(0, 1) == 0 ? old : latest;
           };
-      if (kept == null || name.isEmpty() || !after.now.containsKey(parent(name))) {
+      if (survivor == null || name.isEmpty() || !after.current.containsKey(parent(name))) {
         continue;
       }
-      Inode copy = new Inode(kept.folder);
-      copy.now = left.computeIfAbsent(kept, inode -> bytes(inode, fate, chance, cut));
-      copy.durable = copy.now;
-      after.now.put(name, copy);
+      Inode copy = new Inode(survivor.folder);
+      copy.current = survivingBytes.computeIfAbsent(survivor, inode -> bytes(inode, fate, chance, truncatedLength));
+      copy.durable = copy.current;
+      after.current.put(name, copy);
       after.durable.put(name, copy);
     }
     return after;
   }
 
-  private static byte[] bytes(Inode inode, Fate fate, Chance chance, int cut) {
-    if (Arrays.equals(inode.now, inode.durable) || fate == Fate.LOST) {
+  private static byte[] bytes(Inode inode, Fate fate, Chance chance, int truncatedLength) {
+    if (Arrays.equals(inode.current, inode.durable) || fate == Fate.LOST) {
       return inode.durable;
     }
     if (fate == Fate.KEPT) {
-      return cut < 0 ? inode.now : Arrays.copyOf(inode.now, Math.min(cut, inode.now.length));
+      return truncatedLength < 0 ? inode.current : Arrays.copyOf(inode.current, Math.min(truncatedLength, inode.current.length));
     }
     return switch ((int) chance.between(0, 3)) {
       case 0 -> inode.durable;
-      case 1 -> inode.now;
-      case 2 -> Arrays.copyOf(inode.now, (int) chance.between(0, inode.now.length));
+      case 1 -> inode.current;
+      case 2 -> Arrays.copyOf(inode.current, (int) chance.between(0, inode.current.length));
       // The file's length was persisted, but its content was not.
-      default -> new byte[inode.now.length];
+      default -> new byte[inode.current.length];
     };
   }
 
   /** Returns the size in bytes of the largest unforced file, or zero if there is none. */
   public int unforcedBytes() {
-    return now.values().stream()
-        .filter(inode -> !Arrays.equals(inode.now, inode.durable))
-        .mapToInt(inode -> inode.now.length)
+    return current.values().stream()
+        .filter(inode -> !Arrays.equals(inode.current, inode.durable))
+        .mapToInt(inode -> inode.current.length)
         .max()
         .orElse(0);
   }
@@ -171,7 +171,7 @@ public final class CrashDisk implements Disk {
   }
 
   private Inode file(String path) throws IOException {
-    Inode inode = now.get(path);
+    Inode inode = current.get(path);
     if (inode == null) {
       throw new IOException(path + " does not exist");
     }
@@ -180,18 +180,18 @@ public final class CrashDisk implements Disk {
 
   @Override
   public synchronized Optional<byte[]> read(String path, int bytesMax) {
-    Inode inode = now.get(path);
+    Inode inode = current.get(path);
     return inode == null || inode.folder
         ? Optional.empty()
-        : Optional.of(Arrays.copyOf(inode.now, Math.min(inode.now.length, bytesMax + 1)));
+        : Optional.of(Arrays.copyOf(inode.current, Math.min(inode.current.length, bytesMax + 1)));
   }
 
   @Override
   public synchronized void write(String path, byte[] bytes) throws IOException {
     step();
     file(parent(path));
-    Inode inode = now.computeIfAbsent(path, _ -> new Inode(false));
-    inode.now = bytes.clone();
+    Inode inode = current.computeIfAbsent(path, _ -> new Inode(false));
+    inode.current = bytes.clone();
   }
 
   @Override
@@ -200,7 +200,7 @@ public final class CrashDisk implements Disk {
       step();
       Inode inode = file(path);
       if (!skipFileForce) {
-        inode.durable = inode.now;
+        inode.durable = inode.current;
       }
     }
   }
@@ -219,11 +219,11 @@ public final class CrashDisk implements Disk {
       return;
     }
     for (String name : new ArrayList<>(durable.keySet())) {
-      if (!name.isEmpty() && parent(name).equals(path) && !now.containsKey(name)) {
+      if (!name.isEmpty() && parent(name).equals(path) && !current.containsKey(name)) {
         durable.remove(name);
       }
     }
-    for (Map.Entry<String, Inode> entry : now.entrySet()) {
+    for (Map.Entry<String, Inode> entry : current.entrySet()) {
       if (!entry.getKey().isEmpty() && parent(entry.getKey()).equals(path)) {
         durable.put(entry.getKey(), entry.getValue());
       }
@@ -235,15 +235,15 @@ public final class CrashDisk implements Disk {
     step();
     file(parent(to));
     Inode inode = file(from);
-    now.remove(from);
-    now.put(to, inode);
+    current.remove(from);
+    current.put(to, inode);
   }
 
   @Override
   public synchronized void createDirectory(String path) throws IOException {
     step();
     file(parent(path));
-    now.computeIfAbsent(path, _ -> new Inode(true));
+    current.computeIfAbsent(path, _ -> new Inode(true));
   }
 
   @Override
@@ -252,12 +252,12 @@ public final class CrashDisk implements Disk {
     if (!list(path).isEmpty()) {
       throw new IOException(path + " is not empty");
     }
-    now.remove(path);
+    current.remove(path);
   }
 
   @Override
   public synchronized List<String> list(String path) {
-    return now.keySet().stream()
+    return current.keySet().stream()
         .filter(name -> !name.isEmpty() && parent(name).equals(path))
         .map(name -> name.substring(path.isEmpty() ? 0 : path.length() + 1))
         .toList();

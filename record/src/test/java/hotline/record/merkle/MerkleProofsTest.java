@@ -16,16 +16,16 @@ import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 
 class MerkleProofsTest {
-  private static final int ALL_UP_TO = Suite.isLong() ? 300 : 130;
-  private static final List<byte[]> ENTRIES = TlogVectors.entries(ALL_UP_TO);
-  private static final MemoryTree TREE = TlogVectors.tree(ALL_UP_TO);
+  private static final int EXHAUSTIVE_SIZE_MAX = Suite.isLong() ? 300 : 130;
+  private static final List<byte[]> ENTRIES = TlogVectors.entries(EXHAUSTIVE_SIZE_MAX);
+  private static final MemoryTree TREE = TlogVectors.tree(EXHAUSTIVE_SIZE_MAX);
 
   static LongStream seeds() {
     return Chance.seeds();
   }
 
   @Test
-  void hashesAreThoseOfTheVectors() {
+  void hashesMatchTestVectors() {
     JsonNode hashing = TlogVectors.ALL.get("hashing");
     assertThat(Merkle.EMPTY_ROOT.hex()).isEqualTo(hashing.get("empty_tree_root_hex").asString());
     assertThat(Merkle.leaf(new byte[0]).hex())
@@ -41,60 +41,60 @@ class MerkleProofsTest {
   }
 
   @Test
-  void rootsAndProofsAreThoseOfTheVectors() {
+  void rootsAndProofsMatchTestVectors() {
     MemoryTree tree = TlogVectors.tree(70_000);
     for (JsonNode root : TlogVectors.list("roots")) {
       assertThat(MerkleProofs.root(tree, root.get("size").asLong()).hex())
           .isEqualTo(root.get("root_hex").asString());
     }
-    for (JsonNode known : TlogVectors.list("inclusion_proofs")) {
-      long index = known.get("index").asLong();
-      long size = known.get("size").asLong();
-      List<Hash> proof = TlogVectors.hashes(known.get("proof_b64"));
+    for (JsonNode vector : TlogVectors.list("inclusion_proofs")) {
+      long index = vector.get("index").asLong();
+      long size = vector.get("size").asLong();
+      List<Hash> proof = TlogVectors.hashes(vector.get("proof_b64"));
       assertThat(MerkleProofs.inclusion(tree, index, size)).isEqualTo(proof);
       assertThat(
               MerkleProofs.verifyInclusion(
-                  TlogVectors.hash(known.get("leaf_hash_b64")),
+                  TlogVectors.hash(vector.get("leaf_hash_b64")),
                   index,
                   size,
                   proof,
-                  TlogVectors.hash(known.get("root_b64"))))
+                  TlogVectors.hash(vector.get("root_b64"))))
           .isTrue();
     }
-    for (JsonNode known : TlogVectors.list("consistency_proofs")) {
-      long oldSize = known.get("old_size").asLong();
-      long newSize = known.get("new_size").asLong();
-      List<Hash> proof = TlogVectors.hashes(known.get("proof_b64"));
+    for (JsonNode vector : TlogVectors.list("consistency_proofs")) {
+      long oldSize = vector.get("old_size").asLong();
+      long newSize = vector.get("new_size").asLong();
+      List<Hash> proof = TlogVectors.hashes(vector.get("proof_b64"));
       assertThat(MerkleProofs.consistency(tree, oldSize, newSize)).isEqualTo(proof);
       assertThat(
               MerkleProofs.verifyConsistency(
                   oldSize,
-                  TlogVectors.hash(known.get("old_root_b64")),
+                  TlogVectors.hash(vector.get("old_root_b64")),
                   newSize,
-                  TlogVectors.hash(known.get("new_root_b64")),
+                  TlogVectors.hash(vector.get("new_root_b64")),
                   proof))
           .isTrue();
     }
   }
 
   @Test
-  void everyRootOfASmallTreeIsTheOracles() {
+  void rootsOfSmallTreesMatchOracle() {
     Frontier frontier = Frontier.EMPTY;
-    for (int size = 0; size <= ALL_UP_TO; size++) {
+    for (int size = 0; size <= EXHAUSTIVE_SIZE_MAX; size++) {
       Hash root = Hash.of(NaiveTree.root(ENTRIES.subList(0, size)));
       assertThat(MerkleProofs.root(TREE, size)).isEqualTo(root);
       assertThat(frontier.root()).isEqualTo(root);
       assertThat(frontier).isEqualTo(Frontier.of(TREE, size));
       assertThat(Frontier.parse(frontier.bytes())).contains(frontier);
-      if (size < ALL_UP_TO) {
+      if (size < EXHAUSTIVE_SIZE_MAX) {
         frontier = frontier.append(Merkle.leaf(ENTRIES.get(size)));
       }
     }
   }
 
   @Test
-  void everyInclusionProofOfASmallTreeIsTheOraclesAndHoldsOnlyAsItIs() {
-    for (int size = 1; size <= ALL_UP_TO; size++) {
+  void inclusionProofsMatchOracleAndFailWhenAltered() {
+    for (int size = 1; size <= EXHAUSTIVE_SIZE_MAX; size++) {
       Hash root = MerkleProofs.root(TREE, size);
       for (int index = 0; index < size; index++) {
         List<Hash> proof = MerkleProofs.inclusion(TREE, index, size);
@@ -115,8 +115,8 @@ class MerkleProofsTest {
   }
 
   @Test
-  void everyConsistencyProofOfASmallTreeIsTheOraclesAndHoldsOnlyAsItIs() {
-    for (int newSize = 0; newSize <= ALL_UP_TO; newSize++) {
+  void consistencyProofsMatchOracleAndFailWhenAltered() {
+    for (int newSize = 0; newSize <= EXHAUSTIVE_SIZE_MAX; newSize++) {
       Hash newRoot = MerkleProofs.root(TREE, newSize);
       for (int oldSize = 0; oldSize <= newSize; oldSize++) {
         Hash oldRoot = MerkleProofs.root(TREE, oldSize);
@@ -124,11 +124,11 @@ class MerkleProofsTest {
         if (oldSize > 0 && (newSize <= 40 || oldSize % 17 == 0)) {
           assertThat(proof).isEqualTo(NaiveTree.proof(oldSize, ENTRIES.subList(0, newSize)));
         }
-        assertThat(joins(oldSize, oldRoot, newSize, newRoot, proof)).isTrue();
-        assertThat(joins(oldSize, oldRoot, newSize, newRoot, longer(proof))).isFalse();
-        assertThat(joins(oldSize, newRoot, newSize, oldRoot, proof)).isEqualTo(oldSize == newSize);
+        assertThat(isConsistent(oldSize, oldRoot, newSize, newRoot, proof)).isTrue();
+        assertThat(isConsistent(oldSize, oldRoot, newSize, newRoot, longer(proof))).isFalse();
+        assertThat(isConsistent(oldSize, newRoot, newSize, oldRoot, proof)).isEqualTo(oldSize == newSize);
         if (!proof.isEmpty()) {
-          assertThat(joins(oldSize, oldRoot, newSize, newRoot, shorter(proof))).isFalse();
+          assertThat(isConsistent(oldSize, oldRoot, newSize, newRoot, shorter(proof))).isFalse();
         }
       }
     }
@@ -137,10 +137,10 @@ class MerkleProofsTest {
   /** Changing an index, a root or one bit of a proof makes verification fail. */
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  void nothingNearAProofHolds(long seed) {
+  void mutatedProofsFailVerification(long seed) {
     Chance chance = Chance.of(seed);
-    int size = (int) chance.between(2, ALL_UP_TO);
-    int other = (int) chance.between(1, ALL_UP_TO);
+    int size = (int) chance.between(2, EXHAUSTIVE_SIZE_MAX);
+    int other = (int) chance.between(1, EXHAUSTIVE_SIZE_MAX);
     int index = (int) chance.between(0, size - 1);
     Hash root = MerkleProofs.root(TREE, size);
     Hash leaf = TREE.node(0, index);
@@ -152,14 +152,14 @@ class MerkleProofsTest {
         .isFalse();
     if (!consistency.isEmpty()) {
       Hash oldRoot = MerkleProofs.root(TREE, other);
-      assertThat(joins(other, oldRoot, size, root, changed(consistency, chance))).isFalse();
-      assertThat(joins(other, leaf, size, root, consistency)).isFalse();
-      assertThat(joins(other, oldRoot, size, leaf, consistency)).isFalse();
+      assertThat(isConsistent(other, oldRoot, size, root, changed(consistency, chance))).isFalse();
+      assertThat(isConsistent(other, leaf, size, root, consistency)).isFalse();
+      assertThat(isConsistent(other, oldRoot, size, leaf, consistency)).isFalse();
     }
   }
 
   @Test
-  void hostileNumbersAreJustNo() {
+  void verificationHandlesExtremeSizesWithoutThrowing() {
     Hash hash = Merkle.EMPTY_ROOT;
     long[] numbers = {Long.MIN_VALUE, -1, 0, 1, 2, 3, Long.MAX_VALUE - 1, Long.MAX_VALUE};
     List<List<Hash>> proofs = new ArrayList<>();
@@ -174,7 +174,7 @@ class MerkleProofsTest {
                       && !(first == 0 && second == 1 && proof.isEmpty()))
               .isFalse();
           boolean trivial = first >= 0 && proof.isEmpty() && (first == second || first == 0);
-          assertThat(joins(first, hash, second, hash, proof)).isEqualTo(trivial && second >= 0);
+          assertThat(isConsistent(first, hash, second, hash, proof)).isEqualTo(trivial && second >= 0);
         }
       }
     }
@@ -185,7 +185,7 @@ class MerkleProofsTest {
   }
 
   @Test
-  void aFrontierHasOneForm() {
+  void frontierRejectsNonCanonicalEncodings() {
     byte[] bytes = Frontier.of(TREE, 77).bytes();
     for (int length = 0; length < bytes.length; length++) {
       assertThat(Frontier.parse(Arrays.copyOf(bytes, length))).isEmpty();
@@ -195,15 +195,15 @@ class MerkleProofsTest {
     assertThat(Frontier.parse(bytes)).isEmpty();
   }
 
-  private static boolean joins(
+  private static boolean isConsistent(
       long oldSize, Hash oldRoot, long newSize, Hash newRoot, List<Hash> proof) {
     return MerkleProofs.verifyConsistency(oldSize, oldRoot, newSize, newRoot, proof);
   }
 
   private static List<Hash> longer(List<Hash> proof) {
-    List<Hash> more = new ArrayList<>(proof);
-    more.add(Merkle.EMPTY_ROOT);
-    return more;
+    List<Hash> extended = new ArrayList<>(proof);
+    extended.add(Merkle.EMPTY_ROOT);
+    return extended;
   }
 
   private static List<Hash> shorter(List<Hash> proof) {
@@ -212,10 +212,10 @@ class MerkleProofsTest {
 
   private static List<Hash> changed(List<Hash> proof, Chance chance) {
     List<Hash> changed = new ArrayList<>(proof);
-    int at = (int) chance.between(0, proof.size() - 1);
-    byte[] bytes = changed.get(at).bytes();
+    int index = (int) chance.between(0, proof.size() - 1);
+    byte[] bytes = changed.get(index).bytes();
     bytes[(int) chance.between(0, 31)] ^= (byte) (1 << chance.between(0, 7));
-    changed.set(at, Hash.of(bytes));
+    changed.set(index, Hash.of(bytes));
     return changed;
   }
 }

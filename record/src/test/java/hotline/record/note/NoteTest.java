@@ -25,25 +25,25 @@ class NoteTest {
       new Checkpoint("example.com/log", 1, Merkle.leaf(new byte[0]));
 
   @Test
-  void noByteOfASignedNoteCanBeChanged() {
+  void flippingAnyBitInvalidatesSignedNote() {
     byte[] bytes =
         LOG.sign(CHECKPOINT).with(COSIGNER.cosign(CHECKPOINT.text(), 1_767_225_600L)).bytes();
     List<VerifierKey> both = List.of(LOG.verifierKey(), COSIGNER.verifierKey());
     assertThat(Note.parse(bytes).then(note -> note.verify(both)).orThrow()).isEqualTo(both);
-    for (int at = 0; at < bytes.length; at++) {
+    for (int index = 0; index < bytes.length; index++) {
       for (int bit = 0; bit < 8; bit++) {
         byte[] changed = bytes.clone();
-        changed[at] ^= (byte) (1 << bit);
+        changed[index] ^= (byte) (1 << bit);
         assertThat(
                 Note.parse(changed).then(note -> note.verify(both)).asOptional().orElse(List.of()))
-            .as("byte %d, bit %d", at, bit)
+            .as("byte %d, bit %d", index, bit)
             .isNotEqualTo(both);
       }
     }
   }
 
   @Test
-  void noNoteMayBeCutShort() {
+  void truncatedNoteIsRejected() {
     byte[] bytes = LOG.sign(CHECKPOINT).bytes();
     for (int length = 0; length < bytes.length; length++) {
       assertThat(Note.parse(Arrays.copyOf(bytes, length)).asOptional()).isEmpty();
@@ -53,18 +53,18 @@ class NoteTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"", "a b", "a+b", "a\u00a0b", "a\u2028b", "a\u0085b", "a\u3000b", "a\tb", "a\nb"})
-  void noKeyHasSuchAName(String name) {
+  void invalidKeyNamesAreRejected(String name) {
     assertThatThrownBy(() -> NoteSigner.log(name, SigningKey.fromSeed(new byte[32])))
         .isInstanceOf(IllegalArgumentException.class);
     assertThat(VerifierKey.parse(name + "+7b7930b3+AQ==").asOptional()).isEmpty();
   }
 
   @Test
-  void noVkeyMayBeChangedInAnyCharacter() {
+  void changingAnyCharacterInvalidatesVerifierKey() {
     String vkey = LOG.verifierKey().toString();
-    for (int at = 0; at < vkey.length(); at++) {
+    for (int index = 0; index < vkey.length(); index++) {
       for (char c : "A+/=0fF z".toCharArray()) {
-        String changed = vkey.substring(0, at) + c + vkey.substring(at + 1);
+        String changed = vkey.substring(0, index) + c + vkey.substring(index + 1);
         if (!changed.equals(vkey)) {
           assertThat(VerifierKey.parse(changed).asOptional()).as(changed).isEmpty();
         }
@@ -73,7 +73,7 @@ class NoteTest {
   }
 
   @Test
-  void anMlDsaKeyIsACosignersAndHasAShortName() {
+  void mlDsaKeyRequiresCosignerTypeAndShortName() {
     PublicKey key = PublicKey.enrol(Algorithm.ML_DSA_44, new byte[1312]).orElseThrow();
     VerifierKey longest = new VerifierKey("n".repeat(255), VerifierKey.Type.COSIGNATURE, key);
     assertThat(VerifierKey.parse(longest.toString()).orThrow()).isEqualTo(longest);
@@ -84,8 +84,8 @@ class NoteTest {
         .hasMessageContaining("by cosigners");
     String vkey = new VerifierKey("n", VerifierKey.Type.COSIGNATURE, key).toString();
     assertThat(VerifierKey.parse(vkey.replace("+BgAA", "+BAAA")).asOptional()).isEmpty();
-    Checkpoint far = new Checkpoint("o".repeat(256), 1, CHECKPOINT.root());
-    assertThat(longest.verifies(far.text(), line(longest))).isFalse();
+    Checkpoint longOrigin = new Checkpoint("o".repeat(256), 1, CHECKPOINT.root());
+    assertThat(longest.verifies(longOrigin.text(), line(longest))).isFalse();
   }
 
   /** Returns a line whose signature has the correct length but is invalid. */
@@ -94,7 +94,7 @@ class NoteTest {
   }
 
   @Test
-  void sizesAreBounded() {
+  void noteSizeLimitsAreEnforced() {
     Note full =
         new Note(
             "text\n",
@@ -132,19 +132,19 @@ class NoteTest {
         "\n",
         "\n\n\n"
       })
-  void noCheckpointLooksLikeThis(String text) {
-    String whole = text.replace("ROOT", CHECKPOINT.root().base64());
-    assertThat(Checkpoint.parse(whole).asOptional()).isEmpty();
+  void malformedCheckpointsAreRejected(String text) {
+    String checkpointText = text.replace("ROOT", CHECKPOINT.root().base64());
+    assertThat(Checkpoint.parse(checkpointText).asOptional()).isEmpty();
   }
 
   @Test
-  void theLargestSizeIsRead() {
+  void checkpointOfMaximumSizeIsParsed() {
     Checkpoint largest = new Checkpoint("o", Long.MAX_VALUE, CHECKPOINT.root());
     assertThat(Checkpoint.parse(largest.text()).orThrow()).isEqualTo(largest);
   }
 
   @Test
-  void aKeySignsOnlyItsOwnKindOfLine() {
+  void signerRejectsWrongSignatureTypeOrOrigin() {
     assertThatThrownBy(() -> COSIGNER.sign("text\n")).isInstanceOf(IllegalStateException.class);
     assertThatThrownBy(() -> LOG.cosign("text\n", 0)).isInstanceOf(IllegalStateException.class);
     Checkpoint foreign = new Checkpoint("example.com/other", 1, CHECKPOINT.root());
@@ -152,7 +152,7 @@ class NoteTest {
   }
 
   @Test
-  void aTimeBefore1970OrAfterTheEndIsNoCosignature() {
+  void cosignatureWithOutOfRangeTimeIsRejected() {
     assertThatThrownBy(() -> COSIGNER.cosign("text\n", -1))
         .isInstanceOf(IllegalArgumentException.class);
     byte[] blob = COSIGNER.cosign("text\n", 0).blob();

@@ -44,12 +44,12 @@ class NoteVectorsTest {
 
   @ParameterizedTest
   @MethodSource("cases")
-  void refusesWhateverTheStrictestToolRefusesAndMore(JsonNode known) {
-    String name = known.get("case").asString();
+  void parserIsAtLeastAsStrictAsReferenceTools(JsonNode vector) {
+    String name = vector.get("case").asString();
     boolean allAccept =
         List.of("torchwood_0_9_0_parse", "formats_0_1_1_parse", "x_mod_note_open").stream()
-            .allMatch(tool -> known.get(tool).asString().equals("accept"));
-    byte[] bytes = TlogVectors.base64(known.get("note_b64"));
+            .allMatch(tool -> vector.get(tool).asString().equals("accept"));
+    byte[] bytes = TlogVectors.base64(vector.get("note_b64"));
     Parsed<SignedCheckpoint> opened = SignedCheckpoint.open(bytes, LOG);
     assertThat(opened.asOptional().isPresent())
         .as("%s: %s", name, opened)
@@ -59,12 +59,12 @@ class NoteVectorsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"log", "log2", "w1", "w2"})
-  void keysAreWrittenAndReadAsTheVectorsSay(String name) {
-    JsonNode known = TlogVectors.ALL.get("keys").get(name);
-    String keyName = known.get("name").asString();
+  void keysMatchTestVectors(String name) {
+    JsonNode vector = TlogVectors.ALL.get("keys").get(name);
+    String keyName = vector.get("name").asString();
     SigningKey key = SigningKey.fromSeed(TlogVectors.seed(name));
     NoteSigner signer =
-        known.get("alg_byte").asInt() == 1
+        vector.get("alg_byte").asInt() == 1
             ? NoteSigner.log(keyName, key)
             : NoteSigner.cosigner(keyName, key);
     assertThat(signer.verifierKey()).hasToString(TlogVectors.vkey(name));
@@ -73,48 +73,48 @@ class NoteVectorsTest {
 
   @ParameterizedTest
   @MethodSource("checkpoints")
-  void checkpointsAndCosignaturesAreWrittenByteForByte(JsonNode known) {
+  void checkpointsAndCosignaturesMatchTestVectors(JsonNode vector) {
     NoteSigner log = NoteSigner.log(LOG.name(), SigningKey.fromSeed(TlogVectors.seed("log")));
     NoteSigner w1 = NoteSigner.cosigner(W1.name(), SigningKey.fromSeed(TlogVectors.seed("w1")));
     NoteSigner w2 = NoteSigner.cosigner(W2.name(), SigningKey.fromSeed(TlogVectors.seed("w2")));
-    int size = known.get("size").asInt();
-    long time = known.get("cosignature_v1").get("timestamp").asLong();
+    int size = vector.get("size").asInt();
+    long time = vector.get("cosignature_v1").get("timestamp").asLong();
     Checkpoint checkpoint =
         new Checkpoint(
             LOG.name(), size, MerkleProofs.root(TlogVectors.tree(Math.max(size, 1)), size));
-    assertThat(checkpoint.text()).isEqualTo(known.get("note_text").asString());
+    assertThat(checkpoint.text()).isEqualTo(vector.get("note_text").asString());
     Note signed = log.sign(checkpoint);
-    assertThat(text(signed)).isEqualTo(known.get("signed_checkpoint").asString());
+    assertThat(text(signed)).isEqualTo(vector.get("signed_checkpoint").asString());
     NoteSignature line = w1.cosign(checkpoint.text(), time);
-    assertThat(line.line()).isEqualTo(known.get("cosignature_v1").get("line").asString());
+    assertThat(line.line()).isEqualTo(vector.get("cosignature_v1").get("line").asString());
     Note cosigned = signed.with(line).with(w2.cosign(checkpoint.text(), time + 1));
-    assertThat(text(cosigned)).isEqualTo(known.get("checkpoint_with_w1_w2").asString());
+    assertThat(text(cosigned)).isEqualTo(vector.get("checkpoint_with_w1_w2").asString());
     SignedCheckpoint opened = SignedCheckpoint.open(cosigned.bytes(), LOG).orThrow();
     assertThat(opened.checkpoint()).isEqualTo(checkpoint);
     assertThat(opened.cosignatures(List.of(W2, W1)).orThrow())
         .extracting(Cosignature::cosigner, Cosignature::unixSeconds)
         .containsExactly(tuple(W1.name(), time), tuple(W2.name(), time + 1));
     assertThat(new String(Cosignature.message(time, checkpoint.text()), StandardCharsets.UTF_8))
-        .isEqualTo(known.get("cosignature_v1").get("signed_message").asString());
+        .isEqualTo(vector.get("cosignature_v1").get("signed_message").asString());
   }
 
   /** The vectors were generated with Go's {@code filippo.io/mldsa}. */
   @ParameterizedTest
   @MethodSource("checkpoints")
-  void anMlDsaCosignerSignsTheBytesOfTheVectors(JsonNode known) {
-    JsonNode cosignature = known.get("mldsa44_cosignature");
-    Checkpoint checkpoint = Checkpoint.parse(known.get("note_text").asString()).orThrow();
+  void mlDsaCosignedMessageMatchesTestVectors(JsonNode vector) {
+    JsonNode cosignature = vector.get("mldsa44_cosignature");
+    Checkpoint checkpoint = Checkpoint.parse(vector.get("note_text").asString()).orThrow();
     assertThat(Cosignature.message(PQ1.name(), cosignature.get("timestamp").asLong(), checkpoint))
         .hasValue(TlogVectors.hex(cosignature.get("cosigned_message_hex")));
   }
 
   @Test
-  void anMlDsaCosignatureIsCheckedAndIsForThisTreeAlone() {
+  void mlDsaCosignatureVerifiesOnlyForItsOwnTree() {
     assertThat(VerifierKey.parse(PQ1.toString()).orThrow()).isEqualTo(PQ1);
-    JsonNode known = checkpoints().get(1);
-    JsonNode cosignature = known.get("mldsa44_cosignature");
+    JsonNode vector = checkpoints().get(1);
+    JsonNode cosignature = vector.get("mldsa44_cosignature");
     String line = cosignature.get("line").asString();
-    Note note = read(known.get("signed_checkpoint").asString() + line);
+    Note note = read(vector.get("signed_checkpoint").asString() + line);
     SignedCheckpoint opened = SignedCheckpoint.open(note, LOG).orThrow();
     assertThat(opened.cosignatures(List.of(W1, W2, PQ1)).orThrow())
         .extracting(Cosignature::cosigner, Cosignature::unixSeconds)
@@ -127,18 +127,18 @@ class NoteVectorsTest {
 
   @Test
   void aCheckpointWithAnExtensionLineIsRead() {
-    String whole = TlogVectors.ALL.get("checkpoint_with_extension_line").asString();
+    String noteText = TlogVectors.ALL.get("checkpoint_with_extension_line").asString();
     SignedCheckpoint opened =
-        SignedCheckpoint.open(whole.getBytes(StandardCharsets.UTF_8), LOG).orThrow();
+        SignedCheckpoint.open(noteText.getBytes(StandardCharsets.UTF_8), LOG).orThrow();
     assertThat(opened.checkpoint().extensions()).containsExactly("hotline-ext demo");
     assertThat(opened.checkpoint().text()).isEqualTo(opened.note().text());
   }
 
   private static VerifierKey postQuantum() {
-    JsonNode known = TlogVectors.ALL.get("keys").get("pq1_mldsa44");
-    byte[] raw = TlogVectors.base64(known.get("public_b64"));
+    JsonNode vector = TlogVectors.ALL.get("keys").get("pq1_mldsa44");
+    byte[] raw = TlogVectors.base64(vector.get("public_b64"));
     PublicKey key = PublicKey.enrol(Algorithm.ML_DSA_44, raw).orElseThrow();
-    return new VerifierKey(known.get("name").asString(), VerifierKey.Type.COSIGNATURE, key);
+    return new VerifierKey(vector.get("name").asString(), VerifierKey.Type.COSIGNATURE, key);
   }
 
   private static Note read(String note) {

@@ -43,52 +43,52 @@ class ProofTest {
 
   @ParameterizedTest
   @MethodSource("proofs")
-  void readsWritesAndChecksTheVectors(JsonNode known) {
-    byte[] file = bytes(known.get("tlog_proof").asString());
+  void proofVectorsRoundTripAndVerify(JsonNode vector) {
+    byte[] file = bytes(vector.get("tlog_proof").asString());
     TlogProof proof = TlogProof.parse(file).orThrow();
     assertThat(proof.bytes()).isEqualTo(file);
-    byte[] entry = bytes(known.get("entry_utf8").asString());
+    byte[] entry = bytes(vector.get("entry_utf8").asString());
     Policy.Approved approved = proof.verify(entry, POLICY).orThrow();
     assertThat(approved.cosignatures()).containsOnlyKeys("w1", "w2");
-    assertThat(approved.checkpoint().size()).isEqualTo(known.get("size").asLong());
-    assertThat(proof.index()).isEqualTo(known.get("index").asLong());
+    assertThat(approved.checkpoint().size()).isEqualTo(vector.get("size").asLong());
+    assertThat(proof.index()).isEqualTo(vector.get("index").asLong());
     assertThat(proof.path())
         .isEqualTo(
             MerkleProofs.inclusion(
-                TlogVectors.tree(300), proof.index(), known.get("size").asLong()));
+                TlogVectors.tree(300), proof.index(), vector.get("size").asLong()));
     assertThat(proof.verify(bytes("hotline test entry 4"), POLICY))
         .isInstanceOfSatisfying(
             Parsed.Refused.class, r -> assertThat(r.code()).isEqualTo("proof.inclusion"));
   }
 
   @Test
-  void noByteOfAProofCanBeChangedOrLeftOut() {
-    JsonNode known = proofs().getFirst();
-    byte[] file = bytes(known.get("tlog_proof").asString());
-    byte[] entry = bytes(known.get("entry_utf8").asString());
-    for (int at = 0; at < file.length; at++) {
+  void modifiedOrTruncatedProofIsRejected() {
+    JsonNode vector = proofs().getFirst();
+    byte[] file = bytes(vector.get("tlog_proof").asString());
+    byte[] entry = bytes(vector.get("entry_utf8").asString());
+    for (int position = 0; position < file.length; position++) {
       byte[] changed = file.clone();
-      changed[at] ^= 1;
+      changed[position] ^= 1;
       assertThat(TlogProof.parse(changed).then(proof -> proof.verify(entry, POLICY)).asOptional())
-          .as("byte %d", at)
+          .as("byte %d", position)
           .isEmpty();
       assertThat(
-              TlogProof.parse(Arrays.copyOf(file, at))
+              TlogProof.parse(Arrays.copyOf(file, position))
                   .then(proof -> proof.verify(entry, POLICY))
                   .asOptional())
-          .as("cut to %d bytes", at)
+          .as("cut to %d bytes", position)
           .isEmpty();
     }
   }
 
   @Test
-  void theExtraIsCarriedAndProvesNothing() {
-    JsonNode known = proofs().getFirst();
-    TlogProof proof = TlogProof.parse(bytes(known.get("tlog_proof").asString())).orThrow();
-    TlogProof more = proof.withExtra(bytes("anything"));
-    assertThat(TlogProof.parse(more.bytes()).orThrow()).isEqualTo(more);
-    assertThat(more.extra()).contains("YW55dGhpbmc=");
-    assertThat(more.verify(bytes(known.get("entry_utf8").asString()), POLICY).asOptional())
+  void extraDataRoundTripsAndDoesNotAffectVerification() {
+    JsonNode vector = proofs().getFirst();
+    TlogProof proof = TlogProof.parse(bytes(vector.get("tlog_proof").asString())).orThrow();
+    TlogProof withExtra = proof.withExtra(bytes("anything"));
+    assertThat(TlogProof.parse(withExtra.bytes()).orThrow()).isEqualTo(withExtra);
+    assertThat(withExtra.extra()).contains("YW55dGhpbmc=");
+    assertThat(withExtra.verify(bytes(vector.get("entry_utf8").asString()), POLICY).asOptional())
         .isPresent();
   }
 
@@ -110,14 +110,14 @@ class ProofTest {
         "c2sp.org/tlog-proof@v1\r\nindex 3\n",
         "c2sp.org/tlog-proof@v1\nindex 3\nAAAA\n",
       })
-  void noProofLooksLikeThis(String head) {
+  void malformedProofsAreRejected(String head) {
     String file = proofs().getFirst().get("tlog_proof").asString();
     String note = file.substring(file.indexOf("\n\n") + 1);
     assertThat(TlogProof.parse(bytes(head + note)).asOptional()).isEmpty();
   }
 
   @Test
-  void aPathIsBounded() {
+  void proofPathIsLimitedTo63Hashes() {
     String file = proofs().getFirst().get("tlog_proof").asString();
     String note = file.substring(file.indexOf("\n\n") + 1);
     String hash = TlogVectors.tree(1).root().base64() + "\n";
@@ -130,7 +130,7 @@ class ProofTest {
   @Test
   void policyFilesAreReadAndWritten() {
     assertThat(POLICY).hasToString(FILE);
-    String spread =
+    String looselyFormatted =
         """
         # who must have seen it
         \tlog  %s https://log.example/
@@ -141,7 +141,7 @@ class ProofTest {
         quorum pair
         """
             .formatted(LOG, W1, W2);
-    Policy read = Policy.parse(bytes(spread)).orThrow();
+    Policy read = Policy.parse(bytes(looselyFormatted)).orThrow();
     assertThat(Policy.parse(read.bytes()).orThrow()).isEqualTo(read);
     assertThat(read.logs().getFirst().url()).contains("https://log.example/");
     assertThat(read.groups()).containsExactly(new Policy.Group("pair", 1, List.of("A", "B")));
@@ -188,7 +188,7 @@ class ProofTest {
         "Quorum none",
         "tree x\nquorum none"
       })
-  void noPolicyLooksLikeThis(String lines) {
+  void malformedPoliciesAreRejected(String lines) {
     String file =
         lines
             .replaceAll("LOG\\b", escape(LOG))
@@ -202,7 +202,7 @@ class ProofTest {
   }
 
   @Test
-  void aPolicyIsBoundedAndWhole() {
+  void truncatedOversizedOrNonUtf8PolicyIsRejected() {
     assertThat(Policy.parse(bytes(FILE.stripTrailing())).asOptional()).isEmpty();
     assertThat(Policy.parse(new byte[] {(byte) 0xff, '\n'}).asOptional()).isEmpty();
     assertThat(Policy.parse(bytes("#".repeat(300_000) + "\nquorum none\n")).asOptional()).isEmpty();
@@ -211,7 +211,7 @@ class ProofTest {
 
   /** Checks a nested quorum against its definition, for every subset of the witnesses. */
   @Test
-  void quorumsAreCounted() {
+  void nestedQuorumIsEvaluatedCorrectly() {
     List<Policy.Group> groups =
         List.of(
             new Policy.Group("xs", 2, List.of("x1", "x2", "x3")),
@@ -250,7 +250,7 @@ class ProofTest {
   }
 
   @Test
-  void aMissingCosignatureFailsTheQuorumAndAWrongOneTheWholeNote() {
+  void verificationFailsOnMissingOrDuplicateSignatures() {
     String file = proofs().getFirst().get("tlog_proof").asString();
     TlogProof proof = TlogProof.parse(bytes(file)).orThrow();
     byte[] entry = bytes(proofs().getFirst().get("entry_utf8").asString());

@@ -17,7 +17,7 @@ class EnginesTest {
   private static final Candidate TINK = new Candidate("tink", TinkEngine::new);
 
   @Test
-  void oneEngineIsUsedForEachAlgorithmAndEveryOtherIsAccountedFor() {
+  void reportListsAllEnginesAndUsesOnePerAlgorithm() {
     assertThat(
             Engines.report().stream()
                 .collect(Collectors.groupingBy(EngineReport::algorithm, Collectors.counting())))
@@ -32,7 +32,7 @@ class EnginesTest {
   }
 
   @Test
-  void aVerifierWithTheCofactorIsRefused() {
+  void cofactoredVerifierIsRefused() {
     var choice =
         Engines.choose(
             Algorithm.ED25519, List.of(new Candidate("bouncycastle", Cofactored::new), TINK));
@@ -45,17 +45,17 @@ class EnginesTest {
   /** An engine is refused even if it returns the wrong result for only one test vector. */
   @Test
   void anEngineThatDiffersOnOneVectorIsRefused() {
-    for (KeptVerdicts.Kept lie : KeptVerdicts.all()) {
-      if (lie.algorithm() != Algorithm.ED25519 || lie.verdict() == KeptVerdicts.Verdict.NO_KEY) {
+    for (KeptVerdicts.Kept flippedVector : KeptVerdicts.all()) {
+      if (flippedVector.algorithm() != Algorithm.ED25519 || flippedVector.verdict() == KeptVerdicts.Verdict.NO_KEY) {
         continue;
       }
       var choice =
           Engines.choose(
-              Algorithm.ED25519, List.of(new Candidate("liar", () -> new LiesOn(lie)), TINK));
+              Algorithm.ED25519, List.of(new Candidate("liar", () -> new LiesOn(flippedVector)), TINK));
       assertThat(choice.reports().getFirst())
-          .as(lie.name())
+          .as(flippedVector.name())
           .returns(Standing.REFUSED, EngineReport::standing)
-          .satisfies(report -> assertThat(report.why()).contains(lie.name()));
+          .satisfies(report -> assertThat(report.why()).contains(flippedVector.name()));
     }
   }
 
@@ -85,7 +85,7 @@ class EnginesTest {
   }
 
   @Test
-  void noEngineIsUsedWhereNoneIsGood() {
+  void noEngineIsChosenWhenAllAreRefused() {
     var choice =
         Engines.choose(Algorithm.ED25519, List.of(new Candidate("bouncycastle", Cofactored::new)));
     assertThat(choice.engine()).isNull();
@@ -110,21 +110,21 @@ class EnginesTest {
 
   /** An engine that returns the correct result for all test vectors but one. */
   private static final class LiesOn extends Engine {
-    private final Engine honest = new TinkEngine();
-    private final KeptVerdicts.Kept lie;
+    private final Engine delegate = new TinkEngine();
+    private final KeptVerdicts.Kept flippedVector;
 
-    LiesOn(KeptVerdicts.Kept lie) throws GeneralSecurityException {
+    LiesOn(KeptVerdicts.Kept flippedVector) throws GeneralSecurityException {
       super("liar");
-      this.lie = lie;
+      this.flippedVector = flippedVector;
     }
 
     @Override
     Verification prepare(PublicKey key) {
-      Verification right = honest.prepare(key);
+      Verification correct = delegate.prepare(key);
       return (message, signature) -> {
-        boolean lies =
-            Arrays.equals(signature, lie.signature()) && Arrays.equals(message, lie.message());
-        return lies != right.holds(message, signature);
+        boolean flips =
+            Arrays.equals(signature, flippedVector.signature()) && Arrays.equals(message, flippedVector.message());
+        return flips != correct.isValid(message, signature);
       };
     }
   }

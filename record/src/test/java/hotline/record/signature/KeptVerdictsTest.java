@@ -22,7 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Runs every signature test vector on every engine that this build can load. */
 class KeptVerdictsTest {
-  private static final List<String> EVERYWHERE = List.of("tink", "jdk");
+  private static final List<String> ALWAYS_AVAILABLE = List.of("tink", "jdk");
 
   static Stream<Arguments> enginesAndVectors() {
     return Algorithm.OF_STATEMENTS.stream()
@@ -30,21 +30,21 @@ class KeptVerdictsTest {
             loaded(algorithm).stream()
                 .flatMap(engine ->
                     KeptVerdicts.all().stream()
-                        .filter(kept -> kept.algorithm() == algorithm)
-                        .map(kept -> Arguments.of(algorithm, engine.name(), engine, kept))));
+                        .filter(vector -> vector.algorithm() == algorithm)
+                        .map(vector -> Arguments.of(algorithm, engine.name(), engine, vector))));
   }
 
   @ParameterizedTest(name = "{0} {1}: {3}")
   @MethodSource("enginesAndVectors")
-  void everyEngineGivesEveryKeptVerdict(
-      Algorithm algorithm, String name, Engine engine, Kept kept) {
-    assertThat(KeptVerdicts.verdict(engine, kept))
-        .as("%s %s: %s", algorithm, name, kept.name())
-        .isEqualTo(kept.verdict());
+  void everyEngineMatchesEveryTestVector(
+      Algorithm algorithm, String name, Engine engine, Kept vector) {
+    assertThat(KeptVerdicts.verdict(engine, vector))
+        .as("%s %s: %s", algorithm, name, vector.name())
+        .isEqualTo(vector.verdict());
   }
 
   @Test
-  void theResourceIsTheVectorsOfTheProject() {
+  void embeddedVectorsMatchProjectVectors() {
     JsonNode vectors = vectors();
     String expected =
         Algorithm.OF_STATEMENTS.stream()
@@ -59,8 +59,8 @@ class KeptVerdictsTest {
   }
 
   @Test
-  void theFallbacksAreOnEveryMachine() {
-    assertThat(loaded(Algorithm.ED25519)).extracting(Engine::name).containsAll(EVERYWHERE);
+  void fallbackEnginesAreAlwaysAvailable() {
+    assertThat(loaded(Algorithm.ED25519)).extracting(Engine::name).containsAll(ALWAYS_AVAILABLE);
     assertThat(loaded(Algorithm.ES256)).extracting(Engine::name).contains("jdk");
   }
 
@@ -82,8 +82,8 @@ class KeptVerdictsTest {
   private static JsonNode vectors() {
     try (InputStream in = KeptVerdictsTest.class.getResourceAsStream("signature-vectors.json")) {
       return JsonMapper.shared().readTree(Objects.requireNonNull(in));
-    } catch (IOException broken) {
-      throw new UncheckedIOException(broken);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

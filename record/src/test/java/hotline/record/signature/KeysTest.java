@@ -42,7 +42,7 @@ class KeysTest {
                   + "f760984dc6594a7c15e9716ed28dc027beceea1ec40a"));
 
   @Test
-  void signsAndVerifiesTheVectorsOfTheStandard() {
+  void ed25519MatchesRfc8032Vectors() {
     for (List<String> vector : RFC_8032) {
       SigningKey key = SigningKey.fromSeed(HEX.parseHex(vector.get(0)));
       byte[] message = HEX.parseHex(vector.get(2));
@@ -65,7 +65,7 @@ class KeysTest {
   }
 
   @Test
-  void everyBitOfASignatureCounts() {
+  void flippedBitOrWrongLengthInvalidatesSignature() {
     SigningKey key = SigningKey.generate(new SecureRandom());
     byte[] message = {1, 2, 3};
     byte[] signature = key.sign(message);
@@ -81,7 +81,7 @@ class KeysTest {
   }
 
   @Test
-  void aKeyHasOneEncodedFormAndNoOtherIsReadBack() {
+  void publicKeyDecodesOnlyFromCanonicalEncoding() {
     PublicKey key = SigningKey.generate(new SecureRandom()).publicKey();
     byte[] encoded = key.encoded();
     assertThat(encoded).hasSize(33).startsWith(1);
@@ -99,21 +99,21 @@ class KeysTest {
   }
 
   @Test
-  void whatIsHandedOutDoesNotReachTheKey() {
+  void keysCopyTheirArraysDefensively() {
     byte[] seed = Chance.of(1).bytes(32);
     SigningKey key = SigningKey.fromSeed(seed);
-    byte[] kept = seed.clone();
+    byte[] original = seed.clone();
     seed[0]++;
     key.seed()[1]++;
     key.publicKey().bytes()[0]++;
     key.publicKey().encoded()[1]++;
-    assertThat(key.seed()).isEqualTo(kept);
-    assertThat(key.publicKey()).isEqualTo(SigningKey.fromSeed(kept).publicKey());
-    assertThat(key.publicKey()).hasSameHashCodeAs(SigningKey.fromSeed(kept).publicKey());
+    assertThat(key.seed()).isEqualTo(original);
+    assertThat(key.publicKey()).isEqualTo(SigningKey.fromSeed(original).publicKey());
+    assertThat(key.publicKey()).hasSameHashCodeAs(SigningKey.fromSeed(original).publicKey());
   }
 
   @Test
-  void textNeverShowsTheSecret() {
+  void toStringDoesNotRevealSeed() {
     SigningKey key = SigningKey.fromSeed(Chance.of(2).bytes(32));
     String seed = HEX.formatHex(key.seed());
     assertThat(key.toString())
@@ -122,13 +122,13 @@ class KeysTest {
   }
 
   @Test
-  void aSeedOfAnotherLengthIsRefused() {
+  void seedOfWrongLengthIsRejected() {
     assertThatThrownBy(() -> SigningKey.fromSeed(new byte[31]))
         .isInstanceOf(IllegalArgumentException.class);
   }
 
   @Test
-  void keyIdsReadBackAndOrderUnsigned() {
+  void keyIdsRoundTripAndCompareUnsigned() {
     KeyId id = SigningKey.fromSeed(Chance.of(3).bytes(32)).publicKey().id();
     assertThat(KeyId.of(id.bytes())).contains(id);
     assertThat(KeyId.of(new byte[7])).isEmpty();
@@ -137,7 +137,7 @@ class KeysTest {
   }
 
   @Test
-  void algorithmsAreFoundByTheirNumbersAndNoOthers() {
+  void algorithmLookupAcceptsOnlyStatementAlgorithms() {
     for (Algorithm algorithm : Algorithm.OF_STATEMENTS) {
       assertThat(Algorithm.ofCode(algorithm.code())).contains(algorithm);
       assertThat(Algorithm.ofCose(algorithm.cose())).contains(algorithm);
@@ -151,7 +151,7 @@ class KeysTest {
 
   /** Of the two equivalent ECDSA signatures (r, s) and (r, n − s), exactly one is accepted. */
   @Test
-  void es256TakesTheLowTwinOnly() throws GeneralSecurityException {
+  void es256AcceptsOnlyLowS() throws GeneralSecurityException {
     KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
     generator.initialize(new ECGenParameterSpec("secp256r1"));
     var pair = generator.generateKeyPair();
@@ -176,33 +176,33 @@ class KeysTest {
   }
 
   @Test
-  void es256RefusesPointsOffTheCurveOutOfTheFieldOrInOtherForms() {
+  void es256RejectsInvalidOrNonCanonicalPoints() {
     byte[] good =
         KeptVerdicts.all().stream()
-            .filter(kept -> kept.algorithm() == Algorithm.ES256)
+            .filter(vector -> vector.algorithm() == Algorithm.ES256)
             .findFirst()
             .orElseThrow()
             .key();
     assertThat(PublicKey.enrol(Algorithm.ES256, good)).isPresent();
     for (int bit = 0; bit < 8 * good.length; bit++) {
-      byte[] off = good.clone();
-      off[bit / 8] ^= (byte) (1 << bit % 8);
-      assertThat(PublicKey.enrol(Algorithm.ES256, off)).as("bit %d", bit).isEmpty();
+      byte[] offCurve = good.clone();
+      offCurve[bit / 8] ^= (byte) (1 << bit % 8);
+      assertThat(PublicKey.enrol(Algorithm.ES256, offCurve)).as("bit %d", bit).isEmpty();
     }
-    byte[] beyond = new byte[65];
-    Arrays.fill(beyond, (byte) -1);
-    beyond[0] = 4;
-    assertThat(PublicKey.enrol(Algorithm.ES256, beyond)).isEmpty();
+    byte[] outOfField = new byte[65];
+    Arrays.fill(outOfField, (byte) -1);
+    outOfField[0] = 4;
+    assertThat(PublicKey.enrol(Algorithm.ES256, outOfField)).isEmpty();
     assertThat(PublicKey.enrol(Algorithm.ES256, Arrays.copyOf(good, 33))).isEmpty();
     assertThat(PublicKey.enrol(Algorithm.ES256, new byte[65])).isEmpty();
     assertThat(PublicKey.enrol(Algorithm.ED25519, good)).isEmpty();
   }
 
-  private static void put(BigInteger number, byte[] into, int at) {
+  private static void put(BigInteger number, byte[] into, int offset) {
     byte[] bytes = number.toByteArray();
     for (int i = 0; i < 32; i++) {
       int from = bytes.length - 32 + i;
-      into[at + i] = from < 0 ? 0 : bytes[from];
+      into[offset + i] = from < 0 ? 0 : bytes[from];
     }
   }
 }

@@ -46,21 +46,21 @@ class ChainRulesExhaustiveTest {
           routine(15, 2, WITHDRAW_ONE, 46),
           routine(16, 1, BEGIN, Header.WITHDRAW));
 
-  private long tried;
+  private long checkedCount;
 
   @Test
-  void everyOrderOfDelivery() {
+  void rulesAgreeWithOracleForEveryDeliveryOrder() {
     deliver(new ArrayList<>(), new ChainHeads(), DELIVERIES);
-    assertThat(tried).isGreaterThan(100_000);
+    assertThat(checkedCount).isGreaterThan(100_000);
   }
 
-  private void deliver(List<Claim> ordered, ChainHeads heads, int left) {
-    if (left == 0) {
+  private void deliver(List<Claim> ordered, ChainHeads heads, int remaining) {
+    if (remaining == 0) {
       return;
     }
     for (Claim claim : ALL) {
       ChainVerdict verdict = ChainRules.check(heads, claim);
-      tried++;
+      checkedCount++;
       if (isAdmissible(ordered, claim) != verdict instanceof Admitted) {
         throw new AssertionError(ordered + " then " + claim + ": " + verdict);
       }
@@ -69,11 +69,11 @@ class ChainRulesExhaustiveTest {
         ChainHeads after = ChainHeads.of(heads.toCbor()).orElseThrow();
         after.admit(claim);
         ordered.add(claim);
-        deliver(ordered, after, left - 1);
+        deliver(ordered, after, remaining - 1);
         ordered.removeLast();
       } else {
         // A refusal consumes no sequence number, so delivery continues from the same state.
-        deliver(ordered, heads, left - 1);
+        deliver(ordered, heads, remaining - 1);
       }
     }
   }

@@ -41,7 +41,7 @@ class ChainRulesTest {
   }
 
   @Test
-  void aChainGoesOnInOrder() {
+  void routineChainAdmitsStatementsOnlyInOrder() {
     assertThat(check(ONE)).isEqualTo(new NotBegun());
     admit(BEGIN);
     assertThat(check(BEGIN)).isEqualTo(new Duplicate());
@@ -57,7 +57,7 @@ class ChainRulesTest {
   }
 
   @Test
-  void aChainBeginsWithABeginOnly() {
+  void routineChainMustStartWithBegin() {
     assertThat(check(routine(9, 0, null, 46))).isEqualTo(new NotBegun());
     assertThat(check(routine(9, 0, null, Header.WITHDRAW))).isEqualTo(new NotBegun());
     assertThat(check(routine(9, 0, ONE, Header.BEGIN))).isEqualTo(new WrongPrevious(null));
@@ -67,7 +67,7 @@ class ChainRulesTest {
   }
 
   @Test
-  void whicheverOfTheTwoIsOrderedFirstCountsAndTheNextLinksToTheOriginal() {
+  void firstOfStatementAndWithdrawalWinsAndSuccessorLinksToOriginal() {
     admit(BEGIN);
     admit(ONE);
     assertThat(check(WITHDRAW_ONE)).isEqualTo(new TooLate(ONE.id()));
@@ -85,7 +85,7 @@ class ChainRulesTest {
   }
 
   @Test
-  void aWithdrawNamesWhatItStandsFor() {
+  void withdrawalMustNameTheWithdrawnStatement() {
     admit(BEGIN);
     assertThat(check(routine(9, 1, BEGIN, Header.WITHDRAW))).isEqualTo(new NamesNothing());
     assertThatThrownBy(() -> new Claim(id(9), ONE.header(), id(8)))
@@ -93,7 +93,7 @@ class ChainRulesTest {
   }
 
   @Test
-  void signedTimesNeverGoBack() {
+  void decreasingSignedTimeIsRejected() {
     admit(BEGIN);
     Claim earlier = at(ONE, Samples.TIME_US - 1);
     assertThat(check(earlier)).isEqualTo(new TimeWentBack(Samples.TIME_US));
@@ -102,7 +102,7 @@ class ChainRulesTest {
 
   /** The chain of an old incarnation may continue after a new one has begun. */
   @Test
-  void incarnationsAreChainsOfTheirOwn() {
+  void eachIncarnationIsASeparateChain() {
     admit(BEGIN);
     admit(new Claim(id(9), Samples.header(chain(2), 0, null, Header.BEGIN), null));
     admit(ONE);
@@ -110,7 +110,7 @@ class ChainRulesTest {
   }
 
   @Test
-  void urgentNumbersComeInAnyOrderEachOnce() {
+  void urgentSequenceNumbersAreAdmittedOnceInAnyOrder() {
     admit(urgent(1, 5));
     admit(urgent(2, 0));
     assertThat(check(urgent(1, 5))).isEqualTo(new Duplicate());
@@ -123,7 +123,7 @@ class ChainRulesTest {
 
   /** An urgent statement cannot be withdrawn. */
   @Test
-  void anUrgentWithdrawIsASecondUse() {
+  void urgentWithdrawalCountsAsDoubleUse() {
     admit(urgent(1, 0));
     Header header = Samples.header(Samples.URGENT, 0, null, Header.WITHDRAW);
     assertThat(check(new Claim(id(2), header, id(1)))).isEqualTo(new DoubleUsed(id(1)));
@@ -136,10 +136,10 @@ class ChainRulesTest {
   @MethodSource("seeds")
   void urgentNumbersAgreeWithASet(long seed) {
     Chance chance = Chance.of(seed);
-    long top = chance.between(1, 300);
+    long maxSequence = chance.between(1, 300);
     Set<Long> used = new HashSet<>();
     for (int i = 0; i < 300; i++) {
-      long sequence = chance.between(0, top);
+      long sequence = chance.between(0, maxSequence);
       Claim claim = urgent(1_000 + sequence, sequence);
       boolean isNew = used.add(sequence);
       assertThat(check(claim)).isEqualTo(isNew ? new Admitted() : new Duplicate());
@@ -155,7 +155,7 @@ class ChainRulesTest {
 
   /** Memory stays bounded after many urgent statements, and old sequence numbers remain used. */
   @Test
-  void anUrgentChainStaysSmall() {
+  void urgentChainStateIsBounded() {
     for (int i = 0; i < 5_000; i++) {
       admit(urgent(10_000 + i, i));
     }
@@ -165,20 +165,20 @@ class ChainRulesTest {
     for (int i = 0; i < 5_000; i++) {
       admit(urgent(20_000 + i, 10_000 + 2L * i));
     }
-    int most = 45 * (UrgentChain.RECENT_MAX + UrgentChain.RUNS_MAX);
-    assertThat(small).isLessThan(most);
-    assertThat(heads.toCbor().encode().length).isLessThan(most);
+    int maxBytes = 45 * (UrgentChain.RECENT_MAX + UrgentChain.RUNS_MAX);
+    assertThat(small).isLessThan(maxBytes);
+    assertThat(heads.toCbor().encode().length).isLessThan(maxBytes);
     assertThat(check(urgent(9, 6_000))).as("a number in a merged gap").isEqualTo(new Used(6_000));
     assertThat(check(urgent(9, 19_999))).as("a number in a gap that is still open").isEqualTo(new Admitted());
   }
 
   @Test
-  void oneNodeCannotFillEveryonesMemoryWithChains() {
+  void incarnationsPerNodeAreLimited() {
     for (int i = 0; i < ChainHeads.INCARNATIONS_MAX; i++) {
       admit(new Claim(id(i), Samples.header(chain(i), 0, null, Header.BEGIN), null));
     }
-    Header more = Samples.header(chain(-1), 0, null, Header.BEGIN);
-    assertThat(check(new Claim(id(-1), more, null))).isEqualTo(new ChainsFull());
+    Header excess = Samples.header(chain(-1), 0, null, Header.BEGIN);
+    assertThat(check(new Claim(id(-1), excess, null))).isEqualTo(new ChainsFull());
     Chain another = new Chain("north", "n2", new Incarnation(0, 0), Lane.ROUTINE);
     admit(new Claim(id(-2), Samples.header(another, 0, null, Header.BEGIN), null));
     admit(urgent(1, 0));
@@ -186,12 +186,12 @@ class ChainRulesTest {
   }
 
   @Test
-  void whatIsNotAdmittedCannotBeNoted() {
+  void admitThrowsForInadmissibleStatement() {
     assertThatThrownBy(() -> heads.admit(ONE)).isInstanceOf(IllegalStateException.class);
   }
 
   @Test
-  void aBrokenSnapshotIsAFault() {
+  void malformedSnapshotIsRejected() {
     admit(BEGIN);
     admit(urgent(1, 3));
     CborArray twice =
@@ -206,7 +206,7 @@ class ChainRulesTest {
   }
 
   @Test
-  void aStatementSaysItsOwnClaim() {
+  void claimIsDerivedFromStatement() {
     Statement begin = Statements.sign(Samples.KEY, Samples.begin(), CborMap.empty());
     assertThat(begin.claim()).isEqualTo(new Claim(begin.id(), Samples.begin(), null));
     Header header = Samples.header(Samples.ROUTINE, 1, begin.id(), Header.WITHDRAW);
@@ -218,7 +218,7 @@ class ChainRulesTest {
   }
 
   @Test
-  void everyVerdictHasItsOwnCodeAndASentence() {
+  void everyVerdictHasUniqueCodeAndMessage() {
     List<ChainVerdict> all =
         List.of(
             new Admitted(),
@@ -235,7 +235,7 @@ class ChainRulesTest {
             new NamesNothing(),
             new ChainsFull());
     assertThat(all).extracting(ChainVerdict::code).doesNotHaveDuplicates();
-    assertThat(all).extracting(ChainVerdict::sentence).allMatch(said -> said.endsWith("."));
+    assertThat(all).extracting(ChainVerdict::sentence).allMatch(message -> message.endsWith("."));
     assertThat(ChainVerdict.class.getPermittedSubclasses()).hasSameSizeAs(all);
   }
 

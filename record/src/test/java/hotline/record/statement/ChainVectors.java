@@ -13,10 +13,10 @@ import tools.jackson.databind.node.ArrayNode;
 final class ChainVectors {
   private static final Statement BEGIN =
       Statements.sign(Samples.KEY, Samples.begin(), CborMap.empty());
-  private static final Statement ONE = say(Samples.ROUTINE, 1, BEGIN, "one");
+  private static final Statement ONE = signText(Samples.ROUTINE, 1, BEGIN, "one");
   private static final Statement WITHDRAW_ONE = withdraw(1, BEGIN, ONE);
-  private static final Statement TWO = say(Samples.ROUTINE, 2, ONE, "two");
-  private static final Statement THREE = say(Samples.ROUTINE, 3, TWO, "three");
+  private static final Statement TWO = signText(Samples.ROUTINE, 2, ONE, "two");
+  private static final Statement THREE = signText(Samples.ROUTINE, 3, TWO, "three");
 
   private ChainVectors() {}
 
@@ -30,7 +30,7 @@ final class ChainVectors {
         WITHDRAW_ONE,
         ONE,
         WITHDRAW_ONE,
-        say(Samples.ROUTINE, 2, WITHDRAW_ONE, "linked to the withdrawal"),
+        signText(Samples.ROUTINE, 2, WITHDRAW_ONE, "linked to the withdrawal"),
         TWO);
     chain(chains, "ordered before it is withdrawn", BEGIN, ONE, WITHDRAW_ONE, TWO);
     chain(
@@ -38,7 +38,7 @@ final class ChainVectors {
         "one number for two things",
         BEGIN,
         ONE,
-        say(Samples.ROUTINE, 1, BEGIN, "not one"),
+        signText(Samples.ROUTINE, 1, BEGIN, "not one"),
         withdraw(1, BEGIN, TWO),
         withdraw(1, TWO, ONE));
     chain(
@@ -53,14 +53,14 @@ final class ChainVectors {
         "a WITHDRAW that names nothing, and one of the beginning",
         BEGIN,
         sign(Samples.ROUTINE, 1, BEGIN, Header.WITHDRAW, CborMap.empty()),
-        sign(Samples.ROUTINE, 0, null, Header.WITHDRAW, names(BEGIN)));
+        sign(Samples.ROUTINE, 0, null, Header.WITHDRAW, withdrawalContent(BEGIN)));
     chain(
         chains,
         "a BEGIN inside a chain, one with a previous, and a second one",
         BEGIN,
         sign(Samples.ROUTINE, 1, BEGIN, Header.BEGIN, CborMap.empty()),
         sign(Samples.ROUTINE, 0, BEGIN, Header.BEGIN, CborMap.empty()),
-        sign(Samples.ROUTINE, 0, null, Header.BEGIN, names(BEGIN)));
+        sign(Samples.ROUTINE, 0, null, Header.BEGIN, withdrawalContent(BEGIN)));
     Header early =
         new Header(
             Samples.LINE,
@@ -77,15 +77,15 @@ final class ChainVectors {
         "a signed time that goes back",
         BEGIN,
         Statements.sign(Samples.KEY, early, CborMap.empty()));
-    Statement stop = say(Samples.URGENT, 5, null, "stop");
+    Statement stop = signText(Samples.URGENT, 5, null, "stop");
     chain(
         chains,
         "urgent: each number once, in any order, without BEGIN",
         stop,
-        say(Samples.URGENT, 2, null, "before"),
+        signText(Samples.URGENT, 2, null, "before"),
         stop,
-        say(Samples.URGENT, 5, null, "another stop"),
-        sign(Samples.URGENT, 5, null, Header.WITHDRAW, names(stop)),
+        signText(Samples.URGENT, 5, null, "another stop"),
+        sign(Samples.URGENT, 5, null, Header.WITHDRAW, withdrawalContent(stop)),
         BEGIN);
   }
 
@@ -103,17 +103,17 @@ final class ChainVectors {
     }
   }
 
-  private static Statement say(
-      Chain chain, long sequence, @Nullable Statement previous, String words) {
+  private static Statement signText(
+      Chain chain, long sequence, @Nullable Statement previous, String text) {
     int kind = chain.lane() == Lane.URGENT ? 40 : 46;
-    return sign(chain, sequence, previous, kind, CborMap.builder().put(3, words).build());
+    return sign(chain, sequence, previous, kind, CborMap.builder().put(3, text).build());
   }
 
   private static Statement withdraw(long sequence, Statement previous, Statement original) {
-    return sign(Samples.ROUTINE, sequence, previous, Header.WITHDRAW, names(original));
+    return sign(Samples.ROUTINE, sequence, previous, Header.WITHDRAW, withdrawalContent(original));
   }
 
-  private static CborMap names(Statement original) {
+  private static CborMap withdrawalContent(Statement original) {
     return CborMap.builder().put(Claim.WITHDRAWN_KEY, original.id().bytes()).build();
   }
 

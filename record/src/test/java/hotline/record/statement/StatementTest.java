@@ -31,7 +31,7 @@ class StatementTest {
           Samples.KEY.publicKey(), Samples.OTHER_KEY.publicKey(), Samples.OFFICER_KEY.publicKey());
 
   @Test
-  void whatIsSignedIsReadBack() {
+  void signedStatementRoundTrips() {
     for (Statement signed : List.of(Samples.statement(), Samples.withOfficer())) {
       Statement read = parse(signed.bytes());
       assertThat(read).isEqualTo(signed).hasSameHashCodeAs(signed);
@@ -45,7 +45,7 @@ class StatementTest {
 
   /** Assembles the expected bytes by hand from docs/format.md, independently of the encoder. */
   @Test
-  void theBytesAreThoseOfTheFormat() {
+  void encodingMatchesFormatSpecification() {
     Statement statement = Statements.sign(Samples.KEY, Samples.begin(), CborMap.empty());
     byte[] header =
         join(
@@ -96,7 +96,7 @@ class StatementTest {
 
   /** Flipping any bit makes a statement either unparsable or not validly signed. */
   @Test
-  void everyBitCounts() {
+  void flippingAnyBitInvalidatesStatement() {
     for (Statement statement : List.of(Samples.statement(), Samples.withOfficer())) {
       byte[] bytes = statement.bytes();
       for (int bit = 0; bit < 8 * bytes.length; bit++) {
@@ -115,7 +115,7 @@ class StatementTest {
    * be accepted.
    */
   @Test
-  void theTwinOfASignatureDoesNotHold() {
+  void malleatedSignatureIsRejected() {
     Statement statement = Samples.statement();
     byte[] bytes = statement.bytes();
     byte[] s = Arrays.copyOfRange(bytes, bytes.length - 32, bytes.length);
@@ -136,7 +136,7 @@ class StatementTest {
   }
 
   @Test
-  void everyCutAndEveryByteMoreIsRefused() {
+  void truncatedOrExtendedStatementIsRejected() {
     byte[] bytes = Samples.withOfficer().bytes();
     for (int length = 0; length < bytes.length; length++) {
       assertThat(Statements.parse(Arrays.copyOf(bytes, length))).isInstanceOf(Malformed.class);
@@ -146,7 +146,7 @@ class StatementTest {
   }
 
   @Test
-  void anOfficersSignatureHoldsForItsActLineAndKeyOnly() {
+  void officerSignatureIsBoundToActLineAndKey() {
     Officer officer = parse(Samples.withOfficer().bytes()).officer().orElseThrow();
     Officer.Act act = Samples.act();
     assertThat(officer.signedBy(Samples.OFFICER_KEY.publicKey(), act)).isTrue();
@@ -162,7 +162,7 @@ class StatementTest {
     assertThat(officer.timeUs()).isEqualTo(Samples.TIME_US);
     assertThat(officer.nonce()).isEqualTo(Chance.of(9).bytes(16));
     assertThat(officer.line()).isEqualTo(Samples.LINE);
-    Officer elsewhere =
+    Officer forOtherLine =
         Officer.sign(
             Samples.OFFICER_KEY,
             LineId.of(new byte[32]),
@@ -170,13 +170,13 @@ class StatementTest {
             Samples.TIME_US,
             Samples.act());
     assertThatThrownBy(
-            () -> Statements.sign(Samples.KEY, Samples.full(), Samples.content(), elsewhere))
+            () -> Statements.sign(Samples.KEY, Samples.full(), Samples.content(), forOtherLine))
         .isInstanceOf(IllegalArgumentException.class);
   }
 
   /** An officer's or a document's envelope is not a statement, regardless of who signed it. */
   @Test
-  void anEnvelopeOfAnotherSortIsNoStatement() {
+  void envelopeWithOtherLabelIsRejected() {
     Statement statement = Samples.withOfficer();
     assertThat(Statements.parse(statement.officer().orElseThrow().bytes()))
         .isInstanceOf(Malformed.class);
@@ -193,10 +193,10 @@ class StatementTest {
   }
 
   @Test
-  void aNewerFormatAndTooManyBytesHaveTheirOwnCodes() {
+  void newerFormatAndOversizedInputHaveDistinctCodes() {
     assertThat(Statements.parse(new byte[Statement.BYTES_MAX + 1]))
         .isInstanceOfSatisfying(
-            Malformed.class, said -> assertThat(said.code()).isEqualTo(Malformed.TOO_LARGE));
+            Malformed.class, malformed -> assertThat(malformed.code()).isEqualTo(Malformed.TOO_LARGE));
     CoseSign1 newer =
         CoseSign1.sign(
             Samples.KEY,
@@ -206,28 +206,28 @@ class StatementTest {
             new byte[0]);
     assertThat(Statements.parse(newer.bytes()))
         .isInstanceOfSatisfying(
-            Malformed.class, said -> assertThat(said.code()).isEqualTo(Malformed.FORMAT_UNKNOWN));
+            Malformed.class, malformed -> assertThat(malformed.code()).isEqualTo(Malformed.FORMAT_UNKNOWN));
     assertThat(Statements.parse(hex("00")))
         .isEqualTo(
             new Malformed(Malformed.MALFORMED, "envelope: it does not begin with CBOR tag 18"));
   }
 
   @Test
-  void theLargestStatementIsReadAndALargerOneCannotBeMade() {
-    int over = sized(Statement.BYTES_MAX / 2).size() - Statement.BYTES_MAX / 2;
-    int most = Statement.BYTES_MAX - over;
-    Statement largest = sized(most);
+  void maximumSizeIsAcceptedAndLargerIsRejected() {
+    int overhead = sized(Statement.BYTES_MAX / 2).size() - Statement.BYTES_MAX / 2;
+    int maxContentBytes = Statement.BYTES_MAX - overhead;
+    Statement largest = sized(maxContentBytes);
     assertThat(largest.size()).isEqualTo(Statement.BYTES_MAX);
-    assertThatThrownBy(() -> sized(most + 1))
+    assertThatThrownBy(() -> sized(maxContentBytes + 1))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("larger than");
     assertThat(parse(largest.bytes())).isEqualTo(largest);
   }
 
   @Test
-  void headersThatCannotBeAreRefused() {
+  void invalidHeaderValuesAreRejected() {
     Header full = Samples.full();
-    List<Supplier<Header>> wrong =
+    List<Supplier<Header>> invalidHeaders =
         List.of(
             () -> with(full, -1, 46, 1),
             () -> with(full, Header.SEQUENCE_MAX + 1, 46, 1),
@@ -245,7 +245,7 @@ class StatementTest {
                     Mode.LIVE,
                     40,
                     0));
-    for (Supplier<Header> header : wrong) {
+    for (Supplier<Header> header : invalidHeaders) {
       assertThatThrownBy(header::get).isInstanceOf(IllegalArgumentException.class);
     }
     assertThatThrownBy(() -> new Chain("North", "n", Samples.INCARNATION, Lane.ROUTINE))

@@ -132,8 +132,8 @@ final class StatementVectors {
   /** Returns content that makes a statement exactly the given number of bytes long. */
   private static CborMap ofSize(int bytes) {
     CborMap half = CborMap.builder().put(1, new byte[bytes / 2]).build();
-    int around = Statements.sign(Samples.KEY, Samples.full(), half).size() - bytes / 2;
-    return CborMap.builder().put(1, new byte[bytes - around]).build();
+    int overhead = Statements.sign(Samples.KEY, Samples.full(), half).size() - bytes / 2;
+    return CborMap.builder().put(1, new byte[bytes - overhead]).build();
   }
 
   private static void statement(ArrayNode list, String name, String key, Statement statement) {
@@ -224,11 +224,11 @@ final class StatementVectors {
     refused(list, "its tag in a longer form", wide);
     refused(list, "one byte too large", new byte[Statement.BYTES_MAX + 1]);
     refused(list, "something in the unprotected header", unprotected(Samples.statement()));
-    for (List<?> wrong : wrongHeaders()) {
+    for (List<?> invalidHeader : wrongHeaders()) {
       refused(
           list,
-          (String) wrong.getFirst(),
-          signed(LABEL, (CborValue) wrong.getLast(), payload(Samples.content())));
+          (String) invalidHeader.getFirst(),
+          signed(LABEL, (CborValue) invalidHeader.getLast(), payload(Samples.content())));
     }
     CborValue header = Samples.full().toCbor();
     refused(list, "another label", signed(-70003, header, payload(Samples.content())));
@@ -253,7 +253,7 @@ final class StatementVectors {
         list,
         "an officer that is none",
         signed(LABEL, header, CborArray.of(Samples.content(), CborValue.of(new byte[3])).encode()));
-    Officer elsewhere =
+    Officer forOtherLine =
         Officer.sign(
             Samples.OFFICER_KEY,
             LineId.of(new byte[32]),
@@ -266,7 +266,7 @@ final class StatementVectors {
         signed(
             LABEL,
             header,
-            CborArray.of(Samples.content(), CborValue.of(elsewhere.bytes())).encode()));
+            CborArray.of(Samples.content(), CborValue.of(forOtherLine.bytes())).encode()));
     PAYLOADS.forEach((name, hex) -> refused(list, name, signed(LABEL, header, HEX.parseHex(hex))));
   }
 
@@ -292,11 +292,11 @@ final class StatementVectors {
         List.of("a header that is no array", CborNull.NULL));
   }
 
-  private static CborArray changed(int at, CborValue value) {
+  private static CborArray changed(int index, CborValue value) {
     CborArray.Builder fields = CborArray.builder();
     List<CborValue> good = Samples.full().toCbor().items();
     for (int i = 0; i < good.size(); i++) {
-      fields.add(i == at ? value : good.get(i));
+      fields.add(i == index ? value : good.get(i));
     }
     return fields.build();
   }

@@ -26,7 +26,7 @@ class StatementVectorsTest {
   private static final HexFormat HEX = HexFormat.of();
 
   @Test
-  void theFileIsWhatTheProgramMakes() throws IOException {
+  void publishedFileMatchesGenerator() throws IOException {
     if ("write".equals(System.getProperty("hotline.golden"))) {
       Files.createDirectories(FILE.getParent());
       Files.writeString(FILE, StatementVectors.text());
@@ -35,7 +35,7 @@ class StatementVectorsTest {
   }
 
   @Test
-  void statementsAreReadAndSigned() throws IOException {
+  void validVectorsParseAndVerify() throws IOException {
     JsonNode file = file();
     assertThat(file.get("statements")).hasSizeGreaterThan(5);
     for (JsonNode vector : file.get("statements")) {
@@ -72,7 +72,7 @@ class StatementVectorsTest {
   }
 
   @Test
-  void theUnsignedAreReadAndNotSigned() throws IOException {
+  void unsignedVectorsParseButFailVerification() throws IOException {
     JsonNode file = file();
     for (JsonNode vector : file.get("unsigned")) {
       assertThat(parse(vector).signedBy(key(file, vector.get("not_signed_by").asString())))
@@ -82,14 +82,14 @@ class StatementVectorsTest {
   }
 
   @Test
-  void theRefusedHaveTheirCodes() throws IOException {
+  void refusedVectorsYieldExpectedCodes() throws IOException {
     Set<String> codes = new HashSet<>();
     for (JsonNode vector : file().get("refused")) {
       String code = vector.get("code").asString();
       codes.add(code);
       assertThat(Statements.parse(bytes(vector)))
           .as(vector.get("name").asString())
-          .isInstanceOfSatisfying(Malformed.class, said -> assertThat(said.code()).isEqualTo(code));
+          .isInstanceOfSatisfying(Malformed.class, malformed -> assertThat(malformed.code()).isEqualTo(code));
     }
     assertThat(codes)
         .containsExactlyInAnyOrder(
@@ -97,7 +97,7 @@ class StatementVectorsTest {
   }
 
   @Test
-  void chainsHaveTheirVerdicts() throws IOException {
+  void chainVectorsYieldExpectedVerdicts() throws IOException {
     for (JsonNode chain : file().get("chains")) {
       ChainHeads heads = new ChainHeads();
       for (JsonNode step : chain.get("steps")) {

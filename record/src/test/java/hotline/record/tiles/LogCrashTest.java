@@ -54,65 +54,65 @@ class LogCrashTest {
   }
 
   /** Reopens the log after a crash, tries to continue it, and returns the problems found. */
-  private static List<String> wrong(CrashDisk disk, long published, int[] sizes) {
-    List<String> wrong = new ArrayList<>();
+  private static List<String> findProblems(CrashDisk disk, long published, int[] sizes) {
+    List<String> problems = new ArrayList<>();
     try {
       try (LogStore log = LogStore.open(disk)) {
         long size = log.size();
         if (size < published) {
-          wrong.add("only " + size + " of " + published + " published entries");
+          problems.add("only " + size + " of " + published + " published entries");
         }
         if (!log.rootAt(size).equals(MerkleProofs.root(TREE, size))) {
-          wrong.add("wrong root at size " + size);
+          problems.add("wrong root at size " + size);
         }
         for (long i = 0; i < size; i++) {
           if (!Arrays.equals(log.entry(i), TlogVectors.entry(i))) {
-            wrong.add("wrong entry at index " + i);
+            problems.add("wrong entry at index " + i);
           }
         }
       }
       if (!disk.list(".staging").isEmpty()) {
-        wrong.add("temporary files are left");
+        problems.add("temporary files are left");
       }
       long end = sizes[sizes.length - 1];
       if (grow(disk, sizes) != end && published != end) {
-        wrong.add("the log cannot be continued");
+        problems.add("the log cannot be continued");
       }
       LogVerifier.Verdict verdict =
           new LogVerifier(disk::read, LogStoreTest.SIGNER.verifierKey())
               .verify((index, entry) -> assertThat(entry).isEqualTo(TlogVectors.entry(index)));
       if (!(verdict instanceof LogVerifier.Verdict.Whole whole)
           || whole.checkpoint().checkpoint().size() != end) {
-        wrong.add("the log fails verification at the end: " + verdict);
+        problems.add("the log fails verification at the end: " + verdict);
       }
-    } catch (IOException | RuntimeException failed) {
-      wrong.add(failed.toString());
+    } catch (IOException | RuntimeException e) {
+      problems.add(e.toString());
     }
-    return wrong;
+    return problems;
   }
 
   private static List<String> crashEverywhere(
       int[] sizes, Consumer<CrashDisk> mutation, boolean cutEverywhere) throws IOException {
     List<String> all = new ArrayList<>();
-    CrashDisk whole = new CrashDisk();
-    grow(whole, sizes);
-    for (long step = 0; step <= whole.steps(); step++) {
+    CrashDisk reference = new CrashDisk();
+    grow(reference, sizes);
+    for (long step = 0; step <= reference.steps(); step++) {
       CrashDisk disk = new CrashDisk();
       mutation.accept(disk);
       disk.stopAfter(step);
       long published = grow(disk, sizes);
-      List<CrashDisk> found = new ArrayList<>();
+      List<CrashDisk> crashedDisks = new ArrayList<>();
       for (int seed = 0; seed < SEEDS; seed++) {
-        found.add(disk.crash(step * SEEDS + seed));
+        crashedDisks.add(disk.crash(step * SEEDS + seed));
       }
-      found.add(disk.crash(0));
-      found.add(disk.crash(1));
+      crashedDisks.add(disk.crash(0));
+      crashedDisks.add(disk.crash(1));
       for (int cut = 0; cutEverywhere && cut <= disk.unforcedBytes(); cut++) {
-        found.add(disk.crashCut(cut));
+        crashedDisks.add(disk.crashCut(cut));
       }
-      for (CrashDisk after : found) {
-        for (String what : wrong(after, published, sizes)) {
-          all.add("stopped after step " + step + ": " + what);
+      for (CrashDisk after : crashedDisks) {
+        for (String problem : findProblems(after, published, sizes)) {
+          all.add("stopped after step " + step + ": " + problem);
         }
       }
     }
@@ -120,24 +120,24 @@ class LogCrashTest {
   }
 
   @Test
-  void losesNothingPublishedCutAtAnyByte() throws IOException {
+  void publishedEntriesSurviveCrashWithTruncationAtAnyByte() throws IOException {
     assertThat(crashEverywhere(SMALL, _ -> {}, true)).isEmpty();
   }
 
   @Test
-  void losesNothingPublishedAcrossTiles() throws IOException {
+  void publishedEntriesSurviveCrashAcrossTileBoundaries() throws IOException {
     assertThat(crashEverywhere(ACROSS_TILES, _ -> {}, false)).isEmpty();
   }
 
   /** Verifies that the crash check detects a missing fsync of a file. */
   @Test
-  void aSkippedFsyncOfAFileIsNoticed() throws IOException {
+  void crashCheckDetectsSkippedFileFsync() throws IOException {
     assertThat(crashEverywhere(SMALL, disk -> disk.skipFileForce(true), false)).isNotEmpty();
   }
 
   /** Verifies that the crash check detects a missing fsync of a directory. */
   @Test
-  void aSkippedFsyncOfAFolderIsNoticed() throws IOException {
+  void crashCheckDetectsSkippedDirectoryFsync() throws IOException {
     assertThat(crashEverywhere(SMALL, disk -> disk.skipFolderForce(true), false)).isNotEmpty();
   }
 
@@ -146,10 +146,10 @@ class LogCrashTest {
    * succeed.
    */
   @Test
-  void aFullDiskStopsNoReaderAndLosesNothing() throws IOException {
-    CrashDisk whole = new CrashDisk();
-    grow(whole, ACROSS_TILES);
-    for (long step = 2; step < whole.steps(); step++) {
+  void fullDiskDoesNotAffectReadersOrLoseData() throws IOException {
+    CrashDisk reference = new CrashDisk();
+    grow(reference, ACROSS_TILES);
+    for (long step = 2; step < reference.steps(); step++) {
       CrashDisk disk = new CrashDisk();
       int failures = 0;
       try (LogStore log = LogStore.open(disk)) {
@@ -176,7 +176,7 @@ class LogCrashTest {
       }
       assertThat(failures).isLessThanOrEqualTo(1);
       // Everything has been published, so it must survive an immediate power failure.
-      assertThat(wrong(disk.crash(0), 800, ACROSS_TILES)).as("step %d", step).isEmpty();
+      assertThat(findProblems(disk.crash(0), 800, ACROSS_TILES)).as("step %d", step).isEmpty();
     }
   }
 }

@@ -74,12 +74,12 @@ class LogStoreTest {
 
   @ParameterizedTest
   @MethodSource("logs")
-  void filesAreThoseOfTheVectorsByteForByte(JsonNode known) throws IOException {
+  void filesMatchTestVectorsByteForByte(JsonNode vector) throws IOException {
     try (LogStore log = LogStore.open(folder)) {
-      growAndPublish(log, known.get("size").asLong());
+      growAndPublish(log, vector.get("size").asLong());
     }
     Set<String> expected = new HashSet<>(Set.of("checkpoint", ".lock"));
-    for (JsonNode file : known.get("files").valueStream().toList()) {
+    for (JsonNode file : vector.get("files").valueStream().toList()) {
       Path path = folder.resolve(file.get("path").asString());
       expected.add(file.get("path").asString());
       assertThat(Files.size(path)).isEqualTo(file.get("length").asLong());
@@ -93,7 +93,7 @@ class LogStoreTest {
   }
 
   @Test
-  void growsInAnyStepsAndReopensEverywhere() throws IOException {
+  void logGrowsAndReopensAtTileBoundaries() throws IOException {
     MemoryTree tree = TlogVectors.tree(1_400);
     long[] sizes = {1, 2, 255, 256, 257, 300, 511, 512, 600, 1_100, 1_280, 1_400};
     for (long size : sizes) {
@@ -113,7 +113,7 @@ class LogStoreTest {
   }
 
   @Test
-  void crossesTheLevels() throws IOException {
+  void logGrowsIntoThirdTileLevel() throws IOException {
     MemoryTree tree = TlogVectors.tree(66_000);
     try (LogStore log = LogStore.open(folder)) {
       for (long size : new long[] {65_535, 65_536, 65_537, 66_000}) {
@@ -136,7 +136,7 @@ class LogStoreTest {
   }
 
   @Test
-  void whatIsNotSyncedIsReadButNotKept() throws IOException {
+  void unpublishedEntriesAreReadableButLostOnReopen() throws IOException {
     MemoryTree tree = TlogVectors.tree(700);
     try (LogStore log = LogStore.open(folder)) {
       growAndPublish(log, 10);
@@ -175,18 +175,18 @@ class LogStoreTest {
   }
 
   @Test
-  void refusesCheckpointsThatAreNotItsOwn() throws IOException {
+  void publishRejectsCheckpointsThatDoNotMatchLog() throws IOException {
     try (LogStore log = LogStore.open(folder)) {
       growAndPublish(log, 5);
       grow(log, 9);
-      refused(log, checkpoint(log, 9));
+      assertPublishRefused(log, checkpoint(log, 9));
       log.sync();
-      refused(log, checkpoint(log, 4));
+      assertPublishRefused(log, checkpoint(log, 4));
       String origin = SIGNER.verifierKey().name();
-      refused(log, SIGNER.sign(new Checkpoint(origin, 9, Merkle.EMPTY_ROOT)).bytes());
-      refused(log, new byte[0]);
+      assertPublishRefused(log, SIGNER.sign(new Checkpoint(origin, 9, Merkle.EMPTY_ROOT)).bytes());
+      assertPublishRefused(log, new byte[0]);
       NoteSigner other = NoteSigner.log("other", SigningKey.fromSeed(new byte[32]));
-      refused(log, other.sign(new Checkpoint("other", 9, log.rootAt(9))).bytes());
+      assertPublishRefused(log, other.sign(new Checkpoint("other", 9, log.rootAt(9))).bytes());
       assertThat(log.publishedSize()).isEqualTo(5);
       log.publish(checkpoint(log, 9));
       log.publish(checkpoint(log, 9));
@@ -194,7 +194,7 @@ class LogStoreTest {
     }
   }
 
-  private static void refused(LogStore log, byte[] checkpoint) {
+  private static void assertPublishRefused(LogStore log, byte[] checkpoint) {
     assertThatThrownBy(() -> log.publish(checkpoint))
         .isInstanceOf(LogException.class)
         .extracting("code")
@@ -202,7 +202,7 @@ class LogStoreTest {
   }
 
   @Test
-  void hasOneWriter() throws IOException {
+  void secondWriterIsLockedOut() throws IOException {
     try (LogStore log = LogStore.open(folder)) {
       assertThat(log.size()).isZero();
       assertThatThrownBy(() -> LogStore.open(folder))
@@ -213,7 +213,7 @@ class LogStoreTest {
   }
 
   @Test
-  void boundsWhatWaitsForTheDisk() throws IOException {
+  void appendLimitsEntrySizeAndUnsyncedBytes() throws IOException {
     try (LogStore log = LogStore.open(folder)) {
       assertThatThrownBy(() -> log.append(new byte[65_536]))
           .isInstanceOf(IllegalArgumentException.class);
@@ -245,8 +245,8 @@ class LogStoreTest {
         .extracting("code")
         .isEqualTo("log.closed");
     assertThat(folder.resolve("tile/0/000.p/7")).doesNotExist();
-    try (LogStore again = LogStore.open(folder)) {
-      assertThat(again.publishedSize()).isEqualTo(5);
+    try (LogStore reopened = LogStore.open(folder)) {
+      assertThat(reopened.publishedSize()).isEqualTo(5);
     }
   }
 
@@ -255,15 +255,15 @@ class LogStoreTest {
    * the file.
    */
   @Test
-  void aTruncatedFileIsNamed() throws IOException {
+  void openFailsAndNamesTruncatedFile() throws IOException {
     try (LogStore log = LogStore.open(folder)) {
       growAndPublish(log, 5);
     }
     for (String file : List.of("checkpoint", "tile/0/000.p/5", "tile/entries/000.p/5")) {
       Path path = folder.resolve(file);
-      byte[] whole = Files.readAllBytes(path);
-      for (int length = 0; length < whole.length; length++) {
-        Files.write(path, Arrays.copyOf(whole, length));
+      byte[] original = Files.readAllBytes(path);
+      for (int length = 0; length < original.length; length++) {
+        Files.write(path, Arrays.copyOf(original, length));
         assertThatThrownBy(() -> LogStore.open(folder))
             .isInstanceOf(LogException.class)
             .hasMessageContaining(file);
@@ -272,14 +272,14 @@ class LogStoreTest {
       if (!file.equals("checkpoint")) {
         assertThatThrownBy(() -> LogStore.open(folder)).hasMessageContaining(file + " is missing");
       }
-      Files.write(path, whole);
+      Files.write(path, original);
     }
     LogStore.open(folder).close();
   }
 
   /** Damage that opening does not detect is reported when the entry is read. */
   @Test
-  void damageDeepInTheLogIsNotGivenOut() throws IOException {
+  void readingDamagedEntryThrows() throws IOException {
     try (LogStore log = LogStore.open(folder)) {
       growAndPublish(log, 600);
     }
@@ -296,28 +296,28 @@ class LogStoreTest {
   }
 
   @Test
-  void readersSeeOneLogWhileItGrows() throws Exception {
+  void concurrentReadersSeeConsistentLogWhileItGrows() throws Exception {
     MemoryTree tree = TlogVectors.tree(3_000);
     try (LogStore log = LogStore.open(FileDisk.create(folder))) {
       growAndPublish(log, 1);
       List<Thread> readers = new ArrayList<>();
-      List<Throwable> wrong = Collections.synchronizedList(new ArrayList<>());
+      List<Throwable> errors = Collections.synchronizedList(new ArrayList<>());
       for (int reader = 0; reader < 2; reader++) {
         long first = reader;
         readers.add(
             Thread.ofPlatform()
                 .start(() -> {
                   try {
-                    long at = first;
+                    long index = first;
                     while (log.size() < 3_000) {
                       long size = log.size();
-                      at = (at + 37) % size;
-                      assertThat(log.entry(at)).isEqualTo(TlogVectors.entry(at));
-                      assertThat(log.inclusion(at, size))
-                          .isEqualTo(MerkleProofs.inclusion(tree, at, size));
+                      index = (index + 37) % size;
+                      assertThat(log.entry(index)).isEqualTo(TlogVectors.entry(index));
+                      assertThat(log.inclusion(index, size))
+                          .isEqualTo(MerkleProofs.inclusion(tree, index, size));
                     }
-                  } catch (IOException | AssertionError failed) {
-                    wrong.add(failed);
+                  } catch (IOException | AssertionError e) {
+                    errors.add(e);
                   }
                 }));
       }
@@ -328,7 +328,7 @@ class LogStoreTest {
       for (Thread reader : readers) {
         reader.join();
       }
-      assertThat(wrong).isEmpty();
+      assertThat(errors).isEmpty();
     }
   }
 

@@ -54,47 +54,47 @@ class LogVerifierTest {
   }
 
   @Test
-  void everyFlippedByteOfASmallLogIsFoundInItsFile() throws IOException {
+  void flippedByteInSmallLogIsAttributedToItsFile() throws IOException {
     flipAll(files(9), 1);
   }
 
   @Test
-  void flippedBytesOfALogWithThreeLevelsOfFilesAreFoundInTheirFile() throws IOException {
+  void flippedByteInMultiLevelLogIsAttributedToItsFile() throws IOException {
     flipAll(files(300), FULL ? 1 : 11);
   }
 
   private static void flipAll(Map<String, byte[]> files, int stride) throws IOException {
     assertThat(verify(files)).isInstanceOf(LogVerifier.Verdict.Whole.class);
     for (String name : List.copyOf(files.keySet())) {
-      byte[] whole = Objects.requireNonNull(files.get(name));
-      for (int at = 0; at < whole.length; at += stride) {
-        byte[] flipped = whole.clone();
-        flipped[at] ^= (byte) (1 << at % 8);
+      byte[] original = Objects.requireNonNull(files.get(name));
+      for (int offset = 0; offset < original.length; offset += stride) {
+        byte[] flipped = original.clone();
+        flipped[offset] ^= (byte) (1 << offset % 8);
         files.put(name, flipped);
         LogVerifier.Verdict.Damaged damage = damaged(files);
-        assertThat(damage.file()).as("%s, byte %d: %s", name, at, damage).isEqualTo(name);
+        assertThat(damage.file()).as("%s, byte %d: %s", name, offset, damage).isEqualTo(name);
         assertThat(damage.sentence()).contains(name);
         TilePath path = TilePath.parse(name).orElse(null);
         if (path != null && path.isEntries()) {
           // Each entry has 20 to 22 characters, preceded by a two-byte length.
-          long entry = entryAt(whole, at) + path.firstEntry();
-          assertThat(damage.firstEntry()).as("%s, byte %d", name, at).isEqualTo(entry);
+          long entry = entryAt(original, offset) + path.firstEntry();
+          assertThat(damage.firstEntry()).as("%s, byte %d", name, offset).isEqualTo(entry);
           assertThat(damage.endEntry()).isEqualTo(entry + 1);
           assertThat(damage.sentence()).startsWith("entry " + entry + " of " + name);
         } else if (path != null) {
-          long entry = path.firstEntry() + ((at / 32L) << (8 * path.level()));
+          long entry = path.firstEntry() + ((offset / 32L) << (8 * path.level()));
           assertThat(damage.firstEntry()).isEqualTo(entry);
           assertThat(damage.endEntry()).isEqualTo(entry + (1L << (8 * path.level())));
         }
       }
-      files.put(name, whole);
+      files.put(name, original);
     }
   }
 
-  private static int entryAt(byte[] bundle, int at) {
+  private static int entryAt(byte[] bundle, int offset) {
     int entry = 0;
     int end = 2 + bundle[1];
-    while (at >= end) {
+    while (offset >= end) {
       entry++;
       end += 2 + bundle[end + 1];
     }
@@ -102,32 +102,32 @@ class LogVerifierTest {
   }
 
   @Test
-  void everyMissingShortenedOrLengthenedFileIsNamed() throws IOException {
+  void missingTruncatedOrExtendedFileIsReported() throws IOException {
     Map<String, byte[]> files = files(300);
     for (String name : List.copyOf(files.keySet())) {
-      byte[] whole = Objects.requireNonNull(files.remove(name));
+      byte[] original = Objects.requireNonNull(files.remove(name));
       assertThat(damaged(files).file()).isEqualTo(name);
-      for (int length : new int[] {0, 1, 31, whole.length - 1, whole.length + 1}) {
-        files.put(name, Arrays.copyOf(whole, length));
+      for (int length : new int[] {0, 1, 31, original.length - 1, original.length + 1}) {
+        files.put(name, Arrays.copyOf(original, length));
         assertThat(damaged(files).file()).as("%s of %d bytes", name, length).isEqualTo(name);
       }
-      files.put(name, whole);
+      files.put(name, original);
     }
   }
 
   /** Uses a log large enough to have a full level-1 tile, and damages files at every level. */
   @Test
-  void damageUnderTwoLevelsIsFoundWhereItIs() throws IOException {
+  void damageIsLocatedAtEveryTileLevel() throws IOException {
     Map<String, byte[]> files = files(66_000);
     for (String name :
         List.of(
             "tile/1/000", "tile/0/100", "tile/entries/255", "tile/2/000.p/1", "tile/1/001.p/1")) {
-      byte[] whole = Objects.requireNonNull(files.get(name));
-      byte[] flipped = whole.clone();
-      flipped[whole.length / 2] ^= 1;
+      byte[] original = Objects.requireNonNull(files.get(name));
+      byte[] flipped = original.clone();
+      flipped[original.length / 2] ^= 1;
       files.put(name, flipped);
       assertThat(damaged(files).file()).isEqualTo(name);
-      files.put(name, whole);
+      files.put(name, original);
     }
     List<Long> order = new ArrayList<>();
     new LogVerifier(
@@ -138,7 +138,7 @@ class LogVerifierTest {
 
   /** A full tile can replace the partial tile from which it grew. */
   @Test
-  void aFullTileStandsInForAPartialOne() throws IOException {
+  void fullTileSubstitutesForMissingPartialTile() throws IOException {
     Map<String, byte[]> older = files(300);
     Map<String, byte[]> newer = files(512);
     older.remove("tile/0/001.p/44");
@@ -150,7 +150,7 @@ class LogVerifierTest {
   }
 
   @Test
-  void anotherKeysLogIsRefused() throws IOException {
+  void logSignedByOtherKeyIsRejected() throws IOException {
     Map<String, byte[]> files = files(5);
     LogVerifier.Verdict verdict =
         new LogVerifier(

@@ -21,22 +21,22 @@ class TilePathTest {
   }
 
   @Test
-  void pathsAreThoseOfTheVectors() {
-    for (JsonNode known : TlogVectors.list("tile_paths")) {
+  void pathsMatchTestVectors() {
+    for (JsonNode vector : TlogVectors.list("tile_paths")) {
       TilePath hashes =
           new TilePath(
-              known.get("level").asInt(), known.get("index").asLong(), known.get("width").asInt());
+              vector.get("level").asInt(), vector.get("index").asLong(), vector.get("width").asInt());
       TilePath entries = TilePath.entries(hashes.index(), hashes.width());
-      assertThat(hashes).hasToString(known.get("tile_path").asString());
+      assertThat(hashes).hasToString(vector.get("tile_path").asString());
       assertThat(TilePath.parse(hashes.toString())).contains(hashes);
-      assertThat(entries).hasToString(known.get("entries_path_if_level0").asString());
+      assertThat(entries).hasToString(vector.get("entries_path_if_level0").asString());
       assertThat(TilePath.parse(entries.toString())).contains(entries);
     }
   }
 
   /** Tile paths must use ASCII digits, even in a locale that has other digits. */
   @Test
-  void noLocaleChangesAPath() {
+  void pathIsIndependentOfDefaultLocale() {
     Locale before = Locale.getDefault();
     Locale.setDefault(Locale.of("fa", "IR"));
     try {
@@ -47,7 +47,7 @@ class TilePathTest {
   }
 
   @Test
-  void theTilesOfALogOfSeventyThousandAreThoseOfTheVectors() {
+  void tilesOfLargeLogMatchTestVectors() {
     List<String> edge = Tiles.edge(70_000).stream().map(TilePath::toString).toList();
     assertThat(edge)
         .isSubsetOf(
@@ -58,8 +58,8 @@ class TilePathTest {
                 .map(JsonNode::asString)
                 .toList())
         .hasSize(3);
-    assertThat(Tiles.hashes(70_000, 0) / 256).isEqualTo(273);
-    assertThat(Tiles.hashes(70_000, 1) / 256).isEqualTo(1);
+    assertThat(Tiles.hashCount(70_000, 0) / 256).isEqualTo(273);
+    assertThat(Tiles.hashCount(70_000, 1) / 256).isEqualTo(1);
   }
 
   @ParameterizedTest
@@ -108,13 +108,13 @@ class TilePathTest {
         ".lock",
         ".staging/0"
       })
-  void aStrangerAsksForNothingElse(String path) {
+  void nonCanonicalPathsAreRejected(String path) {
     assertThat(TilePath.parse(path)).isEmpty();
   }
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  void whatIsReadIsWrittenAlikeAndNothingNearIt(long seed) {
+  void pathRoundTripsAndMutationsParseOnlyIfCanonical(long seed) {
     Chance chance = Chance.of(seed);
     TilePath path =
         new TilePath(
@@ -122,9 +122,9 @@ class TilePathTest {
             chance.between(0, Long.MAX_VALUE) >> chance.between(TilePath.HEIGHT, 62),
             (int) chance.between(1, TilePath.FULL));
     assertThat(TilePath.parse(path.toString())).contains(path);
-    StringBuilder near = new StringBuilder(path.toString());
-    near.setCharAt((int) chance.between(0, near.length() - 1), (char) chance.between(0, 0x7f));
-    TilePath.parse(near.toString())
-        .ifPresent(read -> assertThat(read).hasToString(near.toString()));
+    StringBuilder mutated = new StringBuilder(path.toString());
+    mutated.setCharAt((int) chance.between(0, mutated.length() - 1), (char) chance.between(0, 0x7f));
+    TilePath.parse(mutated.toString())
+        .ifPresent(read -> assertThat(read).hasToString(mutated.toString()));
   }
 }

@@ -62,7 +62,7 @@ class WitnessTest {
   }
 
   @Test
-  void answersTheSessionAsTheTextSaysNotAsTheToolDid() throws IOException {
+  void sessionRepliesFollowTheSpecification() throws IOException {
     try (WitnessFiles files = WitnessFiles.open(FileDisk.create(folder))) {
       Witness witness = witness(files);
       for (JsonNode step :
@@ -94,11 +94,11 @@ class WitnessTest {
   }
 
   @Test
-  void theCosignatureIsTheVectorsOwn() throws IOException {
-    JsonNode known = TlogVectors.list("checkpoints").get(1);
+  void cosignatureMatchesTestVector() throws IOException {
+    JsonNode vector = TlogVectors.list("checkpoints").get(1);
     try (WitnessFiles files = WitnessFiles.open(FileDisk.create(folder))) {
       assertThat(witness(files).addCheckpoint(request(0, 5), NOW).body())
-          .isEqualTo(known.get("cosignature_v1").get("line").asString());
+          .isEqualTo(vector.get("cosignature_v1").get("line").asString());
     }
   }
 
@@ -107,7 +107,7 @@ class WitnessTest {
    * larger one.
    */
   @Test
-  void itsTimesDoNotGoBackWithItsClock() throws IOException {
+  void cosignatureTimesDoNotDecreaseWhenClockGoesBack() throws IOException {
     try (WitnessFiles files = WitnessFiles.open(FileDisk.create(folder))) {
       assertThat(cosignedAt(witness(files), 0, 5, NOW)).isEqualTo(NOW);
       assertThat(cosignedAt(witness(files), 5, 6, NOW - 3_600)).isEqualTo(NOW);
@@ -125,7 +125,7 @@ class WitnessTest {
   }
 
   @Test
-  void aMediaTypeIsReadAsHttpWritesIt() {
+  void mediaTypeIgnoresCaseAndParameters() {
     byte[] size = "5\n".getBytes(StandardCharsets.US_ASCII);
     for (String type :
         List.of("text/x.tlog.size", "text/x.tlog.size; charset=utf-8", "Text/X.TLog.Size ;q=1")) {
@@ -136,7 +136,7 @@ class WitnessTest {
   }
 
   @Test
-  void remembersOverARestart() throws IOException {
+  void stateSurvivesRestart() throws IOException {
     try (WitnessFiles files = WitnessFiles.open(FileDisk.create(folder))) {
       assertThat(witness(files).addCheckpoint(request(0, 5), NOW).status()).isEqualTo(200);
     }
@@ -151,7 +151,7 @@ class WitnessTest {
   }
 
   @Test
-  void refusesToStartAnewFromADamagedState() throws IOException {
+  void damagedStateStopsTheWitness() throws IOException {
     try (WitnessFiles files = WitnessFiles.open(FileDisk.create(folder))) {
       assertThat(witness(files).addCheckpoint(request(0, 5), NOW).status()).isEqualTo(200);
       Path state = folder.resolve(WitnessFiles.path(LOG.name()));
@@ -163,7 +163,7 @@ class WitnessTest {
   }
 
   @Test
-  void refusesAProofWhereNoneBelongsAndNoneWhereOneDoes() throws IOException {
+  void superfluousOrMissingProofIsRejected() throws IOException {
     try (WitnessFiles files = WitnessFiles.open(FileDisk.create(folder))) {
       Witness witness = witness(files);
       Hash any = TREE.node(0, 0);
@@ -178,7 +178,7 @@ class WitnessTest {
 
   /** A signed checkpoint of size 0 with any root but the empty one is refused with status 422. */
   @Test
-  void anEmptyTreeHasOneRoot() throws IOException {
+  void emptyTreeWithWrongRootIsRejected() throws IOException {
     String text = LOG.name() + "\n0\n" + TREE.node(0, 0).base64() + "\n";
     Note forged = Note.of(text).with(LOG_SIGNER.sign(text));
     try (WitnessFiles files = WitnessFiles.open(FileDisk.create(folder))) {
@@ -198,7 +198,7 @@ class WitnessTest {
 
   /** After the store is closed, another witness may be using the directory. */
   @Test
-  void cosignsNothingOnceItsFolderIsReleased() throws IOException {
+  void closedWitnessDoesNotCosign() throws IOException {
     WitnessFiles files = WitnessFiles.open(FileDisk.create(folder));
     files.close();
     assertThatThrownBy(() -> witness(files).addCheckpoint(request(0, 5), NOW))
@@ -208,7 +208,7 @@ class WitnessTest {
 
   /** Two threads submit conflicting histories concurrently, and exactly one is cosigned. */
   @Test
-  void neverCosignsTwoHistoriesWhoeverComesFirst() throws Exception {
+  void concurrentForksAreNotBothCosigned() throws Exception {
     MemoryTree fork = TlogVectors.tree(5);
     fork.append(Merkle.leaf(new byte[] {1}));
     Note other = LOG_SIGNER.sign(new Checkpoint(LOG.name(), 6, fork.root()));
@@ -242,29 +242,29 @@ class WitnessTest {
 
   /** No crash may lose a state whose cosignature has already been returned. */
   @Test
-  void aCosignatureNeverOutlivesItsState() throws IOException {
-    assertThat(forgotten(false)).isEmpty();
+  void cosignedStateSurvivesAnyCrash() throws IOException {
+    assertThat(findLostStates(false)).isEmpty();
   }
 
   /** Verifies that the crash check detects a missing fsync. */
   @Test
-  void aSkippedFsyncIsNoticed() throws IOException {
-    assertThat(forgotten(true)).isNotEmpty();
+  void crashCheckDetectsSkippedFsync() throws IOException {
+    assertThat(findLostStates(true)).isNotEmpty();
   }
 
-  private static List<String> forgotten(boolean lazy) throws IOException {
-    List<String> forgotten = new ArrayList<>();
+  private static List<String> findLostStates(boolean skipFsync) throws IOException {
+    List<String> lostStates = new ArrayList<>();
     for (int steps = 0; ; steps++) {
       CrashDisk disk = new CrashDisk();
-      disk.skipFileForce(lazy);
+      disk.skipFileForce(skipFsync);
       disk.stopAfter(steps);
-      long answered = 0;
+      long cosignedSize = 0;
       boolean stopped = false;
       try (WitnessFiles files = WitnessFiles.open(disk)) {
         for (long size : new long[] {5, 9, 12}) {
-          WitnessReply reply = witness(files).addCheckpoint(request(answered, size), NOW);
+          WitnessReply reply = witness(files).addCheckpoint(request(cosignedSize, size), NOW);
           assertThat(reply.status()).isEqualTo(200);
-          answered = size;
+          cosignedSize = size;
         }
       } catch (CrashDisk.Stopped crash) {
         stopped = true;
@@ -272,16 +272,16 @@ class WitnessTest {
       for (long seed = 0; seed < 6; seed++) {
         CrashDisk after = disk.crash(seed);
         try (WitnessFiles files = WitnessFiles.open(after)) {
-          long held = files.load(LOG.name()).map(s -> s.checkpoint().size()).orElse(0L);
-          if (held < answered) {
-            forgotten.add("step " + steps + ", seed " + seed + ": held " + held);
+          long storedSize = files.load(LOG.name()).map(s -> s.checkpoint().size()).orElse(0L);
+          if (storedSize < cosignedSize) {
+            lostStates.add("step " + steps + ", seed " + seed + ": held " + storedSize);
           }
         } catch (IOException unreadable) {
-          forgotten.add("step " + steps + ", seed " + seed + ": " + unreadable.getMessage());
+          lostStates.add("step " + steps + ", seed " + seed + ": " + unreadable.getMessage());
         }
       }
       if (!stopped) {
-        return forgotten;
+        return lostStates;
       }
     }
   }
@@ -291,14 +291,14 @@ class WitnessTest {
     Note note = note(5);
     List<VerifierKey> keys = List.of(COSIGNER.verifierKey());
     String line = COSIGNER.cosign(note.text(), NOW).line();
-    String stranger =
+    String unknownCosigner =
         NoteSigner.cosigner("stranger", SigningKey.fromSeed(new byte[32]))
             .cosign(note.text(), NOW)
             .line();
-    assertThat(read(200, line + stranger, note, keys)).isInstanceOf(WitnessAnswer.Cosigned.class);
-    String wrong = COSIGNER.cosign(note(6).text(), NOW).line();
+    assertThat(read(200, line + unknownCosigner, note, keys)).isInstanceOf(WitnessAnswer.Cosigned.class);
+    String lineForOtherTree = COSIGNER.cosign(note(6).text(), NOW).line();
     for (String body :
-        List.of("", "\n", stranger, wrong, line + line, line + "\n" + line, "\n\n" + line)) {
+        List.of("", "\n", unknownCosigner, lineForOtherTree, line + line, line + "\n" + line, "\n\n" + line)) {
       assertThat(read(200, body, note, keys)).isInstanceOf(WitnessAnswer.Malformed.class);
     }
     assertThat(conflict("5\n")).isEqualTo(new WitnessAnswer.Behind(5));

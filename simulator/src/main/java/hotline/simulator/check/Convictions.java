@@ -170,7 +170,7 @@ final class Convictions {
         && DetailAnswer.decode(document.payload())
             instanceof Decoded.Value<DetailAnswer>(DetailAnswer answer)
         && answer
-            .told(recorded(said, notice), said.header().line())
+            .resultFor(recorded(said, notice), said.header().line())
             .filter(DetailAnswer.Told.False.class::isInstance)
             .isPresent();
   }

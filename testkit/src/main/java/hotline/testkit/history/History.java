@@ -38,8 +38,8 @@ public record History(List<Op> ops) {
    * The record and its notices are checked against the order that the record itself shows, which
    * costs no more than a sort. Each register is checked by a bounded search.
    */
-  public Optional<Wrong> wrong() {
-    Optional<Wrong> record = new ListCheck(ops).wrong().or(() -> new NoticeCheck(ops).wrong());
+  public Optional<Wrong> findViolation() {
+    Optional<Wrong> record = new ListCheck(ops).findViolation().or(() -> new NoticeCheck(ops).findViolation());
     if (record.isPresent()) {
       return record;
     }
@@ -48,7 +48,7 @@ public record History(List<Op> ops) {
             .filter(op -> op.act() == Op.Act.TAKE || op.act() == Op.Act.HOLDER)
             .collect(Collectors.groupingBy(Op::key, TreeMap::new, Collectors.toList()));
     return registers.values().stream()
-        .map(RegisterCheck::wrong)
+        .map(RegisterCheck::findViolation)
         .flatMap(Optional::stream)
         .findFirst();
   }

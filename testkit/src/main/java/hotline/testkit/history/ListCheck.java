@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * be ordered after it.
  */
 final class ListCheck {
-  private final List<Op> says;
+  private final List<Op> appends;
   private final List<Op> sizes;
 
   /** The declarations whose clients received an index. */
@@ -34,12 +34,12 @@ final class ListCheck {
   private final List<Op> entries;
 
   /** The first read of the entry at each index. */
-  private final Map<Long, Op> placed = new HashMap<>();
+  private final Map<Long, Op> firstReads = new HashMap<>();
 
-  private final Map<String, Long> places = new HashMap<>();
+  private final Map<String, Long> indexes = new HashMap<>();
 
   ListCheck(List<Op> ops) {
-    this.says = of(ops, Act.SAY);
+    this.appends = of(ops, Act.SAY);
     this.sizes = of(ops, Act.SIZE).stream().filter(Op::isOk).toList();
     this.declared = of(ops, Act.DECLARE).stream().filter(Op::isOk).toList();
     this.entries = of(ops, Act.ENTRY).stream().filter(Op::isOk).toList();
@@ -49,102 +49,102 @@ final class ListCheck {
     return ops.stream().filter(op -> op.act() == act).toList();
   }
 
-  Optional<Wrong> wrong() {
-    return oneRecord()
-        .or(this::everythingSaidOnce)
-        .or(this::inOrder)
-        .or(this::inTheOrderOfItsLane)
-        .or(this::nobodyIsAhead)
-        .or(this::nobodyGoesBack);
+  Optional<Wrong> findViolation() {
+    return checkNoFork()
+        .or(this::checkExactlyOnce)
+        .or(this::checkRealTimeOrder)
+        .or(this::checkOrderWithinRun)
+        .or(this::checkNoReadFromFuture)
+        .or(this::checkMonotonicReads);
   }
 
-  private static Optional<Wrong> wrong(Rule rule, Op one, Op other) {
+  private static Optional<Wrong> violation(Rule rule, Op one, Op other) {
     return Optional.of(new Wrong(rule, one + " and " + other));
   }
 
-  private Optional<Wrong> oneRecord() {
+  private Optional<Wrong> checkNoFork() {
     for (Op read : entries) {
-      Op first = placed.putIfAbsent(read.at(), read);
+      Op first = firstReads.putIfAbsent(read.requireIndex(), read);
       if (first != null && !Objects.equals(first.value(), read.value())) {
-        return wrong(Rule.FORKED, first, read);
+        return violation(Rule.FORKED, first, read);
       }
-      Long before = read.value() == null ? null : places.putIfAbsent(read.value(), read.at());
-      if (before != null && before != read.at()) {
-        return wrong(Rule.TWICE, Objects.requireNonNull(placed.get(before)), read);
+      Long before = read.value() == null ? null : indexes.putIfAbsent(read.value(), read.requireIndex());
+      if (before != null && before != read.requireIndex()) {
+        return violation(Rule.TWICE, Objects.requireNonNull(firstReads.get(before)), read);
       }
     }
     return Optional.empty();
   }
 
-  private Optional<Wrong> everythingSaidOnce() {
-    Set<String> said = new HashSet<>();
-    for (Op say : says) {
-      if (!said.add(String.valueOf(say.value()))) {
-        throw new IllegalArgumentException("invalid history: a text is submitted twice: " + say);
+  private Optional<Wrong> checkExactlyOnce() {
+    Set<String> submitted = new HashSet<>();
+    for (Op append : appends) {
+      if (!submitted.add(String.valueOf(append.value()))) {
+        throw new IllegalArgumentException("invalid history: a text is submitted twice: " + append);
       }
-      Long place = places.get(String.valueOf(say.value()));
+      Long index = indexes.get(String.valueOf(append.value()));
       boolean lost =
-          switch (say.outcome()) {
-            case OK -> place == null || place != say.at();
-            case KEPT -> place == null;
+          switch (append.outcome()) {
+            case OK -> index == null || index != append.requireIndex();
+            case KEPT -> index == null;
             case REFUSED, UNKNOWN -> false;
           };
       if (lost) {
-        return Optional.of(new Wrong(Rule.LOST, say + " is at index " + place));
+        return Optional.of(new Wrong(Rule.LOST, append + " is at index " + index));
       }
-      if (say.outcome() == Outcome.REFUSED && place != null) {
-        return Optional.of(new Wrong(Rule.INVENTED, say + " is at index " + place));
+      if (append.outcome() == Outcome.REFUSED && index != null) {
+        return Optional.of(new Wrong(Rule.INVENTED, append + " is at index " + index));
       }
     }
-    return places.keySet().stream()
-        .filter(value -> !said.contains(value))
+    return indexes.keySet().stream()
+        .filter(value -> !submitted.contains(value))
         .findFirst()
         .map(value -> new Wrong(Rule.INVENTED, "no client submitted " + value));
   }
 
   /** Returns the appends that are in the record, whatever result their clients received. */
-  private List<Op> placedSays() {
-    return says.stream().filter(say -> places.containsKey(String.valueOf(say.value()))).toList();
+  private List<Op> recordedAppends() {
+    return appends.stream().filter(append -> indexes.containsKey(String.valueOf(append.value()))).toList();
   }
 
-  private long place(Op say) {
-    return Objects.requireNonNull(places.get(String.valueOf(say.value())));
+  private long index(Op append) {
+    return Objects.requireNonNull(indexes.get(String.valueOf(append.value())));
   }
 
   private long position(Op op) {
     return switch (op.act()) {
-      case SIZE -> 2 * op.at();
-      case DECLARE -> 2 * op.at() + 1;
-      default -> 2 * place(op) + 1;
+      case SIZE -> 2 * op.requireIndex();
+      case DECLARE -> 2 * op.requireIndex() + 1;
+      default -> 2 * index(op) + 1;
     };
   }
 
-  private Optional<Wrong> inOrder() {
-    List<Op> all = new ArrayList<>(placedSays());
+  private Optional<Wrong> checkRealTimeOrder() {
+    List<Op> all = new ArrayList<>(recordedAppends());
     all.addAll(declared);
     sizes.stream().filter(Op::host).forEach(all::add);
-    return sweep(all, Op::isOk, this::position)
+    return findInversion(all, Op::isOk, this::position)
         .flatMap(pair ->
-            wrong(
+            violation(
                 pair.later().act() == Act.SIZE ? Rule.STALE : Rule.ORDER,
                 pair.one(),
                 pair.later()));
   }
 
   /** Checks that the statements of one run of a node stay in order, including queued ones. */
-  private Optional<Wrong> inTheOrderOfItsLane() {
-    return byRun(placedSays())
+  private Optional<Wrong> checkOrderWithinRun() {
+    return byRun(recordedAppends())
         .flatMap(run ->
-            sweep(run, op -> op.isOk() || op.outcome() == Outcome.KEPT, this::position).stream())
+            findInversion(run, op -> op.isOk() || op.outcome() == Outcome.KEPT, this::position).stream())
         .findFirst()
-        .flatMap(pair -> wrong(Rule.ORDER, pair.one(), pair.later()));
+        .flatMap(pair -> violation(Rule.ORDER, pair.one(), pair.later()));
   }
 
-  private Optional<Wrong> nobodyGoesBack() {
+  private Optional<Wrong> checkMonotonicReads() {
     return byRun(sizes)
-        .flatMap(run -> sweep(run, Op::isOk, this::position).stream())
+        .flatMap(run -> findInversion(run, Op::isOk, this::position).stream())
         .findFirst()
-        .flatMap(pair -> wrong(Rule.BACKWARDS, pair.one(), pair.later()));
+        .flatMap(pair -> violation(Rule.BACKWARDS, pair.one(), pair.later()));
   }
 
   private static Stream<List<Op>> byRun(Collection<Op> ops) {
@@ -155,18 +155,18 @@ final class ListCheck {
   }
 
   /** Checks that every statement that a read shows was submitted before the read returned. */
-  private Optional<Wrong> nobodyIsAhead() {
+  private Optional<Wrong> checkNoReadFromFuture() {
     List<Op> calls =
-        placedSays().stream().sorted(Comparator.comparingLong(Op::callUs).reversed()).toList();
+        recordedAppends().stream().sorted(Comparator.comparingLong(Op::callUs).reversed()).toList();
     int next = 0;
-    Op least = null;
+    Op earliest = null;
     for (Op read :
         sizes.stream().sorted(Comparator.comparingLong(Op::returnUs).reversed()).toList()) {
       for (; next < calls.size() && calls.get(next).callUs() > read.returnUs(); next++) {
-        least = least == null || place(calls.get(next)) < place(least) ? calls.get(next) : least;
+        earliest = earliest == null || index(calls.get(next)) < index(earliest) ? calls.get(next) : earliest;
       }
-      if (least != null && place(least) < read.at()) {
-        return wrong(Rule.AHEAD, read, least);
+      if (earliest != null && index(earliest) < read.requireIndex()) {
+        return violation(Rule.AHEAD, read, earliest);
       }
     }
     return Optional.empty();
@@ -178,7 +178,7 @@ final class ListCheck {
    * Finds two operations of which one returned before the other was called, but is ordered after
    * it.
    */
-  private static Optional<Pair> sweep(
+  private static Optional<Pair> findInversion(
       List<Op> ops, Predicate<Op> returned, ToLongFunction<Op> position) {
     List<Op> returns =
         ops.stream().filter(returned).sorted(Comparator.comparingLong(Op::returnUs)).toList();

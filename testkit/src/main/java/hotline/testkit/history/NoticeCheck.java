@@ -28,7 +28,7 @@ final class NoticeCheck {
   private final List<Op> reads;
 
   /** The first read of the notice at each index. */
-  private final Map<Long, Op> placed = new TreeMap<>();
+  private final Map<Long, Op> firstReads = new TreeMap<>();
 
   private final Map<String, Op> byId = new HashMap<>();
 
@@ -37,30 +37,30 @@ final class NoticeCheck {
     this.reads = ops.stream().filter(op -> op.act() == Act.NOTICE).toList();
   }
 
-  Optional<Wrong> wrong() {
-    return oneRecord()
-        .or(this::comparedAndSet)
-        .or(this::asClientsWereTold)
-        .or(this::nobodyElseSpoke);
+  Optional<Wrong> findViolation() {
+    return checkNoFork()
+        .or(this::checkCompareAndSet)
+        .or(this::checkReplies)
+        .or(this::checkNoInventedNotice);
   }
 
-  private static Optional<Wrong> wrong(Rule rule, Op one, Op other) {
+  private static Optional<Wrong> violation(Rule rule, Op one, Op other) {
     return Optional.of(new Wrong(rule, one + " and " + other));
   }
 
-  private static boolean counts(Op notice) {
+  private static boolean isAccepted(Op notice) {
     return notice.outcome() == Outcome.OK;
   }
 
-  private Optional<Wrong> oneRecord() {
+  private Optional<Wrong> checkNoFork() {
     for (Op read : reads) {
-      Op first = placed.putIfAbsent(read.at(), read);
+      Op first = firstReads.putIfAbsent(read.requireIndex(), read);
       if (first != null && !isSame(first, read)) {
-        return wrong(Rule.FORKED, first, read);
+        return violation(Rule.FORKED, first, read);
       }
       Op before = byId.putIfAbsent(Objects.requireNonNull(read.value()), read);
-      if (before != null && before.at() != read.at()) {
-        return wrong(Rule.TWICE, before, read);
+      if (before != null && before.requireIndex() != read.requireIndex()) {
+        return violation(Rule.TWICE, before, read);
       }
     }
     return Optional.empty();
@@ -73,28 +73,28 @@ final class NoticeCheck {
         && one.outcome() == other.outcome();
   }
 
-  private Optional<Wrong> comparedAndSet() {
+  private Optional<Wrong> checkCompareAndSet() {
     Map<String, Op> last = new TreeMap<>();
     Map<String, NavigableSet<Long>> refused = new TreeMap<>();
-    for (Op notice : placed.values()) {
+    for (Op notice : firstReads.values()) {
       long basis = Objects.requireNonNull(notice.basis());
-      if (basis > notice.at()) {
+      if (basis > notice.requireIndex()) {
         return Optional.of(new Wrong(Rule.AHEAD, notice + " has a basis beyond its own index"));
       }
       Optional<Op> newer =
           last.values().stream()
-              .filter(other -> !other.key().equals(notice.key()) && other.at() >= basis)
+              .filter(other -> !other.key().equals(notice.key()) && other.requireIndex() >= basis)
               .findFirst();
       NavigableSet<Long> own = refused.computeIfAbsent(notice.key(), _ -> new TreeSet<>());
-      if (!counts(notice)) {
-        own.add(notice.at());
-      } else if (newer.isPresent() && !spend(own, basis)) {
-        return wrong(Rule.OVERLOOKED, newer.get(), notice);
+      if (!isAccepted(notice)) {
+        own.add(notice.requireIndex());
+      } else if (newer.isPresent() && !consumeRefusal(own, basis)) {
+        return violation(Rule.OVERLOOKED, newer.get(), notice);
       }
-      if (!counts(notice) && newer.isEmpty()) {
+      if (!isAccepted(notice) && newer.isEmpty()) {
         return Optional.of(new Wrong(Rule.NEEDLESS, notice + " was refused without a reason"));
       }
-      if (counts(notice)) {
+      if (isAccepted(notice)) {
         last.put(notice.key(), notice);
       }
     }
@@ -102,20 +102,20 @@ final class NoticeCheck {
   }
 
   /** Consumes the latest refusal that the writer had read, and returns whether there was one. */
-  private static boolean spend(NavigableSet<Long> refused, long basis) {
+  private static boolean consumeRefusal(NavigableSet<Long> refused, long basis) {
     Long read = refused.lower(basis);
     return read != null && refused.remove(read);
   }
 
-  private Optional<Wrong> asClientsWereTold() {
-    for (Op told : declares) {
-      Optional<Op> stands =
-          Optional.ofNullable(told.value()).map(byId::get).filter(NoticeCheck::counts);
-      if (told.isOk() && stands.filter(notice -> notice.at() == told.at()).isEmpty()) {
-        return Optional.of(new Wrong(Rule.LOST, told + " is not accepted at that index"));
+  private Optional<Wrong> checkReplies() {
+    for (Op declaration : declares) {
+      Optional<Op> accepted =
+          Optional.ofNullable(declaration.value()).map(byId::get).filter(NoticeCheck::isAccepted);
+      if (declaration.isOk() && accepted.filter(notice -> notice.requireIndex() == declaration.requireIndex()).isEmpty()) {
+        return Optional.of(new Wrong(Rule.LOST, declaration + " is not accepted at that index"));
       }
-      if (told.outcome() == Outcome.REFUSED && stands.isPresent()) {
-        return wrong(Rule.INVENTED, told, stands.get());
+      if (declaration.outcome() == Outcome.REFUSED && accepted.isPresent()) {
+        return violation(Rule.INVENTED, declaration, accepted.get());
       }
     }
     return Optional.empty();
@@ -125,20 +125,20 @@ final class NoticeCheck {
    * Checks that every accepted notice was declared by a client, which either received its
    * identifier or received no reply.
    */
-  private Optional<Wrong> nobodyElseSpoke() {
+  private Optional<Wrong> checkNoInventedNotice() {
     Set<String> known = new HashSet<>();
-    Map<String, Integer> untold = new HashMap<>();
+    Map<String, Integer> unanswered = new HashMap<>();
     for (Op each : declares) {
       if (each.value() != null) {
         known.add(each.value());
       } else if (each.outcome() == Outcome.UNKNOWN) {
-        untold.merge(each.key(), 1, Integer::sum);
+        unanswered.merge(each.key(), 1, Integer::sum);
       }
     }
-    for (Op notice : placed.values()) {
-      if (counts(notice)
+    for (Op notice : firstReads.values()) {
+      if (isAccepted(notice)
           && !known.contains(Objects.requireNonNull(notice.value()))
-          && untold.merge(notice.key(), -1, Integer::sum) < 0) {
+          && unanswered.merge(notice.key(), -1, Integer::sum) < 0) {
         return Optional.of(new Wrong(Rule.INVENTED, "no client declared " + notice));
       }
     }

@@ -88,7 +88,7 @@ public record Op(
   }
 
   /** Returns the index or size, which must be present. */
-  long at() {
+  long requireIndex() {
     if (index == null) {
       throw new IllegalArgumentException("no index: " + this);
     }

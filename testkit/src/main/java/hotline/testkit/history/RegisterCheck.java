@@ -42,26 +42,26 @@ final class RegisterCheck {
     this.ops =
         register.stream()
             .filter(op -> op.act() == Act.TAKE || op.host())
-            .filter(op -> op.isOk() || mayBeSeen(op, read))
+            .filter(op -> op.isOk() || wasRead(op, read))
             .sorted(Comparator.comparingLong(Op::callUs))
             .toList();
   }
 
   /** Returns whether an unacknowledged write matters. If nobody read it, it can be ordered last. */
-  private static boolean mayBeSeen(Op op, Set<@Nullable String> read) {
+  private static boolean wasRead(Op op, Set<@Nullable String> read) {
     return op.act() == Act.TAKE && op.outcome() != Outcome.REFUSED && read.contains(op.value());
   }
 
-  static Optional<Wrong> wrong(List<Op> register) {
-    return wrong(register, STEPS_MAX);
+  static Optional<Wrong> findViolation(List<Op> register) {
+    return findViolation(register, STEPS_MAX);
   }
 
-  static Optional<Wrong> wrong(List<Op> register, int stepsMax) {
+  static Optional<Wrong> findViolation(List<Op> register, int stepsMax) {
     RegisterCheck check = new RegisterCheck(register);
-    return check.readOfARefusedWrite(register).or(() -> check.search(stepsMax));
+    return check.findReadOfRefusedWrite(register).or(() -> check.search(stepsMax));
   }
 
-  private Optional<Wrong> readOfARefusedWrite(List<Op> register) {
+  private Optional<Wrong> findReadOfRefusedWrite(List<Op> register) {
     Set<@Nullable String> refused = new HashSet<>();
     register.stream()
         .filter(op -> op.act() == Act.TAKE && op.outcome() == Outcome.REFUSED)
@@ -81,7 +81,7 @@ final class RegisterCheck {
       if (allReturnedAreTaken()) {
         return Optional.empty();
       }
-      int op = next(from, value);
+      int op = nextCandidate(from, value);
       if (op >= 0) {
         path.push(new Step(op, value));
         taken.set(op);
@@ -118,8 +118,8 @@ final class RegisterCheck {
   }
 
   /** Returns the next operation that may be taken and leads to an unvisited state, or -1. */
-  private int next(int from, @Nullable String value) {
-    int end = mayComeNow();
+  private int nextCandidate(int from, @Nullable String value) {
+    int end = endOfCandidates();
     for (int i = taken.nextClearBit(0); i < end && from == 0; i = taken.nextClearBit(i + 1)) {
       if (ops.get(i).act() == Act.HOLDER && Objects.equals(ops.get(i).value(), value)) {
         return isNew(i, value) ? i : -1;
@@ -137,7 +137,7 @@ final class RegisterCheck {
   }
 
   /** Returns the exclusive end of the operations called before any remaining one returned. */
-  private int mayComeNow() {
+  private int endOfCandidates() {
     long firstReturnUs = Long.MAX_VALUE;
     int i = taken.nextClearBit(0);
     for (; i < ops.size() && ops.get(i).callUs() <= firstReturnUs; i = taken.nextClearBit(i + 1)) {

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks that the history checkers accept valid histories and reject each kind of violation. */
 class HistoryTest {
-  private static Stream<Path> kept(String folder) throws IOException, URISyntaxException {
+  private static Stream<Path> fixtures(String folder) throws IOException, URISyntaxException {
     Path all = Path.of(Objects.requireNonNull(HistoryTest.class.getResource(folder)).toURI());
     try (Stream<Path> files = Files.list(all)) {
       return files.sorted().toList().stream();
@@ -34,38 +34,38 @@ class HistoryTest {
   }
 
   static Stream<Path> good() throws Exception {
-    return kept("good");
+    return fixtures("good");
   }
 
   static Stream<Path> bad() throws Exception {
-    return kept("bad");
+    return fixtures("bad");
   }
 
   /**
    * Returns the rule that an invalid history violates, which is the first word of its file name.
    */
-  private static Rule broken(Path bad) {
+  private static Rule violatedRule(Path bad) {
     String name = bad.getFileName().toString();
     return Rule.valueOf(name.substring(0, name.indexOf('-')).toUpperCase(Locale.ROOT));
   }
 
   @ParameterizedTest
   @MethodSource("good")
-  void acceptsWhatALineMayDo(Path history) throws IOException {
-    assertThat(History.read(history).wrong()).isEmpty();
+  void acceptsValidHistories(Path history) throws IOException {
+    assertThat(History.read(history).findViolation()).isEmpty();
   }
 
   @ParameterizedTest
   @MethodSource("bad")
-  void rejectsWhatNoLineMayDo(Path history) throws IOException {
-    assertThat(History.read(history).wrong().map(Wrong::rule)).contains(broken(history));
+  void rejectsInvalidHistories(Path history) throws IOException {
+    assertThat(History.read(history).findViolation().map(Wrong::rule)).contains(violatedRule(history));
   }
 
   @Test
-  void aHistoryIsKeptForEachRule() throws Exception {
-    Set<Rule> kept = EnumSet.of(Rule.UNDECIDED);
-    bad().forEach(file -> kept.add(broken(file)));
-    assertThat(kept).containsExactlyInAnyOrder(Rule.values());
+  void everyRuleHasAnInvalidHistory() throws Exception {
+    Set<Rule> covered = EnumSet.of(Rule.UNDECIDED);
+    bad().forEach(file -> covered.add(violatedRule(file)));
+    assertThat(covered).containsExactlyInAnyOrder(Rule.values());
   }
 
   @Test
@@ -80,25 +80,25 @@ class HistoryTest {
 
   /** Generates random notices with correct outcomes, then inverts one outcome. */
   @Test
-  void acceptsNoticesThatWereComparedAndNoOthers() {
+  void acceptsCorrectNoticeOutcomesAndRejectsAnInvertedOne() {
     int[] verdicts = new int[2];
     Chance.seeds()
         .forEach(seed -> {
           Chance chance = Chance.of(seed);
           List<Op> ops = notices(chance);
-          assertThat(new History(ops).wrong()).as("seed %d: %s", seed, ops).isEmpty();
-          int bent = (int) chance.between(0, ops.size() / 2 - 1);
-          if (hasReadRefusal(ops, ops.get(bent))) {
+          assertThat(new History(ops).findViolation()).as("seed %d: %s", seed, ops).isEmpty();
+          int corrupted = (int) chance.between(0, ops.size() / 2 - 1);
+          if (hasReadRefusal(ops, ops.get(corrupted))) {
             return; // The next test covers this case.
           }
-          Op right = ops.get(bent);
-          verdicts[right.isOk() ? 0 : 1]++;
-          ops.set(bent, with(right, right.isOk() ? Outcome.REFUSED : Outcome.OK));
+          Op original = ops.get(corrupted);
+          verdicts[original.isOk() ? 0 : 1]++;
+          ops.set(corrupted, withOutcome(original, original.isOk() ? Outcome.REFUSED : Outcome.OK));
           // The reply to the client must not contradict the inverted outcome.
-          ops.set(ops.size() / 2 + bent, with(ops.get(ops.size() / 2 + bent), Outcome.UNKNOWN));
-          assertThat(new History(ops).wrong().map(Wrong::rule))
-              .as("seed %d, the notice at %d", seed, right.at())
-              .contains(right.isOk() ? Rule.NEEDLESS : Rule.OVERLOOKED);
+          ops.set(ops.size() / 2 + corrupted, withOutcome(ops.get(ops.size() / 2 + corrupted), Outcome.UNKNOWN));
+          assertThat(new History(ops).findViolation().map(Wrong::rule))
+              .as("seed %d, the notice at %d", seed, original.requireIndex())
+              .contains(original.isOk() ? Rule.NEEDLESS : Rule.OVERLOOKED);
         });
     if (Long.getLong("seed") == null) {
       assertThat(Arrays.stream(verdicts)).as("both outcomes are inverted").allMatch(n -> n > 5);
@@ -108,53 +108,53 @@ class HistoryTest {
   private static boolean hasReadRefusal(List<Op> ops, Op notice) {
     return ops.stream()
         .filter(op -> op.act() == Act.NOTICE && !op.isOk() && op.key().equals(notice.key()))
-        .anyMatch(op -> op.at() < Objects.requireNonNull(notice.basis()));
+        .anyMatch(op -> op.requireIndex() < Objects.requireNonNull(notice.basis()));
   }
 
   @Test
-  void whoWasRefusedAndHasReadItIsNotRefusedAgain() {
+  void readRefusalExemptsExactlyOneLaterNotice() {
     List<Op> ops =
         new ArrayList<>(
             List.of(
-                stands("south", 0, 0, Outcome.OK),
-                stands("north", 1, 0, Outcome.REFUSED),
-                stands("south", 2, 2, Outcome.OK),
-                stands("north", 3, 2, Outcome.OK),
-                stands("south", 4, 4, Outcome.OK)));
-    assertThat(new History(ops).wrong().map(Wrong::rule)).contains(Rule.INVENTED);
-    ops.add(stands("north", 5, 4, Outcome.OK));
-    assertThat(new History(ops).wrong().map(Wrong::rule))
+                recordedNotice("south", 0, 0, Outcome.OK),
+                recordedNotice("north", 1, 0, Outcome.REFUSED),
+                recordedNotice("south", 2, 2, Outcome.OK),
+                recordedNotice("north", 3, 2, Outcome.OK),
+                recordedNotice("south", 4, 4, Outcome.OK)));
+    assertThat(new History(ops).findViolation().map(Wrong::rule)).contains(Rule.INVENTED);
+    ops.add(recordedNotice("north", 5, 4, Outcome.OK));
+    assertThat(new History(ops).findViolation().map(Wrong::rule))
         .as("one refusal is good for one notice")
         .contains(Rule.OVERLOOKED);
   }
 
-  private static Op stands(String party, long place, long basis, Outcome outcome) {
+  private static Op recordedNotice(String party, long index, long basis, Outcome outcome) {
     return new Op(
-        9, "north", 0, true, Act.NOTICE, party, "id " + place, place, basis, outcome, 9_000, 9_000);
+        9, "north", 0, true, Act.NOTICE, party, "id " + index, index, basis, outcome, 9_000, 9_000);
   }
 
   /** Returns the reads of 30 recorded notices, followed by their declarations. */
   private static List<Op> notices(Chance chance) {
-    List<Op> stand = new ArrayList<>();
-    List<Op> told = new ArrayList<>();
-    for (long place = 0; place < 30; place++) {
+    List<Op> recorded = new ArrayList<>();
+    List<Op> declarations = new ArrayList<>();
+    for (long index = 0; index < 30; index++) {
       String party = chance.pick(List.of("north", "south", "east"));
-      long basis = chance.between(Math.max(0, place - 4), place);
-      boolean counts =
-          stand.stream()
+      long basis = chance.between(Math.max(0, index - 4), index);
+      boolean accepted =
+          recorded.stream()
               .noneMatch(
-                  other -> other.isOk() && !other.key().equals(party) && other.at() >= basis);
-      Outcome outcome = counts ? Outcome.OK : Outcome.REFUSED;
-      String id = "id " + place;
-      stand.add(
-          new Op(9, "north", 0, true, Act.NOTICE, party, id, place, basis, outcome, 9_000, 9_000));
-      told.add(
-          new Op(1, party, 0, false, Act.DECLARE, party, id, place, outcome, place, place + 9));
+                  other -> other.isOk() && !other.key().equals(party) && other.requireIndex() >= basis);
+      Outcome outcome = accepted ? Outcome.OK : Outcome.REFUSED;
+      String id = "id " + index;
+      recorded.add(
+          new Op(9, "north", 0, true, Act.NOTICE, party, id, index, basis, outcome, 9_000, 9_000));
+      declarations.add(
+          new Op(1, party, 0, false, Act.DECLARE, party, id, index, outcome, index, index + 9));
     }
-    return new ArrayList<>(Stream.concat(stand.stream(), told.stream()).toList());
+    return new ArrayList<>(Stream.concat(recorded.stream(), declarations.stream()).toList());
   }
 
-  private static Op with(Op op, Outcome outcome) {
+  private static Op withOutcome(Op op, Outcome outcome) {
     return new Op(
         op.client(),
         op.node(),
@@ -172,18 +172,18 @@ class HistoryTest {
 
   /** Compares the search with an exhaustive one, on small random histories of a register. */
   @Test
-  void findsAnOrderWhereThereIsOneAndOnlyThere() {
+  void registerSearchAgreesWithExhaustiveSearch() {
     int[] verdicts = new int[2];
     Chance.seeds()
         .forEach(seed -> {
           Chance chance = Chance.of(seed);
           for (int i = 0; i < 50; i++) {
             List<Op> ops = register(chance, (int) chance.between(2, 6));
-            boolean explained = explained(ops, null);
-            assertThat(new History(ops).wrong().isEmpty())
+            boolean linearizable = isLinearizable(ops, null);
+            assertThat(new History(ops).findViolation().isEmpty())
                 .as("seed %d: %s", seed, ops)
-                .isEqualTo(explained);
-            verdicts[explained ? 0 : 1]++;
+                .isEqualTo(linearizable);
+            verdicts[linearizable ? 0 : 1]++;
           }
         });
     if (Long.getLong("seed") == null) {
@@ -215,7 +215,7 @@ class HistoryTest {
   }
 
   /** Tries all orders, in which a write with an unknown outcome may also be omitted. */
-  private static boolean explained(List<Op> left, @Nullable String value) {
+  private static boolean isLinearizable(List<Op> left, @Nullable String value) {
     if (left.stream().noneMatch(Op::isOk)) {
       return true;
     }
@@ -227,7 +227,7 @@ class HistoryTest {
       }
       List<Op> rest = new ArrayList<>(left);
       rest.remove(op);
-      if (explained(rest, op.act() == Act.TAKE ? op.value() : value)) {
+      if (isLinearizable(rest, op.act() == Act.TAKE ? op.value() : value)) {
         return true;
       }
     }
@@ -236,7 +236,7 @@ class HistoryTest {
 
   /** A long concurrent history is decided, and is reported as undecided if the limit is too low. */
   @Test
-  void theSearchEnds() {
+  void searchTerminatesWithinItsStepLimit() {
     Chance chance = Chance.of(1);
     List<Op> ops = new ArrayList<>();
     long nowUs = 0;
@@ -259,9 +259,9 @@ class HistoryTest {
               nowUs - chance.between(0, 40),
               nowUs + chance.between(1, 40)));
     }
-    assertThat(new History(ops).wrong()).isEmpty();
+    assertThat(new History(ops).findViolation()).isEmpty();
 
-    assertThat(RegisterCheck.wrong(ops, 100).map(Wrong::rule)).contains(Rule.UNDECIDED);
+    assertThat(RegisterCheck.findViolation(ops, 100).map(Wrong::rule)).contains(Rule.UNDECIDED);
   }
 
   /** Writes with an unknown outcome may take effect at any time, but must not slow the search. */
@@ -274,9 +274,9 @@ class HistoryTest {
     for (int i = 59; i > 0; i -= 2) {
       ops.add(register(60, Act.HOLDER, "v" + i, Outcome.OK, 1_000 - i, 1_000 - i));
     }
-    assertThat(RegisterCheck.wrong(ops, 10_000)).isEmpty();
+    assertThat(RegisterCheck.findViolation(ops, 10_000)).isEmpty();
     ops.add(register(60, Act.HOLDER, "v59", Outcome.OK, 2_000, 2_001));
-    assertThat(RegisterCheck.wrong(ops, 10_000).map(Wrong::rule)).contains(Rule.REGISTER);
+    assertThat(RegisterCheck.findViolation(ops, 10_000).map(Wrong::rule)).contains(Rule.REGISTER);
   }
 
   private static Op register(

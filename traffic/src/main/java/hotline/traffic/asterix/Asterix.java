@@ -78,26 +78,26 @@ public record Asterix(List<TargetReport> reports, Map<Reject, Long> rejects) {
   public static Asterix decode(byte[] datagram, long receivedUs, int only) {
     Rejects<Reject> rejects = new Rejects<>(Reject.class);
     List<TargetReport> reports = new ArrayList<>();
-    int at = 0;
-    while (at < datagram.length) {
+    int offset = 0;
+    while (offset < datagram.length) {
       int length =
-          at + HEADER <= datagram.length ? (int) DataItem.unsigned(datagram, at + 1, 2) : 0;
-      if (length <= HEADER || at + length > datagram.length) {
+          offset + HEADER <= datagram.length ? (int) DataItem.unsigned(datagram, offset + 1, 2) : 0;
+      if (length <= HEADER || offset + length > datagram.length) {
         rejects.add(Reject.BAD_LENGTH);
         break;
       }
-      int number = datagram[at] & 0xff;
+      int number = datagram[offset] & 0xff;
       Category category = only == 0 || only == number ? category(number) : null;
       Reject old =
-          category == null ? null : category.oldEdition(datagram, at + HEADER, at + length);
+          category == null ? null : category.oldEdition(datagram, offset + HEADER, offset + length);
       if (category == null) {
         rejects.add(Reject.OTHER_CATEGORY);
       } else if (old != null) {
         rejects.add(old);
       } else {
-        block(category, datagram, at + HEADER, at + length, receivedUs, reports, rejects);
+        block(category, datagram, offset + HEADER, offset + length, receivedUs, reports, rejects);
       }
-      at += length;
+      offset += length;
     }
     return new Asterix(reports, rejects.counts());
   }
@@ -118,36 +118,36 @@ public record Asterix(List<TargetReport> reports, Map<Reject, Long> rejects) {
       long receivedUs,
       List<TargetReport> reports,
       Rejects<Reject> rejects) {
-    int at = from;
-    while (at < until) {
-      int[] places = new int[category.record().parts().size()];
-      int end = category.record().walk(bytes, at, until, places);
+    int offset = from;
+    while (offset < until) {
+      int[] offsets = new int[category.record().parts().size()];
+      int end = category.record().walk(bytes, offset, until, offsets);
       // If the first record has no identity and the records do not fill the block, the edition is
       // unknown.
       if (end == Layout.BROKEN
-          || (at == from
-              && !category.hasIdentity(places)
+          || (offset == from
+              && !category.hasIdentity(offsets)
               && !category.record().fills(bytes, end, until, _ -> true))) {
         rejects.add(Reject.BROKEN_RECORD);
         return;
       }
-      at = end;
-      Reject unusable = category.unusable(bytes, places);
+      offset = end;
+      Reject unusable = category.rejectReason(bytes, offsets);
       if (unusable != null) {
         rejects.add(unusable);
-        if (unusable == Reject.ENDED && category.hasIdentity(places)) {
-          reports.add(Category062.end(bytes, places, receivedUs));
+        if (unusable == Reject.ENDED && category.hasIdentity(offsets)) {
+          reports.add(Category062.end(bytes, offsets, receivedUs));
         }
         continue;
       }
-      int timeAt = category.timeAt(places);
-      if (timeAt == 0) {
+      int timeOffset = category.timeOffset(offsets);
+      if (timeOffset == 0) {
         rejects.add(Reject.NO_TIME);
         continue;
       }
-      long ofDayUs = Math.round(DataItem.unsigned(bytes, timeAt, 3) * Category.TIME_STEP_US);
+      long ofDayUs = Math.round(DataItem.unsigned(bytes, timeOffset, 3) * Category.TIME_STEP_US);
       TargetReport report =
-          ofDayUs >= DAY_US ? null : category.read(bytes, places, dated(ofDayUs, receivedUs));
+          ofDayUs >= DAY_US ? null : category.read(bytes, offsets, dated(ofDayUs, receivedUs));
       if (report == null) {
         rejects.add(Reject.IMPOSSIBLE);
       } else {

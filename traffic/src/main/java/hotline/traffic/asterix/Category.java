@@ -30,7 +30,7 @@ sealed interface Category permits Category021, Category062 {
   Compound record();
 
   /** Returns the offset of the record's time of day, or 0 if it has none. */
-  int timeAt(int[] places);
+  int timeOffset(int[] offsets);
 
   /** Returns the reject for a block in an unsupported old edition, and otherwise null. */
   Asterix.@Nullable Reject oldEdition(byte[] bytes, int from, int until);
@@ -39,22 +39,22 @@ sealed interface Category permits Category021, Category062 {
    * Returns the reason why the record is not a usable sighting of an aircraft, or null if it is
    * one.
    */
-  Asterix.@Nullable Reject unusable(byte[] bytes, int[] places);
+  Asterix.@Nullable Reject rejectReason(byte[] bytes, int[] offsets);
 
   /** Returns whether the record has the item that identifies its aircraft. */
-  boolean hasIdentity(int[] places);
+  boolean hasIdentity(int[] offsets);
 
   /** Starts a report with the record's data source identifier, which is its first item. */
-  static TargetReport.Builder report(byte[] bytes, int[] places, long timeUs) {
+  static TargetReport.Builder report(byte[] bytes, int[] offsets, long timeUs) {
     return new TargetReport.Builder(timeUs)
-        .tracker(places[0] > 0 ? (int) DataItem.unsigned(bytes, places[0], 2) : 0);
+        .tracker(offsets[0] > 0 ? (int) DataItem.unsigned(bytes, offsets[0], 2) : 0);
   }
 
   /**
    * Decodes a record whose items start at the given offsets. Returns null if a value is out of
    * range.
    */
-  @Nullable TargetReport read(byte[] bytes, int[] places, long timeUs);
+  @Nullable TargetReport read(byte[] bytes, int[] offsets, long timeUs);
 
   static Fixed fixed(int length) {
     return new Fixed(length);
@@ -86,9 +86,9 @@ sealed interface Category permits Category021, Category062 {
    * Decodes a latitude and a longitude of {@code length} bytes each. Returns null if they are out
    * of range.
    */
-  static @Nullable Place place(byte[] bytes, int at, int length, int bits) {
-    long lat = DataItem.nanodegrees(DataItem.signed(bytes, at, length), bits);
-    long lng = DataItem.nanodegrees(DataItem.signed(bytes, at + length, length), bits);
+  static @Nullable Place place(byte[] bytes, int offset, int length, int bits) {
+    long lat = DataItem.nanodegrees(DataItem.signed(bytes, offset, length), bits);
+    long lng = DataItem.nanodegrees(DataItem.signed(bytes, offset + length, length), bits);
     return Place.onTheGlobe(lat, lng) ? new Place(lat, lng) : null;
   }
 }

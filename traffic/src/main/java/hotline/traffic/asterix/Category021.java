@@ -117,101 +117,101 @@ record Category021() implements Category {
    * otherwise of the transmission time.
    */
   @Override
-  public int timeAt(int[] places) {
+  public int timeOffset(int[] offsets) {
     return IntStream.of(PLACE_TIME, PLACE_RECEIVED, VELOCITY_TIME, VELOCITY_RECEIVED, SENT)
-        .map(item -> places[item])
-        .filter(at -> at > 0)
+        .map(item -> offsets[item])
+        .filter(offset -> offset > 0)
         .findFirst()
         .orElse(0);
   }
 
   @Override
-  public Asterix.@Nullable Reject unusable(byte[] bytes, int[] places) {
-    return DataItem.isSet(bytes, places[DESCRIPTOR], 0, FIXED_MONITOR)
-            || DataItem.isSet(bytes, places[DESCRIPTOR], 1, SIMULATED_OR_TEST)
+  public Asterix.@Nullable Reject rejectReason(byte[] bytes, int[] offsets) {
+    return DataItem.isSet(bytes, offsets[DESCRIPTOR], 0, FIXED_MONITOR)
+            || DataItem.isSet(bytes, offsets[DESCRIPTOR], 1, SIMULATED_OR_TEST)
         ? Asterix.Reject.NO_AIRCRAFT
         : null;
   }
 
   @Override
-  public boolean hasIdentity(int[] places) {
-    return places[ADDRESS] > 0;
+  public boolean hasIdentity(int[] offsets) {
+    return offsets[ADDRESS] > 0;
   }
 
   @Override
   public Asterix.@Nullable Reject oldEdition(byte[] bytes, int from, int until) {
     // The old editions always have their 7th and 8th item.
     Predicate<int[]> current =
-        places ->
-            places[ADDRESS] > 0
-                && (places[QUALITY] > 0 || places[FINE_PLACE] == 0 || places[VELOCITY_TIME] == 0);
+        offsets ->
+            offsets[ADDRESS] > 0
+                && (offsets[QUALITY] > 0 || offsets[FINE_PLACE] == 0 || offsets[VELOCITY_TIME] == 0);
     return RECORD.fills(bytes, from, until, current) ? null : OldEditions.of(bytes, from, until);
   }
 
   @Override
-  public @Nullable TargetReport read(byte[] bytes, int[] places, long timeUs) {
-    TargetReport.Builder report = Category.report(bytes, places, timeUs);
-    if (places[FINE_PLACE] > 0 || places[PLACE] > 0) {
+  public @Nullable TargetReport read(byte[] bytes, int[] offsets, long timeUs) {
+    TargetReport.Builder report = Category.report(bytes, offsets, timeUs);
+    if (offsets[FINE_PLACE] > 0 || offsets[PLACE] > 0) {
       Place place =
-          places[FINE_PLACE] > 0
-              ? Category.place(bytes, places[FINE_PLACE], 4, 30)
-              : Category.place(bytes, places[PLACE], 3, 23);
+          offsets[FINE_PLACE] > 0
+              ? Category.place(bytes, offsets[FINE_PLACE], 4, 30)
+              : Category.place(bytes, offsets[PLACE], 3, 23);
       if (place == null) {
         return null;
       }
       report.place(place);
     }
-    if (places[TRACK_NUMBER] > 0) {
-      report.trackNumber((int) DataItem.unsigned(bytes, places[TRACK_NUMBER], 2) & 0xfff);
+    if (offsets[TRACK_NUMBER] > 0) {
+      report.trackNumber((int) DataItem.unsigned(bytes, offsets[TRACK_NUMBER], 2) & 0xfff);
     }
-    int addressType = places[DESCRIPTOR] > 0 ? bytes[places[DESCRIPTOR]] >> 5 & 7 : 0;
-    if (places[ADDRESS] > 0) {
+    int addressType = offsets[DESCRIPTOR] > 0 ? bytes[offsets[DESCRIPTOR]] >> 5 & 7 : 0;
+    if (offsets[ADDRESS] > 0) {
       int kind = addressType >= SURFACE_VEHICLE ? TargetReport.NOT_ICAO : 0;
-      report.aircraft(kind | (int) DataItem.unsigned(bytes, places[ADDRESS], 3));
+      report.aircraft(kind | (int) DataItem.unsigned(bytes, offsets[ADDRESS], 3));
     }
-    if (places[CALLSIGN] > 0) {
-      report.callsign(SixBit.text(DataItem.unsigned(bytes, places[CALLSIGN], 6)));
+    if (offsets[CALLSIGN] > 0) {
+      report.callsign(SixBit.text(DataItem.unsigned(bytes, offsets[CALLSIGN], 6)));
     }
-    if (places[SQUAWK] > 0) {
-      report.squawk((int) DataItem.unsigned(bytes, places[SQUAWK], 2) & 0xfff);
+    if (offsets[SQUAWK] > 0) {
+      report.squawk((int) DataItem.unsigned(bytes, offsets[SQUAWK], 2) & 0xfff);
     }
     // The bit for “on the ground” is in the first extension.
-    if (places[DESCRIPTOR] > 0 && (bytes[places[DESCRIPTOR]] & 1) != 0) {
-      report.onGround((bytes[places[DESCRIPTOR] + 1] & 0x40) != 0);
+    if (offsets[DESCRIPTOR] > 0 && (bytes[offsets[DESCRIPTOR]] & 1) != 0) {
+      report.onGround((bytes[offsets[DESCRIPTOR] + 1] & 0x40) != 0);
     }
     if (addressType == SURFACE_VEHICLE) {
       report.onGround(true);
     }
-    readHeights(bytes, places, report);
-    if (places[GROUND_VECTOR] > 0) {
-      long speed = DataItem.unsigned(bytes, places[GROUND_VECTOR], 2);
-      boolean beyond = (speed & 0x8000) != 0;
-      if (!beyond) {
+    readHeights(bytes, offsets, report);
+    if (offsets[GROUND_VECTOR] > 0) {
+      long speed = DataItem.unsigned(bytes, offsets[GROUND_VECTOR], 2);
+      boolean rangeExceeded = (speed & 0x8000) != 0;
+      if (!rangeExceeded) {
         report.speedKnots((speed & 0x7fff) * KNOTS_STEP);
       }
-      report.trackDegrees(DataItem.unsigned(bytes, places[GROUND_VECTOR] + 2, 2) * DEGREES_STEP);
+      report.trackDegrees(DataItem.unsigned(bytes, offsets[GROUND_VECTOR] + 2, 2) * DEGREES_STEP);
     }
     return report.build();
   }
 
-  private static void readHeights(byte[] bytes, int[] places, TargetReport.Builder report) {
-    if (places[LEVEL] > 0) {
-      report.pressureFt(LEVEL_STEP_FT * (int) DataItem.signed(bytes, places[LEVEL], 2));
+  private static void readHeights(byte[] bytes, int[] offsets, TargetReport.Builder report) {
+    if (offsets[LEVEL] > 0) {
+      report.pressureFt(LEVEL_STEP_FT * (int) DataItem.signed(bytes, offsets[LEVEL], 2));
     }
-    if (places[GEOMETRIC] > 0) {
-      long count = DataItem.signed(bytes, places[GEOMETRIC], 2);
+    if (offsets[GEOMETRIC] > 0) {
+      long count = DataItem.signed(bytes, offsets[GEOMETRIC], 2);
       report.geometricFt(count == GREATER ? null : (int) Math.round(FINE_STEP_FT * count));
     }
-    int rate = places[PRESSURE_RATE] > 0 ? places[PRESSURE_RATE] : places[GEOMETRIC_RATE];
+    int rate = offsets[PRESSURE_RATE] > 0 ? offsets[PRESSURE_RATE] : offsets[GEOMETRIC_RATE];
     if (rate > 0) {
       long item = DataItem.unsigned(bytes, rate, 2);
-      boolean beyond = (item & 0x8000) != 0;
-      report.climbFpm(beyond ? null : (int) Math.round(FINE_STEP_FT * DataItem.low(item, 15)));
+      boolean rangeExceeded = (item & 0x8000) != 0;
+      report.climbFpm(rangeExceeded ? null : (int) Math.round(FINE_STEP_FT * DataItem.signExtend(item, 15)));
     }
-    int selected = places[FINAL_SELECTED] > 0 ? places[FINAL_SELECTED] : places[SELECTED];
+    int selected = offsets[FINAL_SELECTED] > 0 ? offsets[FINAL_SELECTED] : offsets[SELECTED];
     if (selected > 0) {
       long item = DataItem.unsigned(bytes, selected, 2);
-      report.clearedFt(LEVEL_STEP_FT * (int) DataItem.low(item, 13));
+      report.clearedFt(LEVEL_STEP_FT * (int) DataItem.signExtend(item, 13));
     }
   }
 }

@@ -171,13 +171,13 @@ record Category062() implements Category {
   }
 
   @Override
-  public int timeAt(int[] places) {
-    return places[TIME];
+  public int timeOffset(int[] offsets) {
+    return offsets[TIME];
   }
 
   @Override
-  public Asterix.@Nullable Reject unusable(byte[] bytes, int[] places) {
-    int status = places[TRACK_STATUS];
+  public Asterix.@Nullable Reject rejectReason(byte[] bytes, int[] offsets) {
+    int status = offsets[TRACK_STATUS];
     if (DataItem.isSet(bytes, status, 1, SIMULATED)) {
       return Asterix.Reject.NO_AIRCRAFT;
     }
@@ -190,7 +190,7 @@ record Category062() implements Category {
     if (DataItem.isSet(bytes, status, 3, COASTED)) {
       return Asterix.Reject.COASTED;
     }
-    return places[LOCAL_PLACE] > 0 && places[PLACE] == 0 ? Asterix.Reject.NO_WGS84_PLACE : null;
+    return offsets[LOCAL_PLACE] > 0 && offsets[PLACE] == 0 ? Asterix.Reject.NO_WGS84_PLACE : null;
   }
 
   @Override
@@ -202,74 +202,74 @@ record Category062() implements Category {
   }
 
   @Override
-  public boolean hasIdentity(int[] places) {
-    return places[TRACK_NUMBER] > 0;
+  public boolean hasIdentity(int[] offsets) {
+    return offsets[TRACK_NUMBER] > 0;
   }
 
   /** Returns the report that releases the number of an ended track. */
-  static TargetReport end(byte[] bytes, int[] places, long timeUs) {
-    return Category.report(bytes, places, timeUs)
-        .trackNumber((int) DataItem.unsigned(bytes, places[TRACK_NUMBER], 2))
+  static TargetReport end(byte[] bytes, int[] offsets, long timeUs) {
+    return Category.report(bytes, offsets, timeUs)
+        .trackNumber((int) DataItem.unsigned(bytes, offsets[TRACK_NUMBER], 2))
         .endsTrack()
         .build();
   }
 
   @Override
-  public @Nullable TargetReport read(byte[] bytes, int[] places, long timeUs) {
-    TargetReport.Builder report = Category.report(bytes, places, timeUs);
-    if (places[PLACE] > 0) {
-      Place place = Category.place(bytes, places[PLACE], 4, 25);
+  public @Nullable TargetReport read(byte[] bytes, int[] offsets, long timeUs) {
+    TargetReport.Builder report = Category.report(bytes, offsets, timeUs);
+    if (offsets[PLACE] > 0) {
+      Place place = Category.place(bytes, offsets[PLACE], 4, 25);
       if (place == null) {
         return null;
       }
       report.place(place);
     }
-    if (places[VELOCITY] > 0) {
-      double east = DataItem.signed(bytes, places[VELOCITY], 2) * MPS_STEP;
-      double north = DataItem.signed(bytes, places[VELOCITY] + 2, 2) * MPS_STEP;
+    if (offsets[VELOCITY] > 0) {
+      double east = DataItem.signed(bytes, offsets[VELOCITY], 2) * MPS_STEP;
+      double north = DataItem.signed(bytes, offsets[VELOCITY] + 2, 2) * MPS_STEP;
       report.speedKnots(Math.hypot(east, north) * AircraftLimits.KNOTS_PER_MPS);
       if (east != 0 || north != 0) {
         report.trackDegrees(Math.toDegrees(Math.atan2(east, north)));
       }
     }
-    if (places[TRACK_NUMBER] > 0) {
-      report.trackNumber((int) DataItem.unsigned(bytes, places[TRACK_NUMBER], 2));
+    if (offsets[TRACK_NUMBER] > 0) {
+      report.trackNumber((int) DataItem.unsigned(bytes, offsets[TRACK_NUMBER], 2));
     }
-    int[] plan = parts(PLAN_PARTS, bytes, places[PLAN]);
-    int[] derived = parts(DERIVED_PARTS, bytes, places[DERIVED]);
-    readIdentity(bytes, places, plan, derived, report);
-    readGround(bytes, places, derived, report);
-    if (places[LEVEL] > 0) {
-      report.pressureFt(LEVEL_STEP_FT * (int) DataItem.signed(bytes, places[LEVEL], 2));
+    int[] plan = parts(PLAN_PARTS, bytes, offsets[PLAN]);
+    int[] derived = parts(DERIVED_PARTS, bytes, offsets[DERIVED]);
+    readIdentity(bytes, offsets, plan, derived, report);
+    readGround(bytes, offsets, derived, report);
+    if (offsets[LEVEL] > 0) {
+      report.pressureFt(LEVEL_STEP_FT * (int) DataItem.signed(bytes, offsets[LEVEL], 2));
     }
-    if (places[LEVEL] == 0 && places[BAROMETRIC] > 0) {
+    if (offsets[LEVEL] == 0 && offsets[BAROMETRIC] > 0) {
       // The first bit indicates a QNH correction, in which case this is not a pressure altitude.
-      long item = DataItem.unsigned(bytes, places[BAROMETRIC], 2);
-      report.pressureFt((item & 0x8000) != 0 ? null : LEVEL_STEP_FT * (int) DataItem.low(item, 15));
+      long item = DataItem.unsigned(bytes, offsets[BAROMETRIC], 2);
+      report.pressureFt((item & 0x8000) != 0 ? null : LEVEL_STEP_FT * (int) DataItem.signExtend(item, 15));
     }
-    if (places[GEOMETRIC] > 0) {
+    if (offsets[GEOMETRIC] > 0) {
       report.geometricFt(
-          (int) Math.round(FINE_STEP_FT * DataItem.signed(bytes, places[GEOMETRIC], 2)));
+          (int) Math.round(FINE_STEP_FT * DataItem.signed(bytes, offsets[GEOMETRIC], 2)));
     }
-    if (places[RATE] > 0) {
-      report.climbFpm((int) Math.round(FINE_STEP_FT * DataItem.signed(bytes, places[RATE], 2)));
+    if (offsets[RATE] > 0) {
+      report.climbFpm((int) Math.round(FINE_STEP_FT * DataItem.signed(bytes, offsets[RATE], 2)));
     }
     if (plan[CLEARED] > 0) {
       report.clearedFt(LEVEL_STEP_FT * (int) DataItem.unsigned(bytes, plan[CLEARED], 2));
     } else if (derived[SELECTED] > 0) {
       long item = DataItem.unsigned(bytes, derived[SELECTED], 2);
-      report.clearedFt(LEVEL_STEP_FT * (int) DataItem.low(item, 13));
+      report.clearedFt(LEVEL_STEP_FT * (int) DataItem.signExtend(item, 13));
     }
     return report.build();
   }
 
   /** Returns the offsets of an item's subfields, which are all 0 if the record lacks the item. */
-  private static int[] parts(Compound item, byte[] bytes, int at) {
-    if (at == 0) {
+  private static int[] parts(Compound item, byte[] bytes, int offset) {
+    if (offset == 0) {
       return NO_PARTS;
     }
     int[] parts = new int[item.parts().size()];
-    item.walk(bytes, at, bytes.length, parts);
+    item.walk(bytes, offset, bytes.length, parts);
     return parts;
   }
 
@@ -278,9 +278,9 @@ record Category062() implements Category {
    * plan.
    */
   private static void readIdentity(
-      byte[] bytes, int[] places, int[] plan, int[] derived, TargetReport.Builder report) {
-    if (places[SQUAWK] > 0) {
-      long item = DataItem.unsigned(bytes, places[SQUAWK], 2);
+      byte[] bytes, int[] offsets, int[] plan, int[] derived, TargetReport.Builder report) {
+    if (offsets[SQUAWK] > 0) {
+      long item = DataItem.unsigned(bytes, offsets[SQUAWK], 2);
       boolean garbled = (item & 0x4000) != 0;
       if (!garbled) {
         report.squawk((int) item & 0xfff);
@@ -289,8 +289,8 @@ record Category062() implements Category {
     if (plan[PLAN_CALLSIGN] > 0) {
       report.callsign(new String(bytes, plan[PLAN_CALLSIGN], 7, StandardCharsets.ISO_8859_1));
     }
-    if (places[CALLSIGN] > 0 && (bytes[places[CALLSIGN]] & 0xc0) != 0xc0) { // else: invalid
-      report.callsign(SixBit.text(DataItem.unsigned(bytes, places[CALLSIGN] + 1, 6)));
+    if (offsets[CALLSIGN] > 0 && (bytes[offsets[CALLSIGN]] & 0xc0) != 0xc0) { // else: invalid
+      report.callsign(SixBit.text(DataItem.unsigned(bytes, offsets[CALLSIGN] + 1, 6)));
     }
     if (derived[ADDRESS] > 0) {
       report.aircraft((int) DataItem.unsigned(bytes, derived[ADDRESS], 3));
@@ -305,12 +305,12 @@ record Category062() implements Category {
    * over other indications.
    */
   private static void readGround(
-      byte[] bytes, int[] places, int[] derived, TargetReport.Builder report) {
+      byte[] bytes, int[] offsets, int[] derived, TargetReport.Builder report) {
     int status = derived[STATUS] > 0 ? bytes[derived[STATUS]] >> 2 & 7 : STATUS_EITHER;
     boolean groundBit = derived[ADS_B_STATUS] > 0 && (bytes[derived[ADS_B_STATUS]] & 2) != 0;
     if (status < STATUS_EITHER) {
       report.onGround((status & 1) != 0);
-    } else if (groundBit || DataItem.isSet(bytes, places[TRACK_STATUS], 5, SURFACE)) {
+    } else if (groundBit || DataItem.isSet(bytes, offsets[TRACK_STATUS], 5, SURFACE)) {
       report.onGround(true);
     }
   }

@@ -5,33 +5,33 @@ final class DataItem {
   private DataItem() {}
 
   /** Reads an unsigned number of up to eight bytes. */
-  static long unsigned(byte[] bytes, int at, int length) {
+  static long unsigned(byte[] bytes, int offset, int length) {
     long value = 0;
     for (int i = 0; i < length; i++) {
-      value = value << 8 | (bytes[at + i] & 0xff);
+      value = value << 8 | (bytes[offset + i] & 0xff);
     }
     return value;
   }
 
   /** Reads a two's complement number of up to seven bytes. */
-  static long signed(byte[] bytes, int at, int length) {
-    return low(unsigned(bytes, at, length), 8 * length);
+  static long signed(byte[] bytes, int offset, int length) {
+    return signExtend(unsigned(bytes, offset, length), 8 * length);
   }
 
   /**
    * Returns whether any of the given bits is set in byte {@code part} (zero-based) of an extended
    * item. Returns false if the item is absent or shorter.
    */
-  static boolean isSet(byte[] bytes, int at, int part, int bit) {
-    int last = at;
-    while (at > 0 && last < at + part && (bytes[last] & 1) != 0) {
+  static boolean isSet(byte[] bytes, int offset, int part, int bit) {
+    int last = offset;
+    while (offset > 0 && last < offset + part && (bytes[last] & 1) != 0) {
       last++;
     }
-    return at > 0 && last == at + part && (bytes[last] & bit) != 0;
+    return offset > 0 && last == offset + part && (bytes[last] & bit) != 0;
   }
 
   /** Interprets the lowest {@code bits} bits of the value as a two's complement number. */
-  static long low(long value, int bits) {
+  static long signExtend(long value, int bits) {
     return value << (Long.SIZE - bits) >> (Long.SIZE - bits);
   }
 

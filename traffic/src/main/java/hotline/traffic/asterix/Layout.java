@@ -29,11 +29,11 @@ sealed interface Layout {
   record Extended(int length) implements Layout {
     @Override
     public int end(byte[] bytes, int from, int until) {
-      int at = from + length;
-      while (at <= until && (bytes[at - 1] & 1) != 0) {
-        at += length;
+      int offset = from + length;
+      while (offset <= until && (bytes[offset - 1] & 1) != 0) {
+        offset += length;
       }
-      return within(at, until);
+      return within(offset, until);
     }
   }
 
@@ -95,11 +95,11 @@ sealed interface Layout {
      * test.
      */
     boolean fills(byte[] bytes, int from, int until, Predicate<int[]> test) {
-      int at = from;
-      while (at < until) {
-        int[] places = new int[parts.size()];
-        at = walk(bytes, at, until, places);
-        if (at == BROKEN || !test.test(places)) {
+      int offset = from;
+      while (offset < until) {
+        int[] offsets = new int[parts.size()];
+        offset = walk(bytes, offset, until, offsets);
+        if (offset == BROKEN || !test.test(offsets)) {
           return false;
         }
       }
@@ -110,19 +110,19 @@ sealed interface Layout {
      * Stores the offset of each part that is present, and returns the offset after the last one.
      * Returns {@link #BROKEN} if a part does not fit or is unknown.
      */
-    int walk(byte[] bytes, int from, int until, int[] places) {
+    int walk(byte[] bytes, int from, int until, int[] offsets) {
       int head = new Extended(1).end(bytes, from, until);
-      int at = head;
-      for (int part = 0; at != BROKEN && part < BITS * (head - from); part++) {
+      int offset = head;
+      for (int part = 0; offset != BROKEN && part < BITS * (head - from); part++) {
         if ((bytes[from + part / BITS] & 0x80 >> part % BITS) != 0) {
           if (part >= parts.size()) {
             return BROKEN;
           }
-          places[part] = at;
-          at = parts.get(part).end(bytes, at, until);
+          offsets[part] = offset;
+          offset = parts.get(part).end(bytes, offset, until);
         }
       }
-      return at;
+      return offset;
     }
   }
 }

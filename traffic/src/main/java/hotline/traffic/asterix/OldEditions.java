@@ -38,7 +38,7 @@ final class OldEditions {
   /** Returns the old edition of category 021 that a block matches, or null if there is none. */
   static Asterix.@Nullable Reject of(byte[] bytes, int from, int until) {
     Predicate<int[]> plausible =
-        places -> places[DESCRIPTOR] > 0 && places[TIME] > 0 && places[ADDRESS] > 0;
+        offsets -> offsets[DESCRIPTOR] > 0 && offsets[TIME] > 0 && offsets[ADDRESS] > 0;
     if (SHORT_POSITION.fills(bytes, from, until, plausible)) {
       return Asterix.Reject.EDITION_0_23;
     }
@@ -48,7 +48,7 @@ final class OldEditions {
   /** Returns whether a block of category 062 matches edition 0.17. */
   static boolean fitsOldTracks(byte[] bytes, int from, int until) {
     return TRACK.fills(
-        bytes, from, until, places -> places[TRACK_TIME] > 0 && places[TRACK_NUMBER] > 0);
+        bytes, from, until, offsets -> offsets[TRACK_TIME] > 0 && offsets[TRACK_NUMBER] > 0);
   }
 
   private static Compound track() {

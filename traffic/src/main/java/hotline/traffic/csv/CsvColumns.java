@@ -35,7 +35,7 @@ public final class CsvColumns {
 
   private final char separator;
   private final int width;
-  private final Map<String, Integer> places = new HashMap<>();
+  private final Map<String, Integer> indexByName = new HashMap<>();
   private final Set<String> repeated = new HashSet<>();
 
   private CsvColumns(char separator, List<String> names) {
@@ -43,7 +43,7 @@ public final class CsvColumns {
     width = names.size();
     for (int i = 0; i < width; i++) {
       String name = key(names.get(i));
-      if (places.putIfAbsent(name, i) != null) {
+      if (indexByName.putIfAbsent(name, i) != null) {
         repeated.add(name);
       }
     }
@@ -80,7 +80,7 @@ public final class CsvColumns {
 
   /** Returns the zero-based index of the named column, ignoring case, or −1 if there is none. */
   public int place(String name) {
-    return places.getOrDefault(key(name), -1);
+    return indexByName.getOrDefault(key(name), -1);
   }
 
   /** Returns whether a row is empty. Spreadsheets save empty rows with all their separators. */
@@ -138,16 +138,16 @@ public final class CsvColumns {
     int from = 0;
     int quote = line.indexOf('"');
     boolean quoted = false;
-    int at = -1;
-    while (at < line.length()) {
-      int next = line.indexOf(separator, at + 1);
-      at = next < 0 ? line.length() : next;
-      for (; quote >= 0 && quote < at; quote = line.indexOf('"', quote + 1)) {
+    int position = -1;
+    while (position < line.length()) {
+      int next = line.indexOf(separator, position + 1);
+      position = next < 0 ? line.length() : next;
+      for (; quote >= 0 && quote < position; quote = line.indexOf('"', quote + 1)) {
         quoted = !quoted;
       }
       if (!quoted) {
-        cells.add(unquoted(line.substring(from, at).strip()));
-        from = at + 1;
+        cells.add(unquoted(line.substring(from, position).strip()));
+        from = position + 1;
       }
     }
     return quoted ? Optional.empty() : Optional.of(cells);

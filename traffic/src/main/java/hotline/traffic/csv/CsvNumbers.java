@@ -15,8 +15,8 @@ final class CsvNumbers {
   private static final int EXACT_DIGITS = 15;
 
   private final char separator;
-  private boolean points;
-  private boolean commas;
+  private boolean seenPoint;
+  private boolean seenComma;
 
   CsvNumbers(char separator) {
     this.separator = separator;
@@ -29,28 +29,28 @@ final class CsvNumbers {
   /** Records the decimal mark that a cell uses, if it is unambiguous. */
   void learn(String cell, boolean belowThousand) {
     if (DECIMAL.matcher(cell).matches() && (belowThousand || !isAmbiguous(cell))) {
-      points |= cell.contains(".");
-      commas |= cell.contains(",");
+      seenPoint |= cell.contains(".");
+      seenComma |= cell.contains(",");
     }
   }
 
   /** Returns the table's decimal mark, or a space if it is unknown. */
   private char mark() {
-    if (commas) {
-      return points ? ' ' : ',';
+    if (seenComma) {
+      return seenPoint ? ' ' : ',';
     }
-    return points || separator == ',' ? '.' : ' ';
+    return seenPoint || separator == ',' ? '.' : ' ';
   }
 
   /** Parses a non-empty cell, or throws {@code BadInput}. */
   double read(String cell) {
-    double quick = mark() == ' ' ? Double.NaN : plain(cell, mark());
-    if (!Double.isNaN(quick)) {
-      return quick;
+    double fastResult = mark() == ' ' ? Double.NaN : parsePlain(cell, mark());
+    if (!Double.isNaN(fastResult)) {
+      return fastResult;
     }
-    String pointed = cell.replace(',', '.').replace('−', '-');
-    if (CsvColumns.isNumber(pointed) && (!isAmbiguous(cell) || cell.indexOf(mark()) >= 0)) {
-      return Double.parseDouble(pointed);
+    String normalised = cell.replace(',', '.').replace('−', '-');
+    if (CsvColumns.isNumber(normalised) && (!isAmbiguous(cell) || cell.indexOf(mark()) >= 0)) {
+      return Double.parseDouble(normalised);
     }
     return TypedNumber.read(cell).doubleValue();
   }
@@ -59,7 +59,7 @@ final class CsvNumbers {
    * The fast path for cells such as {@code -12.5}, of which a recording can have 500 million.
    * Returns NaN for any other form.
    */
-  private static double plain(String cell, char mark) {
+  private static double parsePlain(String cell, char mark) {
     boolean negative = cell.charAt(0) == '-';
     long value = 0;
     long divisor = 0;

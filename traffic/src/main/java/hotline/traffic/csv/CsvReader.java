@@ -23,10 +23,10 @@ import java.util.stream.Stream;
  */
 public final class CsvReader {
   /** The number of lines that are searched for the heading, and then for the decimal mark. */
-  private static final int AHEAD = 100;
+  private static final int LOOKAHEAD_LINES = 100;
 
   private static final int SHOWN_MAX = 40;
-  private static final Set<String> NOT_KNOWN =
+  private static final Set<String> MISSING_VALUES =
       Set.of("", "-", "--", "–", "—", "na", "n/a", "#n/a", "<na>", "nan", "null", "none", "\\n");
 
   /** How a row of units may spell the unit that ends a column's name. */
@@ -66,9 +66,9 @@ public final class CsvReader {
   }
 
   private final Iterator<String> lines;
-  private final Deque<String> ahead = new ArrayDeque<>();
+  private final Deque<String> lookahead = new ArrayDeque<>();
   private final List<Column> wanted;
-  private final IdentityHashMap<Column, Integer> places = new IdentityHashMap<>();
+  private final IdentityHashMap<Column, Integer> indexByColumn = new IdentityHashMap<>();
   private CsvColumns columns = CsvColumns.of("");
   private CsvNumbers numbers = new CsvNumbers(',');
   private String heading = "";
@@ -93,11 +93,11 @@ public final class CsvReader {
   public void readHeading() {
     readAhead();
     heading =
-        ahead.stream()
-            .max(Comparator.comparingLong(this::wantedIn))
+        lookahead.stream()
+            .max(Comparator.comparingLong(this::countWantedColumns))
             .orElseThrow(() -> new BadInput("csv.empty"));
     line++;
-    while (!ahead.removeFirst().equals(heading)) {
+    while (!lookahead.removeFirst().equals(heading)) {
       line++;
     }
     columns = CsvColumns.of(heading);
@@ -106,9 +106,9 @@ public final class CsvReader {
       if (columns.isRepeated(column.name())) {
         throw new BadInput("csv.column-twice", column.name());
       }
-      int place = columns.place(column.name());
-      if (place >= 0) {
-        places.put(column, place);
+      int index = columns.place(column.name());
+      if (index >= 0) {
+        indexByColumn.put(column, index);
       } else if (column.needed()) {
         missing.add(column.name());
       }
@@ -121,14 +121,14 @@ public final class CsvReader {
     findDecimalMark();
   }
 
-  private long wantedIn(String candidate) {
+  private long countWantedColumns(String candidate) {
     CsvColumns names = CsvColumns.of(candidate);
     return wanted.stream().filter(each -> names.place(each.name()) >= 0).count();
   }
 
   private void readAhead() {
-    while (ahead.size() < AHEAD && lines.hasNext()) {
-      ahead.addLast(lines.next());
+    while (lookahead.size() < LOOKAHEAD_LINES && lines.hasNext()) {
+      lookahead.addLast(lines.next());
     }
   }
 
@@ -137,7 +137,7 @@ public final class CsvReader {
   }
 
   private void skipUnits() {
-    cells = columns.cells(ahead.isEmpty() ? "" : ahead.getFirst()).orElse(List.of());
+    cells = columns.cells(lookahead.isEmpty() ? "" : lookahead.getFirst()).orElse(List.of());
     if (cells.isEmpty() || numberColumns().anyMatch(each -> text(each).matches(".*\\d.*"))) {
       return;
     }
@@ -153,7 +153,7 @@ public final class CsvReader {
 
   private void findDecimalMark() {
     numbers = new CsvNumbers(columns.separator());
-    for (String each : ahead) {
+    for (String each : lookahead) {
       cells = columns.cells(each).orElse(List.of());
       if (!cells.isEmpty()) {
         numberColumns().forEach(column -> numbers.learn(text(column), column.unit().equals("deg")));
@@ -163,7 +163,7 @@ public final class CsvReader {
 
   private String take() {
     line++;
-    return ahead.removeFirst();
+    return lookahead.removeFirst();
   }
 
   /**
@@ -171,7 +171,7 @@ public final class CsvReader {
    * files, are skipped.
    */
   public boolean next() {
-    for (readAhead(); !ahead.isEmpty(); readAhead()) {
+    for (readAhead(); !lookahead.isEmpty(); readAhead()) {
       String row = take();
       if (!columns.isBlank(row) && !row.equals(heading)) {
         cells = columns.cells(row).orElseGet(() -> joined(row));
@@ -188,19 +188,19 @@ public final class CsvReader {
   private List<String> joined(String first) {
     StringBuilder row = new StringBuilder(first);
     int taken = 0;
-    for (String more :
-        first.chars().filter(each -> each == '"').count() % 2 == 1 ? ahead : List.<String>of()) {
-      if (columns.cells(more).isPresent()) {
+    for (String continuation :
+        first.chars().filter(each -> each == '"').count() % 2 == 1 ? lookahead : List.<String>of()) {
+      if (columns.cells(continuation).isPresent()) {
         break;
       }
-      row.append('\n').append(more);
+      row.append('\n').append(continuation);
       taken++;
-      if (more.replace("\"\"", "").contains("\"")) {
+      if (continuation.replace("\"\"", "").contains("\"")) {
         break;
       }
     }
-    Optional<List<String>> whole = columns.cells(row.toString());
-    if (whole.isEmpty()) {
+    Optional<List<String>> joinedCells = columns.cells(row.toString());
+    if (joinedCells.isEmpty()) {
       throw first.length() > CsvColumns.LINE_LIMIT
           ? new BadInput("csv.line-long", CsvColumns.LINE_LIMIT)
           : new BadInput("csv.width", columns.width());
@@ -208,32 +208,32 @@ public final class CsvReader {
     for (; taken > 0; taken--) {
       take();
     }
-    return whole.get();
+    return joinedCells.get();
   }
 
   /** Returns a cell of the current row, or an empty string if the table lacks the column. */
   public String text(Column column) {
-    Integer place = places.get(column);
-    return place == null ? "" : cells.get(place);
+    Integer index = indexByColumn.get(column);
+    return index == null ? "" : cells.get(index);
   }
 
   /** Returns whether a cell has a value, rather than being empty, {@code NA} or similar. */
   public boolean isKnown(Column column) {
     String cell = text(column);
     boolean endsInDigit = !cell.isEmpty() && Character.isDigit(cell.charAt(cell.length() - 1));
-    return endsInDigit || cell.length() > 4 || !NOT_KNOWN.contains(cell.toLowerCase(Locale.ROOT));
+    return endsInDigit || cell.length() > 4 || !MISSING_VALUES.contains(cell.toLowerCase(Locale.ROOT));
   }
 
   /** Returns the number in a cell, or NaN if the cell has no value. */
   public double number(Column column) {
     try {
       return isKnown(column) ? numbers.read(text(column)) : Double.NaN;
-    } catch (BadInput wrong) {
+    } catch (BadInput e) {
       throw wrong(
           column,
           CsvNumbers.isAmbiguous(text(column))
-              ? wrong.sentence()
-              : Sentence.of("csv.number", shown(column)));
+              ? e.sentence()
+              : Sentence.of("csv.number", displayText(column)));
     }
   }
 
@@ -242,14 +242,14 @@ public final class CsvReader {
    * argument.
    */
   public BadInput wrong(Column column, String key) {
-    return wrong(column, Sentence.of(key, shown(column)));
+    return wrong(column, Sentence.of(key, displayText(column)));
   }
 
   private static BadInput wrong(Column column, Sentence cause) {
     return new BadInput("csv.column", column.name(), cause);
   }
 
-  private String shown(Column column) {
+  private String displayText(Column column) {
     String cell = text(column);
     return cell.substring(0, Math.min(cell.length(), SHOWN_MAX)).replaceAll("\\p{C}", "?");
   }

@@ -99,9 +99,9 @@ public final class RecordingReader {
     this.problems = problems;
     try {
       csv.readHeading();
-    } catch (BadInput wrong) {
+    } catch (BadInput error) {
       readable = false;
-      reject(Reject.HEADER, wrong);
+      reject(Reject.HEADER, error);
     }
   }
 
@@ -112,8 +112,8 @@ public final class RecordingReader {
       try {
         readable = csv.next();
         row = readable ? row() : null;
-      } catch (BadInput wrong) {
-        reject(Reject.MALFORMED, wrong);
+      } catch (BadInput error) {
+        reject(Reject.MALFORMED, error);
       }
     }
     return row;
@@ -133,8 +133,8 @@ public final class RecordingReader {
     return null;
   }
 
-  private void reject(Reject reason, BadInput wrong) {
-    problems.accept(new Problem(reason, csv.line(), wrong.sentence()));
+  private void reject(Reject reason, BadInput error) {
+    problems.accept(new Problem(reason, csv.line(), error.sentence()));
   }
 
   private @Nullable Row row() {
@@ -181,15 +181,15 @@ public final class RecordingReader {
   }
 
   private boolean onGround() {
-    String word = csv.text(GROUND).toLowerCase(Locale.ROOT);
-    return switch (word) {
+    String flag = csv.text(GROUND).toLowerCase(Locale.ROOT);
+    return switch (flag) {
       case "1", "t", "true", "y", "yes", "ground", "wahr", "vrai", "истина" -> true;
       case "0", "f", "false", "n", "no", "air", "falsch", "faux", "ложь" -> false;
       default -> {
-        if (!word.matches("-?[01]([.,]0*)?")) {
+        if (!flag.matches("-?[01]([.,]0*)?")) {
           throw csv.wrong(GROUND, "csv.flag");
         }
-        yield word.contains("1");
+        yield flag.contains("1");
       }
     };
   }
@@ -200,9 +200,9 @@ public final class RecordingReader {
             .aircraft(row.aircraft())
             .callsign(row.callsign())
             .place(row.place())
-            .pressureFt(whole(row.heightFt()))
+            .pressureFt(roundOrNull(row.heightFt()))
             .speedKnots(row.knots())
-            .climbFpm(whole(row.climbFpm()));
+            .climbFpm(roundOrNull(row.climbFpm()));
     if (!Double.isNaN(row.trackDegrees())) {
       report.trackDegrees(row.trackDegrees());
     }
@@ -216,7 +216,7 @@ public final class RecordingReader {
     return report.build();
   }
 
-  private static @Nullable Integer whole(double value) {
+  private static @Nullable Integer roundOrNull(double value) {
     return Double.isNaN(value) ? null : (int) Math.round(value);
   }
 }

@@ -16,7 +16,7 @@ final class AltitudeCode {
    * Decodes a 13-bit altitude (C1 A1 C2 A2 C4 A4 M B1 Q B2 D2 B4 D4) to feet. Returns null if it is
    * absent, invalid or metric.
    */
-  static @Nullable Integer thirteen(int code) {
+  static @Nullable Integer decode13Bit(int code) {
     if (code == 0) {
       return null;
     }
@@ -33,8 +33,8 @@ final class AltitudeCode {
   /**
    * Decodes the 12-bit altitude of a position message, which is the 13-bit form without the M bit.
    */
-  static @Nullable Integer twelve(int code) {
-    return thirteen((code & 0xfc0) << 1 | (code & 0x3f));
+  static @Nullable Integer decode12Bit(int code) {
+    return decode13Bit((code & 0xfc0) << 1 | (code & 0x3f));
   }
 
   /**
@@ -42,7 +42,7 @@ final class AltitudeCode {
    * give the 100 ft steps, ascending within even 500 ft steps and descending within odd ones.
    */
   private static @Nullable Integer gillham(int code) {
-    int fives =
+    int fiveHundreds =
         gray(
             bit(code, 2) << 7 // D2
                 | bit(code, 0) << 6 // D4
@@ -57,13 +57,13 @@ final class AltitudeCode {
       return null;
     }
     int step = hundreds == 7 ? 5 : hundreds;
-    int inside = fives % 2 == 0 ? step : 6 - step;
-    int feet = GILLHAM_LOWEST_FT + 500 * fives + 100 * (inside - 1);
+    int inside = fiveHundreds % 2 == 0 ? step : 6 - step;
+    int feet = GILLHAM_LOWEST_FT + 500 * fiveHundreds + 100 * (inside - 1);
     return feet;
   }
 
-  private static int bit(int code, int place) {
-    return code >> place & 1;
+  private static int bit(int code, int position) {
+    return code >> position & 1;
   }
 
   private static int gray(int coded) {

@@ -13,7 +13,7 @@ public final class BeastClock {
   /**
    * Frames that a server synthesised carry 0xFF 0x00 and letters such as "MLAT" instead of a time.
    */
-  private static final long MADE_UP = 0xff004d;
+  private static final long SYNTHETIC_PREFIX = 0xff004d;
 
   private static final int NANOSECOND_BITS = 30;
   private static final long NANOSECONDS = (1L << NANOSECOND_BITS) - 1;
@@ -51,7 +51,7 @@ public final class BeastClock {
   }
 
   private static boolean hasTime(BeastStream.Frame frame) {
-    return frame.counter() != 0 && frame.counter() >> 24 != MADE_UP;
+    return frame.counter() != 0 && frame.counter() >> 24 != SYNTHETIC_PREFIX;
   }
 
   private static boolean mayBeGps(BeastStream.Frame frame) {

@@ -36,14 +36,14 @@ public final class BeastStream {
     }
   }
 
-  private final byte[] held = new byte[LONGEST];
+  private final byte[] buffer = new byte[LONGEST];
   private char type;
-  private int wanted;
+  private int frameLength;
   private int count;
   private boolean escaped;
   private long skipped;
   private long statusFrames;
-  private int statusLeft;
+  private int statusBytesLeft;
 
   /** Consumes the bytes and returns the frames that they complete. */
   public List<Frame> add(byte[] bytes) {
@@ -67,29 +67,29 @@ public final class BeastStream {
   private void next(int value, List<Frame> frames) {
     if (escaped) {
       escaped = false;
-      if (value == ESCAPE && wanted > 0) {
+      if (value == ESCAPE && frameLength > 0) {
         data(value, frames);
-      } else if (value == ESCAPE && statusLeft > 0) {
-        statusLeft--;
+      } else if (value == ESCAPE && statusBytesLeft > 0) {
+        statusBytesLeft--;
       } else {
         begin(value);
       }
     } else if (value == ESCAPE) {
       escaped = true;
-    } else if (wanted > 0) {
+    } else if (frameLength > 0) {
       data(value, frames);
-    } else if (statusLeft > 0) {
-      statusLeft--;
+    } else if (statusBytesLeft > 0) {
+      statusBytesLeft--;
     } else {
       skipped++;
     }
   }
 
   private void begin(int value) {
-    skipped += wanted > 0 ? 2 + count : 0;
+    skipped += frameLength > 0 ? 2 + count : 0;
     count = 0;
     type = (char) value;
-    wanted =
+    frameLength =
         switch (value) {
           case '1' -> HEAD + 2;
           case '2' -> HEAD + 7;
@@ -97,22 +97,22 @@ public final class BeastStream {
           default -> 0;
         };
     boolean status = value == '4' || value == '5' || value == 0xe3 || value == 0xe4;
-    statusLeft = status ? STATUS_MAX : 0;
+    statusBytesLeft = status ? STATUS_MAX : 0;
     statusFrames += status ? 1 : 0;
-    skipped += wanted == 0 && !status ? 2 : 0;
+    skipped += frameLength == 0 && !status ? 2 : 0;
   }
 
   private void data(int value, List<Frame> frames) {
-    held[count++] = (byte) value;
-    if (count == wanted) {
+    buffer[count++] = (byte) value;
+    if (count == frameLength) {
       long counter = 0;
       for (int i = 0; i < HEAD - 1; i++) {
-        counter = counter << 8 | (held[i] & 0xff);
+        counter = counter << 8 | (buffer[i] & 0xff);
       }
-      byte[] bytes = new byte[wanted - HEAD];
-      System.arraycopy(held, HEAD, bytes, 0, bytes.length);
-      frames.add(new Frame(type, counter, held[HEAD - 1] & 0xff, bytes));
-      wanted = 0;
+      byte[] bytes = new byte[frameLength - HEAD];
+      System.arraycopy(buffer, HEAD, bytes, 0, bytes.length);
+      frames.add(new Frame(type, counter, buffer[HEAD - 1] & 0xff, bytes));
+      frameLength = 0;
       count = 0;
     }
   }

@@ -19,7 +19,7 @@ public final class CompactPosition {
   private static final int BINS = 1 << 17;
   private static final int ZONES = 15;
   private static final long PAIR_US = 10_000_000;
-  private static final long KEEP_US = 180_000_000;
+  private static final long REFERENCE_AGE_MAX_US = 180_000_000;
 
   /** The maximum plausible speed, 1,000 m/s. One kilometre is added for uncertainty. */
   private static final double DEGREES_PER_US = 1_000 / 111_195.0 / 1e6;
@@ -61,15 +61,15 @@ public final class CompactPosition {
       even = seen;
     }
     double[] found = null;
-    if (!Double.isNaN(lastLat) && Math.abs(timeUs - lastUs) <= KEEP_US) {
-      found = near(half, lastLat, lastLng, surface ? 90 : 360);
-      if (!reachable(found, timeUs)) {
-        forget(half.odd());
+    if (!Double.isNaN(lastLat) && Math.abs(timeUs - lastUs) <= REFERENCE_AGE_MAX_US) {
+      found = decodeLocally(half, lastLat, lastLng, surface ? 90 : 360);
+      if (!isReachable(found, timeUs)) {
+        reset(half.odd());
         found = null;
       }
     }
     if (found == null && !surface) {
-      found = paired(half.odd());
+      found = decodeGlobally(half.odd());
     }
     if (found == null || !(Math.abs(found[0]) <= 90)) {
       return null;
@@ -80,14 +80,14 @@ public final class CompactPosition {
     return new Place(Math.round(found[0] * 1e9), Math.round(found[1] * 1e9));
   }
 
-  private boolean reachable(double[] found, long timeUs) {
+  private boolean isReachable(double[] found, long timeUs) {
     double reach = SLACK_DEGREES + DEGREES_PER_US * Math.abs(timeUs - lastUs);
     double east = wrap(found[1] - lastLng) * Math.cos(Math.toRadians(found[0]));
     return Math.hypot(found[0] - lastLat, east) <= reach;
   }
 
   /** Discards the last position and the older report, retaining only the one just received. */
-  private void forget(boolean keepOdd) {
+  private void reset(boolean keepOdd) {
     lastLat = Double.NaN;
     if (keepOdd) {
       even = null;
@@ -97,18 +97,18 @@ public final class CompactPosition {
   }
 
   /** Decodes a position locally, relative to a reference that is within half a zone of it. */
-  private static double[] near(Half half, double lat, double lng, double span) {
+  private static double[] decodeLocally(Half half, double lat, double lng, double span) {
     double zoneLat = span / (4 * ZONES - (half.odd() ? 1 : 0));
     double partLat = (double) half.lat() / BINS;
-    double j = Math.floor(lat / zoneLat) + Math.floor(0.5 + part(lat, zoneLat) - partLat);
+    double j = Math.floor(lat / zoneLat) + Math.floor(0.5 + fractionOfZone(lat, zoneLat) - partLat);
     double newLat = zoneLat * (j + partLat);
     double zoneLng = span / Math.max(1, zones(newLat) - (half.odd() ? 1 : 0));
     double partLng = (double) half.lng() / BINS;
-    double m = Math.floor(lng / zoneLng) + Math.floor(0.5 + part(lng, zoneLng) - partLng);
+    double m = Math.floor(lng / zoneLng) + Math.floor(0.5 + fractionOfZone(lng, zoneLng) - partLng);
     return new double[] {newLat, wrap(zoneLng * (m + partLng))};
   }
 
-  private static double part(double value, double zone) {
+  private static double fractionOfZone(double value, double zone) {
     return value / zone - Math.floor(value / zone);
   }
 
@@ -116,7 +116,7 @@ public final class CompactPosition {
    * Decodes the newer of an even and an odd airborne report globally, or returns null if that is
    * not possible.
    */
-  private double @Nullable [] paired(boolean newerIsOdd) {
+  private double @Nullable [] decodeGlobally(boolean newerIsOdd) {
     TimedHalf one = even;
     TimedHalf other = odd;
     if (one == null
@@ -129,8 +129,8 @@ public final class CompactPosition {
     double evenLat = (double) one.half().lat() / BINS;
     double oddLat = (double) other.half().lat() / BINS;
     double j = Math.floor(59 * evenLat - 60 * oddLat + 0.5);
-    double latOfEven = south(360.0 / 60 * (Math.floorMod((long) j, 60L) + evenLat));
-    double latOfOdd = south(360.0 / 59 * (Math.floorMod((long) j, 59L) + oddLat));
+    double latOfEven = toSignedLatitude(360.0 / 60 * (Math.floorMod((long) j, 60L) + evenLat));
+    double latOfOdd = toSignedLatitude(360.0 / 59 * (Math.floorMod((long) j, 59L) + oddLat));
     int zones = zones(latOfEven);
     if (zones != zones(latOfOdd)) {
       return null;
@@ -144,7 +144,7 @@ public final class CompactPosition {
     return new double[] {newerIsOdd ? latOfOdd : latOfEven, wrap(lng)};
   }
 
-  private static double south(double lat) {
+  private static double toSignedLatitude(double lat) {
     return lat >= 270 ? lat - 360 : lat;
   }
 
@@ -154,14 +154,14 @@ public final class CompactPosition {
 
   /** Returns NL, the number of longitude zones of the even grid at the given latitude. */
   static int zones(double lat) {
-    double off = Math.abs(lat);
-    if (off >= 87) {
-      return off > 87 ? 1 : 2;
+    double absLat = Math.abs(lat);
+    if (absLat >= 87) {
+      return absLat > 87 ? 1 : 2;
     }
-    if (off == 0) {
+    if (absLat == 0) {
       return 59;
     }
-    double cos = Math.cos(Math.toRadians(off));
+    double cos = Math.cos(Math.toRadians(absLat));
     double of = 1 - (1 - Math.cos(Math.PI / (2 * ZONES))) / (cos * cos);
     return (int) Math.floor(2 * Math.PI / Math.acos(of));
   }

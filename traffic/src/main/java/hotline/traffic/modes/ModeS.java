@@ -151,7 +151,7 @@ public record ModeS(
       case ALL_CALL -> {
         boolean interrogatorOnly = (overlay & ~0x7f) == 0;
         yield interrogatorOnly
-            ? new Read(new ModeS(format, three(frame, 1), -1, new Other(), null, status))
+            ? new Read(new ModeS(format, readUint24(frame, 1), -1, new Other(), null, status))
             : new Rejected(Reject.PARITY);
       }
       case 0, 4, 16 -> new Read(new ModeS(format, overlay, -1, height(frame), null, status));
@@ -164,7 +164,7 @@ public record ModeS(
   }
 
   private static Content height(byte[] frame) {
-    return new Height(AltitudeCode.thirteen(code(frame)));
+    return new Height(AltitudeCode.decode13Bit(code(frame)));
   }
 
   private static Content squawk(byte[] frame) {
@@ -194,8 +194,8 @@ public record ModeS(
     return (frame[2] & 0x1f) << 8 | (frame[3] & 0xff);
   }
 
-  private static int three(byte[] frame, int at) {
-    return (frame[at] & 0xff) << 16 | (frame[at + 1] & 0xff) << 8 | (frame[at + 2] & 0xff);
+  private static int readUint24(byte[] frame, int offset) {
+    return (frame[offset] & 0xff) << 16 | (frame[offset + 1] & 0xff) << 8 | (frame[offset + 2] & 0xff);
   }
 
   /**
@@ -212,7 +212,7 @@ public record ModeS(
     Content content = control == 4 || control == 7 ? new Other() : content(typeCode, message);
     boolean notIcao =
         control == 1 || control == 5 || (control != 0 && hasAddressFlag(content, message));
-    int aircraft = three(frame, 1) | (notIcao ? TargetReport.NOT_ICAO : 0);
+    int aircraft = readUint24(frame, 1) | (notIcao ? TargetReport.NOT_ICAO : 0);
     return new Read(new ModeS(format, aircraft, typeCode, content, null, status));
   }
 
@@ -231,15 +231,15 @@ public record ModeS(
       return new Identification(SixBit.text(message & (1L << 48) - 1));
     }
     if (typeCode >= 5 && typeCode <= 8) {
-      boolean tracked = (message >> 43 & 1) != 0;
+      boolean hasTrack = (message >> 43 & 1) != 0;
       int track = (int) (message >> 36 & 0x7f);
       double knots = VelocityBits.movement((int) (message >> 44 & 0x7f));
-      return new Surface(half(message), knots, tracked ? (track * 360_000 + 64) / 128 : null);
+      return new Surface(half(message), knots, hasTrack ? (track * 360_000 + 64) / 128 : null);
     }
     if ((typeCode >= 9 && typeCode <= 18) || (typeCode >= 20 && typeCode <= 22)) {
       boolean geometric = typeCode >= 20;
       int code = (int) (message >> 36 & 0xfff);
-      return new Airborne(half(message), AltitudeCode.twelve(code), geometric);
+      return new Airborne(half(message), AltitudeCode.decode12Bit(code), geometric);
     }
     return typeCode == 19 ? VelocityBits.read(message) : new Other();
   }

@@ -20,7 +20,7 @@ public final class ModeSReports {
    */
   public static final int AIRCRAFT_LIMIT = 10_000;
 
-  private static final long KNOWN_US = 60_000_000;
+  private static final long ADDRESS_TRUSTED_US = 60_000_000;
   private static final long GROUND_US = 10_000_000;
 
   private final LinkedHashMap<Integer, AircraftState> aircraft =
@@ -28,7 +28,7 @@ public final class ModeSReports {
 
   private static final class AircraftState {
     private final CompactPosition position = new CompactPosition();
-    private long saidUs;
+    private long explicitAddressUs;
 
     /**
      * Until this time, an "on the ground" status also applies to frames that do not indicate one.
@@ -43,36 +43,36 @@ public final class ModeSReports {
    * @param timeUs when the message was received
    */
   public Optional<TargetReport> report(ModeS message, long timeUs) {
-    boolean saidItself =
+    boolean hasExplicitAddress =
         message.format() == 11 || (message.format() >= 17 && message.format() <= 19);
     int address = address(message);
-    AircraftState known = aircraft.get(address);
-    if (!saidItself && (known == null || Math.abs(timeUs - known.saidUs) > KNOWN_US)) {
+    AircraftState state = aircraft.get(address);
+    if (!hasExplicitAddress && (state == null || Math.abs(timeUs - state.explicitAddressUs) > ADDRESS_TRUSTED_US)) {
       return Optional.empty();
     }
-    if (known == null) {
-      known = new AircraftState();
+    if (state == null) {
+      state = new AircraftState();
       if (aircraft.size() == AIRCRAFT_LIMIT) {
         aircraft.pollFirstEntry();
       }
-      aircraft.put(address, known);
+      aircraft.put(address, state);
     }
-    if (saidItself) {
-      known.saidUs = timeUs;
+    if (hasExplicitAddress) {
+      state.explicitAddressUs = timeUs;
     }
     TargetReport.Builder report = new TargetReport.Builder(timeUs).aircraft(address);
     Boolean onGround = message.onGround();
     if (onGround != null) {
-      known.groundUntilUs = onGround ? timeUs + GROUND_US : Long.MIN_VALUE;
+      state.groundUntilUs = onGround ? timeUs + GROUND_US : Long.MIN_VALUE;
     }
     // Transponders without a ground switch always report "airborne", so only a position message
     // confirms it.
-    if (timeUs < known.groundUntilUs) {
+    if (timeUs < state.groundUntilUs) {
       report.onGround(true);
     }
     ModeS.Content answer = message.answer();
-    boolean answered = answer != null && fill(report, answer, known, timeUs);
-    return fill(report, message.content(), known, timeUs) || answered
+    boolean hasCommBData = answer != null && fill(report, answer, state, timeUs);
+    return fill(report, message.content(), state, timeUs) || hasCommBData
         ? Optional.of(report.build())
         : Optional.empty();
   }
@@ -82,16 +82,16 @@ public final class ModeSReports {
    * address type, so a known non-ICAO address is preferred.
    */
   private int address(ModeS message) {
-    int madeUp = message.aircraft() | TargetReport.NOT_ICAO;
-    boolean open =
+    int nonIcaoAddress = message.aircraft() | TargetReport.NOT_ICAO;
+    boolean typeUnknown =
         message.format() == 18
             && message.status() != 0
             && message.content() instanceof ModeS.Identification;
-    return open && aircraft.containsKey(madeUp) ? madeUp : message.aircraft();
+    return typeUnknown && aircraft.containsKey(nonIcaoAddress) ? nonIcaoAddress : message.aircraft();
   }
 
   private static boolean fill(
-      TargetReport.Builder report, ModeS.Content content, AircraftState known, long timeUs) {
+      TargetReport.Builder report, ModeS.Content content, AircraftState state, long timeUs) {
     return switch (content) {
       case ModeS.Other _ -> false;
       case ModeS.Height(@Nullable Integer feet) -> {
@@ -111,8 +111,8 @@ public final class ModeSReports {
         yield true;
       }
       case ModeS.Airborne air -> {
-        Place place = known.position.airborne(air.position(), timeUs);
-        report.place(place).onGround(timeUs < known.groundUntilUs);
+        Place place = state.position.airborne(air.position(), timeUs);
+        report.place(place).onGround(timeUs < state.groundUntilUs);
         if (air.geometric()) {
           report.geometricFt(air.heightFt());
         } else {
@@ -121,7 +121,7 @@ public final class ModeSReports {
         yield true;
       }
       case ModeS.Surface ground -> {
-        report.place(known.position.surface(ground.position(), timeUs)).onGround(true);
+        report.place(state.position.surface(ground.position(), timeUs)).onGround(true);
         if (!Double.isNaN(ground.knots())) {
           report.speedKnots(ground.knots());
         }

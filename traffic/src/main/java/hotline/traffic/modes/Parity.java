@@ -14,11 +14,11 @@ final class Parity {
   private static int[] table() {
     int[] table = new int[256];
     for (int i = 0; i < table.length; i++) {
-      int rest = i << (BITS - 8);
+      int remainder = i << (BITS - 8);
       for (int bit = 0; bit < 8; bit++) {
-        rest = (rest & 1 << (BITS - 1)) == 0 ? rest << 1 : rest << 1 ^ GENERATOR;
+        remainder = (remainder & 1 << (BITS - 1)) == 0 ? remainder << 1 : remainder << 1 ^ GENERATOR;
       }
-      table[i] = rest & MASK;
+      table[i] = remainder & MASK;
     }
     return table;
   }
@@ -28,12 +28,12 @@ final class Parity {
    * this is the overlaid address or interrogator code, or 0 if there is none.
    */
   static int overlay(byte[] frame) {
-    int rest = 0;
+    int remainder = 0;
     for (int i = 0; i < frame.length - 3; i++) {
-      rest = (rest << 8 & MASK) ^ TABLE[rest >> (BITS - 8) ^ (frame[i] & 0xff)];
+      remainder = (remainder << 8 & MASK) ^ TABLE[remainder >> (BITS - 8) ^ (frame[i] & 0xff)];
     }
     int last = frame.length - 3;
-    return rest
+    return remainder
         ^ ((frame[last] & 0xff) << 16 | (frame[last + 1] & 0xff) << 8 | (frame[last + 2] & 0xff));
   }
 }

@@ -23,14 +23,14 @@ public record TurnReport(int knots, double trackDegrees) implements ModeS.Conten
 
   /** Decodes the 56 bits of a reply, or returns null if they may belong to another register. */
   static @Nullable TurnReport find(long bits) {
-    boolean complete = on(bits, 0) && on(bits, 11) && on(bits, 23) && on(bits, 34) && on(bits, 45);
+    boolean complete = isSet(bits, 0) && isSet(bits, 11) && isSet(bits, 23) && isSet(bits, 34) && isSet(bits, 45);
     if (!complete || isHeadingReport(bits)) {
       return null;
     }
     double roll = signed(bits, 1, 10) * ROLL_STEP;
-    int ground = 2 * part(bits, 24, 10);
-    int air = 2 * part(bits, 46, 10);
-    boolean fits =
+    int ground = 2 * field(bits, 24, 10);
+    int air = 2 * field(bits, 46, 10);
+    boolean plausible =
         Math.abs(roll) <= ROLL_LIMIT
             && ground > 0
             && ground <= KNOTS_LIMIT
@@ -38,7 +38,7 @@ public record TurnReport(int knots, double trackDegrees) implements ModeS.Conten
             && air <= KNOTS_LIMIT
             && Math.abs(ground - air) <= WIND_LIMIT;
     double track = signed(bits, 12, 11) * ANGLE_STEP;
-    return fits ? new TurnReport(ground, track < 0 ? track + 360 : track) : null;
+    return plausible ? new TurnReport(ground, track < 0 ? track + 360 : track) : null;
   }
 
   /**
@@ -46,23 +46,23 @@ public record TurnReport(int knots, double trackDegrees) implements ModeS.Conten
    * vertical rates.
    */
   private static boolean isHeadingReport(long bits) {
-    int airspeed = part(bits, 13, 10);
-    double mach = part(bits, 24, 10) * 2.048 / 512;
-    boolean fits = on(bits, 12) && airspeed > 0 && airspeed <= 500 && mach > 0 && mach <= 1;
-    return fits
+    int airspeed = field(bits, 13, 10);
+    double mach = field(bits, 24, 10) * 2.048 / 512;
+    boolean plausible = isSet(bits, 12) && airspeed > 0 && airspeed <= 500 && mach > 0 && mach <= 1;
+    return plausible
         && Math.abs(32 * signed(bits, 35, 10)) <= 6_000
         && Math.abs(32 * signed(bits, 46, 10)) <= 6_000;
   }
 
-  private static boolean on(long bits, int place) {
-    return part(bits, place, 1) == 1;
+  private static boolean isSet(long bits, int position) {
+    return field(bits, position, 1) == 1;
   }
 
-  private static int part(long bits, int from, int count) {
+  private static int field(long bits, int from, int count) {
     return (int) (bits >> (SIZE - from - count)) & ((1 << count) - 1);
   }
 
   private static int signed(long bits, int from, int count) {
-    return part(bits, from, count) << (Integer.SIZE - count) >> (Integer.SIZE - count);
+    return field(bits, from, count) << (Integer.SIZE - count) >> (Integer.SIZE - count);
   }
 }

@@ -51,13 +51,13 @@ final class VelocityBits {
       }
     }
     return new ModeS.Velocity(
-        knots, track, climb(message), (message >> 20 & 1) == 0, above(message));
+        knots, track, climb(message), (message >> 20 & 1) == 0, geometricDifferenceFt(message));
   }
 
-  /** Decodes a sign bit at {@code place}, followed by a magnitude that is offset by 1. */
-  private static int signed(long message, int place, int bits, int step) {
-    int count = (int) (message >> (place - bits) & (1 << bits) - 1) - 1;
-    return (message >> place & 1) == 0 ? step * count : -step * count;
+  /** Decodes a sign bit at {@code signBit}, followed by a magnitude that is offset by 1. */
+  private static int signed(long message, int signBit, int bits, int step) {
+    int count = (int) (message >> (signBit - bits) & (1 << bits) - 1) - 1;
+    return (message >> signBit & 1) == 0 ? step * count : -step * count;
   }
 
   private static double degrees(int east, int north) {
@@ -69,7 +69,7 @@ final class VelocityBits {
     return (message >> 10 & 0x1ff) == 0 ? null : 64 * signed(message, 19, 9, 1);
   }
 
-  private static @Nullable Integer above(long message) {
+  private static @Nullable Integer geometricDifferenceFt(long message) {
     return (message & 0x7f) == 0 ? null : 25 * signed(message, 7, 7, 1);
   }
 }

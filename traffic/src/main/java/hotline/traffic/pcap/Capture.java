@@ -47,7 +47,7 @@ public record Capture(List<Datagram> datagrams, Map<Reject, Long> rejects) {
 
   /** Returns whether the file starts with a pcap or pcapng header. */
   public static boolean isCapture(byte[] file) {
-    return CaptureReader.begins(file);
+    return CaptureReader.hasCaptureHeader(file);
   }
 
   /** Parses a capture file. Invalid input is counted and never causes an exception. */

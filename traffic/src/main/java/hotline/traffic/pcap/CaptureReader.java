@@ -49,7 +49,7 @@ public final class CaptureReader {
   private final IntFunction<byte[]> source;
   private final Consumer<Reject> rejects;
   private final List<Interface> interfaces = new ArrayList<>();
-  private final boolean blocks;
+  private final boolean isPcapng;
 
   /** The record or block that is being read, from its first byte. */
   private ByteBuffer in;
@@ -87,22 +87,22 @@ public final class CaptureReader {
     this.source = source;
     this.rejects = rejects;
     in = ByteBuffer.wrap(source.apply(FILE_HEADER));
-    blocks = begins(in.array()) && in.getInt(0) == SECTION;
-    if (!begins(in.array())) {
+    isPcapng = hasCaptureHeader(in.array()) && in.getInt(0) == SECTION;
+    if (!hasCaptureHeader(in.array())) {
       end(Reject.NO_CAPTURE);
-    } else if (!blocks) {
+    } else if (!isPcapng) {
       in.order(isClassic(in.getInt(0)) ? ByteOrder.BIG_ENDIAN : ByteOrder.LITTLE_ENDIAN);
       int link = in.getInt(20) & 0xffff;
       long perSecond = in.getInt(0) == NANOSECONDS ? 1_000_000_000 : 1_000_000;
       interfaces.add(new Interface(link, BigInteger.valueOf(perSecond), 0));
       in.limit(0);
-      if (!Packet.knows(link)) {
+      if (!Packet.supportsLink(link)) {
         end(Reject.UNKNOWN_LINK);
       }
     }
   }
 
-  static boolean begins(byte[] file) {
+  static boolean hasCaptureHeader(byte[] file) {
     int magic = file.length < FILE_HEADER ? 0 : ByteBuffer.wrap(file).getInt();
     return magic == SECTION || isClassic(magic) || isClassic(Integer.reverseBytes(magic));
   }
@@ -115,7 +115,7 @@ public final class CaptureReader {
   public @Nullable Datagram next() {
     Datagram found = null;
     while (found == null && !ended) {
-      found = blocks ? block() : record();
+      found = isPcapng ? block() : record();
       in.limit(0);
     }
     return found;
@@ -144,8 +144,8 @@ public final class CaptureReader {
     return !ended;
   }
 
-  private long unsigned(int at) {
-    return Integer.toUnsignedLong(in.getInt(at));
+  private long unsigned(int offset) {
+    return Integer.toUnsignedLong(in.getInt(offset));
   }
 
   private @Nullable Datagram record() {
@@ -228,7 +228,7 @@ public final class CaptureReader {
       return null;
     }
     Interface each = interfaces.get(number);
-    if (!Packet.knows(each.link)) {
+    if (!Packet.supportsLink(each.link)) {
       rejects.accept(Reject.UNKNOWN_LINK);
       return null;
     }

@@ -32,7 +32,7 @@ final class Packet {
   }
 
   /** Returns whether the link type is supported (https://www.tcpdump.org/linktypes.html). */
-  static boolean knows(int link) {
+  static boolean supportsLink(int link) {
     return LINKS.contains(link);
   }
 
@@ -41,36 +41,36 @@ final class Packet {
     Packet packet = new Packet(file, until);
     int ip =
         switch (link) {
-          case ETHERNET -> packet.afterType(from + 12, from + 14);
-          case LINUX_ANY -> packet.afterType(from + 14, from + 16);
-          case LINUX_ANY_2 -> packet.afterType(from, from + 20);
+          case ETHERNET -> packet.ipOffset(from + 12, from + 14);
+          case LINUX_ANY -> packet.ipOffset(from + 14, from + 16);
+          case LINUX_ANY_2 -> packet.ipOffset(from, from + 20);
           case LOOPBACK, LOOPBACK_BSD -> from + 4;
           default -> from;
         };
-    int udp = ip < 0 || ip >= until ? -1 : packet.afterIp(ip);
+    int udp = ip < 0 || ip >= until ? -1 : packet.udpOffset(ip);
     if (udp < 0 || udp + UDP_HEADER > until) {
       return Optional.empty();
     }
-    int length = packet.two(udp + 4);
+    int length = packet.readUint16(udp + 4);
     if (length < UDP_HEADER || udp + length > until) {
       return Optional.empty();
     }
     byte[] payload = Arrays.copyOfRange(file, udp + UDP_HEADER, udp + length);
-    return Optional.of(new Datagram(timeUs, packet.two(udp + 2), payload));
+    return Optional.of(new Datagram(timeUs, packet.readUint16(udp + 2), payload));
   }
 
   /** Returns the offset of the IP header after any VLAN tags, or −1 if the packet is not IP. */
-  private int afterType(int typeAt, int next) {
+  private int ipOffset(int typeAt, int next) {
     int type = typeAt;
-    int at = next;
-    while (at + 4 <= until && (two(type) == VLAN || two(type) == SERVICE_VLAN)) {
-      type = at + 2;
-      at += 4;
+    int offset = next;
+    while (offset + 4 <= until && (readUint16(type) == VLAN || readUint16(type) == SERVICE_VLAN)) {
+      type = offset + 2;
+      offset += 4;
     }
-    return at < until && (two(type) == 0x0800 || two(type) == 0x86dd) ? at : -1;
+    return offset < until && (readUint16(type) == 0x0800 || readUint16(type) == 0x86dd) ? offset : -1;
   }
 
-  private int afterIp(int from) {
+  private int udpOffset(int from) {
     int version = (bytes[from] & 0xff) >> 4;
     if (version == 6 && from + IPV6_HEADER <= until) {
       return bytes[from + 6] == UDP ? from + IPV6_HEADER : -1;
@@ -79,11 +79,11 @@ final class Packet {
     if (version != 4 || header < 20 || from + header > until || bytes[from + 9] != UDP) {
       return -1;
     }
-    boolean fragment = (two(from + 6) & 0x3fff) != 0;
+    boolean fragment = (readUint16(from + 6) & 0x3fff) != 0;
     return fragment ? -1 : from + header;
   }
 
-  private int two(int at) {
-    return (bytes[at] & 0xff) << 8 | (bytes[at + 1] & 0xff);
+  private int readUint16(int offset) {
+    return (bytes[offset] & 0xff) << 8 | (bytes[offset + 1] & 0xff);
   }
 }

@@ -32,7 +32,7 @@ final class JsonAircraft {
   private double lng = Double.NaN;
   private double seenS = Double.NaN;
   private double seenPlaceS = Double.NaN;
-  private boolean bad;
+  private boolean invalid;
 
   private JsonAircraft() {}
 
@@ -45,18 +45,18 @@ final class JsonAircraft {
     while (json.nextToken() == JsonToken.PROPERTY_NAME) {
       String name = json.currentName();
       JsonToken value = json.nextToken();
-      entry.take(name, value, json);
+      entry.readField(name, value, json);
       json.skipChildren();
     }
-    boolean half = Double.isNaN(entry.lat) != Double.isNaN(entry.lng);
-    return entry.bad || half || entry.hex == null || Double.isNaN(entry.seenS) ? null : entry;
+    boolean incompletePosition = Double.isNaN(entry.lat) != Double.isNaN(entry.lng);
+    return entry.invalid || incompletePosition || entry.hex == null || Double.isNaN(entry.seenS) ? null : entry;
   }
 
   /**
    * Stores one field. The alternative names are those of the original dump1090, before
    * FlightAware's fork.
    */
-  private void take(String name, JsonToken value, JsonParser json) {
+  private void readField(String name, JsonToken value, JsonParser json) {
     if (value == JsonToken.VALUE_NULL) {
       return;
     }
@@ -86,26 +86,26 @@ final class JsonAircraft {
     }
   }
 
-  private @Nullable String text(JsonToken value, JsonParser json, Pattern wanted) {
+  private @Nullable String text(JsonToken value, JsonParser json, Pattern pattern) {
     String text = value == JsonToken.VALUE_STRING ? json.getString() : "";
-    if (value == JsonToken.VALUE_STRING && wanted.matcher(text).matches()) {
+    if (value == JsonToken.VALUE_STRING && pattern.matcher(text).matches()) {
       return text;
     }
-    bad = true;
+    invalid = true;
     return null;
   }
 
   /**
-   * Reads a number whose magnitude is at most {@code most}. Any other value marks the aircraft as
+   * Reads a number whose magnitude is at most {@code max}. Any other value marks the aircraft as
    * invalid.
    */
-  private double number(JsonToken value, JsonParser json, double most) {
+  private double number(JsonToken value, JsonParser json, double max) {
     boolean isNumber = value == JsonToken.VALUE_NUMBER_INT || value == JsonToken.VALUE_NUMBER_FLOAT;
     double number = isNumber ? json.getDoubleValue() : Double.NaN;
-    if (Math.abs(number) <= most) {
+    if (Math.abs(number) <= max) {
       return number;
     }
-    bad = true;
+    invalid = true;
     return Double.NaN;
   }
 
@@ -118,8 +118,8 @@ final class JsonAircraft {
   }
 
   TargetReport report(long receivedUs) {
-    boolean placed = !Double.isNaN(lat);
-    double agoS = placed && !Double.isNaN(seenPlaceS) ? seenPlaceS : seenS;
+    boolean hasPosition = !Double.isNaN(lat);
+    double agoS = hasPosition && !Double.isNaN(seenPlaceS) ? seenPlaceS : seenS;
     TargetReport.Builder report =
         new TargetReport.Builder(receivedUs - Math.round(Math.max(0, agoS) * 1e6))
             .aircraft(Objects.requireNonNull(hex))
@@ -127,7 +127,7 @@ final class JsonAircraft {
     if (squawk != null) {
       report.squawk(Integer.parseInt(squawk, 8));
     }
-    if (placed) {
+    if (hasPosition) {
       report.place(new Place(Math.round(lat * 1e9), Math.round(lng * 1e9)));
       report.onGround(ground);
     } else if (ground) {
@@ -143,13 +143,13 @@ final class JsonAircraft {
       report.clearedFt((int) Math.round(selectedFt));
     }
     return report
-        .pressureFt(whole(pressureFt))
-        .geometricFt(whole(geometricFt))
-        .climbFpm(whole(Double.isNaN(pressureFpm) ? geometricFpm : pressureFpm))
+        .pressureFt(roundOrNull(pressureFt))
+        .geometricFt(roundOrNull(geometricFt))
+        .climbFpm(roundOrNull(Double.isNaN(pressureFpm) ? geometricFpm : pressureFpm))
         .build();
   }
 
-  private static @Nullable Integer whole(double value) {
+  private static @Nullable Integer roundOrNull(double value) {
     return Double.isNaN(value) ? null : (int) Math.round(value);
   }
 }

@@ -140,8 +140,8 @@ public record TargetReport(
 
     /** Sets the call sign, unless it is not one to eight letters and digits. */
     public Builder callsign(String text) {
-      String bare = text.strip().toUpperCase(Locale.ROOT);
-      callsign = CALLSIGN.matcher(bare).matches() ? bare : callsign;
+      String normalised = text.strip().toUpperCase(Locale.ROOT);
+      callsign = CALLSIGN.matcher(normalised).matches() ? normalised : callsign;
       return this;
     }
 
@@ -184,8 +184,8 @@ public record TargetReport(
 
     /** Sets the ground speed. A negative or absurdly large value is treated as not reported. */
     public Builder speedKnots(double knots) {
-      boolean flown = knots >= 0 && knots <= FASTEST_KNOTS;
-      speedMilliknots = flown ? (int) Math.round(knots * 1000) : null;
+      boolean plausible = knots >= 0 && knots <= FASTEST_KNOTS;
+      speedMilliknots = plausible ? (int) Math.round(knots * 1000) : null;
       return this;
     }
 

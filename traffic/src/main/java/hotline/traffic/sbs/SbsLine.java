@@ -88,16 +88,16 @@ public sealed interface SbsLine {
     if (Stream.of("SEL,", "ID,", "AIR,", "STA,", "CLK,").anyMatch(line::startsWith)) {
       return new Rejected(Reject.NO_MESSAGE);
     }
-    String bare = line.strip().replace("\"", "");
-    Matcher columns = COLUMNS.matcher(bare);
+    String unquoted = line.strip().replace("\"", "");
+    Matcher columns = COLUMNS.matcher(unquoted);
     if (!columns.matches()
         || (columns.group(13) == null) != (columns.group(14) == null)
-        || hasDecimalCommas(bare, columns)) {
+        || hasDecimalCommas(unquoted, columns)) {
       return new Rejected(Reject.MALFORMED);
     }
     try {
-      return new Message(report(bare, columns));
-    } catch (DateTimeException | IllegalArgumentException impossible) {
+      return new Message(report(unquoted, columns));
+    } catch (DateTimeException | IllegalArgumentException e) {
       return new Rejected(Reject.IMPOSSIBLE);
     }
   }
@@ -155,8 +155,8 @@ public sealed interface SbsLine {
     }
     LocalDate day = LocalDate.of(number(columns, 2), number(columns, 3), number(columns, 4));
     LocalTime time = LocalTime.of(number(columns, 5), number(columns, 6), number(columns, 7));
-    String part = columns.group(8) == null ? "" : columns.group(8);
-    long microseconds = Long.parseLong((part + "000000").substring(0, 6));
+    String fraction = columns.group(8) == null ? "" : columns.group(8);
+    long microseconds = Long.parseLong((fraction + "000000").substring(0, 6));
     return day.toEpochSecond(time, ZoneOffset.UTC) * 1_000_000 + microseconds;
   }
 

@@ -11,7 +11,7 @@ import java.util.List;
  * {@link SbsLine#parse} rejects it. At most one line is buffered. This class is not thread-safe.
  */
 public final class SbsStream {
-  private final byte[] held = new byte[SbsLine.LENGTH_LIMIT + 1];
+  private final byte[] buffer = new byte[SbsLine.LENGTH_LIMIT + 1];
   private int count;
 
   /**
@@ -24,11 +24,11 @@ public final class SbsStream {
       byte each = bytes[i];
       if (each == '\n' || each == '\r') {
         if (count > 0) {
-          lines.add(new String(held, 0, count, StandardCharsets.ISO_8859_1));
+          lines.add(new String(buffer, 0, count, StandardCharsets.ISO_8859_1));
         }
         count = 0;
-      } else if (count < held.length) {
-        held[count++] = each;
+      } else if (count < buffer.length) {
+        buffer[count++] = each;
       }
     }
     return lines;

@@ -30,7 +30,7 @@ public final class ConflictSearch {
    * At most one result is allowed for this many permitted comparisons, which bounds the memory
    * used.
    */
-  private static final int LOOKS_PER_FOUND = 20;
+  private static final int COMPARISONS_PER_RESULT = 20;
 
   private final Minima minima;
   private final Interval ahead;
@@ -86,11 +86,11 @@ public final class ConflictSearch {
   }
 
   /**
-   * Searches, but gives up after {@code looksMax} comparisons. The limit protects against a feed
+   * Searches, but gives up after {@code comparisonsMax} comparisons. The limit protects against a feed
    * that is flooded with fake aircraft close together.
    */
-  public Result search(Movers movers, long looksMax) {
-    return search(movers, looksMax, UnaryOperator.identity());
+  public Result search(Movers movers, long comparisonsMax) {
+    return search(movers, comparisonsMax, UnaryOperator.identity());
   }
 
   /**
@@ -98,18 +98,18 @@ public final class ConflictSearch {
    *
    * @param threads is applied to the stream of slices; {@code IntStream::parallel} uses all cores
    */
-  public Result search(Movers movers, long looksMax, UnaryOperator<IntStream> threads) {
+  public Result search(Movers movers, long comparisonsMax, UnaryOperator<IntStream> threads) {
     List<Result> parts =
         threads
             .apply(IntStream.range(0, slices))
-            .mapToObj(slice -> slice(movers, slice, looksMax / slices))
+            .mapToObj(slice -> slice(movers, slice, comparisonsMax / slices))
             .toList();
     List<Found> found = new ArrayList<>();
     parts.forEach(part -> found.addAll(part.found()));
     return new Result(found, parts.stream().allMatch(Result::isWhole));
   }
 
-  private Result slice(Movers movers, int slice, long looksMax) {
+  private Result slice(Movers movers, int slice, long comparisonsMax) {
     double fromS = slice * lookAheadS / slices;
     double untilS = (slice + 1) * lookAheadS / slices;
     SweptBoxes boxes = new SweptBoxes(movers);
@@ -117,18 +117,18 @@ public final class ConflictSearch {
       boxes.set(i, fromS, untilS, horizontalM / 2, verticalFt / 2);
     }
     List<Found> found = new ArrayList<>();
-    long foundMax = looksMax / LOOKS_PER_FOUND;
-    boolean whole =
+    long foundMax = comparisonsMax / COMPARISONS_PER_RESULT;
+    boolean complete =
         boxes.overlaps(
-            looksMax,
+            comparisonsMax,
             (first, second) -> {
               RelativeMotion motion = movers.seen(first, second);
               if (motion.horizontalM(motion.nearest(fromS, untilS)) < horizontalM + ROUNDING_M) {
-                judge(movers, first, second, fromS, untilS, found);
+                testPair(movers, first, second, fromS, untilS, found);
               }
               return found.size() <= foundMax;
             });
-    return new Result(found, whole);
+    return new Result(found, complete);
   }
 
   /**
@@ -139,14 +139,14 @@ public final class ConflictSearch {
     List<Found> found = new ArrayList<>();
     for (int i = 0; i < movers.size(); i++) {
       for (int j = i + 1; j < movers.size(); j++) {
-        judge(movers, i, j, 0, Double.POSITIVE_INFINITY, found);
+        testPair(movers, i, j, 0, Double.POSITIVE_INFINITY, found);
       }
     }
     return found;
   }
 
   /** Adds the pair if it has a loss of separation that begins in {@code fromS ≤ t < untilS}. */
-  private void judge(
+  private void testPair(
       Movers movers, int first, int second, double fromS, double untilS, List<Found> found) {
     movers
         .seen(first, second)

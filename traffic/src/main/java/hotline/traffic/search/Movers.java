@@ -33,8 +33,8 @@ public final class Movers {
   static final int COLUMNS = 8;
 
   /** Creates an empty list with the given initial capacity. */
-  public Movers(int room) {
-    numbers = new double[COLUMNS * Math.max(1, room)];
+  public Movers(int capacity) {
+    numbers = new double[COLUMNS * Math.max(1, capacity)];
   }
 
   /**
@@ -53,26 +53,26 @@ public final class Movers {
     if (!(Math.abs(heightFt) < 1e6)) {
       throw new IllegalArgumentException("the height is out of range: " + heightFt + " ft");
     }
-    int at = COLUMNS * size++;
-    if (at == numbers.length) {
+    int offset = COLUMNS * size++;
+    if (offset == numbers.length) {
       numbers = Arrays.copyOf(numbers, 2 * numbers.length);
     }
     double lat = Math.toRadians(place.latNanodegrees() * 1e-9);
 
-    Ellipsoid.put(place.latNanodegrees() * 1e-9, place.lngNanodegrees() * 1e-9, numbers, at);
+    Ellipsoid.put(place.latNanodegrees() * 1e-9, place.lngNanodegrees() * 1e-9, numbers, offset);
     // This is nonzero even at a pole, because no double is exactly a right angle.
     double fromAxis =
-        Math.sqrt(numbers[at + X] * numbers[at + X] + numbers[at + Y] * numbers[at + Y]);
-    double sinLng = numbers[at + Y] / fromAxis;
-    double cosLng = numbers[at + X] / fromAxis;
+        Math.sqrt(numbers[offset + X] * numbers[offset + X] + numbers[offset + Y] * numbers[offset + Y]);
+    double sinLng = numbers[offset + Y] / fromAxis;
+    double cosLng = numbers[offset + X] / fromAxis;
     double inward = northMps * Math.sin(lat);
-    numbers[at + VX] = -eastMps * sinLng - inward * cosLng;
-    numbers[at + VY] = eastMps * cosLng - inward * sinLng;
-    numbers[at + VZ] = northMps * Math.cos(lat);
-    numbers[at + FEET] = heightFt;
-    numbers[at + CLIMB] = climbFps;
+    numbers[offset + VX] = -eastMps * sinLng - inward * cosLng;
+    numbers[offset + VY] = eastMps * cosLng - inward * sinLng;
+    numbers[offset + VZ] = northMps * Math.cos(lat);
+    numbers[offset + FEET] = heightFt;
+    numbers[offset + CLIMB] = climbFps;
     for (int axis = X; axis <= Z; axis++) {
-      sum[axis] += numbers[at + axis];
+      sum[axis] += numbers[offset + axis];
     }
   }
 

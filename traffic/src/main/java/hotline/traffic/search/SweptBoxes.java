@@ -88,17 +88,17 @@ public final class SweptBoxes {
    * Reports each overlapping pair once, in a deterministic order. Some pairs that nearly overlap
    * are also reported.
    *
-   * @return false if the search stopped early, because it exceeded {@code looksMax} comparisons or
+   * @return false if the search stopped early, because it exceeded {@code comparisonsMax} comparisons or
    *     the receiver returned false
    */
-  public boolean overlaps(long looksMax, Pairs pairs) {
-    return movers.size() < 2 || new Strips().sweep(looksMax, pairs);
+  public boolean overlaps(long comparisonsMax, Pairs pairs) {
+    return movers.size() < 2 || new Strips().sweep(comparisonsMax, pairs);
   }
 
   /** An entry for each box in each strip that it touches, by strip and then from west to east. */
   private final class Strips {
-    private final int leastX;
-    private final int leastY;
+    private final int minX;
+    private final int minY;
 
     // Strips and cells are a power of two wide.
     private final int stripBits;
@@ -126,29 +126,29 @@ public final class SweptBoxes {
       IntSummaryStatistics easts = Arrays.stream(east).summaryStatistics();
       IntSummaryStatistics souths = Arrays.stream(south).summaryStatistics();
       IntSummaryStatistics norths = Arrays.stream(north).summaryStatistics();
-      leastX = wests.getMin();
-      leastY = souths.getMin();
-      int wide = easts.getMax() - leastX;
-      int high = norths.getMax() - leastY;
+      minX = wests.getMin();
+      minY = souths.getMin();
+      int width = easts.getMax() - minX;
+      int height = norths.getMax() - minY;
       // Few aircraft far apart get larger cells: there are never many more cells than aircraft.
       stripBits =
           bits(
               Math.max(
                   STRIP_BOXES * (norths.getAverage() - souths.getAverage()),
-                  high / Math.sqrt(west.length)));
-      strips = 1 + (high >> stripBits);
+                  height / Math.sqrt(west.length)));
+      strips = 1 + (height >> stripBits);
       cellBits =
           bits(
               Math.max(
                   (easts.getAverage() - wests.getAverage()) / CELLS_IN_BOX,
-                  (double) wide * strips / west.length / CELLS_IN_BOX));
-      cells = 1 + (wide >> cellBits);
+                  (double) width * strips / west.length / CELLS_IN_BOX));
+      cells = 1 + (width >> cellBits);
       starts = new int[strips * cells + 2];
       int size = count();
       entries = new int[size];
       sides = new long[size];
       lastCells = new int[size];
-      place();
+      placeEntries();
     }
 
     private static int bits(double length) {
@@ -156,11 +156,11 @@ public final class SweptBoxes {
     }
 
     private int strip(int y) {
-      return (y - leastY) >> stripBits;
+      return (y - minY) >> stripBits;
     }
 
     private int cell(int strip, int x) {
-      return strip * cells + ((x - leastX) >> cellBits);
+      return strip * cells + ((x - minX) >> cellBits);
     }
 
     /** Performs the counting pass of a counting sort, and returns the number of entries. */
@@ -176,12 +176,12 @@ public final class SweptBoxes {
       return starts[starts.length - 1];
     }
 
-    private void place() {
+    private void placeEntries() {
       for (int i = 0; i < west.length; i++) {
         for (int strip = strip(south[i]); strip <= strip(north[i]); strip++) {
           int entry = starts[cell(strip, west[i]) + 1]++;
           entries[entry] = i;
-          sides[entry] = pack(i, leastY + (strip << stripBits));
+          sides[entry] = pack(i, minY + (strip << stripBits));
           lastCells[entry] = cell(strip, east[i]);
         }
       }
@@ -205,22 +205,22 @@ public final class SweptBoxes {
       return Math.max(0, Math.min(value, SIDE_MAX));
     }
 
-    boolean sweep(long looksMax, Pairs pairs) {
+    boolean sweep(long comparisonsMax, Pairs pairs) {
       long[] hits = new long[BATCH + west.length];
       int count = 0;
-      long looks = 0;
-      for (int entry = 0; entry < entries.length && looks <= looksMax; entry++) {
+      long comparisons = 0;
+      for (int entry = 0; entry < entries.length && comparisons <= comparisonsMax; entry++) {
         int end = starts[lastCells[entry] + 1];
         count = compare(entry, end, hits, count);
-        looks += end - entry - 1;
+        comparisons += end - entry - 1;
         if (count >= BATCH) {
-          if (!handOver(hits, count, pairs)) {
+          if (!deliver(hits, count, pairs)) {
             return false;
           }
           count = 0;
         }
       }
-      return handOver(hits, count, pairs) && looks <= looksMax;
+      return deliver(hits, count, pairs) && comparisons <= comparisonsMax;
     }
 
     /**
@@ -238,7 +238,7 @@ public final class SweptBoxes {
       return count;
     }
 
-    private boolean handOver(long[] hits, int count, Pairs pairs) {
+    private boolean deliver(long[] hits, int count, Pairs pairs) {
       for (int i = 0; i < count; i++) {
         int one = (int) (hits[i] >> Integer.SIZE);
         int other = (int) hits[i];

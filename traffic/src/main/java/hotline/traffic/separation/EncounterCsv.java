@@ -82,17 +82,17 @@ public final class EncounterCsv {
           return new Bad((int) csv.line(), "The id is longer than " + ID_LIMIT + " characters.");
         }
         double[] numbers = NUMBERS.stream().mapToDouble(each -> number(csv, each)).toArray();
-        if (cases.size() > 1 && areNear(numbers, sums)) {
+        if (cases.size() > 1 && matchesTotals(numbers, sums)) {
           return new Bad((int) csv.line(), "This row holds the totals of those above: remove it.");
         }
         Arrays.setAll(sums, i -> sums[i] + numbers[i]);
         cases.add(new Case(csv.text(ID), encounter(numbers)));
       }
       return new Table(cases);
-    } catch (BadInput wrong) {
-      return new Bad((int) csv.line(), wrong.sentence().toString());
-    } catch (IllegalArgumentException refused) {
-      return new Bad((int) csv.line(), "This is no encounter: " + refused.getMessage() + ".");
+    } catch (BadInput e) {
+      return new Bad((int) csv.line(), e.sentence().toString());
+    } catch (IllegalArgumentException e) {
+      return new Bad((int) csv.line(), "This is no encounter: " + e.getMessage() + ".");
     }
   }
 
@@ -100,7 +100,7 @@ public final class EncounterCsv {
    * Returns whether a row equals the column totals, which a spreadsheet may have rounded to whole
    * numbers.
    */
-  private static boolean areNear(double[] numbers, double[] sums) {
+  private static boolean matchesTotals(double[] numbers, double[] sums) {
     return IntStream.range(0, sums.length).allMatch(i -> Math.abs(numbers[i] - sums[i]) <= 0.5);
   }
 

@@ -40,8 +40,8 @@ public record WellClear(double tauS, double radiusM, double halfHeightM) {
    * @param lookAheadS the look-ahead in seconds, not negative
    */
   public Optional<Interval> within(RelativeState state, double lookAheadS) {
-    return inHeight(state)
-        .flatMap(band -> level(state).flatMap(band::meet))
+    return verticalViolation(state)
+        .flatMap(band -> horizontalViolation(state).flatMap(band::meet))
         .flatMap(violation ->
             Interval.of(0, CylinderDetection.lookAhead(lookAheadS)).flatMap(violation::meet));
   }
@@ -50,7 +50,7 @@ public record WellClear(double tauS, double radiusM, double halfHeightM) {
    * Returns the period of vertical violation. The boundary counts as inside, so level flight
    * exactly ZTHR apart is not well clear.
    */
-  private Optional<Interval> inHeight(RelativeState state) {
+  private Optional<Interval> verticalViolation(RelativeState state) {
     return state.vzMps() == 0 && Math.abs(state.zM()) == halfHeightM
         ? Optional.of(Interval.ALWAYS)
         : Interval.whereWithin(state.zM(), state.vzMps(), halfHeightM);
@@ -60,7 +60,7 @@ public record WellClear(double tauS, double radiusM, double halfHeightM) {
    * Returns the period of horizontal violation: from when the tau condition holds or DMOD is
    * entered, until DMOD is left.
    */
-  private Optional<Interval> level(RelativeState state) {
+  private Optional<Interval> horizontalViolation(RelativeState state) {
     RelativeMotion motion = state.motion();
     double square = motion.speedSquared();
     double closing = motion.closing();

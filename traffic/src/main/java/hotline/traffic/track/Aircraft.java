@@ -28,7 +28,7 @@ final class Aircraft {
   private static final int ROLLING_MAX_MILLIKNOTS = 200_000;
 
   /** An implausible jump is accepted after this many consecutive reports confirm it. */
-  private static final int BELIEVED_AFTER = 3;
+  private static final int CONFIRMATIONS_NEEDED = 3;
 
   /** No degree of latitude or longitude on the ellipsoid is longer. */
   private static final double LONGEST_DEGREE_M = 111_700;
@@ -56,10 +56,10 @@ final class Aircraft {
   /** The last track number under which a plausible position of this aircraft was reported. */
   private Tracks.@Nullable Numbered numbered;
 
-  private @Nullable Place doubted;
-  private long doubtedUs;
-  private int doubts;
-  private int leftOut;
+  private @Nullable Place suspectPlace;
+  private long suspectUs;
+  private int suspectCount;
+  private int discardedCount;
   private int repeated;
 
   Aircraft(String id) {
@@ -85,24 +85,24 @@ final class Aircraft {
 
   /** A height that ignores impossible values and implausible jumps. */
   private final class Height {
-    private final TimedValue believed = new TimedValue();
-    private int doubts;
+    private final TimedValue accepted = new TimedValue();
+    private int suspectCount;
 
     void update(@Nullable Integer feet, long timeUs) {
-      if (feet == null || timeUs < believed.timeUs) {
+      if (feet == null || timeUs < accepted.timeUs) {
         return;
       }
-      Integer before = believed.at(timeUs);
-      boolean leap =
+      Integer before = accepted.at(timeUs);
+      boolean isJump =
           before != null
               && Math.abs((long) feet - before)
-                  > SLACK_FT + FASTEST_CLIMB_FPS * (timeUs - believed.timeUs) / 1_000_000;
-      if (!AircraftLimits.isHeight(feet) || (leap && ++doubts < BELIEVED_AFTER)) {
-        leftOut = more(leftOut);
+                  > SLACK_FT + FASTEST_CLIMB_FPS * (timeUs - accepted.timeUs) / 1_000_000;
+      if (!AircraftLimits.isHeight(feet) || (isJump && ++suspectCount < CONFIRMATIONS_NEEDED)) {
+        discardedCount = increment(discardedCount);
         return;
       }
-      doubts = 0;
-      believed.update(feet, timeUs);
+      suspectCount = 0;
+      accepted.update(feet, timeUs);
     }
   }
 
@@ -145,12 +145,12 @@ final class Aircraft {
    * case if the same feed has reported this aircraft under another track number, and it cannot have
    * reached the reported position.
    */
-  boolean isOther(Tracks.Numbered own, TargetReport report) {
+  boolean isDifferentAircraft(Tracks.Numbered own, TargetReport report) {
     Place reported = report.place();
     if (reported == null || own.equals(numbered)) {
       return false;
     }
-    if (place == null || reaches(place, placeUs, reported, report.timeUs())) {
+    if (place == null || canReach(place, placeUs, reported, report.timeUs())) {
       numbered = own;
       return false;
     }
@@ -164,27 +164,27 @@ final class Aircraft {
 
   private void updatePlace(String feed, int from, Place reported, long timeUs) {
     Place before = place;
-    boolean ours = before == null || (feed.equals(source) && from == tracker);
-    if (before != null && (timeUs <= placeUs || (!ours && timeUs - placeUs < TAKEOVER_US))) {
+    boolean sameSource = before == null || (feed.equals(source) && from == tracker);
+    if (before != null && (timeUs <= placeUs || (!sameSource && timeUs - placeUs < TAKEOVER_US))) {
       return;
     }
     if (before != null && before.equals(reported) && isMoving(timeUs)) {
-      repeated = more(repeated);
+      repeated = increment(repeated);
       return;
     }
-    if (before != null && !reaches(before, placeUs, reported, timeUs)) {
-      leftOut = more(leftOut);
-      Place last = doubted;
-      boolean agrees = last != null && reaches(last, doubtedUs, reported, timeUs);
-      doubts = agrees ? doubts + 1 : 1;
-      doubted = reported;
-      doubtedUs = timeUs;
-      if (doubts < BELIEVED_AFTER) {
+    if (before != null && !canReach(before, placeUs, reported, timeUs)) {
+      discardedCount = increment(discardedCount);
+      Place last = suspectPlace;
+      boolean agrees = last != null && canReach(last, suspectUs, reported, timeUs);
+      suspectCount = agrees ? suspectCount + 1 : 1;
+      suspectPlace = reported;
+      suspectUs = timeUs;
+      if (suspectCount < CONFIRMATIONS_NEEDED) {
         return;
       }
     }
-    doubted = null;
-    doubts = 0;
+    suspectPlace = null;
+    suspectCount = 0;
     place = reported;
     placeUs = timeUs;
     source = feed;
@@ -198,7 +198,7 @@ final class Aircraft {
   }
 
   /** Returns whether an aircraft could have flown between the two positions in the given time. */
-  private static boolean reaches(Place from, long fromUs, Place to, long toUs) {
+  private static boolean canReach(Place from, long fromUs, Place to, long toUs) {
     double limitM = SLACK_M + AircraftLimits.FASTEST_MPS * Math.abs(toUs - fromUs) / 1e6;
     long degrees =
         Math.abs(from.latNanodegrees() - to.latNanodegrees())
@@ -212,7 +212,7 @@ final class Aircraft {
     return metres <= limitM;
   }
 
-  private static int more(int count) {
+  private static int increment(int count) {
     return count == Integer.MAX_VALUE ? count : count + 1;
   }
 
@@ -234,11 +234,11 @@ final class Aircraft {
   }
 
   private boolean isOnGround(long nowUs) {
-    boolean flies =
-        pressure.believed.timeUs >= groundSinceUs
-            && Objects.requireNonNullElse(pressure.believed.at(nowUs), 0) > AIRFIELD_MAX_FT
+    boolean airborne =
+        pressure.accepted.timeUs >= groundSinceUs
+            && Objects.requireNonNullElse(pressure.accepted.at(nowUs), 0) > AIRFIELD_MAX_FT
             && Objects.requireNonNullElse(speed.at(nowUs), 0) > ROLLING_MAX_MILLIKNOTS;
-    return Objects.equals(ground.at(nowUs), 1) && !flies;
+    return Objects.equals(ground.at(nowUs), 1) && !airborne;
   }
 
   Track view(long nowUs) {
@@ -251,14 +251,14 @@ final class Aircraft {
         lastUs,
         place,
         placeUs,
-        pressure.believed.at(nowUs),
-        geometric.believed.at(nowUs),
+        pressure.accepted.at(nowUs),
+        geometric.accepted.at(nowUs),
         cleared.at(nowUs),
         speed.at(nowUs),
         track.at(nowUs),
         climb.at(nowUs),
         isOnGround(nowUs),
-        leftOut,
+        discardedCount,
         repeated);
   }
 }

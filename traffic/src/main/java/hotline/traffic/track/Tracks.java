@@ -46,9 +46,9 @@ public final class Tracks {
    * One eviction frees up to this fraction (a tenth) of the table, because finding the silent
    * tracks is expensive.
    */
-  private static final int ROOM = 10;
+  private static final int EVICTION_DIVISOR = 10;
 
-  private static final long FULL_US = 1_000_000;
+  private static final long EVICTION_RETRY_US = 1_000_000;
 
   /**
    * Placeholder addresses that trackers send, which no aircraft has (ICAO Annex 10 vol. III,
@@ -114,7 +114,7 @@ public final class Tracks {
     }
     Aircraft known = aircraft.get(id);
     if (known == null) {
-      if (aircraft.size() >= limit && !hasRoom(report.timeUs())) {
+      if (aircraft.size() >= limit && !tryMakeRoom(report.timeUs())) {
         refused++;
         return;
       }
@@ -137,13 +137,13 @@ public final class Tracks {
   }
 
   /** Returns the ID of a track without an address: {@code feed/77} or {@code feed/SAC-SIC-77}. */
-  private String id(Numbered own) {
-    int tracker = own.tracker();
-    boolean first = firstTrackers.computeIfAbsent(own.feed(), _ -> tracker) == tracker;
-    return own.feed()
+  private String id(Numbered trackNumber) {
+    int tracker = trackNumber.tracker();
+    boolean first = firstTrackers.computeIfAbsent(trackNumber.feed(), _ -> tracker) == tracker;
+    return trackNumber.feed()
         + "/"
         + (first ? "" : (tracker >> 8) + "-" + (tracker & 0xff) + "-")
-        + own.number();
+        + trackNumber.number();
   }
 
   private @Nullable String id(String feed, TargetReport report) {
@@ -151,11 +151,11 @@ public final class Tracks {
     if (number == null) {
       return report.aircraft();
     }
-    Numbered own = new Numbered(feed, report.tracker(), number);
-    Assignment before = assignments.get(own);
+    Numbered trackNumber = new Numbered(feed, report.tracker(), number);
+    Assignment before = assignments.get(trackNumber);
     if (before == null || report.timeUs() - before.timeUs > LOST_US) {
       // Trackers reuse their numbers, so remove the aircraft that had this one before.
-      aircraft.remove(id(own));
+      aircraft.remove(id(trackNumber));
       before = null;
     }
     String address = report.aircraft();
@@ -164,7 +164,7 @@ public final class Tracks {
     }
     Aircraft known = address == null ? null : aircraft.get(address);
     String id =
-        address == null || (known != null && known.isOther(own, report)) ? id(own) : address;
+        address == null || (known != null && known.isDifferentAircraft(trackNumber, report)) ? id(trackNumber) : address;
     if (before == null || !before.is(address, id)) {
       if (before != null && !before.id.equals(id) && !before.id.equals(before.address)) {
         // The aircraft had a separate track until now. Remove it, or it would appear as a second
@@ -172,7 +172,7 @@ public final class Tracks {
         aircraft.remove(before.id);
       }
       before = new Assignment(address, id);
-      assignments.put(own, before);
+      assignments.put(trackNumber, before);
       if (assignments.size() > limit) {
         assignments.pollFirstEntry();
       }
@@ -185,8 +185,8 @@ public final class Tracks {
    * Tries to make room. After a failure it waits a second before trying again, which limits the
    * cost of a flood of fake aircraft.
    */
-  private boolean hasRoom(long nowUs) {
-    if (Math.abs(nowUs - fullUs) < FULL_US) {
+  private boolean tryMakeRoom(long nowUs) {
+    if (Math.abs(nowUs - fullUs) < EVICTION_RETRY_US) {
       return false;
     }
     boolean made = makeRoom(nowUs);
@@ -203,7 +203,7 @@ public final class Tracks {
         aircraft.entrySet().stream()
             .filter(each -> each.getValue().state(nowUs) != Track.State.LIVE)
             .sorted(Comparator.comparingLong(each -> each.getValue().freshUs()))
-            .limit(Math.max(1, limit / ROOM))
+            .limit(Math.max(1, limit / EVICTION_DIVISOR))
             .toList();
     silent.forEach(each -> aircraft.remove(each.getKey()));
     forgotten += silent.size();

@@ -60,21 +60,21 @@ final class ActualLosses {
   void at(long timeUs, List<Sighting> sightings) {
     List<Sighting> above =
         sightings.stream().filter(each -> each.sight().heightFt() > aboveFt).toList();
-    Movers standing = new Movers(above.size());
+    Movers stationary = new Movers(above.size());
     for (Sighting each : above) {
       Tracker.Sight sight = each.sight();
-      standing.add(
+      stationary.add(
           Candidates.place(sight.latDegrees(), sight.lngDegrees()), sight.heightFt(), 0, 0, 0);
     }
-    for (ConflictSearch.Found found : new ConflictSearch(minima, 1).search(standing)) {
-      RelativeMotion apart = standing.seen(found.first(), found.second());
+    for (ConflictSearch.Found found : new ConflictSearch(minima, 1).search(stationary)) {
+      RelativeMotion apart = stationary.seen(found.first(), found.second());
       PairKey pair =
           new PairKey(above.get(found.first()).flight(), above.get(found.second()).flight());
-      inside(pair, timeUs, 1000 * apart.horizontalM(0), apart.vertical(0));
+      recordLoss(pair, timeUs, 1000 * apart.horizontalM(0), apart.vertical(0));
     }
   }
 
-  private void inside(PairKey pair, long timeUs, double apartMm, double apartFt) {
+  private void recordLoss(PairKey pair, long timeUs, double apartMm, double apartFt) {
     Open loss = open.get(pair);
     if (loss != null && timeUs - loss.lastUs > PairLoss.GAP_US) {
       close(pair, loss);

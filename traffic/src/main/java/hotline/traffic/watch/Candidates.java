@@ -32,7 +32,7 @@ final class Candidates {
    * The maximum number of comparisons per update, which limits the cost of a flood of fake
    * aircraft.
    */
-  private static final long LOOKS_MAX = 40_000_000;
+  private static final long COMPARISONS_MAX = 40_000_000;
 
   /** The maximum number of candidate pairs per update. */
   private static final int PAIRS_MAX = 100_000;
@@ -57,31 +57,31 @@ final class Candidates {
    */
   record Pairs(List<int[]> all, boolean isWhole) {}
 
-  Pairs of(List<Snapshot> now) {
-    return of(now, 0);
+  Pairs of(List<Snapshot> snapshots) {
+    return of(snapshots, 0);
   }
 
   /**
    * Finds the pairs. The box of an aircraft without a pressure height is made taller by the margin,
    * or by the largest difference between the two heights of any aircraft.
    */
-  Pairs of(List<Snapshot> now, long datumMarginFt) {
+  Pairs of(List<Snapshot> snapshots, long datumMarginFt) {
     double slackFt = (double) datumMarginFt;
-    boolean[] turns = new boolean[now.size()];
-    Movers movers = new Movers(now.size());
+    boolean[] turns = new boolean[snapshots.size()];
+    Movers movers = new Movers(snapshots.size());
     for (int i = 0; i < turns.length; i++) {
-      Snapshot each = now.get(i);
+      Snapshot each = snapshots.get(i);
       turns[i] = turns(each);
       if (Math.abs(each.geometricOffsetFt()) > slackFt) {
         slackFt = Math.abs(each.geometricOffsetFt());
       }
       movers.add(
-          place(each), each.heightFt(), limited(each.eastMps()), limited(each.northMps()), 0);
+          place(each), each.heightFt(), clampSpeed(each.eastMps()), clampSpeed(each.northMps()), 0);
     }
     double nearM = minima.horizontalMm() / 1000.0 + MARGIN_M;
     SweptBoxes boxes = new SweptBoxes(movers);
     for (int i = 0; i < turns.length; i++) {
-      Snapshot each = now.get(i);
+      Snapshot each = snapshots.get(i);
       double feet =
           (minima.verticalFeet() + MARGIN_FT) / 2
               + each.reachFt(aheadS) * (1 + Tuning.SPREAD_OF_CLIMB)
@@ -93,20 +93,20 @@ final class Candidates {
       }
     }
     List<int[]> pairs = new ArrayList<>();
-    boolean whole =
+    boolean complete =
         boxes.overlaps(
-            LOOKS_MAX,
+            COMPARISONS_MAX,
             (first, second) -> {
               RelativeMotion motion = movers.seen(first, second);
               double nearestM =
                   turns[first] || turns[second]
                       ? motion.horizontalM(0)
-                          - now.get(first).reachM(aheadS)
-                          - now.get(second).reachM(aheadS)
+                          - snapshots.get(first).reachM(aheadS)
+                          - snapshots.get(second).reachM(aheadS)
                       : motion.horizontalM(motion.nearest(0, aheadS));
               return nearestM > nearM || add(pairs, first, second);
             });
-    return new Pairs(pairs, whole);
+    return new Pairs(pairs, complete);
   }
 
   private static boolean add(List<int[]> pairs, int first, int second) {
@@ -121,7 +121,7 @@ final class Candidates {
     return Math.abs(one.turnRadiansPerS()) >= turningRadiansPerS || one.bends();
   }
 
-  private static double limited(double mps) {
+  private static double clampSpeed(double mps) {
     return Math.clamp(mps, -SPEED_MAX_MPS, SPEED_MAX_MPS);
   }
 

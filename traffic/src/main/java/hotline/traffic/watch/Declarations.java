@@ -32,9 +32,9 @@ public record Declarations(Map<String, List<DeclaredWay>> own, List<DeclaredWay>
    * follows none.
    */
   @Nullable Declared of(String track, Snapshot now, long nowUs) {
-    List<DeclaredWay> flown = own.get(track);
+    List<DeclaredWay> ownPaths = own.get(track);
     Declared nearest = null;
-    for (DeclaredWay each : flown == null ? others : flown) {
+    for (DeclaredWay each : ownPaths == null ? others : ownPaths) {
       Declared found = each.mayFly(now, nowUs) ? each.from(now, nowUs) : null;
       if (found != null && (nearest == null || found.offM() < nearest.offM())) {
         nearest = found;

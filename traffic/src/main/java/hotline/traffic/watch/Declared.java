@@ -24,8 +24,8 @@ record Declared(
   }
 
   /** Returns this path, marked as declared by this party or by another. */
-  Declared by(boolean ours) {
-    return own == ours ? this : new Declared(eastM, northM, heightFt, ours, offM, steps);
+  Declared withOwn(boolean isOwn) {
+    return own == isOwn ? this : new Declared(eastM, northM, heightFt, isOwn, offM, steps);
   }
 
   /** Returns whether this path deviates from straight flight at the given velocity. */
@@ -41,11 +41,11 @@ record Declared(
   }
 
   /** Returns the maximum deviation of this path's height from {@code feet}. */
-  double mostFtFrom(double feet) {
-    double most = 0;
+  double maxDeviationFt(double feet) {
+    double max = 0;
     for (double each : heightFt) {
-      most = Math.max(most, Math.abs(each - feet));
+      max = Math.max(max, Math.abs(each - feet));
     }
-    return most;
+    return max;
   }
 }

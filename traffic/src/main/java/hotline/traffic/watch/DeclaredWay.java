@@ -35,12 +35,12 @@ public final class DeclaredWay {
   private static final long STEP_US = STEP_S * 1_000_000L;
 
   /** The cosine of the maximum angle between the aircraft's track and the path. */
-  private static final double ASIDE = Math.cos(Math.toRadians(45));
+  private static final double COS_TRACK_DEVIATION_MAX = Math.cos(Math.toRadians(45));
 
   /** A path that requires more than this multiple of the aircraft's speed is not being followed. */
-  private static final double FASTER = 1.3;
+  private static final double SPEED_FACTOR_MAX = 1.3;
 
-  private static final double FASTER_M = 1_000;
+  private static final double REACH_SLACK_M = 1_000;
 
   /**
    * A vertical offset is assumed to be corrected within this time, because levels are held
@@ -90,14 +90,14 @@ public final class DeclaredWay {
       latDegrees[i] = point.place().latNanodegrees() * 1e-9;
       double lng = point.place().lngNanodegrees() * 1e-9;
       // Unwrap longitudes, so that they continue beyond 180° across the antimeridian.
-      lngDegrees[i] = i == 0 ? lng : lngDegrees[i - 1] + shortWay(lng - lngDegrees[i - 1]);
+      lngDegrees[i] = i == 0 ? lng : lngDegrees[i - 1] + wrapDegrees(lng - lngDegrees[i - 1]);
       heightsFt[i] = point.heightFt();
     }
     lowestLat = Arrays.stream(latDegrees).min().orElseThrow();
     highestLat = Arrays.stream(latDegrees).max().orElseThrow();
   }
 
-  private static double shortWay(double degrees) {
+  private static double wrapDegrees(double degrees) {
     return Math.IEEEremainder(degrees, 360);
   }
 
@@ -129,7 +129,7 @@ public final class DeclaredWay {
    * {@code straightM}.
    */
   static double reachM(double straightM) {
-    return FASTER_M + FASTER * straightM;
+    return REACH_SLACK_M + SPEED_FACTOR_MAX * straightM;
   }
 
   /**
@@ -141,10 +141,10 @@ public final class DeclaredWay {
 
   /** A cheap pre-check: returns whether the path's times and latitudes could match the aircraft. */
   boolean mayFly(Snapshot now, long nowUs) {
-    double around = OFF_M / Ellipsoid.northPerDegree(now.latDegrees());
+    double marginDegrees = OFF_M / Ellipsoid.northPerDegree(now.latDegrees());
     return isAt(nowUs)
-        && now.latDegrees() >= lowestLat - around
-        && now.latDegrees() <= highestLat + around;
+        && now.latDegrees() >= lowestLat - marginDegrees
+        && now.latDegrees() <= highestLat + marginDegrees;
   }
 
   private @Nullable Declared along(Snapshot now, long atUs, double offM) {
@@ -157,10 +157,10 @@ public final class DeclaredWay {
     double[] feet = new double[STEPS];
     for (int step = 0; step < STEPS; step++) {
       double[] at = at(atUs + step * STEP_US);
-      double left = Math.max(0, 1 - step * STEP_S / OFFSET_S);
+      double remainingShare = Math.max(0, 1 - step * STEP_S / OFFSET_S);
       east[step] = east(now, at[1], here[1]);
       north[step] = (at[0] - here[0]) * Ellipsoid.northPerDegree(now.latDegrees());
-      feet[step] = at[2] + left * (now.heightFt() - here[2]);
+      feet[step] = at[2] + remainingShare * (now.heightFt() - here[2]);
       if (Math.hypot(east[step], north[step]) > reachM(now.speedMps() * step * STEP_S)) {
         return null;
       }
@@ -168,13 +168,13 @@ public final class DeclaredWay {
     // The last step is extrapolated for longer look-aheads, so its speed must be plausible too.
     int last = STEPS - 1;
     if (Math.hypot(east[last] - east[last - 1], north[last] - north[last - 1])
-        > FASTER * now.speedMps() * STEP_S) {
+        > SPEED_FACTOR_MAX * now.speedMps() * STEP_S) {
       return null;
     }
     double ahead = Math.hypot(east[2], north[2]);
     double along = east[2] * now.eastMps() + north[2] * now.northMps();
     int steps = (int) Math.min(STEPS, 1 + (timesUs[timesUs.length - 1] - atUs) / STEP_US);
-    return along < ASIDE * ahead * now.speedMps()
+    return along < COS_TRACK_DEVIATION_MAX * ahead * now.speedMps()
         ? null
         : new Declared(east, north, feet, own, offM, steps);
   }
@@ -185,7 +185,7 @@ public final class DeclaredWay {
   }
 
   private static double east(Snapshot now, double lng, double from) {
-    return shortWay(lng - from) * Ellipsoid.eastPerDegree(now.latDegrees());
+    return wrapDegrees(lng - from) * Ellipsoid.eastPerDegree(now.latDegrees());
   }
 
   /**
@@ -203,12 +203,12 @@ public final class DeclaredWay {
         high = middle - 1;
       }
     }
-    double part = (double) (timeUs - timesUs[low]) / (timesUs[low + 1] - timesUs[low]);
+    double fraction = (double) (timeUs - timesUs[low]) / (timesUs[low + 1] - timesUs[low]);
     return new double[] {
-      latDegrees[low] + part * (latDegrees[low + 1] - latDegrees[low]),
-      lngDegrees[low] + part * (lngDegrees[low + 1] - lngDegrees[low]),
+      latDegrees[low] + fraction * (latDegrees[low + 1] - latDegrees[low]),
+      lngDegrees[low] + fraction * (lngDegrees[low + 1] - lngDegrees[low]),
       // The height is not extrapolated beyond the end of the path.
-      heightsFt[low] + Math.min(1, part) * (heightsFt[low + 1] - heightsFt[low])
+      heightsFt[low] + Math.min(1, fraction) * (heightsFt[low + 1] - heightsFt[low])
     };
   }
 }

@@ -13,18 +13,18 @@ import org.jspecify.annotations.Nullable;
  * not thread-safe.
  */
 final class DerivedMotion {
-  private static final long LEAST_US = 10_000_000;
-  private static final long MOST_US = 40_000_000;
+  private static final long BASELINE_MIN_US = 10_000_000;
+  private static final long BASELINE_MAX_US = 40_000_000;
 
   /** The earlier observation with which a new one is compared. */
   private Tracker.@Nullable Sight before;
 
-  /** The observation that replaces {@link #before} once it is {@link #LEAST_US} old. */
+  /** The observation that replaces {@link #before} once it is {@link #BASELINE_MIN_US} old. */
   private Tracker.@Nullable Sight next;
 
   /** Returns the observation with its missing values filled in, where they can be derived. */
-  Tracker.Sight added(Tracker.Sight sight) {
-    if (next == null || sight.timeUs() - next.timeUs() >= LEAST_US) {
+  Tracker.Sight withDerivedValues(Tracker.Sight sight) {
+    if (next == null || sight.timeUs() - next.timeUs() >= BASELINE_MIN_US) {
       before = next;
       next = sight;
     }
@@ -38,14 +38,14 @@ final class DerivedMotion {
       degrees = 0;
     }
     Tracker.Sight from = before;
-    if (from == null || sight.timeUs() - from.timeUs() > MOST_US) {
+    if (from == null || sight.timeUs() - from.timeUs() > BASELINE_MAX_US) {
       return with(sight, knots, degrees, climbFpm);
     }
     double sinceS = (sight.timeUs() - from.timeUs()) / 1e6;
     double north =
         (sight.latDegrees() - from.latDegrees()) * Ellipsoid.northPerDegree(sight.latDegrees());
     double east =
-        Snapshot.shortWay(sight.lngDegrees() - from.lngDegrees())
+        Snapshot.wrapLongitude(sight.lngDegrees() - from.lngDegrees())
             * Ellipsoid.eastPerDegree(sight.latDegrees());
     double mps = Math.hypot(north, east) / sinceS;
     if (Double.isNaN(knots + degrees) && mps <= AircraftLimits.FASTEST_MPS) {

@@ -36,7 +36,7 @@ final class Duplicates {
    * Returns whether the two are at nearly the same position and height, and are moving together.
    */
   static boolean moveAsOne(Snapshot one, Snapshot other, long datumMarginFt) {
-    RelativeMotion motion = one.alignedWith(other).seenFrom(other.alignedWith(one));
+    RelativeMotion motion = one.alignedWith(other).relativeTo(other.alignedWith(one));
     long marginFt = one.basis(other) == HeightBasis.MIXED ? datumMarginFt : 0;
     return motion.horizontalM(0) < APART_M
         && motion.horizontalM(TOGETHER_S) < APART_M

@@ -17,7 +17,7 @@ public enum Fold {
   /** The hours 1, 3, 5 …, on which the performance of predictors is reported. */
   ODD;
 
-  boolean takes(long hour) {
+  boolean includes(long hour) {
     return switch (this) {
       case NONE, ALL -> true;
       case EVEN -> hour % 2 == 0;

@@ -47,11 +47,11 @@ final class LevelUsage {
   }
 
   private static int index(double lat, double lng, double trackDegrees) {
-    int region = part(lat, REGION_DEGREES) * REGIONS_AROUND + part(lng, REGION_DEGREES);
-    return region * SECTORS + part(trackDegrees, SECTOR_DEGREES);
+    int region = bucket(lat, REGION_DEGREES) * REGIONS_AROUND + bucket(lng, REGION_DEGREES);
+    return region * SECTORS + bucket(trackDegrees, SECTOR_DEGREES);
   }
 
-  private static int part(double degrees, int width) {
+  private static int bucket(double degrees, int width) {
     return Math.floorMod((int) Math.floor(degrees), 360) / width;
   }
 }

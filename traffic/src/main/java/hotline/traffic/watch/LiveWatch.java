@@ -46,7 +46,7 @@ public final class LiveWatch {
   public static final long DATUM_MARGIN_FT = 3_000;
 
   /** How long a prediction may lapse before its situation becomes past. */
-  private static final long MOMENT_US = 5_000_000;
+  private static final long LAPSE_US = 5_000_000;
 
   /** The maximum number of cached predictors, one for each distinct set of minima. */
   private static final int MINIMA_MAX = 256;
@@ -60,11 +60,11 @@ public final class LiveWatch {
   private MinimaByPlace areas;
   private final Map<String, Watched> watched = new HashMap<>();
   private final Map<Pair, OpenSituation> open = new TreeMap<>();
-  private final Deque<Situation> over = new ArrayDeque<>();
+  private final Deque<Situation> ended = new ArrayDeque<>();
   private long lastUpdateUs = Long.MIN_VALUE / 2;
-  private long raised;
-  private boolean whole = true;
-  private int watchedNow;
+  private long raisedCount;
+  private boolean complete = true;
+  private int watchedCount;
   private Scene scene = Scene.EMPTY;
   private Minima widest;
   private Declarations declarations = Declarations.NONE;
@@ -214,13 +214,13 @@ public final class LiveWatch {
     if (seen < watched.size()) {
       watched.values().removeIf(each -> !each.isSeen(nowUs));
     }
-    watchedNow = flying.size();
+    watchedCount = flying.size();
     List<String> ids = flying.stream().map(Track::id).toList();
     scene = new Scene(nowUs, ids, now, widest, areas, lookAheadS, datumMarginFt);
     Candidates.Pairs pairs = candidates.of(now, datumMarginFt);
-    whole = pairs.isWhole();
-    hold(silent, nowUs);
-    settle(nowUs);
+    complete = pairs.isWhole();
+    holdSilentAlerts(silent, nowUs);
+    expireSituations(nowUs);
     for (int[] pair : pairs.all()) {
       Track one = flying.get(pair[0]);
       Track other = flying.get(pair[1]);
@@ -231,9 +231,9 @@ public final class LiveWatch {
           && Duplicates.moveAsOne(now.get(pair[0]), now.get(pair[1]), datumMarginFt)) {
         continue;
       }
-      look(names, now.get(pair[0]), now.get(pair[1]), own.test(one) && own.test(other), nowUs);
+      checkPair(names, now.get(pair[0]), now.get(pair[1]), own.test(one) && own.test(other), nowUs);
     }
-    settle(nowUs);
+    expireSituations(nowUs);
     lastUpdateUs = nowUs;
   }
 
@@ -241,22 +241,22 @@ public final class LiveWatch {
    * Keeps the alerts of silent aircraft active until they are reported again or lost, because
    * silence does not mean that the conflict has ended.
    */
-  private void hold(Set<String> silent, long nowUs) {
+  private void holdSilentAlerts(Set<String> silent, long nowUs) {
     open.forEach((pair, each) -> {
-      boolean stands = each.standing.isRaised() && each.state != Situation.State.PAST;
-      if (stands && (silent.contains(pair.first()) || silent.contains(pair.second()))) {
+      boolean isActive = each.standing.isRaised() && each.state != Situation.State.PAST;
+      if (isActive && (silent.contains(pair.first()) || silent.contains(pair.second()))) {
         each.standing.hold(nowUs);
       }
     });
   }
 
-  private void look(Pair pair, Snapshot first, Snapshot second, boolean sameParty, long nowUs) {
+  private void checkPair(Pair pair, Snapshot first, Snapshot second, boolean sameParty, long nowUs) {
     OpenSituation known = open.get(pair);
     boolean standing = known != null && known.standing.isRaised();
     HeightBasis basis = first.basis(second);
     Snapshot one = first.alignedWith(second);
     Snapshot other = second.alignedWith(first);
-    RelativeMotion motion = one.seenFrom(other);
+    RelativeMotion motion = one.relativeTo(other);
     double inS = motion.nearest(0, lookAheadS);
     Optional<Prediction> predicted =
         predictor(basis.applyTo(minima(one.moved(inS), other.moved(inS)), datumMarginFt))
@@ -276,37 +276,37 @@ public final class LiveWatch {
       known.predict(predicted.get(), nowUs, lastUpdateUs);
     }
     if (lost) {
-      known.lose(nowUs);
+      known.recordLoss(nowUs);
     } else {
       known.state = Situation.State.PREDICTED;
     }
     if (!before && known.standing.isRaised()) {
-      known.number = ++raised;
+      known.number = ++raisedCount;
     }
-    known.measure(metres, feet, basis);
+    known.recordDistance(metres, feet, basis);
   }
 
   /**
    * Marks lapsed alerts as past, closes those that can no longer resume, and enforces the limits on
    * their number and age.
    */
-  private void settle(long nowUs) {
+  private void expireSituations(long nowUs) {
     Iterator<Map.Entry<Pair, OpenSituation>> all = open.entrySet().iterator();
     while (all.hasNext()) {
       Map.Entry<Pair, OpenSituation> each = all.next();
       Standing standing = each.getValue().standing;
-      if (nowUs - standing.lastUs() > MOMENT_US) {
+      if (nowUs - standing.lastUs() > LAPSE_US) {
         each.getValue().state = Situation.State.PAST;
       }
-      if (standing.isOver(nowUs)) {
+      if (standing.hasExpired(nowUs)) {
         if (standing.isRaised()) {
-          over.addLast(each.getValue().as(each.getKey().first(), each.getKey().second()));
+          ended.addLast(each.getValue().toSituation(each.getKey().first(), each.getKey().second()));
         }
         all.remove();
       }
     }
     if (open.size() > SITUATIONS_MAX) {
-      whole = false;
+      complete = false;
       open.entrySet().stream()
           .sorted(
               Comparator.comparing(
@@ -317,18 +317,18 @@ public final class LiveWatch {
           .toList()
           .forEach(open::remove);
     }
-    while (over.size() > SITUATIONS_MAX
-        || (!over.isEmpty() && nowUs - over.getFirst().lastUs() > KEPT_US)) {
-      over.removeFirst();
+    while (ended.size() > SITUATIONS_MAX
+        || (!ended.isEmpty() && nowUs - ended.getFirst().lastUs() > KEPT_US)) {
+      ended.removeFirst();
     }
   }
 
   /** Returns the situations for which an alert was raised, latest first. */
   public List<Situation> situations() {
-    List<Situation> all = new ArrayList<>(over);
+    List<Situation> all = new ArrayList<>(ended);
     open.forEach((pair, each) -> {
       if (each.standing.isRaised()) {
-        all.add(each.as(pair.first(), pair.second()));
+        all.add(each.toSituation(pair.first(), pair.second()));
       }
     });
     all.sort(Comparator.comparingLong(Situation::number).reversed());
@@ -345,11 +345,11 @@ public final class LiveWatch {
 
   /** Returns whether the last update checked every pair. It is false if a limit was reached. */
   public boolean isWhole() {
-    return whole;
+    return complete;
   }
 
   /** Returns the number of tracks for which the last update could make predictions. */
   public int watched() {
-    return watchedNow;
+    return watchedCount;
   }
 }

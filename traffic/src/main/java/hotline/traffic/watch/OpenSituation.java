@@ -28,7 +28,7 @@ final class OpenSituation {
   }
 
   /** Records that separation is lost, which raises the alert whatever was predicted. */
-  void lose(long nowUs) {
+  void recordLoss(long nowUs) {
     if (state != Situation.State.CURRENT) {
       beginsUs = nowUs;
     }
@@ -42,7 +42,7 @@ final class OpenSituation {
   }
 
   /** Records the present distance between the two aircraft. */
-  void measure(double metres, double feet, HeightBasis basis) {
+  void recordDistance(double metres, double feet, HeightBasis basis) {
     heights = basis;
     if (metres < closestM) {
       closestM = metres;
@@ -50,7 +50,7 @@ final class OpenSituation {
     }
   }
 
-  Situation as(String first, String second) {
+  Situation toSituation(String first, String second) {
     return new Situation(
         number,
         first,

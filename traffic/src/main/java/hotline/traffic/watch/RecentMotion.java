@@ -19,18 +19,18 @@ final class RecentMotion {
   private static final long CLIMB_LIMIT_US = 30_000_000;
 
   /** The minimum interval between stored samples. Faster feeds are downsampled. */
-  private static final long APART_US = 250_000;
+  private static final long SAMPLE_INTERVAL_US = 250_000;
 
   /** The maximum capacity: a power of two that holds all samples within {@link #CLIMB_LIMIT_US}. */
-  private static final int ROOM_MAX = 128;
+  private static final int CAPACITY_MAX = 128;
 
-  private static final int ROOM_FIRST = 16;
+  private static final int INITIAL_CAPACITY = 16;
 
   /** Ring buffers: sample n is at index n modulo the length, which is a power of two. */
-  private long[] timesUs = new long[ROOM_FIRST];
+  private long[] timesUs = new long[INITIAL_CAPACITY];
 
-  private double[] heightsFt = new double[ROOM_FIRST];
-  private double[] tracksDegrees = new double[ROOM_FIRST];
+  private double[] heightsFt = new double[INITIAL_CAPACITY];
+  private double[] tracksDegrees = new double[INITIAL_CAPACITY];
 
   /** The sequence numbers of the oldest retained sample and of the next sample. */
   private long first;
@@ -41,24 +41,24 @@ final class RecentMotion {
    * The sequence numbers of the first samples that are still too recent for the turn and climb
    * rates.
    */
-  private long turning;
+  private long turnCursor;
 
-  private long climbing;
+  private long climbCursor;
   private long nowUs = Long.MIN_VALUE;
 
   /** Advances to the given time, which must not be earlier than the previous one. */
-  void at(long timeUs) {
+  void advanceTo(long timeUs) {
     nowUs = timeUs;
     while (first < next && timeUs - timesUs[slot(first)] > CLIMB_LIMIT_US) {
       first++;
     }
-    turning = older(Math.max(turning, first), TURN_US);
-    climbing = older(Math.max(climbing, first), CLIMB_US);
+    turnCursor = skipOlderThan(Math.max(turnCursor, first), TURN_US);
+    climbCursor = skipOlderThan(Math.max(climbCursor, first), CLIMB_US);
   }
 
-  private long older(long from, long leastUs) {
+  private long skipOlderThan(long from, long minAgeUs) {
     long number = from;
-    while (number < next && nowUs - timesUs[slot(number)] >= leastUs) {
+    while (number < next && nowUs - timesUs[slot(number)] >= minAgeUs) {
       number++;
     }
     return number;
@@ -69,10 +69,10 @@ final class RecentMotion {
    * is unknown.
    */
   double turnedDegrees(double trackDegrees) {
-    if (turning == first) {
+    if (turnCursor == first) {
       return 0;
     }
-    int slot = slot(turning - 1);
+    int slot = slot(turnCursor - 1);
     long agoUs = nowUs - timesUs[slot];
     if (agoUs > TURN_LIMIT_US) {
       return 0;
@@ -86,16 +86,16 @@ final class RecentMotion {
    * unknown.
    */
   double climbedFpm(double heightFt) {
-    if (climbing == first) {
+    if (climbCursor == first) {
       return Double.NaN;
     }
-    int slot = slot(climbing - 1);
+    int slot = slot(climbCursor - 1);
     return (heightFt - heightsFt[slot]) / ((nowUs - timesUs[slot]) / 60e6);
   }
 
   /** Stores a sample for the present time. */
   void add(double heightFt, double trackDegrees) {
-    if (first < next && nowUs - timesUs[slot(next - 1)] < APART_US) {
+    if (first < next && nowUs - timesUs[slot(next - 1)] < SAMPLE_INTERVAL_US) {
       return;
     }
     if (next - first == timesUs.length) {
@@ -112,14 +112,14 @@ final class RecentMotion {
   }
 
   private void grow() {
-    if (timesUs.length == ROOM_MAX) {
+    if (timesUs.length == CAPACITY_MAX) {
       throw new IllegalStateException("the buffer of recent samples exceeded its maximum capacity");
     }
-    int kept = (int) (next - first);
-    long[] times = new long[2 * kept];
-    double[] heights = new double[2 * kept];
-    double[] tracks = new double[2 * kept];
-    for (int i = 0; i < kept; i++) {
+    int count = (int) (next - first);
+    long[] times = new long[2 * count];
+    double[] heights = new double[2 * count];
+    double[] tracks = new double[2 * count];
+    for (int i = 0; i < count; i++) {
       int slot = slot(first + i);
       times[i] = timesUs[slot];
       heights[i] = heightsFt[slot];
@@ -128,9 +128,9 @@ final class RecentMotion {
     timesUs = times;
     heightsFt = heights;
     tracksDegrees = tracks;
-    turning -= first;
-    climbing -= first;
-    next = kept;
+    turnCursor -= first;
+    climbCursor -= first;
+    next = count;
     first = 0;
   }
 }

@@ -56,19 +56,19 @@ final class RecordedRows {
    */
   Tracker.Sight sight(int number, long timeUs, Tracker.@Nullable Sight before) {
     ByteBuffer block = blocks.get(number / BLOCK_ROWS);
-    int at = number % BLOCK_ROWS * ROW_BYTES;
-    double lat = block.getDouble(at + LAT);
-    double lng = block.getDouble(at + LNG);
-    double knots = block.getFloat(at + KNOTS);
-    double climbFpm = block.getFloat(at + CLIMB);
+    int offset = number % BLOCK_ROWS * ROW_BYTES;
+    double lat = block.getDouble(offset + LAT);
+    double lng = block.getDouble(offset + LNG);
+    double knots = block.getFloat(offset + KNOTS);
+    double climbFpm = block.getFloat(offset + CLIMB);
     return new Tracker.Sight(
         timeUs,
         lat,
         lng,
         before != null && before.latDegrees() == lat && before.lngDegrees() == lng,
-        block.getFloat(at + HEIGHT),
+        block.getFloat(offset + HEIGHT),
         AircraftLimits.isSpeed(knots) ? knots : Double.NaN,
-        block.getFloat(at + TRACK),
+        block.getFloat(offset + TRACK),
         AircraftLimits.isRate(climbFpm) ? climbFpm : Double.NaN,
         Double.NaN);
   }

@@ -120,9 +120,9 @@ public record Recording(List<Flight> flights, Map<Reject, Long> rejects) {
       for (int row : rows.build().boxed().sorted(Comparator.comparingLong(all::timeUs)).toList()) {
         long timeUs = all.timeUs(row);
         long hour = fold == Fold.NONE ? 0 : (timeUs - firstUs) / HOUR_US;
-        if (fold.takes(hour) && timeUs == beforeUs) {
+        if (fold.includes(hour) && timeUs == beforeUs) {
           rejects.add(Reject.REPEATED);
-        } else if (fold.takes(hour)) {
+        } else if (fold.includes(hour)) {
           hours.computeIfAbsent(hour, _ -> IntStream.builder()).add(row);
         }
         beforeUs = timeUs;

@@ -46,23 +46,23 @@ final class ReplayAlerts {
    * @param pairs the candidate pairs; if they are incomplete, every pair is checked
    */
   void at(long timeUs, List<Integer> indexes, List<Snapshot> now, Candidates.Pairs pairs) {
-    BiConsumer<Integer, Integer> look =
-        (i, j) -> look(new PairKey(indexes.get(i), indexes.get(j)), now.get(i), now.get(j), timeUs);
+    BiConsumer<Integer, Integer> checkPair =
+        (i, j) -> checkPair(new PairKey(indexes.get(i), indexes.get(j)), now.get(i), now.get(j), timeUs);
     if (pairs.isWhole()) {
-      pairs.all().forEach(pair -> look.accept(pair[0], pair[1]));
+      pairs.all().forEach(pair -> checkPair.accept(pair[0], pair[1]));
     } else {
       for (int i = 0; i < now.size(); i++) {
         for (int j = i + 1; j < now.size(); j++) {
-          look.accept(i, j);
+          checkPair.accept(i, j);
         }
       }
     }
     lastInstantUs = timeUs;
   }
 
-  private void look(PairKey pair, Snapshot one, Snapshot other, long timeUs) {
+  private void checkPair(PairKey pair, Snapshot one, Snapshot other, long timeUs) {
     Standing alert = open.get(pair);
-    if (alert != null && alert.isOver(timeUs)) {
+    if (alert != null && alert.hasExpired(timeUs)) {
       close(pair, alert);
       open.remove(pair);
       alert = null;

@@ -57,7 +57,7 @@ public final class Scene {
    * The index of each track ID. It is built lazily, because most scenes are never queried. Guarded
    * by this.
    */
-  private @Nullable Map<String, Integer> numbers;
+  private @Nullable Map<String, Integer> indexById;
 
   /**
    * Creates a scene. {@code ids} and {@code aircraft} correspond by index, and no area may have
@@ -109,13 +109,13 @@ public final class Scene {
   }
 
   private synchronized @Nullable Snapshot find(String id) {
-    Map<String, Integer> all = numbers;
+    Map<String, Integer> all = indexById;
     if (all == null) {
       all = HashMap.newHashMap(ids.size());
       for (int i = 0; i < ids.size(); i++) {
         all.put(ids.get(i), i);
       }
-      numbers = all;
+      indexById = all;
     }
     Integer at = all.get(id);
     return at == null ? null : aircraft.get(at);
@@ -131,7 +131,7 @@ public final class Scene {
     if (one == null || other == null) {
       return Optional.empty();
     }
-    RelativeMotion motion = one.alignedWith(other).seenFrom(other.alignedWith(one));
+    RelativeMotion motion = one.alignedWith(other).relativeTo(other.alignedWith(one));
     double atS = motion.nearest(0, lookAheadS);
     return Optional.of(
         new Approach(
@@ -163,14 +163,14 @@ public final class Scene {
 
   private void tryAll(String id, Snapshot self, String otherId, Snapshot other, List<Advice> into) {
     List<Near> near = near(id, self, otherId);
-    Near theirs = near(otherId, other, self);
-    double doingNothing = lostS(self, ways.of(self, 0, 0, Manoeuvre.MAINTAIN), theirs);
+    Near counterpart = near(otherId, other, self);
+    double baselineLossS = lostS(self, ways.of(self, 0, 0, Manoeuvre.MAINTAIN), counterpart);
     for (Manoeuvre manoeuvre : Manoeuvre.values()) {
       if (!isPossible(self, manoeuvre)) {
         continue;
       }
       Ways.Way way = ways.of(self, 0, 0, manoeuvre);
-      double lost = lostS(self, way, theirs);
+      double lost = lostS(self, way, counterpart);
       List<String> meets = new ArrayList<>();
       for (Near each : near) {
         if (meets.size() < MEETS_MAX && lostS(self, way, each) > 0) {
@@ -185,7 +185,7 @@ public final class Scene {
               (int) Math.round(ways.level(self, manoeuvre)),
               lost == 0
                   ? Advice.Effect.SOLVES
-                  : lost < doingNothing - SHORTER_S ? Advice.Effect.SHORTENS : Advice.Effect.NONE,
+                  : lost < baselineLossS - SHORTER_S ? Advice.Effect.SHORTENS : Advice.Effect.NONE,
               meets,
               points(self, way)));
     }
@@ -243,15 +243,15 @@ public final class Scene {
    * Returns the longest duration of a loss of separation over the other aircraft's possible paths.
    */
   private double lostS(Snapshot self, Ways.Way one, Near near) {
-    double most = 0;
+    double max = 0;
     for (Ways.Way other : near.ways()) {
       double lost = 0;
       for (int leg = 0; leg < one.legs(); leg++) {
         lost += lostS(self, one, near, other, leg);
       }
-      most = Math.max(most, lost);
+      max = Math.max(max, lost);
     }
-    return most;
+    return max;
   }
 
   private double lostS(Snapshot self, Ways.Way one, Near near, Ways.Way other, int leg) {

@@ -155,16 +155,16 @@ record Snapshot(
 
   /** Returns a copy whose declared path is marked as this party's own, or as another party's. */
   Snapshot declaredBy(boolean own) {
-    return declared == null || declared.own() == own ? this : declared(declared.by(own));
+    return declared == null || declared.own() == own ? this : declared(declared.withOwn(own));
   }
 
   /** Returns whether the aircraft is level but cleared to another level. */
-  boolean isToLeave() {
+  boolean isClearedToLeaveLevel() {
     return steadyClimbFps == 0 && Math.abs(clearedFt - heightFt) > ON_LEVEL_FT;
   }
 
   /** Returns whether the aircraft is climbing or descending towards its cleared level. */
-  boolean isOnTheWay() {
+  boolean isMovingToClearedLevel() {
     return steadyClimbFps != 0
         && (clearedFt - heightFt) * Math.signum(steadyClimbFps) > ON_LEVEL_FT;
   }
@@ -174,7 +174,7 @@ record Snapshot(
    * its level.
    */
   double intendedClimbFps() {
-    return isToLeave() ? Math.copySign(LEAVING_FPS, clearedFt - heightFt) : steadyClimbFps;
+    return isClearedToLeaveLevel() ? Math.copySign(LEAVING_FPS, clearedFt - heightFt) : steadyClimbFps;
   }
 
   /**
@@ -218,7 +218,7 @@ record Snapshot(
   /** Returns the maximum change in height in the given time. */
   double reachFt(double seconds) {
     double climbs = Math.abs(intendedClimbFps()) * seconds;
-    return declared == null ? climbs : Math.max(climbs, declared.mostFtFrom(heightFt));
+    return declared == null ? climbs : Math.max(climbs, declared.maxDeviationFt(heightFt));
   }
 
   double eastMps() {
@@ -237,7 +237,7 @@ record Snapshot(
   double[] from(Snapshot other) {
     double middle = (latDegrees + other.latDegrees) / 2;
     return new double[] {
-      shortWay(lngDegrees - other.lngDegrees) * Ellipsoid.eastPerDegree(middle),
+      wrapLongitude(lngDegrees - other.lngDegrees) * Ellipsoid.eastPerDegree(middle),
       (latDegrees - other.latDegrees) * Ellipsoid.northPerDegree(middle)
     };
   }
@@ -246,7 +246,7 @@ record Snapshot(
    * Returns this aircraft's straight-line motion relative to the other, in the plane of {@link
    * #from}.
    */
-  RelativeMotion seenFrom(Snapshot other) {
+  RelativeMotion relativeTo(Snapshot other) {
     double[] apart = from(other);
     return new RelativeMotion(
         apart[0],
@@ -258,7 +258,7 @@ record Snapshot(
   }
 
   /** Wraps a difference of longitudes into the range −180° to 180°. */
-  static double shortWay(double lngDegrees) {
+  static double wrapLongitude(double lngDegrees) {
     return lngDegrees > 180 ? lngDegrees - 360 : lngDegrees < -180 ? lngDegrees + 360 : lngDegrees;
   }
 }

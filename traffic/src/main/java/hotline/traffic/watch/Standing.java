@@ -7,13 +7,13 @@ import hotline.traffic.watch.Predictor.Prediction;
  *
  * <p>An alert is raised only once the prediction is confirmed: after it has held for {@link
  * #CONFIRM_US}, or immediately if updates are at least that far apart or the loss is within {@link
- * #AT_ONCE_S}. The same alert continues as long as the prediction holds, including gaps of up to
+ * #IMMEDIATE_S}. The same alert continues as long as the prediction holds, including gaps of up to
  * {@link #GAP_US}. This class is not thread-safe.
  */
 final class Standing {
   private static final long GAP_US = 60_000_000;
   private static final long CONFIRM_US = 3_000_000;
-  private static final double AT_ONCE_S = 30;
+  private static final double IMMEDIATE_S = 30;
 
   private final long sinceUs;
   private long firstUs = -1;
@@ -30,25 +30,25 @@ final class Standing {
   /**
    * Records a prediction, and raises the alert if that confirms it.
    *
-   * @param updateUs the time of the previous update
+   * @param previousUpdateUs the time of the previous update
    */
-  void update(Prediction predicted, long timeUs, long updateUs) {
+  void update(Prediction predicted, long timeUs, long previousUpdateUs) {
     lastUs = timeUs;
     boolean confirmed =
         timeUs - sinceUs >= CONFIRM_US
-            || timeUs - updateUs >= CONFIRM_US
-            || predicted.inS() <= AT_ONCE_S;
+            || timeUs - previousUpdateUs >= CONFIRM_US
+            || predicted.inS() <= IMMEDIATE_S;
     if (!isRaised() && confirmed) {
       raise(timeUs, timeUs + Math.round(predicted.inS() * 1e6), predicted.cause());
     }
   }
 
   /** Raises the alert for a loss that begins at {@code beginsUs}. */
-  void raise(long timeUs, long beginsUs, Cause why) {
+  void raise(long timeUs, long beginsUs, Cause newCause) {
     firstUs = timeUs;
     lastUs = timeUs;
     predictedUs = beginsUs;
-    cause = why;
+    cause = newCause;
   }
 
   /** Records that the alert still applies at the given time. */
@@ -63,7 +63,7 @@ final class Standing {
   /**
    * Returns whether the alert has lapsed for so long that a new prediction would be a new alert.
    */
-  boolean isOver(long timeUs) {
+  boolean hasExpired(long timeUs) {
     return timeUs - lastUs > GAP_US;
   }
 

@@ -25,7 +25,7 @@ record StraightPredictor(Minima minima, int lookAheadS) implements Predictor {
    */
   Candidates.Pairs candidates(List<Snapshot> now) {
     Movers movers = new Movers(now.size());
-    double wayM = 0;
+    double pathM = 0;
     double latDegrees = 0;
     for (Snapshot each : now) {
       movers.add(
@@ -34,11 +34,11 @@ record StraightPredictor(Minima minima, int lookAheadS) implements Predictor {
           each.eastMps(),
           each.northMps(),
           each.climbFps());
-      wayM = Math.max(wayM, each.speedMps() * lookAheadS + minima.horizontalMm() / 1000.0);
+      pathM = Math.max(pathM, each.speedMps() * lookAheadS + minima.horizontalMm() / 1000.0);
       latDegrees = Math.max(latDegrees, Math.min(90, Math.abs(each.latDegrees())));
     }
     double marginM =
-        2 * wayM * Math.min(1, wayM * (1 + Math.tan(Math.toRadians(latDegrees))) / EARTH_RADIUS_M);
+        2 * pathM * Math.min(1, pathM * (1 + Math.tan(Math.toRadians(latDegrees))) / EARTH_RADIUS_M);
     ConflictSearch search = new ConflictSearch(minima.widened(marginM, 1), lookAheadS);
     return new Candidates.Pairs(
         search.search(movers).stream()

@@ -34,7 +34,7 @@ final class Tracker {
 
   private static final double SLACK_M = 500;
   private static final double SLACK_FT = 300;
-  private static final int BELIEVED_AFTER = 3;
+  private static final int JUMPS_UNTIL_ACCEPTED = 3;
   private static final double MOVING_KNOTS = 50;
 
   private static final double LEVEL_FPM = 150;
@@ -60,7 +60,7 @@ final class Tracker {
   }
 
   private final DerivedMotion derived = new DerivedMotion();
-  private final RecentMotion past = new RecentMotion();
+  private final RecentMotion recentMotion = new RecentMotion();
   private final TimedValue height = new TimedValue();
   private final TimedValue knots = new TimedValue();
   private final TimedValue track = new TimedValue();
@@ -68,7 +68,7 @@ final class Tracker {
   private double latDegrees = Double.NaN;
   private double lngDegrees = Double.NaN;
   private long placeUs;
-  private int disbelieved;
+  private int rejectedJumps;
   private double levelFt = Double.NaN;
   private long countedUs = -COUNTED_US;
   private final LevelUsage usage;
@@ -100,7 +100,7 @@ final class Tracker {
    * Applies a report and returns the new state, or null if too little is known for a prediction.
    */
   @Nullable Snapshot update(Sight reported) {
-    Sight sight = derived.added(reported);
+    Sight sight = derived.withDerivedValues(reported);
     long timeUs = sight.timeUs();
     updateHeight(sight.heightFt(), timeUs);
     knots.update(sight.knots(), timeUs);
@@ -121,9 +121,9 @@ final class Tracker {
         latDegrees + sinceS * speed * Math.cos(radians) / Ellipsoid.northPerDegree(latDegrees);
     double lng =
         lngDegrees + sinceS * speed * Math.sin(radians) / Ellipsoid.eastPerDegree(latDegrees);
-    past.at(timeUs);
-    double turned = past.turnedDegrees(degrees);
-    double steadyFpm = steadyFpm(past.climbedFpm(heightFt), rate);
+    recentMotion.advanceTo(timeUs);
+    double turned = recentMotion.turnedDegrees(degrees);
+    double steadyFpm = steadyFpm(recentMotion.climbedFpm(heightFt), rate);
     if (Math.abs(rate) >= Tuning.LEAVES_FPM && Math.abs(heightFt - levelFt) <= Tuning.LEAVING_FT) {
       steadyFpm = Math.copySign(Math.max(Math.abs(rate), Tuning.USUAL_FPM), rate);
     } else if (steadyFpm == 0) {
@@ -133,7 +133,7 @@ final class Tracker {
         countedUs = timeUs;
       }
     }
-    past.add(heightFt, degrees);
+    recentMotion.add(heightFt, degrees);
     return new Snapshot(
         lat,
         lng,
@@ -143,22 +143,22 @@ final class Tracker {
         rate / 60,
         steadyFpm / 60,
         Math.toRadians(turned),
-        isLevel(sight.clearedFt()) ? sight.clearedFt() : Double.NaN,
+        isUsableClearance(sight.clearedFt()) ? sight.clearedFt() : Double.NaN,
         new Snapshot.Trend(levelFt, usage.oddness(lat, lng, degrees, heightFt)),
         null,
         false,
         Double.NaN);
   }
 
-  private static boolean isLevel(double clearedFt) {
+  private static boolean isUsableClearance(double clearedFt) {
     return clearedFt >= CLEARED_LOWEST_FT && AircraftLimits.isHeight(clearedFt);
   }
 
   private void updateHeight(double reported, long timeUs) {
     double known = height.at(timeUs);
     double limit = SLACK_FT + FASTEST_CLIMB_FPS * (timeUs - height.timeUs) / 1e6;
-    boolean leap = !Double.isNaN(known) && Math.abs(reported - known) > limit;
-    if (AircraftLimits.isHeight(reported) && !leap) {
+    boolean isJump = !Double.isNaN(known) && Math.abs(reported - known) > limit;
+    if (AircraftLimits.isHeight(reported) && !isJump) {
       height.update(reported, timeUs);
     }
   }
@@ -168,13 +168,13 @@ final class Tracker {
    */
   private boolean updatePlace(double lat, double lng, long timeUs) {
     double north = (lat - latDegrees) * Ellipsoid.northPerDegree(lat);
-    double east = Snapshot.shortWay(lng - lngDegrees) * Ellipsoid.eastPerDegree(lat);
+    double east = Snapshot.wrapLongitude(lng - lngDegrees) * Ellipsoid.eastPerDegree(lat);
     double reach = SLACK_M + AircraftLimits.FASTEST_MPS * (timeUs - placeUs) / 1e6;
-    boolean leap = north * north + east * east > reach * reach;
-    if (leap && ++disbelieved < BELIEVED_AFTER) {
+    boolean isJump = north * north + east * east > reach * reach;
+    if (isJump && ++rejectedJumps < JUMPS_UNTIL_ACCEPTED) {
       return false;
     }
-    disbelieved = 0;
+    rejectedJumps = 0;
     latDegrees = lat;
     lngDegrees = lng;
     placeUs = timeUs;

@@ -68,14 +68,14 @@ final class Watched {
         place.latNanodegrees() * 1e-9,
         place.lngNanodegrees() * 1e-9,
         false,
-        real(heightFt, 1),
-        real(track.speedMilliknots(), 1e-3),
-        real(track.trackMillidegrees(), 1e-3),
-        real(track.climbFpm(), 1),
-        real(clearedFt, 1));
+        scaledOrNaN(heightFt, 1),
+        scaledOrNaN(track.speedMilliknots(), 1e-3),
+        scaledOrNaN(track.trackMillidegrees(), 1e-3),
+        scaledOrNaN(track.climbFpm(), 1),
+        scaledOrNaN(clearedFt, 1));
   }
 
-  private static double real(@Nullable Integer value, double scale) {
+  private static double scaledOrNaN(@Nullable Integer value, double scale) {
     return value == null ? Double.NaN : value * scale;
   }
 }

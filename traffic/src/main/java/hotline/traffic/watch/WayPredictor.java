@@ -49,16 +49,16 @@ final class WayPredictor implements Predictor {
   private final double verticalFt;
   private final int steps;
 
-  private final Ways mine;
-  private final Ways theirs;
+  private final Ways firstWays;
+  private final Ways secondWays;
 
   WayPredictor(Minima minima, int lookAheadS) {
     horizontalM = minima.horizontalMm() / 1000.0;
     verticalFt = minima.verticalFeet();
     steps = 1 + (int) (Math.min(lookAheadS, Candidates.AHEAD_S) / STEP_S);
 
-    mine = new Ways(steps);
-    theirs = new Ways(steps);
+    firstWays = new Ways(steps);
+    secondWays = new Ways(steps);
   }
 
   /**
@@ -139,23 +139,23 @@ final class WayPredictor implements Predictor {
     if (apart[0] * apart[0] + apart[1] * apart[1] > reachM * reachM) {
       return Optional.empty();
     }
-    fill(mine, one, sameParty);
-    fill(theirs, other, sameParty);
-    double needed = standing ? Tuning.HOLD : Tuning.RAISE;
+    fill(firstWays, one, sameParty);
+    fill(secondWays, other, sameParty);
+    double threshold = standing ? Tuning.HOLD : Tuning.RAISE;
     declare(one, other, true);
     Meeting meeting = new Meeting(apart);
     // Another party's declaration may add an alert, but never suppresses one.
-    if (meeting.share < needed && declare(one, other, false)) {
+    if (meeting.share < threshold && declare(one, other, false)) {
       meeting = new Meeting(apart);
     }
-    return meeting.share >= needed
+    return meeting.share >= threshold
         ? Optional.of(new Prediction(meeting.firstStep * STEP_S, meeting.cause))
         : Optional.empty();
   }
 
   private boolean declare(Snapshot one, Snapshot other, boolean own) {
-    boolean added = mine.declare(one.declared(), own);
-    return theirs.declare(other.declared(), own) || added;
+    boolean added = firstWays.declare(one.declared(), own);
+    return secondWays.declare(other.declared(), own) || added;
   }
 
   /** Evaluates all combinations of the two aircraft's hypotheses. */
@@ -163,68 +163,68 @@ final class WayPredictor implements Predictor {
     private final double[] apart;
     private final double[] chance = new double[steps];
     private double share;
-    private double heaviest;
+    private double maxContribution;
     private int firstStep = steps - 1;
     private Cause cause = Cause.STRAIGHT;
 
     Meeting(double[] apart) {
       this.apart = apart;
-      for (int plan = 0; plan < mine.plans; plan++) {
-        for (int theirPlan = 0; theirPlan < theirs.plans; theirPlan++) {
+      for (int plan = 0; plan < firstWays.plans; plan++) {
+        for (int theirPlan = 0; theirPlan < secondWays.plans; theirPlan++) {
           plans(plan, theirPlan);
         }
       }
     }
 
     private void plans(int plan, int theirPlan) {
-      double most = 0;
+      double max = 0;
       for (int step = 0; step < steps; step++) {
-        double east = apart[0] + mine.eastM[plan][step] - theirs.eastM[theirPlan][step];
-        double north = apart[1] + mine.northM[plan][step] - theirs.northM[theirPlan][step];
+        double east = apart[0] + firstWays.eastM[plan][step] - secondWays.eastM[theirPlan][step];
+        double north = apart[1] + firstWays.northM[plan][step] - secondWays.northM[theirPlan][step];
         double spread = Tuning.SPREAD_M + Tuning.SPREAD_MPS * step * STEP_S;
-        boolean ended = mine.hasEnded(plan, step) || theirs.hasEnded(theirPlan, step);
+        boolean ended = firstWays.hasEnded(plan, step) || secondWays.hasEnded(theirPlan, step);
         chance[step] =
-            ended ? 0 : below((Math.sqrt(east * east + north * north) - horizontalM) / spread);
-        most = Math.max(most, chance[step]);
+            ended ? 0 : probabilityBelowZero((Math.sqrt(east * east + north * north) - horizontalM) / spread);
+        max = Math.max(max, chance[step]);
       }
-      double weight = mine.planWeight[plan] * theirs.planWeight[theirPlan];
-      if (most * weight < 0.001) {
+      double weight = firstWays.planWeight[plan] * secondWays.planWeight[theirPlan];
+      if (max * weight < 0.001) {
         return;
       }
-      for (int band = mine.firstBand(plan); band < mine.endBand(plan); band++) {
-        for (int theirBand = theirs.firstBand(theirPlan);
-            theirBand < theirs.endBand(theirPlan);
+      for (int band = firstWays.firstBand(plan); band < firstWays.endBand(plan); band++) {
+        for (int theirBand = secondWays.firstBand(theirPlan);
+            theirBand < secondWays.endBand(theirPlan);
             theirBand++) {
           bands(
-              weight * mine.bandWeight[band] * theirs.bandWeight[theirBand],
-              mine.heightFt[band],
-              theirs.heightFt[theirBand],
-              mine.isIntent(plan, band) || theirs.isIntent(theirPlan, theirBand)
+              weight * firstWays.bandWeight[band] * secondWays.bandWeight[theirBand],
+              firstWays.heightFt[band],
+              secondWays.heightFt[theirBand],
+              firstWays.isIntent(plan, band) || secondWays.isIntent(theirPlan, theirBand)
                   ? Cause.INTENT
                   : causeOf(
-                      plan + theirPlan > 0, band < mine.bands - 1 || theirBand < theirs.bands - 1));
+                      plan + theirPlan > 0, band < firstWays.bands - 1 || theirBand < secondWays.bands - 1));
         }
       }
     }
 
-    private void bands(double weight, double[] heights, double[] theirHeights, Cause why) {
-      double most = 0;
+    private void bands(double weight, double[] heights, double[] theirHeights, Cause candidateCause) {
+      double max = 0;
       int first = steps - 1;
       for (int step = steps - 1; step >= 0; step--) {
         double feet = Math.abs(heights[step] - theirHeights[step]) - verticalFt;
-        double climbedFt = underWayFt(heights, step) + underWayFt(theirHeights, step);
+        double climbedFt = heightChangeFt(heights, step) + heightChangeFt(theirHeights, step);
         double both =
-            chance[step] * below(feet / (Tuning.SPREAD_FT + Tuning.SPREAD_OF_CLIMB * climbedFt));
-        most = Math.max(most, both);
+            chance[step] * probabilityBelowZero(feet / (Tuning.SPREAD_FT + Tuning.SPREAD_OF_CLIMB * climbedFt));
+        max = Math.max(max, both);
         if (both >= 0.5) {
           first = step;
         }
       }
-      share += weight * most;
-      if (weight * most > heaviest) {
-        heaviest = weight * most;
+      share += weight * max;
+      if (weight * max > maxContribution) {
+        maxContribution = weight * max;
         firstStep = first;
-        cause = why;
+        cause = candidateCause;
       }
     }
   }
@@ -233,7 +233,7 @@ final class WayPredictor implements Predictor {
    * Returns the height change of a profile so far, or 0 once it has levelled off, because levels
    * are held accurately.
    */
-  private static double underWayFt(double[] heights, int step) {
+  private static double heightChangeFt(double[] heights, int step) {
     return step == 0 || heights[step] == heights[step - 1]
         ? 0
         : Math.abs(heights[step] - heights[0]);
@@ -250,7 +250,7 @@ final class WayPredictor implements Predictor {
    * Returns the probability that a normal variable is negative, given its mean in standard
    * deviations.
    */
-  private static double below(double deviations) {
+  private static double probabilityBelowZero(double deviations) {
     return deviations > 8 ? 0 : 1 / (1 + Math.exp(LOGISTIC * deviations));
   }
 
@@ -268,17 +268,17 @@ final class WayPredictor implements Predictor {
     }
     double rate = from.steadyClimbFps();
     ways.bands = 0;
-    double left = 1;
-    double goesOn = 0;
+    double remainingWeight = 1;
+    double continueWeight = 0;
     double clearedInS = (from.clearedFt() - from.heightFt()) / from.intendedClimbFps();
-    ways.intent = from.isToLeave() || (from.isOnTheWay() && clearedInS < STEP_S * (steps - 1));
+    ways.intent = from.isClearedToLeaveLevel() || (from.isMovingToClearedLevel() && clearedInS < STEP_S * (steps - 1));
     if (ways.intent) {
       double share = rate == 0 ? LEAVES_NOW : KEEPS_CLEARANCE;
       band(ways, from, from.intendedClimbFps(), from.clearedFt(), share);
-      left = 1 - share;
-    } else if (from.isOnTheWay()) {
-      goesOn = KEEPS_CLEARANCE;
-      left = 1 - goesOn;
+      remainingWeight = 1 - share;
+    } else if (from.isMovingToClearedLevel()) {
+      continueWeight = KEEPS_CLEARANCE;
+      remainingWeight = 1 - continueWeight;
     }
     if (rate != 0) {
       for (int later = 0; later < LEVELS; later++) {
@@ -287,11 +287,11 @@ final class WayPredictor implements Predictor {
           break;
         }
         double share = 1 / (1 + Math.exp(-levelOdds(from, level, sameParty)));
-        band(ways, from, rate, level, left * share);
-        left *= 1 - share;
+        band(ways, from, rate, level, remainingWeight * share);
+        remainingWeight *= 1 - share;
       }
     }
-    band(ways, from, rate, rate > 0 ? Double.MAX_VALUE : -Double.MAX_VALUE, left + goesOn);
+    band(ways, from, rate, rate > 0 ? Double.MAX_VALUE : -Double.MAX_VALUE, remainingWeight + continueWeight);
   }
 
   /** Returns the log-odds that the aircraft levels off on reaching the given level. */

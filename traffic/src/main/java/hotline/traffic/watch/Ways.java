@@ -79,7 +79,7 @@ final class Ways {
                 turning,
                 atS -> toward(from.heightFt(), level, Math.abs(rate) * atS)));
       }
-      if (from.isToLeave() || from.isOnTheWay()) {
+      if (from.isClearedToLeaveLevel() || from.isMovingToClearedLevel()) {
         double fps = Math.abs(from.intendedClimbFps());
         all.add(
             way(
@@ -119,18 +119,18 @@ final class Ways {
    */
   Way of(Snapshot from, double eastM, double northM, Manoeuvre manoeuvre) {
     double rate = from.steadyClimbFps();
-    double then = from.heightFt() + rate * REACTION_S;
-    double asks = Math.toRadians(ASKED_TURN_DEGREES_PER_S);
+    double heightAtReactionFt = from.heightFt() + rate * REACTION_S;
+    double turnRate = Math.toRadians(ASKED_TURN_DEGREES_PER_S);
     double turnsS = ASKED_TURN_DEGREES / ASKED_TURN_DEGREES_PER_S;
     Turning turning =
         startS -> {
           if (startS < REACTION_S) {
             return from.turnRadiansPerS();
           }
-          boolean asked30 = startS < REACTION_S + turnsS;
+          boolean turningNow = startS < REACTION_S + turnsS;
           return switch (manoeuvre) {
-            case TURN_LEFT -> asked30 ? -asks : 0;
-            case TURN_RIGHT -> asked30 ? asks : 0;
+            case TURN_LEFT -> turningNow ? -turnRate : 0;
+            case TURN_RIGHT -> turningNow ? turnRate : 0;
             case CLIMB, DESCEND, STOP_CLIMB_OR_DESCENT, MAINTAIN -> 0;
           };
         };
@@ -144,7 +144,7 @@ final class Ways {
           return switch (manoeuvre) {
             case TURN_LEFT, TURN_RIGHT, MAINTAIN -> from.heightFt() + rate * atS;
             case CLIMB, DESCEND, STOP_CLIMB_OR_DESCENT ->
-                toward(then, level, fps * (atS - REACTION_S));
+                toward(heightAtReactionFt, level, fps * (atS - REACTION_S));
           };
         };
     return way(from, eastM, northM, turning, climbing);
@@ -155,18 +155,18 @@ final class Ways {
    */
   double level(Snapshot from, Manoeuvre manoeuvre) {
     double rate = from.steadyClimbFps();
-    double then = from.heightFt() + rate * REACTION_S;
+    double heightAtReactionFt = from.heightFt() + rate * REACTION_S;
     return switch (manoeuvre) {
-      case CLIMB -> inUse(LEVEL_FT * Math.ceil((then + LEVEL_FT - ON_LEVEL_FT) / LEVEL_FT), 1);
-      case DESCEND -> inUse(LEVEL_FT * Math.floor((then - LEVEL_FT + ON_LEVEL_FT) / LEVEL_FT), -1);
+      case CLIMB -> usableLevel(LEVEL_FT * Math.ceil((heightAtReactionFt + LEVEL_FT - ON_LEVEL_FT) / LEVEL_FT), 1);
+      case DESCEND -> usableLevel(LEVEL_FT * Math.floor((heightAtReactionFt - LEVEL_FT + ON_LEVEL_FT) / LEVEL_FT), -1);
       case STOP_CLIMB_OR_DESCENT ->
-          100 * (rate > 0 ? Math.ceil(then / 100) : Math.floor(then / 100));
+          100 * (rate > 0 ? Math.ceil(heightAtReactionFt / 100) : Math.floor(heightAtReactionFt / 100));
       case TURN_LEFT, TURN_RIGHT, MAINTAIN -> from.heightFt() + rate * steps * STEP_S;
     };
   }
 
   /** Rounds to a usable level in the given direction. Above FL 410, only odd thousands are used. */
-  private static double inUse(double levelFt, int direction) {
+  private static double usableLevel(double levelFt, int direction) {
     return levelFt > 41_000 && levelFt % (2 * LEVEL_FT) == 0
         ? levelFt + direction * LEVEL_FT
         : levelFt;
@@ -178,8 +178,8 @@ final class Ways {
         * (rate > 0 ? Math.floor(heightFt / LEVEL_FT) + 1 : Math.ceil(heightFt / LEVEL_FT) - 1);
   }
 
-  private static double toward(double from, double level, double wayFt) {
-    return level > from ? Math.min(level, from + wayFt) : Math.max(level, from - wayFt);
+  private static double toward(double from, double level, double changeFt) {
+    return level > from ? Math.min(level, from + changeFt) : Math.max(level, from - changeFt);
   }
 
   private interface Turning {

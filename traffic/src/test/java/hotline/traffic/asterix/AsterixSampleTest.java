@@ -78,7 +78,7 @@ class AsterixSampleTest {
 
   /** Uses hand-encoded records for the items that the sample does not contain. */
   @Test
-  void whatTheSampleLacksIsReadToo() {
+  void itemsMissingFromSampleAreDecoded() {
     // Time 1 s; squawk 7700; geometric height 1,600 × 6.25 ft; cleared to FL350.
     Asterix decoded = Asterix.decode(bytes("3e00111141120000800fc0064001200578"), 0, 0);
     assertThat(decoded.rejects()).isEmpty();
@@ -98,7 +98,7 @@ class AsterixSampleTest {
 
   /** The data after an item can be found only if the length of each of its parts is correct. */
   @Test
-  void everyItemOfBothEditionsIsMeasured() {
+  void recordsWithEveryItemAreDecoded() {
     List<String> blocks =
         new String(Samples.bytes("asterix_every_item.txt"), StandardCharsets.US_ASCII)
             .lines()
@@ -120,7 +120,7 @@ class AsterixSampleTest {
 
   /** An altitude that the tracker has corrected to QNH is not a pressure altitude. */
   @Test
-  void aTrackersOwnLevelStandsInForTheMeasuredOne() {
+  void trackerAltitudeIsUsedUnlessQnhCorrected() {
     assertThat(level("0578")).isEqualTo(35_000);
     assertThat(level("8578")).isNull();
   }
@@ -156,7 +156,7 @@ class AsterixSampleTest {
   }
 
   @Test
-  void aTimeOfDayIsOfTheNearestDay() {
+  void timeOfDayIsAssignedToNearestDay() {
     long midnightUs = 1_533_168_000_000_000L;
     byte[] lastSecond = bytes("3e0007" + "10" + "a8bf80"); // 86,399 s
     byte[] firstSecond = bytes("3e0007" + "10" + "000080");
@@ -174,7 +174,7 @@ class AsterixSampleTest {
    * bytes.
    */
   @Test
-  void noBytesThrow() {
+  void decoderNeverThrowsOnCorruptedInput() {
     List<byte[]> good = new ArrayList<>();
     for (String sample : List.of("swiss_10min_cat062.pcap", "swiss_10min_cat021.pcap")) {
       Capture.read(Samples.bytes(sample))

@@ -70,20 +70,20 @@ class EncodedItemsTest {
    * flight plan.
    */
   @Test
-  void theCallSignIsTheAircraftsOwnElseThePlans() {
-    String said = "40" + sixBit("SWR1");
+  void aircraftCallSignTakesPrecedenceOverFlightPlan() {
+    String item = "40" + sixBit("SWR1");
     assertThat(read(Map.of(21, plan("SWR3"))).callsign()).isEqualTo("SWR3");
     assertThat(read(Map.of(10, "00" + sixBit("SWR2"), 21, plan("SWR3"))).callsign())
         .isEqualTo("SWR2");
     assertThat(read(Map.of(10, "c0" + sixBit("SWR2"))).callsign()).isNull();
-    assertThat(read(Map.of(10, "00" + sixBit("SWR2"), 11, said, 21, plan("SWR3"))).callsign())
+    assertThat(read(Map.of(10, "00" + sixBit("SWR2"), 11, item, 21, plan("SWR3"))).callsign())
         .isEqualTo("SWR1");
     assertThat(read(Map.of(11, "40" + "000000000000", 21, plan("SWR3"))).callsign())
         .isEqualTo("SWR3");
   }
 
   @Test
-  void onTheGroundIsWhatTheTransponderSaysElseWhatOthersFound() {
+  void transponderGroundStatusTakesPrecedence() {
     String surface = "010101010110";
     assertThat(read(Map.of(13, "010101010100")).onGround()).isNull();
     assertThat(read(Map.of(13, surface)).onGround()).isTrue();
@@ -96,18 +96,18 @@ class EncodedItemsTest {
 
   /** Simulated targets and fixed test transponders must never raise an alarm. */
   @Test
-  void whatIsSimulatedOrATestIsNoAircraft() {
-    Map<Asterix.Reject, Long> none = Map.of(Asterix.Reject.NO_AIRCRAFT, 1L);
-    assertThat(decode(62, 4, Map.of(13, "0180")).rejects()).isEqualTo(none);
+  void simulatedAndTestTargetsAreRejected() {
+    Map<Asterix.Reject, Long> noAircraft = Map.of(Asterix.Reject.NO_AIRCRAFT, 1L);
+    assertThat(decode(62, 4, Map.of(13, "0180")).rejects()).isEqualTo(noAircraft);
     assertThat(decode(62, 4, Map.of(13, "80")).reports()).hasSize(1);
-    for (String said : new String[] {"02", "0120", "0110"}) {
-      assertThat(decode(21, 12, Map.of(2, said)).rejects()).as(said).isEqualTo(none);
+    for (String item : new String[] {"02", "0120", "0110"}) {
+      assertThat(decode(21, 12, Map.of(2, item)).rejects()).as(item).isEqualTo(noAircraft);
     }
     assertThat(decode(21, 12, Map.of(2, "01cc")).reports()).hasSize(1);
   }
 
   @Test
-  void eachItemOfASystemTrackHasItsStep() {
+  void systemTrackItemsUseCorrectResolution() {
     TargetReport report =
         read(
             Map.ofEntries(
@@ -134,7 +134,7 @@ class EncodedItemsTest {
   }
 
   @Test
-  void eachItemOfAnAdsBReportHasItsStep() {
+  void adsBItemsUseCorrectResolution() {
     TargetReport report =
         readAdsB(
             Map.ofEntries(
@@ -167,7 +167,7 @@ class EncodedItemsTest {
   }
 
   @Test
-  void ofTwoItemsOfOneThingTheBetterCountsAndBeyondTheRangeNone() {
+  void preferredItemWinsAndOutOfRangeValuesAreDropped() {
     TargetReport both =
         readAdsB(
             Map.of(
@@ -191,7 +191,7 @@ class EncodedItemsTest {
   }
 
   @Test
-  void aPlaceInTheTrackersOwnPlaneIsCounted() {
+  void cartesianOnlyPositionIsRejected() {
     assertThat(decode(62, 4, Map.of(6, "000100000100")).rejects())
         .containsOnlyKeys(Asterix.Reject.NO_WGS84_PLACE);
   }

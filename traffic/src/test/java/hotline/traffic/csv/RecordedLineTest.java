@@ -53,7 +53,7 @@ class RecordedLineTest {
   }
 
   @Test
-  void anyTextIsARowOrAReason() {
+  void parserNeverThrowsOnCorruptedLine() {
     Chance.seeds()
         .forEach(seed -> {
           Chance chance = Chance.of(seed);

@@ -37,7 +37,7 @@ class RecordingReaderTest {
   }
 
   @Test
-  void theFormsOfSpreadsheetsSayTheSame() {
+  void spreadsheetVariantsParseToSameRows() {
     List<RecordingReader.Row> clean = read(CLEAN);
     assertThat(clean)
         .extracting(RecordingReader.Row::place)
@@ -63,7 +63,7 @@ class RecordingReaderTest {
   }
 
   @Test
-  void whatHasNotOneMeaningIsNamed() {
+  void invalidOrAmbiguousCellsAreReported() {
     Map.of(
             GERMAN.replace("35000", "35.000"),
             "line 2: Column baro_alt_ft",
@@ -88,14 +88,14 @@ class RecordingReaderTest {
   }
 
   @Test
-  void strayQuotesSwallowNoRow() {
+  void strayQuoteDoesNotConsumeOtherRows() {
     String stray = "5,4b1805,46,7,35000,0,\"\n";
     assertThat(read(HEADING + stray + ROWS + stray)).hasSize(2);
     assertThat(problems).hasSize(2).last().asString().contains("line 5");
   }
 
   @Test
-  void everyDecimalIsTheNearestDouble() {
+  void decimalsParseToNearestDouble() {
     Chance.seeds()
         .forEach(seed -> {
           Chance chance = Chance.of(seed);

@@ -60,7 +60,7 @@ class KnownFramesTest {
 
   /** The examples of “The 1090 Megahertz Riddle” (J. Sun), chapters 4 to 6. */
   @Test
-  void theExamplesOfTheTextbookAreReadAsItReadsThem() {
+  void textbookExamplesDecodeToPublishedValues() {
     assertThat(reports("8d4840d6202cc371c32ce0576098").getFirst().callsign()).isEqualTo("KLM1023");
     TargetReport place =
         reports("8d40621d58c386435cc412692ad6", "8d40621d58c382d690c8ac2863a7").getLast();
@@ -78,7 +78,7 @@ class KnownFramesTest {
   }
 
   @Test
-  void theZonesOfLongitudeChangeWhereTheStandardSays() {
+  void longitudeZonesChangeAtStandardLatitudes() {
     for (int i = 0; i < TRANSITIONS.length; i++) {
       assertThat(CompactPosition.zones(TRANSITIONS[i] - 1e-7)).isEqualTo(59 - i);
       assertThat(CompactPosition.zones(-TRANSITIONS[i] - 1e-7)).isEqualTo(58 - i);

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class ModeSSampleTest {
   /** Each segment of the scale ends where the next one begins (DO-260B table 2-20). */
   @Test
-  void movementOnTheGroundHasItsSteps() {
+  void groundMovementCodesMatchStandardTable() {
     assertThat(VelocityBits.movement(0)).isNaN();
     assertThat(VelocityBits.movement(125)).isNaN();
     assertThat(
@@ -58,14 +58,14 @@ class ModeSSampleTest {
       Fields fields = Fields.of(message.content());
       assertThat(fields.height()).as(row.toString()).isEqualTo(row.get(7));
       String callsign =
-          message.answer() instanceof ModeS.Identification(String told) ? told : fields.callsign();
+          message.answer() instanceof ModeS.Identification(String decodedCallsign) ? decodedCallsign : fields.callsign();
       assertThat(callsign).as(row.toString()).isEqualTo(row.get(8));
       // pyModeS truncates the speed to whole knots. For Comm-B replies it gives the speed of the
       // turn report.
       double knots =
           message.answer() instanceof TurnReport turn ? turn.knots() : Math.floor(fields.knots());
-      close(knots, row.get(9), 0);
-      close(fields.degrees(), row.get(10), 1e-9);
+      assertCloseOrAbsent(knots, row.get(9), 0);
+      assertCloseOrAbsent(fields.degrees(), row.get(10), 1e-9);
       assertThat(fields.climb()).isEqualTo(row.get(11));
       // The frame would have been rejected if its parity check had failed.
       assertThat(row.get(12)).isIn("", "True");
@@ -87,28 +87,28 @@ class ModeSSampleTest {
         frame = Arrays.copyOf(frame, 7); // the recorder kept 14 bytes of short frames too
       }
       ModeS message = read(frame);
-      String said = row.toString();
+      String description = row.toString();
       assertThat(message.format()).isEqualTo(Integer.parseInt(row.get(2)));
-      assertThat(TargetReport.hex(message.aircraft())).as(said).isEqualTo("393322");
+      assertThat(TargetReport.hex(message.aircraft())).as(description).isEqualTo("393322");
       Fields fields = Fields.of(message.content());
       // One frame has a metric altitude, a reserved format that rs1090 decodes and we do not.
       boolean metres = message.format() != 17 && (frame[3] & 0x40) != 0;
       if (!metres && (!row.get(3).isEmpty() || message.format() != 17)) {
-        assertThat(fields.height()).as(said).isEqualTo(row.get(3));
+        assertThat(fields.height()).as(description).isEqualTo(row.get(3));
       }
       if (message.format() == 17) {
-        assertThat(fields.callsign()).as(said).isEqualTo(row.get(4));
+        assertThat(fields.callsign()).as(description).isEqualTo(row.get(4));
         if (!(message.content() instanceof ModeS.Surface)) {
-          close(fields.knots(), row.get(7), 1e-9);
-          close(fields.degrees(), row.get(8), 1e-9);
+          assertCloseOrAbsent(fields.knots(), row.get(7), 1e-9);
+          assertCloseOrAbsent(fields.degrees(), row.get(8), 1e-9);
         }
-        assertThat(fields.climb()).as(said).isEqualTo(row.get(9));
+        assertThat(fields.climb()).as(description).isEqualTo(row.get(9));
         // rs1090 reports no value if the difference is 0 ft.
         assertThat(fields.above())
-            .as(said)
+            .as(description)
             .isEqualTo(row.get(11).isEmpty() && "0".equals(fields.above()) ? "0" : row.get(11));
       } else if (!row.get(10).isEmpty()) {
-        assertThat(fields.squawk()).as(said).isEqualTo(row.get(10));
+        assertThat(fields.squawk()).as(description).isEqualTo(row.get(10));
       }
       long timeUs = new BigDecimal(row.get(0)).movePointRight(6).longValue();
       Place place =
@@ -120,10 +120,10 @@ class ModeSSampleTest {
       if (place != null && !row.get(5).isEmpty()) {
         places++;
         assertThat(place.latNanodegrees() / 1e9)
-            .as(said)
+            .as(description)
             .isCloseTo(Double.parseDouble(row.get(5)), within(2e-9));
         assertThat(place.lngNanodegrees() / 1e9)
-            .as(said)
+            .as(description)
             .isCloseTo(Double.parseDouble(row.get(6)), within(2e-9));
       } else if (!row.get(5).isEmpty()) {
         early++;
@@ -133,7 +133,7 @@ class ModeSSampleTest {
     assertThat(early).isLessThan(3_000);
   }
 
-  private static void close(double found, String expected, double bound) {
+  private static void assertCloseOrAbsent(double found, String expected, double bound) {
     if (expected.isEmpty()) {
       assertThat(found).isNaN();
     } else {
@@ -186,7 +186,7 @@ class ModeSSampleTest {
   }
 
   @Test
-  void theStreamMayComeInAnyPieces() {
+  void streamMayArriveInArbitraryChunks() {
     byte[] all = Samples.bytes("beast_sample.bin");
     BeastStream stream = new BeastStream();
     List<String> pieces = new ArrayList<>();
@@ -198,7 +198,7 @@ class ModeSSampleTest {
   }
 
   @Test
-  void oneBrokenBitIsSeen() {
+  void singleBitErrorFailsParityCheck() {
     byte[] good = HexFormat.of().parseHex("8d48520a58c38118524b549e1b08");
     for (int bit = 5; bit < 112; bit++) {
       byte[] bad = good.clone();
@@ -215,7 +215,7 @@ class ModeSSampleTest {
     int seen = 0;
     for (int code = 1; code < 1 << 13; code++) {
       boolean gillham = (code & 0x50) == 0;
-      Integer feet = AltitudeCode.thirteen(code);
+      Integer feet = AltitudeCode.decode13Bit(code);
       if (gillham && feet != null) {
         assertThat(feet % 100).isZero();
         assertThat(feet).isBetween(-1_200, 126_700);
@@ -236,7 +236,7 @@ class ModeSSampleTest {
 
   private static int codeOf(int feet) {
     for (int code = 1; code < 1 << 13; code++) {
-      Integer found = (code & 0x50) == 0 ? AltitudeCode.thirteen(code) : null;
+      Integer found = (code & 0x50) == 0 ? AltitudeCode.decode13Bit(code) : null;
       if (found != null && found == feet) {
         return code;
       }
@@ -248,7 +248,7 @@ class ModeSSampleTest {
    * Encodes random positions with the standard's formula, and checks that they decode correctly.
    */
   @Test
-  void aPairTellsThePlaceAnywhere() {
+  void evenAndOddPairDecodesPositionAnywhere() {
     Chance.seeds()
         .forEach(seed -> {
           Chance chance = Chance.of(seed);
@@ -281,7 +281,7 @@ class ModeSSampleTest {
   }
 
   @Test
-  void noBytesThrow() {
+  void decoderNeverThrowsOnCorruptedStream() {
     byte[] good = Samples.bytes("beast_sample.bin");
     Chance.seeds()
         .forEach(seed -> {

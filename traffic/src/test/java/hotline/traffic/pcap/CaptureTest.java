@@ -16,11 +16,11 @@ class CaptureTest {
   private static final byte[] GOOD = Samples.bytes("swiss_10min_cat062.pcap");
 
   @Test
-  void theOtherByteOrderReadsAlike() {
+  void bothByteOrdersYieldSameDatagrams() {
     Capture little = Capture.read(GOOD);
     assertThat(little.datagrams().getFirst().timeUs()).isEqualTo(1_533_133_800_000_000L);
     assertThat(little.datagrams().getFirst().port()).isEqualTo(8_600);
-    Capture big = Capture.read(turned());
+    Capture big = Capture.read(bigEndian());
     assertThat(big.rejects()).isEmpty();
     assertThat(big.datagrams()).hasSameSizeAs(little.datagrams());
     assertThat(big.datagrams().getLast().timeUs()).isEqualTo(little.datagrams().getLast().timeUs());
@@ -32,7 +32,7 @@ class CaptureTest {
    * Converts the same packets to pcapng, with Ethernet and with the link types of "tcpdump -i any".
    */
   @Test
-  void otherFormatsAndLinksReadAlike() {
+  void pcapngAndOtherLinkTypesYieldSameDatagrams() {
     List<Capture.Datagram> plain = Capture.read(GOOD).datagrams();
     for (ByteOrder order : List.of(ByteOrder.LITTLE_ENDIAN, ByteOrder.BIG_ENDIAN)) {
       for (int link : new int[] {1, 113, 276}) {
@@ -83,21 +83,21 @@ class CaptureTest {
     return Arrays.copyOf(into.array(), into.position());
   }
 
-  private static byte[] turned() {
-    byte[] turned = GOOD.clone();
+  private static byte[] bigEndian() {
+    byte[] bigEndian = GOOD.clone();
     ByteBuffer from = ByteBuffer.wrap(GOOD).order(ByteOrder.LITTLE_ENDIAN);
-    ByteBuffer into = ByteBuffer.wrap(turned).order(ByteOrder.BIG_ENDIAN);
+    ByteBuffer into = ByteBuffer.wrap(bigEndian).order(ByteOrder.BIG_ENDIAN);
     into.putInt(0, from.getInt(0)).putInt(20, from.getInt(20));
     for (int at = 24; at < GOOD.length; at += 16 + from.getInt(at + 8)) {
       for (int word = 0; word < 16; word += 4) {
         into.putInt(at + word, from.getInt(at + word));
       }
     }
-    return turned;
+    return bigEndian;
   }
 
   @Test
-  void whatIsCutOffIsCounted() {
+  void truncatedAndUnsupportedInputIsCounted() {
     Capture cut = Capture.read(Arrays.copyOf(GOOD, GOOD.length - 1));
     assertThat(cut.datagrams()).hasSize(90);
     assertThat(cut.rejects()).isEqualTo(Map.of(Capture.Reject.BROKEN_OFF, 1L));
@@ -114,7 +114,7 @@ class CaptureTest {
   }
 
   @Test
-  void noBytesThrow() {
+  void readerNeverThrowsOnCorruptedInput() {
     Chance.seeds()
         .forEach(seed -> {
           Chance chance = Chance.of(seed);

@@ -49,7 +49,7 @@ class AircraftJsonTest {
   }
 
   @Test
-  void whatIsNotSaidIsAbsent() {
+  void unreportedFieldsAreNull() {
     TargetReport bare = decode("{\"hex\":\"4B1805\",\"seen\":2}").reports().getFirst();
     assertThat(bare)
         .isEqualTo(new TargetReport.Builder(NOW - 2_000_000).aircraft(0x4b1805).build());
@@ -61,7 +61,7 @@ class AircraftJsonTest {
 
   /** Many aircraft send only one of the two rates, and prediction needs at least one. */
   @Test
-  void theGeometricRateStandsInForThePressureRate() {
+  void geometricRateIsUsedIfPressureRateIsMissing() {
     String both = ONE.replace("\"baro_rate\":-64", "\"baro_rate\":-64,\"geom_rate\":-128");
     assertThat(decode(both).reports().getFirst().climbFpm()).isEqualTo(-64);
     String one = ONE.replace("baro_rate", "geom_rate");
@@ -94,7 +94,7 @@ class AircraftJsonTest {
   }
 
   @Test
-  void oneBadAircraftCostsOnlyItself() {
+  void invalidAircraftDoesNotAffectOthers() {
     for (String bad :
         List.of(
             "7",
@@ -114,11 +114,11 @@ class AircraftJsonTest {
   }
 
   @Test
-  void aBodyThatIsNotWholeIsNotUsedAtAll() {
-    String whole = "{\"aircraft\":[" + ONE + "," + ONE + "]}";
-    for (int cut = 0; cut < whole.length(); cut++) {
+  void incompleteBodyIsRejectedEntirely() {
+    String complete = "{\"aircraft\":[" + ONE + "," + ONE + "]}";
+    for (int cut = 0; cut < complete.length(); cut++) {
       AircraftJson decoded =
-          AircraftJson.decode(whole.substring(0, cut).getBytes(StandardCharsets.UTF_8), NOW);
+          AircraftJson.decode(complete.substring(0, cut).getBytes(StandardCharsets.UTF_8), NOW);
       assertThat(decoded.reports()).as("cut at %d", cut).isEmpty();
       assertThat(decoded.rejects()).isEqualTo(Map.of(AircraftJson.Reject.MALFORMED, 1L));
     }

@@ -55,7 +55,7 @@ class SbsLineTest {
 
   /** Uses the format of the original dump1090, which many other programs have adopted. */
   @Test
-  void linesWithoutATimeAreOfAircraftAllTheSame() {
+  void linesWithoutTimeAreAccepted() {
     TargetReport place = read("MSG,3,,,4B1805,,,,,,,37975,,,46.91234,7.12000,,,0,0,0,0");
     assertThat(place.timeUs()).isZero();
     assertThat(place.aircraft()).isEqualTo("4b1805");
@@ -95,7 +95,7 @@ class SbsLineTest {
   }
 
   @Test
-  void noLineThrows() {
+  void parserNeverThrowsOnCorruptedLine() {
     List<String> lines = Samples.lines("swiss_10min_sbs.txt.gz");
     Chance.seeds()
         .forEach(seed -> {

@@ -22,7 +22,7 @@ class ConflictSearchTest {
    * look-aheads.
    */
   @Test
-  void nothingIsPassedOverAndNothingIsFoundTwice() {
+  void searchFindsExactlyThePairsOfExhaustiveSearch() {
     long[] found = new long[1];
     Chance.seeds()
         .forEach(seed -> {
@@ -77,7 +77,7 @@ class ConflictSearchTest {
   }
 
   @Test
-  void headOnAtTheEquator() {
+  void headOnConflictAtEquatorIsFoundAtExpectedTime() {
     Movers movers = new Movers(2);
     movers.add(new Place(0, 0), 35_000, 250, 0, 0);
     movers.add(new Place(0, 600_000_000), 35_000, -250, 0, 0);
@@ -89,7 +89,7 @@ class ConflictSearchTest {
   }
 
   @Test
-  void whatDoesNotFlyIsRefused() {
+  void impossibleAircraftAndLookAheadAreRejected() {
     Movers movers = new Movers(1);
     Place place = new Place(0, 0);
     assertThatIllegalArgumentException().isThrownBy(() -> movers.add(place, 0, 2_001, 0, 0));

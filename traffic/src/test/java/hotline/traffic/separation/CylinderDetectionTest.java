@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class CylinderDetectionTest {
   /** A current loss is reported for any look-ahead, including zero. */
   @Test
-  void nowIsWithinALookAheadOfNothing() {
+  void currentLossIsReportedWithZeroLookAhead() {
     Encounter.Verdict verdict =
         new Encounter(new RelativeState(100, 0, 10, 5, 0, 0), new Cylinder(926, 30), 0).verdict();
     assertThat(verdict.lossNow()).isTrue();
@@ -23,7 +23,7 @@ class CylinderDetectionTest {
   private static final Cylinder CYLINDER = new Cylinder(1_000, 300);
 
   @Test
-  void headOnIsInsideForTheWayThroughTheCylinder() {
+  void headOnLossLastsWhileCrossingCylinder() {
     RelativeState state = new RelativeState(-10_000, 0, 0, 100, 0, 0);
     assertThat(CylinderDetection.within(state, CYLINDER, 300)).contains(new Interval(90, 110));
     assertThat(CylinderDetection.within(state, CYLINDER, 100)).contains(new Interval(90, 100));
@@ -33,7 +33,7 @@ class CylinderDetectionTest {
   }
 
   @Test
-  void aTouchIsNoLoss() {
+  void touchingCylinderIsNotALoss() {
     assertThat(loss(-10_000, 1_000, 0, 100, 0, 0)).isEmpty();
     assertThat(loss(-10_000, 0, 300, 100, 0, 0)).isEmpty();
     assertThat(loss(1_000, 0, 0, 0, 0, 0)).isEmpty();
@@ -46,13 +46,13 @@ class CylinderDetectionTest {
   }
 
   @Test
-  void whoStandsStillInsideStaysInside() {
+  void stationaryIntruderStaysInside() {
     assertThat(loss(10, 10, 10, 0, 0, 0)).contains(new Interval(0, 300));
     assertThat(loss(10, 10, 10, 0, 0, 1)).contains(new Interval(0, 290));
   }
 
   @Test
-  void onlyWhatIsFiniteIsAState() {
+  void nonFiniteOrEmptyValuesAreRejected() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> new RelativeState(Double.NaN, 0, 0, 0, 0, 0));
     assertThatIllegalArgumentException()
@@ -69,7 +69,7 @@ class CylinderDetectionTest {
    * interval.
    */
   @Test
-  void samplingAgrees() {
+  void closedFormAgreesWithSampling() {
     int[] losses = new int[2];
     Chance.seeds()
         .forEach(seed -> {
@@ -154,7 +154,7 @@ class CylinderDetectionTest {
   }
 
   @Test
-  void theEarliestClosestPointWithinTheLookAheadCounts() {
+  void divergingAircraftAreClosestNow() {
     CylinderDetection.Closest closest =
         CylinderDetection.closest(new RelativeState(3, 4, 0, 1, 1, 0), 60);
     assertThat(closest.atS()).isZero();

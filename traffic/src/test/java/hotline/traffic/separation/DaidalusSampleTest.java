@@ -18,7 +18,7 @@ class DaidalusSampleTest {
   private static final Offset<Double> ROUNDING = within(1e-6);
 
   @Test
-  void everyVerdictAndEveryTimeIsTheirs() throws IOException {
+  void verdictsAndTimesMatchDaidalus() throws IOException {
     String text = sample();
     assertThat(EncounterCsv.read(text)).isInstanceOf(EncounterCsv.Table.class);
     List<EncounterCsv.Case> cases = ((EncounterCsv.Table) EncounterCsv.read(text)).cases();
@@ -51,12 +51,12 @@ class DaidalusSampleTest {
   private static void check(
       String id,
       Optional<Interval> found,
-      boolean there,
+      boolean expectedPresent,
       Expected expected,
       String from,
       String until) {
-    assertThat(found.isPresent()).as(id).isEqualTo(there);
-    if (there) {
+    assertThat(found.isPresent()).as(id).isEqualTo(expectedPresent);
+    if (expectedPresent) {
       assertThat(found.orElseThrow().fromS()).as(id).isCloseTo(expected.number(from), ROUNDING);
       assertThat(found.orElseThrow().untilS()).as(id).isCloseTo(expected.number(until), ROUNDING);
     }

@@ -31,7 +31,7 @@ class EncounterCsvTest {
 
   /** Uses the variants in which other programs and spreadsheets save the same table. */
   @Test
-  void anotherSpellingSaysTheSame() {
+  void formatVariantsParseToSameTable() {
     EncounterCsv.Result plain = EncounterCsv.read(HEADING + ROW);
     String quoted = (HEADING + ROW).replaceAll("([^,\n]+)", "\"$1\"");
     assertThat(EncounterCsv.read("\uFEFF" + quoted.replace("\n", "\r\n") + "\r\n"))
@@ -48,7 +48,7 @@ class EncounterCsvTest {
   }
 
   @Test
-  void aRowOfTotalsIsNoEncounter() {
+  void rowOfTotalsIsRejected() {
     Bad bad =
         (Bad) EncounterCsv.read(HEADING + ROW + ROW + "120,Summe,2,4,6,20,40,60,2,4,6,1852,61");
     assertThat(bad.line()).isEqualTo(4);
@@ -56,7 +56,7 @@ class EncounterCsvTest {
   }
 
   @Test
-  void theLineAtFaultIsNamed() {
+  void errorNamesFirstInvalidLine() {
     assertThat(((Bad) EncounterCsv.read("")).line()).isEqualTo(1);
     assertThat(((Bad) EncounterCsv.read("id,x\n")).reason()).contains("sx_m");
     assertThat(((Bad) EncounterCsv.read(HEADING.replace("id", "no") + ROW)).line()).isEqualTo(1);
@@ -69,7 +69,7 @@ class EncounterCsvTest {
   }
 
   @Test
-  void noTextThrows() {
+  void parserNeverThrowsOnCorruptedText() {
     Chance.seeds()
         .forEach(seed -> {
           Chance chance = Chance.of(seed);

@@ -37,7 +37,7 @@ class TracksTest {
   }
 
   @Test
-  void oneAircraftIsOneTrackWhateverItsFeeds() {
+  void reportsFromAllFeedsFormOneTrackPerAircraft() {
     tracks.hear("a", report(0).place(place(0)).build());
     tracks.hear("b", report(0).callsign("SWR1").geometricFt(31_000).build());
     tracks.hear("c", report(0).trackNumber(7).pressureFt(30_000).build());
@@ -64,7 +64,7 @@ class TracksTest {
 
   /** A leftover second track of the same aircraft would appear as a loss of separation. */
   @Test
-  void anAddressThatIsToldLaterLeavesNoSecondTrackBehind() {
+  void lateAddressReplacesNumberedTrack() {
     tracks.hear("r", numbered(7, 0).place(place(0)).build());
     assertThat(ids(0)).containsExactly("r/7");
     tracks.hear("r", numbered(7, 1).aircraft(0x4b1805).place(place(1)).build());
@@ -74,7 +74,7 @@ class TracksTest {
   }
 
   @Test
-  void aNumberThatIsGivenAgainIsOfAnotherAircraft() {
+  void reusedTrackNumberStartsNewTrack() {
     tracks.hear("r", numbered(7, 0).aircraft(0x4b1805).place(place(0)).build());
     tracks.hear("r", numbered(8, 0).callsign("SWR1").place(place(0)).build());
     tracks.hear("r", numbered(7, 61).place(place(61)).build());
@@ -85,7 +85,7 @@ class TracksTest {
   }
 
   @Test
-  void anAddressThatNobodyHasMakesNoOneAircraftOfMany() {
+  void placeholderAddressesDoNotMergeTracks() {
     for (int number = 1; number <= 3; number++) {
       tracks.hear("r", numbered(number, 0).aircraft(0).place(place(number * 100)).build());
       tracks.hear("r", numbered(10 + number, 0).aircraft(0xffffff).build());
@@ -97,7 +97,7 @@ class TracksTest {
    * Duplicate addresses do occur, and merging the tracks would hide one aircraft from all warnings.
    */
   @Test
-  void twoAircraftWithOneAddressAreTwoTracksWhereTheTrackerTellsThemApart() {
+  void distantAircraftWithSameAddressAreSeparateTracks() {
     for (int second = 0; second < 20; second++) {
       tracks.hear("r", numbered(7, second).aircraft(0x4b1805).place(place(second)).build());
       tracks.hear("r", numbered(8, second).aircraft(0x4b1805).place(place(999 - second)).build());
@@ -109,7 +109,7 @@ class TracksTest {
 
   /** An aircraft remains one track if its tracker renumbers it or reports it twice. */
   @Test
-  void oneAircraftWithTwoNumbersIsOneTrack() {
+  void oneAircraftWithTwoTrackNumbersIsOneTrack() {
     for (int second = 0; second < 20; second++) {
       tracks.hear("r", numbered(7, second).aircraft(0x4b1805).place(place(second)).build());
       tracks.hear("r", numbered(8, second).aircraft(0x4b1805).place(place(second + 1)).build());
@@ -123,7 +123,7 @@ class TracksTest {
    * watched.
    */
   @Test
-  void whoWasOnTheGroundIsThereOnlyWhileItIsSaid() {
+  void onGroundStatusExpires() {
     tracks.hear("a", report(0).place(place(0)).onGround(true).build());
     assertThat(at(15).onGround()).isTrue();
     fly(1, 17);
@@ -131,7 +131,7 @@ class TracksTest {
   }
 
   @Test
-  void heightsAreNeverMixedAndNeverOlderThanTheyMayBe() {
+  void heightsAreKeptSeparateAndExpire() {
     tracks.hear("a", report(0).geometricFt(31_000).build());
     assertThat(at(0).pressureFt()).isNull();
     tracks.hear("a", report(1).pressureFt(30_000).build());
@@ -142,7 +142,7 @@ class TracksTest {
   }
 
   @Test
-  void aJumpIsLeftOutUntilThreePlacesAgree() {
+  void positionJumpIsDiscardedUntilThreeReportsAgree() {
     fly(0, 5);
     Place far = new Place(47_000_000_000L, 7_000_000_000L);
     Place farther = new Place(10_000_000_000L, 7_000_000_000L);
@@ -157,7 +157,7 @@ class TracksTest {
   }
 
   @Test
-  void heightsThatCannotBeAreLeftOut() {
+  void implausibleHeightsAreDiscarded() {
     fly(0, 3);
     tracks.hear("a", report(3).pressureFt(123_100).build());
     tracks.hear("a", report(4).pressureFt(20_000).build());
@@ -169,7 +169,7 @@ class TracksTest {
   }
 
   @Test
-  void aPlaceThatIsRepeatedIsNoNewsAndAStandingAircraftsIs() {
+  void repeatedPositionIsIgnoredOnlyWhileMoving() {
     fly(0, 3);
     for (int second = 3; second < 30; second++) {
       tracks.hear("a", report(second).place(place(2)).motion(486, 0).build());
@@ -192,7 +192,7 @@ class TracksTest {
   }
 
   @Test
-  void anotherFeedTakesOverOnlyWhenThisOneIsSilent() {
+  void otherFeedTakesOverOnlyWhenCurrentFeedIsSilent() {
     fly(0, 3);
     tracks.hear("b", report(3).place(new Place(46_010_000_000L, 7_000_000_000L)).build());
     assertThat(at(3).source()).isEqualTo("a");
@@ -202,7 +202,7 @@ class TracksTest {
   }
 
   @Test
-  void silenceIsCoastingThenLostAndNeverTheEnd() {
+  void silentTrackCoastsThenIsLostButRetained() {
     fly(0, 1);
     assertThat(at(15).state()).isEqualTo(Track.State.LIVE);
     assertThat(at(16).state()).isEqualTo(Track.State.COASTING);
@@ -212,7 +212,7 @@ class TracksTest {
   }
 
   @Test
-  void roomIsMadeByTheLongestSilentAndNeverByTheLive() {
+  void fullTableEvictsLongestSilentTracksButNeverLiveOnes() {
     for (int i = 0; i < 100; i++) {
       tracks.hear("a", new TargetReport.Builder(START + i * SECOND).aircraft(i).build());
     }
@@ -229,7 +229,7 @@ class TracksTest {
   }
 
   @Test
-  void anyReportsInAnyOrderMakeTracksThatCanBe() {
+  void randomReportsYieldBoundedPlausibleTracks() {
     Chance.seeds()
         .forEach(seed -> {
           Chance chance = Chance.of(seed);

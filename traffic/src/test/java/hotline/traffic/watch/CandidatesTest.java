@@ -16,30 +16,30 @@ class CandidatesTest {
   private static final Minima MINIMA = new Minima(9_260_000, 800);
 
   @Test
-  void everyPairThatIsPredictedIsLookedAt() {
+  void candidatesIncludeEveryPredictedPair() {
     long predicted = 0;
     for (long seed : Chance.seeds().limit(60).toArray()) {
       Chance chance = Chance.of(seed);
       List<Snapshot> scene = scene(chance);
       int lookAheadS = (int) chance.between(10, 300);
-      Set<List<Integer>> looked = new HashSet<>();
+      Set<List<Integer>> candidatePairs = new HashSet<>();
       Candidates.Pairs pairs = new Candidates(MINIMA, lookAheadS).of(scene);
       assertThat(pairs.isWhole()).isTrue();
       for (int[] pair : pairs.all()) {
-        assertThat(looked.add(List.of(pair[0], pair[1]))).as("seed %d: once", seed).isTrue();
+        assertThat(candidatePairs.add(List.of(pair[0], pair[1]))).as("seed %d: once", seed).isTrue();
       }
       StraightPredictor straight = new StraightPredictor(MINIMA, lookAheadS);
-      List<List<Integer>> lookedStraight =
+      List<List<Integer>> straightCandidatePairs =
           straight.candidates(scene).all().stream().map(pair -> List.of(pair[0], pair[1])).toList();
       Predictor predictor = new WayPredictor(MINIMA, lookAheadS);
       for (int i = 0; i < scene.size(); i++) {
         for (int j = i + 1; j < scene.size(); j++) {
-          boolean same = chance.oneIn(2);
-          if (straight.predict(scene.get(i), scene.get(j), same, true).isPresent()) {
-            assertThat(lookedStraight).as("seed %d", seed).contains(List.of(i, j));
+          boolean sameParty = chance.oneIn(2);
+          if (straight.predict(scene.get(i), scene.get(j), sameParty, true).isPresent()) {
+            assertThat(straightCandidatePairs).as("seed %d", seed).contains(List.of(i, j));
           }
-          if (predictor.predict(scene.get(i), scene.get(j), same, true).isPresent()) {
-            assertThat(looked)
+          if (predictor.predict(scene.get(i), scene.get(j), sameParty, true).isPresent()) {
+            assertThat(candidatePairs)
                 .as("seed %d: %s %s", seed, scene.get(i), scene.get(j))
                 .contains(List.of(i, j));
             predicted++;
@@ -94,7 +94,7 @@ class CandidatesTest {
   }
 
   @Test
-  void inventedAircraftCannotMakeItLookForEver() {
+  void floodOfFakeAircraftIsBounded() {
     List<Snapshot> swarm = new ArrayList<>();
     for (int i = 0; i < 20_000; i++) {
       swarm.add(new Snapshot(46, 7, 30_000, 200, 0, 0, 0, i % 2 == 0 ? 1 : 0, Double.NaN));

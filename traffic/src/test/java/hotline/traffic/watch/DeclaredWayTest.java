@@ -60,7 +60,7 @@ class DeclaredWayTest {
     return now.declared(way.from(now, NOW_US));
   }
 
-  private static Declared kept(DeclaredWay way, Snapshot now) {
+  private static Declared requireFollowing(DeclaredWay way, Snapshot now) {
     return Objects.requireNonNull(way.from(now, NOW_US), () -> "the aircraft does not follow the declared path: " + now);
   }
 
@@ -75,7 +75,7 @@ class DeclaredWayTest {
   }
 
   @Test
-  void aClimbThatIsDeclaredIsForeseen() {
+  void declaredClimbIsPredicted() {
     Snapshot level = northbound(46, 34_000);
     assertThat(predicted(level, 36_000)).isEmpty();
     for (boolean own : new boolean[] {true, false}) {
@@ -84,7 +84,7 @@ class DeclaredWayTest {
   }
 
   @Test
-  void noDeclarationSilencesWhatTheMotionSays() {
+  void declarationDoesNotSuppressClearConflict() {
     Snapshot level = northbound(46, 34_000);
     for (boolean own : new boolean[] {true, false}) {
       assertThat(predicted(declared(level, climbs(2_000, own)), 34_000)).isPresent();
@@ -92,7 +92,7 @@ class DeclaredWayTest {
   }
 
   @Test
-  void aWayThatEndsSaysNothingOfWhatFollows() {
+  void declaredPathIsIgnoredAfterItsEnd() {
     DeclaredWay ends =
         new DeclaredWay(List.of(point(0, 46, 7, 34_000), point(20, north(20), 7, 35_000)), true);
     assertThat(predicted(declared(northbound(46, 34_000), ends), 35_000)).isEmpty();
@@ -103,7 +103,7 @@ class DeclaredWayTest {
    * Another party's declaration never suppresses an alert, whatever the aircraft fly and declare.
    */
   @Test
-  void anothersDeclarationOnlyAdds() {
+  void foreignDeclarationNeverSuppressesAlert() {
     long silenced = 0;
     for (long seed : Chance.seeds().limit(3_000).toArray()) {
       Chance chance = Chance.of(seed);
@@ -120,13 +120,13 @@ class DeclaredWayTest {
               chance.oneIn(2) ? 0.01 : 0,
               Double.NaN);
       int feet = (int) chance.between(-4_000, 4_000);
-      double there = 34_000.0 + chance.between(-3_000, 3_000);
-      boolean before = predicted(plain, there).isPresent();
+      double otherHeightFt = 34_000.0 + chance.between(-3_000, 3_000);
+      boolean before = predicted(plain, otherHeightFt).isPresent();
       if (before) {
-        assertThat(predicted(declared(plain, climbs(feet, false)), there))
+        assertThat(predicted(declared(plain, climbs(feet, false)), otherHeightFt))
             .as("seed %d", seed)
             .isPresent();
-        silenced += predicted(declared(plain, climbs(feet, true)), there).isEmpty() ? 1 : 0;
+        silenced += predicted(declared(plain, climbs(feet, true)), otherHeightFt).isEmpty() ? 1 : 0;
       }
     }
     // The party's own declaration does suppress alerts where the motion alone is inconclusive.
@@ -134,10 +134,10 @@ class DeclaredWayTest {
   }
 
   @Test
-  void whoIsEarlyOrLateOrBesideStaysSo() {
+  void timeAndLateralOffsetsArePreserved() {
     for (long offS : new long[] {-55, -20, 0, 20, 55}) {
       Snapshot now = northbound(north((double) offS), 34_000 + 50.0 * Math.max(0, offS - 20));
-      Declared by = kept(climbs(2_000, true), now);
+      Declared by = requireFollowing(climbs(2_000, true), now);
       // The climb is half complete at 40 s along the path, which is this many seconds from now.
       double halfUpS = 40 - offS;
       if (halfUpS >= 5 && halfUpS <= 70) {
@@ -147,14 +147,14 @@ class DeclaredWayTest {
       assertThat(by.northM()[10]).isCloseTo(SPEED_MPS * 50, within(60.0));
     }
     Snapshot beside = new Snapshot(46, 7.04, 34_100, SPEED_MPS, 0, 0, 0, 0, Double.NaN);
-    Declared by = kept(climbs(2_000, true), beside);
+    Declared by = requireFollowing(climbs(2_000, true), beside);
     assertThat(by.eastM()[15]).isCloseTo(0, within(1.0));
     assertThat(by.heightFt()[0]).isEqualTo(34_100);
     assertThat(by.heightFt()[15]).isEqualTo(36_000);
   }
 
   @Test
-  void whoHasLeftItIsNotHeldToIt() {
+  void pathDoesNotApplyToAircraftThatLeftIt() {
     DeclaredWay way = climbs(2_000, true);
     assertThat(way.from(northbound(46, 34_501), NOW_US)).isNull();
     assertThat(way.from(northbound(46, 33_499), NOW_US)).isNull();
@@ -172,7 +172,7 @@ class DeclaredWayTest {
   }
 
   @Test
-  void theAntimeridianIsNoEnd() {
+  void pathMayCrossAntimeridian() {
     DeclaredWay way =
         new DeclaredWay(
             List.of(
@@ -182,13 +182,13 @@ class DeclaredWayTest {
             true);
     for (double lng : new double[] {-179.9, 180.1}) {
       Snapshot now = new Snapshot(0, lng, 30_000, 222, Math.PI / 2, 0, 0, 0, Double.NaN);
-      Declared by = kept(way, now);
+      Declared by = requireFollowing(way, now);
       assertThat(by.eastM()[2]).isCloseTo(2_226, within(5.0));
     }
   }
 
   @Test
-  void whatIsNoWayIsRefused() {
+  void invalidPathsAreRejected() {
     assertThatThrownBy(() -> new DeclaredWay(List.of(point(0, 46, 7, 30_000)), true))
         .hasMessageContaining("2 to");
     assertThatThrownBy(
@@ -201,7 +201,7 @@ class DeclaredWayTest {
    * that follows it.
    */
   @Test
-  void anOpenedWayFindsItsTrack() {
+  void disclosedPathIsMatchedToTrackThatFollowsIt() {
     List<DeclaredWay> others = new ArrayList<>();
     others.add(climbs(-1_000, false));
     others.add(climbs(2_000, false));
@@ -210,8 +210,8 @@ class DeclaredWayTest {
     assertThat(all.of("own", now, NOW_US)).isNotNull().matches(Declared::own);
     assertThat(all.of("theirs", now, NOW_US)).isNotNull().matches(each -> !each.own());
     assertThat(all.of("theirs", northbound(47, 34_000), NOW_US)).isNull();
-    Snapshot gone = northbound(46, 30_000);
+    Snapshot offPath = northbound(46, 30_000);
     // An own aircraft that has left its path is not matched against other parties' paths.
-    assertThat(all.of("own", gone, NOW_US)).isNull();
+    assertThat(all.of("own", offPath, NOW_US)).isNull();
   }
 }

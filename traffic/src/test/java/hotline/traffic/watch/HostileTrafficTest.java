@@ -53,7 +53,7 @@ class HostileTrafficTest {
 
   /** Each second, feeds the next part of a recording with some of its bytes changed. */
   @Test
-  void changedBytesOfAnyFeedEndNoWatch() {
+  void corruptedFeedDoesNotSuppressAlert() {
     List<String> lines = Samples.lines("swiss_10min_sbs.txt.gz");
     List<Capture.Datagram> tracks =
         Capture.read(Samples.bytes("swiss_10min_cat062.pcap")).datagrams();
@@ -103,7 +103,7 @@ class HostileTrafficTest {
    * speed and rate.
    */
   @Test
-  void inventedAircraftThatNothingFliesLikeEndNoWatch() {
+  void impossibleFakeAircraftDoNotSuppressAlert() {
     Chance.seeds()
         .limit(20)
         .forEach(seed ->

@@ -35,7 +35,7 @@ class IntentTest {
   }
 
   @Test
-  void whoIsClearedBelowTheOtherIsLeftInPeace() {
+  void climbClearedToLevelBelowOtherRaisesNoAlert() {
     assertThat(predicted(northbound(33_700, 1_500, Double.NaN))).isPresent();
     assertThat(predicted(northbound(33_700, 1_500, 34_000))).isEmpty();
     assertThat(predicted(northbound(33_700, 1_500, 35_000)))
@@ -49,7 +49,7 @@ class IntentTest {
   }
 
   @Test
-  void whoIsLevelAndClearedThroughTheOtherIsForeseen() {
+  void levelAircraftClearedThroughOtherRaisesAlert() {
     assertThat(predicted(northbound(34_000, 0, Double.NaN))).isEmpty();
     assertThat(predicted(northbound(34_000, 0, 34_000))).isEmpty();
     assertThat(predicted(northbound(34_000, 0, 30_000))).isEmpty();
@@ -60,13 +60,13 @@ class IntentTest {
 
   /** An actual descent outweighs a selected level above the aircraft. */
   @Test
-  void whoGoesTheOtherWayIsNotBelievedToTurnBack() {
+  void clearanceOppositeToActualMotionIsIgnored() {
     assertThat(predicted(northbound(34_000, -1_500, 36_000)))
         .isEqualTo(predicted(northbound(34_000, -1_500, Double.NaN)));
   }
 
   @Test
-  void whatMayBeAHeightAboveTheSeaIsNoLevel() {
+  void selectedLevelThatMayBeQnhAltitudeIsIgnored() {
     for (double[] each :
         new double[][] {
           {6_000, Double.NaN}, {17_900, Double.NaN}, {18_000, 18_000}, {70_000, Double.NaN}
@@ -94,7 +94,7 @@ class IntentTest {
   }
 
   @Test
-  void aClimbIsForeseenFromItsFirstReport() {
+  void climbIsPredictedFromItsFirstReport() {
     Tracker tracker = new Tracker(new LevelUsage());
     for (int second = -30; second <= 0; second += 10) {
       Snapshot now =

@@ -92,7 +92,7 @@ class LiveWatchTest {
   }
 
   @Test
-  void aSituationIsPredictedThenCurrentThenPastAndOne() {
+  void situationGoesFromPredictedToCurrentToPast() {
     List<Seen> seen = fly(0, 260, _ -> 30_200);
     List<Situation.State> life = new ArrayList<>();
     for (Seen each : seen) {
@@ -123,7 +123,7 @@ class LiveWatchTest {
    * The two are level and 2,000 ft apart, and the feed reports the cleared level of one of them.
    */
   @Test
-  void whoIsClearedThroughTheOtherIsToldOf() {
+  void clearanceThroughOtherAircraftRaisesAlert() {
     for (int cleared : new int[] {30_000, 34_000}) {
       LiveWatch intended = new LiveWatch(new Minima(9_260_000, 800), 120);
       Tracks seen = new Tracks();
@@ -144,12 +144,12 @@ class LiveWatchTest {
   }
 
   @Test
-  void onePartysOwnOnesAndProperlySeparatedOnesAreLeftInPeace() {
+  void properlySeparatedAircraftRaiseNoAlert() {
     assertThat(fly(0, 200, _ -> 31_000).getLast().situations()).isEmpty();
   }
 
   /** Returns whether an alert is raised for two aircraft that meet at 46.27 N, 900 ft apart. */
-  private boolean isToldOf(long borderNanodegrees, int south, int north) {
+  private boolean raisesAlert(long borderNanodegrees, int south, int north) {
     LiveWatch byArea = new LiveWatch(new Minima(9_260_000, 800), 120);
     byArea.minima(
         new Minima(9_260_000, 1_000),
@@ -165,12 +165,12 @@ class LiveWatchTest {
   }
 
   @Test
-  void aPairIsJudgedByTheMinimaOfWhereItComesNearest() {
+  void pairUsesMinimaAtItsClosestApproach() {
     long meeting = LAT + 270_000_000L;
-    assertThat(isToldOf(meeting - 100_000_000L, 800, 1_000)).isTrue();
-    assertThat(isToldOf(meeting - 100_000_000L, 1_000, 800)).isFalse();
-    assertThat(isToldOf(meeting + 100_000_000L, 1_000, 800)).isTrue();
-    assertThat(isToldOf(meeting + 100_000_000L, 800, 1_000)).isFalse();
+    assertThat(raisesAlert(meeting - 100_000_000L, 800, 1_000)).isTrue();
+    assertThat(raisesAlert(meeting - 100_000_000L, 1_000, 800)).isFalse();
+    assertThat(raisesAlert(meeting + 100_000_000L, 1_000, 800)).isTrue();
+    assertThat(raisesAlert(meeting + 100_000_000L, 800, 1_000)).isFalse();
   }
 
   /**
@@ -178,7 +178,7 @@ class LiveWatchTest {
    * lost.
    */
   @Test
-  void aTrackThatFallsSilentKeepsWhatWasPredictedOfIt() {
+  void silentTrackRetainsItsAlertUntilLost() {
     fly(0, 60, _ -> 30_000);
     assertThat(watch.watched()).isEqualTo(2);
     assertThat(watch.situations()).hasSize(1);
@@ -189,16 +189,16 @@ class LiveWatchTest {
     later = START + 125 * SECOND;
     watch.update(later, tracks.at(later), any -> false);
     assertThat(watch.situations().getFirst().state()).isEqualTo(Situation.State.PAST);
-    long over = START + 3_000 * SECOND;
-    watch.update(over, tracks.at(over), any -> false);
+    long afterRetention = START + 3_000 * SECOND;
+    watch.update(afterRetention, tracks.at(afterRetention), any -> false);
     assertThat(watch.situations()).isEmpty();
   }
 
   /**
    * Flies two level aircraft head-on from 60 km apart. The second reports only the motion that
-   * {@code said} sets; its positions imply 240 m/s.
+   * {@code setMotion} sets; its positions imply 240 m/s.
    */
-  private List<Situation> against(Consumer<TargetReport.Builder> said, long stepOfSecond) {
+  private List<Situation> flyHeadOn(Consumer<TargetReport.Builder> setMotion, long stepOfSecond) {
     for (int second = 0; second < 90; second++) {
       long now = START + second * SECOND;
       tracks.hear("f", report(0xa, now, LAT + second * STEP, 0, 30_000));
@@ -207,7 +207,7 @@ class LiveWatchTest {
               .aircraft(0xb)
               .place(new Place(LAT + 540_000_000L - second * stepOfSecond, 7_000_000_000L))
               .pressureFt(30_000);
-      said.accept(other);
+      setMotion.accept(other);
       tracks.hear("f", other.build());
       watch.update(now, tracks.at(now), any -> false);
     }
@@ -215,20 +215,20 @@ class LiveWatchTest {
   }
 
   @Test
-  void whoSaysNothingOfItsMotionIsWatchedAllTheSame() {
-    assertThat(against(_ -> {}, STEP)).hasSize(1);
+  void aircraftWithoutReportedMotionIsWatched() {
+    assertThat(flyHeadOn(_ -> {}, STEP)).hasSize(1);
     assertThat(watch.situations().getFirst().firstUs()).isLessThan(START + 60 * SECOND);
   }
 
   @Test
-  void whoSaysNoRateIsWatchedAllTheSame() {
-    assertThat(against(other -> other.motion(240 / 0.514444, 180), STEP)).hasSize(1);
+  void aircraftWithoutVerticalRateIsWatched() {
+    assertThat(flyHeadOn(other -> other.motion(240 / 0.514444, 180), STEP)).hasSize(1);
     assertThat(watch.situations().getFirst().firstUs()).isLessThan(START + 60 * SECOND);
   }
 
   /** A hovering aircraft has a speed of 0 and no track. */
   @Test
-  void whoHoversIsWatched() {
+  void hoveringAircraftIsWatched() {
     for (int second = 0; second < 250; second++) {
       long now = START + second * SECOND;
       tracks.hear("f", report(0xa, now, LAT + second * STEP, 0, 3_000));
@@ -249,7 +249,7 @@ class LiveWatchTest {
 
   /** The aircraft is reported once every twelve seconds, as by a radar. */
   @Test
-  void whoCrossesTheAntimeridianIsWatchedAllTheWay() {
+  void aircraftCrossingAntimeridianStaysWatched() {
     for (int second = 0; second < 240; second++) {
       long now = START + second * SECOND;
       if (second % 12 == 0) {
@@ -273,7 +273,7 @@ class LiveWatchTest {
    * Fake aircraft can fill the table of situations, so past situations must make room for new ones.
    */
   @Test
-  void aThousandSituationsThatAreOverHideNoNewOne() {
+  void pastSituationsDoNotDisplaceNewOne() {
     for (int second = 0; second < 100; second++) {
       long now = START + second * SECOND;
       boolean crowd = second < 50;
@@ -295,7 +295,7 @@ class LiveWatchTest {
    * aircraft.
    */
   @Test
-  void aRateThatNothingFliesEndsNoWatch() {
+  void impossibleVerticalRateDoesNotStopWatch() {
     for (int second = 0; second < 60; second++) {
       long now = START + second * SECOND;
       tracks.hear("f", report(0xa, now, LAT + second * STEP, 0, 30_000));

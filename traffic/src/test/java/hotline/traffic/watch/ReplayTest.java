@@ -60,7 +60,7 @@ class ReplayTest {
   }
 
   @Test
-  void headOnIsForeseenAndLost() {
+  void headOnConflictIsPredictedAndRecordedAsLoss() {
     List<String> rows = new ArrayList<>();
     fly(rows, "aaaaaa", 7, 450, 0, 600, level(35_000));
     fly(rows, "bbbbbb", 8.5, -450, 0, 600, level(35_000));
@@ -94,7 +94,7 @@ class ReplayTest {
   }
 
   @Test
-  void exactlyAtAMinimumIsNoLossAndAGapOfMoreThanAMinuteMakesTwo() {
+  void exactMinimumIsNoLossAndLongGapSplitsLosses() {
     List<String> rows = new ArrayList<>();
     fly(rows, "aaaaaa", 7, 400, 0, 200, level(35_000));
     fly(rows, "bbbbbb", 7.01, 400, 0, 200, level(35_800));
@@ -113,7 +113,7 @@ class ReplayTest {
   }
 
   @Test
-  void onlyWhatIsAboveTheFloorIsLookedAt() {
+  void aircraftAtOrBelowFloorAreIgnored() {
     List<String> rows = new ArrayList<>();
     fly(rows, "aaaaaa", 7, 450, 0, 600, level(3_000));
     fly(rows, "bbbbbb", 8.5, -450, 0, 600, level(3_001));
@@ -125,7 +125,7 @@ class ReplayTest {
   }
 
   @Test
-  void aJumpARepeatAndAnImpossibleHeightRaiseNothing() {
+  void positionAndHeightJumpsRaiseNoAlert() {
     List<String> rows = new ArrayList<>();
     fly(rows, "aaaaaa", 7, 450, 0, 300, level(35_000));
     fly(rows, "bbbbbb", 9, 450, 0, 300, level(35_500));
@@ -200,7 +200,7 @@ class ReplayTest {
   }
 
   @Test
-  void noTextThrows() {
+  void replayNeverThrowsOnCorruptedText() {
     String text = HEADING + "10,4067f2,A,46.5,7.5,38000,450,90,0\n20,4067f2,A,46.6,7.4,,,,\n";
     Chance.seeds()
         .forEach(seed -> {
@@ -217,7 +217,7 @@ class ReplayTest {
 
   /** Checks every pair in ten minutes of real traffic against GeographicLib. */
   @Test
-  void theLossesOfTenRealMinutesAreThoseOfAnotherProgram() {
+  void lossesInRealTrafficMatchGeodesicOracle() {
     Recording recording = tenMinutes();
     Minima minima = new Minima(20_000_000, 1_500);
     List<PairLoss> losses =

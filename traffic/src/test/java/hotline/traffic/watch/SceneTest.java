@@ -40,7 +40,7 @@ class SceneTest {
   }
 
   @Test
-  void twoHeadOnAreSolvedByHeightAndNotByDoingNothing() {
+  void headOnConflictIsSolvedByLevelChangeButNotByMaintaining() {
     Scene scene = scene(List.of(at(46, 7, 31_000, 0, 0), at(46.35, 7, 31_000, 180, 0)));
     List<Advice> all = scene.advice("a0", "a1");
     assertThat(of(all, "a0", Manoeuvre.MAINTAIN).effect()).isEqualTo(Effect.NONE);
@@ -61,7 +61,7 @@ class SceneTest {
   }
 
   @Test
-  void adviceGoesByTheMinimaOfThePairsHeightAndArea() {
+  void adviceUsesLocalMinima() {
     List<Snapshot> pair = List.of(at(46, 7, 41_000, 0, 0), at(46.35, 7, 41_000, 180, 0));
     List<Advice> all = scene(pair).advice("a0", "a1");
     assertThat(all.getFirst().effect()).isEqualTo(Effect.SOLVES);
@@ -72,15 +72,15 @@ class SceneTest {
         .forEach((border, effect) -> {
           LiveWatch.MinimaByPlace areas =
               (place, _) -> place.latNanodegrees() > border * 1_000_000_000 ? HIGH : MINIMA;
-          List<Advice> there =
+          List<Advice> offset =
               new Scene(0, List.of("a0", "a1"), pair, HIGH, areas, AHEAD_S).advice("a0", "a1");
-          assertThat(of(there, "a0", Manoeuvre.DESCEND).effect()).isEqualTo(effect);
+          assertThat(of(offset, "a0", Manoeuvre.DESCEND).effect()).isEqualTo(effect);
         });
   }
 
   /** A manoeuvre that solves one conflict but causes another is not ranked first. */
   @Test
-  void theOneWhomAnAdvisedClimbWouldMeetIsNamed() {
+  void adviceNamesThirdAircraftThatClimbWouldConflictWith() {
     Scene scene =
         scene(
             List.of(
@@ -93,7 +93,7 @@ class SceneTest {
   }
 
   @Test
-  void oneThatClimbsIntoTheOtherCanStop() {
+  void levellingOffSolvesClimbIntoOtherAircraft() {
     Scene scene = scene(List.of(at(46, 7, 29_000, 0, 25), at(46.35, 7, 31_000, 180, 0)));
     Advice stop = of(scene.advice("a0", "a1"), "a0", Manoeuvre.STOP_CLIMB_OR_DESCENT);
     assertThat(stop.levelFt()).isEqualTo(29_500);
@@ -101,7 +101,7 @@ class SceneTest {
   }
 
   @Test
-  void noSideEffectIsMissedAndNoneInvented() {
+  void reportedConflictsOfAdviceMatchSimulation() {
     Map<String, Integer> seen = new HashMap<>();
     for (long seed : Chance.seeds().limit(40).toArray()) {
       Chance chance = Chance.of(seed);
@@ -113,15 +113,15 @@ class SceneTest {
           if (i == self) {
             continue;
           }
-          boolean told =
+          boolean reported =
               i < 2 ? advice.effect() != Effect.SOLVES : advice.meets().contains("a" + i);
-          boolean full = i >= 2 && !told && advice.meets().size() == Scene.MEETS_MAX;
+          boolean full = i >= 2 && !reported && advice.meets().size() == Scene.MEETS_MAX;
           String what = "seed " + seed + " " + advice.manoeuvre() + " a" + self + " a" + i;
           if (!full) {
-            assertThat(told || !lost(way, all.get(self), all.get(i), -2, -2)).as(what).isTrue();
+            assertThat(reported || !lost(way, all.get(self), all.get(i), -2, -2)).as(what).isTrue();
           }
-          assertThat(!told || lost(way, all.get(self), all.get(i), 15, 3)).as(what).isTrue();
-          seen.merge(i < 2 ? "pair " + told : "third " + told, 1, Integer::sum);
+          assertThat(!reported || lost(way, all.get(self), all.get(i), 15, 3)).as(what).isTrue();
+          seen.merge(i < 2 ? "pair " + reported : "third " + reported, 1, Integer::sum);
         }
       }
     }
@@ -153,10 +153,10 @@ class SceneTest {
    */
   private static boolean lost(
       double[][] way, Snapshot self, Snapshot other, double metres, double feet) {
-    double[] there = other.from(self);
+    double[] offset = other.from(self);
     for (double turnS : new double[] {0, 30}) {
       for (String height : List.of("rate", "next", "cleared")) {
-        double[][] free = free(other, there, turnS, height);
+        double[][] free = free(other, offset, turnS, height);
         for (int leg = 0; leg + 1 < way.length; leg++) {
           for (int part = 0; part <= PER_LEG; part++) {
             double share = part / (double) PER_LEG;
@@ -179,9 +179,9 @@ class SceneTest {
   }
 
   /** Simulates the path of an aircraft that does not manoeuvre. */
-  private static double[][] free(Snapshot from, double[] there, double turnS, String going) {
+  private static double[][] free(Snapshot from, double[] offset, double turnS, String verticalMode) {
     double[][] way = new double[AHEAD_S / 5 + 1][];
-    way[0] = new double[] {there[0], there[1], from.heightFt()};
+    way[0] = new double[] {offset[0], offset[1], from.heightFt()};
     boolean turning = Math.abs(Math.toDegrees(from.turnRadiansPerS())) >= 0.15;
     double track = from.trackRadians();
     double rate = from.steadyClimbFps();
@@ -197,14 +197,14 @@ class SceneTest {
     double cleared = from.clearedFt();
     boolean away = Math.abs(cleared - from.heightFt()) > 200;
     boolean ahead = rate == 0 || (rate > 0) == (cleared > from.heightFt());
-    boolean intends = going.equals("cleared") && away && ahead;
+    boolean intends = verticalMode.equals("cleared") && away && ahead;
     for (int i = 1; i < way.length; i++) {
       track += turning && (i - 1) * 5 < turnS ? from.turnRadiansPerS() * 5 : 0;
       double height = from.heightFt() + rate * 5 * i;
       if (intends) {
-        double most = 5 * i * (rate == 0 ? 25 : Math.abs(rate));
-        height = from.heightFt() + Math.clamp(cleared - from.heightFt(), -most, most);
-      } else if (going.equals("next") && rate != 0) {
+        double maxChangeFt = 5 * i * (rate == 0 ? 25 : Math.abs(rate));
+        height = from.heightFt() + Math.clamp(cleared - from.heightFt(), -maxChangeFt, maxChangeFt);
+      } else if (verticalMode.equals("next") && rate != 0) {
         height = rate > 0 ? Math.min(next, height) : Math.max(next, height);
       }
       way[i] =
@@ -252,12 +252,12 @@ class SceneTest {
             i > 8
                 ? 0
                 : asked == Manoeuvre.TURN_LEFT ? -7.5 : asked == Manoeuvre.TURN_RIGHT ? 7.5 : 0;
-        double most = 5 * Math.max(25, Math.abs(rate));
+        double maxChangeFt = 5 * Math.max(25, Math.abs(rate));
         height =
             switch (asked) {
               case TURN_LEFT, TURN_RIGHT, MAINTAIN -> height + rate * 5;
               case CLIMB, DESCEND, STOP_CLIMB_OR_DESCENT ->
-                  height + Math.clamp(level - height, -most, most);
+                  height + Math.clamp(level - height, -maxChangeFt, maxChangeFt);
             };
       }
       way[i] =

@@ -76,7 +76,7 @@ public record Breach(
         incident);
   }
 
-  Breach in(StatementId file) {
+  Breach attachedTo(StatementId file) {
     return new Breach(said, claim, answers, followUps, file);
   }
 }

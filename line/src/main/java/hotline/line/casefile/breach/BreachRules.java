@@ -117,7 +117,7 @@ public final class BreachRules implements Breaches {
       return CaseRefusals.SAID_ENOUGH.refuse(Breach.EACH_MAX);
     }
     return Ruling.unless(
-        breach.answers().isEmpty() ? budget.fullForReply(ordered) : budget.full(ordered),
+        breach.answers().isEmpty() ? budget.checkRoomForReply(ordered) : budget.checkRoom(ordered),
         () ->
             Ruling.grant(
                 new BreachAnswered(
@@ -146,7 +146,7 @@ public final class BreachRules implements Breaches {
       return CaseRefusals.SAID_ENOUGH.refuse(Breach.EACH_MAX - 1);
     }
     return Ruling.unless(
-        withdraws ? budget.fullForReply(ordered) : budget.full(ordered),
+        withdraws ? budget.checkRoomForReply(ordered) : budget.checkRoom(ordered),
         () ->
             Ruling.grant(
                 new BreachFollowedUp(
@@ -172,7 +172,7 @@ public final class BreachRules implements Breaches {
       case BreachFiled(StatementId id, StatementId incident) -> {
         Breach breach = breaches.get(id);
         if (breach != null) {
-          breaches.put(id, breach.in(incident));
+          breaches.put(id, breach.attachedTo(incident));
           newest.remove(breach.said().party(), id);
           budget.add(breach.said().party(), breach.said().bytes());
         }

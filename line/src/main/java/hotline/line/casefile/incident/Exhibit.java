@@ -41,7 +41,7 @@ public record Exhibit(
   }
 
   /** Returns whether the exhibit has been neither narrowed nor retracted. */
-  public boolean stands() {
+  public boolean isInEffect() {
     return narrowedBy == null && retraction == null;
   }
 
@@ -59,7 +59,7 @@ public record Exhibit(
         .anyMatch(each -> each.view() == IncidentBody.View.DISPUTES);
   }
 
-  Exhibit in(StatementId file) {
+  Exhibit attachedTo(StatementId file) {
     return new Exhibit(said, content, file, assessments, narrowedBy, retraction);
   }
 
@@ -77,7 +77,7 @@ public record Exhibit(
     return new Exhibit(said, content, incident, assessments, claim, retraction);
   }
 
-  Exhibit with(Retraction back) {
-    return new Exhibit(said, content, incident, assessments, narrowedBy, back);
+  Exhibit with(Retraction newRetraction) {
+    return new Exhibit(said, content, incident, assessments, narrowedBy, newRetraction);
   }
 }

@@ -51,7 +51,7 @@ public record IncidentFile(
   /** Returns the current accounts and exhibits that at least one party disputes. */
   public List<Exhibit> differing() {
     return Stream.concat(accounts.values().stream().map(List::getLast), exhibits.stream())
-        .filter(exhibit -> exhibit.stands() && exhibit.isDisputed())
+        .filter(exhibit -> exhibit.isInEffect() && exhibit.isDisputed())
         .toList();
   }
 }

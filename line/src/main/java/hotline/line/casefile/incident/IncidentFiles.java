@@ -23,7 +23,7 @@ final class IncidentFiles {
       List<StatementId> items,
       Map<StatementId, Exhibit> exhibits,
       Breaches breaches,
-      OpenMotions matters) {
+      OpenMotions openMotions) {
     SortedMap<String, List<Exhibit>> accounts = new TreeMap<>();
     List<Exhibit> others = new ArrayList<>();
     List<Breach> claimed = new ArrayList<>();
@@ -41,7 +41,7 @@ final class IncidentFiles {
       }
     }
     accounts.replaceAll((_, versions) -> List.copyOf(versions));
-    List<Motion> motions = matters.motionsOf(incident.id());
+    List<Motion> motions = openMotions.motionsOf(incident.id());
     Predicate<Motion> fact = motion -> motion.content().kind() == Kind.FACT;
     Predicate<Motion> agreed = motion -> motion.state() == Motion.State.AGREED;
     return new IncidentFile(
@@ -52,7 +52,7 @@ final class IncidentFiles {
         motions.stream().filter(fact.and(agreed)).toList(),
         motions.stream().filter(fact.and(agreed.negate())).toList(),
         motions.stream().filter(fact.negate()).toList(),
-        matters.duesOf(incident.id()),
-        matters.closings(incident.id()));
+        openMotions.duesOf(incident.id()),
+        openMotions.closings(incident.id()));
   }
 }

@@ -63,35 +63,35 @@ public final class IncidentRules implements Incidents {
   public Ruling decide(OrderedStatement ordered, IncidentBody body, Terms terms) {
     return switch (body) {
       case IncidentBody.Open open ->
-          Ruling.unless(files.fullForFile(ordered), () -> put(ordered, open, ordered.id()));
+          Ruling.unless(files.checkRoomForFile(ordered), () -> put(ordered, open, ordered.id()));
       case IncidentBody.Account account ->
           Ruling.unless(
-              barred(ordered, account.incident()), () -> put(ordered, account, account.incident()));
+              checkWritable(ordered, account.incident()), () -> put(ordered, account, account.incident()));
       case IncidentBody.Evidence evidence ->
           Ruling.unless(
-              barred(ordered, evidence.incident()),
+              checkWritable(ordered, evidence.incident()),
               () -> put(ordered, evidence, evidence.incident().orElse(null)));
       case IncidentBody.Disclosure disclosure ->
           Ruling.unless(
-              barred(ordered, disclosure.incident()).or(() -> sealedElsewhere(ordered, disclosure)),
+              checkWritable(ordered, disclosure.incident()).or(() -> checkSealedEvidence(ordered, disclosure)),
               () -> put(ordered, disclosure, disclosure.incident()));
       case IncidentBody.Claim claim -> claim(ordered, claim);
       case IncidentBody.Attach attach -> attach(ordered, attach);
       case IncidentBody.Assess assess -> assess(ordered, assess);
       case IncidentBody.Finding finding ->
           Ruling.unless(
-              barred(ordered, finding.file()),
+              checkWritable(ordered, finding.file()),
               () -> fileRules.put(ordered, finding, terms.partyNames(), null));
     };
   }
 
-  private Optional<Ruling.Refused> barred(OrderedStatement ordered, StatementId incident) {
-    return files.barred(ordered, incident, FileStore.Sort.INCIDENT);
+  private Optional<Ruling.Refused> checkWritable(OrderedStatement ordered, StatementId incident) {
+    return files.checkWritable(ordered, incident, FileStore.Sort.INCIDENT);
   }
 
-  private Optional<Ruling.Refused> barred(
+  private Optional<Ruling.Refused> checkWritable(
       OrderedStatement ordered, Optional<StatementId> incident) {
-    return incident.isPresent() ? barred(ordered, incident.get()) : files.full(ordered);
+    return incident.isPresent() ? checkWritable(ordered, incident.get()) : files.checkRoom(ordered);
   }
 
   private static Ruling put(
@@ -108,7 +108,7 @@ public final class IncidentRules implements Incidents {
    * Refuses a disclosure of sealed evidence that is unknown, or belongs to another party, mode or
    * incident.
    */
-  private Optional<Ruling.Refused> sealedElsewhere(
+  private Optional<Ruling.Refused> checkSealedEvidence(
       OrderedStatement ordered, IncidentBody.Disclosure disclosure) {
     if (!(disclosure.what() instanceof IncidentBody.What.Sealed(StatementId id))) {
       return Optional.empty();
@@ -117,7 +117,7 @@ public final class IncidentRules implements Incidents {
     if (sealed == null || !(sealed.content() instanceof IncidentBody.Evidence)) {
       return Optional.of(CaseRefusals.ITEM_UNKNOWN.refuse());
     }
-    return notOf(ordered, sealed.said())
+    return checkAuthor(ordered, sealed.said())
         .or(() -> ordered.wrongMode(sealed.said().mode()))
         .or(() ->
             sealed.incident() == null || sealed.incident().equals(disclosure.incident())
@@ -125,16 +125,16 @@ public final class IncidentRules implements Incidents {
                 : Optional.of(CaseRefusals.OTHER_FILE.refuse()));
   }
 
-  private static Optional<Ruling.Refused> notOf(OrderedStatement ordered, Attribution said) {
-    return said.party().equals(ordered.party())
+  private static Optional<Ruling.Refused> checkAuthor(OrderedStatement ordered, Attribution attribution) {
+    return attribution.party().equals(ordered.party())
         ? Optional.empty()
-        : Optional.of(CaseRefusals.NOT_YOURS.refuse(said.party()));
+        : Optional.of(CaseRefusals.NOT_YOURS.refuse(attribution.party()));
   }
 
   private Ruling claim(OrderedStatement ordered, IncidentBody.Claim claim) {
-    Optional<Ruling.Refused> barred = barred(ordered, claim.incident());
-    if (barred.isPresent()) {
-      return barred.get();
+    Optional<Ruling.Refused> refusal = checkWritable(ordered, claim.incident());
+    if (refusal.isPresent()) {
+      return refusal.get();
     }
     Exhibit exhibit = exhibit(ordered, claim, claim.incident().orElse(null));
     if (claim.narrows().isEmpty()) {
@@ -145,9 +145,9 @@ public final class IncidentRules implements Incidents {
       return CaseRefusals.ITEM_UNKNOWN.refuse();
     }
     Optional<Ruling.Refused> refused =
-        notOf(ordered, wider.said())
+        checkAuthor(ordered, wider.said())
             .or(() -> ordered.wrongMode(wider.said().mode()))
-            .or(() -> over(wider))
+            .or(() -> checkInEffect(wider))
             .or(() ->
                 Objects.equals(wider.incident(), exhibit.incident())
                     ? Optional.empty()
@@ -158,8 +158,8 @@ public final class IncidentRules implements Incidents {
             Ruling.grant(new ExhibitPut(exhibit), new ClaimNarrowed(wider.id(), exhibit.id())));
   }
 
-  private static Optional<Ruling.Refused> over(Exhibit exhibit) {
-    return exhibit.stands()
+  private static Optional<Ruling.Refused> checkInEffect(Exhibit exhibit) {
+    return exhibit.isInEffect()
         ? Optional.empty()
         : Optional.of(
             CaseRefusals.ITEM_ENDED.refuse(
@@ -170,25 +170,25 @@ public final class IncidentRules implements Incidents {
   }
 
   private Ruling attach(OrderedStatement ordered, IncidentBody.Attach attach) {
-    Optional<Ruling.Refused> barred = barred(ordered, attach.incident());
-    if (barred.isPresent()) {
-      return barred.get();
+    Optional<Ruling.Refused> refusal = checkWritable(ordered, attach.incident());
+    if (refusal.isPresent()) {
+      return refusal.get();
     }
     Optional<Breach> breach = breaches.breach(attach.item());
     Exhibit exhibit = exhibits.get(attach.item());
-    Attribution said;
+    Attribution attribution;
     StatementId file;
     if (breach.isPresent()) {
-      said = breach.get().said();
+      attribution = breach.get().said();
       file = breach.get().incident();
     } else if (exhibit != null) {
-      said = exhibit.said();
+      attribution = exhibit.said();
       file = exhibit.incident();
     } else {
       return CaseRefusals.ITEM_UNKNOWN.refuse();
     }
     Optional<Ruling.Refused> refused =
-        notOf(ordered, said).or(() -> ordered.wrongMode(said.mode()));
+        checkAuthor(ordered, attribution).or(() -> ordered.wrongMode(attribution.mode()));
     if (refused.isPresent()) {
       return refused.get();
     }
@@ -214,17 +214,17 @@ public final class IncidentRules implements Incidents {
     Optional<Ruling.Refused> refused =
         ordered
             .wrongMode(exhibit.said().mode())
-            .or(() -> over(exhibit))
-            .or(() -> files.closedAround(exhibit.incident()))
-            .or(() -> files.full(ordered));
+            .or(() -> checkInEffect(exhibit))
+            .or(() -> files.checkFileOfItemNotClosed(exhibit.incident()))
+            .or(() -> files.checkRoom(ordered));
     if (refused.isPresent()) {
       return refused.get();
     }
-    long before =
+    long earlierAssessments =
         exhibit.assessments().stream()
             .filter(each -> each.said().party().equals(ordered.party()))
             .count();
-    return before < Exhibit.ASSESSMENTS_MAX
+    return earlierAssessments < Exhibit.ASSESSMENTS_MAX
         ? Ruling.grant(
             new Assessed(
                 exhibit.id(),
@@ -242,10 +242,10 @@ public final class IncidentRules implements Incidents {
   public Ruling decide(OrderedStatement ordered, FileBody.Retract retract) {
     Exhibit claim = Objects.requireNonNull(exhibits.get(retract.item()));
     return Ruling.unless(
-        notOf(ordered, claim.said())
+        checkAuthor(ordered, claim.said())
             .or(() -> ordered.wrongMode(claim.said().mode()))
-            .or(() -> over(claim))
-            .or(() -> files.cannotReply(ordered, claim.incident())),
+            .or(() -> checkInEffect(claim))
+            .or(() -> files.checkMayReply(ordered, claim.incident())),
         () ->
             Ruling.grant(
                 new ClaimRetracted(
@@ -256,11 +256,11 @@ public final class IncidentRules implements Incidents {
   public void on(IncidentEffect effect) {
     switch (effect) {
       case ExhibitPut(Exhibit exhibit) -> put(exhibit);
-      case Attached(StatementId item, StatementId incident, Attribution said) -> {
-        exhibits.computeIfPresent(item, (_, exhibit) -> exhibit.in(incident));
-        loose.getOrDefault(said.party(), new LinkedHashSet<>()).remove(item);
+      case Attached(StatementId item, StatementId incident, Attribution attribution) -> {
+        exhibits.computeIfPresent(item, (_, exhibit) -> exhibit.attachedTo(incident));
+        loose.getOrDefault(attribution.party(), new LinkedHashSet<>()).remove(item);
         contents.getOrDefault(incident, new ArrayList<>()).add(item);
-        files.count(said, Optional.of(incident));
+        files.count(attribution, Optional.of(incident));
       }
       case Assessed(StatementId id, Assessment assessment) -> {
         exhibits.computeIfPresent(
@@ -302,10 +302,10 @@ public final class IncidentRules implements Incidents {
 
   @Override
   public List<Incident> all() {
-    return contents.sequencedKeySet().stream().map(this::head).toList();
+    return contents.sequencedKeySet().stream().map(this::incidentHeader).toList();
   }
 
-  private Incident head(StatementId id) {
+  private Incident incidentHeader(StatementId id) {
     Exhibit first = Objects.requireNonNull(exhibits.get(id));
     return new Incident(first.said(), (IncidentBody.Open) first.content());
   }
@@ -315,7 +315,7 @@ public final class IncidentRules implements Incidents {
     List<StatementId> items = contents.get(id);
     return items == null
         ? Optional.empty()
-        : Optional.of(IncidentFiles.of(head(id), items, exhibits, breaches, fileRules));
+        : Optional.of(IncidentFiles.of(incidentHeader(id), items, exhibits, breaches, fileRules));
   }
 
   @Override

@@ -57,17 +57,17 @@ public final class CaseRules implements Cases {
     return switch (body) {
       case WorkingGroupBody.Open open ->
           Ruling.unless(
-              SeatRules.check(ordered, open.seat(), terms).or(() -> files.fullForFile(ordered)),
+              SeatRules.check(ordered, open.seat(), terms).or(() -> files.checkRoomForFile(ordered)),
               () -> Ruling.grant(new CaseOpened(new Case(Attribution.of(ordered), open))));
       case WorkingGroupBody.Position position -> position(ordered, position, terms);
       case WorkingGroupBody.Proposal proposal ->
           Ruling.unless(
-              barred(ordered, proposal.file(), proposal.seat(), terms)
-                  .or(() -> proposal.narrows().flatMap(earlier -> notNarrowed(proposal, earlier))),
+              refusal(ordered, proposal.file(), proposal.seat(), terms)
+                  .or(() -> proposal.narrows().flatMap(earlier -> checkNarrowable(proposal, earlier))),
               () -> put(ordered, proposal, proposal.seat(), ConsentSubject.PROPOSAL, terms));
       case WorkingGroupBody.Minutes minutes ->
           Ruling.unless(
-              barred(ordered, minutes.file(), minutes.seat(), terms),
+              refusal(ordered, minutes.file(), minutes.seat(), terms),
               () -> put(ordered, minutes, minutes.seat(), ConsentSubject.MINUTES, terms));
       case WorkingGroupBody.HandOff handOff -> handOff(ordered, handOff, messages);
     };
@@ -77,23 +77,23 @@ public final class CaseRules implements Cases {
       OrderedStatement ordered,
       MotionBody motion,
       String seat,
-      ConsentSubject matter,
+      ConsentSubject subject,
       Terms terms) {
-    return fileRules.put(ordered, motion, terms.mustAgree(matter), seat);
+    return fileRules.put(ordered, motion, terms.mustAgree(subject), seat);
   }
 
-  private Optional<Ruling.Refused> barred(
+  private Optional<Ruling.Refused> refusal(
       OrderedStatement ordered, StatementId file, String seat, Terms terms) {
     return files
-        .barred(ordered, file, FileStore.Sort.CASE)
+        .checkWritable(ordered, file, FileStore.Sort.CASE)
         .or(() -> SeatRules.check(ordered, seat, terms));
   }
 
   private Ruling position(
       OrderedStatement ordered, WorkingGroupBody.Position position, Terms terms) {
-    Optional<Ruling.Refused> barred = barred(ordered, position.file(), position.seat(), terms);
-    if (barred.isPresent()) {
-      return barred.get();
+    Optional<Ruling.Refused> refusal = refusal(ordered, position.file(), position.seat(), terms);
+    if (refusal.isPresent()) {
+      return refusal.get();
     }
     Case file = cases.get(position.file());
     int items = file == null ? 0 : file.content().agenda().size();
@@ -103,7 +103,7 @@ public final class CaseRules implements Cases {
   }
 
   /** A proposal can only narrow an unagreed proposal of the same case. */
-  private Optional<Ruling.Refused> notNarrowed(
+  private Optional<Ruling.Refused> checkNarrowable(
       WorkingGroupBody.Proposal proposal, StatementId earlier) {
     Optional<Motion> motion =
         fileRules
@@ -133,12 +133,12 @@ public final class CaseRules implements Cases {
     if (message.kind().lanes() == Kind.Lanes.URGENT) {
       return CaseRefusals.URGENT_STAYS.refuse(message.kind().word());
     }
-    boolean said =
+    boolean alreadyHandedOff =
         handOffsOf(message.id()).stream()
             .anyMatch(each ->
                 each.said().party().equals(ordered.party())
                     && each.content().file().equals(handOff.file()));
-    if (said) {
+    if (alreadyHandedOff) {
       return Refusals.ALREADY_SAID.refuse();
     }
     return Ruling.unless(
@@ -146,8 +146,8 @@ public final class CaseRules implements Cases {
             .wrongMode(message.mode())
             .or(() ->
                 handOff.file().isPresent()
-                    ? files.barred(ordered, handOff.file().get(), FileStore.Sort.CASE)
-                    : files.full(ordered)),
+                    ? files.checkWritable(ordered, handOff.file().get(), FileStore.Sort.CASE)
+                    : files.checkRoom(ordered)),
         () -> Ruling.grant(new HandedOff(new HandOff(Attribution.of(ordered), handOff))));
   }
 
@@ -195,30 +195,30 @@ public final class CaseRules implements Cases {
         others.stream().filter(each -> each.state() == Motion.State.AGREED).toList(),
         others.stream().filter(each -> each.state() != Motion.State.AGREED).toList(),
         minutes,
-        next(minutes),
+        nextMeeting(minutes),
         fileRules.duesOf(opened.id()),
         fileRules.closings(opened.id()),
         handOffsIn.getOrDefault(Optional.of(opened.id()), List.of()));
   }
 
   private List<CaseFile.AgendaItem> agenda(Case opened) {
-    List<SortedMap<String, List<AgendaPosition>>> taken = new ArrayList<>();
-    opened.content().agenda().forEach(_ -> taken.add(new TreeMap<>()));
+    List<SortedMap<String, List<AgendaPosition>>> positionsByItem = new ArrayList<>();
+    opened.content().agenda().forEach(_ -> positionsByItem.add(new TreeMap<>()));
     for (AgendaPosition each : positions.getOrDefault(opened.id(), List.of())) {
-      taken
+      positionsByItem
           .get(each.content().item())
           .computeIfAbsent(each.said().party(), _ -> new ArrayList<>())
           .add(each);
     }
     List<CaseFile.AgendaItem> agenda = new ArrayList<>();
-    for (int i = 0; i < taken.size(); i++) {
-      taken.get(i).replaceAll((_, own) -> List.copyOf(own));
-      agenda.add(new CaseFile.AgendaItem(opened.content().agenda().get(i), taken.get(i)));
+    for (int i = 0; i < positionsByItem.size(); i++) {
+      positionsByItem.get(i).replaceAll((_, own) -> List.copyOf(own));
+      agenda.add(new CaseFile.AgendaItem(opened.content().agenda().get(i), positionsByItem.get(i)));
     }
     return agenda;
   }
 
-  private static Optional<CaseFile.Meeting> next(List<Motion> minutes) {
+  private static Optional<CaseFile.Meeting> nextMeeting(List<Motion> minutes) {
     return minutes.reversed().stream()
         .filter(each -> each.state() == Motion.State.OPEN || each.state() == Motion.State.AGREED)
         .flatMap(each ->

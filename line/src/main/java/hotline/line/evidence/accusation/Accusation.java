@@ -41,18 +41,18 @@ public final class Accusation {
    * @throws IllegalArgumentException if the name is invalid, or the parts do not match the
    *     violation or are too large
    */
-  public Accusation(LineId line, Violation wrong, String accused, Map<String, byte[]> parts) {
+  public Accusation(LineId line, Violation violation, String accused, Map<String, byte[]> parts) {
     this.line = line;
-    this.wrong = wrong;
+    this.wrong = violation;
     this.accused = accused;
     this.parts = new TreeMap<>();
     parts.forEach((name, bytes) -> this.parts.put(name, bytes.clone()));
     if (!Names.isName(accused)) {
       throw new IllegalArgumentException("who is accused is a party's name");
     }
-    if (!wrong.hasParts(List.copyOf(this.parts.keySet()))) {
+    if (!violation.hasParts(List.copyOf(this.parts.keySet()))) {
       throw new IllegalArgumentException(
-          "a proof of " + wrong.word() + " has other parts than " + this.parts.keySet());
+          "a proof of " + violation.word() + " has other parts than " + this.parts.keySet());
     }
     if (this.parts.values().stream().anyMatch(each -> each.length > PART_MAX)) {
       throw new IllegalArgumentException("a part has at most " + PART_MAX + " bytes");
@@ -65,7 +65,7 @@ public final class Accusation {
   }
 
   /** Returns the alleged violation. */
-  public Violation wrong() {
+  public Violation violation() {
     return wrong;
   }
 
@@ -98,7 +98,7 @@ public final class Accusation {
    * Returns whether a file has the format marker of an accusation. The rest of its content is not
    * validated.
    */
-  public static boolean isOne(byte[] file) {
+  public static boolean isAccusation(byte[] file) {
     return file.length <= BYTES_MAX
         && CborReader.read(file, BYTES_MAX) instanceof Decoded.Value<?>(CborMap map)
         && map.get(0).filter(CborValue.of(FORMAT)::equals).isPresent();
@@ -113,17 +113,17 @@ public final class Accusation {
                 : new Decoded.Fault<>("it is not a map"));
   }
 
-  private static Accusation read(Fields at) {
-    at.at(0).require(at.text(0, WORD_MAX).equals(FORMAT), FORMAT);
-    at.integer(1, VERSION, VERSION);
-    LineId line = LineId.of(at.bytes(2, LineId.BYTES));
-    Violation wrong =
-        Violation.of(at.text(3, WORD_MAX))
+  private static Accusation read(Fields fields) {
+    fields.at(0).require(fields.text(0, WORD_MAX).equals(FORMAT), FORMAT);
+    fields.integer(1, VERSION, VERSION);
+    LineId line = LineId.of(fields.bytes(2, LineId.BYTES));
+    Violation violation =
+        Violation.of(fields.text(3, WORD_MAX))
             .orElseThrow(() -> new IllegalArgumentException("the wrong is not known"));
-    String accused = at.name(4);
+    String accused = fields.name(4);
     Map<String, byte[]> parts = new TreeMap<>();
     List<String> names =
-        at.list(
+        fields.list(
             5,
             1,
             PARTS_MAX,
@@ -138,6 +138,6 @@ public final class Accusation {
     if (!names.equals(List.copyOf(parts.keySet()))) {
       throw new IllegalArgumentException("parts stand in rising order, each once");
     }
-    return new Accusation(line, wrong, accused, parts);
+    return new Accusation(line, violation, accused, parts);
   }
 }

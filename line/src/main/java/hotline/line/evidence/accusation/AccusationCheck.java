@@ -42,22 +42,22 @@ public final class AccusationCheck {
     AccusationParts parts = new AccusationParts(genesis, terms, accusation);
     try {
       String proved = judge(accusation, parts);
-      return new Judgement(parts.held(), Optional.of(proved), Optional.empty());
-    } catch (NotProved not) {
+      return new Judgement(parts.passedSteps(), Optional.of(proved), Optional.empty());
+    } catch (NotProved e) {
       return new Judgement(
-          parts.held(), Optional.empty(), Optional.of(String.valueOf(not.getMessage())));
+          parts.passedSteps(), Optional.empty(), Optional.of(String.valueOf(e.getMessage())));
     }
   }
 
   private String judge(Accusation accusation, AccusationParts parts) throws NotProved {
     NotProved.unless(accusation.line().equals(genesis.lineId()), "it is about another line");
-    parts.holds("of the line " + accusation.line());
+    parts.addPassedStep("of the line " + accusation.line());
     NotProved.unless(
-        !accusation.wrong().isTheHosts() || accusation.accused().equals(terms.host()),
+        !accusation.violation().isHostOnly() || accusation.accused().equals(terms.host()),
         "only the host can have done that, and that is " + terms.host() + " under these terms");
     HostViolations host = new HostViolations(parts, outcomesRoot);
     NodeViolations node = new NodeViolations(parts);
-    return switch (accusation.wrong()) {
+    return switch (accusation.violation()) {
       case TWO_HISTORIES -> host.twoHistories();
       case BROKEN_PROMISE -> host.brokenPromise();
       case FORGED_ENTRY -> host.forgedEntry();

@@ -27,7 +27,7 @@ final class AccusationParts {
   private final Genesis genesis;
   private final Terms terms;
   private final Accusation accusation;
-  private final List<String> held = new ArrayList<>();
+  private final List<String> passedSteps = new ArrayList<>();
 
   AccusationParts(Genesis genesis, Terms terms, Accusation accusation) {
     this.genesis = genesis;
@@ -52,12 +52,12 @@ final class AccusationParts {
   }
 
   /** Notes a step of the check that succeeded. */
-  void holds(String sentence) {
-    held.add(sentence);
+  void addPassedStep(String description) {
+    passedSteps.add(description);
   }
 
-  List<String> held() {
-    return List.copyOf(held);
+  List<String> passedSteps() {
+    return List.copyOf(passedSteps);
   }
 
   Optional<byte[]> find(String name) {
@@ -86,34 +86,34 @@ final class AccusationParts {
     if (named.isPresent() && named.get().id().equals(kid)) {
       return named;
     }
-    byte[] word = find("enrolment").orElse(null);
-    if (word == null || party.isEmpty()) {
+    byte[] enrolmentBytes = find("enrolment").orElse(null);
+    if (enrolmentBytes == null || party.isEmpty()) {
       return Optional.empty();
     }
-    if (!(Statements.parse(word) instanceof Statement said)
-        || !said.header().line().equals(line())
-        || !(KeyBody.enrolment(said, party.get()).orElse(null)
-            instanceof KeyBody.Enrol(String of, PublicKey key))) {
+    if (!(Statements.parse(enrolmentBytes) instanceof Statement statement)
+        || !statement.header().line().equals(line())
+        || !(KeyBody.enrolment(statement, party.get()).orElse(null)
+            instanceof KeyBody.Enrol(String enrolledNode, PublicKey key))) {
       throw new NotProved("the enrolment is none by the root key of " + accused());
     }
-    holds("the root key of " + accused() + " has enrolled " + key.id() + " for its node " + of);
-    return Optional.of(key).filter(each -> of.equals(node) && each.id().equals(kid));
+    addPassedStep("the root key of " + accused() + " has enrolled " + key.id() + " for its node " + enrolledNode);
+    return Optional.of(key).filter(each -> enrolledNode.equals(node) && each.id().equals(kid));
   }
 
   /**
    * Verifies and returns a proof that the host's record includes an entry. Only the host's
    * signature is required.
    */
-  TlogProof placed(String entry, String name) throws NotProved {
-    TlogProof proof = leading(entry, name, record());
-    holds("entry %d of %d that %s has signed".formatted(proof.index(), size(proof), host()));
+  TlogProof verifyEntryProof(String entry, String name) throws NotProved {
+    TlogProof proof = verifyInclusion(entry, name, record());
+    addPassedStep("entry %d of %d that %s has signed".formatted(proof.index(), size(proof), host()));
     return proof;
   }
 
   /** Verifies and returns a proof that the host's outcome log includes a leaf. */
-  TlogProof resulted(String leaf, String name) throws NotProved {
-    TlogProof proof = leading(leaf, name, outcomes());
-    holds("outcome %d of %d that %s has signed".formatted(proof.index(), size(proof), host()));
+  TlogProof verifyOutcomeProof(String leaf, String name) throws NotProved {
+    TlogProof proof = verifyInclusion(leaf, name, outcomes());
+    addPassedStep("outcome %d of %d that %s has signed".formatted(proof.index(), size(proof), host()));
     return proof;
   }
 
@@ -122,7 +122,7 @@ final class AccusationParts {
    * or as cosigner.
    */
   TlogProof signedByAccused(String leaf, String name, VerifierKey log) throws NotProved {
-    TlogProof proof = leading(leaf, name, log);
+    TlogProof proof = verifyInclusion(leaf, name, log);
     if (!accused().equals(host())) {
       VerifierKey cosigner =
           terms
@@ -144,12 +144,12 @@ final class AccusationParts {
     return Checkpoint.of(proof.note()).size();
   }
 
-  private TlogProof leading(String leaf, String name, VerifierKey log) throws NotProved {
+  private TlogProof verifyInclusion(String leaf, String name, VerifierKey log) throws NotProved {
     TlogProof proof =
         TlogProof.parse(part(name))
             .asOptional()
             .orElseThrow(() -> new NotProved(name + " is no tlog-proof"));
-    Checkpoint checkpoint = signed(SignedCheckpoint.open(proof.note(), log).asOptional(), name);
+    Checkpoint checkpoint = requireSigned(SignedCheckpoint.open(proof.note(), log).asOptional(), name);
     NotProved.unless(
         MerkleProofs.verifyInclusion(
             Merkle.leaf(part(leaf)),
@@ -165,7 +165,7 @@ final class AccusationParts {
     return SignedCheckpoint.open(part(name), key).asOptional();
   }
 
-  Checkpoint signed(Optional<SignedCheckpoint> found, String name) throws NotProved {
+  Checkpoint requireSigned(Optional<SignedCheckpoint> found, String name) throws NotProved {
     return found
         .orElseThrow(
             () -> new NotProved(name + " is not a checkpoint that " + host() + " has signed"))

@@ -44,9 +44,9 @@ final class HostViolations {
       key = parts.outcomes();
       first = parts.checkpoint("held", key);
     }
-    Checkpoint held = parts.signed(first, "held");
-    Checkpoint shown = parts.signed(parts.checkpoint("shown", key), "shown");
-    parts.holds("both signed by " + parts.host() + " for " + held.origin());
+    Checkpoint held = parts.requireSigned(first, "held");
+    Checkpoint shown = parts.requireSigned(parts.checkpoint("shown", key), "shown");
+    parts.addPassedStep("both signed by " + parts.host() + " for " + held.origin());
     if (held.size() == shown.size()) {
       NotProved.unless(!held.root().equals(shown.root()), "the two are of one and the same tree");
       return "%s has signed two trees of %d entries: roots %s and %s"
@@ -87,8 +87,8 @@ final class HostViolations {
             && document.header().from().equals(parts.host())
             && document.signedBy(parts.terms().hostTerms().logKey()),
         "the promise is not one of " + parts.host() + " for this line");
-    parts.holds("a promise of " + parts.host() + " for place " + promise.index());
-    TlogProof proof = parts.placed("entry", "proof");
+    parts.addPassedStep("a promise of " + parts.host() + " for place " + promise.index());
+    TlogProof proof = parts.verifyEntryProof("entry", "proof");
     NotProved.unless(proof.index() == promise.index(), "the entry stands at another place");
     Hash leaf = Merkle.leaf(parts.part("entry"));
     NotProved.unless(!leaf.equals(promise.leaf()), "the place has what was promised");
@@ -97,20 +97,20 @@ final class HostViolations {
   }
 
   String forgedEntry() throws NotProved {
-    TlogProof proof = parts.placed("entry", "proof");
+    TlogProof proof = parts.verifyEntryProof("entry", "proof");
     byte[] bytes = parts.part("entry");
-    String start = parts.host() + " has ordered entry " + proof.index() + ", which ";
+    String messagePrefix = parts.host() + " has ordered entry " + proof.index() + ", which ";
     if (!(Statements.parse(bytes) instanceof Statement entry)) {
-      return start + "is no statement at all";
+      return messagePrefix + "is no statement at all";
     }
     if (!entry.header().line().equals(parts.line())) {
-      return start + "is of another line";
+      return messagePrefix + "is of another line";
     }
     if (parts.find("revocation").isPresent()) {
-      return start + byRevokedKey(proof, entry);
+      return messagePrefix + byRevokedKey(proof, entry);
     }
     if (parts.find("before").isPresent()) {
-      return start + outOfChain(proof, entry);
+      return messagePrefix + outOfChain(proof, entry);
     }
     String party = entry.header().chain().party();
     PublicKey key =
@@ -123,7 +123,7 @@ final class HostViolations {
                         + party
                         + ": it may have been in force under others. Check the host's own record"));
     NotProved.unless(!entry.signedBy(key), "the entry is signed as it should be");
-    return start + "is not signed by " + party + ", whose it is said to be";
+    return messagePrefix + "is not signed by " + party + ", whose it is said to be";
   }
 
   /**
@@ -131,18 +131,18 @@ final class HostViolations {
    * revocation was accepted, so the terms of that time do not matter.
    */
   private String byRevokedKey(TlogProof proof, Statement entry) throws NotProved {
-    TlogProof earlier = parts.placed("revocation", "revocation-proof");
-    if (!(Statements.parse(parts.part("revocation")) instanceof Statement said)
-        || !(KeyBody.of(said).orElse(null) instanceof KeyBody.Revoke revoked)) {
+    TlogProof earlier = parts.verifyEntryProof("revocation", "revocation-proof");
+    if (!(Statements.parse(parts.part("revocation")) instanceof Statement revocation)
+        || !(KeyBody.of(revocation).orElse(null) instanceof KeyBody.Revoke revoked)) {
       throw new NotProved("the revocation is none");
     }
     NotProved.unless(earlier.index() < proof.index(), "the revocation does not come before");
-    TlogProof outcome = parts.resulted("outcome", "outcome-proof");
+    TlogProof outcome = parts.verifyOutcomeProof("outcome", "outcome-proof");
     NotProved.unless(
         outcome.index() == earlier.index()
             && Outcome.leaf(parts.part("outcome"))
                 instanceof Decoded.Value<Outcome.Leaf>(Outcome.Leaf leaf)
-            && leaf.id().equals(said.id().hash())
+            && leaf.id().equals(revocation.id().hash())
             && leaf.verdict() == Verdict.ACCEPTED,
         "the outcome is not that the revocation counts");
     String party = entry.header().chain().party();
@@ -150,8 +150,8 @@ final class HostViolations {
         !entry.header().chain().node().equals(PartyTerms.ROOT_NODE),
         "which key speaks as a party's root, the terms alone say, whatever was revoked");
     NotProved.unless(
-        said.header().chain().party().equals(party)
-            && said.header().line().equals(entry.header().line()),
+        revocation.header().chain().party().equals(party)
+            && revocation.header().line().equals(entry.header().line()),
         "the revocation is another party's");
     NotProved.unless(
         entry.signedBy(revoked.key()), "the entry is not signed by the key that was revoked");
@@ -159,7 +159,7 @@ final class HostViolations {
   }
 
   private String outOfChain(TlogProof proof, Statement entry) throws NotProved {
-    TlogProof earlier = parts.placed("before", "before-proof");
+    TlogProof earlier = parts.verifyEntryProof("before", "before-proof");
     NotProved.unless(earlier.index() < proof.index(), "what comes before does not come before");
     if (!(Statements.parse(parts.part("before")) instanceof Statement before)) {
       throw new NotProved("what comes before is no statement");
@@ -192,8 +192,8 @@ final class HostViolations {
   }
 
   String wrongOutcomes() throws NotProved {
-    Checkpoint shown = parts.signed(parts.checkpoint("shown", parts.outcomes()), "shown");
-    parts.holds("signed by " + parts.host() + " for " + shown.origin());
+    Checkpoint shown = parts.requireSigned(parts.checkpoint("shown", parts.outcomes()), "shown");
+    parts.addPassedStep("signed by " + parts.host() + " for " + shown.origin());
     Hash own =
         outcomesRoot
             .apply(shown.size())

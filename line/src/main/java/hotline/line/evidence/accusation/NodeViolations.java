@@ -30,7 +30,7 @@ final class NodeViolations {
   String doubleUsed() throws NotProved {
     Statement first = ownStatement("first");
     Statement second = ownStatement("second");
-    parts.holds("both signed by " + parts.accused());
+    parts.addPassedStep("both signed by " + parts.accused());
     Header one = first.header();
     Header other = second.header();
     NotProved.unless(
@@ -44,17 +44,17 @@ final class NodeViolations {
   }
 
   private Statement ownStatement(String name) throws NotProved {
-    if (!(Statements.parse(parts.part(name)) instanceof Statement said)) {
+    if (!(Statements.parse(parts.part(name)) instanceof Statement statement)) {
       throw new NotProved(name + " is no statement");
     }
-    Header header = said.header();
+    Header header = statement.header();
     NotProved.unless(header.line().equals(parts.line()), name + " is of another line");
     NotProved.unless(
         header.chain().party().equals(parts.accused()), name + " is not of who is accused");
     NotProved.unless(
-        parts.key(header.chain().node(), said.keyId()).filter(said::signedBy).isPresent(),
+        parts.key(header.chain().node(), statement.keyId()).filter(statement::signedBy).isPresent(),
         name + " is not signed by a key that these terms name for " + parts.accused());
-    return said;
+    return statement;
   }
 
   /**
@@ -63,28 +63,28 @@ final class NodeViolations {
    * refused second version can make an honest answer look false.
    */
   String falseDetails() throws NotProved {
-    TlogProof place = parts.signedByAccused("notice", "notice-proof", parts.record());
-    TlogProof result = parts.signedByAccused("outcome", "outcome-proof", parts.outcomes());
-    if (!(Statements.parse(parts.part("notice")) instanceof Statement said)
-        || said.header().kind() != Kind.NOTICE.code()
-        || !(Body.decode(Kind.NOTICE, said.content())
+    TlogProof noticeProof = parts.signedByAccused("notice", "notice-proof", parts.record());
+    TlogProof outcomeProof = parts.signedByAccused("outcome", "outcome-proof", parts.outcomes());
+    if (!(Statements.parse(parts.part("notice")) instanceof Statement statement)
+        || statement.header().kind() != Kind.NOTICE.code()
+        || !(Body.decode(Kind.NOTICE, statement.content())
             instanceof Decoded.Value<Body>(NoticeBody.Declare notice))) {
       throw new NotProved("the notice is none");
     }
     NotProved.unless(
-        said.header().line().equals(parts.line())
-            && said.header().chain().party().equals(parts.accused()),
+        statement.header().line().equals(parts.line())
+            && statement.header().chain().party().equals(parts.accused()),
         "the notice is not of who is accused");
     NotProved.unless(
-        result.index() == place.index()
+        outcomeProof.index() == noticeProof.index()
             && Outcome.leaf(parts.part("outcome"))
                 instanceof Decoded.Value<Outcome.Leaf>(Outcome.Leaf leaf)
-            && leaf.id().equals(said.id().hash())
+            && leaf.id().equals(statement.id().hash())
             && leaf.verdict() == Verdict.ACCEPTED,
         "the outcome is not that the notice was accepted");
-    parts.holds(
+    parts.addPassedStep(
         "%s has signed that its notice stands at entry %d and was accepted"
-            .formatted(parts.accused(), place.index()));
+            .formatted(parts.accused(), noticeProof.index()));
     DetailAnswer answer = answer();
     NoticeRef ref = new NoticeRef(notice.entity(), notice.version());
     RecordedNotice recorded =
@@ -95,11 +95,11 @@ final class NodeViolations {
             notice.commitment(),
             notice.leaves(),
             true);
-    DetailAnswer.Told told =
+    DetailAnswer.Told checkedAnswer =
         answer
-            .told(recorded, parts.line())
+            .resultFor(recorded, parts.line())
             .orElseThrow(() -> new NotProved("the answer opens nothing of that notice"));
-    if (!(told instanceof DetailAnswer.Told.False(String code, String sentence))) {
+    if (!(checkedAnswer instanceof DetailAnswer.Told.False(String code, String sentence))) {
       throw new NotProved("what the answer opens is what the notice is committed to");
     }
     return "%s has signed details of its notice %s, version %d, that contradict what it committed to (%s: %s)"
@@ -120,7 +120,7 @@ final class NodeViolations {
             && header.from().equals(parts.accused())
             && parts.key(header.node(), document.keyId()).filter(document::signedBy).isPresent(),
         "the answer is not one of " + parts.accused() + " for this line");
-    parts.holds("an answer about details, signed by " + parts.accused());
+    parts.addPassedStep("an answer about details, signed by " + parts.accused());
     return answer;
   }
 }

@@ -4,13 +4,13 @@ package hotline.line.evidence.accusation;
 final class NotProved extends Exception {
   private static final long serialVersionUID = 1;
 
-  NotProved(String why) {
-    super(why);
+  NotProved(String reason) {
+    super(reason);
   }
 
-  static void unless(boolean holds, String otherwise) throws NotProved {
-    if (!holds) {
-      throw new NotProved(otherwise);
+  static void unless(boolean condition, String failureMessage) throws NotProved {
+    if (!condition) {
+      throw new NotProved(failureMessage);
     }
   }
 }

@@ -58,9 +58,9 @@ public enum Violation {
                       "revocation",
                       "revocation-proof"));
       case WRONG_OUTCOMES -> names.equals(List.of("shown"));
-      case DOUBLE_USED -> orEnrolled(names, List.of("first", "second"));
+      case DOUBLE_USED -> matchesIgnoringEnrolment(names, List.of("first", "second"));
       case FALSE_DETAILS ->
-          orEnrolled(
+          matchesIgnoringEnrolment(
               names, List.of("answer", "notice", "notice-proof", "outcome", "outcome-proof"));
     };
   }
@@ -69,12 +69,12 @@ public enum Violation {
    * Returns whether the names match, ignoring the optional enrolment of a key that the terms do not
    * name.
    */
-  private static boolean orEnrolled(List<String> names, List<String> wanted) {
-    return names.stream().filter(each -> !each.equals("enrolment")).toList().equals(wanted);
+  private static boolean matchesIgnoringEnrolment(List<String> names, List<String> required) {
+    return names.stream().filter(each -> !each.equals("enrolment")).toList().equals(required);
   }
 
   /** Returns whether only the host of a line can commit this violation. */
-  boolean isTheHosts() {
+  boolean isHostOnly() {
     return this != DOUBLE_USED && this != FALSE_DETAILS;
   }
 

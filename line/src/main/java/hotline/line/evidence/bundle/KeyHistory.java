@@ -55,7 +55,7 @@ final class KeyHistory {
     }
     OrderedStatement ordered =
         new OrderedStatement(entry.index(), entry.statement(), terms.rules());
-    terms.despiteRefusal(ordered).ifPresent(terms::on);
+    terms.effectDespiteRefusal(ordered).ifPresent(terms::on);
     Optional<String> fault = inside(ordered, entry.counts());
     if (fault.isPresent() || !entry.counts()) {
       return fault;
@@ -69,7 +69,7 @@ final class KeyHistory {
 
   /** Checks and counts the officer's signature. */
   private Optional<String> inside(OrderedStatement ordered, boolean counts) {
-    return switch (keys.recorded(ordered)) {
+    return switch (keys.checkOfficerOnRecording(ordered)) {
       case OfficerCheck.None _ -> Optional.empty();
       case OfficerCheck.Signed(OfficerKey by, OfficerUse use) -> {
         keys.on(new KeyEffect.OfficerSigned(by, use));

@@ -37,7 +37,7 @@ final class PartyHistory {
   private void next(BundleEntry entry) {
     OrderedStatement ordered =
         new OrderedStatement(entry.index(), entry.statement(), terms.rules());
-    terms.despiteRefusal(ordered).ifPresent(terms::on);
+    terms.effectDespiteRefusal(ordered).ifPresent(terms::on);
     if (entry.counts()
         && entry.body().orElse(null) instanceof TermsBody body
         && terms.decide(ordered, body) instanceof Ruling.Granted granted) {

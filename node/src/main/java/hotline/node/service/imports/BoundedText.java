@@ -61,7 +61,7 @@ final class BoundedText extends Reader {
       }
       ended = bytes.length == 0;
       try {
-        String text = ended ? decoder.end() : decoder.next(bytes, 0, bytes.length);
+        String text = ended ? decoder.finish() : decoder.decodeNext(bytes, 0, bytes.length);
         // RFC 8142 puts a record separator before each line of GeoJSON; DOS ends files with 0x1a.
         piece = CharBuffer.wrap(text.replace((char) 0x1e, ' ').replace((char) 0x1a, ' '));
       } catch (BadInput damaged) {

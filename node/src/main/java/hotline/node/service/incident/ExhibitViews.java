@@ -103,7 +103,7 @@ final class ExhibitViews {
 
   private boolean mayAssess(Exhibit exhibit) {
     return !bylines.isOwn(exhibit.said().party())
-        && exhibit.stands()
+        && exhibit.isInEffect()
         && exhibit.said().mode() == context.config().mode()
         && exhibit.assessments().stream().filter(each -> bylines.isOwn(each.said().party())).count()
             < Exhibit.ASSESSMENTS_MAX;

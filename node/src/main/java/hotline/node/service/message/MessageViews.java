@@ -288,7 +288,7 @@ public final class MessageViews implements NodeQueries.Alarms {
         .map(UrgentLane.Arrived::late)
         .orElseGet(() ->
             LateRule.isLate(
-                message.body().saidUs(message.saidUs()),
+                message.body().issuedUs(message.saidUs()),
                 Optional.ofNullable(index)
                     .flatMap(context.view()::receivedAt)
                     .orElseGet(context.view()::instant)));

@@ -36,9 +36,9 @@ public final class ChannelHistory implements LineQueries.Channel {
     List<TermsViews.ChannelWord> all = new ArrayList<>();
     for (String party : context.everyParty()) {
       List<ChannelStatus> standing =
-          context.read(state -> state.statuses().standingNow(party, nowUs));
+          context.read(state -> state.statuses().inEffectNow(party, nowUs));
       standing.forEach(each -> all.add(view(each, true)));
-      context.read(state -> state.statuses().said(party)).stream()
+      context.read(state -> state.statuses().declaredBy(party)).stream()
           .filter(each -> each.effectiveUs() > nowUs && !standing.contains(each))
           .forEach(each -> all.add(view(each, false)));
     }
@@ -73,7 +73,7 @@ public final class ChannelHistory implements LineQueries.Channel {
 
   private TermsViews.Contradiction view(Contradiction found, long nowUs) {
     List<ChannelStatus> standing =
-        context.read(state -> state.statuses().standingNow(found.party(), nowUs));
+        context.read(state -> state.statuses().inEffectNow(found.party(), nowUs));
     Long toUs = found.toUs();
     return new TermsViews.Contradiction(
         found.party(),
@@ -109,7 +109,7 @@ public final class ChannelHistory implements LineQueries.Channel {
     List<ChannelStatus> words =
         context.read(state ->
             context.everyParty().stream()
-                .flatMap(party -> state.statuses().said(party).stream())
+                .flatMap(party -> state.statuses().declaredBy(party).stream())
                 .sorted(Comparator.comparingLong(ChannelStatus::index))
                 .toList());
     Optional<Span> whole = whole(words.stream().filter(each -> each.scope().isWhole()).toList());

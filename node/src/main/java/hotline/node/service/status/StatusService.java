@@ -111,13 +111,13 @@ public final class StatusService implements LineQueries.Offers {
   /** Since when the party's latest word in effect ends a suspension; null if it ends none. */
   private @Nullable Instant restored(String party, long nowUs) {
     List<ChannelStatus> standing =
-        context.read(state -> state.statuses().standingNow(party, nowUs));
+        context.read(state -> state.statuses().inEffectNow(party, nowUs));
     if (standing.isEmpty() || standing.getLast().state() != ChannelState.IN_FORCE) {
       return null;
     }
     ChannelStatus latest = standing.getLast();
     boolean ends =
-        context.read(state -> state.statuses().standing(party, latest.effectiveUs() - 1)).stream()
+        context.read(state -> state.statuses().inEffectAt(party, latest.effectiveUs() - 1)).stream()
             .filter(before -> before.state() == ChannelState.SUSPENDED)
             .anyMatch(before -> before.scope().isWhole() || !standing.contains(before));
     return ends ? Micros.instant(latest.effectiveUs()) : null;
@@ -126,7 +126,7 @@ public final class StatusService implements LineQueries.Offers {
   /** Where a party's word on a part of the line is another than that on the whole. */
   private List<TermsViews.PartStatus> parts(
       String party, @Nullable ChannelStatus whole, long nowUs) {
-    return context.read(state -> state.statuses().standingNow(party, nowUs)).stream()
+    return context.read(state -> state.statuses().inEffectNow(party, nowUs)).stream()
         .filter(each -> !each.scope().isWhole())
         .filter(each -> whole == null || each.state() != whole.state())
         .map(each ->
@@ -173,8 +173,8 @@ public final class StatusService implements LineQueries.Offers {
     List<ChannelStatus> own =
         context.read(state ->
             Stream.concat(
-                    state.statuses().standingNow(context.party(), nowUs).stream(),
-                    state.statuses().said(context.party()).stream()
+                    state.statuses().inEffectNow(context.party(), nowUs).stream(),
+                    state.statuses().declaredBy(context.party()).stream()
                         .filter(each -> each.effectiveUs() > nowUs))
                 .toList());
     long seenUs =

@@ -58,7 +58,7 @@ public final class JoinService {
     // Checked first: a caller must not be able to fill the record with refusals.
     Optional<Ruling.Refused> unfit =
         context.read(
-            state -> newcomer.unfit(state.agreement(), Micros.of(context.clock().instant())));
+            state -> newcomer.validate(state.agreement(), Micros.of(context.clock().instant())));
     if (unfit.isPresent()) {
       return PeerAnswers.problem(
           409, unfit.get().refusal().code(), unfit.get().sentence().toString());
