@@ -168,7 +168,8 @@ final class Around {
     double circumradius = bufferM / Math.cos(turn / 2);
     return IntStream.range(0, SIDES)
         .mapToDouble(i -> along + (i + 0.5) * turn)
-        .mapToObj(angle -> new Coordinate(circumradius * Math.cos(angle), circumradius * Math.sin(angle)))
+        .mapToObj(
+            angle -> new Coordinate(circumradius * Math.cos(angle), circumradius * Math.sin(angle)))
         .toList();
   }
 

@@ -165,7 +165,8 @@ public final class Cells {
       while (count > 0 && CellIds.contains(id, retained[count - 1])) {
         count--;
       }
-      while (count >= 3 && areSiblings(retained[count - 3], retained[count - 2], retained[count - 1], id)) {
+      while (count >= 3
+          && areSiblings(retained[count - 3], retained[count - 2], retained[count - 1], id)) {
         id = CellIds.parent(id);
         count -= 3;
       }
@@ -293,7 +294,10 @@ public final class Cells {
   public long distanceMm(Cells other) {
     S2Point one = centroid();
     S2Point two = other.centroid();
-    double angle = one.norm2() < CENTROID_NORM2_MIN || two.norm2() < CENTROID_NORM2_MIN ? Math.PI : one.angle(two);
+    double angle =
+        one.norm2() < CENTROID_NORM2_MIN || two.norm2() < CENTROID_NORM2_MIN
+            ? Math.PI
+            : one.angle(two);
     return Math.round(angle * EARTH_RADIUS_MM);
   }
 

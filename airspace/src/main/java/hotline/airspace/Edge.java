@@ -189,7 +189,9 @@ final class Edge {
       minDistanceM = Math.min(minDistanceM, back.s12);
       double turn = Math.toRadians(back.azi1 - point.azi2);
       double distanceRadians = back.s12 / Ellipsoid.EQUATOR_M;
-      double foot = Math.atan2(Math.sin(distanceRadians) * Math.cos(turn), Math.cos(distanceRadians)) * Ellipsoid.EQUATOR_M;
+      double foot =
+          Math.atan2(Math.sin(distanceRadians) * Math.cos(turn), Math.cos(distanceRadians))
+              * Ellipsoid.EQUATOR_M;
       double next = Math.clamp(alongM + foot, 0, length);
       if (Math.abs(next - alongM) < STEP_TOLERANCE_M) {
         break;

@@ -56,7 +56,8 @@ final class Intersection {
   private static boolean outlines(Outline a, Outline b) {
     Ring ringA = a.ring();
     Ring ringB = b.ring();
-    double gapRadians = ringA.middle().angle(ringB.middle()) - ringA.capRadians() - ringB.capRadians();
+    double gapRadians =
+        ringA.middle().angle(ringB.middle()) - ringA.capRadians() - ringB.capRadians();
     if (gapRadians * Ellipsoid.RADIUS_MIN_M > Edge.TOUCH_M) {
       return false;
     }

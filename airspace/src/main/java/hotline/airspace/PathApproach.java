@@ -171,7 +171,8 @@ final class PathApproach {
       if (!(fraction >= 0 && fraction <= 1)) {
         return;
       }
-      double horizontalRatio = Math.sqrt(Math.max(0, far + fraction * (2 * closing + fraction * speed)));
+      double horizontalRatio =
+          Math.sqrt(Math.max(0, far + fraction * (2 * closing + fraction * speed)));
       double verticalRatio =
           (Math.abs(climb * verticalFeet + climbChange * verticalFeet * fraction) - marginFeet)
               / verticalFeet;

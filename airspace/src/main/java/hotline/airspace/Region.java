@@ -61,7 +61,8 @@ final class Region implements S2Region {
 
   @Override
   public boolean contains(S2Point point) {
-    throw new UnsupportedOperationException("this region supports only cell queries, not point queries");
+    throw new UnsupportedOperationException(
+        "this region supports only cell queries, not point queries");
   }
 
   @Override

@@ -96,7 +96,8 @@ class VolumeIndexTest {
       HeightBand touching = new HeightBand(Datum.STANDARD_PRESSURE, -5_000, 1_250 - margin);
       HeightBand overlapping = new HeightBand(Datum.STANDARD_PRESSURE, -5_000, 1_251 - margin);
       assertThat(index.overlapping(new Extent(here, touching, times), margin)).isEmpty();
-      assertThat(index.overlapping(new Extent(here, overlapping, times), margin)).containsExactly("w84");
+      assertThat(index.overlapping(new Extent(here, overlapping, times), margin))
+          .containsExactly("w84");
     }
   }
 
@@ -125,8 +126,11 @@ class VolumeIndexTest {
     long floor = Math.round(chance.between(0, 400) * 100 * unit);
     long thickness = Math.round(chance.between(1, 50) * 100 * unit);
     long start = chance.between(0, 2_000) * MINUTE;
-    long durationUs = chance.oneIn(10) ? chance.between(1, 1L << 45) : chance.between(1, 30 * MINUTE);
+    long durationUs =
+        chance.oneIn(10) ? chance.between(1, 1L << 45) : chance.between(1, 30 * MINUTE);
     return new Extent(
-        cells, new HeightBand(datum, floor, floor + thickness), new TimeInterval(start, start + durationUs));
+        cells,
+        new HeightBand(datum, floor, floor + thickness),
+        new TimeInterval(start, start + durationUs));
   }
 }

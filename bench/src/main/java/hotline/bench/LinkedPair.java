@@ -105,7 +105,10 @@ final class LinkedPair implements AutoCloseable {
     return api(party).line().record().size();
   }
 
-  /** Stops South, and returns the size of its entries from index {@code from} to {@code to}, exclusive. */
+  /**
+   * Stops South, and returns the size of its entries from index {@code from} to {@code to},
+   * exclusive.
+   */
   long entryBytes(long from, long to) throws IOException {
     line.stop(SOUTH);
     long bytes = 0;

@@ -65,7 +65,9 @@ public final class CaseNarrator implements Audience {
       }
       if (pace == Pace.ATTENDED) {
         out.accept("It begins when both are open, or in a minute.");
-        for (long second = 0; second < PAGE_OPEN_TIMEOUT.toSeconds() && !open.allVisited(); second++) {
+        for (long second = 0;
+            second < PAGE_OPEN_TIMEOUT.toSeconds() && !open.allVisited();
+            second++) {
           open.pause(Duration.ofSeconds(1));
         }
       }

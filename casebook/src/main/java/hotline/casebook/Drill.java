@@ -77,7 +77,8 @@ public final class Drill implements Audience {
     out.accept("Open your page:");
     out.accept("  " + pages.open(startedPlay.south()));
     if (!pages.runUntil(PAGE_OPEN_TIMEOUT, pages::allVisited)) {
-      throw new StuckException("nobody opened the page in " + PAGE_OPEN_TIMEOUT.toMinutes() + " minutes.");
+      throw new StuckException(
+          "nobody opened the page in " + PAGE_OPEN_TIMEOUT.toMinutes() + " minutes.");
     }
     onNarration("Press “Test the sound”: a browser is silent until you touch it.");
     onNarration("The drill begins.");
@@ -98,7 +99,8 @@ public final class Drill implements Audience {
     Long officerMs = done ? running.since(start).toMillis() : null;
     timings.add(new Timing(task.order(), officerMs, task.assumed().toMillis()));
     if (!done) {
-      throw new StuckException("the task was not done in " + TASK_TIMEOUT.toMinutes() + " minutes.");
+      throw new StuckException(
+          "the task was not done in " + TASK_TIMEOUT.toMinutes() + " minutes.");
     }
     return true;
   }

@@ -28,8 +28,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Clients at every node of a line of real processes, which are killed, paused and cut off from each
- * other; what the clients saw is judged by {@link History#findViolation}. {@code -Dseed=N} draws other
- * faults; {@code -Dhotline.faults.seconds=N} goes on for longer. The history stays in {@code
+ * other; what the clients saw is judged by {@link History#findViolation}. {@code -Dseed=N} draws
+ * other faults; {@code -Dhotline.faults.seconds=N} goes on for longer. The history stays in {@code
  * target/history-SEED.jsonl}.
  */
 @LongTest(slice = 0)

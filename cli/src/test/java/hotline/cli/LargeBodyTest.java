@@ -26,7 +26,7 @@ class LargeBodyTest {
           process.command().addAll(process.command().indexOf("-cp"), List.of("-Xmx128m"));
 
   @Test
-  @LongTest(slice=1)
+  @LongTest(slice = 1)
   void refusedBodyDoesNotMakeTheNextOneBusy(@TempDir Path folder) throws Exception {
     try (TwoParties line = new TwoParties(folder)) {
       int port = NodeConfigFile.in(line.north).complete(line.north).port();

@@ -52,8 +52,7 @@ class ObserverTest {
         new FakeLine() {
           @Override
           public synchronized List<TermsViews.Terms> currentTerms() {
-            return List.of(
-                SampleChannel.joining(super.currentTerms().getLast(), line().party()));
+            return List.of(SampleChannel.joining(super.currentTerms().getLast(), line().party()));
           }
         };
     joined.observe();

@@ -105,7 +105,8 @@ public sealed interface Admission {
     return state
         .keys()
         .revoked(party, statement.keyId())
-        .map(revocation -> Refuse.of(Refusals.KEY_REVOKED, statement.keyId(), party, revocation.index()))
+        .map(revocation ->
+            Refuse.of(Refusals.KEY_REVOKED, statement.keyId(), party, revocation.index()))
         .or(() ->
             state.agreement().hasLeft(party)
                 ? Optional.of(Refuse.of(Refusals.PARTY_LEFT, party))

@@ -165,14 +165,17 @@ final class Rules {
           incidents.decide(ordered, retract);
       case FileBody matter -> matters.decide(ordered, matter, currentTerms);
       case WorkingGroupBody group -> cases.decide(ordered, group, currentTerms, messages);
-      case ThirdPartyBody decideThirdParty -> decideThirdParty(ordered, decideThirdParty, currentTerms);
+      case ThirdPartyBody decideThirdParty ->
+          decideThirdParty(ordered, decideThirdParty, currentTerms);
     };
   }
 
-  private Ruling decideThirdParty(OrderedStatement ordered, ThirdPartyBody body, Terms currentTerms) {
+  private Ruling decideThirdParty(
+      OrderedStatement ordered, ThirdPartyBody body, Terms currentTerms) {
     Optional<Ruling.Refused> mode =
         body instanceof ThirdPartyBody.Reach ? wrongMode(ordered) : Optional.empty();
-    return Ruling.unless(mode, () -> thirdParties.decide(ordered, body, currentTerms, messages, notices));
+    return Ruling.unless(
+        mode, () -> thirdParties.decide(ordered, body, currentTerms, messages, notices));
   }
 
   /** Refuses a routine statement that names other terms or falls under a suspension. */
@@ -187,13 +190,15 @@ final class Rules {
     boolean isOtherMode = terms.mode().flatMap(ordered::barredFrom).isPresent();
     return isOtherMode || body.alwaysPasses() || inForce.terms().survives(body.kind())
         ? Optional.empty()
-        : statuses.suspension(ordered, affectedActivities(ordered, body, inForce.terms()), inForce.terms());
+        : statuses.suspension(
+            ordered, affectedActivities(ordered, body, inForce.terms()), inForce.terms());
   }
 
   /**
    * Returns the activities that a statement concerns, or an empty list if any of them is unknown.
    */
-  private List<Activity> affectedActivities(OrderedStatement ordered, Body body, Terms currentTerms) {
+  private List<Activity> affectedActivities(
+      OrderedStatement ordered, Body body, Terms currentTerms) {
     if (body instanceof NoticeBody.Declare declare) {
       return List.of(declare.activity());
     }

@@ -79,7 +79,10 @@ class AccusationTest {
     int half = Integer.highestOneBit(leaves.size() - 1);
     List<byte[]> left = leaves.subList(0, half);
     List<byte[]> right = leaves.subList(half, leaves.size());
-    List<Hash> path = size <= half ? consistencyPath(size, left, whole) : consistencyPath(size - half, right, false);
+    List<Hash> path =
+        size <= half
+            ? consistencyPath(size, left, whole)
+            : consistencyPath(size - half, right, false);
     path.add(root(size <= half ? right : left));
     return path;
   }
@@ -296,9 +299,11 @@ class AccusationTest {
 
   @Test
   void outcomeCheckpointWithWrongRootProvesWrongOutcomes() {
-    Note violation = outcomes.sign(new Checkpoint(line.genesis.outcomesOrigin(), 7, Merkle.EMPTY_ROOT));
+    Note violation =
+        outcomes.sign(new Checkpoint(line.genesis.outcomesOrigin(), 7, Merkle.EMPTY_ROOT));
     assertProved(
-        accuse(Violation.WRONG_OUTCOMES, Map.of("shown", violation.bytes())), "outcomes of 7 entries");
+        accuse(Violation.WRONG_OUTCOMES, Map.of("shown", violation.bytes())),
+        "outcomes of 7 entries");
     Hash own = Merkle.plain(new byte[] {7});
     Note right = outcomes.sign(new Checkpoint(line.genesis.outcomesOrigin(), 7, own));
     assertNotProved(

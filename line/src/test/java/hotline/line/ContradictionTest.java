@@ -52,7 +52,8 @@ class ContradictionTest {
   /** In the east zone, the first status ended when the second one took effect. */
   @Test
   void zoneStatusLimitsContradictedPeriodInThatZone() {
-    ChannelStatus whole = submitStatus(ChannelState.SUSPENDED, line.nowUs + TestLine.SECOND_US, Scope.WHOLE);
+    ChannelStatus whole =
+        submitStatus(ChannelState.SUSPENDED, line.nowUs + TestLine.SECOND_US, Scope.WHOLE);
     line.nowUs += HOUR_US;
     ChannelStatus east = submitStatus(ChannelState.IN_FORCE, line.nowUs + TestLine.SECOND_US, EAST);
     line.nowUs += HOUR_US;
@@ -65,7 +66,8 @@ class ContradictionTest {
   void cancellingAnnouncedStatusIsContradiction() {
     long laterUs = line.nowUs + HOUR_US;
     ChannelStatus announced = submitStatus(ChannelState.SUSPENDED, laterUs, Scope.WHOLE);
-    ChannelStatus undone = submitStatus(ChannelState.IN_FORCE, line.nowUs + TestLine.SECOND_US, Scope.WHOLE);
+    ChannelStatus undone =
+        submitStatus(ChannelState.IN_FORCE, line.nowUs + TestLine.SECOND_US, Scope.WHOLE);
     assertThat(statuses.contradictions("south"))
         .containsExactly(new Contradiction(announced, undone, laterUs, null));
     assertThat(undone.contradicts()).containsExactly(announced.statement());

@@ -100,7 +100,8 @@ class CoverageTest {
   void timeOfDayAndHeightLimitsAreInclusive() {
     int eight = 8 * 3600;
     assertThat(coverage("transit", duringHours(eight, eight + 600), IN_EAST).covered()).isTrue();
-    assertThat(coverage("transit", duringHours(eight + 1, eight + 600), IN_EAST).covered()).isFalse();
+    assertThat(coverage("transit", duringHours(eight + 1, eight + 600), IN_EAST).covered())
+        .isFalse();
     assertThat(coverage("transit", duringHours(eight, eight + 599), IN_EAST).covered()).isFalse();
     assertThat(coverage("transit", duringHours(79_200, eight + 600), IN_EAST).covered())
         .as("past midnight")

@@ -39,7 +39,9 @@ class FoundingTest {
         .isEqualTo("not-founded");
     TestLine byNode = TestLine.unfounded(false, "north", "south");
     assertThat(
-            byNode.submit("north", new ChainBody.Begin(List.of(), Optional.of(byNode.genesis))).code())
+            byNode
+                .submit("north", new ChainBody.Begin(List.of(), Optional.of(byNode.genesis)))
+                .code())
         .isEqualTo("not-founded");
   }
 
@@ -67,7 +69,8 @@ class FoundingTest {
     TestLine line = TestLine.ofTwo();
     line.root("south").reincarnate(99);
     assertThat(
-            line.submit(line.root("south"), new ChainBody.Begin(List.of(), Optional.of(line.genesis)))
+            line.submit(
+                    line.root("south"), new ChainBody.Begin(List.of(), Optional.of(line.genesis)))
                 .code())
         .isEqualTo("genesis-again");
   }

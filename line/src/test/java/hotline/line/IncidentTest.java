@@ -133,7 +133,8 @@ class IncidentTest {
 
   @Test
   void dueActionIsCompletedOnlyByResponsibleParty() {
-    StatementId due = submitAccepted("north", new FileBody.Due(incident, "south", "the tape", line.nowUs));
+    StatementId due =
+        submitAccepted("north", new FileBody.Due(incident, "south", "the tape", line.nowUs));
     assertThat(code("north", new FileBody.DueDone(due, ""))).isEqualTo("not-yours");
     assertThat(file().dues().getFirst().isOverdue(line.nowUs)).isTrue();
     assertThat(code("south", new FileBody.DueDone(due, "handed over"))).isEqualTo("ok");

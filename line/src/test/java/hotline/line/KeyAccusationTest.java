@@ -280,9 +280,11 @@ class KeyAccusationTest {
         falseDetails(details(notice, answer(FALSE, "south/one"), true)),
         "contradict what it committed to (not-committed");
     assertNotProved(
-        falseDetails(details(notice, answer(TRUE, "south/one"), true)), "what the notice is committed to");
+        falseDetails(details(notice, answer(TRUE, "south/one"), true)),
+        "what the notice is committed to");
     assertNotProved(
-        falseDetails(details(notice, answer(FALSE, "north/one"), true)), "not one of south for this line");
+        falseDetails(details(notice, answer(FALSE, "north/one"), true)),
+        "not one of south for this line");
     assertNotProved(
         falseDetails(details(notice, answer(FALSE, "south/one"), false)), "south has not cosigned");
     assertNotProved(
@@ -309,7 +311,8 @@ class KeyAccusationTest {
         falseDetails(details(refused, answer(TRUE, "south/one"), true)),
         "not that the notice was accepted");
     assertNotProved(
-        falseDetails(details(notice, answer(TRUE, "south/one"), true)), "what the notice is committed to");
+        falseDetails(details(notice, answer(TRUE, "south/one"), true)),
+        "what the notice is committed to");
   }
 
   @Test
@@ -319,10 +322,13 @@ class KeyAccusationTest {
     Statement enrolment = line.draft(line.root("south"), enrol).sign();
     Map<String, byte[]> parts = details(notice, answer(FALSE, "south/next"), true);
     assertNotProved(falseDetails(parts), "not one of south for this line");
-    assertProved(falseDetails(with(parts, "enrolment", enrolment.bytes())), "contradict what it committed to");
+    assertProved(
+        falseDetails(with(parts, "enrolment", enrolment.bytes())),
+        "contradict what it committed to");
     Voice.Draft others = line.draft(line.root("south"), enrol);
     others.with = Keyring.key("north/root");
     assertNotProved(
-        falseDetails(with(parts, "enrolment", others.sign().bytes())), "none by the root key of south");
+        falseDetails(with(parts, "enrolment", others.sign().bytes())),
+        "none by the root key of south");
   }
 }

@@ -228,7 +228,8 @@ class LineVectorsTest {
     line.submit(south, new StatusBody.State(ChannelState.SUSPENDED, 0, Optional.empty(), "enough"));
     line.submit(north, version(sample, 2));
     Outcome offer =
-        line.submit(south, new StatusBody.Offer(Optional.empty(), "let us", line.nowUs + 60_000_000));
+        line.submit(
+            south, new StatusBody.Offer(Optional.empty(), "let us", line.nowUs + 60_000_000));
     line.submit(north, new StatusBody.Accept(new StatementId(offer.id())));
     line.submit(north, version(sample, 2));
     line.order(new byte[] {0}, true, Optional.empty());

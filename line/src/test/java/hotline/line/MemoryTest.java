@@ -101,7 +101,8 @@ class MemoryTest {
     assertThat(usedBytes() - before).isLessThan(25 * MIB);
 
     assertThat(
-            submit("south", new FileBody.Close(incident, "", Optional.empty()), Lane.ROUTINE).code())
+            submit("south", new FileBody.Close(incident, "", Optional.empty()), Lane.ROUTINE)
+                .code())
         .as("what ends something always has room")
         .isEqualTo("ok");
     assertThat(submit("north", new IncidentBody.Account(incident, LONG), Lane.ROUTINE).code())

@@ -190,7 +190,8 @@ class MessageTest {
     Voice north = old.voice("north");
     for (MessageBody.Reply reply :
         List.of(new MessageBody.Accepted(check, "duty", "Trainee"), answer(check, Word.ROGER))) {
-      assertThat(old.submit(north, old.draft(north, reply).mode(Mode.EXERCISE).in(Lane.URGENT)).code())
+      assertThat(
+              old.submit(north, old.draft(north, reply).mode(Mode.EXERCISE).in(Lane.URGENT)).code())
           .isEqualTo("ok");
     }
     Delivery delivery = old.state.messages().message(check).orElseThrow().delivery("north");

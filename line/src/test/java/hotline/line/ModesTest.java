@@ -34,7 +34,8 @@ class ModesTest {
   @Test
   void replyMustMatchModeOfMessage() {
     for (TestLine line : List.of(one, two)) {
-      StatementId stop = submitAccepted(line, "south", MessageBody.Message.bare(Kind.STOP), Mode.LIVE);
+      StatementId stop =
+          submitAccepted(line, "south", MessageBody.Message.bare(Kind.STOP), Mode.LIVE);
       MessageBody.Accepted accepted = new MessageBody.Accepted(stop, "duty", "Anna");
       assertThat(code(line, "north", accepted, Mode.EXERCISE)).isEqualTo(codeForWrongMode(line));
       assertThat(code(line, "north", accepted, Mode.LIVE))
@@ -62,7 +63,8 @@ class ModesTest {
 
   @Test
   void lineCheckIsAnsweredOnlyInItsOwnMode() {
-    StatementId check = submitAccepted(two, "south", MessageBody.Message.bare(Kind.LINE_CHECK), Mode.LIVE);
+    StatementId check =
+        submitAccepted(two, "south", MessageBody.Message.bare(Kind.LINE_CHECK), Mode.LIVE);
     assertThat(code(two, "north", answer(check, Word.ROGER), Mode.EXERCISE))
         .isEqualTo("wrong-mode");
     assertThat(two.state.messages().lineProven("north")).isEmpty();
@@ -91,7 +93,8 @@ class ModesTest {
           new NoticeBody.Dispute(NOTICE.entity(), 1, NoticeBody.Ground.TIME, "an exercise");
       assertThat(code(line, "north", dispute, Mode.EXERCISE)).isEqualTo(codeForWrongMode(line));
       assertThat(code(line, "north", dispute, Mode.LIVE)).isEqualTo("ok");
-      assertThat(code(line, "north", about(Kind.QUERY), Mode.EXERCISE)).isEqualTo(codeForWrongMode(line));
+      assertThat(code(line, "north", about(Kind.QUERY), Mode.EXERCISE))
+          .isEqualTo(codeForWrongMode(line));
       assertThat(code(line, "north", about(Kind.WARNING), Mode.EXERCISE))
           .as("what is urgent is never refused for it")
           .isEqualTo("ok");

@@ -250,16 +250,19 @@ class NoticeTest {
   @Test
   void noticesThatOnlyTouchInTimeOrHeightDoNotOverlap() {
     south(Places.declare(2, 1, HERE));
-    assertThat(declareAndFindOverlaps(Places.declare(11, 1, Places.extent(46, 8, 10, 0)))).containsExactly(ref(2));
+    assertThat(declareAndFindOverlaps(Places.declare(11, 1, Places.extent(46, 8, 10, 0))))
+        .containsExactly(ref(2));
     assertThat(declareAndFindOverlaps(Places.declare(12, 1, Places.extent(46, 8, 11, 0))))
         .as("touching in height")
         .isEmpty();
     assertThat(declareAndFindOverlaps(Places.declare(13, 1, Places.extent(46, 8, 10, 10))))
         .as("touching in time")
         .isEmpty();
-    assertThat(declareAndFindOverlaps(Places.declare(14, 1, Places.extent(46, 9, 10, 0)))).isEmpty();
+    assertThat(declareAndFindOverlaps(Places.declare(14, 1, Places.extent(46, 9, 10, 0))))
+        .isEmpty();
     HeightBand metres = new HeightBand(Datum.W84, 3_900_000, 4_200_000);
-    assertThat(declareAndFindOverlaps(Places.declare(15, 1, with(HERE.cells(), metres, HERE.times()))))
+    assertThat(
+            declareAndFindOverlaps(Places.declare(15, 1, with(HERE.cells(), metres, HERE.times()))))
         .as("3,900 m is above 11,000 ft, but not by the margin between datums")
         .containsExactly(ref(2));
   }

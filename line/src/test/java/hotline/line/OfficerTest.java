@@ -116,7 +116,8 @@ class OfficerTest {
     for (int i = 0; i < 257; i++) {
       Voice.Draft draft = line.draft(line.voice("north"), TAKE);
       assertThat(
-              line.submit(line.voice("north"), draft.by(Keyring.key("anna"), 100 + i, firstUs + i + 1))
+              line.submit(
+                      line.voice("north"), draft.by(Keyring.key("anna"), 100 + i, firstUs + i + 1))
                   .code())
           .isEqualTo("ok");
     }
@@ -143,7 +144,8 @@ class OfficerTest {
     assertThat(line.submit(line.root("north"), enrolment("Anna", "north/one")).code())
         .isEqualTo("key-known");
     enrol("north", "Anna", "anna");
-    assertThat(line.submit(line.root("north"), new KeyBody.Enrol("one", TestLine.key("anna"))).code())
+    assertThat(
+            line.submit(line.root("north"), new KeyBody.Enrol("one", TestLine.key("anna"))).code())
         .isEqualTo("key-known");
     Voice.Draft asNode = line.draft(line.voice("north"), TAKE);
     asNode.with = Keyring.key("anna");
@@ -175,7 +177,9 @@ class OfficerTest {
                 assertThat(code)
                     .as(where)
                     .isEqualTo(
-                        revokedKeys.contains(name) ? "key-spent" : known.add(name) ? "ok" : "key-known");
+                        revokedKeys.contains(name)
+                            ? "key-spent"
+                            : known.add(name) ? "ok" : "key-known");
               }
               case 1 -> {
                 Body revoke = new KeyBody.Revoke(TestLine.key(name), "");

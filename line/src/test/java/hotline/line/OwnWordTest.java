@@ -210,10 +210,14 @@ class OwnWordTest {
             assertThat(said.body())
                 .isEqualTo(
                     new TermsBody.Refuse(
-                        endedProposal.proposal().hash(), endedProposal.end().reason(), endedProposal.end().scope()));
+                        endedProposal.proposal().hash(),
+                        endedProposal.end().reason(),
+                        endedProposal.end().scope()));
         case WITHDRAWN -> {
           assertThat(said.body())
-              .isEqualTo(new TermsBody.Withdraw(endedProposal.proposal().hash(), endedProposal.end().reason()));
+              .isEqualTo(
+                  new TermsBody.Withdraw(
+                      endedProposal.proposal().hash(), endedProposal.end().reason()));
           assertThat(endedProposal.proposal().party()).isEqualTo(endedProposal.end().by());
         }
         case REPLACED, LAPSED, OVERTAKEN -> assertThat(said.body()).isInstanceOf(TermsBody.class);

@@ -44,7 +44,8 @@ class ProposalTest {
     Voice east = line.voice("east");
     long effectiveUs = later.effectiveUs().orElseThrow();
     assertThat(
-            line.submit(east, line.draft(east, new TermsBody.Begin(later.hash())).at(effectiveUs - 1))
+            line.submit(
+                    east, line.draft(east, new TermsBody.Begin(later.hash())).at(effectiveUs - 1))
                 .code())
         .isEqualTo("terms-too-early");
     Voice south = line.voice("south");
@@ -203,7 +204,8 @@ class ProposalTest {
     Voice south = line.voice("south");
     assertThat(line.submit(south, line.draft(south, offer()).terms(later.hash())).sentence())
         .contains("terms that are proposed and not in force");
-    assertThat(line.submit(south, line.draft(south, offer()).terms(Hash.of(new byte[32]))).sentence())
+    assertThat(
+            line.submit(south, line.draft(south, offer()).terms(Hash.of(new byte[32]))).sentence())
         .contains("not known here");
     assertThat(code("south", offer())).isEqualTo("ok");
   }

@@ -221,7 +221,8 @@ class QuarrelPropertiesTest {
     return line;
   }
 
-  private static Outcome submitRandom(TestLine line, Quarrels quarrels, Chance chance, String party) {
+  private static Outcome submitRandom(
+      TestLine line, Quarrels quarrels, Chance chance, String party) {
     Voice voice = line.voice(party);
     Voice.Draft draft = line.draft(voice, quarrels.body(party));
     if (chance.oneIn(30)) {

@@ -50,11 +50,14 @@ final class Quarrels {
       case 1 -> aboutBreach();
       case 2, 3 -> exhibit();
       case 4 -> new IncidentBody.Attach(incident(), pickId(Kind.EVIDENCE, Kind.CLAIM, Kind.BREACH));
-      case 5, 6 -> new IncidentBody.Assess(pickId(EXHIBITS), any(IncidentBody.View.values()), "why");
+      case 5, 6 ->
+          new IncidentBody.Assess(pickId(EXHIBITS), any(IncidentBody.View.values()), "why");
       case 7 -> fileOrFinding();
       case 8, 9 ->
           new FileBody.Agree(
-              pickId(MOTIONS), chance.oneIn(4) ? Optional.of("but") : Optional.empty(), seatMaybe());
+              pickId(MOTIONS),
+              chance.oneIn(4) ? Optional.of("but") : Optional.empty(),
+              seatMaybe());
       case 10 -> new FileBody.Veto(pickId(MOTIONS), "all", "no", seatMaybe());
       case 11 -> new FileBody.Retract(pickId(concat(MOTIONS, Kind.CLAIM)), "wrong");
       case 12, 13 -> group();
@@ -183,7 +186,8 @@ final class Quarrels {
     return switch ((int) chance.between(0, 5)) {
       case 0 -> new WorkingGroupBody.Open("Zone", List.of("hours", "heights"), List.of(), seat());
       case 1 ->
-          new WorkingGroupBody.Position(pickId(Kind.CASE), (int) chance.between(0, 2), "so", seat());
+          new WorkingGroupBody.Position(
+              pickId(Kind.CASE), (int) chance.between(0, 2), "so", seat());
       case 2 ->
           new WorkingGroupBody.Proposal(
               pickId(Kind.CASE),
@@ -199,7 +203,8 @@ final class Quarrels {
               Optional.empty(),
               seat());
       case 4 ->
-          new WorkingGroupBody.Minutes(pickId(Kind.CASE), "met", Optional.of(line.nowUs + 1), seat());
+          new WorkingGroupBody.Minutes(
+              pickId(Kind.CASE), "met", Optional.of(line.nowUs + 1), seat());
       default ->
           new WorkingGroupBody.HandOff(
               pickId(Kind.QUERY, Kind.TEXT, Kind.STOP),

@@ -58,7 +58,8 @@ class RoomPropertiesTest {
           .isEqualTo("ok");
       assertReplaysAreDuplicates();
       keys.add(TestLine.key("north/one"));
-      keys.forEach(key -> assertThat(submitAsRoot(new KeyBody.Revoke(key, ""))).as(where).isEqualTo("ok"));
+      keys.forEach(
+          key -> assertThat(submitAsRoot(new KeyBody.Revoke(key, ""))).as(where).isEqualTo("ok"));
     }
 
     private void step() {

@@ -114,7 +114,8 @@ class StatusTest {
             line.submit(north, line.draft(north, new StatusBody.Accept(offer)).at(lapsesUs + 1))
                 .code())
         .isEqualTo("offer-lapsed");
-    assertThat(line.submit(east, line.draft(east, new StatusBody.Accept(offer)).at(lapsesUs)).code())
+    assertThat(
+            line.submit(east, line.draft(east, new StatusBody.Accept(offer)).at(lapsesUs)).code())
         .as("signed in time, ordered late")
         .isEqualTo("ok");
   }

@@ -91,16 +91,21 @@ class SuspensionTest {
           new Situation(
               "both suspended",
               Bars.ALL,
-              then(setsStatus("north", false, Scope.WHOLE), setsStatus("south", false, Scope.WHOLE))),
+              then(
+                  setsStatus("north", false, Scope.WHOLE),
+                  setsStatus("south", false, Scope.WHOLE))),
           new Situation(
               "restored by itself",
               Bars.NOTHING,
-              then(setsStatus("north", false, Scope.WHOLE), setsStatus("north", true, Scope.WHOLE))),
+              then(
+                  setsStatus("north", false, Scope.WHOLE), setsStatus("north", true, Scope.WHOLE))),
           new Situation("restored by offer", Bars.NOTHING, restored(Scope.WHOLE)),
           new Situation("own zone", Bars.WHAT_IS_IN_THE_SCOPE, setsStatus("north", false, EAST)),
           new Situation("other zone", Bars.WHAT_IS_IN_THE_SCOPE, setsStatus("south", false, EAST)),
-          new Situation("own category", Bars.WHAT_IS_IN_THE_SCOPE, setsStatus("north", false, TRANSIT)),
-          new Situation("other category", Bars.WHAT_IS_IN_THE_SCOPE, setsStatus("south", false, TRANSIT)),
+          new Situation(
+              "own category", Bars.WHAT_IS_IN_THE_SCOPE, setsStatus("north", false, TRANSIT)),
+          new Situation(
+              "other category", Bars.WHAT_IS_IN_THE_SCOPE, setsStatus("south", false, TRANSIT)),
           new Situation(
               "own zone and category",
               Bars.WHAT_IS_IN_THE_SCOPE,

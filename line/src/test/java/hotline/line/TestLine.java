@@ -286,7 +286,8 @@ final class TestLine {
 
   private boolean refersHold(byte[] bytes, int index) {
     return !(Statements.parse(bytes) instanceof Statement statement)
-        || Entry.refers(statement).stream().allMatch(id -> indexById.getOrDefault(id, index) < index);
+        || Entry.refers(statement).stream()
+            .allMatch(id -> indexById.getOrDefault(id, index) < index);
   }
 
   private boolean isRecorded(byte[] bytes, int index) {

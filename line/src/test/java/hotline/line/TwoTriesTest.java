@@ -38,7 +38,8 @@ class TwoTriesTest {
 
   private static String declare(TestLine line, long entity, Basis basis, Extent where) {
     Voice north = line.voice("north");
-    return line.submit(north, line.draft(north, Places.declare(entity, 1, where)).basis(basis)).code();
+    return line.submit(north, line.draft(north, Places.declare(entity, 1, where)).basis(basis))
+        .code();
   }
 
   private static StatusBody.State inForce(Optional<String> zone, Optional<String> category) {
@@ -154,7 +155,8 @@ class TwoTriesTest {
   }
 
   private String activateNew() {
-    return line.submit("north", new NoticeBody.ChangeState(Places.entity(1), 2, NoticeState.ACTIVATED))
+    return line.submit(
+            "north", new NoticeBody.ChangeState(Places.entity(1), 2, NoticeState.ACTIVATED))
         .code();
   }
 

@@ -61,7 +61,8 @@ class WatchTest {
 
   private void drill(WatchBody body) {
     Voice north = line.voice("north");
-    assertThat(line.submit(north, line.draft(north, body).mode(Mode.EXERCISE)).code()).isEqualTo("ok");
+    assertThat(line.submit(north, line.draft(north, body).mode(Mode.EXERCISE)).code())
+        .isEqualTo("ok");
   }
 
   private Watch take(String officer) {

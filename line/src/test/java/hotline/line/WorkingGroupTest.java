@@ -109,7 +109,8 @@ class WorkingGroupTest {
     assertThat(three.submit("east", handOff(text, opened)).code()).isEqualTo("not-addressed");
     assertThat(three.submit("north", handOff(text, opened)).code()).isEqualTo("ok");
     assertThat(three.submit("north", handOff(text, opened)).code()).isEqualTo("already-said");
-    assertThat(three.submit("south", new WorkingGroupBody.HandOff(text, Optional.empty(), "")).code())
+    assertThat(
+            three.submit("south", new WorkingGroupBody.HandOff(text, Optional.empty(), "")).code())
         .isEqualTo("ok");
     assertThat(three.state.cases().file(opened).orElseThrow().handOffs()).hasSize(1);
     assertThat(three.state.cases().handOffs()).hasSize(1);

@@ -62,8 +62,8 @@ public final class ChildJava {
   }
 
   /**
-   * Returns a launcher for the class path entries that match {@code included}, and builds the cache if
-   * it is missing or out of date.
+   * Returns a launcher for the class path entries that match {@code included}, and builds the cache
+   * if it is missing or out of date.
    */
   public static synchronized ChildJava trained(
       int heapMib, Predicate<String> included, Rehearsal trainingRun) throws IOException {
@@ -77,7 +77,8 @@ public final class ChildJava {
     Files.createDirectories(FOLDER);
     try (FileChannel lock = FileChannel.open(FOLDER.resolve("lock"), CREATE, WRITE);
         FileLock _ = lock.lock()) {
-      if (!Files.exists(CACHE_INPUTS) || !Files.readString(CACHE_INPUTS).equals(describeClassPath)) {
+      if (!Files.exists(CACHE_INPUTS)
+          || !Files.readString(CACHE_INPUTS).equals(describeClassPath)) {
         Files.deleteIfExists(CACHE_INPUTS);
         java.train(trainingRun);
         Files.writeString(CACHE_INPUTS, describeClassPath);

@@ -24,7 +24,9 @@ public final class ProcessClock {
   private static final int WALL_OFFSET = 0;
   private static final int MONOTONIC_OFFSET = Long.BYTES;
 
-  /** The step of {@link #fastForward}. After each step, the processes get some real time to react. */
+  /**
+   * The step of {@link #fastForward}. After each step, the processes get some real time to react.
+   */
   private static final Duration STEP = Duration.ofSeconds(1);
 
   private static final Duration REAL_TIME_PER_STEP = Duration.ofMillis(15);

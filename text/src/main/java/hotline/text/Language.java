@@ -151,7 +151,10 @@ public final class Language {
   /** Returns whether the key has a text whose placeholders need at most {@code values} values. */
   boolean canFormat(String key, int values) {
     return texts.containsKey(key)
-        && PLACEHOLDER.matcher(text(key)).results().allMatch(p -> Integer.parseInt(p.group(1)) < values);
+        && PLACEHOLDER
+            .matcher(text(key))
+            .results()
+            .allMatch(p -> Integer.parseInt(p.group(1)) < values);
   }
 
   /** Formats a sentence or a value as plain text. */
@@ -169,8 +172,8 @@ public final class Language {
    * differently.
    *
    * @param textSink receives the text in this language
-   * @param valueSink receives everything else: names, numbers, times, and sentences that exist only in
-   *     English
+   * @param valueSink receives everything else: names, numbers, times, and sentences that exist only
+   *     in English
    */
   public void write(Object value, Consumer<String> textSink, Consumer<Object> valueSink) {
     switch (value) {
@@ -183,7 +186,8 @@ public final class Language {
     }
   }
 
-  private void writeSentence(Sentence sentence, Consumer<String> textSink, Consumer<Object> valueSink) {
+  private void writeSentence(
+      Sentence sentence, Consumer<String> textSink, Consumer<Object> valueSink) {
     List<Object> arguments = sentence.values();
     String text = texts.get(sentence.key());
     if (sentence.key().equals(Sentence.NO_KEY)) {

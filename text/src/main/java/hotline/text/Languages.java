@@ -87,7 +87,8 @@ public record Languages(List<Language> all, List<Sentence> problems) {
     return new Languages(languages, found);
   }
 
-  private static Language withoutInvalidTexts(Language language, Path file, List<Sentence> problems) {
+  private static Language withoutInvalidTexts(
+      Language language, Path file, List<Sentence> problems) {
     Path name = file.getFileName();
     Map<String, Sentence> faults = LanguageCheck.invalidTexts(language);
     faults.entrySet().stream()
@@ -125,7 +126,8 @@ public record Languages(List<Language> all, List<Sentence> problems) {
         || Files.size(file) > FILE_BYTES_MAX) {
       throw new BadInput("translator.file-size");
     }
-    return Language.parse(code(file), TextDecoder.strict(code(file)).decodeAll(Files.readAllBytes(file)));
+    return Language.parse(
+        code(file), TextDecoder.strict(code(file)).decodeAll(Files.readAllBytes(file)));
   }
 
   /** Returns the language with the given code, or English if there is none. */

@@ -42,7 +42,8 @@ public final class Sentence implements CharSequence {
    * tests: a mistake in the wording must never suppress an alarm.
    */
   public static Sentence of(String key, @Nullable Object... values) {
-    assert Language.ENGLISH.canFormat(key, values.length) : "no text, or too few values, for " + key;
+    assert Language.ENGLISH.canFormat(key, values.length)
+        : "no text, or too few values, for " + key;
     return new Sentence(key, Arrays.stream(values).map(Sentence::copy).toList());
   }
 
@@ -62,7 +63,9 @@ public final class Sentence implements CharSequence {
   public static Sentence word(String prefix, Object constant) {
     String name = constant instanceof Enum<?> known ? known.name() : constant.toString();
     String key = prefix + "." + name.toLowerCase(Locale.ROOT).replace('_', '-').replace(' ', '-');
-    return constant instanceof Enum<?> || Language.ENGLISH.canFormat(key, 0) ? of(key) : verbatim(name);
+    return constant instanceof Enum<?> || Language.ENGLISH.canFormat(key, 0)
+        ? of(key)
+        : verbatim(name);
   }
 
   /** Wraps text that is never translated, such as a name, a code or what a user typed. */
@@ -113,7 +116,8 @@ public final class Sentence implements CharSequence {
         : new Sentence(
             key,
             values.stream()
-                .map(each -> each instanceof Sentence inner ? inner.replace(part, replacement) : each)
+                .map(each ->
+                    each instanceof Sentence inner ? inner.replace(part, replacement) : each)
                 .toList());
   }
 

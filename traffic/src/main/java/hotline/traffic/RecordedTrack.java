@@ -112,9 +112,11 @@ public record RecordedTrack(String aircraft, String callsign, List<TrackPoint> p
     long lng = from.lngNanodegrees() + Math.round(fraction * lngStep(from, to));
     return new TrackPoint(
         timeUs,
-        from.latNanodegrees() + Math.round(fraction * (to.latNanodegrees() - from.latNanodegrees())),
+        from.latNanodegrees()
+            + Math.round(fraction * (to.latNanodegrees() - from.latNanodegrees())),
         wrap(lng),
-        (int) (from.heightFt() + Math.round(fraction * ((double) to.heightFt() - from.heightFt()))));
+        (int)
+            (from.heightFt() + Math.round(fraction * ((double) to.heightFt() - from.heightFt()))));
   }
 
   /** Returns the difference in longitude between two points, by the shorter way round. */

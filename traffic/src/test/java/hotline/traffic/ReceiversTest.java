@@ -105,7 +105,8 @@ class ReceiversTest {
   void multilateratedAndRebroadcastAircraftAreTracks() {
     Map.of(0x90, "", 0x91, "~", 0x92, "", 0x95, "~", 0x96, "", 0x98, "")
         .forEach((first, mark) ->
-            assertThat(describeTracks(beast("beast_mlat.bin", frame -> frame[0] = first.byteValue())))
+            assertThat(
+                    describeTracks(beast("beast_mlat.bin", frame -> frame[0] = first.byteValue())))
                 .containsExactly(
                     mark + "3c0481 48.000 7.900 35000 450",
                     mark + "3c0480 48.000 8.100 35000 450"));
@@ -253,10 +254,12 @@ class ReceiversTest {
 
   @Test
   void theDialectsOfBaseStationAreRead() {
-    assertThat(describeTracks(sbs("sbs_mlat_server.txt"))).containsExactly("3c0501 50.000 7.906 35000 450");
+    assertThat(describeTracks(sbs("sbs_mlat_server.txt")))
+        .containsExactly("3c0501 50.000 7.906 35000 450");
     assertThat(describeTracks(sbs("sbs_extended_mlat.txt")))
         .containsExactly("a7f000 36.835 -120.488 28211 497", "a7f001 36.835 -120.488 28211 497");
-    assertThat(describeTracks(sbs("sbs_gnss_height.txt"))).containsExactly("3c0510 51.000 7.907 null 0");
+    assertThat(describeTracks(sbs("sbs_gnss_height.txt")))
+        .containsExactly("3c0510 51.000 7.907 null 0");
     assertThat(sbs("sbs_gnss_height.txt"))
         .extracting(TargetReport::geometricFt)
         .containsExactly(35_200, 35_200, 35_200);

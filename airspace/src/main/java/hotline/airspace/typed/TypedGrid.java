@@ -92,7 +92,8 @@ public final class TypedGrid {
       if (letter == (falseNorth == 0 ? 'N' : 'S')
           || (inBand >= 0 && inBand <= Zones.height(letter))) {
         readings.add(
-            Position.ofDegrees(coordinates[0], Zones.middle(Integer.parseInt(utm.group(1))) + coordinates[1]));
+            Position.ofDegrees(
+                coordinates[0], Zones.middle(Integer.parseInt(utm.group(1))) + coordinates[1]));
       }
     }
     if (readings.size() > 1) {

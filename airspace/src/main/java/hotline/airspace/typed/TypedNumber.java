@@ -15,7 +15,8 @@ public final class TypedNumber {
   static final String FORM = "[-+]? ?[.,]?\\d(?:[\\d.,' ]*\\d)?";
 
   private static final Pattern SIGN = Pattern.compile("^[-+] ?");
-  private static final Pattern AMBIGUOUS = Pattern.compile("[1-9]\\d{0,2}[.,]\\d{3}|0\\d{0,2},\\d{3}");
+  private static final Pattern AMBIGUOUS =
+      Pattern.compile("[1-9]\\d{0,2}[.,]\\d{3}|0\\d{0,2},\\d{3}");
   private static final Pattern SIMPLE = Pattern.compile("\\d{1,9}|\\d{0,9}[.,]\\d{1,20}");
   private static final Pattern GROUPED =
       Pattern.compile("[1-9]\\d{0,2}([.,' ])\\d{3}(?:\\1\\d{3})?(?:(?!\\1)[.,]\\d{1,20})?");
@@ -51,7 +52,9 @@ public final class TypedNumber {
       return read(plain);
     }
     BigDecimal asDecimal = new BigDecimal(plain.replace(',', '.'));
-    return plain.startsWith("0") || asDecimal.compareTo(least) >= 0 ? asDecimal : asDecimal.movePointRight(3);
+    return plain.startsWith("0") || asDecimal.compareTo(least) >= 0
+        ? asDecimal
+        : asDecimal.movePointRight(3);
   }
 
   /** Reads a whole number, or throws {@link BadInput}. */

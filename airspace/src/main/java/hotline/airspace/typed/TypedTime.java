@@ -145,7 +145,8 @@ public final class TypedTime {
     // 10:00-11:00 may be a span, and 10:00 +15 a quarter of an hour later.
     boolean iso = dated && ("T".equals(clock.group("t")) || clock.group("s") != null);
     String zone = clock.group("zone");
-    boolean unambiguous = zone == null ? iso || offset.matches("\\+(00|.{4,5})") : !zone.startsWith("Z");
+    boolean unambiguous =
+        zone == null ? iso || offset.matches("\\+(00|.{4,5})") : !zone.startsWith("Z");
     if (!unambiguous) {
       throw new BadInput("input.time");
     }

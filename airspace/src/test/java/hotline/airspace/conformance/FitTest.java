@@ -165,7 +165,8 @@ class FitTest {
         observed.timeUs() < times.startUs()
             ? observed.timeUs() - times.startUs()
             : Math.max(0, observed.timeUs() - times.endUs());
-    return new Gap(metres(volume.footprint(), observed.position()), feet(volume.heights(), observed), us);
+    return new Gap(
+        metres(volume.footprint(), observed.position()), feet(volume.heights(), observed), us);
   }
 
   private static double metres(Footprint footprint, Position place) {

@@ -57,7 +57,8 @@ final class Case01NobodyTakesTheCall implements Scenario {
           "After 1 s North's screen says that the STOP is not delivered.",
           north.screen("/").matches(".*STOP (NOT DELIVERED|not yet delivered).*"));
     }
-    play.waitUntil("the STOP sounded", () -> south.message(stop).alarm() == MessageAlarm.UNACCEPTED);
+    play.waitUntil(
+        "the STOP sounded", () -> south.message(stop).alarm() == MessageAlarm.UNACCEPTED);
     Duration toAlarm = play.since(sent);
     if (!play.delaysMessage()) {
       play.check("The alarm sounds within 1 s.", toAlarm.toMillis() <= 1_000);

@@ -52,7 +52,9 @@ final class Case02WrongPlace implements Scenario {
             "Open that flight, and read back what you heard",
             DutyRoom.FORM_ENTRY_TIME,
             () -> readBack(south).isPresent()),
-        () -> south.submit(MessageRequest.Send.readBack(flight.entity(), WRONG_POSITION, "FL100", "FL120")));
+        () ->
+            south.submit(
+                MessageRequest.Send.readBack(flight.entity(), WRONG_POSITION, "FL100", "FL120")));
     Views.Message readBack = readBack(south).orElseThrow();
     Views.Place place = Objects.requireNonNull(readBack.place());
     double km = Objects.requireNonNull(place.distanceMm()) / 1e6;
@@ -69,7 +71,8 @@ final class Case02WrongPlace implements Scenario {
     Reply affirm =
         north.api().say(new MessageRequest.Answer(readBack.id(), AnswerWord.AFFIRM, null));
     play.check("North's node refuses AFFIRM.", affirm.code().equals("read-back-differs"));
-    north.submitAndConfirm(new MessageRequest.Answer(readBack.id(), AnswerWord.NEGATIVE, "Over Zurich."));
+    north.submitAndConfirm(
+        new MessageRequest.Answer(readBack.id(), AnswerWord.NEGATIVE, "Over Zurich."));
     play.check(
         "South's screen says that the position is not agreed.",
         south.screen("/messages/" + readBack.id()).contains("Not agreed"));

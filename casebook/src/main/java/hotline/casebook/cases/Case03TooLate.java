@@ -58,9 +58,11 @@ final class Case03TooLate implements Scenario {
     Duration toAccept = play.since(sending);
 
     play.narrate("Afterwards the two sides disagree on the lead time. Each reads its own record.");
-    play.waitUntil("the acceptance was recorded", () -> findEntry(north, "south", "ACCEPTED").isPresent());
+    play.waitUntil(
+        "the acceptance was recorded", () -> findEntry(north, "south", "ACCEPTED").isPresent());
     Views.Entry sent = north.awaitConfirmed(warning);
-    Views.Entry accepted = north.awaitConfirmed(findEntry(north, "south", "ACCEPTED").orElseThrow().id());
+    Views.Entry accepted =
+        north.awaitConfirmed(findEntry(north, "south", "ACCEPTED").orElseThrow().id());
     play.check(
         "Both copies hold North's signed WARNING and South's signed acceptance, with equal times.",
         south.record().containsAll(List.of(sent, accepted)));

@@ -51,7 +51,8 @@ final class Case04SuspendedOrNot implements Scenario {
     int pages = checkStatusPages(play, "suspended", "We suspend the line.");
 
     play.narrate("2. North states that the line is still in effect.");
-    north.submitAndConfirm(new StatusRequest.State(PartyState.IN_FORCE, null, null, "Still in effect."));
+    north.submitAndConfirm(
+        new StatusRequest.State(PartyState.IN_FORCE, null, null, "Still in effect."));
     pages += checkStatusPages(play, "suspended", "Still in effect.");
 
     play.narrate("3. South offers to restore the line, on a condition.");

@@ -66,7 +66,8 @@ final class Case08WhichAircraft implements Scenario {
         DESCRIPTION
             .matcher(text)
             .results()
-            .flatMap(description -> allAircraft.stream().filter(aircraft -> fits(aircraft, description)))
+            .flatMap(
+                description -> allAircraft.stream().filter(aircraft -> fits(aircraft, description)))
             .map(InventedAircraft::address)
             .sorted()
             .toList();

@@ -37,7 +37,8 @@ final class Case09WarningCausesConflict implements Scenario {
   public String play(Play play) {
     DutyRoom north = play.north();
     DutyRoom south = play.south();
-    play.narrate("South's radar shows two aircraft head-on at FL300, and a third beside the first.");
+    play.narrate(
+        "South's radar shows two aircraft head-on at FL300, and a third beside the first.");
     InventedAircraft first = new InventedAircraft("4b0001", Play.ZURICH, 300, 360, 420);
     InventedAircraft opposite =
         new InventedAircraft("4b0002", InventedAircraft.fromZurich(28, 0), 300, 180, 420);

@@ -64,7 +64,8 @@ final class Case10SilenceAsConsent implements Scenario {
     play.restoreLine();
     play.injectFaultBeforeMessageTo(south);
     south.answer(query, AnswerWord.AFFIRM);
-    play.check("North has the answer AFFIRM.", north.awaitAnswer(query).word() == AnswerWord.AFFIRM);
+    play.check(
+        "North has the answer AFFIRM.", north.awaitAnswer(query).word() == AnswerWord.AFFIRM);
     return "The sender's alarm sounds after %s; the question stays open until it is answered."
         .formatted(Play.seconds(toAlarm));
   }

@@ -60,7 +60,8 @@ final class Case12Unanswered implements Scenario {
 
     play.narrate("South decides to answer after all.");
     south.answer(warning, AnswerWord.ROGER);
-    play.waitUntil("both nodes counted the answer", () -> unanswered(north) + unanswered(south) == 0);
+    play.waitUntil(
+        "both nodes counted the answer", () -> unanswered(north) + unanswered(south) == 0);
     return "After %s the sender is told to call. Both nodes count the unanswered message."
         .formatted(Play.seconds(toAlarm));
   }

@@ -41,13 +41,16 @@ final class Case13LineDead implements Scenario {
     play.cutLine();
     String stopText = "Stop all flights over Zurich.";
     String stop = north.submit(MessageRequest.Send.toAll(MessageKind.STOP, stopText, "en"));
-    play.waitUntil("North was told to call", () -> north.screen("/").contains("STOP NOT DELIVERED"));
+    play.waitUntil(
+        "North was told to call", () -> north.screen("/").contains("STOP NOT DELIVERED"));
 
     play.narrate("North prints the paper form, and writes a stick. A courier carries both.");
     String paper = north.screen("/paper/" + stop);
     play.check(
         "The paper form has the kind, the number and the words of the signed STOP.",
-        paper.contains("☒ STOP") && paper.contains(stop.substring(0, 8)) && paper.contains(stopText));
+        paper.contains("☒ STOP")
+            && paper.contains(stop.substring(0, 8))
+            && paper.contains(stopText));
     play.check("The voice script announces a STOP.", paper.contains("Message STOP."));
     byte[] stick = north.api().stick().stickFile(1).orElseThrow();
     play.advance(Duration.ofMinutes(1));

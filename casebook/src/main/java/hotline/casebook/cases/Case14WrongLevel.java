@@ -54,8 +54,11 @@ final class Case14WrongLevel implements Scenario {
             "Open the text, and hand it to the working group",
             DutyRoom.FORM_ENTRY_TIME,
             () -> !south.api().workingGroup().handedOff().isEmpty()),
-        () -> south.submitAndConfirm(new CaseRequest.HandOff(ultimatum, null, "No matter of air safety.")));
-    play.waitUntil("North saw the hand-off", () -> !north.api().workingGroup().handedOff().isEmpty());
+        () ->
+            south.submitAndConfirm(
+                new CaseRequest.HandOff(ultimatum, null, "No matter of air safety.")));
+    play.waitUntil(
+        "North saw the hand-off", () -> !north.api().workingGroup().handedOff().isEmpty());
     play.check(
         "North sees that the text is with the working group, and has no answer.",
         north.api().workingGroup().handedOff().getFirst().message().equals(ultimatum)

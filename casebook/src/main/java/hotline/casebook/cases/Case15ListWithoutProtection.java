@@ -41,8 +41,7 @@ final class Case15ListWithoutProtection implements Scenario {
         "North declares a relief flight. South may hand it on to the allies and the militia.");
     play.injectFaultBeforeMessageTo(south);
     List<String> recipients = List.of("allies", "militia");
-    String flight =
-        north.declare(north.flight("Zurich", Duration.ofHours(1), recipients)).entity();
+    String flight = north.declare(north.flight("Zurich", Duration.ofHours(1), recipients)).entity();
 
     play.narrate("South reads the position back, and North confirms it.");
     String readBack =

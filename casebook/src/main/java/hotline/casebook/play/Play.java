@@ -51,7 +51,8 @@ public final class Play {
   }
 
   /** Plays a case from the founding of its line to its end. */
-  public static PlayResult of(Scenario scenario, Variation variation, long seed, Audience audience) {
+  public static PlayResult of(
+      Scenario scenario, Variation variation, long seed, Audience audience) {
     return Simulator.withoutLog(() -> {
       try (World world = new World(new Seed(seed), 2)) {
         return new Play(world, variation, audience).run(scenario);
@@ -95,7 +96,9 @@ public final class Play {
       faultHappened = true;
     }
     new Founding(world).found(Play::terms);
-    rooms().forEach(room -> room.submitAndConfirm(new WatchRequest.Take(DutyRoom.DUTY, DutyRoom.OFFICER)));
+    rooms()
+        .forEach(
+            room -> room.submitAndConfirm(new WatchRequest.Take(DutyRoom.DUTY, DutyRoom.OFFICER)));
   }
 
   /** Returns the default terms with a radio frequency and two third parties added. */

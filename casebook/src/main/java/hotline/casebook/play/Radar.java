@@ -60,7 +60,8 @@ public final class Radar {
     var _ = machine.api().say(new TrafficRequest.RunFeed(FEED, true));
     awaitFeed(() -> receiver.listeners() > 0);
     report();
-    play.waitUntil("the node raised an alert", () -> !machine.api().alerts().alerts(false).isEmpty());
+    play.waitUntil(
+        "the node raised an alert", () -> !machine.api().alerts().alerts(false).isEmpty());
     return machine.api().alerts().alerts(false).getFirst();
   }
 

@@ -33,7 +33,8 @@ final class TimedBody {
     try {
       while (all.size() < bytesMax) {
         int wanted = Math.min(piece.length, bytesMax - all.size());
-        long aheadNs = LinkLimits.transferTime(all.size()).toNanos() - (System.nanoTime() - startNs);
+        long aheadNs =
+            LinkLimits.transferTime(all.size()).toNanos() - (System.nanoTime() - startNs);
         int count =
             reader
                 .submit(() -> body.read(piece, 0, wanted))

@@ -69,7 +69,8 @@ public record IncidentEvents(List<Row> rows, int more) {
     String address = page.message(message.id());
     MessageText text = new MessageText(page, message);
     if (text.lifts()) {
-      String words = page.text("message.lifts", text.lifted().name(), text.lifted().since()).plain();
+      String words =
+          page.text("message.lifts", text.lifted().name(), text.lifted().since()).plain();
       return new Row(at, at, message.from(), address, text.name(), words);
     }
     return new Row(at, at, message.from(), address, Html.of(message.kind().word()), text.words());

@@ -54,7 +54,9 @@ public final class HealthItems {
     return switch (check.name()) {
       case CheckName _ when check.subject().isEmpty() -> name;
       case PEER, CLOCK, STATUS -> page.text("health.label", name, Format.party(check.subject()));
-      default -> page.text("health.label", name, new Template("todo/subject", Map.of("name", check.subject())));
+      default ->
+          page.text(
+              "health.label", name, new Template("todo/subject", Map.of("name", check.subject())));
     };
   }
 

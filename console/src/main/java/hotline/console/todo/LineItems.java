@@ -107,7 +107,10 @@ public final class LineItems {
 
   private void warning(Views.Trouble warning) {
     String code = warning.code();
-    if (code.startsWith(MessageItems.UNHEARD) || code.startsWith(DirectApi.WARNING_PREFIX) || code.equals(URGENT_ONLY) || AttentionItems.replace(page, code)) {
+    if (code.startsWith(MessageItems.UNHEARD)
+        || code.startsWith(DirectApi.WARNING_PREFIX)
+        || code.equals(URGENT_ONLY)
+        || AttentionItems.replace(page, code)) {
       return; // Another item says it.
     }
     String key = keyPrefix(code) + warning.since().getEpochSecond();

@@ -41,7 +41,20 @@ class UnrecordedItemsTest {
             .filter(each -> each.kind() == MessageKind.QUERY && !each.own())
             .findFirst()
             .orElseThrow();
-    line.unrecorded.add(new Unrecorded(question.id(), "south", "QUERY", question.signed(), question.signed(), UnrecordedState.PENDING, null, true, null, question.text(), null, null));
+    line.unrecorded.add(
+        new Unrecorded(
+            question.id(),
+            "south",
+            "QUERY",
+            question.signed(),
+            question.signed(),
+            UnrecordedState.PENDING,
+            null,
+            true,
+            null,
+            question.text(),
+            null,
+            null));
 
     String item = screen.html("/todo").split("data-key=\"unrecorded-query-south:", 2)[1];
 

@@ -19,7 +19,8 @@ final class EndedProposals {
   private final Map<String, Deque<EndedProposal>> byParty = new TreeMap<>();
 
   void add(EndedProposal ended) {
-    Deque<EndedProposal> partyProposals = byParty.computeIfAbsent(ended.end().by(), _ -> new ArrayDeque<>());
+    Deque<EndedProposal> partyProposals =
+        byParty.computeIfAbsent(ended.end().by(), _ -> new ArrayDeque<>());
     partyProposals.add(ended);
     if (partyProposals.size() > ENDED_MAX) {
       partyProposals.remove();

@@ -26,7 +26,9 @@ import java.util.Optional;
  * if the same terms are proposed again, until other terms come into force.
  */
 public record Newcomer(String party, Hash terms, Statement signature) {
-  /** Parses an untrusted statement as a newcomer's signature. Use {@link #validate} to validate it. */
+  /**
+   * Parses an untrusted statement as a newcomer's signature. Use {@link #validate} to validate it.
+   */
   public static Optional<Newcomer> read(Statement statement) {
     Header header = statement.header();
     return header.kind() == Kind.TERMS_SIGN.code()

@@ -42,7 +42,8 @@ public record NoticeRef(EntityId entity, long version) implements Comparable<Not
    * Returns the codec for a record that contains only a notice reference, encoded with the keys 1
    * and 2.
    */
-  public static <T> RecordCodec<T> codec(Function<T, NoticeRef> getter, Function<NoticeRef, T> factory) {
+  public static <T> RecordCodec<T> codec(
+      Function<T, NoticeRef> getter, Function<NoticeRef, T> factory) {
     return RecordCodec.of(
         key(1, "entity", ENTITY, record -> getter.apply(record).entity()),
         key(2, "version", VERSION, record -> getter.apply(record).version()),

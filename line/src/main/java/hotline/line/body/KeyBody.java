@@ -46,7 +46,8 @@ public sealed interface KeyBody extends Body {
     return verifiedBody(statement, party, EnrolOfficer.class);
   }
 
-  private static <B> Optional<B> verifiedBody(Statement statement, PartyTerms party, Class<B> type) {
+  private static <B> Optional<B> verifiedBody(
+      Statement statement, PartyTerms party, Class<B> type) {
     boolean ofParty = statement.header().chain().party().equals(party.party());
     return of(statement)
         .filter(body -> ofParty && type.isInstance(body) && statement.signedBy(party.rootKey()))

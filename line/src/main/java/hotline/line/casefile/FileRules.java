@@ -82,10 +82,18 @@ public final class FileRules implements OpenMotions {
    * limits.
    */
   public Ruling put(
-      OrderedStatement ordered, MotionBody content, List<String> requiredSigners, @Nullable String seat) {
+      OrderedStatement ordered,
+      MotionBody content,
+      List<String> requiredSigners,
+      @Nullable String seat) {
     Attribution attribution = Attribution.of(ordered);
     Motion motion =
-        new Motion(attribution, content, requiredSigners, List.of(new Signature(attribution, null, seat)), null);
+        new Motion(
+            attribution,
+            content,
+            requiredSigners,
+            List.of(new Signature(attribution, null, seat)),
+            null);
     List<Effect> effects = new ArrayList<>();
     effects.add(new MotionPut(motion));
     if (motion.missing().isEmpty()) {

@@ -141,10 +141,11 @@ public final class FileStore {
   }
 
   /**
-   * Applies the checks of {@link #checkWritable(OrderedStatement, StatementId)}, and also refuses a file
-   * that is not of the given type.
+   * Applies the checks of {@link #checkWritable(OrderedStatement, StatementId)}, and also refuses a
+   * file that is not of the given type.
    */
-  public Optional<Ruling.Refused> checkWritable(OrderedStatement ordered, StatementId id, Sort sort) {
+  public Optional<Ruling.Refused> checkWritable(
+      OrderedStatement ordered, StatementId id, Sort sort) {
     return sort(id).filter(sort::equals).isEmpty()
         ? Optional.of(CaseRefusals.FILE_UNKNOWN.refuse(Sentence.word("refused.file", sort.word())))
         : checkWritable(ordered, id);
@@ -208,7 +209,8 @@ public final class FileStore {
       return CaseRefusals.SAID_ENOUGH.refuse(CLOSINGS_MAX);
     }
     boolean isLastToClose =
-        parties.stream().allMatch(party -> party.equals(ordered.party()) || closedBy.contains(party));
+        parties.stream()
+            .allMatch(party -> party.equals(ordered.party()) || closedBy.contains(party));
     return Ruling.grant(
         new FileEffect.FileClosing(
             new Closing(
@@ -275,7 +277,9 @@ public final class FileStore {
   /** Counts a statement against its party's limits, in a file or outside. */
   public void count(Attribution attribution, Optional<StatementId> fileId) {
     inAll.merge(attribution.party(), 1, Integer::sum);
-    fileId.map(files::get).ifPresent(file -> file.closingsBy.merge(attribution.party(), 1, Integer::sum));
+    fileId
+        .map(files::get)
+        .ifPresent(file -> file.closingsBy.merge(attribution.party(), 1, Integer::sum));
     touch(attribution, fileId.orElse(null));
   }
 

@@ -42,9 +42,11 @@ public final class TextBudget {
   }
 
   /**
-   * Refuses a statement larger than {@code exemptBytes} that takes its party over {@code maxBytes} bytes.
+   * Refuses a statement larger than {@code exemptBytes} that takes its party over {@code maxBytes}
+   * bytes.
    */
-  private Optional<Ruling.Refused> checkRoom(OrderedStatement ordered, long exemptBytes, long maxBytes) {
+  private Optional<Ruling.Refused> checkRoom(
+      OrderedStatement ordered, long exemptBytes, long maxBytes) {
     if (!ordered.rules().has(Correction.MEMORY)) {
       return Optional.empty();
     }

@@ -124,7 +124,8 @@ public final class VolumeCodec {
 
   private static List<Position> vertices(Field field) {
     List<Long> numbers =
-        field.list(6, 2 * Outline.VERTICES_MAX, number -> number.integer(UNBOUNDED_MIN, UNBOUNDED_MAX));
+        field.list(
+            6, 2 * Outline.VERTICES_MAX, number -> number.integer(UNBOUNDED_MIN, UNBOUNDED_MAX));
     field.require(numbers.size() % 2 == 0, "a latitude and a longitude of each vertex");
     List<Position> vertices = new ArrayList<>(numbers.size() / 2);
     for (int i = 0; i < numbers.size(); i += 2) {
@@ -145,6 +146,7 @@ public final class VolumeCodec {
 
   private static Position position(Fields at, int lat) {
     return GeometryCodecs.canonical(
-        at.integer(lat, UNBOUNDED_MIN, UNBOUNDED_MAX), at.integer(lat + 1L, UNBOUNDED_MIN, UNBOUNDED_MAX));
+        at.integer(lat, UNBOUNDED_MIN, UNBOUNDED_MAX),
+        at.integer(lat + 1L, UNBOUNDED_MIN, UNBOUNDED_MAX));
   }
 }

@@ -152,7 +152,8 @@ public final class Disclosure {
    * Discloses the volumes that intersect the requester's extents, provided that the stored volumes
    * match the commitment.
    */
-  private Verdict openIntersecting(RecordedNotice recorded, Extents requesterExtents, Known known, int remainingBytes) {
+  private Verdict openIntersecting(
+      RecordedNotice recorded, Extents requesterExtents, Known known, int remainingBytes) {
     List<ExactVolume> volumes = known.ownVolumes(recorded.notice()).orElse(List.of());
     if (volumes.isEmpty() || volumes.size() > recorded.leaves()) {
       return new Verdict.Keep(WithholdReason.VOLUMES_MISSING);

@@ -78,7 +78,8 @@ final class Rounding {
     long stepUnits = granularity.heightStep(datum);
     TimeInterval times = extent.times();
     if (!isMultipleOf(times.startUs(), granularity.timeUs())
-        || !(isMultipleOf(times.endUs(), granularity.timeUs()) || times.endUs() == TimeInterval.MAX_US)) {
+        || !(isMultipleOf(times.endUs(), granularity.timeUs())
+            || times.endUs() == TimeInterval.MAX_US)) {
       return Optional.of("round times outward to " + granularity.timeUs() + " us");
     }
     if (!(isMultipleOf(heights.floor(), stepUnits) || heights.floor() == datum.least())

@@ -144,7 +144,8 @@ public final class KeyRules implements KeyBook {
    * in transit.
    */
   private Ruling revoke(OrderedStatement ordered, KeyBody.Revoke body, PartyTerms terms) {
-    if (terms.irrevocableKeys().anyMatch(body.key()::equals) || isInAgreedTerms(ordered, body.key())) {
+    if (terms.irrevocableKeys().anyMatch(body.key()::equals)
+        || isInAgreedTerms(ordered, body.key())) {
       return Refusals.KEY_BY_TERMS.refuse();
     }
     if (isRevocationFull(ordered, body.key())) {
@@ -173,14 +174,17 @@ public final class KeyRules implements KeyBook {
     return rules.has(Correction.ROOM_TO_REVOKE)
         ? revokedUnknown.getOrDefault(party, 0)
         : (int)
-            keysOf(revoked, party).keySet().stream().filter(kid -> !officers.has(party, kid)).count();
+            keysOf(revoked, party).keySet().stream()
+                .filter(kid -> !officers.has(party, kid))
+                .count();
   }
 
   @Override
   public int keysLeft(String party) {
     RulesVersion rules = agreement.rules();
     int enrolments = Math.max(keysOf(enrolled, party).size(), officers.size(party));
-    return Math.min(enrolledMax(rules) - enrolments, KEYS_MAX - countRevocationsAgainstQuota(party, rules));
+    return Math.min(
+        enrolledMax(rules) - enrolments, KEYS_MAX - countRevocationsAgainstQuota(party, rules));
   }
 
   private boolean isOwn(String party, PublicKey key) {
@@ -218,8 +222,9 @@ public final class KeyRules implements KeyBook {
             .filter(revocation -> others.contains(revocation.key()));
     return Stream.concat(ofParties, ofOthers)
         .findFirst()
-        .map(
-            revocation -> Refusals.TERMS_KEY_REVOKED.refuse(revocation.key().id(), revocation.party(), revocation.index()));
+        .map(revocation ->
+            Refusals.TERMS_KEY_REVOKED.refuse(
+                revocation.key().id(), revocation.party(), revocation.index()));
   }
 
   private boolean isListedInTerms(String party, PublicKey key) {
@@ -248,7 +253,9 @@ public final class KeyRules implements KeyBook {
         if (!isOwn(item.party(), item.key())) {
           int _ = revokedUnknown.merge(item.party(), 1, Integer::sum);
         }
-        revoked.computeIfAbsent(item.party(), _ -> new LinkedHashMap<>()).put(item.key().id(), item);
+        revoked
+            .computeIfAbsent(item.party(), _ -> new LinkedHashMap<>())
+            .put(item.key().id(), item);
       }
     }
   }
@@ -305,7 +312,8 @@ public final class KeyRules implements KeyBook {
     return officers.check(ordered);
   }
 
-  private static <T> Map<KeyId, T> keysOf(Map<String, SequencedMap<KeyId, T>> byParty, String party) {
+  private static <T> Map<KeyId, T> keysOf(
+      Map<String, SequencedMap<KeyId, T>> byParty, String party) {
     SequencedMap<KeyId, T> partyKeys = byParty.get(party);
     return partyKeys == null ? Map.of() : partyKeys;
   }

@@ -79,7 +79,9 @@ final class OfficerRules {
   }
 
   void enrol(OfficerKey officerKey) {
-    enrolled.computeIfAbsent(officerKey.party(), _ -> new LinkedHashMap<>()).put(officerKey.key().id(), officerKey);
+    enrolled
+        .computeIfAbsent(officerKey.party(), _ -> new LinkedHashMap<>())
+        .put(officerKey.key().id(), officerKey);
   }
 
   void use(OfficerSigned signed) {

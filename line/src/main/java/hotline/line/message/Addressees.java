@@ -45,7 +45,8 @@ public record Addressees(List<Address> posts, List<Address> unknown) {
   }
 
   static boolean names(Address address, Address post) {
-    return address.equals(post) || (address.post().isEmpty() && address.party().equals(post.party()));
+    return address.equals(post)
+        || (address.post().isEmpty() && address.party().equals(post.party()));
   }
 
   /** Returns the posts of each party, in the given order. */

@@ -120,7 +120,8 @@ public record ExcludedNotices(
   }
 
   /** Returns whether any party has a status in effect that is suspended or conditional. */
-  private static boolean restricts(Function<String, List<ChannelStatus>> statusesInEffect, Terms terms) {
+  private static boolean restricts(
+      Function<String, List<ChannelStatus>> statusesInEffect, Terms terms) {
     return terms.partyNames().stream()
         .flatMap(party -> statusesInEffect.apply(party).stream())
         .anyMatch(status -> status.state() == ChannelState.SUSPENDED || status.condition() != null);
@@ -143,7 +144,10 @@ public record ExcludedNotices(
       Notice notice, Function<String, Optional<ChannelStatus>> statusOfParty, Terms terms) {
     List<Reason> reasons = new ArrayList<>();
     for (String party : terms.partyNames()) {
-      statusOfParty.apply(party).flatMap(each -> reason(notice, each, terms)).ifPresent(reasons::add);
+      statusOfParty
+          .apply(party)
+          .flatMap(each -> reason(notice, each, terms))
+          .ifPresent(reasons::add);
     }
     return reasons;
   }

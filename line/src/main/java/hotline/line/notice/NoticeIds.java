@@ -108,7 +108,10 @@ final class NoticeIds {
   }
 
   Optional<EndedNotice> ended(EntityId entity) {
-    return ended.values().stream().map(resolveOwnId -> resolveOwnId.get(entity)).filter(Objects::nonNull).findFirst();
+    return ended.values().stream()
+        .map(resolveOwnId -> resolveOwnId.get(entity))
+        .filter(Objects::nonNull)
+        .findFirst();
   }
 
   List<EndedNotice> endedOf(String party, int limit) {
@@ -121,7 +124,9 @@ final class NoticeIds {
   Optional<String> owner(NoticeRef notice) {
     Notice current = live.get(notice.entity());
     if (current != null) {
-      return notice.version() <= current.version() ? Optional.of(current.party()) : Optional.empty();
+      return notice.version() <= current.version()
+          ? Optional.of(current.party())
+          : Optional.empty();
     }
     return ended(notice.entity())
         .filter(endedNotice -> notice.version() <= endedNotice.version())

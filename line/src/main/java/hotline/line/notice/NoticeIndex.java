@@ -45,7 +45,8 @@ final class NoticeIndex {
   }
 
   /** Returns the sorted ids of the other parties' notices that overlap the extents. */
-  SortedSet<EntityId> overlapping(String party, Mode mode, List<Extent> extents, long datumMarginFeet) {
+  SortedSet<EntityId> overlapping(
+      String party, Mode mode, List<Extent> extents, long datumMarginFeet) {
     SortedSet<EntityId> found = new TreeSet<>();
     indexes.forEach((shelf, index) -> {
       if (!shelf.party().equals(party) && shelf.mode() == mode) {
@@ -59,7 +60,8 @@ final class NoticeIndex {
    * Returns the id of any notice of another party that overlaps the given notice and matches the
    * predicate.
    */
-  Optional<EntityId> anyOverlapping(Notice notice, long datumMarginFeet, Predicate<EntityId> filter) {
+  Optional<EntityId> anyOverlapping(
+      Notice notice, long datumMarginFeet, Predicate<EntityId> filter) {
     return indexes.entrySet().stream()
         .filter(each -> !each.getKey().party().equals(notice.party()))
         .filter(each -> each.getKey().mode() == notice.mode())

@@ -116,7 +116,8 @@ public final class NoticeRules implements Notices {
     Optional<Ruling.Refused> refused =
         current == null
             ? checkFirstVersion(ordered, body, entity, terms.terms())
-            : checkOwnerAndMode(ordered, current).or(() -> checkNextVersion(body, current.version() + 1));
+            : checkOwnerAndMode(ordered, current)
+                .or(() -> checkNextVersion(body, current.version() + 1));
     refused =
         refused
             .or(() -> ExtentRules.check(ordered, body, terms.terms()))
@@ -212,7 +213,8 @@ public final class NoticeRules implements Notices {
     if (current == null) {
       return refuseNotLive(ordered, body);
     }
-    Optional<Ruling.Refused> refused = checkOwnerAndMode(ordered, current).or(() -> checkCurrentVersion(body, current));
+    Optional<Ruling.Refused> refused =
+        checkOwnerAndMode(ordered, current).or(() -> checkCurrentVersion(body, current));
     if (refused.isPresent()) {
       return refused.get();
     }
@@ -279,7 +281,8 @@ public final class NoticeRules implements Notices {
         .orElseGet(() -> Refusals.NOTICE_UNKNOWN.refuse(body.entity()));
   }
 
-  private static Optional<Ruling.Refused> checkOwnerAndMode(OrderedStatement ordered, Notice current) {
+  private static Optional<Ruling.Refused> checkOwnerAndMode(
+      OrderedStatement ordered, Notice current) {
     if (!current.party().equals(ordered.party())) {
       return Optional.of(Refusals.NOT_OWNER.refuse(current.party()));
     }
@@ -336,7 +339,13 @@ public final class NoticeRules implements Notices {
           addLoad(removed.party(), Load.NONE.minus(Load.of(removed)));
           names.addEnded(
               new EndedNotice(
-                  entity, removed.party(), removed.version(), removed.index(), at, timeUs, removed.mode()));
+                  entity,
+                  removed.party(),
+                  removed.version(),
+                  removed.index(),
+                  at,
+                  timeUs,
+                  removed.mode()));
         }
       }
       case Disputed(EntityId entity, Dispute dispute) -> disputes.add(entity, dispute);

@@ -88,7 +88,9 @@ final class RecentNoticeChanges {
         break;
       }
       Notice other = live.get(news.entity());
-      if (other != null && since(other) == news.index() && overlaps(notice, other, datumMarginFeet)) {
+      if (other != null
+          && since(other) == news.index()
+          && overlaps(notice, other, datumMarginFeet)) {
         return Optional.of(other);
       }
     }

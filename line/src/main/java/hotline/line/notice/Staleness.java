@@ -47,7 +47,8 @@ final class Staleness {
    * Returns a refusal if the notice is stale.
    *
    * @param notice the notice as it would be if accepted
-   * @param findOverlap given a record size, finds another party's overlapping notice that is new since then
+   * @param findOverlap given a record size, finds another party's overlapping notice that is new
+   *     since then
    */
   Optional<Ruling.Refused> check(
       OrderedStatement ordered,
@@ -93,7 +94,8 @@ final class Staleness {
       return Optional.of(
           Sentence.of("refused.stale-status", decided.get().party(), decided.get().index()));
     }
-    return findOverlap.apply(basis.size())
+    return findOverlap
+        .apply(basis.size())
         .map(other ->
             Sentence.of(
                 "refused.stale-notice",

@@ -90,7 +90,8 @@ public final class Crossings {
           .filter(extent -> drawn.cover().meets(extent.cells()))
           .mapToLong(extent -> extent.times().startUs())
           .min()
-          .ifPresent(atUs -> found.add(new LineCrossing(drawn.line(), false, atUs, atUs - signedAtUs)));
+          .ifPresent(
+              atUs -> found.add(new LineCrossing(drawn.line(), false, atUs, atUs - signedAtUs)));
     }
     return found;
   }
@@ -102,7 +103,8 @@ public final class Crossings {
       volumes.stream()
           .flatMapToLong(volume -> crossingTimeUs(drawn, volume).stream())
           .min()
-          .ifPresent(atUs -> found.add(new LineCrossing(drawn.line(), true, atUs, atUs - signedAtUs)));
+          .ifPresent(
+              atUs -> found.add(new LineCrossing(drawn.line(), true, atUs, atUs - signedAtUs)));
     }
     return found;
   }
@@ -119,7 +121,10 @@ public final class Crossings {
     List<LineCrossing> exact = exact(opened, signedAtUs);
     return coarse.stream()
         .map(possible ->
-            exact.stream().filter(each -> each.line().equals(possible.line())).findFirst().orElse(possible))
+            exact.stream()
+                .filter(each -> each.line().equals(possible.line()))
+                .findFirst()
+                .orElse(possible))
         .toList();
   }
 
@@ -147,7 +152,8 @@ public final class Crossings {
     List<PathPoint> points = path.points();
     for (int i = 0; i < points.size(); i++) {
       PathPoint to = points.get(i);
-      OptionalLong on = i == 0 ? OptionalLong.empty() : legCrossingTimeUs(drawn, points.get(i - 1), to);
+      OptionalLong on =
+          i == 0 ? OptionalLong.empty() : legCrossingTimeUs(drawn, points.get(i - 1), to);
       if (on.isPresent()) {
         return on;
       }

@@ -76,7 +76,9 @@ final class Overlap {
   void add(ProtectedVolume ownVolume, ProtectedVolume otherVolume) {
     pairs.add(
         new Pair(
-            ownVolume.volume(), otherVolume.volume(), ownVolume.times().common(otherVolume.times()).orElseThrow()));
+            ownVolume.volume(),
+            otherVolume.volume(),
+            ownVolume.times().common(otherVolume.times()).orElseThrow()));
   }
 
   Conflict conflict() {
@@ -135,7 +137,9 @@ final class Overlap {
             pieces(other)
                 .map(otherPath -> FlightPath.closestApproach(ownPath, otherPath, minima))
                 .flatMap(Optional::stream))
-        .min(Comparator.comparingDouble(this::fractionOfMinima).thenComparingLong(ClosestApproach::timeUs));
+        .min(
+            Comparator.comparingDouble(this::fractionOfMinima)
+                .thenComparingLong(ClosestApproach::timeUs));
   }
 
   private static Stream<FlightPath> pieces(NoticeVolumes notice) {

@@ -62,7 +62,8 @@ public final class SignedTimes {
       partyPeaks.removeLast();
     }
     // If the deque is full, merge with the last peak and retain the later time.
-    partyPeaks.addLast(new Peak(index, partyPeaks.size() < KEPT_MAX ? timeUs : partyPeaks.removeLast().timeUs()));
+    partyPeaks.addLast(
+        new Peak(index, partyPeaks.size() < KEPT_MAX ? timeUs : partyPeaks.removeLast().timeUs()));
   }
 
   /** Returns the time in a party's most recent statement, in µs since 1970 UTC. */

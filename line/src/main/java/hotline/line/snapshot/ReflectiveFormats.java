@@ -140,8 +140,7 @@ final class ReflectiveFormats {
         try {
           out.value(field.get(object));
         } catch (IllegalAccessException | IllegalArgumentException e) {
-          throw new IllegalArgumentException(
-              field.getName() + ": " + e.getMessage(), e);
+          throw new IllegalArgumentException(field.getName() + ": " + e.getMessage(), e);
         }
       }
     };

@@ -121,7 +121,8 @@ final class OfferBook {
       return refused;
     }
     Offer offer = requireOffer(id);
-    Optional<Ruling.Refused> refusal = checkNotEnded(offer).or(() -> checkNotLapsed(offer, ordered));
+    Optional<Ruling.Refused> refusal =
+        checkNotEnded(offer).or(() -> checkNotLapsed(offer, ordered));
     if (refusal.isPresent()) {
       return refusal.get();
     }
@@ -159,7 +160,8 @@ final class OfferBook {
   }
 
   /** Returns the effects of the acceptance that makes an offer binding. */
-  private List<Effect> bindingEffects(Offer offer, List<ChannelStatus> statuses, OrderedStatement last) {
+  private List<Effect> bindingEffects(
+      Offer offer, List<ChannelStatus> statuses, OrderedStatement last) {
     List<Effect> effects = new ArrayList<>();
     effects.add(new OfferDecided(offer.ended(end(Ending.ACCEPTED, last, ""))));
     for (ChannelStatus status : statuses) {

@@ -21,7 +21,8 @@ final class Scopes {
    */
   static boolean contains(Scope scope, List<Activity> activities, Terms terms) {
     return scope.isWhole()
-        || (!activities.isEmpty() && activities.stream().allMatch(each -> contains(scope, each, terms)));
+        || (!activities.isEmpty()
+            && activities.stream().allMatch(each -> contains(scope, each, terms)));
   }
 
   private static boolean contains(Scope scope, Activity activity, Terms terms) {

@@ -114,11 +114,13 @@ public final class StatusRules implements Statuses {
     effects.add(new StatusChanged(declared));
     for (Contradiction each : contradicted) {
       effects.add(
-          new Contradicted(new Contradiction(each.earlier(), declared, each.fromUs(), each.toUs())));
+          new Contradicted(
+              new Contradiction(each.earlier(), declared, each.fromUs(), each.toUs())));
     }
     if (!ordered.rules().has(Correction.STALE)) {
       effects.add(new Decided(ordered.party(), ordered.index(), Scope.WHOLE));
-    } else if (!history.isRepeatedBy(status, (one, other) -> Scopes.mayOverlap(one, other, terms))) {
+    } else if (!history.isRepeatedBy(
+        status, (one, other) -> Scopes.mayOverlap(one, other, terms))) {
       effects.add(new Decided(ordered.party(), ordered.index(), body.scope()));
     }
     return new Ruling.Granted(effects);
@@ -187,10 +189,12 @@ public final class StatusRules implements Statuses {
         if (status.isEmpty()) {
           return Optional.empty();
         }
-        suspensions.add(Sentence.of("refused.party-for-scope", other, status.get().scope().words()));
+        suspensions.add(
+            Sentence.of("refused.party-for-scope", other, status.get().scope().words()));
       }
     }
-    return Optional.of(Refusals.SUSPENDED.refuse(Sentence.of("refused.suspended-others", suspensions)));
+    return Optional.of(
+        Refusals.SUSPENDED.refuse(Sentence.of("refused.suspended-others", suspensions)));
   }
 
   private Optional<ChannelStatus> suspended(
@@ -203,7 +207,8 @@ public final class StatusRules implements Statuses {
       String party, String signer, long timeUs, List<Activity> activities, Terms terms) {
     return history(party)
         .last(status ->
-            isInEffect(status, signer, timeUs) && Scopes.contains(status.scope(), activities, terms));
+            isInEffect(status, signer, timeUs)
+                && Scopes.contains(status.scope(), activities, terms));
   }
 
   /** Applies an effect. */
@@ -247,12 +252,14 @@ public final class StatusRules implements Statuses {
   }
 
   @Override
-  public Optional<ChannelStatus> at(String party, long timeUs, List<Activity> activities, Terms terms) {
+  public Optional<ChannelStatus> at(
+      String party, long timeUs, List<Activity> activities, Terms terms) {
     return history(party).at(timeUs, scope -> Scopes.contains(scope, activities, terms));
   }
 
   @Override
-  public Optional<ChannelStatus> now(String party, long nowUs, List<Activity> activities, Terms terms) {
+  public Optional<ChannelStatus> now(
+      String party, long nowUs, List<Activity> activities, Terms terms) {
     return now(party, "", nowUs, activities, terms);
   }
 
@@ -310,7 +317,8 @@ public final class StatusRules implements Statuses {
   }
 
   @Override
-  public Optional<Decision> decidedSince(long size, String exceptBy, Activity activities, Terms terms) {
+  public Optional<Decision> decidedSince(
+      long size, String exceptBy, Activity activities, Terms terms) {
     return decisions.entrySet().stream()
         .filter(party -> !party.getKey().equals(exceptBy))
         .flatMap(party ->

@@ -96,7 +96,9 @@ public record AgreedLine(
               CODEC,
               32,
               SheetPart.list(
-                  Sentence.of("clause.form.lines", FORM), AgreedLine::toSheetText, AgreedLine::parse),
+                  Sentence.of("clause.form.lines", FORM),
+                  AgreedLine::toSheetText,
+                  AgreedLine::parse),
               AgreedLine::name,
               AgreedLine::text)
           .paragraphs((lines, _) -> lines.stream().map(AgreedLine::paragraph).toList())

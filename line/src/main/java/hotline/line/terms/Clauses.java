@@ -136,7 +136,8 @@ public final class Clauses {
       int maxNames,
       Sentence form,
       UnaryOperator<String> parser) {
-    return new Clause<>(key, name, codec.list(1, maxNames), SheetPart.list(form, each -> each, parser))
+    return new Clause<>(
+            key, name, codec.list(1, maxNames), SheetPart.list(form, each -> each, parser))
         .check((names, _) -> {
           Require.count(names, 1, maxNames, Clause.label(name));
           Require.distinct(names);

@@ -110,7 +110,8 @@ final class Figures<T> {
     int required = (int) all.stream().filter(each -> !each.optional()).count();
     List<Long> given = field.list(required, all.size(), Codecs.NUMBER::read);
     field.require(given.size() == required || given.getLast() != 0, "no optional 0 at the end");
-    return create(IntStream.range(0, all.size()).mapToLong(i -> i < given.size() ? given.get(i) : 0));
+    return create(
+        IntStream.range(0, all.size()).mapToLong(i -> i < given.size() ? given.get(i) : 0));
   }
 
   private CborValue write(T value) {
@@ -149,7 +150,7 @@ final class Figures<T> {
     T old = before.get(clause);
     return create(
         all.stream()
-            .mapToLong(
-                each -> values.one(each.name(), each.valueIn(old), each.unit().parser()::applyAsLong)));
+            .mapToLong(each ->
+                values.one(each.name(), each.valueIn(old), each.unit().parser()::applyAsLong)));
   }
 }

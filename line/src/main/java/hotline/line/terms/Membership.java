@@ -59,7 +59,8 @@ public final class Membership {
             RequiredSigners.CLAUSE,
             terms.agreement().stream()
                 .filter(each -> !each.parties().equals(List.of(party)))
-                .map(each -> new RequiredSigners(each.matter(), partiesOnlyIn(each.parties(), party)))
+                .map(each ->
+                    new RequiredSigners(each.matter(), partiesOnlyIn(each.parties(), party)))
                 .toList())
         .set(AgreedLine.CLAUSE, terms.lines().stream().map(each -> without(each, party)).toList())
         .set(Clauses.MAX_FAULTY_PARTIES, Math.min(terms.maxFaultyParties(), remaining.size() - 1))

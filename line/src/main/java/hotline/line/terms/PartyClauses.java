@@ -75,7 +75,9 @@ public final class PartyClauses {
           "witnesses",
           WitnessParty.CODEC,
           16,
-          keyed(each -> toSheetText(each.name(), each.title(), each.cosignerKey()), WitnessParty::new),
+          keyed(
+              each -> toSheetText(each.name(), each.title(), each.cosignerKey()),
+              WitnessParty::new),
           WitnessParty::name,
           each -> Sentence.of("clause.text.witnesses", each.title(), each.cosignerKey().id()));
 

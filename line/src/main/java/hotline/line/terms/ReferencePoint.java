@@ -39,7 +39,8 @@ public record ReferencePoint(String name, String title, Position position) {
           "points",
           CODEC,
           64,
-          SheetPart.list(SheetPart.eachLine(FORM), ReferencePoint::toSheetText, ReferencePoint::parse),
+          SheetPart.list(
+              SheetPart.eachLine(FORM), ReferencePoint::toSheetText, ReferencePoint::parse),
           ReferencePoint::name,
           each ->
               Sentence.of("clause.text.points", each.title, TermsWords.position(each.position)));

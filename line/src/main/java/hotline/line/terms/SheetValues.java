@@ -105,6 +105,7 @@ public final class SheetValues {
     }
     String message = String.valueOf(error.getMessage());
     String capitalised = message.substring(0, 1).toUpperCase(Locale.ROOT) + message.substring(1);
-    return Sentence.verbatim(capitalised.endsWith(".") || capitalised.endsWith("…") ? capitalised : capitalised + ".");
+    return Sentence.verbatim(
+        capitalised.endsWith(".") || capitalised.endsWith("…") ? capitalised : capitalised + ".");
   }
 }

@@ -50,7 +50,11 @@ public final class TermsText {
       ClauseText previous = before.remove(current.what());
       if (previous == null || !previous.text().equals(current.text())) {
         changes.add(
-            new Change(current.number(), current.what(), previous == null ? null : previous.text(), current.text()));
+            new Change(
+                current.number(),
+                current.what(),
+                previous == null ? null : previous.text(),
+                current.text()));
       }
     }
     for (ClauseText removed : before.values()) {

@@ -56,7 +56,10 @@ public record Zone(
                   zones -> zones.stream().map(Zone::toSheetText).toList(),
                   (clause, before, values) ->
                       values.many(
-                          clause.name(), before.zones(), Zone::toSheetText, text -> parse(text, before))),
+                          clause.name(),
+                          before.zones(),
+                          Zone::toSheetText,
+                          text -> parse(text, before))),
               Zone::zone,
               Zone::text)
           .affects(Kind.STATUS, Kind.OFFER, Kind.OFFER_ACCEPT, Kind.NOTICE, Kind.NOTICE_STATE);

@@ -68,7 +68,8 @@ public final class WatchRules implements Watches {
     };
   }
 
-  private static Watch taken(OrderedStatement ordered, WatchBody.Take take, @Nullable Watch current) {
+  private static Watch taken(
+      OrderedStatement ordered, WatchBody.Take take, @Nullable Watch current) {
     return new Watch(
         ordered.party(),
         take.post(),

@@ -71,7 +71,8 @@ class DailyHoursTest {
           .isInstanceOf(IllegalArgumentException.class);
     }
     assertThat(new DailyHours(0, 86_400).isAllDay()).isTrue();
-    assertThat(new DailyHours(0, 86_400).contains(new TimeInterval(0, TimeInterval.MAX_US))).isTrue();
+    assertThat(new DailyHours(0, 86_400).contains(new TimeInterval(0, TimeInterval.MAX_US)))
+        .isTrue();
     assertThat(new DailyHours(79_200, 21_630).words()).hasToString("22:00 to 06:00:30 UTC");
   }
 }

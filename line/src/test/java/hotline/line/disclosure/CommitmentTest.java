@@ -94,7 +94,8 @@ class CommitmentTest {
       for (int other = 0; other < volumes.size(); other++) {
         String volume = HexFormat.of().formatHex(VolumeCodec.encode(volumes.get(other)));
         assertThat(openingHex.contains(volume)).isEqualTo(other == item);
-        assertThat(openingHex.contains(secret.salt(subject, other).toString())).isEqualTo(other == item);
+        assertThat(openingHex.contains(secret.salt(subject, other).toString()))
+            .isEqualTo(other == item);
       }
     }
   }

@@ -29,7 +29,9 @@ public final class Draws {
 
   private Draws() {}
 
-  /** Returns 1 to {@code maxCount} random volumes within about 60 km and ten minutes of one another. */
+  /**
+   * Returns 1 to {@code maxCount} random volumes within about 60 km and ten minutes of one another.
+   */
   public static List<ExactVolume> volumes(Chance chance, int maxCount) {
     List<ExactVolume> volumes = new ArrayList<>();
     for (long i = chance.between(1, maxCount); i > 0; i--) {

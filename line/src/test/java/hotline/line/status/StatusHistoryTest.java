@@ -103,7 +103,9 @@ class StatusHistoryTest {
       List<ChannelStatus> standing = history.inEffect(time);
       for (Predicate<Scope> activity : THINGS) {
         assertThat(
-                standing.reversed().stream().filter(each -> activity.test(each.scope())).findFirst())
+                standing.reversed().stream()
+                    .filter(each -> activity.test(each.scope()))
+                    .findFirst())
             .as("what stands is all that is needed")
             .isEqualTo(oracle(statuses, time, activity));
       }

@@ -6,9 +6,10 @@ package hotline.node.api;
  * feature, as in {@code api.notices().notice(entity)}.
  *
  * <p>While the node's record is closed (see {@link #urgentOnly}), only {@link #line}, {@link
- * #fields}, {@link #messages}, {@link #watches}, {@link #health} and {@link #outsideNotices} are available. The
- * other features and {@link #past} throw {@link RecordUnavailableException}. Ask for a feature each
- * time you use it, because the node replaces its services when it reopens the record.
+ * #fields}, {@link #messages}, {@link #watches}, {@link #health} and {@link #outsideNotices} are
+ * available. The other features and {@link #past} throw {@link RecordUnavailableException}. Ask for
+ * a feature each time you use it, because the node replaces its services when it reopens the
+ * record.
  *
  * <p>Implementations are thread-safe.
  */

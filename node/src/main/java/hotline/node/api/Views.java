@@ -94,15 +94,41 @@ public final class Views {
         @Nullable String telephone,
         @Nullable Instant tested) {
       this(
-          party, own, state, effective, said, condition, words, statementId, confirmed, heard,
-          parts, restored, telephone, tested, null);
+          party,
+          own,
+          state,
+          effective,
+          said,
+          condition,
+          words,
+          statementId,
+          confirmed,
+          heard,
+          parts,
+          restored,
+          telephone,
+          tested,
+          null);
     }
 
     /** Returns a copy with the given {@link #slowRoundTripMs}. */
     public PartyStatus withSlowRoundTrip(long milliseconds) {
       return new PartyStatus(
-          party, own, state, effective, said, condition, words, statementId, confirmed, heard,
-          parts, restored, telephone, tested, milliseconds);
+          party,
+          own,
+          state,
+          effective,
+          said,
+          condition,
+          words,
+          statementId,
+          confirmed,
+          heard,
+          parts,
+          restored,
+          telephone,
+          tested,
+          milliseconds);
     }
   }
 

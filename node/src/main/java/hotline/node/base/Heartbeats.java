@@ -54,7 +54,9 @@ public final class Heartbeats {
     return new TreeMap<>(ports);
   }
 
-  /** Returns threads whose loops appear in {@link #loops} from their start until they are closed. */
+  /**
+   * Returns threads whose loops appear in {@link #loops} from their start until they are closed.
+   */
   public Threads monitor(Threads threads) {
     return new MonitoredThreads(threads, loops);
   }

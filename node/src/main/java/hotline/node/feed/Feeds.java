@@ -35,7 +35,10 @@ public final class Feeds implements Closeable {
     for (FeedConfig config : configs) {
       feeds.put(
           config.name(),
-          new Feed(config, () -> Source.of(config, traffic), new FeedQueue(traffic::steadyUs, traffic::offsetUs)));
+          new Feed(
+              config,
+              () -> Source.of(config, traffic),
+              new FeedQueue(traffic::steadyUs, traffic::offsetUs)));
     }
   }
 

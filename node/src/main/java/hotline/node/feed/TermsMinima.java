@@ -48,7 +48,8 @@ public final class TermsMinima implements LiveWatch.MinimaByPlace {
    */
   public static TermsMinima of(Optional<Terms> terms, int jitterFt) {
     return terms.isEmpty()
-        ? new TermsMinima(TrafficConfig.STANDARD, List.of(), TrafficConfig.STANDARD.verticalFeet(), 0)
+        ? new TermsMinima(
+            TrafficConfig.STANDARD, List.of(), TrafficConfig.STANDARD.verticalFeet(), 0)
         : of(terms.get().separation(), terms.get().zones(), jitterFt);
   }
 
@@ -61,7 +62,10 @@ public final class TermsMinima implements LiveWatch.MinimaByPlace {
       }
     }
     return new TermsMinima(
-        less(apart.minima(), jitterFt), List.copyOf(zones), less(HIGH_VERTICAL_FT, jitterFt), jitterFt);
+        less(apart.minima(), jitterFt),
+        List.copyOf(zones),
+        less(HIGH_VERTICAL_FT, jitterFt),
+        jitterFt);
   }
 
   /** Returns the margin between datums of these terms, or the default margin without terms. */

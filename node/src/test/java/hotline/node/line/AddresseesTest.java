@@ -40,7 +40,9 @@ class AddresseesTest {
       expectDone(north.say(new RecordRequest.Sequencer(false)));
 
       Reply exact = stop(north, "South/DUTY");
-      assertThat(exact.deliveries()).extracting(Reply.PartyDelivery::party).containsExactly("south");
+      assertThat(exact.deliveries())
+          .extracting(Reply.PartyDelivery::party)
+          .containsExactly("south");
       assertThat(exact.sentence().toString()).doesNotContain("all parties");
       for (String wrong : List.of("suoth", "south/tower", "north", "no name")) {
         for (Reply reply : List.of(stop(north, wrong), stop(north, "south", wrong))) {

@@ -158,7 +158,9 @@ class ComingAndGoingTest {
           Membership.with(inForce(line).next().build(), LineFolder.terms(line.own(EAST))),
           List.of(SOUTH, EAST));
 
-      assertThat(east.messages().openMessages()).extracting(Views.Message::id).containsExactly(stop);
+      assertThat(east.messages().openMessages())
+          .extracting(Views.Message::id)
+          .containsExactly(stop);
       assertThat(east.messages().alarms()).extracting(Views.Message::id).containsExactly(stop);
       assertThat(view(line.north(), stop).delivery().answered()).isNull();
       assertThat(view(line.north(), stop).understood().awaited()).containsExactly(EAST);

@@ -98,7 +98,8 @@ class LiftTest {
       for (Statement each : List.of(lifting, stop)) {
         var _ = line.peers(TwoNodes.NORTH).post(PeerEndpoints.Call.URGENT, each.bytes());
         line.until(
-            () -> line.north().messages().message(each.id().toString()).orElseThrow().index() != null,
+            () ->
+                line.north().messages().message(each.id().toString()).orElseThrow().index() != null,
             "recorded");
       }
       var filler = MessageRequest.Send.toAll(MessageKind.TEXT, "ж".repeat(1_000), null);

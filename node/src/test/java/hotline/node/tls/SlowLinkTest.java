@@ -103,7 +103,9 @@ class SlowLinkTest {
     }
     await(
         pair,
-        () -> pair.isQuiet(NORTH, "not-reachable-south") && pair.isQuiet(SOUTH, "not-reachable-north"),
+        () ->
+            pair.isQuiet(NORTH, "not-reachable-south")
+                && pair.isQuiet(SOUTH, "not-reachable-north"),
         "both parties are reachable");
   }
 

@@ -97,7 +97,9 @@ class OutsideCheckTest {
             .redirectErrorStream(true)
             .redirectOutput(output.toFile())
             .start();
-    assertThat(process.waitFor(2, TimeUnit.MINUTES)).as("fsck finishes within the timeout").isTrue();
+    assertThat(process.waitFor(2, TimeUnit.MINUTES))
+        .as("fsck finishes within the timeout")
+        .isTrue();
     try (Stream<String> lines = Files.lines(output)) {
       return String.join("\n", lines.toList());
     }

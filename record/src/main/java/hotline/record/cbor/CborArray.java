@@ -101,7 +101,8 @@ public final class CborArray implements CborValue {
     }
 
     /** Adds the encoded value if it is present, and CBOR null otherwise. */
-    public <T> Builder addOrNull(Optional<T> value, Function<? super T, ? extends CborValue> encoder) {
+    public <T> Builder addOrNull(
+        Optional<T> value, Function<? super T, ? extends CborValue> encoder) {
       return add(value.<CborValue>map(encoder).orElse(CborNull.NULL));
     }
 

@@ -30,7 +30,12 @@ public final class CborReader {
   public static Decoded<CborValue> read(byte[] bytes, int bytesMax) {
     if (bytes.length > bytesMax) {
       return new Decoded.Fault<>(
-          bytes.length + "the input has " + bytes.length + " bytes, more than the " + bytesMax + " allowed");
+          bytes.length
+              + "the input has "
+              + bytes.length
+              + " bytes, more than the "
+              + bytesMax
+              + " allowed");
     }
     CborReader reader = new CborReader(bytes);
     return ReadFault.boundary(() -> {
@@ -66,7 +71,8 @@ public final class CborReader {
       case Head.TRUE -> CborBool.TRUE;
       case Head.NULL -> CborNull.NULL;
       case 25, 26, 27 -> throw fault(start, "a float is not allowed");
-      case Head.INDEFINITE -> throw fault(start, "a break occurs outside an indefinite-length item");
+      case Head.INDEFINITE ->
+          throw fault(start, "a break occurs outside an indefinite-length item");
       default -> throw fault(start, "the only simple values allowed are false, true and null");
     };
   }
@@ -94,7 +100,10 @@ public final class CborReader {
   }
 
   private byte[] readBytes(int start, long length) {
-    require(length >= 0 && length <= in.length - position, start, "a string is longer than what follows");
+    require(
+        length >= 0 && length <= in.length - position,
+        start,
+        "a string is longer than what follows");
     int end = position + (int) length;
     byte[] taken = Arrays.copyOfRange(in, position, end);
     position = end;

@@ -7,11 +7,13 @@ import java.util.function.Function;
 
 /**
  * An untrusted value and its path, with accessors that check its type and bounds.
+ *
  * <pre>{@code
  * Decoded<Head> head =
  *     Field.decode(value, field -> field.tuple(2, at ->
  *         new Head(at.name(0), at.integer(1, 0, 1000))));
  * }</pre>
+ *
  * <p>The first error aborts the decoding, and {@link #decode} returns it as a {@link
  * Decoded.Fault}. An accessor therefore never returns a value outside its bounds.
  */
@@ -139,7 +141,9 @@ public final class Field {
     throw refused("an array of " + sizeMin + " to " + sizeMax);
   }
 
-  /** Rejects the value unless {@code condition} is true; {@code expected} describes a valid value. */
+  /**
+   * Rejects the value unless {@code condition} is true; {@code expected} describes a valid value.
+   */
   public void require(boolean condition, String expected) {
     if (!condition) {
       throw refused(expected);

@@ -35,7 +35,8 @@ public record Key<T, V>(
   public static <T, V> Key<T, Optional<V>> addedKey(
       int key, String name, Codec<V> codec, Function<T, Optional<V>> getter) {
     return new Key<>(
-        fields -> fields.has(key) ? Optional.of(fields.at(key).read(codec::read)) : Optional.empty(),
+        fields ->
+            fields.has(key) ? Optional.of(fields.at(key).read(codec::read)) : Optional.empty(),
         (record, map) -> getter.apply(record).ifPresent(value -> map.put(key, codec.write(value))),
         key + " " + name + "°" + codec.form(),
         true);

@@ -7,7 +7,9 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * The encoding of a record: its keys, and the constructor that takes their values in the same order.
+ * The encoding of a record: its keys, and the constructor that takes their values in the same
+ * order.
+ *
  * <pre>{@code
  * static final RecordCodec<Head> CODEC =
  *     RecordCodec.of(
@@ -86,21 +88,24 @@ public final class RecordCodec<T> {
   }
 
   /** Returns the codec of a record with 2 components. */
-  public static <T, A, B> RecordCodec<T> of(Key<T, A> a, Key<T, B> b, BiFunction<A, B, T> constructor) {
+  public static <T, A, B> RecordCodec<T> of(
+      Key<T, A> a, Key<T, B> b, BiFunction<A, B, T> constructor) {
     return new RecordCodec<>(at -> constructor.apply(a.read(at), b.read(at)), List.of(a, b));
   }
 
   /** Returns the codec of a record with 3 components. */
   public static <T, A, B, C> RecordCodec<T> of(
       Key<T, A> a, Key<T, B> b, Key<T, C> c, Make3<A, B, C, T> constructor) {
-    return new RecordCodec<>(at -> constructor.apply(a.read(at), b.read(at), c.read(at)), List.of(a, b, c));
+    return new RecordCodec<>(
+        at -> constructor.apply(a.read(at), b.read(at), c.read(at)), List.of(a, b, c));
   }
 
   /** Returns the codec of a record with 4 components. */
   public static <T, A, B, C, D> RecordCodec<T> of(
       Key<T, A> a, Key<T, B> b, Key<T, C> c, Key<T, D> d, Make4<A, B, C, D, T> constructor) {
     return new RecordCodec<>(
-        at -> constructor.apply(a.read(at), b.read(at), c.read(at), d.read(at)), List.of(a, b, c, d));
+        at -> constructor.apply(a.read(at), b.read(at), c.read(at), d.read(at)),
+        List.of(a, b, c, d));
   }
 
   /** Returns the codec of a record with 5 components. */
@@ -112,7 +117,8 @@ public final class RecordCodec<T> {
       Key<T, E> e,
       Make5<A, B, C, D, E, T> constructor) {
     return new RecordCodec<>(
-        at -> constructor.apply(a.read(at), b.read(at), c.read(at), d.read(at), e.read(at)), List.of(a, b, c, d, e));
+        at -> constructor.apply(a.read(at), b.read(at), c.read(at), d.read(at), e.read(at)),
+        List.of(a, b, c, d, e));
   }
 
   /** Returns the codec of a record with 6 components. */
@@ -125,7 +131,9 @@ public final class RecordCodec<T> {
       Key<T, F> f,
       Make6<A, B, C, D, E, F, T> constructor) {
     return new RecordCodec<>(
-        at -> constructor.apply(a.read(at), b.read(at), c.read(at), d.read(at), e.read(at), f.read(at)),
+        at ->
+            constructor.apply(
+                a.read(at), b.read(at), c.read(at), d.read(at), e.read(at), f.read(at)),
         List.of(a, b, c, d, e, f));
   }
 
@@ -140,7 +148,9 @@ public final class RecordCodec<T> {
       Key<T, G> g,
       Make7<A, B, C, D, E, F, G, T> constructor) {
     return new RecordCodec<>(
-        at -> constructor.apply(a.read(at), b.read(at), c.read(at), d.read(at), e.read(at), f.read(at), g.read(at)),
+        at ->
+            constructor.apply(
+                a.read(at), b.read(at), c.read(at), d.read(at), e.read(at), f.read(at), g.read(at)),
         List.of(a, b, c, d, e, f, g));
   }
 
@@ -158,7 +168,14 @@ public final class RecordCodec<T> {
     return new RecordCodec<>(
         at ->
             constructor.apply(
-                a.read(at), b.read(at), c.read(at), d.read(at), e.read(at), f.read(at), g.read(at), h.read(at)),
+                a.read(at),
+                b.read(at),
+                c.read(at),
+                d.read(at),
+                e.read(at),
+                f.read(at),
+                g.read(at),
+                h.read(at)),
         List.of(a, b, c, d, e, f, g, h));
   }
 
@@ -177,7 +194,14 @@ public final class RecordCodec<T> {
     return new RecordCodec<>(
         at ->
             constructor.apply(
-                a.read(at), b.read(at), c.read(at), d.read(at), e.read(at), f.read(at), g.read(at), h.read(at),
+                a.read(at),
+                b.read(at),
+                c.read(at),
+                d.read(at),
+                e.read(at),
+                f.read(at),
+                g.read(at),
+                h.read(at),
                 i.read(at)),
         List.of(a, b, c, d, e, f, g, h, i));
   }
@@ -198,8 +222,16 @@ public final class RecordCodec<T> {
     return new RecordCodec<>(
         at ->
             constructor.apply(
-                a.read(at), b.read(at), c.read(at), d.read(at), e.read(at), f.read(at), g.read(at), h.read(at),
-                i.read(at), j.read(at)),
+                a.read(at),
+                b.read(at),
+                c.read(at),
+                d.read(at),
+                e.read(at),
+                f.read(at),
+                g.read(at),
+                h.read(at),
+                i.read(at),
+                j.read(at)),
         List.of(a, b, c, d, e, f, g, h, i, j));
   }
 

@@ -20,7 +20,8 @@ public record Frontier(long size, List<Hash> peaks) {
   /** Rejects a number of peaks that does not match the size. */
   public Frontier {
     if (size < 0 || peaks.size() != Long.bitCount(size)) {
-      throw new IllegalArgumentException("a frontier must have one peak for each bit that is set in its size");
+      throw new IllegalArgumentException(
+          "a frontier must have one peak for each bit that is set in its size");
     }
     peaks = List.copyOf(peaks);
   }

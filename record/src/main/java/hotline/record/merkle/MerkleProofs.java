@@ -156,7 +156,8 @@ public final class MerkleProofs {
     return next == proof.size() && before.equals(oldRoot) && after.equals(newRoot);
   }
 
-  private static @Nullable Hash rootFromInclusionProof(Hash leaf, long index, long size, List<Hash> proof) {
+  private static @Nullable Hash rootFromInclusionProof(
+      Hash leaf, long index, long size, List<Hash> proof) {
     Hash hash = leaf;
     long node = index;
     long last = size - 1;

@@ -23,10 +23,12 @@ public record Checkpoint(String origin, long size, Hash root, List<String> exten
   /** Rejects values that the format cannot represent. */
   public Checkpoint {
     if (origin.isEmpty() || origin.indexOf('\n') >= 0 || size < 0) {
-      throw new IllegalArgumentException("a checkpoint needs a one-line origin and a size that is not negative");
+      throw new IllegalArgumentException(
+          "a checkpoint needs a one-line origin and a size that is not negative");
     }
     if (size == 0 && !root.equals(Merkle.EMPTY_ROOT)) {
-      throw new IllegalArgumentException("a checkpoint of size 0 must have the root of the empty tree");
+      throw new IllegalArgumentException(
+          "a checkpoint of size 0 must have the root of the empty tree");
     }
     if (extensions.stream().anyMatch(line -> line.isEmpty() || line.indexOf('\n') >= 0)) {
       throw new IllegalArgumentException("an extension must be a single non-empty line");
@@ -66,7 +68,8 @@ public record Checkpoint(String origin, long size, Hash root, List<String> exten
       return malformed("the root is not the exact base64 of 32 bytes");
     }
     if (size.getAsLong() == 0 && !root.get().equals(Merkle.EMPTY_ROOT)) {
-      return Parsed.refused(EMPTY_ROOT, "the checkpoint has size 0, but not the root of the empty tree");
+      return Parsed.refused(
+          EMPTY_ROOT, "the checkpoint has size 0, but not the root of the empty tree");
     }
     return Parsed.good(
         new Checkpoint(

@@ -25,7 +25,8 @@ final class PolicyRules {
     Set<PublicKey> keys = new HashSet<>();
     for (Policy.Log log : logs) {
       if (log.key().type() != VerifierKey.Type.SIGNATURE || !keys.add(log.key().key())) {
-        return Optional.of("each log needs a key of type 01 that occurs nowhere else in the policy");
+        return Optional.of(
+            "each log needs a key of type 01 that occurs nowhere else in the policy");
       }
     }
     Set<String> names = new HashSet<>(Set.of(Policy.NONE));
@@ -62,7 +63,9 @@ final class PolicyRules {
     boolean bad =
         logs.stream().anyMatch(log -> log.url().isPresent() && !isWord(log.url().get()))
             || witnesses.stream().anyMatch(w -> w.url().isPresent() && !isWord(w.url().get()));
-    return bad ? Optional.of("a URL must not contain a space or a control character") : Optional.empty();
+    return bad
+        ? Optional.of("a URL must not contain a space or a control character")
+        : Optional.empty();
   }
 
   /** Returns whether a token is not empty, and has no space or control character. */

@@ -41,7 +41,8 @@ public record TlogProof(Optional<String> extra, long index, List<Hash> path, Not
   /** Rejects values that the format cannot represent. */
   public TlogProof {
     if (index < 0 || path.size() > MerkleProofs.LENGTH_MAX) {
-      throw new IllegalArgumentException("a proof needs an index that is not negative, and at most 63 hashes");
+      throw new IllegalArgumentException(
+          "a proof needs an index that is not negative, and at most 63 hashes");
     }
     if (extra.isPresent() && !isExtra(extra.get())) {
       throw new IllegalArgumentException("the extra data is not canonical Base64, or is too long");

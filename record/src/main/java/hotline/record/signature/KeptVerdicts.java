@@ -76,8 +76,8 @@ final class KeptVerdicts {
   }
 
   private static Verdict verdict(Optional<Engine.Verification> key, Kept vector) {
-    return key.map(
-            verifier -> verifier.isValid(vector.message(), vector.signature()) ? Verdict.HOLDS : Verdict.FAILS)
+    return key.map(verifier ->
+            verifier.isValid(vector.message(), vector.signature()) ? Verdict.HOLDS : Verdict.FAILS)
         .orElse(Verdict.NO_KEY);
   }
 

@@ -63,7 +63,8 @@ public final class ChainRules {
     if (!first.line().equals(second.line())
         || !first.chain().equals(second.chain())
         || first.sequence() != second.sequence()) {
-      throw new IllegalArgumentException("the statements do not have the same line, chain and number");
+      throw new IllegalArgumentException(
+          "the statements do not have the same line, chain and number");
     }
     if (ordered.id().equals(later.id())) {
       return new Duplicate();
@@ -71,7 +72,9 @@ public final class ChainRules {
     if (isValidWithdrawal(ordered, later)) {
       return new Withdrawn(ordered.id());
     }
-    return isValidWithdrawal(later, ordered) ? new TooLate(ordered.id()) : new DoubleUsed(ordered.id());
+    return isValidWithdrawal(later, ordered)
+        ? new TooLate(ordered.id())
+        : new DoubleUsed(ordered.id());
   }
 
   /** Returns whether the first statement is a valid withdrawal of the second. */

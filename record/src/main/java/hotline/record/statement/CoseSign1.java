@@ -197,7 +197,8 @@ public final class CoseSign1 {
   }
 
   private boolean verify(PublicKey key, byte[] externalAad, byte[] signedPayload) {
-    return namesKey(key) && key.verifies(signedBytes(protectedBytes, externalAad, signedPayload), signature);
+    return namesKey(key)
+        && key.verifies(signedBytes(protectedBytes, externalAad, signedPayload), signature);
   }
 
   /** Returns whether the envelope's algorithm and key ID are those of the given key. */

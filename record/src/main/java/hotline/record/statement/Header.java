@@ -105,7 +105,9 @@ public record Header(
 
   private static Basis readBasis(Field field) {
     return field.tuple(
-        2, fields -> new Basis(fields.integer(0, 0, Long.MAX_VALUE), Hash.of(fields.bytes(1, Hash.LENGTH))));
+        2,
+        fields ->
+            new Basis(fields.integer(0, 0, Long.MAX_VALUE), Hash.of(fields.bytes(1, Hash.LENGTH))));
   }
 
   private static void require(boolean condition, String message) {

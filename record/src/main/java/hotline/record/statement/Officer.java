@@ -60,7 +60,8 @@ public final class Officer {
    */
   public static Officer sign(Signer signer, LineId line, byte[] nonce, long timeUs, Act act) {
     if (nonce.length != NONCE_BYTES || timeUs < 0 || timeUs > Header.TIME_US_MAX) {
-      throw new IllegalArgumentException("the nonce must have 16 bytes, and the time must be in the years 1970 to 9999");
+      throw new IllegalArgumentException(
+          "the nonce must have 16 bytes, and the time must be in the years 1970 to 9999");
     }
     CborArray header = CborArray.builder().add(line.bytes()).add(nonce).add(timeUs).build();
     return new Officer(

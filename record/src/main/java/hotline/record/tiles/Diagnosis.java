@@ -161,7 +161,8 @@ final class Diagnosis {
   }
 
   static LogDamage length(TilePath path, int bytes, int expected) {
-    String actualSize = bytes > expected ? "more than " + expected : bytes + " instead of " + expected;
+    String actualSize =
+        bytes > expected ? "more than " + expected : bytes + " instead of " + expected;
     return damage(path, 0, path.width(), path + " has " + actualSize + " bytes" + REMEDY);
   }
 

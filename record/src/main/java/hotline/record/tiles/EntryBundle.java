@@ -67,7 +67,8 @@ public final class EntryBundle {
       if (bundle.length - position < 2) {
         return null;
       }
-      int length = Byte.toUnsignedInt(bundle[position]) << 8 | Byte.toUnsignedInt(bundle[position + 1]);
+      int length =
+          Byte.toUnsignedInt(bundle[position]) << 8 | Byte.toUnsignedInt(bundle[position + 1]);
       if (bundle.length - position - 2 < length) {
         return null;
       }

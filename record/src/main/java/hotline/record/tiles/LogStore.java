@@ -142,7 +142,8 @@ public final class LogStore implements AutoCloseable {
     if (size() - syncedSize() >= UNSYNCED_ENTRIES_MAX
         || tail.unsyncedBytes() + entry.length > UNSYNCED_BYTES_MAX) {
       throw new LogException(
-          "log.unsynced", "too many entries are waiting to be written to disk; sync, then append again");
+          "log.unsynced",
+          "too many entries are waiting to be written to disk; sync, then append again");
     }
     return tail.append(entry);
   }

@@ -32,7 +32,8 @@ public record AddCheckpointRequest(long oldSize, List<Hash> proof, Note note) {
   /** Rejects a negative size, and a proof that is too long. */
   public AddCheckpointRequest {
     if (oldSize < 0 || proof.size() > MerkleProofs.LENGTH_MAX) {
-      throw new IllegalArgumentException("oldSize must not be negative, and the proof must have at most 63 hashes");
+      throw new IllegalArgumentException(
+          "oldSize must not be negative, and the proof must have at most 63 hashes");
     }
     proof = List.copyOf(proof);
   }

@@ -101,7 +101,11 @@ public final class Witness {
             case Parsed.Refused<Checkpoint> emptyRoot ->
                 WitnessReply.refused(422, emptyRoot.sentence());
             case Parsed.Good<Checkpoint> parsed ->
-                checkConsistency(request, parsed.value(), withLogSignaturesOnly(note, good.value()), unixSeconds);
+                checkConsistency(
+                    request,
+                    parsed.value(),
+                    withLogSignaturesOnly(note, good.value()),
+                    unixSeconds);
           };
     };
   }
@@ -140,7 +144,8 @@ public final class Witness {
    * largest tree seen at its time, so times must not decrease when the clock is set back.
    */
   private long cosignedAt(Optional<WitnessState> stored) {
-    return stored.flatMap(state -> state.note().lineOf(signer.verifierKey()))
+    return stored
+        .flatMap(state -> state.note().lineOf(signer.verifierKey()))
         .flatMap(Cosignature::parse)
         .map(Cosignature::unixSeconds)
         .orElse(0L);
@@ -151,7 +156,8 @@ public final class Witness {
     NoteSignature line = signer.cosign(signed.text(), unixSeconds);
     WitnessState state = new WitnessState(next, signed.with(line));
     if (!store.replace(next.origin(), storedSize, state)) {
-      long currentSize = store.load(next.origin()).map(other -> other.checkpoint().size()).orElse(0L);
+      long currentSize =
+          store.load(next.origin()).map(other -> other.checkpoint().size()).orElse(0L);
       return WitnessReply.conflict(currentSize);
     }
     return WitnessReply.cosigned(line);

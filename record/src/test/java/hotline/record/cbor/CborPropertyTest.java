@@ -52,7 +52,8 @@ class CborPropertyTest {
     byte[] valid = Values.draw(chance, 3).encode();
     for (int i = 0; i < 300; i++) {
       byte[] mutated = mutate(chance, valid);
-      if (CborReader.read(mutated, BYTES_MAX) instanceof Decoded.Value<CborValue>(CborValue value)) {
+      if (CborReader.read(mutated, BYTES_MAX)
+          instanceof Decoded.Value<CborValue>(CborValue value)) {
         assertThat(value.encode()).isEqualTo(mutated);
       }
     }

@@ -132,7 +132,9 @@ public final class CrashDisk implements Disk {
         continue;
       }
       Inode copy = new Inode(survivor.folder);
-      copy.current = survivingBytes.computeIfAbsent(survivor, inode -> bytes(inode, fate, chance, truncatedLength));
+      copy.current =
+          survivingBytes.computeIfAbsent(
+              survivor, inode -> bytes(inode, fate, chance, truncatedLength));
       copy.durable = copy.current;
       after.current.put(name, copy);
       after.durable.put(name, copy);
@@ -145,7 +147,9 @@ public final class CrashDisk implements Disk {
       return inode.durable;
     }
     if (fate == Fate.KEPT) {
-      return truncatedLength < 0 ? inode.current : Arrays.copyOf(inode.current, Math.min(truncatedLength, inode.current.length));
+      return truncatedLength < 0
+          ? inode.current
+          : Arrays.copyOf(inode.current, Math.min(truncatedLength, inode.current.length));
     }
     return switch ((int) chance.between(0, 3)) {
       case 0 -> inode.durable;

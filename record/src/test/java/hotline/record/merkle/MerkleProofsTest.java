@@ -126,7 +126,8 @@ class MerkleProofsTest {
         }
         assertThat(isConsistent(oldSize, oldRoot, newSize, newRoot, proof)).isTrue();
         assertThat(isConsistent(oldSize, oldRoot, newSize, newRoot, longer(proof))).isFalse();
-        assertThat(isConsistent(oldSize, newRoot, newSize, oldRoot, proof)).isEqualTo(oldSize == newSize);
+        assertThat(isConsistent(oldSize, newRoot, newSize, oldRoot, proof))
+            .isEqualTo(oldSize == newSize);
         if (!proof.isEmpty()) {
           assertThat(isConsistent(oldSize, oldRoot, newSize, newRoot, shorter(proof))).isFalse();
         }
@@ -174,7 +175,8 @@ class MerkleProofsTest {
                       && !(first == 0 && second == 1 && proof.isEmpty()))
               .isFalse();
           boolean trivial = first >= 0 && proof.isEmpty() && (first == second || first == 0);
-          assertThat(isConsistent(first, hash, second, hash, proof)).isEqualTo(trivial && second >= 0);
+          assertThat(isConsistent(first, hash, second, hash, proof))
+              .isEqualTo(trivial && second >= 0);
         }
       }
     }

@@ -119,7 +119,9 @@ class NoteVectorsTest {
     assertThat(opened.cosignatures(List.of(W1, W2, PQ1)).orThrow())
         .extracting(Cosignature::cosigner, Cosignature::unixSeconds)
         .containsExactly(tuple(PQ1.name(), cosignature.get("timestamp").asLong()));
-    assertThat(opened.cosignatures(List.of(W1, W2)).orThrow()).as("cosignatures by unknown keys are ignored").isEmpty();
+    assertThat(opened.cosignatures(List.of(W1, W2)).orThrow())
+        .as("cosignatures by unknown keys are ignored")
+        .isEmpty();
     assertThat(text(opened.note())).endsWith(line);
     Note other = read(checkpoints().get(2).get("signed_checkpoint").asString() + line);
     assertThat(other.verify(List.of(PQ1))).isInstanceOf(Parsed.Refused.class);

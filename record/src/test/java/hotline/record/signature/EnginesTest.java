@@ -46,12 +46,14 @@ class EnginesTest {
   @Test
   void anEngineThatDiffersOnOneVectorIsRefused() {
     for (KeptVerdicts.Kept flippedVector : KeptVerdicts.all()) {
-      if (flippedVector.algorithm() != Algorithm.ED25519 || flippedVector.verdict() == KeptVerdicts.Verdict.NO_KEY) {
+      if (flippedVector.algorithm() != Algorithm.ED25519
+          || flippedVector.verdict() == KeptVerdicts.Verdict.NO_KEY) {
         continue;
       }
       var choice =
           Engines.choose(
-              Algorithm.ED25519, List.of(new Candidate("liar", () -> new LiesOn(flippedVector)), TINK));
+              Algorithm.ED25519,
+              List.of(new Candidate("liar", () -> new LiesOn(flippedVector)), TINK));
       assertThat(choice.reports().getFirst())
           .as(flippedVector.name())
           .returns(Standing.REFUSED, EngineReport::standing)
@@ -123,7 +125,8 @@ class EnginesTest {
       Verification correct = delegate.prepare(key);
       return (message, signature) -> {
         boolean flips =
-            Arrays.equals(signature, flippedVector.signature()) && Arrays.equals(message, flippedVector.message());
+            Arrays.equals(signature, flippedVector.signature())
+                && Arrays.equals(message, flippedVector.message());
         return flips != correct.isValid(message, signature);
       };
     }

@@ -169,7 +169,9 @@ class ChainRulesTest {
     assertThat(small).isLessThan(maxBytes);
     assertThat(heads.toCbor().encode().length).isLessThan(maxBytes);
     assertThat(check(urgent(9, 6_000))).as("a number in a merged gap").isEqualTo(new Used(6_000));
-    assertThat(check(urgent(9, 19_999))).as("a number in a gap that is still open").isEqualTo(new Admitted());
+    assertThat(check(urgent(9, 19_999)))
+        .as("a number in a gap that is still open")
+        .isEqualTo(new Admitted());
   }
 
   @Test

@@ -196,7 +196,8 @@ class StatementTest {
   void newerFormatAndOversizedInputHaveDistinctCodes() {
     assertThat(Statements.parse(new byte[Statement.BYTES_MAX + 1]))
         .isInstanceOfSatisfying(
-            Malformed.class, malformed -> assertThat(malformed.code()).isEqualTo(Malformed.TOO_LARGE));
+            Malformed.class,
+            malformed -> assertThat(malformed.code()).isEqualTo(Malformed.TOO_LARGE));
     CoseSign1 newer =
         CoseSign1.sign(
             Samples.KEY,
@@ -206,7 +207,8 @@ class StatementTest {
             new byte[0]);
     assertThat(Statements.parse(newer.bytes()))
         .isInstanceOfSatisfying(
-            Malformed.class, malformed -> assertThat(malformed.code()).isEqualTo(Malformed.FORMAT_UNKNOWN));
+            Malformed.class,
+            malformed -> assertThat(malformed.code()).isEqualTo(Malformed.FORMAT_UNKNOWN));
     assertThat(Statements.parse(hex("00")))
         .isEqualTo(
             new Malformed(Malformed.MALFORMED, "envelope: it does not begin with CBOR tag 18"));

@@ -89,7 +89,8 @@ class StatementVectorsTest {
       codes.add(code);
       assertThat(Statements.parse(bytes(vector)))
           .as(vector.get("name").asString())
-          .isInstanceOfSatisfying(Malformed.class, malformed -> assertThat(malformed.code()).isEqualTo(code));
+          .isInstanceOfSatisfying(
+              Malformed.class, malformed -> assertThat(malformed.code()).isEqualTo(code));
     }
     assertThat(codes)
         .containsExactlyInAnyOrder(

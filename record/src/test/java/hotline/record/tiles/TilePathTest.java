@@ -25,7 +25,9 @@ class TilePathTest {
     for (JsonNode vector : TlogVectors.list("tile_paths")) {
       TilePath hashes =
           new TilePath(
-              vector.get("level").asInt(), vector.get("index").asLong(), vector.get("width").asInt());
+              vector.get("level").asInt(),
+              vector.get("index").asLong(),
+              vector.get("width").asInt());
       TilePath entries = TilePath.entries(hashes.index(), hashes.width());
       assertThat(hashes).hasToString(vector.get("tile_path").asString());
       assertThat(TilePath.parse(hashes.toString())).contains(hashes);
@@ -123,7 +125,8 @@ class TilePathTest {
             (int) chance.between(1, TilePath.FULL));
     assertThat(TilePath.parse(path.toString())).contains(path);
     StringBuilder mutated = new StringBuilder(path.toString());
-    mutated.setCharAt((int) chance.between(0, mutated.length() - 1), (char) chance.between(0, 0x7f));
+    mutated.setCharAt(
+        (int) chance.between(0, mutated.length() - 1), (char) chance.between(0, 0x7f));
     TilePath.parse(mutated.toString())
         .ifPresent(read -> assertThat(read).hasToString(mutated.toString()));
   }

@@ -295,10 +295,18 @@ class WitnessTest {
         NoteSigner.cosigner("stranger", SigningKey.fromSeed(new byte[32]))
             .cosign(note.text(), NOW)
             .line();
-    assertThat(read(200, line + unknownCosigner, note, keys)).isInstanceOf(WitnessAnswer.Cosigned.class);
+    assertThat(read(200, line + unknownCosigner, note, keys))
+        .isInstanceOf(WitnessAnswer.Cosigned.class);
     String lineForOtherTree = COSIGNER.cosign(note(6).text(), NOW).line();
     for (String body :
-        List.of("", "\n", unknownCosigner, lineForOtherTree, line + line, line + "\n" + line, "\n\n" + line)) {
+        List.of(
+            "",
+            "\n",
+            unknownCosigner,
+            lineForOtherTree,
+            line + line,
+            line + "\n" + line,
+            "\n\n" + line)) {
       assertThat(read(200, body, note, keys)).isInstanceOf(WitnessAnswer.Malformed.class);
     }
     assertThat(conflict("5\n")).isEqualTo(new WitnessAnswer.Behind(5));

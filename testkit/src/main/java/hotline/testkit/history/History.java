@@ -39,7 +39,8 @@ public record History(List<Op> ops) {
    * costs no more than a sort. Each register is checked by a bounded search.
    */
   public Optional<Wrong> findViolation() {
-    Optional<Wrong> record = new ListCheck(ops).findViolation().or(() -> new NoticeCheck(ops).findViolation());
+    Optional<Wrong> record =
+        new ListCheck(ops).findViolation().or(() -> new NoticeCheck(ops).findViolation());
     if (record.isPresent()) {
       return record;
     }

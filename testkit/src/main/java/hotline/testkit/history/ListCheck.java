@@ -68,7 +68,8 @@ final class ListCheck {
       if (first != null && !Objects.equals(first.value(), read.value())) {
         return violation(Rule.FORKED, first, read);
       }
-      Long before = read.value() == null ? null : indexes.putIfAbsent(read.value(), read.requireIndex());
+      Long before =
+          read.value() == null ? null : indexes.putIfAbsent(read.value(), read.requireIndex());
       if (before != null && before != read.requireIndex()) {
         return violation(Rule.TWICE, Objects.requireNonNull(firstReads.get(before)), read);
       }
@@ -104,7 +105,9 @@ final class ListCheck {
 
   /** Returns the appends that are in the record, whatever result their clients received. */
   private List<Op> recordedAppends() {
-    return appends.stream().filter(append -> indexes.containsKey(String.valueOf(append.value()))).toList();
+    return appends.stream()
+        .filter(append -> indexes.containsKey(String.valueOf(append.value())))
+        .toList();
   }
 
   private long index(Op append) {
@@ -135,7 +138,8 @@ final class ListCheck {
   private Optional<Wrong> checkOrderWithinRun() {
     return byRun(recordedAppends())
         .flatMap(run ->
-            findInversion(run, op -> op.isOk() || op.outcome() == Outcome.KEPT, this::position).stream())
+            findInversion(run, op -> op.isOk() || op.outcome() == Outcome.KEPT, this::position)
+                .stream())
         .findFirst()
         .flatMap(pair -> violation(Rule.ORDER, pair.one(), pair.later()));
   }
@@ -163,7 +167,10 @@ final class ListCheck {
     for (Op read :
         sizes.stream().sorted(Comparator.comparingLong(Op::returnUs).reversed()).toList()) {
       for (; next < calls.size() && calls.get(next).callUs() > read.returnUs(); next++) {
-        earliest = earliest == null || index(calls.get(next)) < index(earliest) ? calls.get(next) : earliest;
+        earliest =
+            earliest == null || index(calls.get(next)) < index(earliest)
+                ? calls.get(next)
+                : earliest;
       }
       if (earliest != null && index(earliest) < read.requireIndex()) {
         return violation(Rule.AHEAD, read, earliest);

@@ -111,7 +111,10 @@ final class NoticeCheck {
     for (Op declaration : declares) {
       Optional<Op> accepted =
           Optional.ofNullable(declaration.value()).map(byId::get).filter(NoticeCheck::isAccepted);
-      if (declaration.isOk() && accepted.filter(notice -> notice.requireIndex() == declaration.requireIndex()).isEmpty()) {
+      if (declaration.isOk()
+          && accepted
+              .filter(notice -> notice.requireIndex() == declaration.requireIndex())
+              .isEmpty()) {
         return Optional.of(new Wrong(Rule.LOST, declaration + " is not accepted at that index"));
       }
       if (declaration.outcome() == Outcome.REFUSED && accepted.isPresent()) {

@@ -58,7 +58,8 @@ class HistoryTest {
   @ParameterizedTest
   @MethodSource("bad")
   void rejectsInvalidHistories(Path history) throws IOException {
-    assertThat(History.read(history).findViolation().map(Wrong::rule)).contains(violatedRule(history));
+    assertThat(History.read(history).findViolation().map(Wrong::rule))
+        .contains(violatedRule(history));
   }
 
   @Test
@@ -95,7 +96,9 @@ class HistoryTest {
           verdicts[original.isOk() ? 0 : 1]++;
           ops.set(corrupted, withOutcome(original, original.isOk() ? Outcome.REFUSED : Outcome.OK));
           // The reply to the client must not contradict the inverted outcome.
-          ops.set(ops.size() / 2 + corrupted, withOutcome(ops.get(ops.size() / 2 + corrupted), Outcome.UNKNOWN));
+          ops.set(
+              ops.size() / 2 + corrupted,
+              withOutcome(ops.get(ops.size() / 2 + corrupted), Outcome.UNKNOWN));
           assertThat(new History(ops).findViolation().map(Wrong::rule))
               .as("seed %d, the notice at %d", seed, original.requireIndex())
               .contains(original.isOk() ? Rule.NEEDLESS : Rule.OVERLOOKED);
@@ -142,8 +145,8 @@ class HistoryTest {
       long basis = chance.between(Math.max(0, index - 4), index);
       boolean accepted =
           recorded.stream()
-              .noneMatch(
-                  other -> other.isOk() && !other.key().equals(party) && other.requireIndex() >= basis);
+              .noneMatch(other ->
+                  other.isOk() && !other.key().equals(party) && other.requireIndex() >= basis);
       Outcome outcome = accepted ? Outcome.OK : Outcome.REFUSED;
       String id = "id " + index;
       recorded.add(

@@ -144,7 +144,9 @@ record Category021() implements Category {
     Predicate<int[]> current =
         offsets ->
             offsets[ADDRESS] > 0
-                && (offsets[QUALITY] > 0 || offsets[FINE_PLACE] == 0 || offsets[VELOCITY_TIME] == 0);
+                && (offsets[QUALITY] > 0
+                    || offsets[FINE_PLACE] == 0
+                    || offsets[VELOCITY_TIME] == 0);
     return RECORD.fills(bytes, from, until, current) ? null : OldEditions.of(bytes, from, until);
   }
 
@@ -206,7 +208,8 @@ record Category021() implements Category {
     if (rate > 0) {
       long item = DataItem.unsigned(bytes, rate, 2);
       boolean rangeExceeded = (item & 0x8000) != 0;
-      report.climbFpm(rangeExceeded ? null : (int) Math.round(FINE_STEP_FT * DataItem.signExtend(item, 15)));
+      report.climbFpm(
+          rangeExceeded ? null : (int) Math.round(FINE_STEP_FT * DataItem.signExtend(item, 15)));
     }
     int selected = offsets[FINAL_SELECTED] > 0 ? offsets[FINAL_SELECTED] : offsets[SELECTED];
     if (selected > 0) {

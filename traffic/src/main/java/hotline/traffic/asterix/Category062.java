@@ -245,7 +245,8 @@ record Category062() implements Category {
     if (offsets[LEVEL] == 0 && offsets[BAROMETRIC] > 0) {
       // The first bit indicates a QNH correction, in which case this is not a pressure altitude.
       long item = DataItem.unsigned(bytes, offsets[BAROMETRIC], 2);
-      report.pressureFt((item & 0x8000) != 0 ? null : LEVEL_STEP_FT * (int) DataItem.signExtend(item, 15));
+      report.pressureFt(
+          (item & 0x8000) != 0 ? null : LEVEL_STEP_FT * (int) DataItem.signExtend(item, 15));
     }
     if (offsets[GEOMETRIC] > 0) {
       report.geometricFt(

@@ -189,7 +189,9 @@ public final class CsvReader {
     StringBuilder row = new StringBuilder(first);
     int taken = 0;
     for (String continuation :
-        first.chars().filter(each -> each == '"').count() % 2 == 1 ? lookahead : List.<String>of()) {
+        first.chars().filter(each -> each == '"').count() % 2 == 1
+            ? lookahead
+            : List.<String>of()) {
       if (columns.cells(continuation).isPresent()) {
         break;
       }
@@ -221,7 +223,9 @@ public final class CsvReader {
   public boolean isKnown(Column column) {
     String cell = text(column);
     boolean endsInDigit = !cell.isEmpty() && Character.isDigit(cell.charAt(cell.length() - 1));
-    return endsInDigit || cell.length() > 4 || !MISSING_VALUES.contains(cell.toLowerCase(Locale.ROOT));
+    return endsInDigit
+        || cell.length() > 4
+        || !MISSING_VALUES.contains(cell.toLowerCase(Locale.ROOT));
   }
 
   /** Returns the number in a cell, or NaN if the cell has no value. */

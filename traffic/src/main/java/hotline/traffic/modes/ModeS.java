@@ -195,7 +195,9 @@ public record ModeS(
   }
 
   private static int readUint24(byte[] frame, int offset) {
-    return (frame[offset] & 0xff) << 16 | (frame[offset + 1] & 0xff) << 8 | (frame[offset + 2] & 0xff);
+    return (frame[offset] & 0xff) << 16
+        | (frame[offset + 1] & 0xff) << 8
+        | (frame[offset + 2] & 0xff);
   }
 
   /**

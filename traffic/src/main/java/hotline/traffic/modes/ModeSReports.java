@@ -47,7 +47,8 @@ public final class ModeSReports {
         message.format() == 11 || (message.format() >= 17 && message.format() <= 19);
     int address = address(message);
     AircraftState state = aircraft.get(address);
-    if (!hasExplicitAddress && (state == null || Math.abs(timeUs - state.explicitAddressUs) > ADDRESS_TRUSTED_US)) {
+    if (!hasExplicitAddress
+        && (state == null || Math.abs(timeUs - state.explicitAddressUs) > ADDRESS_TRUSTED_US)) {
       return Optional.empty();
     }
     if (state == null) {
@@ -87,7 +88,9 @@ public final class ModeSReports {
         message.format() == 18
             && message.status() != 0
             && message.content() instanceof ModeS.Identification;
-    return typeUnknown && aircraft.containsKey(nonIcaoAddress) ? nonIcaoAddress : message.aircraft();
+    return typeUnknown && aircraft.containsKey(nonIcaoAddress)
+        ? nonIcaoAddress
+        : message.aircraft();
   }
 
   private static boolean fill(

@@ -16,7 +16,8 @@ final class Parity {
     for (int i = 0; i < table.length; i++) {
       int remainder = i << (BITS - 8);
       for (int bit = 0; bit < 8; bit++) {
-        remainder = (remainder & 1 << (BITS - 1)) == 0 ? remainder << 1 : remainder << 1 ^ GENERATOR;
+        remainder =
+            (remainder & 1 << (BITS - 1)) == 0 ? remainder << 1 : remainder << 1 ^ GENERATOR;
       }
       table[i] = remainder & MASK;
     }

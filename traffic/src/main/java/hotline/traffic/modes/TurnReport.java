@@ -23,7 +23,8 @@ public record TurnReport(int knots, double trackDegrees) implements ModeS.Conten
 
   /** Decodes the 56 bits of a reply, or returns null if they may belong to another register. */
   static @Nullable TurnReport find(long bits) {
-    boolean complete = isSet(bits, 0) && isSet(bits, 11) && isSet(bits, 23) && isSet(bits, 34) && isSet(bits, 45);
+    boolean complete =
+        isSet(bits, 0) && isSet(bits, 11) && isSet(bits, 23) && isSet(bits, 34) && isSet(bits, 45);
     if (!complete || isHeadingReport(bits)) {
       return null;
     }

@@ -67,7 +67,9 @@ final class Packet {
       type = offset + 2;
       offset += 4;
     }
-    return offset < until && (readUint16(type) == 0x0800 || readUint16(type) == 0x86dd) ? offset : -1;
+    return offset < until && (readUint16(type) == 0x0800 || readUint16(type) == 0x86dd)
+        ? offset
+        : -1;
   }
 
   private int udpOffset(int from) {

@@ -49,7 +49,9 @@ final class JsonAircraft {
       json.skipChildren();
     }
     boolean incompletePosition = Double.isNaN(entry.lat) != Double.isNaN(entry.lng);
-    return entry.invalid || incompletePosition || entry.hex == null || Double.isNaN(entry.seenS) ? null : entry;
+    return entry.invalid || incompletePosition || entry.hex == null || Double.isNaN(entry.seenS)
+        ? null
+        : entry;
   }
 
   /**

@@ -86,8 +86,8 @@ public final class ConflictSearch {
   }
 
   /**
-   * Searches, but gives up after {@code comparisonsMax} comparisons. The limit protects against a feed
-   * that is flooded with fake aircraft close together.
+   * Searches, but gives up after {@code comparisonsMax} comparisons. The limit protects against a
+   * feed that is flooded with fake aircraft close together.
    */
   public Result search(Movers movers, long comparisonsMax) {
     return search(movers, comparisonsMax, UnaryOperator.identity());

@@ -62,7 +62,8 @@ public final class Movers {
     Ellipsoid.put(place.latNanodegrees() * 1e-9, place.lngNanodegrees() * 1e-9, numbers, offset);
     // This is nonzero even at a pole, because no double is exactly a right angle.
     double fromAxis =
-        Math.sqrt(numbers[offset + X] * numbers[offset + X] + numbers[offset + Y] * numbers[offset + Y]);
+        Math.sqrt(
+            numbers[offset + X] * numbers[offset + X] + numbers[offset + Y] * numbers[offset + Y]);
     double sinLng = numbers[offset + Y] / fromAxis;
     double cosLng = numbers[offset + X] / fromAxis;
     double inward = northMps * Math.sin(lat);

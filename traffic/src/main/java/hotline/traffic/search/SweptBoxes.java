@@ -88,8 +88,8 @@ public final class SweptBoxes {
    * Reports each overlapping pair once, in a deterministic order. Some pairs that nearly overlap
    * are also reported.
    *
-   * @return false if the search stopped early, because it exceeded {@code comparisonsMax} comparisons or
-   *     the receiver returned false
+   * @return false if the search stopped early, because it exceeded {@code comparisonsMax}
+   *     comparisons or the receiver returned false
    */
   public boolean overlaps(long comparisonsMax, Pairs pairs) {
     return movers.size() < 2 || new Strips().sweep(comparisonsMax, pairs);

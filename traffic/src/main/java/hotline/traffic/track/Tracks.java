@@ -164,7 +164,9 @@ public final class Tracks {
     }
     Aircraft known = address == null ? null : aircraft.get(address);
     String id =
-        address == null || (known != null && known.isDifferentAircraft(trackNumber, report)) ? id(trackNumber) : address;
+        address == null || (known != null && known.isDifferentAircraft(trackNumber, report))
+            ? id(trackNumber)
+            : address;
     if (before == null || !before.is(address, id)) {
       if (before != null && !before.id.equals(id) && !before.id.equals(before.address)) {
         // The aircraft had a separate track until now. Remove it, or it would appear as a second

@@ -250,7 +250,8 @@ public final class LiveWatch {
     });
   }
 
-  private void checkPair(Pair pair, Snapshot first, Snapshot second, boolean sameParty, long nowUs) {
+  private void checkPair(
+      Pair pair, Snapshot first, Snapshot second, boolean sameParty, long nowUs) {
     OpenSituation known = open.get(pair);
     boolean standing = known != null && known.standing.isRaised();
     HeightBasis basis = first.basis(second);

@@ -47,7 +47,8 @@ final class ReplayAlerts {
    */
   void at(long timeUs, List<Integer> indexes, List<Snapshot> now, Candidates.Pairs pairs) {
     BiConsumer<Integer, Integer> checkPair =
-        (i, j) -> checkPair(new PairKey(indexes.get(i), indexes.get(j)), now.get(i), now.get(j), timeUs);
+        (i, j) ->
+            checkPair(new PairKey(indexes.get(i), indexes.get(j)), now.get(i), now.get(j), timeUs);
     if (pairs.isWhole()) {
       pairs.all().forEach(pair -> checkPair.accept(pair[0], pair[1]));
     } else {

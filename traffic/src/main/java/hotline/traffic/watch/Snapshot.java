@@ -174,7 +174,9 @@ record Snapshot(
    * its level.
    */
   double intendedClimbFps() {
-    return isClearedToLeaveLevel() ? Math.copySign(LEAVING_FPS, clearedFt - heightFt) : steadyClimbFps;
+    return isClearedToLeaveLevel()
+        ? Math.copySign(LEAVING_FPS, clearedFt - heightFt)
+        : steadyClimbFps;
   }
 
   /**

@@ -38,7 +38,9 @@ record StraightPredictor(Minima minima, int lookAheadS) implements Predictor {
       latDegrees = Math.max(latDegrees, Math.min(90, Math.abs(each.latDegrees())));
     }
     double marginM =
-        2 * pathM * Math.min(1, pathM * (1 + Math.tan(Math.toRadians(latDegrees))) / EARTH_RADIUS_M);
+        2
+            * pathM
+            * Math.min(1, pathM * (1 + Math.tan(Math.toRadians(latDegrees))) / EARTH_RADIUS_M);
     ConflictSearch search = new ConflictSearch(minima.widened(marginM, 1), lookAheadS);
     return new Candidates.Pairs(
         search.search(movers).stream()

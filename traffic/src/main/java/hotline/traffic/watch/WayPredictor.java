@@ -184,7 +184,10 @@ final class WayPredictor implements Predictor {
         double spread = Tuning.SPREAD_M + Tuning.SPREAD_MPS * step * STEP_S;
         boolean ended = firstWays.hasEnded(plan, step) || secondWays.hasEnded(theirPlan, step);
         chance[step] =
-            ended ? 0 : probabilityBelowZero((Math.sqrt(east * east + north * north) - horizontalM) / spread);
+            ended
+                ? 0
+                : probabilityBelowZero(
+                    (Math.sqrt(east * east + north * north) - horizontalM) / spread);
         max = Math.max(max, chance[step]);
       }
       double weight = firstWays.planWeight[plan] * secondWays.planWeight[theirPlan];
@@ -202,19 +205,23 @@ final class WayPredictor implements Predictor {
               firstWays.isIntent(plan, band) || secondWays.isIntent(theirPlan, theirBand)
                   ? Cause.INTENT
                   : causeOf(
-                      plan + theirPlan > 0, band < firstWays.bands - 1 || theirBand < secondWays.bands - 1));
+                      plan + theirPlan > 0,
+                      band < firstWays.bands - 1 || theirBand < secondWays.bands - 1));
         }
       }
     }
 
-    private void bands(double weight, double[] heights, double[] theirHeights, Cause candidateCause) {
+    private void bands(
+        double weight, double[] heights, double[] theirHeights, Cause candidateCause) {
       double max = 0;
       int first = steps - 1;
       for (int step = steps - 1; step >= 0; step--) {
         double feet = Math.abs(heights[step] - theirHeights[step]) - verticalFt;
         double climbedFt = heightChangeFt(heights, step) + heightChangeFt(theirHeights, step);
         double both =
-            chance[step] * probabilityBelowZero(feet / (Tuning.SPREAD_FT + Tuning.SPREAD_OF_CLIMB * climbedFt));
+            chance[step]
+                * probabilityBelowZero(
+                    feet / (Tuning.SPREAD_FT + Tuning.SPREAD_OF_CLIMB * climbedFt));
         max = Math.max(max, both);
         if (both >= 0.5) {
           first = step;
@@ -271,7 +278,9 @@ final class WayPredictor implements Predictor {
     double remainingWeight = 1;
     double continueWeight = 0;
     double clearedInS = (from.clearedFt() - from.heightFt()) / from.intendedClimbFps();
-    ways.intent = from.isClearedToLeaveLevel() || (from.isMovingToClearedLevel() && clearedInS < STEP_S * (steps - 1));
+    ways.intent =
+        from.isClearedToLeaveLevel()
+            || (from.isMovingToClearedLevel() && clearedInS < STEP_S * (steps - 1));
     if (ways.intent) {
       double share = rate == 0 ? LEAVES_NOW : KEEPS_CLEARANCE;
       band(ways, from, from.intendedClimbFps(), from.clearedFt(), share);
@@ -291,7 +300,12 @@ final class WayPredictor implements Predictor {
         remainingWeight *= 1 - share;
       }
     }
-    band(ways, from, rate, rate > 0 ? Double.MAX_VALUE : -Double.MAX_VALUE, remainingWeight + continueWeight);
+    band(
+        ways,
+        from,
+        rate,
+        rate > 0 ? Double.MAX_VALUE : -Double.MAX_VALUE,
+        remainingWeight + continueWeight);
   }
 
   /** Returns the log-odds that the aircraft levels off on reaching the given level. */

@@ -157,10 +157,17 @@ final class Ways {
     double rate = from.steadyClimbFps();
     double heightAtReactionFt = from.heightFt() + rate * REACTION_S;
     return switch (manoeuvre) {
-      case CLIMB -> usableLevel(LEVEL_FT * Math.ceil((heightAtReactionFt + LEVEL_FT - ON_LEVEL_FT) / LEVEL_FT), 1);
-      case DESCEND -> usableLevel(LEVEL_FT * Math.floor((heightAtReactionFt - LEVEL_FT + ON_LEVEL_FT) / LEVEL_FT), -1);
+      case CLIMB ->
+          usableLevel(
+              LEVEL_FT * Math.ceil((heightAtReactionFt + LEVEL_FT - ON_LEVEL_FT) / LEVEL_FT), 1);
+      case DESCEND ->
+          usableLevel(
+              LEVEL_FT * Math.floor((heightAtReactionFt - LEVEL_FT + ON_LEVEL_FT) / LEVEL_FT), -1);
       case STOP_CLIMB_OR_DESCENT ->
-          100 * (rate > 0 ? Math.ceil(heightAtReactionFt / 100) : Math.floor(heightAtReactionFt / 100));
+          100
+              * (rate > 0
+                  ? Math.ceil(heightAtReactionFt / 100)
+                  : Math.floor(heightAtReactionFt / 100));
       case TURN_LEFT, TURN_RIGHT, MAINTAIN -> from.heightFt() + rate * steps * STEP_S;
     };
   }

@@ -58,7 +58,9 @@ class ModeSSampleTest {
       Fields fields = Fields.of(message.content());
       assertThat(fields.height()).as(row.toString()).isEqualTo(row.get(7));
       String callsign =
-          message.answer() instanceof ModeS.Identification(String decodedCallsign) ? decodedCallsign : fields.callsign();
+          message.answer() instanceof ModeS.Identification(String decodedCallsign)
+              ? decodedCallsign
+              : fields.callsign();
       assertThat(callsign).as(row.toString()).isEqualTo(row.get(8));
       // pyModeS truncates the speed to whole knots. For Comm-B replies it gives the speed of the
       // turn report.

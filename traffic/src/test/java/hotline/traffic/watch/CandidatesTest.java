@@ -26,7 +26,9 @@ class CandidatesTest {
       Candidates.Pairs pairs = new Candidates(MINIMA, lookAheadS).of(scene);
       assertThat(pairs.isWhole()).isTrue();
       for (int[] pair : pairs.all()) {
-        assertThat(candidatePairs.add(List.of(pair[0], pair[1]))).as("seed %d: once", seed).isTrue();
+        assertThat(candidatePairs.add(List.of(pair[0], pair[1])))
+            .as("seed %d: once", seed)
+            .isTrue();
       }
       StraightPredictor straight = new StraightPredictor(MINIMA, lookAheadS);
       List<List<Integer>> straightCandidatePairs =

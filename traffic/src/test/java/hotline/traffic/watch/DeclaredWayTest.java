@@ -61,7 +61,8 @@ class DeclaredWayTest {
   }
 
   private static Declared requireFollowing(DeclaredWay way, Snapshot now) {
-    return Objects.requireNonNull(way.from(now, NOW_US), () -> "the aircraft does not follow the declared path: " + now);
+    return Objects.requireNonNull(
+        way.from(now, NOW_US), () -> "the aircraft does not follow the declared path: " + now);
   }
 
   private static Snapshot southbound(double feet) {

@@ -179,7 +179,8 @@ class SceneTest {
   }
 
   /** Simulates the path of an aircraft that does not manoeuvre. */
-  private static double[][] free(Snapshot from, double[] offset, double turnS, String verticalMode) {
+  private static double[][] free(
+      Snapshot from, double[] offset, double turnS, String verticalMode) {
     double[][] way = new double[AHEAD_S / 5 + 1][];
     way[0] = new double[] {offset[0], offset[1], from.heightFt()};
     boolean turning = Math.abs(Math.toDegrees(from.turnRadiansPerS())) >= 0.15;

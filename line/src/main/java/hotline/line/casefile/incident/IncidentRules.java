@@ -66,14 +66,16 @@ public final class IncidentRules implements Incidents {
           Ruling.unless(files.checkRoomForFile(ordered), () -> put(ordered, open, ordered.id()));
       case IncidentBody.Account account ->
           Ruling.unless(
-              checkWritable(ordered, account.incident()), () -> put(ordered, account, account.incident()));
+              checkWritable(ordered, account.incident()),
+              () -> put(ordered, account, account.incident()));
       case IncidentBody.Evidence evidence ->
           Ruling.unless(
               checkWritable(ordered, evidence.incident()),
               () -> put(ordered, evidence, evidence.incident().orElse(null)));
       case IncidentBody.Disclosure disclosure ->
           Ruling.unless(
-              checkWritable(ordered, disclosure.incident()).or(() -> checkSealedEvidence(ordered, disclosure)),
+              checkWritable(ordered, disclosure.incident())
+                  .or(() -> checkSealedEvidence(ordered, disclosure)),
               () -> put(ordered, disclosure, disclosure.incident()));
       case IncidentBody.Claim claim -> claim(ordered, claim);
       case IncidentBody.Attach attach -> attach(ordered, attach);
@@ -125,7 +127,8 @@ public final class IncidentRules implements Incidents {
                 : Optional.of(CaseRefusals.OTHER_FILE.refuse()));
   }
 
-  private static Optional<Ruling.Refused> checkAuthor(OrderedStatement ordered, Attribution attribution) {
+  private static Optional<Ruling.Refused> checkAuthor(
+      OrderedStatement ordered, Attribution attribution) {
     return attribution.party().equals(ordered.party())
         ? Optional.empty()
         : Optional.of(CaseRefusals.NOT_YOURS.refuse(attribution.party()));

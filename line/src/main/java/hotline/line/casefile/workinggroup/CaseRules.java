@@ -57,13 +57,15 @@ public final class CaseRules implements Cases {
     return switch (body) {
       case WorkingGroupBody.Open open ->
           Ruling.unless(
-              SeatRules.check(ordered, open.seat(), terms).or(() -> files.checkRoomForFile(ordered)),
+              SeatRules.check(ordered, open.seat(), terms)
+                  .or(() -> files.checkRoomForFile(ordered)),
               () -> Ruling.grant(new CaseOpened(new Case(Attribution.of(ordered), open))));
       case WorkingGroupBody.Position position -> position(ordered, position, terms);
       case WorkingGroupBody.Proposal proposal ->
           Ruling.unless(
               refusal(ordered, proposal.file(), proposal.seat(), terms)
-                  .or(() -> proposal.narrows().flatMap(earlier -> checkNarrowable(proposal, earlier))),
+                  .or(() ->
+                      proposal.narrows().flatMap(earlier -> checkNarrowable(proposal, earlier))),
               () -> put(ordered, proposal, proposal.seat(), ConsentSubject.PROPOSAL, terms));
       case WorkingGroupBody.Minutes minutes ->
           Ruling.unless(

@@ -96,7 +96,13 @@ final class AccusationParts {
             instanceof KeyBody.Enrol(String enrolledNode, PublicKey key))) {
       throw new NotProved("the enrolment is none by the root key of " + accused());
     }
-    addPassedStep("the root key of " + accused() + " has enrolled " + key.id() + " for its node " + enrolledNode);
+    addPassedStep(
+        "the root key of "
+            + accused()
+            + " has enrolled "
+            + key.id()
+            + " for its node "
+            + enrolledNode);
     return Optional.of(key).filter(each -> enrolledNode.equals(node) && each.id().equals(kid));
   }
 
@@ -106,14 +112,16 @@ final class AccusationParts {
    */
   TlogProof verifyEntryProof(String entry, String name) throws NotProved {
     TlogProof proof = verifyInclusion(entry, name, record());
-    addPassedStep("entry %d of %d that %s has signed".formatted(proof.index(), size(proof), host()));
+    addPassedStep(
+        "entry %d of %d that %s has signed".formatted(proof.index(), size(proof), host()));
     return proof;
   }
 
   /** Verifies and returns a proof that the host's outcome log includes a leaf. */
   TlogProof verifyOutcomeProof(String leaf, String name) throws NotProved {
     TlogProof proof = verifyInclusion(leaf, name, outcomes());
-    addPassedStep("outcome %d of %d that %s has signed".formatted(proof.index(), size(proof), host()));
+    addPassedStep(
+        "outcome %d of %d that %s has signed".formatted(proof.index(), size(proof), host()));
     return proof;
   }
 
@@ -149,7 +157,8 @@ final class AccusationParts {
         TlogProof.parse(part(name))
             .asOptional()
             .orElseThrow(() -> new NotProved(name + " is no tlog-proof"));
-    Checkpoint checkpoint = requireSigned(SignedCheckpoint.open(proof.note(), log).asOptional(), name);
+    Checkpoint checkpoint =
+        requireSigned(SignedCheckpoint.open(proof.note(), log).asOptional(), name);
     NotProved.unless(
         MerkleProofs.verifyInclusion(
             Merkle.leaf(part(leaf)),

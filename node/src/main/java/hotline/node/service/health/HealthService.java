@@ -53,7 +53,13 @@ public final class HealthService implements HealthApi {
 
   /** The warnings which mean that the record is not advancing at this node. */
   private static final Set<String> RECORD_WARNINGS =
-      Set.of("two-histories", "forged-entry", "outcome-root", "evidence-stands", "not-ordered", "catching-up");
+      Set.of(
+          "two-histories",
+          "forged-entry",
+          "outcome-root",
+          "evidence-stands",
+          "not-ordered",
+          "catching-up");
 
   /**
    * The loops whose rounds can take many minutes, each with the warning that is open meanwhile.
@@ -122,7 +128,8 @@ public final class HealthService implements HealthApi {
           context.speaks() ? List.of(feeds == null ? unavailable(name) : watch()) : List.of();
       case SOUND ->
           context.speaks() ? List.of(feeds == null ? unavailable(name) : sound()) : List.of();
-      case FEED -> !hasFeeds ? List.of() : feeds == null ? List.of(unavailable(name)) : feeds(feeds);
+      case FEED ->
+          !hasFeeds ? List.of() : feeds == null ? List.of(unavailable(name)) : feeds(feeds);
       case TRAFFIC -> hasFeeds ? List.of(feeds == null ? unavailable(name) : traffic()) : List.of();
       case PORT -> ports();
       case TASK -> tasks();

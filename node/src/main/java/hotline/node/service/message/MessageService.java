@@ -92,7 +92,8 @@ public final class MessageService {
    * the message is signed without addresses: nodes of every version then treat it as for everyone.
    */
   private Reply sendUrgent(Kind kind, List<Address> to, MessageRequest.Send request) {
-    List<Address> unknown = context.keyring().addressees(context.party(), to, Lane.URGENT).unknown();
+    List<Address> unknown =
+        context.keyring().addressees(context.party(), to, Lane.URGENT).unknown();
     Reply reply =
         context.statements().sayUrgent(body(kind, unknown.isEmpty() ? to : List.of(), request));
     if (unknown.isEmpty() || !reply.done()) {

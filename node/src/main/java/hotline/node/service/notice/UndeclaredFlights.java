@@ -121,7 +121,10 @@ public final class UndeclaredFlights {
   /** Adds a statement that was refused after it had been queued, if it is a notice. */
   public void addRefused(Statement statement, Reply reply) {
     String reason = reply.sentence().toString();
-    add(statement, Duration.ZERO, reason.substring(0, Math.min(reason.length(), REFUSAL_CHARS_MAX)));
+    add(
+        statement,
+        Duration.ZERO,
+        reason.substring(0, Math.min(reason.length(), REFUSAL_CHARS_MAX)));
   }
 
   private void add(Statement statement, Duration waited, String refusal) {
@@ -226,7 +229,9 @@ public final class UndeclaredFlights {
 
   private synchronized void updateWarning() {
     List<Flight> open =
-        flights.values().stream().filter(each -> each.withdrawn() && !each.declaredAgain()).toList();
+        flights.values().stream()
+            .filter(each -> each.withdrawn() && !each.declaredAgain())
+            .toList();
     if (open.isEmpty()) {
       context.warnings().over(WITHDRAWN_WARNING);
     } else {
