@@ -1,0 +1,53 @@
+package hotline.node.tls;
+
+import static hotline.node.tls.SecuredPair.SOUTH;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hotline.node.Waiting;
+import hotline.node.api.CheckName;
+import hotline.node.api.HealthApi.HealthCheck;
+import hotline.testkit.LongTest;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An idle follower fetches checkpoints every five minutes, but its evidence expires in 90 s. */
+@LongTest(slice = 7)
+class IdleLineHealthTest {
+  /** More than the fetches that follow the agreement of the terms. */
+  private static final int RENEWALS = 8;
+
+  @TempDir private Path folder;
+
+  @Test
+  void heartbeatsRenewTheEvidenceThatTheRecordIsCurrent() throws IOException {
+    try (SecuredPair pair = new SecuredPair(folder)) {
+      pair.start().agree();
+      AtomicLong previousMs = new AtomicLong();
+      for (int i = 0; i < RENEWALS; i++) {
+        Waiting.until(
+            () -> {
+              long ageMs =
+                  Objects.requireNonNullElse(check(pair, CheckName.RECORD).evidenceAgeMs(), 0L);
+              return ageMs < previousMs.getAndSet(ageMs);
+            },
+            "the evidence is renewed",
+            Duration.ofSeconds(60),
+            pair.nodes);
+      }
+      assertThat(check(pair, CheckName.RECORD).passed()).isTrue();
+      assertThat(check(pair, CheckName.CLOCK).evidenceAgeMs()).isNotNull();
+    }
+  }
+
+  private static HealthCheck check(SecuredPair pair, CheckName name) {
+    return pair.api(SOUTH).health().checks().stream()
+        .filter(check -> check.name() == name)
+        .findFirst()
+        .orElseThrow();
+  }
+}
