@@ -19,7 +19,7 @@
     @elseif(item.canBeAccepted() && page.visitor().may(Right.URGENT))
       !{var form = Form.at(page, "/act/todo/accept").with("item");}
       @template.part.form(form, css = "accept", body = @`
-        @template.part.button(form, "item", item.key(), label = @`${page.text("todo.seen")} <kbd>F2</kbd>`)
+        @template.part.button(form, "item", item.key(), label = @`${page.text(item.flood() == null || item.flood().own() ? "todo.seen" : "todo.flood.accept")} <kbd>F2</kbd>`)
       `)
     @endif
   </div>

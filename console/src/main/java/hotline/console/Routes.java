@@ -55,7 +55,7 @@ final class Routes {
           "/third");
 
   /** Second parts of an address that are no id. */
-  private static final Set<String> WORDS = Set.of("new", "import", "draft");
+  private static final Set<String> WORDS = Set.of("new", "import", "draft", "flood");
 
   private static final String JSON = "application/json";
 
@@ -87,6 +87,8 @@ final class Routes {
       case "/sounding" -> sounding();
 
       case "/messages" -> messages();
+      case "/messages/flood" ->
+          new Page(page.text("message.flood.title"), "/messages", Template.of("message/flood", page));
 
       case "/" + MapPane.DATA -> new PageLookup.Download(JSON, MapData.of(page).json());
       case "/" + TrackData.PATH -> new PageLookup.Download(JSON, TrackData.of(page).json());

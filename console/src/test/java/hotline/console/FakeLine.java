@@ -13,6 +13,7 @@ import hotline.node.api.MessageRequest;
 import hotline.node.api.NoticePreview;
 import hotline.node.api.NoticeRequest;
 import hotline.node.api.OfferState;
+import hotline.node.api.OpenItems;
 import hotline.node.api.PartyState;
 import hotline.node.api.Past;
 import hotline.node.api.PlanViews;
@@ -32,12 +33,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A node in memory: {@link Samples}, and what the pages then do to them. Its clock stands still.
  */
 public class FakeLine extends FakeMatters {
+  public final List<OpenItems.Flood> floods = new ArrayList<>();
   private String party = "north";
   public final List<Views.PartyStatus> parties =
       new ArrayList<>(List.of(Samples.inForce("north", true), Samples.inForce("south", false)));
@@ -232,6 +235,28 @@ public class FakeLine extends FakeMatters {
   @Override
   public synchronized Optional<Views.Message> message(String id) {
     return messages.stream().filter(m -> m.id().equals(id)).findFirst();
+  }
+
+  @Override
+  public List<Views.Message> alarms() {
+    return messages(10_000).reversed().stream()
+        .filter(each -> each.alarm() != MessageAlarm.NONE && each.delivery().answered() == null)
+        .toList();
+  }
+
+  @Override
+  public OpenItems openItems() {
+    return new OpenItems(openMessages(), floods);
+  }
+
+  @Override
+  public List<Views.Message> floodMessages(String flood, long offset, int limit) {
+    return floods.stream()
+        .filter(each -> each.key().equals(flood))
+        .flatMap(each -> Stream.of(each.oldest(), each.newest()))
+        .skip(offset)
+        .limit(limit)
+        .toList();
   }
 
   @Override

@@ -39,7 +39,7 @@ class RightsTest {
    */
   private static final String TABLE =
       """
-      officer supervisor: stop urgent todo/accept messages/*/accept messages/*/displayed alerts/accept proximity/*/accept undeclared-flights/*/accept watch/*/sounding
+      officer supervisor: stop urgent todo/accept messages/*/accept floods/*/accept messages/*/displayed alerts/accept proximity/*/accept undeclared-flights/*/accept watch/*/sounding
       officer supervisor: messages messages/*/answer messages/*/lift messages/*/hand-off alerts/*/* proximity/switch
       officer supervisor: notices notices/** disputes import import/* stick
       officer supervisor: plan plan/*/apply plan/*/unable

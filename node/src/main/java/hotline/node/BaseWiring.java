@@ -5,6 +5,7 @@ import hotline.node.base.ChangeCounter;
 import hotline.node.base.Warnings;
 import hotline.node.config.NodeConfig;
 import hotline.node.keys.PartyKeys;
+import hotline.node.ledger.MessageLedger;
 import hotline.node.peer.PeerTransport;
 import hotline.node.record.Keyring;
 import hotline.node.service.message.PeerClocks;
@@ -25,9 +26,10 @@ record BaseWiring(
     PartyKeys keys,
     Keyring keyring,
     PeerTransport transport,
-    UrgentLane urgent) {
+    UrgentLane urgent,
+    MessageLedger ledger) {
   BaseWiring with(NodeConfig settings, Keyring known) {
     return new BaseWiring(
-        settings, world, changes, warnings, heard, genesis, keys, known, transport, urgent);
+        settings, world, changes, warnings, heard, genesis, keys, known, transport, urgent, ledger);
   }
 }

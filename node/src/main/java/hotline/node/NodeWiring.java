@@ -15,6 +15,7 @@ import hotline.node.config.NodeConfig;
 import hotline.node.feed.FeedMemory;
 import hotline.node.keys.LineFolder;
 import hotline.node.keys.PartyKeys;
+import hotline.node.ledger.MessageLedger;
 import hotline.node.peer.HttpPeerTransport;
 import hotline.node.peer.PeerAnswers;
 import hotline.node.peer.PeerEndpoints;
@@ -28,6 +29,8 @@ import hotline.node.record.NoRecord;
 import hotline.node.record.SavedKeys;
 import hotline.node.service.NodeApi;
 import hotline.node.service.UrgentOnlyService;
+import hotline.node.service.common.ServiceContext;
+import hotline.node.service.message.LedgerWriter;
 import hotline.node.service.message.PeerClocks;
 import hotline.node.store.DataLock;
 import hotline.node.store.DiskReserve;
@@ -71,6 +74,7 @@ final class NodeWiring implements Closeable {
   private final @Nullable NodeTls tls;
   private final UrgentWiring around;
   private final Loop opening;
+  private final LedgerWriter ledgerWriter;
   private final PeerMonitor monitor;
   private final LineApi api;
   private final PeerEndpoints urgentOnlyPeers;
@@ -140,8 +144,11 @@ final class NodeWiring implements Closeable {
           new Keyring(genesis, config.hostParty(), parties, none).without(savedKeys(config));
       PeerClocks peerClocks = new PeerClocks(world.clock(), warnings);
       saved = new UrgentWiring.Known(none, keyring, RecordWiring.NOWHERE, false, () -> {});
+      MessageLedger ledger =
+          opened.keep(new MessageLedger(data.resolve("messages.db"), world.database()));
       this.around =
-          new UrgentWiring(config.party(), peerClocks, changes, warnings, world.threads(), saved);
+          new UrgentWiring(
+              config.party(), peerClocks, changes, warnings, world.threads(), ledger, saved);
       UrgentLane urgent =
           opened.keep(
               UrgentLane.open(
@@ -169,9 +176,11 @@ final class NodeWiring implements Closeable {
               keys,
               keyring,
               transport,
-              urgent);
+              urgent,
+              ledger);
       opening = world.threads().loop("open the record", this::openAgain);
       urgentOnly = urgentOnly();
+      ledgerWriter = new LedgerWriter(this::context);
       api =
           new NodeApi(
               () -> Optional.ofNullable(services).map(ServiceWiring::requests).orElse(null),
@@ -196,6 +205,12 @@ final class NodeWiring implements Closeable {
   private UrgentOnlyService urgentOnly() throws IOException {
     RecordWiring none = opened.keep(RecordWiring.none(base));
     return new UrgentOnlyService(none.context(), base.heard(), () -> away);
+  }
+
+  /** Returns the context of the open record, or the one that works without a record. */
+  private ServiceContext context() {
+    RecordWiring open = record;
+    return open == null ? urgentOnly.context() : open.context();
   }
 
   /** In the data folder: the keys that count while the record is away. */
@@ -235,7 +250,9 @@ final class NodeWiring implements Closeable {
   /** Starts the urgent lane, then opens the record; if that fails, this node goes on without. */
   void start() {
     base.urgent().start();
+    ledgerWriter.load();
     pause = openRecord();
+    ledgerWriter.start();
     opening.start();
   }
 
@@ -361,6 +378,7 @@ final class NodeWiring implements Closeable {
   public void close() throws IOException {
     base.changes().close();
     opening.close();
+    ledgerWriter.close();
     // From the last to the first.
     CloseStack all = new CloseStack();
     all.keep(opened);

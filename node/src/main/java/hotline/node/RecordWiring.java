@@ -140,6 +140,7 @@ final class RecordWiring implements Closeable {
         keyring,
         statements,
         base.urgent(),
+        base.ledger(),
         outbox,
         sender,
         confirmations,

@@ -5,6 +5,7 @@ import hotline.line.body.MessageBody;
 import hotline.node.base.ChangeCounter;
 import hotline.node.base.Threads;
 import hotline.node.base.Warnings;
+import hotline.node.ledger.MessageLedger;
 import hotline.node.outbox.Submitter;
 import hotline.node.record.Keyring;
 import hotline.node.record.LocalRecord;
@@ -26,6 +27,7 @@ final class UrgentWiring implements UrgentLane.LaneContext, Submitter {
   private final ChangeCounter changes;
   private final Warnings warnings;
   private final Threads threads;
+  private final MessageLedger ledger;
   private volatile Known known;
 
   /**
@@ -47,12 +49,14 @@ final class UrgentWiring implements UrgentLane.LaneContext, Submitter {
       ChangeCounter changes,
       Warnings warnings,
       Threads threads,
+      MessageLedger ledger,
       Known known) {
     this.party = party;
     this.peerClocks = peerClocks;
     this.changes = changes;
     this.warnings = warnings;
     this.threads = threads;
+    this.ledger = ledger;
     this.known = known;
   }
 
@@ -84,6 +88,7 @@ final class UrgentWiring implements UrgentLane.LaneContext, Submitter {
 
   @Override
   public void learn(Statement statement) {
+    ledger.offer(statement);
     if (Kind.ofCode(statement.header().kind()).filter(Kind::isAboutKeys).isPresent()) {
       known.keyring().hear(statement);
       known.keysHeard().run();

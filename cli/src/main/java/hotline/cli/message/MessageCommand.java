@@ -174,7 +174,44 @@ public final class MessageCommand {
     return node.show(line -> line.messages().openMessages(), MessageCommand::print);
   }
 
+  @Command(
+      footer = "hotline message floods --data north",
+      description = "Lists the floods of open messages, each with its true count.")
+  int floods(@Mixin NodeOptions node) {
+    return node.show(line -> line.messages().openItems().floods(), FloodTable::print);
+  }
+
+  @Command(
+      footer = "hotline message flood --data north live-stop-unacknowledged-south",
+      description = "Lists the messages of a flood, oldest first.")
+  int flood(
+      @Mixin NodeOptions node,
+      @Parameters(paramLabel = "FLOOD", description = "As listed by message floods.") String flood,
+      @Option(names = "--offset", defaultValue = "0", paramLabel = "N") long offset,
+      @Option(names = "--limit", defaultValue = "50", paramLabel = "N") int limit) {
+    return node.show(
+        line -> line.messages().floodMessages(flood, offset, limit), MessageCommand::print);
+  }
+
+  @Command(
+      name = "accept-flood",
+      footer =
+          "hotline message accept-flood --data north --post duty --officer Ann"
+              + " live-stop-unacknowledged-south 41",
+      description = "Accepts the messages that a flood had when it was listed.")
+  int acceptFlood(
+      @Mixin NodeOptions node,
+      @Parameters(paramLabel = "FLOOD", description = "As listed by message floods.") String flood,
+      @Parameters(paramLabel = "THROUGH", description = "From the same row.") long through,
+      @Option(names = "--post", required = true, paramLabel = "POST") String post,
+      @Option(names = "--officer", required = true, paramLabel = "NAME") String officer) {
+    return node.say(_ -> new MessageRequest.AcceptFlood(flood, through, post, officer));
+  }
+
   public static String find(LineApi line, String id) {
+    if (id.length() == ID_DIGITS && line.messages().message(id).isPresent()) {
+      return id;
+    }
     return IdLookup.one(
             line.messages().messages(1_000), message -> Map.entry(message.id(), ""), id, "message")
         .id();

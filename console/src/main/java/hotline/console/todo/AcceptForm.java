@@ -11,6 +11,7 @@ import hotline.node.api.Views;
 import hotline.text.Sentence;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /** Accepts an item of the list: it falls silent at every post of this party. */
 public final class AcceptForm {
@@ -21,6 +22,11 @@ public final class AcceptForm {
     String key = page.request().field("item");
     String post = page.post().map(Views.Watch::post).orElse("");
     String officer = Objects.requireNonNullElse(page.visitor().officer(), "");
+    // The row may have grown since it was drawn, so it is not looked up.
+    Optional<MessageRequest> flood = MessageItems.floodAcknowledgement(key, post, officer);
+    if (flood.isPresent()) {
+      return FormAnswer.of(page.api().say(flood.get()), "/", "/");
+    }
     TodoItem item =
         DoNow.of(page).items().stream()
             .filter(each -> each.key().equals(key) && each.canBeAccepted())

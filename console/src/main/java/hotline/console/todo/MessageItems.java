@@ -9,24 +9,84 @@ import hotline.console.page.Template;
 import hotline.console.todo.TodoItem.Rank;
 import hotline.console.todo.TodoItem.State;
 import hotline.node.api.MessageKind;
+import hotline.node.api.MessageRequest;
+import hotline.node.api.OpenItems;
+import hotline.node.api.OpenItems.Flood;
+import hotline.node.api.OpenItems.FloodStage;
 import hotline.node.api.Views;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The items of messages: alarms, STOPs that stand, questions and unread texts. */
 final class MessageItems {
   /** With a message's id, the code of the node's warning that nobody has accepted that message. */
   static final String UNHEARD = "unheard-";
 
+  private static final String FLOOD = "flood-";
+  private static final Pattern FLOOD_KEY = Pattern.compile(FLOOD + "([^:]+):([0-9]{1,18})");
+
   private MessageItems() {}
 
   static List<TodoItem> of(PageContext page) {
-    List<Views.Message> open = page.api().messages().openMessages();
-    return open.stream()
-        .filter(message -> !isOldCheck(page, message))
-        .filter(
-            message -> !isAnswerToRead(message) || !page.accepted().contains(key(page, message)))
-        .map(message -> item(page, message, open))
+    OpenItems items = page.api().messages().openItems();
+    List<Views.Message> open =
+        Stream.concat(items.messages().stream(), items.floods().stream().map(Flood::newest))
+            .toList();
+    return Stream.concat(
+            items.messages().stream()
+                .filter(message -> !isOldCheck(page, message))
+                .filter(message ->
+                    !isAnswerToRead(message) || !page.accepted().contains(key(page, message)))
+                .map(message -> item(page, message, open)),
+            items.floods().stream()
+                .filter(flood -> !isOldCheck(page, flood.newest()))
+                .filter(flood ->
+                    !isAnswerToRead(flood.newest()) || !page.accepted().contains(key(page, flood)))
+                .map(flood -> item(page, flood, open)))
         .toList();
+  }
+
+  /** Each further message gives a new key, so the row sounds again. */
+  private static String key(PageContext page, Flood flood) {
+    String prefix = flood.own() ? "own-flood-" + isUnheard(page, flood.oldest()) + "-" : FLOOD;
+    return prefix + flood.key() + ":" + flood.through();
+  }
+
+  /** Returns the request that acknowledges what the row with this key counted, if it is one. */
+  static Optional<MessageRequest> floodAcknowledgement(String key, String post, String officer) {
+    return Optional.of(FLOOD_KEY.matcher(key))
+        .filter(Matcher::matches)
+        .map(parts ->
+            new MessageRequest.AcceptFlood(
+                parts.group(1), Long.parseLong(parts.group(2)), post, officer));
+  }
+
+  /** A flood is as urgent as the more urgent of its oldest and its newest message. */
+  private static TodoItem item(PageContext page, Flood flood, List<Views.Message> open) {
+    TodoItem oldest = item(page, flood.oldest(), open);
+    TodoItem newest = item(page, flood.newest(), open);
+    State state = oldest.state().compareTo(newest.state()) < 0 ? oldest.state() : newest.state();
+    if (!flood.own() && flood.stage() == FloodStage.UNACKNOWLEDGED && state == State.ACCEPTED) {
+      // Both ends were acknowledged one by one, and the messages between them were not.
+      state = State.UNACCEPTED;
+    }
+    Html name = new MessageText(page, flood.newest()).name();
+    return new TodoItem(
+        key(page, flood),
+        newest.rank(),
+        newest.priority(),
+        state,
+        flood.lifting() && !flood.own()
+            ? page.text("todo.flood.liftings", flood.count(), Format.party(flood.from()))
+            : page.text("todo.flood", flood.count(), name, Format.party(flood.from())),
+        Template.of("todo/flood", page, "flood", flood),
+        oldest.time(),
+        flood.newest().id(),
+        null,
+        flood);
   }
 
   /** An own line check needs no answer once each awaited party has answered a later one. */

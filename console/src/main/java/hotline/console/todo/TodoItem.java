@@ -3,6 +3,7 @@ package hotline.console.todo;
 import hotline.console.page.Html;
 import hotline.console.page.PageContext;
 import hotline.node.api.MessageAlarm;
+import hotline.node.api.OpenItems;
 import hotline.node.api.Views;
 import java.time.Instant;
 import java.util.Comparator;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param time when it is due, or since when it lasts; null: neither
  * @param statement the id under which a handover names it; null: it has none
  * @param incoming the other party's message that is accepted with this item; null: none
+ * @param flood the messages that this item stands for; null if it is not a flood
  */
 public record TodoItem(
     String key,
@@ -27,7 +29,8 @@ public record TodoItem(
     Html body,
     @Nullable Instant time,
     @Nullable String statement,
-    Views.@Nullable Message incoming) {
+    Views.@Nullable Message incoming,
+    OpenItems.@Nullable Flood flood) {
   /** By the time left: none, then each deadline, then no deadline. An unheard STOP is first. */
   static final Comparator<TodoItem> ORDER =
       Comparator.comparing(TodoItem::place)
@@ -62,6 +65,20 @@ public record TodoItem(
     QUIET
   }
 
+  /** Creates an item that is not a flood. */
+  public TodoItem(
+      String key,
+      Rank rank,
+      String priority,
+      State state,
+      Html title,
+      Html body,
+      @Nullable Instant time,
+      @Nullable String statement,
+      Views.@Nullable Message incoming) {
+    this(key, rank, priority, state, title, body, time, statement, incoming, null);
+  }
+
   TodoItem(String key, Rank rank, String priority, State state, Html title, Html body) {
     this(key, rank, priority, state, title, body, null, null, null);
   }
@@ -72,15 +89,15 @@ public record TodoItem(
   }
 
   TodoItem at(@Nullable Instant due) {
-    return new TodoItem(key, rank, priority, state, title, body, due, statement, incoming);
+    return new TodoItem(key, rank, priority, state, title, body, due, statement, incoming, flood);
   }
 
   TodoItem about(@Nullable String id) {
-    return new TodoItem(key, rank, priority, state, title, body, time, id, incoming);
+    return new TodoItem(key, rank, priority, state, title, body, time, id, incoming, flood);
   }
 
   TodoItem in(State next) {
-    return new TodoItem(key, rank, priority, next, title, body, time, statement, incoming);
+    return new TodoItem(key, rank, priority, next, title, body, time, statement, incoming, flood);
   }
 
   /** Draws the body. If that fails, the title and the button to accept are still shown. */

@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hotline.console.FakeLine;
 import hotline.console.SampleMessages;
 import hotline.console.Samples;
+import hotline.console.Screen;
 import hotline.console.page.AcceptedItems;
 import hotline.console.page.Html;
 import hotline.console.page.PageContext;
 import hotline.console.page.Template;
 import hotline.node.api.AnswerWord;
+import hotline.node.api.MessageKind;
+import hotline.node.api.OpenItems;
 import hotline.node.api.Pages;
 import hotline.node.api.PartyState;
 import hotline.node.api.Reply;
@@ -76,6 +79,36 @@ class DoNowTest {
     assertThat(list.shown()).hasSizeLessThan(12).anyMatch(item -> item.group().equals("conflict"));
     assertThat(list.shown().getFirst().title().plain()).isEqualTo("STOP from South");
     assertThat(list.html(page("")).plain()).contains("Show 146 more");
+  }
+
+  private void flood(long count, long through) {
+    line.floods.clear();
+    line.floods.add(
+        new OpenItems.Flood(
+            "live-stop-unacknowledged-south",
+            "south",
+            false,
+            MessageKind.STOP,
+            false,
+            OpenItems.FloodStage.UNACKNOWLEDGED,
+            count,
+            through,
+            SampleMessages.stop(),
+            SampleMessages.stop()));
+  }
+
+  @Test
+  void floodIsOneRowWhoseAcknowledgementCoversOnlyWhatWasDrawn() {
+    flood(331, 400);
+    TodoItem drawn = shown("331 × STOP from South");
+    assertThat(drawn.state()).isEqualTo(TodoItem.State.UNACCEPTED);
+    assertThat(DoNow.of(page("")).html(page("")).plain()).contains("Read all 331", "Accept all");
+    new Screen(line).standsByItself("/messages/flood?key=live-stop-unacknowledged-south");
+
+    flood(332, 401);
+    var _ = AcceptForm.act(page(drawn.key()));
+    assertThat(line.calls).singleElement().asString().contains("AcceptFlood", "through=400");
+    assertThat(shown("332 × STOP from South").state()).isEqualTo(TodoItem.State.UNACCEPTED);
   }
 
   @Test

@@ -154,6 +154,18 @@ public sealed interface MessageRequest extends Request {
   record Accept(String message, String post, @Acting String officer) implements MessageRequest {}
 
   /**
+   * Acknowledges the messages of a flood.
+   *
+   * @param through the value of the row that the officer saw; later messages are not acknowledged
+   */
+  @Operation(
+      path = "/floods/{flood}/accept",
+      does = "Acknowledge the messages that a flood's row counted: heard, not agreed",
+      right = Right.URGENT)
+  record AcceptFlood(String flood, long through, String post, @Acting String officer)
+      implements MessageRequest {}
+
+  /**
    * An answer with one of the CPDLC words.
    *
    * @param version of this party's notice in a CONFLICT; refused if there is a newer one. Null: any

@@ -42,19 +42,14 @@ public interface NodeQueries {
   interface Alarms extends LineQueries.Messages {
     /**
      * Every message of other parties that alarms and still waits for a person here: to be accepted,
-     * or, once accepted, to be answered. Oldest first; none is ever left out because newer messages
-     * came.
+     * or, once accepted, to be answered. Oldest first. The middle of a very large flood is
+     * omitted; {@link #floodMessages} lists it.
      */
     @Query(
         value = "/alarms",
-        shows = "Messages that wait for a person here, oldest first; none is ever left out",
+        shows = "Messages that wait for a person here, oldest first",
         urgent = true)
-    default List<Views.Message> alarms() {
-      return messages(10_000).stream()
-          .filter(each -> each.alarm() != MessageAlarm.NONE && each.delivery().answered() == null)
-          .toList()
-          .reversed();
-    }
+    List<Views.Message> alarms();
 
     /**
      * The messages that still need a person, oldest first: all alarms, each STOP and DISTRESS that
@@ -65,6 +60,25 @@ public interface NodeQueries {
         shows = "Alarms, STOPs that stand, and questions without an answer, oldest first",
         urgent = true)
     List<Views.Message> openMessages();
+
+    /** Returns the open messages, with each flood as one row that has its true count. */
+    @Query(
+        value = "/open-items",
+        shows = "The open messages, with each flood as one row that has its true count",
+        urgent = true)
+    OpenItems openItems();
+
+    /** Returns a page of a flood's messages in order of arrival; empty if the flood is over. */
+    @Query(value = "/floods/{flood}", shows = "The messages of a flood, oldest first", urgent = true)
+    List<Views.Message> floodMessages(
+        String flood,
+        @QueryParameter(
+                value = "the number of messages to skip; 0 if left out",
+                min = 0,
+                max = Long.MAX_VALUE >> 1,
+                otherwise = 0)
+            long offset,
+        @QueryParameter("at most so many, 1 to 1,000; 100 if left out") int limit);
   }
 
   interface Entries {

@@ -69,6 +69,10 @@ public final class UrgentOnlyService implements LineQueries.Watches {
         .toList();
   }
 
+  public ServiceContext context() {
+    return context;
+  }
+
   ChangeCounter changes() {
     return context.changes();
   }

@@ -19,11 +19,12 @@ import java.util.Optional;
  * known for want of a record, a message comes in under an unknown key too. Thread-safe.
  */
 final class UrgentAdmission {
-  /** Each for officers' statements, key statements and receipts. */
+  /** Each for alarms, officers' other statements, key statements and receipts. */
   private static final int RECEIVED_A_MINUTE = 600;
 
   private final UrgentLane.Identity self;
   private final UrgentLane.LaneContext around;
+  private final RateLimit alarms;
   private final RateLimit words;
   private final RateLimit receipts;
   private final RateLimit keys;
@@ -31,6 +32,7 @@ final class UrgentAdmission {
   UrgentAdmission(UrgentLane.Identity self, UrgentLane.LaneContext around) {
     this.self = self;
     this.around = around;
+    this.alarms = rate(around);
     this.words = rate(around);
     this.receipts = rate(around);
     this.keys = rate(around);
@@ -90,7 +92,9 @@ final class UrgentAdmission {
         switch (SendOrder.of(statement)) {
           // By the root key alone: the thief of a node key cannot use this up.
           case KEY -> keys;
-          case ALARM, WORD -> words;
+          // Acknowledging a flood must not use up the rate of a STOP.
+          case ALARM -> alarms;
+          case WORD -> words;
           case RECEIPT -> receipts;
         };
     return rate.take(statement.header().chain().party())

@@ -76,6 +76,8 @@ class ApiContractTest {
                "passed": "14:02Z"}\
               """),
           Map.entry("post-messages-displayed", "{\"post\": \"ops\"}"),
+          Map.entry(
+              "post-floods-accept", "{\"through\": 1, \"post\": \"ops\", \"officer\": \"o\"}"),
           Map.entry("post-messages-accept", "{\"post\": \"ops\", \"officer\": \"M. Okafor\"}"),
           Map.entry("post-messages-answer", "{\"word\": \"WILCO\", \"text\": null}"),
           Map.entry("post-stop", ""),
@@ -242,7 +244,8 @@ class ApiContractTest {
       }
       assertThat(String.join(" ", answered))
           .isEqualTo(
-              "get-alarms get-health get-messages get-messages-one get-metrics get-open-messages post-messages"
+              "get-alarms get-floods-one get-health get-messages get-messages-one get-metrics"
+                  + " get-open-items get-open-messages post-floods-accept post-messages"
                   + " post-messages-accept post-messages-answer post-messages-displayed"
                   + " post-messages-lift post-stop post-tickets");
     }

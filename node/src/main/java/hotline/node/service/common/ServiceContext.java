@@ -13,6 +13,7 @@ import hotline.node.base.Micros;
 import hotline.node.base.Threads;
 import hotline.node.base.Warnings;
 import hotline.node.config.NodeConfig;
+import hotline.node.ledger.MessageLedger;
 import hotline.node.outbox.Outbox;
 import hotline.node.outbox.Sender;
 import hotline.node.peer.PeerEndpoints;
@@ -54,6 +55,7 @@ public record ServiceContext(
     Keyring keyring,
     StatementService statements,
     UrgentLane urgent,
+    MessageLedger ledger,
     Outbox outbox,
     Sender sender,
     Confirmations confirmations,
@@ -74,6 +76,7 @@ public record ServiceContext(
         keyring,
         statements,
         urgent,
+        ledger,
         outbox,
         sender,
         confirmations,

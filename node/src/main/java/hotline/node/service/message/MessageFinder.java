@@ -10,9 +10,12 @@ import hotline.line.message.LiftText;
 import hotline.line.message.LineMessage;
 import hotline.line.message.MessageMeaning;
 import hotline.node.base.Micros;
+import hotline.node.ledger.LedgerMessage;
+import hotline.node.ledger.MessageLedger;
 import hotline.node.service.common.ServiceContext;
 import hotline.node.urgent.UrgentLane;
 import hotline.record.statement.Chain;
+import hotline.record.statement.Header;
 import hotline.record.statement.Lane;
 import hotline.record.statement.Statement;
 import hotline.record.statement.StatementId;
@@ -212,11 +215,87 @@ final class MessageFinder {
   private Optional<MessageStatus> find(StatementId id, Function<LineMessage, MessageStatus> status) {
     // The lane is read first: a message that is recorded between the two reads is not missed.
     Optional<Statement> inLane = context.view().inLane(id);
-    return context.read(state -> inState(state, id)).map(status).or(() -> inLane.flatMap(this::direct));
+    return context
+        .read(state -> inState(state, id))
+        .map(status)
+        .or(() -> Optional.ofNullable(summary().samples().get(id)).map(this::status))
+        .or(() -> inLane.flatMap(this::direct))
+        .or(() -> isPast() ? Optional.empty() : context.ledger().find(id).map(this::status));
   }
 
   private static Optional<LineMessage> inState(LineState state, StatementId id) {
     return state.messages().message(id).or(() -> state.messages().oldStops().find(id));
+  }
+
+  /** Returns when a STOP or DISTRESS that has left the memory was lifted, or null. */
+  @Nullable Instant liftedLongAgo(MessageStatus stop) {
+    if (!LiftText.stands(stop.body().kind())
+        || isPast()
+        || stop.index() == null
+        || summary().samples().containsKey(stop.id())
+        || context.read(state -> state.messages().message(stop.id())).isPresent()) {
+      return null;
+    }
+    return context
+        .ledger()
+        .find(stop.id())
+        .map(LedgerMessage::liftedUs)
+        .map(Micros::instant)
+        .orElse(null);
+  }
+
+  private boolean isPast() {
+    return context.view().pastInstant().isPresent();
+  }
+
+  /** Returns the ledger's open messages, which say nothing about a past instant. */
+  MessageLedger.Summary summary() {
+    return isPast() ? MessageLedger.Summary.EMPTY : context.ledger().summary();
+  }
+
+  /** Returns the ledger's samples of open messages, group by group. */
+  Stream<LedgerMessage> samples() {
+    return summary().groups().stream().flatMap(group -> group.samples().stream());
+  }
+
+  /** Combines a message of the ledger with what the rules and the urgent lane know of it. */
+  MessageStatus status(LedgerMessage stored) {
+    Statement statement = stored.statement();
+    StatementId id = statement.id();
+    Optional<LineMessage> recorded = context.read(state -> inState(state, id));
+    if (recorded.isPresent()) {
+      return withNewcomers().apply(recorded.get());
+    }
+    // An entry can be rolled back. While the lane has the message, the record itself is asked.
+    boolean unrecorded =
+        stored.entry() == null
+            || (context.view().inLane(id).isPresent() && !context.view().isRecorded(id));
+    Header header = statement.header();
+    MessageBody.Message body = stored.body();
+    boolean reachesNewcomers =
+        LiftText.stands(body.kind()) && body.to().isEmpty() && stored.liftedUs() == null;
+    return new MessageStatus(
+            id,
+            header.chain().party(),
+            body,
+            header.chain().lane(),
+            header.mode(),
+            header.timeUs(),
+            unrecorded || reachesNewcomers
+                ? addressees(header.chain(), body.to()).parties()
+                : stored.addressed(),
+            List.of(),
+            unrecorded ? null : stored.entry())
+        .with(stored.replies())
+        .with(context.view().replies(id));
+  }
+
+  /** Returns the parties that a message is for: by the rules, or else by the present parties. */
+  List<String> addressed(Statement statement, MessageBody.Message body) {
+    return context
+        .read(state -> state.messages().message(statement.id()))
+        .map(recorded -> asRecorded(recorded).addressed())
+        .orElseGet(() -> addressees(statement.header().chain(), body.to()).parties());
   }
 
   /** A message that rang without its key being known is not verified until it is. */

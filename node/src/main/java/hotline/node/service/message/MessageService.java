@@ -21,6 +21,8 @@ import hotline.record.statement.Lane;
 import hotline.record.statement.StatementId;
 import hotline.text.BadInput;
 import hotline.text.Sentence;
+import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +34,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Messages: sent, shown, accepted, answered. */
 public final class MessageService {
+  /** One request acknowledges at most this many messages, and works for at most this long. */
+  private static final int FLOOD_MAX = 10_000;
+
+  private static final Duration FLOOD_TIME = Duration.ofSeconds(20);
+
   private final ServiceContext context;
   private final MessageViews views;
   private final WatchService watch;
@@ -60,6 +67,7 @@ public final class MessageService {
           reply(message, id -> new MessageBody.Displayed(id, post), steps -> steps.displayedUs());
       case MessageRequest.Accept(String message, String post, String officer) ->
           accept(message, post, watch.officer(post, officer));
+      case MessageRequest.AcceptFlood flood -> acceptFlood(flood);
       case MessageRequest.Answer answer -> answer(answer, Optional.empty());
     };
   }
@@ -217,6 +225,34 @@ public final class MessageService {
   private Reply accept(String message, String post, String who) {
     return reply(
         message, id -> new MessageBody.Accepted(id, post, who), steps -> steps.acceptedUs());
+  }
+
+  /** Signs an acknowledgement for each message that the flood's row counted, oldest first. */
+  private Reply acceptFlood(MessageRequest.AcceptFlood request) {
+    List<StatementId> ids;
+    try {
+      ids = context.ledger().memberIds(request.flood(), request.through(), FLOOD_MAX + 1);
+    } catch (IOException failed) {
+      return Reply.refused(
+          "disk", Sentence.of("warning.message-ledger", String.valueOf(failed.getMessage())));
+    }
+    if (ids.isEmpty()) {
+      return Reply.refused("flood-unknown", Sentence.of("message.refused.flood-unknown"));
+    }
+    String officer = watch.officer(request.post(), request.officer());
+    long deadlineNs = context.threads().nanoTime() + FLOOD_TIME.toNanos();
+    int done = 0;
+    for (StatementId each : ids) {
+      if (done == FLOOD_MAX || context.threads().nanoTime() - deadlineNs > 0) {
+        return Reply.refused("flood-remains", Sentence.of("message.flood.remains", done));
+      }
+      Reply reply = accept(each.toString(), request.post(), officer);
+      if (!reply.done()) {
+        return reply;
+      }
+      done++;
+    }
+    return Reply.ok(Sentence.of("message.flood.accepted", done));
   }
 
   /** Answers, naming the notice that complies. */

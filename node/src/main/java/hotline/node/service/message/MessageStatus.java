@@ -187,7 +187,7 @@ public record MessageStatus(
   }
 
   /** Only a reply in the message's own mode counts: an exercise ends no live alarm. */
-  private MessageStatus with(List<UrgentLane.Replied> direct) {
+  MessageStatus with(List<UrgentLane.Replied> direct) {
     TreeMap<String, Steps> all = new TreeMap<>();
     for (String each : addressed) {
       all.put(each, new Steps(each, null, null, null, null, List.of()));

@@ -12,10 +12,12 @@ import hotline.node.api.MessageAlarm;
 import hotline.node.api.MessageKind;
 import hotline.node.api.MessageWay;
 import hotline.node.api.NodeQueries;
+import hotline.node.api.OpenItems;
 import hotline.node.api.SignedBy;
 import hotline.node.api.Understood;
 import hotline.node.api.Views;
 import hotline.node.base.Micros;
+import hotline.node.ledger.LedgerMessage;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.PlaceText;
 import hotline.node.service.common.ServiceContext;
@@ -25,15 +27,20 @@ import hotline.record.statement.Lane;
 import hotline.record.statement.Statement;
 import hotline.record.statement.StatementId;
 import hotline.text.Sentence;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Messages as people see them: of the record and of the urgent lane, each once. */
@@ -72,19 +79,51 @@ public final class MessageViews implements NodeQueries.Alarms {
 
   @Override
   public List<Views.Message> openMessages() {
-    return views(new OpenMessages(context, finder).with(alarming()));
+    return views(
+        openGroups().values().stream()
+            .flatMap(group -> OpenMessages.bounded(group).stream())
+            .sorted(OpenMessages.OLDEST_FIRST)
+            .toList());
   }
 
-  private List<Views.Message> views(List<MessageStatus> messages) {
+  private Map<String, List<MessageStatus>> openGroups() {
+    return new OpenMessages(context, finder).groups(alarming(), this::isLate);
+  }
+
+  @Override
+  public OpenItems openItems() {
+    Map<String, List<MessageStatus>> groups = openGroups();
+    return new Floods(context, finder, this).fold(groups);
+  }
+
+  @Override
+  public List<Views.Message> floodMessages(String flood, long offset, int limit) {
+    try {
+      return views(
+          context.ledger().members(flood, offset, Math.clamp(limit, 1, LIMIT_MAX)).stream()
+              .map(finder::status)
+              .toList());
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
+    }
+  }
+
+  List<Views.Message> views(List<MessageStatus> messages) {
     Optional<Terms> terms = context.terms();
     boolean stops = messages.stream().anyMatch(each -> LiftText.stands(each.body().kind()));
     Map<StatementId, Instant> lifted = stops ? finder.liftTimes() : Map.of();
-    return messages.stream().map(each -> view(each, terms, lifted.get(each.id()))).toList();
+    return messages.stream()
+        .map(each ->
+            view(
+                each,
+                terms,
+                lifted.containsKey(each.id()) ? lifted.get(each.id()) : finder.liftedLongAgo(each)))
+        .toList();
   }
 
   /** How many messages wait for a person to accept them. */
   public int unacceptedAlarms() {
-    return (int) alarms().stream().filter(each -> each.alarm() == MessageAlarm.UNACCEPTED).count();
+    return Math.toIntExact(new Floods(context, finder, this).unacknowledged(alarms()));
   }
 
   @Override
@@ -92,14 +131,28 @@ public final class MessageViews implements NodeQueries.Alarms {
     return views(alarming());
   }
 
-  /**
-   * Asks the urgent lane, which has every alarm: not the latest messages, among which an alarm
-   * could drown.
-   */
+  /** Returns the ids of the alarms that the ledger or the urgent lane has open, oldest first. */
+  private Set<StatementId> alarmIds(boolean own) {
+    Stream<Statement> inLane =
+        own
+            ? context.urgent().open().ours().stream()
+            : context.urgent().open().theirs().stream().map(UrgentLane.Arrived::statement);
+    Stream<Statement> evicted =
+        finder
+            .samples()
+            .filter(each -> MessageKind.of(each.body().kind().word()).alarms())
+            .map(LedgerMessage::statement)
+            .filter(each -> each.header().chain().party().equals(context.party()) == own)
+            .filter(each -> context.view().inLane(each.id()).isEmpty());
+    return Stream.concat(evicted, inLane)
+        .map(Statement::id)
+        .collect(Collectors.toCollection(LinkedHashSet::new));
+  }
+
   private List<MessageStatus> alarming() {
     List<MessageStatus> all = new ArrayList<>();
-    for (UrgentLane.Arrived each : context.urgent().open().theirs()) {
-      MessageStatus message = find(each.statement().id()).orElse(null);
+    for (StatementId each : alarmIds(false)) {
+      MessageStatus message = find(each).orElse(null);
       if (message != null && isSettled(message)) {
         context.urgent().open().settled(message.id());
       } else if (message != null && alarm(message, isLate(message)) != MessageAlarm.NONE) {
@@ -137,10 +190,10 @@ public final class MessageViews implements NodeQueries.Alarms {
     long withinUs = context.terms().map(Terms::times).orElse(TermsDefaults.TIMES).acceptByUs();
     long nowUs = Micros.of(context.clock().instant());
     List<Views.Trouble> all = new ArrayList<>();
-    List<Statement> ours = context.urgent().open().ours();
+    Set<StatementId> ours = alarmIds(true);
     Set<StatementId> lifted = ours.isEmpty() ? Set.of() : finder.liftTimes().keySet();
-    for (Statement each : ours) {
-      MessageStatus message = find(each.id()).orElse(null);
+    for (StatementId each : ours) {
+      MessageStatus message = find(each).orElse(null);
       if (message == null) {
         continue;
       }
@@ -152,11 +205,11 @@ public final class MessageViews implements NodeQueries.Alarms {
               .filter(context.keyring()::isParty)
               .toList();
       if (silent.isEmpty()
-          || lifted.contains(each.id())
+          || lifted.contains(each)
           || !isMeant(message)
           || !isAlarm(message)
           || message.saidUs() + UNHEARD_MAX_US < nowUs) {
-        context.urgent().open().settled(each.id());
+        context.urgent().open().settled(each);
       } else if (message.saidUs() + withinUs < nowUs) {
         all.add(unheard(message, silent, withinUs));
       }
@@ -286,6 +339,9 @@ public final class MessageViews implements NodeQueries.Alarms {
         .view()
         .arrived(message.id())
         .map(UrgentLane.Arrived::late)
+        .or(() ->
+            Optional.ofNullable(finder.summary().samples().get(message.id()))
+                .map(LedgerMessage::late))
         .orElseGet(() ->
             LateRule.isLate(
                 message.body().saidUs(message.saidUs()),

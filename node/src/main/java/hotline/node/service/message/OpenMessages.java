@@ -3,21 +3,28 @@ package hotline.node.service.message;
 import hotline.line.body.Kind;
 import hotline.line.message.LiftText;
 import hotline.line.message.LineMessage;
+import hotline.node.api.OpenItems.FloodStage;
 import hotline.node.base.Micros;
 import hotline.node.service.common.ServiceContext;
 import hotline.record.statement.StatementId;
 import java.time.Duration;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Selects the messages that still need a person of this party, at one instant. */
 final class OpenMessages {
-  /** The newest so many of each kind and party are listed; an alarm is never left out. */
-  private static final int EACH_MAX = 32;
+  static final Comparator<MessageStatus> OLDEST_FIRST =
+      Comparator.comparingLong(MessageStatus::saidUs);
+
+  /** A list holds this many of the oldest messages of a group, and as many of the newest. */
+  private static final int END_MAX = 500;
 
   /** One shift: so long a plain text, or an own message without its answer, stays open. */
   private static final long SHIFT_US = Duration.ofHours(12).toNanos() / 1_000;
@@ -31,23 +38,94 @@ final class OpenMessages {
   private final long nowUs;
 
   OpenMessages(ServiceContext context, MessageFinder finder) {
+    this(context, finder, finder.liftTimes().keySet());
+  }
+
+  OpenMessages(ServiceContext context, MessageFinder finder, Set<StatementId> lifted) {
     this.context = context;
     this.finder = finder;
-    this.lifted = finder.liftTimes().keySet();
+    this.lifted = lifted;
     this.nowUs = Micros.of(context.clock().instant());
   }
 
-  /** The open messages together with these alarms, oldest first. */
-  List<MessageStatus> with(List<MessageStatus> alarms) {
+  /** Returns these alarms and the open messages in memory by group, each group oldest first. */
+  Map<String, List<MessageStatus>> groups(
+      List<MessageStatus> alarms, Predicate<MessageStatus> late) {
     Map<StatementId, MessageStatus> open = new LinkedHashMap<>();
     alarms.forEach(alarm -> open.put(alarm.id(), alarm));
-    Map<String, Integer> counts = new HashMap<>();
-    for (MessageStatus each : finder.candidates(this::mayBeOpen).filter(this::isOpen).toList()) {
-      if (counts.merge(each.party() + " " + each.body().kind(), 1, Integer::sum) <= EACH_MAX) {
-        open.put(each.id(), each);
+    Map<StatementId, MessageStatus> candidates = new LinkedHashMap<>();
+    finder.candidates(this::mayBeOpen).forEachOrdered(each -> candidates.put(each.id(), each));
+    finder.samples().map(finder::status).forEachOrdered(each -> candidates.put(each.id(), each));
+    candidates.values().stream().filter(this::isOpen).forEach(each -> open.put(each.id(), each));
+    return open.values().stream()
+        .sorted(OLDEST_FIRST)
+        .collect(
+            Collectors.groupingBy(
+                each -> group(each, stage(each, late.test(each))),
+                LinkedHashMap::new,
+                Collectors.toList()));
+  }
+
+  /** Omits the middle of a group that is too long for one response. */
+  static List<MessageStatus> bounded(List<MessageStatus> group) {
+    int size = group.size();
+    return size <= 2 * END_MAX
+        ? group
+        : Stream.concat(group.stream().limit(END_MAX), group.stream().skip(size - END_MAX))
+            .toList();
+  }
+
+  /** Returns the key of a message's group, for example {@code live-stop-answered-south}. */
+  String group(MessageStatus message, FloodStage stage) {
+    String kind = finder.liftedBy(message).isPresent() ? "lifting" : message.body().kind().name();
+    return (message.mode().name() + "-" + kind + "-" + stage.name() + "-").toLowerCase(Locale.ROOT)
+        + message.party();
+  }
+
+  FloodStage stage(MessageStatus message, boolean late) {
+    List<MessageStatus.Steps> steps = steps(message);
+    if (message.party().equals(context.party())
+        && MessageViews.isAlarm(message)
+        && steps.stream().flatMap(s -> s.answers().stream()).anyMatch(a -> a.word().refuses())) {
+      return FloodStage.REFUSED;
+    }
+    if (steps.stream().allMatch(each -> each.answer().isPresent())) {
+      return FloodStage.ANSWERED;
+    }
+    if (steps.stream().allMatch(MessageStatus.Steps::isTaken)) {
+      return FloodStage.ACKNOWLEDGED;
+    }
+    return late ? FloodStage.LATE : FloodStage.UNACKNOWLEDGED;
+  }
+
+  /** Returns the steps that this party waits for, or owes. */
+  private List<MessageStatus.Steps> steps(MessageStatus message) {
+    return message.party().equals(context.party())
+        ? message.steps()
+        : message.stepsOf(context.party()).stream().toList();
+  }
+
+  /**
+   * Returns whether a message is open on a node that runs in the message's mode. This applies the
+   * conditions of {@link #mayBeOpen}, of {@link #isOpen} and of an alarm to a message of any age.
+   */
+  boolean isOpenInItsMode(MessageStatus message, boolean late) {
+    Kind kind = message.body().kind();
+    boolean unanswered =
+        !message.party().equals(context.party())
+            && steps(message).stream().anyMatch(each -> each.answer().isEmpty());
+    if (unanswered && !late && MessageViews.isAlarm(message) && !lifted.contains(message.id())) {
+      boolean needsAnswer =
+          finder.liftedBy(message).isEmpty() && !context.keyring().hasLeft(message.party());
+      if (needsAnswer || !steps(message).getFirst().isTaken()) {
+        return true;
       }
     }
-    return open.values().stream().sorted(Comparator.comparingLong(MessageStatus::saidUs)).toList();
+    boolean current =
+        LiftText.stands(kind)
+            || message.body().replyByUs().orElse(message.saidUs()) > nowUs - SHIFT_US
+            || (unanswered && message.body().replyByUs().isPresent());
+    return kind != Kind.CONFLICT && current && needsAttention(message);
   }
 
   /** Runs for every kept message. A CONFLICT is open as a conflict, not as a message. */
@@ -65,10 +143,13 @@ final class OpenMessages {
   }
 
   private boolean isOpen(MessageStatus message) {
+    return message.mode() == context.config().mode() && needsAttention(message);
+  }
+
+  private boolean needsAttention(MessageStatus message) {
     boolean own = message.party().equals(context.party());
-    List<MessageStatus.Steps> steps =
-        own ? message.steps() : message.stepsOf(context.party()).stream().toList();
-    if (message.mode() != context.config().mode() || steps.isEmpty()) {
+    List<MessageStatus.Steps> steps = steps(message);
+    if (steps.isEmpty()) {
       return false;
     }
     if (hasLeftLongAgo(message.party())) {

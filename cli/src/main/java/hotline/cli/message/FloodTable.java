@@ -1,0 +1,25 @@
+package hotline.cli.message;
+
+import hotline.cli.print.Output;
+import hotline.cli.print.QuantityText;
+import hotline.cli.print.Table;
+import hotline.node.api.OpenItems;
+import java.util.List;
+
+/** Prints floods of open messages, one in each row. */
+final class FloodTable {
+  private FloodTable() {}
+
+  static void print(Output output, List<OpenItems.Flood> floods) {
+    Table table = new Table("FLOOD", "THROUGH", "COUNT", "NEWEST", "TEXT");
+    for (OpenItems.Flood flood : floods) {
+      table.row(
+          flood.key(),
+          Long.toString(flood.through()),
+          Long.toString(flood.count()),
+          QuantityText.shortId(flood.newest().id()),
+          QuantityText.text(flood.newest().text()));
+    }
+    output.table(table, "No floods.");
+  }
+}

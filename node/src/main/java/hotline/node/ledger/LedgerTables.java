@@ -1,0 +1,303 @@
+package hotline.node.ledger;
+
+import hotline.line.body.Body;
+import hotline.line.body.MessageBody;
+import hotline.line.body.Word;
+import hotline.line.message.MessageMeaning;
+import hotline.node.api.OpenItems.FloodStage;
+import hotline.node.store.NodeDatabase;
+import hotline.node.urgent.UrgentLane;
+import hotline.record.statement.Header;
+import hotline.record.statement.Lane;
+import hotline.record.statement.Statement;
+import hotline.record.statement.StatementId;
+import hotline.record.statement.Statements;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The tables of the ledger. Messages, replies and liftings can be added in any order and any number
+ * of times. Each addition marks the affected message for review, which assigns it to a group of
+ * open messages or to none.
+ */
+public final class LedgerTables implements Closeable {
+  /** The number of oldest, and of newest, messages that are loaded for each group. */
+  private static final int SAMPLES = 100;
+
+  private static final List<String> SCHEMA =
+      List.of(
+          """
+          CREATE TABLE IF NOT EXISTS ledger_message (
+            arrival INTEGER PRIMARY KEY AUTOINCREMENT, id BLOB NOT NULL UNIQUE,
+            statement BLOB NOT NULL, urgent INTEGER NOT NULL, entry INTEGER, late INTEGER NOT NULL,
+            addressed TEXT NOT NULL, lifts BLOB, lifted INTEGER, grp TEXT, stage TEXT,
+            joined INTEGER, stale INTEGER NOT NULL DEFAULT 1)\
+          """,
+          "CREATE INDEX IF NOT EXISTS ledger_open ON ledger_message (grp, arrival, joined, stage)"
+              + " WHERE grp IS NOT NULL",
+          "CREATE INDEX IF NOT EXISTS ledger_stale ON ledger_message (arrival) WHERE stale = 1",
+          "CREATE INDEX IF NOT EXISTS ledger_lifts ON ledger_message (lifts, entry)"
+              + " WHERE lifts IS NOT NULL",
+          """
+          CREATE TABLE IF NOT EXISTS ledger_reply (
+            message BLOB NOT NULL, sort TEXT NOT NULL, statement BLOB NOT NULL,
+            urgent INTEGER NOT NULL, UNIQUE (message, sort))\
+          """,
+          """
+          CREATE TABLE IF NOT EXISTS ledger_position (
+            one INTEGER PRIMARY KEY, size INTEGER NOT NULL, last BLOB, joined INTEGER NOT NULL)\
+          """,
+          "INSERT OR IGNORE INTO ledger_position VALUES (1, 0, NULL, 0)");
+
+  /**
+   * How much of the record has been read.
+   *
+   * @param last the id of the last entry read, by which a rollback is detected
+   */
+  public record Position(long size, @Nullable StatementId last) {}
+
+  /** A statement to add; {@code late} and {@code addressed} apply to messages only. */
+  public record Fact(
+      Statement statement,
+      MessageBody body,
+      @Nullable Long entry,
+      boolean late,
+      List<String> addressed) {}
+
+  /** The result of a review; {@code group} is null if the message is not open. */
+  public record Review(
+      StatementId id, @Nullable String group, FloodStage stage, @Nullable Long liftedUs) {}
+
+  private final NodeDatabase database;
+
+  LedgerTables(Path file, NodeDatabase.Opener opener) throws IOException {
+    database = NodeDatabase.open(file, opener, SCHEMA);
+  }
+
+  public Position position() throws IOException {
+    return database
+        .first(
+            "SELECT size, last FROM ledger_position",
+            row ->
+                new Position(
+                    row.getLong(1), row.getLong(1) == 0 ? null : StatementId.of(row.getBytes(2))))
+        .orElseThrow();
+  }
+
+  /** Adds facts and advances the position in one transaction. */
+  public void add(List<Fact> facts, Position position) throws IOException {
+    StatementId last = position.last();
+    database.together(() -> {
+      for (Fact fact : facts) {
+        switch (fact.body()) {
+          case MessageBody.Message message -> addMessage(fact, message);
+          case MessageBody.Reply reply -> addReply(fact.statement(), reply);
+        }
+      }
+      database.write(
+          "UPDATE ledger_position SET size = ?, last = ?",
+          position.size(),
+          last == null ? null : last.bytes());
+    });
+  }
+
+  private void addMessage(Fact fact, MessageBody.Message message) throws IOException {
+    byte[] lifts =
+        MessageMeaning.of(message) instanceof MessageMeaning.Lifting(StatementId stop)
+            ? stop.bytes()
+            : null;
+    int changed =
+        database.write(
+            """
+            INSERT INTO ledger_message (id, statement, urgent, entry, late, addressed, lifts)
+            VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT (id) DO UPDATE SET stale = 1,
+              late = min(late, excluded.late), entry = coalesce(excluded.entry, entry),
+              addressed = iif(excluded.entry IS NULL, addressed, excluded.addressed)
+            WHERE excluded.entry IS NOT NULL OR excluded.late < late\
+            """,
+            fact.statement().id().bytes(),
+            fact.statement().bytes(),
+            urgent(fact.statement()),
+            fact.entry(),
+            fact.late() ? 1 : 0,
+            String.join(" ", fact.addressed()),
+            lifts);
+    if (changed > 0 && lifts != null) {
+      markStale(lifts);
+    }
+  }
+
+  private void addReply(Statement statement, MessageBody.Reply reply) throws IOException {
+    Header header = statement.header();
+    boolean standby = reply instanceof MessageBody.Answer answer && answer.word() == Word.STANDBY;
+    int added =
+        database.write(
+            "INSERT OR IGNORE INTO ledger_reply VALUES (?, ?, ?, ?)",
+            reply.message().bytes(),
+            header.chain().party() + " " + header.mode() + " " + header.kind() + " " + standby,
+            statement.bytes(),
+            urgent(statement));
+    if (added > 0) {
+      markStale(reply.message().bytes());
+    }
+  }
+
+  private static int urgent(Statement statement) {
+    return statement.header().chain().lane() == Lane.URGENT ? 1 : 0;
+  }
+
+  private void markStale(byte[] id) throws IOException {
+    database.write("UPDATE ledger_message SET stale = 1 WHERE id = ?", id);
+  }
+
+  /** Marks the messages whose review depends on the time, the parties or the keys. */
+  public void markOpenStale() throws IOException {
+    database.write(
+        """
+        UPDATE ledger_message SET stale = 1 WHERE grp IS NOT NULL
+          OR id IN (SELECT lifts FROM ledger_message WHERE lifts IS NOT NULL AND entry IS NULL)\
+        """);
+  }
+
+  /** Forgets what was read from the record, which has been rolled back. Urgent statements stay. */
+  public void rewind() throws IOException {
+    database.together(() -> {
+      database.write("DELETE FROM ledger_message WHERE urgent = 0");
+      database.write("DELETE FROM ledger_reply WHERE urgent = 0");
+      database.write("UPDATE ledger_message SET entry = NULL, stale = 1");
+      database.write("UPDATE ledger_position SET size = 0, last = NULL");
+    });
+  }
+
+  /** Returns messages that await a review, newest first. */
+  public List<LedgerMessage> stale(int limit) throws IOException {
+    return select("stale = 1 ORDER BY arrival DESC LIMIT ?", limit);
+  }
+
+  /** Stores reviews in one transaction. */
+  public void store(List<Review> reviews) throws IOException {
+    database.together(() -> {
+      for (Review each : reviews) {
+        database.write("UPDATE ledger_position SET joined = joined + 1");
+        database.write(
+            """
+            UPDATE ledger_message SET stale = 0, grp = ?1, stage = ?2, lifted = ?3,
+              joined = iif(grp IS ?1, joined, (SELECT joined FROM ledger_position))
+            WHERE id = ?4\
+            """,
+            each.group(),
+            each.stage().name(),
+            each.liftedUs(),
+            each.id().bytes());
+      }
+    });
+  }
+
+  /** Returns the first messages that claim to lift a STOP or DISTRESS. */
+  public List<LedgerMessage> liftings(StatementId stop) throws IOException {
+    return select("lifts = ? ORDER BY arrival LIMIT 1000", stop.bytes());
+  }
+
+  Optional<LedgerMessage> find(StatementId id) throws IOException {
+    return select("id = ?", id.bytes()).stream().findFirst();
+  }
+
+  List<LedgerMessage> members(String group, long through, long offset, int limit)
+      throws IOException {
+    return select(
+        "grp = ? AND joined <= ? ORDER BY arrival LIMIT ? OFFSET ?", group, through, limit, offset);
+  }
+
+  List<StatementId> memberIds(String group, long through, int limit) throws IOException {
+    return database.read(
+        "SELECT id FROM ledger_message WHERE grp = ? AND joined <= ? ORDER BY arrival LIMIT ?",
+        row -> StatementId.of(row.getBytes(1)),
+        group,
+        through,
+        limit);
+  }
+
+  List<OpenGroup> groups() throws IOException {
+    List<OpenGroup> groups = new ArrayList<>();
+    for (OpenGroup each :
+        database.read(
+            "SELECT grp, min(stage), count(*), max(joined) FROM ledger_message"
+                + " WHERE grp IS NOT NULL GROUP BY grp ORDER BY grp",
+            row ->
+                new OpenGroup(
+                    row.getString(1),
+                    FloodStage.valueOf(row.getString(2)),
+                    row.getLong(3),
+                    row.getLong(4),
+                    List.of()))) {
+      List<LedgerMessage> samples =
+          new ArrayList<>(members(each.key(), each.through(), 0, SAMPLES));
+      if (each.count() > SAMPLES) {
+        long newest = Math.max(SAMPLES, each.count() - SAMPLES);
+        samples.addAll(members(each.key(), each.through(), newest, SAMPLES));
+      }
+      groups.add(new OpenGroup(each.key(), each.stage(), each.count(), each.through(), samples));
+    }
+    return groups;
+  }
+
+  private List<LedgerMessage> select(String condition, Object... parameters) throws IOException {
+    List<LedgerMessage> messages =
+        database.read(
+            "SELECT statement, entry, late, addressed, lifted FROM ledger_message WHERE "
+                + condition,
+            LedgerTables::message,
+            parameters);
+    for (LedgerMessage each : messages) {
+      each.replies()
+          .addAll(
+              database.read(
+                  "SELECT statement FROM ledger_reply WHERE message = ? ORDER BY rowid",
+                  LedgerTables::reply,
+                  each.statement().id().bytes()));
+    }
+    return messages;
+  }
+
+  private static LedgerMessage message(ResultSet row) throws SQLException {
+    Statement statement = statement(row);
+    String addressed = row.getString(4);
+    return new LedgerMessage(
+        statement,
+        Body.of(statement, MessageBody.Message.class).orElseThrow(LedgerTables::damaged),
+        row.getObject(2) == null ? null : row.getLong(2),
+        row.getInt(3) == 1,
+        addressed.isEmpty() ? List.of() : List.of(addressed.split(" ", -1)),
+        row.getObject(5) == null ? null : row.getLong(5),
+        new ArrayList<>());
+  }
+
+  private static UrgentLane.Replied reply(ResultSet row) throws SQLException {
+    Statement statement = statement(row);
+    return new UrgentLane.Replied(
+        statement, Body.of(statement, MessageBody.Reply.class).orElseThrow(LedgerTables::damaged));
+  }
+
+  private static Statement statement(ResultSet row) throws SQLException {
+    if (Statements.parse(row.getBytes(1)) instanceof Statement statement) {
+      return statement;
+    }
+    throw damaged();
+  }
+
+  private static SQLException damaged() {
+    return new SQLException("a stored statement is damaged");
+  }
+
+  @Override
+  public void close() throws IOException {
+    database.close();
+  }
+}

@@ -1,0 +1,101 @@
+package hotline.node.service.message;
+
+import hotline.node.api.MessageAlarm;
+import hotline.node.api.OpenItems;
+import hotline.node.api.OpenItems.FloodStage;
+import hotline.node.api.Views;
+import hotline.node.ledger.LedgerMessage;
+import hotline.node.ledger.MessageLedger;
+import hotline.node.ledger.OpenGroup;
+import hotline.node.service.common.ServiceContext;
+import hotline.record.statement.StatementId;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Reduces each large group of open messages to one row, at one instant. */
+final class Floods {
+  private final ServiceContext context;
+  private final MessageFinder finder;
+  private final MessageViews views;
+  private final Set<StatementId> pending;
+  private final MessageLedger.Summary summary;
+
+  Floods(ServiceContext context, MessageFinder finder, MessageViews views) {
+    this.context = context;
+    this.finder = finder;
+    this.views = views;
+    // In this order, a message that is indexed between the two reads is not missed.
+    this.pending = context.ledger().pendingIds();
+    this.summary = finder.summary();
+  }
+
+  /** Returns the rows for these groups of open messages. */
+  OpenItems fold(Map<String, List<MessageStatus>> groups) {
+    List<MessageStatus> single = new ArrayList<>();
+    List<OpenItems.Flood> floods = new ArrayList<>();
+    Set<String> folded = new HashSet<>();
+    for (OpenGroup group : summary.groups()) {
+      if (summary.current() && group.isFlood() && isOfThisMode(group)) {
+        floods.add(row(group));
+        folded.add(group.key());
+      }
+    }
+    groups.forEach((key, members) ->
+        single.addAll(
+            OpenMessages.bounded(
+                folded.contains(key) ? members.stream().filter(this::isNew).toList() : members)));
+    single.sort(OpenMessages.OLDEST_FIRST);
+    return new OpenItems(views.views(single), floods);
+  }
+
+  private boolean isOfThisMode(OpenGroup group) {
+    return group.samples().getFirst().statement().header().mode() == context.config().mode();
+  }
+
+  /** Whether the ledger has yet to count a message, which has its own row until then. */
+  private boolean isNew(MessageStatus message) {
+    Long index = message.index();
+    return !summary.samples().containsKey(message.id())
+        && (pending.contains(message.id()) || (index != null && index >= summary.size()));
+  }
+
+  private OpenItems.Flood row(OpenGroup group) {
+    List<LedgerMessage> ends = List.of(group.samples().getFirst(), group.samples().getLast());
+    List<Views.Message> shown = views.views(ends.stream().map(finder::status).toList());
+    Views.Message newest = shown.getLast();
+    return new OpenItems.Flood(
+        group.key(),
+        newest.from(),
+        newest.own(),
+        newest.kind(),
+        newest.understood().lifts() != null,
+        group.stage(),
+        group.count(),
+        group.through(),
+        shown.getFirst(),
+        newest);
+  }
+
+  /** Counts the unacknowledged alarms, including those of a flood that {@code listed} omits. */
+  long unacknowledged(List<Views.Message> listed) {
+    List<Views.Message> sounding =
+        listed.stream().filter(each -> each.alarm() == MessageAlarm.UNACCEPTED).toList();
+    long omitted = 0;
+    for (OpenGroup group : summary.groups()) {
+      if (group.stage() == FloodStage.UNACKNOWLEDGED && group.count() > group.samples().size()) {
+        Views.Message sample = row(group).newest();
+        long known =
+            sounding.stream()
+                .filter(each -> each.from().equals(sample.from()) && each.kind() == sample.kind())
+                .count();
+        if (isOfThisMode(group) && !sample.own() && sample.kind().alarms()) {
+          omitted += Math.max(0, group.count() - known);
+        }
+      }
+    }
+    return sounding.size() + omitted;
+  }
+}

@@ -1,0 +1,231 @@
+package hotline.node.service.message;
+
+import hotline.line.Outcome;
+import hotline.line.Verdict;
+import hotline.line.body.Body;
+import hotline.line.body.MessageBody;
+import hotline.line.message.LiftText;
+import hotline.node.api.OpenItems.FloodStage;
+import hotline.node.base.Loop;
+import hotline.node.ledger.LedgerMessage;
+import hotline.node.ledger.LedgerTables;
+import hotline.node.ledger.LedgerTables.Fact;
+import hotline.node.ledger.LedgerTables.Position;
+import hotline.node.ledger.LedgerTables.Review;
+import hotline.node.ledger.MessageLedger;
+import hotline.node.record.LocalRecord;
+import hotline.node.service.common.ServiceContext;
+import hotline.node.urgent.LateRule;
+import hotline.node.urgent.UrgentLane;
+import hotline.record.cbor.Decoded;
+import hotline.record.statement.Lane;
+import hotline.record.statement.Statement;
+import hotline.record.statement.StatementId;
+import hotline.text.Sentence;
+import java.io.Closeable;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Copies messages and replies from the urgent lane and the record into the ledger. One thread. */
+public final class LedgerWriter implements Closeable {
+  private static final String WARNING = "message-ledger";
+  private static final Duration IDLE = Duration.ofSeconds(1);
+  private static final Duration BUSY = Duration.ofMillis(10);
+
+  /** The interval at which open messages are reviewed, because some of them close with time. */
+  private static final Duration REVIEW_INTERVAL = Duration.ofMinutes(1);
+
+  private static final int BATCH = 1_000;
+
+  private final MessageLedger ledger;
+  private final Supplier<ServiceContext> contexts;
+  private final Loop loop;
+  private Instant reviewedAt = Instant.EPOCH;
+  private List<String> reviewedParties = List.of();
+
+  /** Whether the tables may hold changes that the summary lacks. */
+  private boolean unpublished = true;
+
+  /** Reads the node through {@code contexts}, whose record is empty while it is unavailable. */
+  public LedgerWriter(Supplier<ServiceContext> contexts) {
+    this.contexts = contexts;
+    this.ledger = contexts.get().ledger();
+    this.loop = contexts.get().threads().loop("message ledger", this::round);
+    ledger.onBacklog(loop::wake);
+  }
+
+  /** Loads the messages that were open when the node stopped. Call it before {@link #start}. */
+  public void load() {
+    try {
+      ledger.publish();
+    } catch (IOException failed) {
+      warn(failed);
+    }
+  }
+
+  public void start() {
+    loop.start();
+  }
+
+  private Duration round() {
+    ServiceContext context = contexts.get();
+    try {
+      List<Statement> pending = ledger.pending();
+      // A review must wait for the end of the record, where a reply or a lifting may still be.
+      if (!copy(context, pending)) {
+        ledger.written(pending);
+        return BUSY;
+      }
+      markForReview(context);
+      boolean complete = !unpublished || review(context);
+      if (unpublished) {
+        boolean hadFlood = ledger.summary().hasFlood();
+        ledger.publish();
+        ledger.written(pending);
+        unpublished = !complete;
+        if (hadFlood || ledger.summary().hasFlood()) {
+          context.changes().happened();
+        }
+        context.warnings().over(WARNING);
+      }
+      return complete ? IDLE : BUSY;
+    } catch (IOException failed) {
+      warn(failed);
+      return IDLE;
+    }
+  }
+
+  private void warn(IOException failed) {
+    unpublished = true;
+    ledger.failed();
+    String cause = String.valueOf(failed.getMessage());
+    contexts.get().warnings().raise(WARNING, Sentence.of("warning.message-ledger", cause));
+  }
+
+  /** Stores the pending statements and a batch of entries; returns false if entries remain. */
+  private boolean copy(ServiceContext context, List<Statement> pending) throws IOException {
+    LedgerTables tables = ledger.tables();
+    LocalRecord record = context.record();
+    long size = record.size() == 0 ? 0 : Math.min(record.size(), record.entries().publishedSize());
+    Position from = tables.position();
+    StatementId last = from.last();
+    if (from.size() <= size
+        && record.statement(from.size() - 1).filter(each -> !each.id().equals(last)).isPresent()) {
+      tables.rewind();
+      from = tables.position();
+    }
+    List<Fact> facts = new ArrayList<>();
+    pending.forEach(each -> fact(context, each, null).ifPresent(facts::add));
+    Position to = from;
+    while (to.size() < Math.min(size, from.size() + BATCH)) {
+      long index = to.size();
+      Statement statement = record.statement(index).orElse(null);
+      if (statement == null) {
+        // The record has been closed or is damaged, which its owner reports.
+        break;
+      }
+      Optional<Fact> fact = fact(context, statement, index);
+      if (fact.isPresent() && (isUrgent(statement) || isAccepted(record, index))) {
+        facts.add(fact.get());
+      }
+      to = new Position(index + 1, statement.id());
+    }
+    if (!facts.isEmpty() || !to.equals(from)) {
+      tables.add(facts, to);
+      unpublished = true;
+    }
+    return to.size() < from.size() + BATCH;
+  }
+
+  private static boolean isUrgent(Statement statement) {
+    return statement.header().chain().lane() == Lane.URGENT;
+  }
+
+  private static boolean isAccepted(LocalRecord record, long index) throws IOException {
+    return Outcome.leaf(record.outcomes().entry(index)) instanceof Decoded.Value<Outcome.Leaf>(var leaf)
+        && leaf.verdict() == Verdict.ACCEPTED;
+  }
+
+  private static Optional<Fact> fact(
+      ServiceContext context, Statement statement, @Nullable Long entry) {
+    return Body.of(statement, MessageBody.class)
+        .map(body ->
+            body instanceof MessageBody.Message message
+                ? new Fact(
+                    statement,
+                    body,
+                    entry,
+                    isLate(context, statement, message),
+                    new MessageFinder(context).addressed(statement, message))
+                : new Fact(statement, body, entry, false, List.of()));
+  }
+
+  /** A message that the lane does not know, as after a restore, arrives now. */
+  private static boolean isLate(
+      ServiceContext context, Statement statement, MessageBody.Message body) {
+    if (!isUrgent(statement) || statement.header().chain().party().equals(context.party())) {
+      return false;
+    }
+    return context
+        .urgent()
+        .arrived(statement.id())
+        .map(UrgentLane.Arrived::late)
+        .orElseGet(() ->
+            LateRule.isLate(body.saidUs(statement.header().timeUs()), context.clock().instant()));
+  }
+
+  private void markForReview(ServiceContext context) throws IOException {
+    Instant now = context.clock().instant();
+    if (Duration.between(reviewedAt, now).abs().compareTo(REVIEW_INTERVAL) >= 0
+        || !reviewedParties.equals(context.parties())) {
+      ledger.tables().markOpenStale();
+      reviewedAt = now;
+      reviewedParties = context.parties();
+      unpublished = true;
+    }
+  }
+
+  /** Reviews a batch of messages; returns false if more may await a review. */
+  private boolean review(ServiceContext context) throws IOException {
+    MessageFinder finder = new MessageFinder(context);
+    List<Review> reviews = new ArrayList<>();
+    for (LedgerMessage stored : ledger.tables().stale(BATCH)) {
+      MessageStatus message = finder.status(stored);
+      Long liftedUs = liftedUs(finder, message);
+      OpenMessages rule =
+          new OpenMessages(context, finder, liftedUs == null ? Set.of() : Set.of(message.id()));
+      FloodStage stage = rule.stage(message, stored.late());
+      String group =
+          rule.isOpenInItsMode(message, stored.late()) ? rule.group(message, stage) : null;
+      reviews.add(new Review(message.id(), group, stage, liftedUs));
+    }
+    if (!reviews.isEmpty()) {
+      ledger.tables().store(reviews);
+    }
+    return reviews.size() < BATCH;
+  }
+
+  private @Nullable Long liftedUs(MessageFinder finder, MessageStatus message) throws IOException {
+    if (!LiftText.stands(message.body().kind())) {
+      return null;
+    }
+    return ledger.tables().liftings(message.id()).stream()
+        .map(finder::status)
+        .filter(lifting -> finder.liftedBy(lifting).isPresent())
+        .map(MessageStatus::saidUs)
+        .min(Long::compare)
+        .orElse(null);
+  }
+
+  @Override
+  public void close() {
+    loop.close();
+  }
+}
