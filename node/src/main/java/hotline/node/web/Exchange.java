@@ -71,7 +71,8 @@ final class Exchange {
     } catch (Problem.ProblemException refused) {
       return Optional.of(WebResponse.problem(refused.problem()));
     } catch (RecordUnavailableException closed) {
-      return Optional.of(WebResponse.problem(Problem.of(503, "urgent-only", closed.getMessage())));
+      return Optional.of(
+          WebResponse.problem(Problem.of(503, "urgent-only", String.valueOf(closed.getMessage()))));
     } catch (RefusedException refused) {
       return Optional.of(WebResponse.problem(Problem.refused(refused.reply())));
     } catch (RuntimeException failed) {
