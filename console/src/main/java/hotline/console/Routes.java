@@ -88,7 +88,8 @@ final class Routes {
 
       case "/messages" -> messages();
       case "/messages/flood" ->
-          new Page(page.text("message.flood.title"), "/messages", Template.of("message/flood", page));
+          new Page(
+              page.text("message.flood.title"), "/messages", Template.of("message/flood", page));
 
       case "/" + MapPane.DATA -> new PageLookup.Download(JSON, MapData.of(page).json());
       case "/" + TrackData.PATH -> new PageLookup.Download(JSON, TrackData.of(page).json());

@@ -96,6 +96,15 @@ class TemplateFormsTest {
     assertThat(without.stream().map(way -> way.type().getSimpleName()))
         .as("operations without a form in a template")
         .containsOnly(
-            "Stop", "Displayed", "AcceptFlood", "Sounding", "Sign", "Ask", "Tell", "AcknowledgeUndeclared", "RunFeed", "Sequencer");
+            "Stop",
+            "Displayed",
+            "AcceptFlood",
+            "Sounding",
+            "Sign",
+            "Ask",
+            "Tell",
+            "AcknowledgeUndeclared",
+            "RunFeed",
+            "Sequencer");
   }
 }

@@ -42,8 +42,8 @@ public interface NodeQueries {
   interface Alarms extends LineQueries.Messages {
     /**
      * Every message of other parties that alarms and still waits for a person here: to be accepted,
-     * or, once accepted, to be answered. Oldest first. The middle of a very large flood is
-     * omitted; {@link #floodMessages} lists it.
+     * or, once accepted, to be answered. Oldest first. The middle of a very large flood is omitted;
+     * {@link #floodMessages} lists it.
      */
     @Query(
         value = "/alarms",
@@ -69,7 +69,10 @@ public interface NodeQueries {
     OpenItems openItems();
 
     /** Returns a page of a flood's messages in order of arrival; empty if the flood is over. */
-    @Query(value = "/floods/{flood}", shows = "The messages of a flood, oldest first", urgent = true)
+    @Query(
+        value = "/floods/{flood}",
+        shows = "The messages of a flood, oldest first",
+        urgent = true)
     List<Views.Message> floodMessages(
         String flood,
         @QueryParameter(

@@ -58,13 +58,13 @@ class CborReaderTest {
         "an indefinite length|5f41ff",
         "an indefinite length|9f00ff",
         "an indefinite length|bf0000ff",
-        "a break stands|ff",
+        "a break occurs|ff",
         "a float|f90000",
         "a float|fa00000000",
         "a float|fb0000000000000000",
-        "only false, true and null|f7",
-        "only false, true and null|e0",
-        "only false, true and null|f814",
+        "false, true and null|f7",
+        "false, true and null|e0",
+        "false, true and null|f814",
         "a tag|c000",
         "a tag|d28443a10126a0f640",
         "a string is longer than what follows|4200",
@@ -85,8 +85,8 @@ class CborReaderTest {
         "a text is not UTF-8|63eda080",
         "a text is not UTF-8|66eda080edb080",
         "a text is not UTF-8|64f4908080",
-        "more than 8 arrays|818181818181818180",
-        "more than 8 arrays|a100a100a100a100a100a100a100a10080"
+        "nested more than 8 deep|818181818181818180",
+        "nested more than 8 deep|a100a100a100a100a100a100a100a10080"
       })
   void readerRejectsNonCanonicalInputWithMessage(String sentence, String hex) {
     assertThat(read(hex == null ? "" : hex).fault().orElse("accepted"))
@@ -102,7 +102,7 @@ class CborReaderTest {
   @Test
   void readerRejectsOversizedInput() {
     assertThat(CborReader.read(new byte[17], 16).fault())
-        .contains("17 bytes are more than the 16 allowed");
+        .contains("the input has 17 bytes, more than the 16 allowed");
   }
 
   @Test

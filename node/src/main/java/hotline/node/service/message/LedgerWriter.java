@@ -149,7 +149,8 @@ public final class LedgerWriter implements Closeable {
   }
 
   private static boolean isAccepted(LocalRecord record, long index) throws IOException {
-    return Outcome.leaf(record.outcomes().entry(index)) instanceof Decoded.Value<Outcome.Leaf>(var leaf)
+    return Outcome.leaf(record.outcomes().entry(index))
+            instanceof Decoded.Value<Outcome.Leaf>(var leaf)
         && leaf.verdict() == Verdict.ACCEPTED;
   }
 
@@ -178,7 +179,7 @@ public final class LedgerWriter implements Closeable {
         .arrived(statement.id())
         .map(UrgentLane.Arrived::late)
         .orElseGet(() ->
-            LateRule.isLate(body.saidUs(statement.header().timeUs()), context.clock().instant()));
+            LateRule.isLate(body.issuedUs(statement.header().timeUs()), context.clock().instant()));
   }
 
   private void markForReview(ServiceContext context) throws IOException {

@@ -44,8 +44,13 @@ final class MessageFinder {
   /** The latest messages, newest first. */
   List<MessageStatus> latest(int limit) {
     Map<StatementId, MessageStatus> all = new HashMap<>();
-    context.view().directQuestions().flatMap(each -> direct(each).stream()).forEach(each -> all.put(each.id(), each));
-    merge(state -> state.messages().latest(limit), _ -> true, withNewcomers()).forEach(each -> all.put(each.id(), each));
+    context
+        .view()
+        .directQuestions()
+        .flatMap(each -> direct(each).stream())
+        .forEach(each -> all.put(each.id(), each));
+    merge(state -> state.messages().latest(limit), _ -> true, withNewcomers())
+        .forEach(each -> all.put(each.id(), each));
     return all.values().stream().sorted(NEWEST_FIRST).limit(limit).toList();
   }
 
@@ -97,7 +102,8 @@ final class MessageFinder {
         if (!LiftText.stands(message.kind()) || !message.isForEveryone()) {
           return status;
         }
-        List<String> others = parties.stream().filter(each -> !each.equals(message.party())).toList();
+        List<String> others =
+            parties.stream().filter(each -> !each.equals(message.party())).toList();
         if (status.addressed().containsAll(others)) {
           return status;
         }
@@ -111,7 +117,9 @@ final class MessageFinder {
     };
   }
 
-  /** The first lifting of a STOP or DISTRESS; its addressees are empty if it has left the memory. */
+  /**
+   * The first lifting of a STOP or DISTRESS; its addressees are empty if it has left the memory.
+   */
   private record Lifted(long signedUs, List<String> addressed) {}
 
   /** When each STOP or DISTRESS was first lifted. */
@@ -130,7 +138,8 @@ final class MessageFinder {
             .toList();
     Map<StatementId, Lifted> lifted = new HashMap<>();
     for (MessageStatus each : Stream.concat(liftingsOfDroppedStops(), liftings.stream()).toList()) {
-      liftedBy(each).ifPresent(stop -> lifted.put(stop, new Lifted(each.saidUs(), each.addressed())));
+      liftedBy(each)
+          .ifPresent(stop -> lifted.put(stop, new Lifted(each.saidUs(), each.addressed())));
     }
     // Read last: a lifting that leaves the memory between the two reads is not missed.
     context
@@ -140,12 +149,13 @@ final class MessageFinder {
   }
 
   /**
-   * Returns the lane's liftings of each STOP that the record's state has dropped. The lane may still
-   * hold that STOP, and would otherwise raise its alarm again after a restart.
+   * Returns the lane's liftings of each STOP that the record's state has dropped. The lane may
+   * still hold that STOP, and would otherwise raise its alarm again after a restart.
    */
   private Stream<MessageStatus> liftingsOfDroppedStops() {
     Predicate<Statement> test =
-        each -> claimsToLift(each).filter(stop -> context.view().inLane(stop).isPresent()).isPresent();
+        each ->
+            claimsToLift(each).filter(stop -> context.view().inLane(stop).isPresent()).isPresent();
     Predicate<Statement> isWarning = each -> each.header().kind() == Kind.WARNING.code();
     List<Statement> inLane =
         Stream.concat(
@@ -196,14 +206,17 @@ final class MessageFinder {
             ? context.view().replies(statement.id())
             : context.view().earlyAnswers(statement.id(), context.party());
     return Body.of(statement, MessageBody.Message.class)
-        .map(message -> MessageStatus.of(statement, message, addressees(statement.header().chain(), message.to()), replies));
+        .map(message ->
+            MessageStatus.of(
+                statement, message, addressees(statement.header().chain(), message.to()), replies));
   }
 
   /** Resolves addresses as the rules will, by the terms of the view, which may be a past one. */
   private Addressees addressees(Chain from, List<Address> to) {
     return context
         .terms()
-        .map(terms -> Addressees.of(from.party(), to, from.lane(), Addressees.directory(terms.parties())))
+        .map(terms ->
+            Addressees.of(from.party(), to, from.lane(), Addressees.directory(terms.parties())))
         .orElseGet(() -> context.keyring().addressees(from.party(), to, from.lane()));
   }
 
@@ -212,7 +225,8 @@ final class MessageFinder {
     return find(id, withNewcomers());
   }
 
-  private Optional<MessageStatus> find(StatementId id, Function<LineMessage, MessageStatus> status) {
+  private Optional<MessageStatus> find(
+      StatementId id, Function<LineMessage, MessageStatus> status) {
     // The lane is read first: a message that is recorded between the two reads is not missed.
     Optional<Statement> inLane = context.view().inLane(id);
     return context
