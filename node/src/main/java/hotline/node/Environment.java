@@ -3,6 +3,7 @@ package hotline.node;
 import hotline.node.base.Threads;
 import hotline.node.base.Warnings;
 import hotline.node.cache.CacheFolder;
+import hotline.node.feed.FeedDriver;
 import hotline.node.order.RatisSequencer;
 import hotline.node.order.Sequencer;
 import hotline.node.peer.HttpPeerTransport;
@@ -26,6 +27,7 @@ import java.util.function.Function;
  * @param sequencers makes the sequencer, if it hosts
  * @param database opens its private database
  * @param snapshotInterval entries between two snapshots of the state
+ * @param feeds supplies the input of its traffic feeds
  */
 public record Environment(
     InstantSource clock,
@@ -35,7 +37,22 @@ public record Environment(
     Threads threads,
     Sequencer.Maker sequencers,
     NodeDatabase.Opener database,
-    int snapshotInterval) {
+    int snapshotInterval,
+    FeedDriver feeds) {
+  /** Creates an environment whose traffic feeds read their configured sources. */
+  public Environment(
+      InstantSource clock,
+      SecureRandom random,
+      Function<Map<String, List<URI>>, PeerTransport> transport,
+      boolean listens,
+      Threads threads,
+      Sequencer.Maker sequencers,
+      NodeDatabase.Opener database,
+      int snapshotInterval) {
+    this(
+        clock, random, transport, listens, threads, sequencers, database, snapshotInterval, FeedDriver.THREAD);
+  }
+
   /** The real threads, sequencer and database; the rest of the caller's making. */
   public Environment(
       InstantSource clock,
@@ -56,7 +73,7 @@ public record Environment(
   /** The same with another sequencer. */
   public Environment with(Sequencer.Maker others) {
     return new Environment(
-        clock, random, transport, listens, threads, others, database, snapshotInterval);
+        clock, random, transport, listens, threads, others, database, snapshotInterval, feeds);
   }
 
   /** Returns an environment whose loops are monitored, and raise a warning if they fail. */
@@ -69,7 +86,8 @@ public record Environment(
         warnings.heartbeats().monitor(threads.telling(warnings)),
         sequencers,
         database,
-        snapshotInterval);
+        snapshotInterval,
+        feeds);
   }
 
   /** The real one. */

@@ -102,6 +102,7 @@ final class ServiceWiring implements Closeable {
                   config.traffic(),
                   world.clock(),
                   world.threads(),
+                  world.feeds(),
                   base.warnings(),
                   this::trafficChanged));
       conformance =

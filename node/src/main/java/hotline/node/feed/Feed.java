@@ -34,6 +34,7 @@ public final class Feed implements Closeable {
   private final FeedConfig config;
   private final Supplier<Source> sources;
   private final FeedQueue intake;
+  private final FeedDriver driver;
 
   /** Guarded by this. */
   private @Nullable Run run;
@@ -41,13 +42,18 @@ public final class Feed implements Closeable {
   private Instant since = Instant.EPOCH;
 
   public Feed(FeedConfig config, Supplier<Source> sources, FeedQueue intake) {
+    this(config, sources, intake, FeedDriver.THREAD);
+  }
+
+  Feed(FeedConfig config, Supplier<Source> sources, FeedQueue intake, FeedDriver driver) {
+    this.driver = driver;
     this.config = config;
     this.sources = sources;
     this.intake = intake;
   }
 
   /** From a start to a stop; its thread is the only one that reads. */
-  private final class Run implements Runnable {
+  private final class Run implements Runnable, FeedDriver.Session {
     private final StoppableWait pause = new StoppableWait();
     private final Thread thread =
         Thread.ofPlatform().daemon().name("feed-" + config.name()).unstarted(this);
@@ -56,6 +62,31 @@ public final class Feed implements Closeable {
     private @Nullable Source source;
 
     private final FeedStatus status = new FeedStatus(intake, config.kind().isRecorded());
+
+    @Override
+    public void readOnThread() {
+      thread.start();
+    }
+
+    @Override
+    public void connecting() {
+      status.connecting();
+    }
+
+    @Override
+    public void opened() {
+      status.opened();
+    }
+
+    @Override
+    public void received(TargetReport report) {
+      intake.take(report);
+    }
+
+    @Override
+    public void failed(Sentence reason) {
+      status.failed(reason);
+    }
 
     @Override
     public void run() {
@@ -126,7 +157,7 @@ public final class Feed implements Closeable {
       Run begun = new Run();
       run = begun;
       since = now;
-      begun.thread.start();
+      driver.start(begun);
     }
   }
 
@@ -143,7 +174,7 @@ public final class Feed implements Closeable {
     }
     ended.end();
     try {
-      if (!ended.thread.join(ENDING)) {
+      if (ended.thread.isAlive() && !ended.thread.join(ENDING)) {
         LOG.atError().log("feed {} does not end", config.name());
       }
     } catch (InterruptedException stopped) {

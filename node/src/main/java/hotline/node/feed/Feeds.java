@@ -28,6 +28,10 @@ public final class Feeds implements Closeable {
 
   /** None started. */
   public Feeds(List<FeedConfig> configs, InstantSource clock, Threads threads) {
+    this(configs, clock, threads, FeedDriver.THREAD);
+  }
+
+  Feeds(List<FeedConfig> configs, InstantSource clock, Threads threads, FeedDriver driver) {
     this.clock = clock;
     int speed = configs.stream().mapToInt(FeedConfig::speed).max().orElse(1);
     TrafficClock traffic = new TrafficClock(clock, threads, speed);
@@ -35,7 +39,7 @@ public final class Feeds implements Closeable {
     for (FeedConfig config : configs) {
       feeds.put(
           config.name(),
-          new Feed(config, () -> Source.of(config, traffic), new FeedQueue(traffic::steadyUs, traffic::offsetUs)));
+          new Feed(config, () -> Source.of(config, traffic), new FeedQueue(traffic::steadyUs, traffic::offsetUs), driver));
     }
   }
 

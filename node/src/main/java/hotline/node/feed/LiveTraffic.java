@@ -122,7 +122,18 @@ public final class LiveTraffic implements Closeable {
       Threads threads,
       Warnings warnings,
       Runnable changed) {
-    feeds = new Feeds(config.feeds(), clock, threads);
+    this(config, clock, threads, FeedDriver.THREAD, warnings, changed);
+  }
+
+  /** Creates a watch whose feeds get their input from {@code driver}. */
+  public LiveTraffic(
+      TrafficConfig config,
+      InstantSource clock,
+      Threads threads,
+      FeedDriver driver,
+      Warnings warnings,
+      Runnable changed) {
+    feeds = new Feeds(config.feeds(), clock, threads, driver);
     this.clock = clock;
     this.warnings = warnings;
     this.changed = changed;

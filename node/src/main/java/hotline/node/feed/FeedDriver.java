@@ -1,0 +1,35 @@
+package hotline.node.feed;
+
+import hotline.text.Sentence;
+import hotline.traffic.report.TargetReport;
+
+/**
+ * Supplies the input of a feed that has been started. A real node reads each feed's source on a
+ * thread of its own. The simulator reports the same events from its one thread instead.
+ */
+@FunctionalInterface
+public interface FeedDriver {
+  /** Reads the configured socket or file. */
+  FeedDriver THREAD = Session::readOnThread;
+
+  /** Begins to supply the session's input, and returns at once. */
+  void start(Session session);
+
+  /** One feed from its start to its stop. */
+  interface Session {
+    /** Reads the configured source on a new thread, which reports the events below by itself. */
+    void readOnThread();
+
+    /** Reports the start of an attempt to open the source. */
+    void connecting();
+
+    /** Reports that the source is open. */
+    void opened();
+
+    /** Adds a report to the feed. */
+    void received(TargetReport report);
+
+    /** Reports that the source could not be opened, or was lost. */
+    void failed(Sentence reason);
+  }
+}
