@@ -25,8 +25,8 @@
     <module>planner</module>
     <module>line</module>
     <module>node</module>
-    <module>simulator</module>
     <module>console</module>
+    <module>simulator</module>
     <module>bench</module>
     <module>casebook</module>
     <module>cli</module>

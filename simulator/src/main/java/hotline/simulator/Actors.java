@@ -35,6 +35,16 @@ record Actors(
     return calm(world, checks, Optional.empty());
   }
 
+  /** Returns officers and, in every second world, random faults that are safe beside a flood. */
+  static Actors besideIncident(World world, Checks checks) {
+    FaultSchedule faults =
+        world.seed().of("faults beside the incident").below(2) == 0
+            ? FaultSchedule.calm(world)
+            : FaultSchedule.randomWithFastDisks(world);
+    Officers officers = new Officers(world, checks, Optional.empty());
+    return new Actors(officers, faults, Optional.empty(), Optional.empty(), Optional.empty());
+  }
+
   /** Returns officers and a liar, without random faults. */
   static Actors lying(World world, Checks checks, Liar liar) {
     checks.expect(liar);

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A short world of two parties that lasts until a given set of faults has occurred. The scenarios
+ * A short world that lasts until a given set of faults has occurred. The scenarios
  * together contain every {@link Fault}, and any {@value #CYCLE} consecutive seeds run all of them.
  * A run therefore meets every kind of fault, whatever its first seed and the speed of the machine.
  *
@@ -25,7 +25,9 @@ enum FaultScenario {
   KEY_CHANGES,
   FALSE_OUTCOMES,
   FALSE_HISTORIES,
-  FALSE_ENTRIES;
+  FALSE_ENTRIES,
+  FLOODS,
+  SILENT_DANGERS;
 
   /** The number of consecutive seeds that run all scenarios. */
   static final int CYCLE = 2;
@@ -42,8 +44,8 @@ enum FaultScenario {
   /** Returns the scenarios that belong to a seed. */
   static List<FaultScenario> of(long seed) {
     return Math.floorMod(seed, CYCLE) == 0
-        ? List.of(MACHINE_FAULTS, KEY_CHANGES, FALSE_HISTORIES)
-        : List.of(LYING_PARTY, FALSE_OUTCOMES, FALSE_ENTRIES);
+        ? List.of(MACHINE_FAULTS, KEY_CHANGES, FALSE_HISTORIES, FLOODS)
+        : List.of(LYING_PARTY, FALSE_OUTCOMES, FALSE_ENTRIES, SILENT_DANGERS);
   }
 
   /** Returns the kinds of fault that this scenario waits for. */
@@ -66,6 +68,8 @@ enum FaultScenario {
       case FALSE_OUTCOMES -> EnumSet.of(Fault.WRONG_OUTCOME);
       case FALSE_HISTORIES -> EnumSet.of(Fault.TWO_HISTORIES, Fault.REWRITTEN_HISTORY);
       case FALSE_ENTRIES -> EnumSet.of(Fault.BROKEN_PROMISE, Fault.INVALID_ENTRY);
+      case FLOODS -> EnumSet.range(Fault.STOP_FLOOD, Fault.LIFTING_OVERTAKES);
+      case SILENT_DANGERS -> EnumSet.range(Fault.PARTY_JOINS, Fault.ONE_WAY_LINK);
     };
   }
 
@@ -88,15 +92,29 @@ enum FaultScenario {
   }
 
   private SeedRun.Result runWorld(long seed, Seed.Draws worlds, Set<Fault> awaited) {
-    World world = new World(new Seed(worlds.next()), 2);
+    World world = new World(new Seed(worlds.next()), this == SILENT_DANGERS ? 3 : 2);
     return SeedRun.run(
         seed,
         world,
         (founding, checks) -> {
+          if (this == SILENT_DANGERS) {
+            new SilenceIncident(world, new Script(world, checks)).found(founding);
+          } else {
+            founding.found();
+          }
+        },
+        (founding, checks) -> {
           Actors actors = actors(world, founding, checks);
           actors.begin();
-          boolean _ = world.run(STORM_MAX, () -> world.tally().hasAll(awaited), checks::look);
-          boolean _ = world.run(AFTERMATH, () -> false, checks::look);
+          Script script = new Script(world, checks);
+          switch (this) {
+            case FLOODS -> new FloodIncident(world, script).run();
+            case SILENT_DANGERS -> new SilenceIncident(world, script).run(actors.officers());
+            default -> {
+              boolean _ = world.run(STORM_MAX, () -> world.tally().hasAll(awaited), checks::look);
+            }
+          }
+          script.pause(AFTERMATH);
           actors.end();
         });
   }
@@ -120,6 +138,7 @@ enum FaultScenario {
       case FALSE_HISTORIES ->
           Actors.lying(world, checks, Liar.host(world, founding, HostLies.HISTORIES));
       case FALSE_ENTRIES -> Actors.lying(world, checks, Liar.host(world, founding, HostLies.ALL));
+      case FLOODS, SILENT_DANGERS -> Actors.besideIncident(world, checks);
     };
   }
 }

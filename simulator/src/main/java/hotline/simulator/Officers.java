@@ -1,5 +1,8 @@
 package hotline.simulator;
 
+import hotline.node.api.Request;
+import hotline.simulator.duty.PlannedFlight;
+import java.util.function.Predicate;
 import hotline.node.api.AnswerWord;
 import hotline.node.api.LineApi;
 import hotline.node.api.MessageKind;
@@ -28,13 +31,18 @@ import java.util.Optional;
 /** The people at the nodes: they declare, warn, answer, suspend and restore as the seed has it. */
 final class Officers {
   private static final int PAUSE_MS_MAX = 2_500;
-  private static final List<String> URGENT = List.of("STOP", "WARNING", "LINE-CHECK");
+  private static final int ACTIONS = 15;
+  private static final List<MessageKind> URGENT =
+      List.of(MessageKind.STOP, MessageKind.STOP, MessageKind.DISTRESS, MessageKind.WARNING, MessageKind.LINE_CHECK);
+  private static final List<String> ADDRESSEES = List.of("north", "south", "east", "suoth");
 
   private final World world;
   private final Checks checks;
   private final Seed.Draws draws;
   private final Optional<OfficerKeys> keys;
+  private int flights;
   private boolean crowded;
+  private boolean restartsSequencer = true;
   private boolean over;
 
   /** {@code keys} sign inside the statements of their party's officers. */
@@ -55,7 +63,7 @@ final class Officers {
             () -> {
               if (!over) {
                 Machine machine = world.machines().get(draws.below(world.machines().size()));
-                int what = draws.below(12);
+                int what = draws.below(ACTIONS);
                 if (machine.isUp()) {
                   world.agenda().note(machine.party() + " officer " + what);
                   machine.during(machine.party() + "'s officer", () -> press(machine, what));
@@ -70,6 +78,11 @@ final class Officers {
     crowded = true;
   }
 
+  /** Sets whether the host's officer starts a sequencer that has stopped. */
+  void restartSequencer(boolean restarts) {
+    restartsSequencer = restarts;
+  }
+
   /** They have said all. */
   void end() {
     over = true;
@@ -81,102 +94,105 @@ final class Officers {
   }
 
   private void act(Machine machine, int what) {
-    LineApi api = machine.api();
     switch (what) {
-      case 0, 1, 2 -> told(machine, true, api.say(message(URGENT.get(draws.below(3)))));
-      case 3, 4 -> told(machine, false, api.say(message("TEXT")));
-      case 5, 6, 7 -> told(machine, false, api.say(circle(machine.clock().instant())));
-      case 8 -> changeNotice(machine, api);
-      case 9 -> status(machine, api);
-      case 10 ->
-          told(machine, false, api.say(new WatchRequest.Take("duty", "officer " + draws.below(3))));
-      default -> answer(machine, api);
+      case 0, 1, 2 -> submitUrgent(machine, alarm());
+      case 3 -> submit(machine, text(MessageKind.TEXT));
+      case 4 -> submit(machine, text(MessageKind.QUERY));
+      case 5, 6, 7 -> checks.told(machine, checks.rooms().declare(machine, flight(machine)), false);
+      case 8, 9 -> changeNotice(machine);
+      case 10 -> status(machine);
+      case 11 -> submit(machine, new WatchRequest.Take("duty", "officer " + draws.below(3)));
+      case 12 -> lift(machine);
+      default -> answer(machine);
     }
-    if (machine.party().equals(world.host())
+    LineApi api = machine.api();
+    if (restartsSequencer
+        && machine.party().equals(world.host())
         && api.line().record().sequencer() == SequencerState.STOPPED) {
       Reply _ = api.say(new RecordRequest.Sequencer(true));
     }
   }
 
-  private void told(Machine machine, boolean urgent, Reply said) {
-    if (!machine.isUp()) {
-      throw new PowerCut(machine.party());
-    }
-    checks.told(machine, said, urgent);
-    world.agenda().note(said.state() + " " + said.code() + " " + said.id());
+  private void submit(Machine machine, Request request) {
+    checks.told(machine, checks.rooms().submit(machine, request), false);
   }
 
-  private MessageRequest.Send message(String kind) {
-    String text = kind.equals("TEXT") ? "text " + draws.below(1_000_000) : null;
-    String language = text == null ? null : "en";
-    return MessageRequest.Send.toAll(RequestWords.read(MessageKind.class, kind), text, language);
+  /** Submits a message that must also arrive at every other party within the urgent bound. */
+  private void submitUrgent(Machine machine, MessageRequest.Send message) {
+    checks.told(machine, checks.rooms().submit(machine, message), message.to().isEmpty());
   }
 
-  /** Somewhere near one place, so that notices of two parties meet now and then. */
-  private NoticeRequest.Declare circle(Instant now) {
+  /** Returns an urgent message. One in four names an addressee, which may be no other party. */
+  private MessageRequest.Send alarm() {
+    MessageKind kind = URGENT.get(draws.below(URGENT.size()));
+    List<String> to =
+        draws.below(4) == 0 ? List.of(ADDRESSEES.get(draws.below(ADDRESSEES.size()))) : List.of();
+    return new MessageRequest.Send(kind, to, null, null, null, null, null, List.of(), null);
+  }
+
+  private MessageRequest.Send text(MessageKind kind) {
+    return MessageRequest.Send.toAll(kind, "text " + draws.below(1_000_000), "en");
+  }
+
+  /** Returns a flight near one place, so that flights of two parties sometimes conflict. */
+  private PlannedFlight flight(Machine machine) {
+    String label = "FLIGHT" + ++flights + "X";
+    Instant now = machine.clock().instant().truncatedTo(ChronoUnit.SECONDS);
     if (crowded) {
-      return circle(now, 5, 10_000, "47.25N 8.25E");
+      return new PlannedFlight(label, 4_725, 825, 10_000, now.plusSeconds(300));
     }
-    long inMinutes = draws.between(5, 60);
-    long floor = 1_000 * draws.between(10, 20);
-    String position = "47." + draws.between(10, 40) + "N 8." + draws.between(10, 40) + "E";
-    return circle(now, inMinutes, floor, position);
+    return new PlannedFlight(
+        label,
+        draws.between(4_710, 4_740),
+        draws.between(810, 840),
+        1_000 * draws.between(10, 20),
+        now.plusSeconds(60 * draws.between(5, 30)));
   }
 
-  private static NoticeRequest.Declare circle(
-      Instant now, long inMinutes, long floor, String position) {
-    Instant start = now.truncatedTo(ChronoUnit.SECONDS).plusSeconds(60 * inMinutes);
-    return new NoticeRequest.Declare(
-        null,
-        "transit",
-        null,
-        List.of(
-            new NoticeRequest.Volume(
-                List.of(position),
-                "3 NM",
-                floor + " ft STD",
-                floor + 2_000 + " ft STD",
-                start.toString(),
-                start.plusSeconds(600).toString(),
-                null)),
-        null);
-  }
-
-  private void changeNotice(Machine machine, LineApi api) {
+  private void changeNotice(Machine machine) {
     List<Views.Notice> own =
-        api.notices().notices(false).stream()
-            .filter(each -> each.party().equals(machine.party()))
-            .toList();
+        machine.api().notices().notices(false).stream().filter(Views.Notice::own).toList();
     if (own.isEmpty()) {
       return;
     }
-    String entity = own.get(draws.below(own.size())).entity();
-    told(
+    Views.Notice notice = own.get(draws.below(own.size()));
+    NoticeStatus onward =
+        switch (notice.state()) {
+          case ACCEPTED -> NoticeStatus.ACTIVATED;
+          case ACTIVATED -> NoticeStatus.NONCONFORMING;
+          default -> NoticeStatus.ACTIVATED;
+        };
+    submit(
         machine,
-        false,
-        draws.below(2) == 0
-            ? api.say(new NoticeRequest.Shift(entity, 500L, null, null))
-            : api.say(new NoticeRequest.ChangeState(entity, NoticeStatus.ENDED)));
+        switch (draws.below(6)) {
+          case 0 -> new NoticeRequest.Shift(notice.entity(), 500L, null, null);
+          case 1 -> new NoticeRequest.ChangeState(notice.entity(), NoticeStatus.ENDED);
+          case 2 -> new NoticeRequest.ChangeState(notice.entity(), NoticeStatus.CONTINGENT);
+          default -> new NoticeRequest.ChangeState(notice.entity(), onward);
+        });
   }
 
-  private void status(Machine machine, LineApi api) {
-    String state = draws.below(3) == 0 ? "SUSPENDED" : "IN_FORCE";
-    told(
-        machine,
-        false,
-        api.say(
-            new StatusRequest.State(
-                RequestWords.read(PartyState.class, state), null, null, "by the officer")));
+  private void status(Machine machine) {
+    PartyState state = draws.below(3) == 0 ? PartyState.SUSPENDED : PartyState.IN_FORCE;
+    submit(machine, new StatusRequest.State(state, null, null, "by the officer"));
   }
 
-  private void answer(Machine machine, LineApi api) {
-    List<Views.Message> alarms =
-        api.messages().messages(20).stream().filter(each -> !each.own() && each.urgent()).toList();
-    if (alarms.isEmpty()) {
-      return;
-    }
-    Views.Message alarm = alarms.get(draws.below(alarms.size()));
-    told(machine, false, api.say(new MessageRequest.Accept(alarm.id(), "duty", "officer")));
-    told(machine, false, api.say(new MessageRequest.Answer(alarm.id(), AnswerWord.ROGER, null)));
+  private void lift(Machine machine) {
+    recentMessage(machine, each -> each.own() && each.kind().stands())
+        .ifPresent(stop -> submit(machine, new MessageRequest.Lift(stop.id())));
+  }
+
+  private void answer(Machine machine) {
+    recentMessage(machine, each -> !each.own() && (each.urgent() || each.kind() == MessageKind.QUERY))
+        .ifPresent(message -> {
+          submit(machine, new MessageRequest.Accept(message.id(), "duty", "officer"));
+          AnswerWord word = draws.below(4) == 0 ? AnswerWord.STANDBY : AnswerWord.ROGER;
+          submit(machine, new MessageRequest.Answer(message.id(), word, null));
+        });
+  }
+
+  private Optional<Views.Message> recentMessage(Machine machine, Predicate<Views.Message> wanted) {
+    List<Views.Message> all = machine.api().messages().messages(20).stream().filter(wanted).toList();
+    return all.isEmpty() ? Optional.empty() : Optional.of(all.get(draws.below(all.size())));
   }
 }

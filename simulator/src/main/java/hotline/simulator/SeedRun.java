@@ -1,5 +1,6 @@
 package hotline.simulator;
 
+import hotline.simulator.duty.DutyRoomCheck;
 import hotline.node.api.RecordRequest;
 import hotline.node.api.SequencerState;
 import hotline.record.merkle.Merkle;
@@ -95,11 +96,18 @@ public final class SeedRun {
    * @param number the seed that repeats the run
    */
   static Result run(long number, World world, BiConsumer<Founding, Checks> storm) {
+    return run(number, world, (founding, _) -> founding.found(), storm);
+  }
+
+  /** Runs a world whose line is founded by {@code found}. */
+  static Result run(
+      long number, World world, BiConsumer<Founding, Checks> found, BiConsumer<Founding, Checks> storm) {
     try (world) {
       Founding founding = new Founding(world);
       Checks checks = new Checks(world, founding);
       try {
-        founding.found();
+        found.accept(founding, checks);
+        checks.rooms().begin();
         storm.accept(founding, checks);
         recover(world, checks);
       } catch (Founding.Failed failed) {
@@ -132,6 +140,7 @@ public final class SeedRun {
     }
     if (world.violations().isEmpty()) {
       checks.atEnd();
+      boolean _ = world.run(DutyRoomCheck.SETTLING, () -> false, _ -> {});
     }
   }
 

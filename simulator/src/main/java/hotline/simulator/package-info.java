@@ -18,6 +18,7 @@
  *   <li>the network: calls straight into the other node's handlers, 20 µs to 2 ms each; calls and
  *       answers are lost, delayed (up to 20 s), repeated and overtaken, and ways are cut, one way
  *       or both.
+ *   <li>traffic feeds: a receiver that reports one aircraft, and can fall silent.
  *   <li>Ratis: a log file on the simulated disk, forced before it answers. SQLite: in memory; it
  *       survives a cut whole.
  * </ul>

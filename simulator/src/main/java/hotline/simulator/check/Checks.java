@@ -1,5 +1,6 @@
 package hotline.simulator.check;
 
+import hotline.simulator.duty.DutyRoomCheck;
 import hotline.line.party.PartyTerms;
 import hotline.node.api.Reply;
 import hotline.node.api.Views;
@@ -42,6 +43,7 @@ public final class Checks {
   private final UrgentDeliveryCheck warned;
   private final ReachabilityCheck reached;
   private final RevocationCheck stolen;
+  private final DutyRoomCheck rooms;
   private final Map<String, List<PublicKey>> newKeys = new HashMap<>();
   private final Map<String, Looked> looked = new HashMap<>();
   private final Map<String, Long> dueNs = new HashMap<>();
@@ -60,6 +62,7 @@ public final class Checks {
     warned = new UrgentDeliveryCheck(world, world::violated);
     reached = new ReachabilityCheck(world);
     stolen = new RevocationCheck(world::violated, histories);
+    rooms = new DutyRoomCheck(world);
     world
         .network()
         .observe((_, to, call, body, answer) -> {
@@ -74,6 +77,12 @@ public final class Checks {
   /** From now on this party is not held to anything; the others are, and must not accuse more. */
   public void expect(Liar who) {
     liar = Optional.of(who);
+    rooms.onLiar(who.party());
+  }
+
+  /** Returns the check of the officers' lists, through which officers submit their requests. */
+  public DutyRoomCheck rooms() {
+    return rooms;
   }
 
   private boolean isLiar(Machine machine) {
@@ -101,6 +110,7 @@ public final class Checks {
   /** From now on this party signs with this key as well. */
   public void speaksWith(String party, PublicKey key) {
     newKeys.computeIfAbsent(party, _ -> new ArrayList<>()).add(key);
+    rooms.onKeyChange(party);
   }
 
   /** From now on whatever this key signs is a thief's; its party has revoked it. */
@@ -153,8 +163,8 @@ public final class Checks {
     histories.look(machine, line.record());
     // Of n parties with one liar a receipt has the words of ⌊(n+1)/2⌋+1, the host among them.
     // The liar's signatures are not counted here.
-    int needed = (world.parties().size() + 1) / 2 - (liar.isPresent() ? 1 : 0);
     long confirmedSize = line.record().confirmedSize();
+    int needed = (founding.partiesAt(confirmedSize) + 1) / 2 - (liar.isPresent() ? 1 : 0);
     if (machine.party().equals(world.host())
         && confirmedSize > 0
         && !acknowledged.areCosigned(confirmedSize, needed)) {

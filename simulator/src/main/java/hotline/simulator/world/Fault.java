@@ -37,7 +37,16 @@ public enum Fault {
   STOLEN_KEY("ended key used by a thief"),
   OFFICER_KEY_CHANGED("officer's key changed"),
   OFFICER_KEY_STOLEN("officer's key used by a thief before its end"),
-  OFFICER_KEY_ENDED("ended officer's key used by a thief");
+  OFFICER_KEY_ENDED("ended officer's key used by a thief"),
+  STOP_FLOOD("flood of STOPs"),
+  QUESTION_FLOOD("flood of questions"),
+  LIFTING_OVERTAKES("lifting overtakes its STOP"),
+  PARTY_JOINS("party joins under a STOP"),
+  OFF_PLAN("flight off its plan"),
+  MISADDRESSED("misaddressed STOP"),
+  FEED_SILENT("receiver falls silent"),
+  HOST_STALLS("host orders nothing"),
+  ONE_WAY_LINK("one-way link");
 
   private final String words;
 

@@ -18,6 +18,7 @@ public final class FaultSchedule {
   private final World world;
   private final Seed.Draws draws;
   private boolean over;
+  private boolean slowDisks = true;
 
   /** The groups of faults that are injected at random. */
   private final Set<Group> groups = EnumSet.noneOf(Group.class);
@@ -48,6 +49,16 @@ public final class FaultSchedule {
         schedule.groups.add(each);
       }
     }
+    return schedule;
+  }
+
+  /**
+   * Returns a schedule like {@link #random}, but without slow disks. All nodes share one thread, so
+   * a flood of slow writes at one node would stop the others for longer than their time limits.
+   */
+  public static FaultSchedule randomWithFastDisks(World world) {
+    FaultSchedule schedule = random(world);
+    schedule.slowDisks = false;
     return schedule;
   }
 
@@ -184,7 +195,7 @@ public final class FaultSchedule {
 
   private void disk(Machine machine) {
     Duration lasts = soon(Duration.ofSeconds(15));
-    switch (draws.below(3)) {
+    switch (draws.below(slowDisks ? 3 : 2)) {
       case 0 -> fill(machine, lasts);
       case 1 -> failSyncs(machine, lasts);
       default -> slowDown(machine, lasts);

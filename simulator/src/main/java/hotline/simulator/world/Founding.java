@@ -1,5 +1,6 @@
 package hotline.simulator.world;
 
+import hotline.line.terms.Membership;
 import hotline.airspace.Cells;
 import hotline.airspace.Outline;
 import hotline.airspace.Position;
@@ -39,6 +40,10 @@ public final class Founding {
   private final World world;
   private final Map<String, PartyKeys> keys = new HashMap<>();
   private @Nullable LineId line;
+  private @Nullable Terms firstTerms;
+
+  /** The size of the record up to which one party was not yet a party. */
+  private long joinedSize;
 
   /** The line could not even be founded, in calm weather among honest parties. */
   public static final class Failed extends RuntimeException {
@@ -83,8 +88,12 @@ public final class Founding {
 
   /** The same with terms that {@code change} makes of the usual ones. */
   public void found(UnaryOperator<Terms> change) {
+    found(change, world.machines());
+  }
+
+  private void found(UnaryOperator<Terms> change, List<Machine> founders) {
     try {
-      meet();
+      meet(founders);
     } catch (IOException failed) {
       throw new IllegalStateException("the parties could not meet", failed);
     }
@@ -97,48 +106,91 @@ public final class Founding {
     }
     LineApi host = api(world.host());
     until("founded", () -> host.line().record().size() >= 1);
-    Terms terms = change.apply(terms());
+    Terms terms = change.apply(terms(founders));
+    firstTerms = terms;
     done(host.say(new TermsRequest.Propose(terms.encode())));
     until(
         "proposed",
-        () ->
-            world.machines().stream()
-                .noneMatch(each -> each.api().terms().currentTerms().isEmpty()));
-    for (Machine each : world.machines()) {
+        () -> world.machines().stream().noneMatch(each -> each.api().terms().currentTerms().isEmpty()));
+    sign(terms, founders);
+    until("terms in force", () -> world.machines().stream().allMatch(Founding::inForce));
+    for (Machine each : founders) {
+      done(each.api().say(new StatusRequest.State(PartyState.IN_FORCE, null, null, "ready")));
+    }
+    until("all said", () -> world.machines().stream().allMatch(Founding::nothingWaits));
+  }
+
+  /** Founds the line without one party, whose node follows the record until it is admitted. */
+  public void foundWithout(String newcomer) {
+    joinedSize = Long.MAX_VALUE;
+    found(
+        UnaryOperator.identity(),
+        world.machines().stream().filter(each -> !each.party().equals(newcomer)).toList());
+  }
+
+  /** Makes the party that {@link #foundWithout} left out a party of the line. */
+  public void admit(String newcomer) {
+    Terms terms =
+        Membership.with(
+            Objects.requireNonNull(firstTerms).next().build(),
+            LineFolder.terms(own(world.machine(newcomer))));
+    done(api(world.host()).say(new TermsRequest.Propose(terms.encode())));
+    until("proposed", () -> world.machines().stream().allMatch(each -> each.api().terms().currentTerms().size() > 1));
+    sign(terms, world.machines());
+    int parties = world.parties().size();
+    until(
+        "joined",
+        () -> world.machines().stream().allMatch(each -> each.api().line().parties().size() == parties));
+    joinedSize = api(world.host()).line().record().size();
+    done(api(newcomer).say(new StatusRequest.State(PartyState.IN_FORCE, null, null, "ready")));
+    until("all said", () -> world.machines().stream().allMatch(Founding::nothingWaits));
+  }
+
+  /** Returns how many parties the line had when its record had this size. */
+  public int partiesAt(long size) {
+    return world.parties().size() - (size <= joinedSize ? 1 : 0);
+  }
+
+  private void sign(Terms terms, List<Machine> parties) {
+    for (Machine each : parties) {
       if (!each.party().equals(world.host())) {
         done(
             each.api()
                 .say(new TermsRequest.Decide(terms.hash().hex(), TermsRequest.Verb.SIGN, "")));
       }
     }
-    until("terms in force", () -> world.machines().stream().allMatch(Founding::inForce));
-    for (Machine each : world.machines()) {
-      done(each.api().say(new StatusRequest.State(PartyState.IN_FORCE, null, null, "ready")));
-    }
-    until("all said", () -> world.machines().stream().allMatch(Founding::nothingWaits));
   }
 
-  private void meet() throws IOException {
+  private void meet(List<Machine> founders) throws IOException {
     for (Machine each : world.machines()) {
       Files.createDirectories(each.data());
       keys.put(each.party(), PartyKeys.open(each.data().resolve("keys"), each.random()));
     }
     for (Machine each : world.machines()) {
-      for (Machine other : world.machines()) {
-        if (each != other) {
-          byte[] file =
-              LineFolder.export(
-                  other.config(), keys(other.party()), List.of(), other.clock(), other.random());
-          PartyFile _ = new LineFolder(each.data()).add(file);
-        }
-      }
+      addPartyFiles(each, founders);
     }
     Machine host = world.machine(world.host());
     Genesis founded = new LineFolder(host.data()).found("Simulated", own(host), host.random());
     line = founded.lineId();
     byte[] genesis = founded.encoded().encode();
-    for (Machine each : world.machines()) {
+    List<Machine> guests = world.machines().stream().filter(each -> !founders.contains(each)).toList();
+    for (Machine each : founders) {
       var _ = new LineFolder(each.data()).join(genesis, own(each));
+      addPartyFiles(each, guests);
+    }
+    for (Machine each : guests) {
+      var _ = new LineFolder(each.data()).visit(genesis, own(each));
+    }
+  }
+
+  private void addPartyFiles(Machine machine, List<Machine> others) throws IOException {
+    for (Machine other : others) {
+      if (machine != other) {
+        byte[] file =
+            LineFolder.export(
+                other.config(), keys(other.party()), List.of(), other.clock(), other.random());
+        PartyFile _ = new LineFolder(machine.data()).add(file);
+      }
     }
   }
 
@@ -150,9 +202,10 @@ public final class Founding {
     return world.machine(party).api();
   }
 
-  private Terms terms() {
+  private Terms terms(List<Machine> founders) {
     List<PartyTerms> parties = new ArrayList<>();
-    world.parties().stream()
+    founders.stream()
+        .map(Machine::party)
         .sorted()
         .forEach(each -> parties.add(LineFolder.terms(own(world.machine(each)))));
     List<Position> corners = List.of(at(46.5, 7.5), at(46.5, 8.5), at(47.5, 8.5), at(47.5, 7.5));
@@ -170,8 +223,7 @@ public final class Founding {
   }
 
   private static boolean inForce(Machine machine) {
-    return machine.api().terms().currentTerms().stream()
-        .anyMatch(each -> each.state() == TermsState.IN_FORCE);
+    return machine.api().terms().currentTerms().stream().anyMatch(each -> each.state() == TermsState.IN_FORCE);
   }
 
   private static boolean nothingWaits(Machine machine) {

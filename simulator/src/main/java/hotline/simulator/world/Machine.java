@@ -5,6 +5,7 @@ import hotline.node.Node;
 import hotline.node.api.LineApi;
 import hotline.node.config.NodeConfig;
 import hotline.node.config.NodeConfigFile;
+import hotline.node.feed.FeedDriver;
 import hotline.node.peer.PeerEndpoints;
 import hotline.node.peer.PeerTransport;
 import hotline.simulator.disk.DiskWatch;
@@ -49,9 +50,12 @@ public final class Machine implements AutoCloseable {
   private @Nullable Node node;
   private int run;
   private long upSinceNs;
+  private long downSinceNs;
+  private long lastDiskErrorNs;
   private boolean starting;
   private boolean slow;
   private Optional<Errand> errand = Optional.empty();
+  private Optional<SimReceiver> receiver = Optional.empty();
   private NodeConfigFile settings = NodeConfigFile.EMPTY;
 
   /** A person's action at a machine whose node does not run. */
@@ -85,6 +89,7 @@ public final class Machine implements AutoCloseable {
   private final class Watch implements DiskWatch {
     @Override
     public void happened(What what) {
+      lastDiskErrorNs = world.agenda().nowNs();
       world
           .tally()
           .count(
@@ -139,6 +144,19 @@ public final class Machine implements AutoCloseable {
     settings = settings.with(key, value);
   }
 
+  /** Gives its node a simulated receiver as its only feed, from the next start on. */
+  public SimReceiver installReceiver() {
+    SimReceiver installed = new SimReceiver(world, this);
+    receiver = Optional.of(installed);
+    set("feeds", Map.of(SimReceiver.FEED, Map.of("kind", "sbs", "at", "127.0.0.1:9")));
+    return installed;
+  }
+
+  /** Returns its simulated receiver, if it has one. */
+  public Optional<SimReceiver> receiver() {
+    return receiver;
+  }
+
   NodeConfig config() {
     Map<String, List<URI>> peers = new HashMap<>();
     for (String each : world.parties()) {
@@ -161,6 +179,16 @@ public final class Machine implements AutoCloseable {
   /** Since when its node runs; never, if it does not. */
   public long upSinceNs() {
     return isUp() ? upSinceNs : Long.MAX_VALUE;
+  }
+
+  /** Returns since when its node has run without a disk error, or {@code Long.MAX_VALUE}. */
+  public long workingSinceNs() {
+    return disk.isWell() ? Math.max(upSinceNs(), lastDiskErrorNs) : Long.MAX_VALUE;
+  }
+
+  /** Returns when it last lost power, or {@code Long.MAX_VALUE} if its node runs. */
+  public long downSinceNs() {
+    return node == null ? downSinceNs : Long.MAX_VALUE;
   }
 
   /** Whether its node runs. */
@@ -226,7 +254,8 @@ public final class Machine implements AutoCloseable {
                   pace,
                   SimSequencer::new,
                   _ -> connect(),
-                  SNAPSHOT_INTERVAL));
+                  SNAPSHOT_INTERVAL,
+                  receiver.<FeedDriver>map(each -> each::start).orElse(FeedDriver.THREAD)));
       upSinceNs = world.agenda().nowNs();
       Optional<Sentence> away = node.api().urgentOnly();
       if (away.isPresent()) {
@@ -295,6 +324,7 @@ public final class Machine implements AutoCloseable {
     disk.stop();
     closeConnections();
     if (was) {
+      downSinceNs = world.agenda().nowNs();
       world.agenda().note(party + " falls");
       world.fell(this);
     }

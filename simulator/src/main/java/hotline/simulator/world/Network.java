@@ -1,5 +1,7 @@
 package hotline.simulator.world;
 
+import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
 import hotline.node.peer.PeerEndpoints;
 import hotline.node.peer.PeerEndpoints.Call;
 import hotline.node.peer.PeerEndpoints.Log;
@@ -44,6 +46,9 @@ public final class Network {
   /** The filter of each machine's outgoing calls. */
   private final Map<String, UnaryOperator<PeerTransport>> turns = new HashMap<>();
 
+  /** Calls whose bodies contain this text are lost; null if there is no such text. */
+  private @Nullable String heldBack;
+
   /** When a link last began to be clean. */
   private long calmSinceNs;
 
@@ -85,7 +90,18 @@ public final class Network {
   }
 
   private boolean isCalm() {
-    return lost + answerLost + delayed == 0;
+    return lost + answerLost + delayed == 0 && heldBack == null;
+  }
+
+  /** Loses every call that contains an ASCII text, until {@link #release} is called. */
+  public void holdBack(String text) {
+    heldBack = text;
+  }
+
+  /** Ends {@link #holdBack}. */
+  public void release() {
+    heldBack = null;
+    weather(lost, answerLost, delayed, doubled);
   }
 
   private static String link(String one, String other) {
@@ -172,6 +188,9 @@ public final class Network {
         onTheWay.remove(overtakes);
       }
       travel(to, what, draws);
+      if (heldBack != null && new String(body, StandardCharsets.ISO_8859_1).contains(heldBack)) {
+        throw new IOException("no answer in time");
+      }
       if (draws.happens(delayed)) {
         world.tally().count(Fault.CALL_DELAYED);
         long late = draws.between(1, LATE_MS_MAX);

@@ -11,6 +11,7 @@ public final class SimClock implements InstantSource {
   private final EventQueue agenda;
   private final long driftPerMillion;
   private long aheadNs;
+  private Instant latest = Instant.MIN;
 
   /** {@code driftPerMillion}: microseconds a second that it goes too fast; negative: too slow. */
   SimClock(EventQueue agenda, long driftPerMillion, long aheadNs) {
@@ -21,7 +22,14 @@ public final class SimClock implements InstantSource {
 
   /** Moves the clock forward by that much, or back. */
   public void jump(long byNs) {
+    latest = latest();
     aheadNs += byNs;
+  }
+
+  /** Returns the latest time that this clock has ever shown. */
+  public Instant latest() {
+    Instant now = instant();
+    return now.isAfter(latest) ? now : latest;
   }
 
   @Override

@@ -1,0 +1,115 @@
+package hotline.simulator;
+
+import hotline.node.api.AnswerWord;
+import hotline.node.api.MessageKind;
+import hotline.node.api.MessageRequest;
+import hotline.node.api.NoticeRequest;
+import hotline.node.api.NoticeStatus;
+import hotline.node.api.PartyState;
+import hotline.node.api.RecordRequest;
+import hotline.node.api.StatusRequest;
+import hotline.node.api.Views;
+import hotline.simulator.duty.PlannedFlight;
+import hotline.simulator.world.Fault;
+import hotline.simulator.world.Founding;
+import hotline.simulator.world.Machine;
+import hotline.simulator.world.SimReceiver;
+import hotline.simulator.world.World;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Dangers on a line of three parties that send no alarm of their own: a party that joins under a
+ * STOP, a flight off its plan, a silent receiver, a host that orders nothing, and a one-way link.
+ */
+final class SilenceIncident {
+  private final World world;
+  private final Script script;
+  private final Machine north;
+  private final Machine south;
+  private final Machine east;
+
+  SilenceIncident(World world, Script script) {
+    this.world = world;
+    this.script = script;
+    north = world.machine("north");
+    south = world.machine("south");
+    east = world.machine("east");
+  }
+
+  /** Founds the line without East, which joins while a STOP to all is in effect. */
+  void found(Founding founding) {
+    var _ = south.installReceiver();
+    founding.foundWithout(east.party());
+    Optional<String> stop =
+        script.submit(north, MessageRequest.Send.toAll(MessageKind.STOP, null, null));
+    script.pauseSeconds(1);
+    var _ =
+        script.submit(south, new MessageRequest.Answer(stop.orElse(""), AnswerWord.WILCO, null));
+    script.pauseSeconds(1);
+    founding.admit(east.party());
+    world.tally().count(Fault.PARTY_JOINS);
+  }
+
+  void run(Officers officers) {
+    SimReceiver receiver = south.receiver().orElseThrow();
+    script.pauseSeconds(6);
+    receiver.setSilent(true);
+    leavePlan();
+    officers.restartSequencer(false);
+    stallHost();
+    officers.restartSequencer(true);
+    receiver.setSilent(false);
+    var _ = script.declare(south, flight(south, "LATER", 4_500));
+    world.network().cut(north.party(), east.party());
+    world.tally().count(Fault.ONE_WAY_LINK);
+    script.pauseSeconds(25);
+  }
+
+  private void leavePlan() {
+    var _ = script.declare(north, flight(north, "NEAR", 4_605));
+    script.pauseSeconds(3);
+    var _ = script.declare(south, flight(south, "STRAY", 4_600));
+    script.pauseSeconds(3);
+    changeState(NoticeStatus.ACTIVATED);
+    script.pauseSeconds(2);
+    changeState(NoticeStatus.NONCONFORMING);
+    script.pauseSeconds(16);
+    changeState(NoticeStatus.CONTINGENT);
+    script.pauseSeconds(2);
+  }
+
+  private void changeState(NoticeStatus state) {
+    if (script.awaitUp(south)) {
+      south.api().notices().notices(false).stream()
+          .filter(each -> "STRAY".equals(each.label()))
+          .map(Views.Notice::entity)
+          .findAny()
+          .flatMap(entity -> script.submit(south, new NoticeRequest.ChangeState(entity, state)))
+          .filter(_ -> state != NoticeStatus.ACTIVATED)
+          .ifPresent(_ -> world.tally().count(Fault.OFF_PLAN));
+    }
+  }
+
+  /** Stops the sequencer for longer than the minute after which a waiting flight is withdrawn. */
+  private void stallHost() {
+    var _ = script.submit(north, new RecordRequest.Sequencer(false));
+    world.tally().count(Fault.HOST_STALLS);
+    var _ = script.declare(south, flight(south, "LOST", 4_550));
+    var _ = script.submit(south, MessageRequest.Send.toAll(MessageKind.QUERY, "stalled?", "en"));
+    var _ = script.submit(east, new StatusRequest.State(PartyState.SUSPENDED, null, null, "stalled"));
+    script
+        .submit(south, new MessageRequest.Stop(List.of("nroth"), null, null, null, null, null, null, null).message())
+        .ifPresent(_ -> world.tally().count(Fault.MISADDRESSED));
+    script.pauseSeconds(64);
+    var _ = script.submit(north, new RecordRequest.Sequencer(true));
+    script.pauseSeconds(6);
+  }
+
+  private static PlannedFlight flight(Machine machine, String label, long north) {
+    Instant now = machine.clock().instant().truncatedTo(ChronoUnit.SECONDS);
+    return new PlannedFlight(label, north, 650, 31_000, now.plusSeconds(60));
+  }
+}

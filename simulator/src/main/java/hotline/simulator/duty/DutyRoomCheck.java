@@ -1,0 +1,136 @@
+package hotline.simulator.duty;
+
+import hotline.node.api.MessageKind;
+import hotline.node.api.MessageRequest;
+import hotline.node.api.NoticeRequest;
+import hotline.node.api.RecordRequest;
+import hotline.node.api.Reply;
+import hotline.node.api.Request;
+import hotline.node.api.StatusRequest;
+import hotline.simulator.disk.PowerCut;
+import hotline.simulator.world.Machine;
+import hotline.simulator.world.World;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Compares the list of every running, honest node with the model once a simulated second. Officers
+ * submit their requests through this class, so that the model learns what they did.
+ */
+public final class DutyRoomCheck {
+  private static final Duration TICK = Duration.ofSeconds(1);
+
+  /** The time after which everything that was recorded on a repaired line is due in every room. */
+  public static final Duration SETTLING = TICK.multipliedBy(Propagation.RECORD_TICKS + 3);
+
+  private final World world;
+  private final Timeline timeline = new Timeline();
+  private final Propagation propagation;
+  private final MessageModel messages;
+  private final FlightModel flights;
+  private final EquipmentModel equipment;
+  private final StallModel stall;
+  private final FloodRows floods = new FloodRows();
+  private final Set<String> liars = new HashSet<>();
+
+  /** Creates a check that compares nothing until {@link #begin} is called. */
+  public DutyRoomCheck(World world) {
+    this.world = world;
+    propagation = new Propagation(world, timeline);
+    messages = new MessageModel(world, propagation);
+    flights = new FlightModel(world, timeline, propagation);
+    equipment = new EquipmentModel(world, timeline, propagation);
+    stall = new StallModel(world, timeline, propagation);
+  }
+
+  /** Starts the comparisons, which continue for as long as the world runs. */
+  public void begin() {
+    world.agenda().in(TICK, "duty rooms", this::tick);
+  }
+
+  /** Excludes a party's actions and its room from the model. */
+  public void onLiar(String party) {
+    liars.add(party);
+    if (party.equals(world.host())) {
+      propagation.distrustHost();
+    }
+  }
+
+  /** Notes that a party has begun to replace the key of its node. */
+  public void onKeyChange(String party) {
+    propagation.onKeyChange(party);
+  }
+
+  /**
+   * Submits an officer's request to the node of a machine.
+   *
+   * @throws PowerCut if the machine loses power before the officer has the reply
+   */
+  public Reply submit(Machine machine, Request request) {
+    Optional<Action> action =
+        switch (request) {
+          case MessageRequest message when isHonest(machine) -> messages.onRequest(machine, message);
+          case NoticeRequest notice when isHonest(machine) -> flights.onRequest(machine, notice);
+          case StatusRequest.State status when isHonest(machine) ->
+              Optional.of(stall.onStatus(machine, status));
+          default -> Optional.empty();
+        };
+    if (request instanceof MessageRequest.Send send
+        && send.kind() == MessageKind.QUERY
+        && send.to().isEmpty()) {
+      action.ifPresent(stall::onQuestion);
+    }
+    if (request instanceof RecordRequest.Sequencer(boolean running)) {
+      Reply reply = submit(machine, request, action);
+      stall.onSequencer(running || !reply.done());
+      return reply;
+    }
+    return submit(machine, request, action);
+  }
+
+  private Reply submit(Machine machine, Request request, Optional<Action> action) {
+    Reply reply = machine.api().say(request);
+    if (!machine.isUp()) {
+      throw new PowerCut(machine.party());
+    }
+    world.agenda().note(reply.state() + " " + reply.code() + " " + reply.id());
+    action.ifPresent(each -> {
+      each.onReply(reply);
+      propagation.follow(each);
+    });
+    return reply;
+  }
+
+  /** Declares a flight, in the same way as {@link #submit}. */
+  public Reply declare(Machine machine, PlannedFlight plan) {
+    Optional<Action> action =
+        isHonest(machine) ? Optional.of(flights.onDeclare(machine, plan)) : Optional.empty();
+    return submit(machine, plan.declaration(), action);
+  }
+
+  private boolean isHonest(Machine machine) {
+    return !liars.contains(machine.party());
+  }
+
+  private void tick() {
+    timeline.tick(world.agenda().nowNs());
+    for (Machine each : world.machines()) {
+      if (each.isUp() && isHonest(each)) {
+        each.during("the list of " + each.party(), () -> compare(each));
+      }
+    }
+    begin();
+  }
+
+  private void compare(Machine room) {
+    propagation.readVerdicts(room);
+    flights.readEntities(room);
+    Screen screen = new Screen(room, floods, world::violated);
+    messages.compare(screen);
+    flights.compare(screen);
+    stall.compare(screen);
+    equipment.compare(screen, this::isHonest);
+  }
+}

@@ -1,0 +1,45 @@
+package hotline.simulator.duty;
+
+import hotline.node.api.OpenItems.Flood;
+import hotline.node.api.Views;
+import hotline.simulator.world.Machine;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Reads the messages behind the rows of floods, as an officer does who opens such a row. */
+final class FloodRows {
+  private static final int PAGE = 1_000;
+
+  /** The latest reading of each row. A row is read again only after it has changed. */
+  private final Map<Row, Reading> readings = new HashMap<>();
+
+  private record Row(Machine room, String key) {}
+
+  private record Version(int run, long count, long through) {}
+
+  private record Reading(Version version, List<String> ids) {}
+
+  /** Returns the ids of the messages that a row stands for. */
+  List<String> ids(Machine room, Flood flood) {
+    Row row = new Row(room, flood.key());
+    Version version = new Version(room.run(), flood.count(), flood.through());
+    Reading reading = readings.get(row);
+    if (reading == null || !reading.version().equals(version)) {
+      reading = new Reading(version, read(row));
+      readings.put(row, reading);
+    }
+    return reading.ids();
+  }
+
+  private static List<String> read(Row row) {
+    List<String> ids = new ArrayList<>();
+    List<Views.Message> page;
+    do {
+      page = row.room().api().messages().floodMessages(row.key(), ids.size(), PAGE);
+      page.forEach(each -> ids.add(each.id()));
+    } while (page.size() == PAGE);
+    return ids;
+  }
+}

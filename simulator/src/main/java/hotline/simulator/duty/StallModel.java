@@ -1,0 +1,98 @@
+package hotline.simulator.duty;
+
+import hotline.node.api.PartyState;
+import hotline.node.api.StatusRequest;
+import hotline.simulator.world.Fault;
+import hotline.simulator.world.Machine;
+import hotline.simulator.world.World;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What each room must show while the host's officer has stopped the sequencer. Questions and
+ * suspensions must reach the other rooms without the record, and their sender must be warned that
+ * nothing is being recorded.
+ */
+final class StallModel {
+  /** A statement is sent directly after 0.5 s, and then retried at least every 5 s. */
+  private static final int DIRECT_TICKS = 9;
+
+  /** The sender is warned after 10 s, by a check that runs every 2 s. */
+  private static final int WARNING_TICKS = 15;
+
+  private final World world;
+  private final Timeline timeline;
+  private final Propagation propagation;
+  private final List<Action> questions = new ArrayList<>();
+
+  /** The suspensions that are the latest status of their party. */
+  private final Map<Machine, Action> suspensions = new HashMap<>();
+
+  /** The run of the host's node in which the sequencer is stopped; a restart starts it again. */
+  private int stalledRun = -1;
+
+  StallModel(World world, Timeline timeline, Propagation propagation) {
+    this.world = world;
+    this.timeline = timeline;
+    this.propagation = propagation;
+  }
+
+  /** Notes that the host's officer has started or stopped the sequencer. */
+  void onSequencer(boolean running) {
+    stalledRun = running ? -1 : world.machine(world.host()).run();
+    questions.clear();
+    suspensions.clear();
+  }
+
+  /** Notes a question to all other parties. */
+  void onQuestion(Action question) {
+    if (isStalled()) {
+      questions.add(question);
+    }
+  }
+
+  /** Notes a status that an officer is about to submit. */
+  Action onStatus(Machine machine, StatusRequest.State status) {
+    Action action = new Action(machine, false, world.agenda().nowNs());
+    suspensions.remove(machine);
+    if (isStalled() && status.state() == PartyState.SUSPENDED) {
+      suspensions.put(machine, action);
+    }
+    return action;
+  }
+
+  private boolean isStalled() {
+    return stalledRun == world.machine(world.host()).run();
+  }
+
+  void compare(Screen screen) {
+    if (!isStalled()) {
+      return;
+    }
+    questions.forEach(each -> compare(screen, each, "question"));
+    for (Machine party : world.machines()) {
+      Action suspension = suspensions.get(party);
+      if (suspension != null) {
+        compare(screen, suspension, "suspension");
+      }
+    }
+  }
+
+  private void compare(Screen screen, Action action, String kind) {
+    Machine room = screen.room();
+    String id = action.id;
+    if (id == null || !action.durable || action.refused) {
+      return;
+    }
+    if (room != action.sender) {
+      if (propagation.isDueDirectly(action, room, DIRECT_TICKS)) {
+        screen.require(screen.hasMessage(id), "the unrecorded " + kind + " of " + action.sender.party());
+      }
+    } else if (!world.tally().has(Fault.CLOCK_JUMP)
+        && timeline.hasLasted(WARNING_TICKS, action.submittedNs, room.workingSinceNs())) {
+      screen.require(screen.hasStalledHost(), "the warning that its " + kind + " is not recorded");
+    }
+  }
+}

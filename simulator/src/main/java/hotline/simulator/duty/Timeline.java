@@ -1,0 +1,33 @@
+package hotline.simulator.duty;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Measures grace periods in ticks, which are at least one simulated second apart.
+ *
+ * <p>The simulator runs all nodes in one thread, so a slow step of one node stops the others. Such
+ * a step counts as one tick, however long it takes. A node is therefore never blamed for time in
+ * which it could not run.
+ */
+final class Timeline {
+  /** The start of a condition that does not hold. */
+  static final long NEVER = Long.MAX_VALUE;
+
+  private final List<Long> ticksNs = new ArrayList<>();
+
+  void tick(long nowNs) {
+    ticksNs.add(nowNs);
+  }
+
+  /** Returns whether the given number of whole ticks has passed since all the given times. */
+  boolean hasLasted(int ticks, long... sinceNs) {
+    int start = ticksNs.size() - 1 - ticks;
+    for (long each : sinceNs) {
+      if (start < 0 || each > ticksNs.get(start)) {
+        return false;
+      }
+    }
+    return true;
+  }
+}
