@@ -13,10 +13,12 @@ import java.util.Objects;
  * @param place class and method, {@code hotline.node.store.FramedFile#write}
  * @param change {@code return X}: the method does nothing and returns that; {@code Owner.method >
  *     name}: its calls of that method go to {@link Wrong}'s of that name
- * @param seed in which it is killed
+ * @param scenario the part of the seed to run, written as {@code FLOODS:3} before the seed; see
+ *     {@link hotline.simulator.Scenarios#violations}
+ * @param seed the first seed to try
  * @param said a part of what the checker says
  */
-record Mutant(String name, String place, String change, long seed, String said) {
+record Mutant(String name, String place, String change, String scenario, long seed, String said) {
   private static final String FILE = "mutants.tsv";
 
   /** All that are kept. */
@@ -34,10 +36,13 @@ record Mutant(String name, String place, String change, long seed, String said) 
 
   private static Mutant of(String line) {
     String[] cells = line.split("\t", -1);
-    if (cells.length != 5) {
-      throw new IllegalStateException("not five cells: " + line);
+    if (cells.length != 5 || !cells[3].contains(":")) {
+      throw new IllegalStateException("expected five cells, with PART:SEED in the fourth: " + line);
     }
-    return new Mutant(cells[0], cells[1], cells[2], Long.parseLong(cells[3]), cells[4]);
+    int colon = cells[3].indexOf(':');
+    String scenario = cells[3].substring(0, colon);
+    long seed = Long.parseLong(cells[3].substring(colon + 1));
+    return new Mutant(cells[0], cells[1], cells[2], scenario, seed, cells[4]);
   }
 
   @Override

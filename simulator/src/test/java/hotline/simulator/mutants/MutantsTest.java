@@ -3,6 +3,7 @@ package hotline.simulator.mutants;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.testkit.GateTest;
+import hotline.testkit.MutantLoader;
 import hotline.testkit.Suite;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,14 +27,31 @@ import org.junit.jupiter.api.Test;
  *       fails writes and syncs alone.
  * </ul>
  */
-@GateTest
 class MutantsTest {
   private static final int PER_ROTATION = 3;
   private static final int AT_ONCE = 2;
 
-  /** A change of the product moves what happens in a seed; then one of the next few kills. */
-  private static final int SEEDS = 12;
+  /**
+   * The listed seed only saves time. Any change of the product shifts the traces, so a mutant
+   * survives only if this many consecutive seeds miss it.
+   */
+  private static final int SEEDS = 40;
 
+  /** The gate runs only a few mutants, so a renamed method would otherwise fail a later commit. */
+  @Test
+  void eachNamesAnExistingPlace() throws ClassNotFoundException {
+    List<Mutant> misplaced = new ArrayList<>();
+    for (Mutant each : Mutant.all()) {
+      MutantLoader loader = new MutantLoader(each.place(), each.change(), Wrong.class);
+      Class<?> _ = loader.loadClass(each.place().substring(0, each.place().indexOf('#')));
+      if (!loader.hasChanged()) {
+        misplaced.add(each);
+      }
+    }
+    assertThat(misplaced).isEmpty();
+  }
+
+  @GateTest
   @Test
   void eachIsKilled() throws Exception {
     List<Mutant> all = Mutant.all();
@@ -56,8 +74,9 @@ class MutantsTest {
   /** The first seed in which a checker sees it. */
   private static long killedIn(Mutant mutant) throws ReflectiveOperationException {
     List<String> said = new ArrayList<>();
+    Trial trial = Trial.of(mutant);
     for (long seed = mutant.seed(); seed < mutant.seed() + SEEDS; seed++) {
-      String violations = Trial.of(mutant).violations(seed).toString();
+      String violations = trial.violations(mutant.scenario(), seed).toString();
       if (violations.contains(mutant.said())) {
         if (seed != mutant.seed() && System.getProperty("mutant") != null) {
           IO.println(

@@ -1,5 +1,6 @@
 package hotline.simulator.mutants;
 
+import hotline.simulator.Scenarios;
 import hotline.testkit.MutantLoader;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -13,7 +14,7 @@ final class Trial {
   private Trial(MutantLoader loader) throws ReflectiveOperationException {
     this.loader = loader;
     this.run =
-        loader.loadClass("hotline.simulator.mutants.Trial").getDeclaredMethod("here", long.class);
+        loader.loadClass("hotline.simulator.mutants.Trial").getDeclaredMethod("here", String.class, long.class);
     run.setAccessible(true);
   }
 
@@ -22,10 +23,10 @@ final class Trial {
   }
 
   /** What the checkers say; also that a line could not even be founded. */
-  List<?> violations(long seed) throws ReflectiveOperationException {
+  List<?> violations(String scenario, long seed) throws ReflectiveOperationException {
     List<?> violations;
     try {
-      violations = (List<?>) run.invoke(null, seed);
+      violations = (List<?>) run.invoke(null, scenario, seed);
     } catch (InvocationTargetException failed) {
       violations = List.of("failed: " + failed.getCause());
     }
@@ -36,7 +37,7 @@ final class Trial {
   }
 
   /** Runs where this class was loaded. */
-  static List<String> here(long seed) {
-    return hotline.simulator.Simulator.only(seed).violations();
+  static List<String> here(String scenario, long seed) {
+    return Scenarios.violations(scenario, seed);
   }
 }

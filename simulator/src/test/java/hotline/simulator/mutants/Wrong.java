@@ -3,6 +3,13 @@ package hotline.simulator.mutants;
 import hotline.line.Admission;
 import hotline.line.LineState;
 import hotline.line.VerifiedSignature;
+import hotline.node.api.FeedState;
+import hotline.node.api.NodeQueries;
+import hotline.node.api.OpenItems;
+import hotline.node.api.TrafficViews;
+import hotline.node.api.Views;
+import hotline.node.ledger.LedgerMessage;
+import hotline.node.ledger.LedgerTables;
 import hotline.record.merkle.Hash;
 import hotline.record.signature.PublicKey;
 import hotline.record.statement.ChainHeads;
@@ -10,14 +17,18 @@ import hotline.record.statement.ChainVerdict;
 import hotline.record.statement.Claim;
 import hotline.record.statement.LineId;
 import hotline.record.statement.Statement;
+import hotline.record.statement.StatementId;
 import hotline.record.tiles.LogStore;
 import hotline.record.witness.WitnessFiles;
 import hotline.record.witness.WitnessState;
+import hotline.text.Sentence;
 import java.nio.channels.FileChannel;
 import java.security.SecureRandom;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -91,6 +102,35 @@ public final class Wrong {
   public static Admission admit(
       LineState state, Statement statement, boolean isRecorded, Optional<VerifiedSignature> known) {
     return new Admission.Admit();
+  }
+
+  /** Hides a feed's fault while its connection is open. */
+  public static @Nullable Sentence noFaultWhileConnected(TrafficViews.Feed feed) {
+    return feed.state() == FeedState.RUNNING ? null : feed.trouble();
+  }
+
+  /** Treats the misspelt name of {@code SilenceIncident} as the name of a party. */
+  public static void withMisspeltParty(
+      Map<String, List<String>> directory, BiConsumer<String, List<String>> action) {
+    directory.forEach(action);
+    action.accept("nroth", List.of("duty"));
+  }
+
+  /** Lists only the newest 32 open messages, instead of folding floods. */
+  public static OpenItems newestOnly(NodeQueries.Alarms messages) {
+    List<Views.Message> open = messages.openMessages();
+    return new OpenItems(open.subList(Math.max(0, open.size() - 32), open.size()), List.of());
+  }
+
+  /** Finds no lifting. */
+  public static List<LedgerMessage> noLiftings(LedgerTables tables, StatementId stop) {
+    return List.of();
+  }
+
+  /** Removes all entries instead of one. */
+  public static @Nullable Object removeAll(SequencedMap<Object, Object> map, Object key) {
+    map.clear();
+    return null;
   }
 
   /** Every number is the next. */

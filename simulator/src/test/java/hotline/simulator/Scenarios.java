@@ -1,0 +1,24 @@
+package hotline.simulator;
+
+import hotline.simulator.greedy.GreedyRun;
+import java.util.List;
+
+/** Lets tests in other packages run one scenario of a seed alone. */
+public final class Scenarios {
+  private Scenarios() {}
+
+  /**
+   * Runs one part of a seed, and returns its violations.
+   *
+   * @param name {@code RANDOM} for the random world, {@code GREEDY} for the line with a greedy
+   *     party, or the name of a {@link FaultScenario}
+   */
+  public static List<String> violations(String name, long seed) {
+    return Simulator.withoutLog(() ->
+        switch (name) {
+          case "RANDOM" -> SeedRun.run(seed).violations();
+          case "GREEDY" -> GreedyRun.run(seed).violations();
+          default -> FaultScenario.valueOf(name).run(seed).violations();
+        });
+  }
+}
