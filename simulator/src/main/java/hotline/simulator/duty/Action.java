@@ -27,8 +27,8 @@ final class Action {
   /** Whether the sender's node or the rules refused the action, so that it has no effect. */
   boolean refused;
 
-  /** When the sender first saw the statement in the record, or {@link Timeline#NEVER}. */
-  long recordedNs = Timeline.NEVER;
+  /** When the sender first saw the statement in the record, or {@link TickHistory#NEVER}. */
+  long recordedNs = TickHistory.NEVER;
 
   Action(Machine sender, boolean urgent, long submittedNs) {
     this.sender = sender;
@@ -44,6 +44,6 @@ final class Action {
   }
 
   boolean isRecorded() {
-    return recordedNs != Timeline.NEVER;
+    return recordedNs != TickHistory.NEVER;
   }
 }

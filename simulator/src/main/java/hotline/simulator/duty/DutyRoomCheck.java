@@ -26,7 +26,7 @@ public final class DutyRoomCheck {
   public static final Duration SETTLING = TICK.multipliedBy(Propagation.RECORD_TICKS + 3);
 
   private final World world;
-  private final Timeline timeline = new Timeline();
+  private final TickHistory history = new TickHistory();
   private final Propagation propagation;
   private final MessageModel messages;
   private final FlightModel flights;
@@ -38,11 +38,11 @@ public final class DutyRoomCheck {
   /** Creates a check that compares nothing until {@link #begin} is called. */
   public DutyRoomCheck(World world) {
     this.world = world;
-    propagation = new Propagation(world, timeline);
+    propagation = new Propagation(world, history);
     messages = new MessageModel(world, propagation);
-    flights = new FlightModel(world, timeline, propagation);
-    equipment = new EquipmentModel(world, timeline, propagation);
-    stall = new StallModel(world, timeline, propagation);
+    flights = new FlightModel(world, history, propagation);
+    equipment = new EquipmentModel(world, history, propagation);
+    stall = new StallModel(world, history, propagation);
   }
 
   /** Starts the comparisons, which continue for as long as the world runs. */
@@ -115,7 +115,7 @@ public final class DutyRoomCheck {
   }
 
   private void tick() {
-    timeline.tick(world.agenda().nowNs());
+    history.tick(world.agenda().nowNs());
     for (Machine each : world.machines()) {
       if (each.isUp() && isHonest(each)) {
         each.during("the list of " + each.party(), () -> compare(each));

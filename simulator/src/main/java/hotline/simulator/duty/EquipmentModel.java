@@ -20,12 +20,12 @@ final class EquipmentModel {
   private static final int LIVE_FEED_TICKS = 5;
 
   private final World world;
-  private final Timeline timeline;
+  private final TickHistory history;
   private final Propagation propagation;
 
-  EquipmentModel(World world, Timeline timeline, Propagation propagation) {
+  EquipmentModel(World world, TickHistory history, Propagation propagation) {
     this.world = world;
-    this.timeline = timeline;
+    this.history = history;
     this.propagation = propagation;
   }
 
@@ -40,7 +40,7 @@ final class EquipmentModel {
 
   private void compareFeed(Screen screen, SimReceiver receiver) {
     int ticks = receiver.isSilent() ? DEAD_FEED_TICKS : LIVE_FEED_TICKS;
-    if (!timeline.hasLasted(ticks, receiver.changedNs(), screen.room().upSinceNs())) {
+    if (!history.hasLasted(ticks, receiver.changedNs(), screen.room().upSinceNs())) {
       return;
     }
     boolean shown = screen.hasDeadFeed(SimReceiver.FEED);
@@ -58,9 +58,9 @@ final class EquipmentModel {
     boolean shown = screen.hasUnreachablePeer(peer.party());
     long deadNs =
         Math.min(peer.downSinceNs(), world.network().cutSinceNs(room.party(), peer.party()));
-    if (timeline.hasLasted(DEAD_PEER_TICKS, deadNs, room.upSinceNs())) {
+    if (history.hasLasted(DEAD_PEER_TICKS, deadNs, room.upSinceNs())) {
       screen.require(shown, "the unreachable peer " + peer.party());
-    } else if (timeline.hasLasted(LIVE_PEER_TICKS, propagation.openSinceNs(room, peer))) {
+    } else if (history.hasLasted(LIVE_PEER_TICKS, propagation.openSinceNs(room, peer))) {
       screen.forbid(shown, "a reachable peer as unreachable: " + peer.party());
     }
   }

@@ -26,7 +26,7 @@ final class FlightModel {
   private static final Duration END_MARGIN = Duration.ofSeconds(5);
 
   private final World world;
-  private final Timeline timeline;
+  private final TickHistory history;
   private final Propagation propagation;
   private final List<Flight> flights = new ArrayList<>();
 
@@ -59,9 +59,9 @@ final class FlightModel {
     }
   }
 
-  FlightModel(World world, Timeline timeline, Propagation propagation) {
+  FlightModel(World world, TickHistory history, Propagation propagation) {
     this.world = world;
-    this.timeline = timeline;
+    this.history = history;
     this.propagation = propagation;
   }
 
@@ -110,7 +110,7 @@ final class FlightModel {
   void compare(Screen screen) {
     Machine room = screen.room();
     List<Known> known = flights.stream().flatMap(each -> known(each, room).stream()).toList();
-    if (!timeline.hasLasted(COMPARE_TICKS, room.upSinceNs())) {
+    if (!history.hasLasted(COMPARE_TICKS, room.upSinceNs())) {
       return;
     }
     compareUndeclared(screen);
@@ -145,7 +145,7 @@ final class FlightModel {
         if (laterIsRecorded && declared.durable && hasOneChain(room)) {
           screen.require(shown, "the alarm for the withdrawn flight " + flight.plan.label());
         }
-      } else if (timeline.hasLasted(COMPARE_TICKS, declared.recordedNs)) {
+      } else if (history.hasLasted(COMPARE_TICKS, declared.recordedNs)) {
         laterIsRecorded = !propagation.hostLies();
         screen.forbid(shown && !declared.refused, "a recorded flight as withdrawn: " + flight.plan.label());
       }

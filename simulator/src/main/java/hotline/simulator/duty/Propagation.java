@@ -31,15 +31,15 @@ final class Propagation {
   private static final int PAGE = 500;
 
   private final World world;
-  private final Timeline timeline;
+  private final TickHistory history;
   private final Map<String, Action> unrecorded = new HashMap<>();
   private final Map<Machine, Long> entriesRead = new HashMap<>();
   private final Set<String> changingKeys = new HashSet<>();
   private boolean hostLies;
 
-  Propagation(World world, Timeline timeline) {
+  Propagation(World world, TickHistory history) {
     this.world = world;
-    this.timeline = timeline;
+    this.history = history;
   }
 
   /** From now on, nothing is expected to arrive through the record. */
@@ -102,7 +102,7 @@ final class Propagation {
   /** Returns whether the item that the action closes must have left the room's list by now. */
   boolean hasClosed(Action action, Machine room) {
     return hasReached(action, room)
-        && timeline.hasLasted(CLOSING_TICKS, action.submittedNs, room.workingSinceNs());
+        && history.hasLasted(CLOSING_TICKS, action.submittedNs, room.workingSinceNs());
   }
 
   /** Returns whether the sender has been able to call the room for so many ticks. */
@@ -111,12 +111,12 @@ final class Propagation {
       return false;
     }
     return room == action.sender
-        || timeline.hasLasted(ticks, action.submittedNs, openSinceNs(action.sender, room));
+        || history.hasLasted(ticks, action.submittedNs, openSinceNs(action.sender, room));
   }
 
   private boolean isDueByRecord(Action action, Machine room) {
     Machine host = world.machine(world.host());
-    return timeline.hasLasted(
+    return history.hasLasted(
         RECORD_TICKS, action.recordedNs, openSinceNs(host, room), openSinceNs(room, host));
   }
 

@@ -23,7 +23,7 @@ final class StallModel {
   private static final int WARNING_TICKS = 15;
 
   private final World world;
-  private final Timeline timeline;
+  private final TickHistory history;
   private final Propagation propagation;
   private final List<Action> questions = new ArrayList<>();
 
@@ -33,9 +33,9 @@ final class StallModel {
   /** The run of the host's node in which the sequencer is stopped; a restart starts it again. */
   private int stalledRun = -1;
 
-  StallModel(World world, Timeline timeline, Propagation propagation) {
+  StallModel(World world, TickHistory history, Propagation propagation) {
     this.world = world;
-    this.timeline = timeline;
+    this.history = history;
     this.propagation = propagation;
   }
 
@@ -91,7 +91,7 @@ final class StallModel {
         screen.require(screen.hasMessage(id), "the unrecorded " + kind + " of " + action.sender.party());
       }
     } else if (!world.tally().has(Fault.CLOCK_JUMP)
-        && timeline.hasLasted(WARNING_TICKS, action.submittedNs, room.workingSinceNs())) {
+        && history.hasLasted(WARNING_TICKS, action.submittedNs, room.workingSinceNs())) {
       screen.require(screen.hasStalledHost(), "the warning that its " + kind + " is not recorded");
     }
   }

@@ -10,7 +10,7 @@ import java.util.List;
  * a step counts as one tick, however long it takes. A node is therefore never blamed for time in
  * which it could not run.
  */
-final class Timeline {
+final class TickHistory {
   /** The start of a condition that does not hold. */
   static final long NEVER = Long.MAX_VALUE;
 
