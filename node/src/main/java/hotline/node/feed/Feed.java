@@ -79,8 +79,8 @@ public final class Feed implements Closeable {
     }
 
     @Override
-    public void received(TargetReport report) {
-      intake.take(report);
+    public void received(String line) {
+      SbsReader.takeLine(line, intake);
     }
 
     @Override

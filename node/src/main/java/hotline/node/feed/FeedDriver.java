@@ -1,7 +1,6 @@
 package hotline.node.feed;
 
 import hotline.text.Sentence;
-import hotline.traffic.report.TargetReport;
 
 /**
  * Supplies the input of a feed that has been started. A real node reads each feed's source on a
@@ -26,8 +25,8 @@ public interface FeedDriver {
     /** Reports that the source is open. */
     void opened();
 
-    /** Adds a report to the feed. */
-    void received(TargetReport report);
+    /** Adds one line of the BaseStation format to the feed. */
+    void received(String line);
 
     /** Reports that the source could not be opened, or was lost. */
     void failed(Sentence reason);

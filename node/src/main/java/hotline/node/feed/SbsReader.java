@@ -11,10 +11,14 @@ final class SbsReader implements ByteReader {
   @Override
   public void take(byte[] bytes, int length, FeedQueue into) {
     for (String line : stream.add(bytes, length)) {
-      switch (SbsLine.parse(line)) {
-        case SbsLine.Message(TargetReport report) -> into.take(report);
-        case SbsLine.Rejected(SbsLine.Reject reason) -> into.reject(reason);
-      }
+      takeLine(line, into);
+    }
+  }
+
+  static void takeLine(String line, FeedQueue into) {
+    switch (SbsLine.parse(line)) {
+      case SbsLine.Message(TargetReport report) -> into.take(report);
+      case SbsLine.Rejected(SbsLine.Reject reason) -> into.reject(reason);
     }
   }
 }

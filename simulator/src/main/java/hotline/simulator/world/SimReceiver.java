@@ -2,7 +2,6 @@ package hotline.simulator.world;
 
 import hotline.node.feed.FeedDriver;
 import hotline.text.Sentence;
-import hotline.traffic.sbs.SbsLine;
 import java.time.Duration;
 
 /**
@@ -84,7 +83,7 @@ public final class SimReceiver {
         open = true;
         idleS = 0;
       } else if (!silent) {
-        session.received(((SbsLine.Message) SbsLine.parse(POSITION)).report());
+        session.received(POSITION);
         runWithReports = run;
         idleS = 0;
       } else if (++idleS == READ_TIMEOUT_S) {
