@@ -50,7 +50,15 @@ public record Environment(
       NodeDatabase.Opener database,
       int snapshotInterval) {
     this(
-        clock, random, transport, listens, threads, sequencers, database, snapshotInterval, FeedDriver.THREAD);
+        clock,
+        random,
+        transport,
+        listens,
+        threads,
+        sequencers,
+        database,
+        snapshotInterval,
+        FeedDriver.THREAD);
   }
 
   /** The real threads, sequencer and database; the rest of the caller's making. */

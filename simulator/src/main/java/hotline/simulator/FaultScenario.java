@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A short world that lasts until a given set of faults has occurred. The scenarios
- * together contain every {@link Fault}, and any {@value #CYCLE} consecutive seeds run all of them.
- * A run therefore meets every kind of fault, whatever its first seed and the speed of the machine.
+ * A short world that lasts until a given set of faults has occurred. The scenarios together contain
+ * every {@link Fault}, and any {@value #CYCLE} consecutive seeds run all of them. A run therefore
+ * meets every kind of fault, whatever its first seed and the speed of the machine.
  *
  * <p>A scenario depends on its seed alone, and is subject to the same checks as a random world.
  */

@@ -1,8 +1,5 @@
 package hotline.simulator;
 
-import hotline.node.api.Request;
-import hotline.simulator.duty.PlannedFlight;
-import java.util.function.Predicate;
 import hotline.node.api.AnswerWord;
 import hotline.node.api.LineApi;
 import hotline.node.api.MessageKind;
@@ -12,13 +9,13 @@ import hotline.node.api.NoticeStatus;
 import hotline.node.api.PartyState;
 import hotline.node.api.RecordRequest;
 import hotline.node.api.Reply;
-import hotline.node.api.RequestWords;
+import hotline.node.api.Request;
 import hotline.node.api.SequencerState;
 import hotline.node.api.StatusRequest;
 import hotline.node.api.Views;
 import hotline.node.api.WatchRequest;
 import hotline.simulator.check.Checks;
-import hotline.simulator.disk.PowerCut;
+import hotline.simulator.duty.PlannedFlight;
 import hotline.simulator.world.Machine;
 import hotline.simulator.world.Seed;
 import hotline.simulator.world.World;
@@ -27,13 +24,19 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** The people at the nodes: they declare, warn, answer, suspend and restore as the seed has it. */
 final class Officers {
   private static final int PAUSE_MS_MAX = 2_500;
   private static final int ACTIONS = 15;
   private static final List<MessageKind> URGENT =
-      List.of(MessageKind.STOP, MessageKind.STOP, MessageKind.DISTRESS, MessageKind.WARNING, MessageKind.LINE_CHECK);
+      List.of(
+          MessageKind.STOP,
+          MessageKind.STOP,
+          MessageKind.DISTRESS,
+          MessageKind.WARNING,
+          MessageKind.LINE_CHECK);
   private static final List<String> ADDRESSEES = List.of("north", "south", "east", "suoth");
 
   private final World world;
@@ -183,7 +186,8 @@ final class Officers {
   }
 
   private void answer(Machine machine) {
-    recentMessage(machine, each -> !each.own() && (each.urgent() || each.kind() == MessageKind.QUERY))
+    recentMessage(
+            machine, each -> !each.own() && (each.urgent() || each.kind() == MessageKind.QUERY))
         .ifPresent(message -> {
           submit(machine, new MessageRequest.Accept(message.id(), "duty", "officer"));
           AnswerWord word = draws.below(4) == 0 ? AnswerWord.STANDBY : AnswerWord.ROGER;
@@ -192,7 +196,8 @@ final class Officers {
   }
 
   private Optional<Views.Message> recentMessage(Machine machine, Predicate<Views.Message> wanted) {
-    List<Views.Message> all = machine.api().messages().messages(20).stream().filter(wanted).toList();
+    List<Views.Message> all =
+        machine.api().messages().messages(20).stream().filter(wanted).toList();
     return all.isEmpty() ? Optional.empty() : Optional.of(all.get(draws.below(all.size())));
   }
 }

@@ -1,10 +1,10 @@
 package hotline.simulator;
 
-import hotline.simulator.duty.DutyRoomCheck;
 import hotline.node.api.RecordRequest;
 import hotline.node.api.SequencerState;
 import hotline.record.merkle.Merkle;
 import hotline.simulator.check.Checks;
+import hotline.simulator.duty.DutyRoomCheck;
 import hotline.simulator.greedy.GreedyRun;
 import hotline.simulator.world.FaultTally;
 import hotline.simulator.world.Founding;
@@ -101,7 +101,10 @@ public final class SeedRun {
 
   /** Runs a world whose line is founded by {@code found}. */
   static Result run(
-      long number, World world, BiConsumer<Founding, Checks> found, BiConsumer<Founding, Checks> storm) {
+      long number,
+      World world,
+      BiConsumer<Founding, Checks> found,
+      BiConsumer<Founding, Checks> storm) {
     try (world) {
       Founding founding = new Founding(world);
       Checks checks = new Checks(world, founding);

@@ -99,9 +99,13 @@ final class SilenceIncident {
     world.tally().count(Fault.HOST_STALLS);
     var _ = script.declare(south, flight(south, "LOST", 4_550));
     var _ = script.submit(south, MessageRequest.Send.toAll(MessageKind.QUERY, "stalled?", "en"));
-    var _ = script.submit(east, new StatusRequest.State(PartyState.SUSPENDED, null, null, "stalled"));
+    var _ =
+        script.submit(east, new StatusRequest.State(PartyState.SUSPENDED, null, null, "stalled"));
     script
-        .submit(south, new MessageRequest.Stop(List.of("nroth"), null, null, null, null, null, null, null).message())
+        .submit(
+            south,
+            new MessageRequest.Stop(List.of("nroth"), null, null, null, null, null, null, null)
+                .message())
         .ifPresent(_ -> world.tally().count(Fault.MISADDRESSED));
     script.pauseSeconds(64);
     var _ = script.submit(north, new RecordRequest.Sequencer(true));

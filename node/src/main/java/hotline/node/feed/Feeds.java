@@ -39,7 +39,11 @@ public final class Feeds implements Closeable {
     for (FeedConfig config : configs) {
       feeds.put(
           config.name(),
-          new Feed(config, () -> Source.of(config, traffic), new FeedQueue(traffic::steadyUs, traffic::offsetUs), driver));
+          new Feed(
+              config,
+              () -> Source.of(config, traffic),
+              new FeedQueue(traffic::steadyUs, traffic::offsetUs),
+              driver));
     }
   }
 

@@ -285,6 +285,12 @@ class CanaryTest {
         // It names the file in which an item stands; this line has no incident and no case.
         continue;
       }
+      if (front.endsWith("/floods")) {
+        for (JsonNode flood : south.json("/line/v1/open-items").get("floods")) {
+          paths.add(front + "/" + flood.get("key").asString());
+        }
+        continue;
+      }
       String list = front.endsWith("/prove") ? "/line/v1/record/entries" : front;
       for (JsonNode each : south.json(Objects.requireNonNull(whole.get(list), template))) {
         paths.add(template.replaceFirst("[{].*?[}]", name(each, template)));

@@ -153,7 +153,11 @@ class ConflictsTest {
       declareTwo(line, 30);
       Views.Conflict before = exact(line);
       Views.Notice own = line.notice(line.south(), before.ownEntity());
-      int disclosures = line.south().disclosures().disclosures(1_000).size();
+      // Each node asks about its notice, and then about the airspace around it.
+      int disclosures = 4;
+      line.until(
+          () -> line.south().disclosures().disclosures(1_000).size() == disclosures,
+          "both nodes have asked");
       line.stop(SOUTH);
       line.stop(NORTH);
       line.cut.put(NORTH + " DETAILS", true);

@@ -1,6 +1,5 @@
 package hotline.simulator.check;
 
-import hotline.simulator.duty.DutyRoomCheck;
 import hotline.line.party.PartyTerms;
 import hotline.node.api.Reply;
 import hotline.node.api.Views;
@@ -12,6 +11,7 @@ import hotline.record.statement.Chain;
 import hotline.record.statement.Statement;
 import hotline.record.statement.StatementId;
 import hotline.record.statement.Statements;
+import hotline.simulator.duty.DutyRoomCheck;
 import hotline.simulator.hostile.Liar;
 import hotline.simulator.world.Founding;
 import hotline.simulator.world.Machine;

@@ -71,7 +71,8 @@ public final class DutyRoomCheck {
   public Reply submit(Machine machine, Request request) {
     Optional<Action> action =
         switch (request) {
-          case MessageRequest message when isHonest(machine) -> messages.onRequest(machine, message);
+          case MessageRequest message when isHonest(machine) ->
+              messages.onRequest(machine, message);
           case NoticeRequest notice when isHonest(machine) -> flights.onRequest(machine, notice);
           case StatusRequest.State status when isHonest(machine) ->
               Optional.of(stall.onStatus(machine, status));

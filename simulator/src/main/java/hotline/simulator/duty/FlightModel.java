@@ -52,7 +52,8 @@ final class FlightModel {
    *
    * @param state null if the flight has been moved since its last change of state
    */
-  private record Known(String party, String entity, PlannedFlight plan, @Nullable NoticeStatus state) {
+  private record Known(
+      String party, String entity, PlannedFlight plan, @Nullable NoticeStatus state) {
     @Override
     public String toString() {
       return plan.label() + " of " + party + " (" + state + ")";
@@ -147,7 +148,8 @@ final class FlightModel {
         }
       } else if (history.hasLasted(COMPARE_TICKS, declared.recordedNs)) {
         laterIsRecorded = !propagation.hostLies();
-        screen.forbid(shown && !declared.refused, "a recorded flight as withdrawn: " + flight.plan.label());
+        screen.forbid(
+            shown && !declared.refused, "a recorded flight as withdrawn: " + flight.plan.label());
       }
     }
   }

@@ -70,12 +70,19 @@ final class MessageModel {
     List<String> others =
         world.parties().stream().filter(each -> !each.equals(machine.party())).toList();
     List<String> named =
-        others.stream().filter(each -> request.to().stream().anyMatch(each::equalsIgnoreCase)).toList();
+        others.stream()
+            .filter(each -> request.to().stream().anyMatch(each::equalsIgnoreCase))
+            .toList();
     // A message that names no other party must not be lost, so it is for everybody.
     List<String> addressees = named.isEmpty() ? others : named;
     messages.add(
         new Message(
-            sent, request.kind(), addressees, new ArrayList<>(), new ArrayList<>(), new ArrayList<>()));
+            sent,
+            request.kind(),
+            addressees,
+            new ArrayList<>(),
+            new ArrayList<>(),
+            new ArrayList<>()));
     return sent;
   }
 

@@ -77,7 +77,8 @@ final class Propagation {
       page = machine.api().record().entries(entriesRead.getOrDefault(machine, 0L), PAGE);
       for (Views.Entry entry : page) {
         entriesRead.put(machine, entry.index() + 1);
-        Action action = entry.party().equals(machine.party()) ? unrecorded.remove(entry.id()) : null;
+        Action action =
+            entry.party().equals(machine.party()) ? unrecorded.remove(entry.id()) : null;
         if (action != null) {
           action.recordedNs = world.agenda().nowNs();
           action.refused = entry.verdict() != EntryVerdict.ACCEPTED;
@@ -120,7 +121,9 @@ final class Propagation {
         RECORD_TICKS, action.recordedNs, openSinceNs(host, room), openSinceNs(room, host));
   }
 
-  /** Returns since when both machines have worked, and every call from one has reached the other. */
+  /**
+   * Returns since when both machines have worked, and every call from one has reached the other.
+   */
   long openSinceNs(Machine from, Machine to) {
     long machinesNs = Math.max(from.workingSinceNs(), to.workingSinceNs());
     return from == to

@@ -88,7 +88,8 @@ final class StallModel {
     }
     if (room != action.sender) {
       if (propagation.isDueDirectly(action, room, DIRECT_TICKS)) {
-        screen.require(screen.hasMessage(id), "the unrecorded " + kind + " of " + action.sender.party());
+        screen.require(
+            screen.hasMessage(id), "the unrecorded " + kind + " of " + action.sender.party());
       }
     } else if (!world.tally().has(Fault.CLOCK_JUMP)
         && history.hasLasted(WARNING_TICKS, action.submittedNs, room.workingSinceNs())) {

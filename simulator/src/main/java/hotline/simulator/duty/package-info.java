@@ -3,10 +3,10 @@
  * list that the console computes.
  *
  * <p>The model's inputs are the officers' requests, the replies and verdicts that the acting
- * officer received, and the state of the simulated machines and links. It calls none of
- * the node's rules. For each fact and each room it decides one of three things: the list must show
- * the fact, must not show it, or may do either because the news can still be in transit. {@code
- * Propagation} defines the grace periods that bound the third case.
+ * officer received, and the state of the simulated machines and links. It calls none of the node's
+ * rules. For each fact and each room it decides one of three things: the list must show the fact,
+ * must not show it, or may do either because the news can still be in transit. {@code Propagation}
+ * defines the grace periods that bound the third case.
  *
  * <p>The actions and the room of a lying party are not modelled. Items that the model does not know
  * about are ignored.

@@ -1,12 +1,12 @@
 package hotline.simulator.world;
 
-import hotline.line.terms.Membership;
 import hotline.airspace.Cells;
 import hotline.airspace.Outline;
 import hotline.airspace.Position;
 import hotline.line.disclosure.PartyFile;
 import hotline.line.party.Genesis;
 import hotline.line.party.PartyTerms;
+import hotline.line.terms.Membership;
 import hotline.line.terms.ReferencePoint;
 import hotline.line.terms.Terms;
 import hotline.line.terms.TermsDefaults;
@@ -111,7 +111,9 @@ public final class Founding {
     done(host.say(new TermsRequest.Propose(terms.encode())));
     until(
         "proposed",
-        () -> world.machines().stream().noneMatch(each -> each.api().terms().currentTerms().isEmpty()));
+        () ->
+            world.machines().stream()
+                .noneMatch(each -> each.api().terms().currentTerms().isEmpty()));
     sign(terms, founders);
     until("terms in force", () -> world.machines().stream().allMatch(Founding::inForce));
     for (Machine each : founders) {
@@ -135,12 +137,18 @@ public final class Founding {
             Objects.requireNonNull(firstTerms).next().build(),
             LineFolder.terms(own(world.machine(newcomer))));
     done(api(world.host()).say(new TermsRequest.Propose(terms.encode())));
-    until("proposed", () -> world.machines().stream().allMatch(each -> each.api().terms().currentTerms().size() > 1));
+    until(
+        "proposed",
+        () ->
+            world.machines().stream()
+                .allMatch(each -> each.api().terms().currentTerms().size() > 1));
     sign(terms, world.machines());
     int parties = world.parties().size();
     until(
         "joined",
-        () -> world.machines().stream().allMatch(each -> each.api().line().parties().size() == parties));
+        () ->
+            world.machines().stream()
+                .allMatch(each -> each.api().line().parties().size() == parties));
     joinedSize = api(world.host()).line().record().size();
     done(api(newcomer).say(new StatusRequest.State(PartyState.IN_FORCE, null, null, "ready")));
     until("all said", () -> world.machines().stream().allMatch(Founding::nothingWaits));
@@ -173,7 +181,8 @@ public final class Founding {
     Genesis founded = new LineFolder(host.data()).found("Simulated", own(host), host.random());
     line = founded.lineId();
     byte[] genesis = founded.encoded().encode();
-    List<Machine> guests = world.machines().stream().filter(each -> !founders.contains(each)).toList();
+    List<Machine> guests =
+        world.machines().stream().filter(each -> !founders.contains(each)).toList();
     for (Machine each : founders) {
       var _ = new LineFolder(each.data()).join(genesis, own(each));
       addPartyFiles(each, guests);
@@ -223,7 +232,8 @@ public final class Founding {
   }
 
   private static boolean inForce(Machine machine) {
-    return machine.api().terms().currentTerms().stream().anyMatch(each -> each.state() == TermsState.IN_FORCE);
+    return machine.api().terms().currentTerms().stream()
+        .anyMatch(each -> each.state() == TermsState.IN_FORCE);
   }
 
   private static boolean nothingWaits(Machine machine) {

@@ -1,7 +1,5 @@
 package hotline.simulator.world;
 
-import java.nio.charset.StandardCharsets;
-import org.jspecify.annotations.Nullable;
 import hotline.node.peer.PeerEndpoints;
 import hotline.node.peer.PeerEndpoints.Call;
 import hotline.node.peer.PeerEndpoints.Log;
@@ -9,6 +7,7 @@ import hotline.node.peer.PeerEndpoints.PeerReply;
 import hotline.node.peer.PeerTransport;
 import hotline.simulator.disk.PowerCut;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The ways between the machines. A call is made at once or not at all; a delayed or doubled call

@@ -68,12 +68,17 @@ public final class SimReceiver {
 
     void scheduleStep() {
       String name = machine.party() + "'s receiver";
-      world.agenda().in(INTERVAL, name, () -> {
-        if (machine.isIn(run)) {
-          machine.during(name, this::step);
-          scheduleStep();
-        }
-      });
+      world
+          .agenda()
+          .in(
+              INTERVAL,
+              name,
+              () -> {
+                if (machine.isIn(run)) {
+                  machine.during(name, this::step);
+                  scheduleStep();
+                }
+              });
     }
 
     private void step() {

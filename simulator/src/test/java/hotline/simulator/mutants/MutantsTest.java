@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
  * <ul>
  *   <li>{@code FramedFile.prepare} does not cut a torn end. That needs a batch of several frames;
  *       here each round waits for its own frame. {@code FramedFileOnDiskTest} kills it.
- *   <li>{@code LocalRecord.mend} does nothing. That needs a read that fails; the simulated disk
+ *   <li>{@code RecordMachine.mend} does nothing. That needs a read that fails; the simulated disk
  *       fails writes and syncs alone.
  * </ul>
  */

@@ -14,7 +14,9 @@ final class Trial {
   private Trial(MutantLoader loader) throws ReflectiveOperationException {
     this.loader = loader;
     this.run =
-        loader.loadClass("hotline.simulator.mutants.Trial").getDeclaredMethod("here", String.class, long.class);
+        loader
+            .loadClass("hotline.simulator.mutants.Trial")
+            .getDeclaredMethod("here", String.class, long.class);
     run.setAccessible(true);
   }
 
