@@ -84,8 +84,9 @@ public final class StatusCommand {
 
   @Command(
       description = {
-        "Lists other parties' status changes, questions and answers that arrived directly",
-        "and do not count in the record. Answer such a question with \"hotline message answer\"."
+        "Lists the statements that arrived directly and do not count in the record.",
+        "They are other parties' status changes, questions and answers.",
+        "Answer such a question with \"hotline message answer\"."
       },
       footer = "hotline status unrecorded --data north")
   int unrecorded(@Mixin NodeOptions node) {

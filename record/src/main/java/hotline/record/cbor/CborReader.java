@@ -30,12 +30,7 @@ public final class CborReader {
   public static Decoded<CborValue> read(byte[] bytes, int bytesMax) {
     if (bytes.length > bytesMax) {
       return new Decoded.Fault<>(
-          bytes.length
-              + "the input has "
-              + bytes.length
-              + " bytes, more than the "
-              + bytesMax
-              + " allowed");
+          "the input has " + bytes.length + " bytes, more than the " + bytesMax + " allowed");
     }
     CborReader reader = new CborReader(bytes);
     return ReadFault.boundary(() -> {

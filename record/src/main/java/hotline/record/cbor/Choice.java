@@ -28,8 +28,7 @@ public record Choice<T>(int number, Class<T> type, RecordCodec<T> codec) {
         return choice.write(value);
       }
     }
-    throw new IllegalArgumentException(
-        "no alternative matches " + value.getClass() + value.getClass());
+    throw new IllegalArgumentException("no alternative matches " + value.getClass());
   }
 
   private T read(Field field) {
