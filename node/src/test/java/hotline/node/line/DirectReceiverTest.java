@@ -88,8 +88,13 @@ class DirectReceiverTest {
             warnings().containsAll(List.of("direct-withdrawn-south", "direct-refused-south"))
                 && !warnings().contains("direct-suspension-south"),
         "the warnings");
+    line.until(
+        () -> unrecorded().stream().anyMatch(each -> each.state() == UnrecordedState.REFUSED),
+        "the refusal");
     line.stop(NORTH);
     line.start(NORTH);
+    // The round that raises this warning also stores the time of each ending.
+    line.until(() -> warnings().contains("direct-refused-south"), "the warning after the restart");
     assertThat(unrecorded())
         .extracting(Unrecorded::state)
         .containsExactly(
