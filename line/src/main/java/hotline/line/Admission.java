@@ -26,7 +26,7 @@ import java.util.OptionalLong;
  * effects.
  */
 public sealed interface Admission {
-  /** The statement may be recorded. */
+  /** The decision that the statement may be appended to the record. */
   record Admit() implements Admission {}
 
   /**
@@ -41,8 +41,8 @@ public sealed interface Admission {
   }
 
   /**
-   * The statement must not be added to the record. It does not use up a sequence number in its
-   * chain.
+   * The decision that the statement must not be appended to the record. The statement does not use
+   * up a sequence number in its chain.
    */
   record Refuse(String code, Sentence sentence) implements Admission {
     private static Refuse of(Refusals refusal, Object... details) {
@@ -92,7 +92,8 @@ public sealed interface Admission {
     }
     boolean isSignatureVerified =
         verifiedSignature
-            .filter(known -> known.id().equals(statement.id()) && known.key().equals(key.get()))
+            .filter(signature ->
+                signature.id().equals(statement.id()) && signature.key().equals(key.get()))
             .isPresent();
     if (!isSignatureVerified && !statement.signedBy(key.get())) {
       return Refuse.of(Refusals.BAD_SIGNATURE, chain.party() + "/" + chain.node());
@@ -124,9 +125,9 @@ public sealed interface Admission {
   }
 
   /**
-   * Returns a refusal if an observer or a witness has signed the statement, because they may not
-   * make statements. A statement that only forges their name passes this check, and is refused
-   * later because its key is unknown.
+   * Returns a refusal if an observer or a witness has signed the statement, because neither may
+   * make statements. A statement that uses the name of an observer or a witness without its
+   * signature passes this check, and is refused later because its key is unknown.
    */
   private static Optional<Refuse> refuseIfObserverOrWitness(LineState state, Statement statement) {
     String name = statement.header().chain().party();
@@ -136,13 +137,13 @@ public sealed interface Admission {
     if (terms.isEmpty()) {
       return Optional.empty();
     }
-    Optional<Refuse> observer =
+    Optional<Refuse> observerRefusal =
         terms.stream()
             .flatMap(each -> each.observers().stream())
             .filter(each -> each.name().equals(name) && isSignedWith(each.key(), statement))
             .findFirst()
             .map(_ -> Refuse.of(Refusals.OBSERVER_SILENT, name));
-    return observer.or(() ->
+    return observerRefusal.or(() ->
         terms.stream()
             .flatMap(each -> each.witnesses().stream())
             .filter(each -> each.name().equals(name) && isSignedWith(each.cosignerKey(), statement))

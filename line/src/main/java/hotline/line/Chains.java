@@ -34,12 +34,16 @@ import java.util.SequencedSet;
  * would reuse sequence numbers.
  */
 final class Chains {
-  /** The number of routine chains remembered per node. Each takes about 300 bytes. */
+  /**
+   * The maximum number of routine-lane chains that are remembered for each node. Each chain takes
+   * about 300 bytes of memory.
+   */
   private static final int ROUTINE_CHAINS_MAX = 64;
 
   /**
-   * The number of urgent chains remembered per node. Each takes up to 240 KB: 1,024 used sequence
-   * numbers with their ids, and as many gaps.
+   * The maximum number of urgent-lane chains that are remembered for each node. Each chain takes up
+   * to 240 KB of memory, because it stores up to 1,024 used sequence numbers with their statement
+   * ids, and as many ranges of missing numbers.
    */
   private static final int URGENT_CHAINS_MAX = 2;
 
@@ -66,9 +70,9 @@ final class Chains {
   }
 
   /**
-   * Returns whether a refusal is caused only by the limits on remembered chain data. For example,
-   * an urgent chain with many gaps treats its oldest gaps as used sequence numbers, although a late
-   * alarm may have such a number.
+   * Returns whether a statement was refused only because the memory for chains is limited. For
+   * example, an urgent chain with many missing sequence numbers treats the oldest of them as used,
+   * although an alarm with such a number may still arrive.
    */
   private static boolean isRefusalDueToForgottenData(Claim claim, ChainVerdict verdict) {
     return verdict instanceof ChainVerdict.ChainsFull

@@ -16,11 +16,12 @@ import java.util.function.LongFunction;
  *
  * @param index the position in the record, starting at 0
  * @param bytes the entry as stored in the log; must not be modified
- * @param hasValidBasis whether the statement's basis, if any, is a root of this record
- * @param areReferencesRecorded whether every statement that it refers to was recorded earlier
+ * @param hasValidBasis whether the statement's basis, if any, matches a prefix of this record
+ * @param areReferencesRecorded whether every statement that this statement refers to was recorded
+ *     earlier
  * @param isRecorded whether the same statement was recorded earlier
- * @param verified the result of an earlier signature check; ignored unless it used the currently
- *     valid key
+ * @param verified the result of an earlier signature check; ignored unless that check used the
+ *     currently valid key
  */
 @SuppressWarnings("ArrayRecordComponent") // Entries are never compared.
 public record Entry(
@@ -37,8 +38,9 @@ public record Entry(
   }
 
   /**
-   * Returns the ids of the statements that a statement refers to, at most 16. They must be in the
-   * record, but need not be in the state.
+   * Returns the ids of the statements, at most 16, that the given statement refers to. The
+   * referenced statements must already be in the record, although the line's state may no longer
+   * hold them.
    */
   public static List<StatementId> referencedStatementIds(Statement statement) {
     return Kind.ofCode(statement.header().kind())

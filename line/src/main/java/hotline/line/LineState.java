@@ -42,11 +42,11 @@ import java.util.OptionalLong;
 import java.util.SequencedMap;
 
 /**
- * Computes a line's state from its record, entry by entry. {@link #apply} is total and
- * deterministic: every entry has an outcome, the same at every node.
+ * Computes a line's state from its record, entry by entry. {@link #apply} is deterministic: every
+ * entry has an outcome, and every node computes the same one.
  *
- * <p>Not thread-safe. The returned views are live unless they say otherwise; their records are
- * immutable.
+ * <p>This class is not thread-safe. Unless documented otherwise, the returned views reflect later
+ * changes to the state. The objects that the views contain are immutable.
  */
 public final class LineState {
   /**
@@ -148,13 +148,13 @@ public final class LineState {
   }
 
   /**
-   * Decides on a statement. An invalid officer signature causes a refusal only in the routine lane,
-   * because the node's signature is sufficient for an alarm.
+   * Decides whether to accept a statement. An invalid officer signature causes a refusal only in
+   * the routine lane, because the node's signature is sufficient for an alarm.
    */
   private Ruling decide(OrderedStatement ordered, OfficerCheck officer, Entry entry) {
-    return officer instanceof OfficerCheck.Invalid(Ruling.Refused why)
+    return officer instanceof OfficerCheck.Invalid(Ruling.Refused refusal)
             && ordered.lane() == Lane.ROUTINE
-        ? why
+        ? refusal
         : rules.decide(ordered, entry.hasValidBasis(), entry.areReferencesRecorded());
   }
 
@@ -240,7 +240,7 @@ public final class LineState {
     return rules.thirdParties;
   }
 
-  /** Returns the heads of the statement chains. The caller must not modify them. */
+  /** Returns the latest position of each statement chain. The caller must not modify the result. */
   public ChainHeads heads() {
     return chains.chainHeads();
   }

@@ -59,7 +59,10 @@ public final class RecordCheck {
    */
   public record Summary(long entries, SortedMap<String, Long> refusals) {}
 
-  /** Checks the next entry. Returns the first fault found so far, if any. */
+  /**
+   * Verifies the next entry of the record. Returns the first verification failure found so far, if
+   * any.
+   */
   public Optional<Fault> checkNext(byte[] entry) {
     return checkEntry(entry, null);
   }

@@ -102,9 +102,9 @@ final class Rules {
     if (basis != null && (!hasValidBasis || basis.size() > ordered.index())) {
       return Refusals.BASIS_UNKNOWN.refuse(basis.size());
     }
-    Optional<Ruling.Refused> lane = checkLane(kind.get(), ordered.lane());
-    if (lane.isPresent()) {
-      return lane.get();
+    Optional<Ruling.Refused> laneRefusal = checkLane(kind.get(), ordered.lane());
+    if (laneRefusal.isPresent()) {
+      return laneRefusal.get();
     }
     return switch (Body.decode(kind.get(), ordered.statement().content())) {
       case Decoded.Fault<Body>(String sentence) ->
@@ -137,9 +137,10 @@ final class Rules {
     if (body instanceof ChainBody chain) {
       return decideChainStatement(ordered, chain);
     }
-    if (body instanceof TermsBody propose) {
+    if (body instanceof TermsBody termsBody) {
       return Ruling.refusalOrElse(
-          checkMode(ordered), () -> addEffectsOfNewTerms(ordered, terms.decide(ordered, propose)));
+          checkMode(ordered),
+          () -> addEffectsOfNewTerms(ordered, terms.decide(ordered, termsBody)));
     }
     Optional<TermsInForce> inForce = terms.termsInForce();
     if (inForce.isEmpty()) {
@@ -172,19 +173,19 @@ final class Rules {
       case IncidentBody incident -> incidents.decide(ordered, incident, currentTerms);
       case FileBody.Retract retract when incidents.containsFactualClaim(retract.item()) ->
           incidents.decideClaimRetraction(ordered, retract);
-      case FileBody matter -> motionAndTaskRules.decide(ordered, matter, currentTerms);
+      case FileBody caseFileBody -> motionAndTaskRules.decide(ordered, caseFileBody, currentTerms);
       case WorkingGroupBody group -> cases.decide(ordered, group, currentTerms, messages);
-      case ThirdPartyBody decideThirdPartyStatement ->
-          decideThirdPartyStatement(ordered, decideThirdPartyStatement, currentTerms);
+      case ThirdPartyBody thirdPartyBody ->
+          decideThirdPartyStatement(ordered, thirdPartyBody, currentTerms);
     };
   }
 
   private Ruling decideThirdPartyStatement(
       OrderedStatement ordered, ThirdPartyBody body, Terms currentTerms) {
-    Optional<Ruling.Refused> mode =
+    Optional<Ruling.Refused> modeRefusal =
         body instanceof ThirdPartyBody.Reach ? checkMode(ordered) : Optional.empty();
     return Ruling.refusalOrElse(
-        mode, () -> thirdParties.decide(ordered, body, currentTerms, messages, notices));
+        modeRefusal, () -> thirdParties.decide(ordered, body, currentTerms, messages, notices));
   }
 
   /**
@@ -253,26 +254,26 @@ final class Rules {
     if (terms.proposal(referencedTermsHash).isPresent()) {
       return Sentence.of("refused.terms-proposed");
     }
-    Optional<Terms> before = terms.formerTerms(referencedTermsHash);
-    if (before.isEmpty()) {
+    Optional<Terms> referencedTerms = terms.formerTerms(referencedTermsHash);
+    if (referencedTerms.isEmpty()) {
       return Sentence.of("refused.terms-unknown");
     }
     List<Sentence> changes =
-        TermsText.diffAffecting(kind, before.get(), currentTerms).stream()
+        TermsText.diffAffecting(kind, referencedTerms.get(), currentTerms).stream()
             .map(TermsText.Change::toSentence)
             .toList();
     if (changes.isEmpty()) {
       return Sentence.of("refused.terms-same", kind.displayName());
     }
-    Sentence shown =
+    Sentence listedChanges =
         Sentence.join(
             "; ", changes.subList(0, Math.min(CHANGED_CLAUSES_SHOWN_MAX, changes.size())));
-    int more = changes.size() - CHANGED_CLAUSES_SHOWN_MAX;
+    int unlistedChangeCount = changes.size() - CHANGED_CLAUSES_SHOWN_MAX;
     return Sentence.of(
-        more > 0 ? "refused.terms-changed-more" : "refused.terms-changed",
+        unlistedChangeCount > 0 ? "refused.terms-changed-more" : "refused.terms-changed",
         kind.displayName(),
-        shown,
-        more);
+        listedChanges,
+        unlistedChangeCount);
   }
 
   private Ruling decideChainStatement(OrderedStatement ordered, ChainBody body) {
@@ -301,7 +302,7 @@ final class Rules {
     return terms.mode().flatMap(ordered::checkMode);
   }
 
-  private Optional<Terms> termsSignedByEffect(Effect effect) {
+  private Optional<Terms> findTermsSignedInEffect(Effect effect) {
     return switch (effect) {
       case TermsEffect.Proposed proposed -> Optional.of(proposed.terms());
       case TermsEffect.Signed signed -> terms.proposal(signed.hash()).map(Proposal::terms);
@@ -320,10 +321,10 @@ final class Rules {
     }
     List<Effect> allEffects = new ArrayList<>(effects);
     for (Effect effect : effects) {
-      Optional<Ruling.Refused> revoked =
-          termsSignedByEffect(effect).flatMap(keys::checkNoRevokedKeys);
-      if (revoked.isPresent()) {
-        return revoked.get();
+      Optional<Ruling.Refused> revokedKeyRefusal =
+          findTermsSignedInEffect(effect).flatMap(keys::checkNoRevokedKeys);
+      if (revokedKeyRefusal.isPresent()) {
+        return revokedKeyRefusal.get();
       }
       if (effect instanceof TermsEffect.InForce inForce) {
         allEffects.addAll(statuses.effectsOfNewTerms(ordered));

@@ -26,7 +26,7 @@ class AdmissionTest {
 
   @Test
   void validStatementIsAdmittedOnceAndThenReportedAsDuplicate() {
-    Statement takeWatch = draftTakeWatch().sign();
+    Statement takeWatch = draftWatchTakeStatement().sign();
     assertThat(Admission.check(line.state, takeWatch, false, Optional.empty()))
         .isEqualTo(new Admission.Admit());
     long index = line.appendEntry(takeWatch).index();
@@ -37,26 +37,26 @@ class AdmissionTest {
 
   @Test
   void wrongLineKeyOrSignatureIsRefusedWithSpecificCode() {
-    TestSigner.Draft wrongLine = draftTakeWatch();
+    TestSigner.Draft wrongLine = draftWatchTakeStatement();
     wrongLine.lineId = LineId.of(new byte[LineId.BYTES]);
-    assertThat(admissionCode(wrongLine.sign())).isEqualTo("wrong-line");
+    assertThat(admissionResultCode(wrongLine.sign())).isEqualTo("wrong-line");
 
-    TestSigner.Draft unknownKey = draftTakeWatch();
+    TestSigner.Draft unknownKey = draftWatchTakeStatement();
     unknownKey.signingKey = TestKeys.signingKey("stranger");
-    assertThat(admissionCode(unknownKey.sign())).isEqualTo("unknown-key");
+    assertThat(admissionResultCode(unknownKey.sign())).isEqualTo("unknown-key");
 
-    TestSigner.Draft southsKey = draftTakeWatch();
+    TestSigner.Draft southsKey = draftWatchTakeStatement();
     southsKey.signingKey = TestKeys.signingKey("south/one");
-    assertThat(admissionCode(southsKey.sign())).isEqualTo("unknown-key");
+    assertThat(admissionResultCode(southsKey.sign())).isEqualTo("unknown-key");
 
-    TestSigner.Draft unsigned = draftTakeWatch();
+    TestSigner.Draft unsigned = draftWatchTakeStatement();
     unsigned.signingKey = new TestKeys.ZeroSignatureSigner(TestLine.publicKey("north/one"));
-    assertThat(admissionCode(unsigned.sign())).isEqualTo("bad-signature");
+    assertThat(admissionResultCode(unsigned.sign())).isEqualTo("bad-signature");
   }
 
   @Test
-  void cachedSignatureCheckAppliesOnlyToSameStatementAndCurrentKey() {
-    TestSigner.Draft draft = draftTakeWatch();
+  void earlierSignatureCheckIsReusedOnlyForSameStatementAndValidKey() {
+    TestSigner.Draft draft = draftWatchTakeStatement();
     draft.signingKey = new TestKeys.ZeroSignatureSigner(TestLine.publicKey("north/one"));
     Statement unsigned = draft.sign();
     PublicKey correctKey = TestLine.publicKey("north/one");
@@ -74,22 +74,22 @@ class AdmissionTest {
 
   @Test
   void statementThatBreaksChainIsRefusedWithoutConsumingSequenceNumber() {
-    TestSigner.Draft gap = draftTakeWatch();
+    TestSigner.Draft gap = draftWatchTakeStatement();
     gap.sequence += 5;
-    assertThat(admissionCode(gap.sign())).isEqualTo("gap");
-    TestSigner.Draft backwards = draftTakeWatch().withTime(TestLine.START_US - 1);
-    assertThat(admissionCode(backwards.sign())).isEqualTo("time-went-back");
+    assertThat(admissionResultCode(gap.sign())).isEqualTo("gap");
+    TestSigner.Draft backwards = draftWatchTakeStatement().withTime(TestLine.START_US - 1);
+    assertThat(admissionResultCode(backwards.sign())).isEqualTo("time-went-back");
     assertThat(line.appendEntry(gap.sign()).verdict()).isEqualTo(Verdict.VOID);
     assertThat(line.submit(north, new WatchBody.Take("duty", "Anna")).code()).isEqualTo("ok");
   }
 
   @Test
   void withdrawalReplacesStatementThatIsNotYetRecorded() {
-    TestSigner.Draft original = draftTakeWatch();
+    TestSigner.Draft original = draftWatchTakeStatement();
     Statement unsent = original.sign();
     Outcome withdrawn = line.submit(north, new ChainBody.Withdraw(unsent.id()));
     assertThat(withdrawn.code()).isEqualTo("ok");
-    assertThat(admissionCode(unsent)).isEqualTo("withdrawn");
+    assertThat(admissionResultCode(unsent)).isEqualTo("withdrawn");
     assertThat(line.submit(north, new WatchBody.Take("duty", "Boris")).code())
         .as("the next statement links to the original")
         .isEqualTo("ok");
@@ -116,10 +116,11 @@ class AdmissionTest {
   }
 
   @Test
-  void statementOfUnknownKindIsRecordedAsRefusedNotAsVoidEntry() {
+  void statementOfUnknownKindIsRefusedAndNotTreatedAsVoid() {
     for (TestSigner.Draft draft :
         List.of(
-            draftTakeWatch(), line.draft(north, MessageBody.Message.withoutContent(Kind.STOP)))) {
+            draftWatchTakeStatement(),
+            line.draft(north, MessageBody.Message.withoutContent(Kind.STOP)))) {
       draft.kindCode = 69;
       Outcome outcome = line.submit(north, draft);
       assertThat(outcome.verdict()).isEqualTo(Verdict.REFUSED);
@@ -127,11 +128,11 @@ class AdmissionTest {
     }
   }
 
-  private TestSigner.Draft draftTakeWatch() {
+  private TestSigner.Draft draftWatchTakeStatement() {
     return line.draft(north, new WatchBody.Take("duty", "Anna"));
   }
 
-  private String admissionCode(Statement statement) {
+  private String admissionResultCode(Statement statement) {
     return switch (Admission.check(line.state, statement, false, Optional.empty())) {
       case Admission.Admit() -> "admitted";
       case Admission.Duplicate _ -> "duplicate";

@@ -29,7 +29,7 @@ class CapacityPropertiesTest {
   private static final int STEPS_PER_HISTORY = 2_000;
 
   @Test
-  void keyRevocationAndStopAndDeduplicationWorkAfterManyRestarts() {
+  void revocationsAndStopsStillWorkAndNothingIsRecordedTwiceAfterManyRestarts() {
     Seeds.scaledToSuite(1).forEach(seed -> new KeyHistory(seed).run());
   }
 
@@ -39,14 +39,14 @@ class CapacityPropertiesTest {
   private static final class KeyHistory {
     private final TestLine line = TestLine.createWithRules(RulesVersion.TWO);
     private final List<PublicKey> revocableKeys = new ArrayList<>();
-    private final String failureContext;
+    private final String assertionDescription;
     private final long seed;
     private final Chance chance;
     private int nextUniqueNumber;
 
     KeyHistory(long seed) {
       this.seed = seed;
-      this.failureContext = "seed " + seed;
+      this.assertionDescription = "seed " + seed;
       this.chance = Chance.of(seed);
     }
 
@@ -59,12 +59,14 @@ class CapacityPropertiesTest {
       }
       restartNode();
       assertThat(line.submit("north", MessageBody.Message.withoutContent(Kind.STOP)).code())
-          .as(failureContext)
+          .as(assertionDescription)
           .isEqualTo("ok");
-      assertReplaysAreDuplicates();
+      assertResubmittedStatementsAreReportedAsDuplicates();
       revocableKeys.add(TestLine.publicKey("north/one"));
       revocableKeys.forEach(key ->
-          assertThat(submitAsRoot(new KeyBody.Revoke(key, ""))).as(failureContext).isEqualTo("ok"));
+          assertThat(submitAsRoot(new KeyBody.Revoke(key, "")))
+              .as(assertionDescription)
+              .isEqualTo("ok"));
     }
 
     private void runRandomStep() {
@@ -79,7 +81,7 @@ class CapacityPropertiesTest {
           if (!revocableKeys.isEmpty()) {
             PublicKey key = revocableKeys.remove((int) chance.between(0, revocableKeys.size() - 1));
             assertThat(submitAsRoot(new KeyBody.Revoke(key, "")))
-                .as(failureContext)
+                .as(assertionDescription)
                 .isEqualTo("ok");
           }
         }
@@ -110,12 +112,12 @@ class CapacityPropertiesTest {
       return line.submit(line.rootSigner("north"), body).code();
     }
 
-    private void assertReplaysAreDuplicates() {
+    private void assertResubmittedStatementsAreReportedAsDuplicates() {
       List<byte[]> recorded = new ArrayList<>(line.entries);
       Collections.shuffle(recorded, new Random(seed));
       for (byte[] entry : recorded) {
         assertThat(line.appendEntry((Statement) Statements.parse(entry)).code())
-            .as(failureContext)
+            .as(assertionDescription)
             .isEqualTo("duplicate");
       }
     }

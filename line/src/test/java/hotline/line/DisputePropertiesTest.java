@@ -59,7 +59,7 @@ public class DisputePropertiesTest {
           "relayed-enough");
 
   @Test
-  void generatedHistoriesTriggerEveryRefusalCodeForCases() {
+  void randomStatementsTriggerEveryRefusalCodeForBreachesIncidentsAndCases() {
     Set<String> triggeredCodes = new TreeSet<>();
     // The test needs at least twenty generated histories to trigger every refusal code.
     Suite.selectSeeds(20, 200)
@@ -81,7 +81,7 @@ public class DisputePropertiesTest {
    * signed it.
    */
   @Test
-  void statementAddsOnlyToContributionsOfItsSigner() {
+  void statementChangesOnlyContributionsOfItsOwnSigner() {
     Seeds.scaledToSuite(6)
         .forEach(seed -> {
           TestLine line = createLine(seed);
@@ -190,7 +190,7 @@ public class DisputePropertiesTest {
   }
 
   @Test
-  void effectsAloneDetermineState() {
+  void applyingOnlyTheEffectsReproducesTheState() {
     Seeds.scaledToSuite(10)
         .forEach(seed -> {
           TestLine line = generateHistory(seed);

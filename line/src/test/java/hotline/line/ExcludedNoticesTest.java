@@ -36,7 +36,7 @@ class ExcludedNoticesTest {
   private final TestLine line = TestLine.createWithTwoParties();
 
   @Test
-  void noNoticeIsExcludedWithoutRestriction() {
+  void noNoticeIsExcludedWithoutSuspensionOrCondition() {
     declareNotice("north", 1, "transit", 8, 10);
     assertThat(currentExclusions().sinceUs()).isEmpty();
     submitStatus("north", ChannelState.IN_FORCE, Scope.WHOLE_LINE, null);
@@ -92,7 +92,7 @@ class ExcludedNoticesTest {
   }
 
   @Test
-  void conditionExcludesUncoveredNoticesWithReason() {
+  void noticesThatConditionDoesNotAllowAreExcludedWithReason() {
     declareNotice("north", 1, "transit", 8, 10);
     EntityId survey = declareNotice("north", 2, "survey", 8, 10);
     submitStatus("south", ChannelState.IN_FORCE, Scope.WHOLE_LINE, transitOnlyCondition());
@@ -108,7 +108,7 @@ class ExcludedNoticesTest {
   }
 
   @Test
-  void statusAppliesFromEffectiveTimeAndReopeningListsNoticesAllowedAgain() {
+  void suspensionExcludesNoticesFromItsEffectiveTimeUntilLineIsReopened() {
     EntityId first = declareNotice("north", 1, "transit", 8, 10);
     line.submitAccepted(
         "south",

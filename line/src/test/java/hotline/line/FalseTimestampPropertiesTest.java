@@ -43,7 +43,7 @@ class FalseTimestampPropertiesTest {
   private static final String DISHONEST_PARTY = "north";
 
   @Test
-  void falseTimesCannotBypassSuspensionsOrDeadlinesOfOthers() {
+  void falseTimestampsCannotBypassOtherPartiesSuspensionsOrDeadlines() {
     Seeds.scaledToSuite(40)
         .forEach(seed -> {
           Chance chance = Chance.of(seed);
@@ -89,7 +89,7 @@ class FalseTimestampPropertiesTest {
     private void submitHonestStatement(String party) {
       for (Offer each : line.state.statuses().offers()) {
         if (each.isOpen() && each.party().equals(party) && each.isLapsedAt(line.nowUs)) {
-          submitHonestly(party, new StatusBody.Withdraw(each.id()));
+          submitWithCorrectTimestamp(party, new StatusBody.Withdraw(each.id()));
         }
       }
       switch ((int) chance.between(0, 5)) {
@@ -97,7 +97,8 @@ class FalseTimestampPropertiesTest {
         case 1 -> submitStatus(party, ChannelState.IN_FORCE);
         case 2 -> {
           long lapsesUs = line.nowUs + chance.between(1, 10) * HOUR_US;
-          submitHonestly(party, new StatusBody.Offer(Optional.empty(), "let us", lapsesUs));
+          submitWithCorrectTimestamp(
+              party, new StatusBody.Offer(Optional.empty(), "let us", lapsesUs));
         }
         case 3 -> {
           if (line.state.agreement().proposals().isEmpty()) {
@@ -113,13 +114,15 @@ class FalseTimestampPropertiesTest {
             agreedPendingTerms()
                 .filter(terms -> terms.effectiveUs().orElseThrow() <= line.nowUs)
                 .ifPresent(terms -> line.submit(party, new TermsBody.Begin(terms.hash())));
-        default -> submitHonestly(party, MessageBody.Message.withoutContent(Kind.LINE_CHECK));
+        default ->
+            submitWithCorrectTimestamp(party, MessageBody.Message.withoutContent(Kind.LINE_CHECK));
       }
     }
 
     private void submitStatus(String party, ChannelState state) {
       long fromUs = line.nowUs + TestLine.SECOND_US;
-      submitHonestly(party, new StatusBody.State(state, fromUs, Optional.empty(), "words"));
+      submitWithCorrectTimestamp(
+          party, new StatusBody.State(state, fromUs, Optional.empty(), "words"));
     }
 
     private Optional<Terms> agreedPendingTerms() {
@@ -210,7 +213,7 @@ class FalseTimestampPropertiesTest {
           : Optional.empty();
     }
 
-    private void submitHonestly(String party, Body body) {
+    private void submitWithCorrectTimestamp(String party, Body body) {
       trackSuspensions(line.submitAccepted(party, body));
       lastSignedUsByParty.put(party, line.nowUs);
     }

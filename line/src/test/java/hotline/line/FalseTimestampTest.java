@@ -32,13 +32,13 @@ class FalseTimestampTest {
   private static final Body SAMPLE_NOTICE =
       AirspaceSamples.noticeDeclaration(1, 1, AirspaceSamples.extent(46, 8, 10, 0));
 
-  private final TestLine rulesOneLine = TestLine.createWithRules(RulesVersion.ONE);
-  private final TestLine rulesTwoLine = TestLine.createWithRules(RulesVersion.TWO);
+  private final TestLine lineWithRulesVersion1 = TestLine.createWithRules(RulesVersion.ONE);
+  private final TestLine lineWithRulesVersion2 = TestLine.createWithRules(RulesVersion.TWO);
 
   @Test
   void backdatedNoticeCannotBypassSuspensionUnderRulesTwo() {
-    assertThat(submitBackdatedNoticeWhileSuspended(rulesOneLine)).isEqualTo("ok");
-    assertThat(submitBackdatedNoticeWhileSuspended(rulesTwoLine)).isEqualTo("suspended");
+    assertThat(submitBackdatedNoticeWhileSuspended(lineWithRulesVersion1)).isEqualTo("ok");
+    assertThat(submitBackdatedNoticeWhileSuspended(lineWithRulesVersion2)).isEqualTo("suspended");
   }
 
   private static String submitBackdatedNoticeWhileSuspended(TestLine line) {
@@ -49,15 +49,18 @@ class FalseTimestampTest {
 
   @Test
   void scheduledSuspensionBeginsWhenEitherPartysClockReachesIt() {
-    long fromUs = rulesTwoLine.nowUs + HOUR_US;
-    rulesTwoLine.submitAccepted("south", statusBody(ChannelState.SUSPENDED, fromUs));
-    assertThat(submitAtTime(rulesTwoLine, "north", SAMPLE_NOTICE, fromUs)).isEqualTo("suspended");
-    assertThat(submitAtTime(rulesTwoLine, "north", SAMPLE_NOTICE, fromUs - 1)).isEqualTo("ok");
-    rulesTwoLine.nowUs = fromUs;
-    rulesTwoLine.submitAccepted("south", MessageBody.Message.withoutContent(Kind.LINE_CHECK));
+    long fromUs = lineWithRulesVersion2.nowUs + HOUR_US;
+    lineWithRulesVersion2.submitAccepted("south", statusBody(ChannelState.SUSPENDED, fromUs));
+    assertThat(submitAtTime(lineWithRulesVersion2, "north", SAMPLE_NOTICE, fromUs))
+        .isEqualTo("suspended");
+    assertThat(submitAtTime(lineWithRulesVersion2, "north", SAMPLE_NOTICE, fromUs - 1))
+        .isEqualTo("ok");
+    lineWithRulesVersion2.nowUs = fromUs;
+    lineWithRulesVersion2.submitAccepted(
+        "south", MessageBody.Message.withoutContent(Kind.LINE_CHECK));
     assertThat(
             submitAtTime(
-                rulesTwoLine,
+                lineWithRulesVersion2,
                 "north",
                 AirspaceSamples.noticeDeclaration(2, 1, AirspaceSamples.extent(46, 8, 11, 0)),
                 0))
@@ -66,50 +69,57 @@ class FalseTimestampTest {
 
   @Test
   void scheduledRestorationBeginsOnlyWhenDeclaringPartysClockReachesIt() {
-    for (TestLine line : List.of(rulesOneLine, rulesTwoLine)) {
+    for (TestLine line : List.of(lineWithRulesVersion1, lineWithRulesVersion2)) {
       line.submitAccepted("south", statusBody(ChannelState.SUSPENDED, 0));
       line.submitAccepted("south", statusBody(ChannelState.IN_FORCE, line.nowUs + DAY_US));
     }
-    long laterUs = rulesOneLine.nowUs + DAY_US;
-    assertThat(submitAtTime(rulesOneLine, "north", SAMPLE_NOTICE, laterUs)).isEqualTo("ok");
-    assertThat(submitAtTime(rulesTwoLine, "north", SAMPLE_NOTICE, laterUs)).isEqualTo("suspended");
-    rulesTwoLine.nowUs = laterUs;
-    rulesTwoLine.submitAccepted("south", MessageBody.Message.withoutContent(Kind.LINE_CHECK));
-    assertThat(submitAtTime(rulesTwoLine, "north", SAMPLE_NOTICE, laterUs)).isEqualTo("ok");
+    long laterUs = lineWithRulesVersion1.nowUs + DAY_US;
+    assertThat(submitAtTime(lineWithRulesVersion1, "north", SAMPLE_NOTICE, laterUs))
+        .isEqualTo("ok");
+    assertThat(submitAtTime(lineWithRulesVersion2, "north", SAMPLE_NOTICE, laterUs))
+        .isEqualTo("suspended");
+    lineWithRulesVersion2.nowUs = laterUs;
+    lineWithRulesVersion2.submitAccepted(
+        "south", MessageBody.Message.withoutContent(Kind.LINE_CHECK));
+    assertThat(submitAtTime(lineWithRulesVersion2, "north", SAMPLE_NOTICE, laterUs))
+        .isEqualTo("ok");
   }
 
   @Test
   void partyRecoversAfterItsClockWasAYearAhead() {
-    long nowUs = rulesTwoLine.nowUs;
+    long nowUs = lineWithRulesVersion2.nowUs;
     long yearAheadUs = nowUs + 365 * DAY_US;
     assertThat(
             submitAtTime(
-                rulesTwoLine,
+                lineWithRulesVersion2,
                 "south",
                 statusBody(ChannelState.SUSPENDED, yearAheadUs),
                 yearAheadUs))
         .isEqualTo("ok");
-    assertThat(submitAtTime(rulesTwoLine, "north", SAMPLE_NOTICE, nowUs)).isEqualTo("suspended");
-    assertThat(submitAtTime(rulesTwoLine, "south", statusBody(ChannelState.IN_FORCE, nowUs), nowUs))
-        .isEqualTo("ok");
-    assertThat(rulesTwoLine.state.statuses().contradictoryStatusesOf("south")).isEmpty();
-    assertThat(submitAtTime(rulesTwoLine, "north", SAMPLE_NOTICE, nowUs)).isEqualTo("ok");
-    rulesTwoLine.submitAccepted(
-        "south", statusBody(ChannelState.SUSPENDED, rulesTwoLine.nowUs + DAY_US));
+    assertThat(submitAtTime(lineWithRulesVersion2, "north", SAMPLE_NOTICE, nowUs))
+        .isEqualTo("suspended");
     assertThat(
             submitAtTime(
-                rulesTwoLine,
+                lineWithRulesVersion2, "south", statusBody(ChannelState.IN_FORCE, nowUs), nowUs))
+        .isEqualTo("ok");
+    assertThat(lineWithRulesVersion2.state.statuses().contradictoryStatusesOf("south")).isEmpty();
+    assertThat(submitAtTime(lineWithRulesVersion2, "north", SAMPLE_NOTICE, nowUs)).isEqualTo("ok");
+    lineWithRulesVersion2.submitAccepted(
+        "south", statusBody(ChannelState.SUSPENDED, lineWithRulesVersion2.nowUs + DAY_US));
+    assertThat(
+            submitAtTime(
+                lineWithRulesVersion2,
                 "south",
                 AirspaceSamples.noticeDeclaration(2, 1, AirspaceSamples.extent(46, 8, 11, 0)),
-                rulesTwoLine.nowUs))
+                lineWithRulesVersion2.nowUs))
         .as("a suspension that it schedules afterwards does not begin early")
         .isEqualTo("ok");
   }
 
   @Test
-  void offerAlsoLapsesByOfferingPartysClock() {
-    assertThat(submitBackdatedAcceptance(rulesOneLine)).isEqualTo("ok");
-    assertThat(submitBackdatedAcceptance(rulesTwoLine)).isEqualTo("offer-lapsed");
+  void offerExpiresWhenOfferingPartysClockPassesDeadline() {
+    assertThat(submitBackdatedAcceptance(lineWithRulesVersion1)).isEqualTo("ok");
+    assertThat(submitBackdatedAcceptance(lineWithRulesVersion2)).isEqualTo("offer-lapsed");
   }
 
   private static String submitBackdatedAcceptance(TestLine line) {
@@ -122,31 +132,31 @@ class FalseTimestampTest {
   }
 
   @Test
-  void lapsedOfferCannotBeAcceptedWithEarlierTimeAfterRefusal() {
-    for (TestLine line : List.of(rulesOneLine, rulesTwoLine)) {
+  void backdatedAcceptanceOfExpiredOfferIsRefusedAfterEarlierRefusal() {
+    for (TestLine line : List.of(lineWithRulesVersion1, lineWithRulesVersion2)) {
       StatementId offer = submitRestorationOffer(line, line.nowUs + HOUR_US);
       long offeredUs = line.nowUs;
       line.nowUs += DAY_US;
       StatusBody.Accept accept = new StatusBody.Accept(offer);
       assertThat(line.submit("north", accept).code()).isEqualTo("offer-lapsed");
       assertThat(submitAtTime(line, "north", accept, offeredUs + 1))
-          .isEqualTo(line == rulesOneLine ? "ok" : "offer-lapsed");
+          .isEqualTo(line == lineWithRulesVersion1 ? "ok" : "offer-lapsed");
     }
   }
 
   @Test
   void lapsedOfferCanStillBeRefusedUnderRulesTwo() {
-    for (TestLine line : List.of(rulesOneLine, rulesTwoLine)) {
+    for (TestLine line : List.of(lineWithRulesVersion1, lineWithRulesVersion2)) {
       StatementId offer = submitRestorationOffer(line, line.nowUs + HOUR_US);
       line.nowUs += DAY_US;
       String code = line.submit("north", new StatusBody.Refuse(offer, "no")).code();
-      assertThat(code).isEqualTo(line == rulesOneLine ? "offer-lapsed" : "ok");
+      assertThat(code).isEqualTo(line == lineWithRulesVersion1 ? "offer-lapsed" : "ok");
     }
   }
 
   @Test
   void acceptanceDatedYear9999RestoresLineAtOnceUnderRulesTwo() {
-    for (TestLine line : List.of(rulesOneLine, rulesTwoLine)) {
+    for (TestLine line : List.of(lineWithRulesVersion1, lineWithRulesVersion2)) {
       line.submitAccepted("south", statusBody(ChannelState.SUSPENDED, 0));
       StatementId offer = submitRestorationOffer(line, Header.TIME_US_MAX);
       assertThat(submitAtTime(line, "north", new StatusBody.Accept(offer), Header.TIME_US_MAX - 1))
@@ -154,17 +164,17 @@ class FalseTimestampTest {
       assertThat(line.state.statuses().offer(offer).orElseThrow().end())
           .satisfies(end -> assertThat(end.ending()).isEqualTo(Offer.Ending.ACCEPTED));
       assertThat(line.state.statuses().isSuspended("south", line.nowUs))
-          .isEqualTo(line == rulesOneLine);
+          .isEqualTo(line == lineWithRulesVersion1);
       line.submitAccepted(
           "south", statusBody(ChannelState.SUSPENDED, line.nowUs + TestLine.SECOND_US));
       assertThat(line.state.statuses().contradictoryStatusesOf("south"))
-          .hasSize(line == rulesOneLine ? 1 : 0);
+          .hasSize(line == lineWithRulesVersion1 ? 1 : 0);
     }
   }
 
   @Test
-  void deferredTermsNeedMoreThanOneConfirmationUnderRulesTwo() {
-    for (TestLine line : List.of(rulesOneLine, rulesTwoLine)) {
+  void termsWithEffectiveTimeNeedMoreThanOnePartyToConfirmItUnderRulesTwo() {
+    for (TestLine line : List.of(lineWithRulesVersion1, lineWithRulesVersion2)) {
       Terms next =
           line.terms()
               .draftSuccessor()
@@ -174,13 +184,13 @@ class FalseTimestampTest {
       TermsBody.Begin begin = new TermsBody.Begin(next.hash());
       assertThat(submitAtTime(line, "north", begin, line.nowUs + 30 * DAY_US)).isEqualTo("ok");
       assertThat(submitAtTime(line, "north", begin, line.nowUs + 31 * DAY_US))
-          .isEqualTo(line == rulesOneLine ? "terms-not-agreed" : "ok");
-      assertThat(line.terms().equals(next)).isEqualTo(line == rulesOneLine);
+          .isEqualTo(line == lineWithRulesVersion1 ? "terms-not-agreed" : "ok");
+      assertThat(line.terms().equals(next)).isEqualTo(line == lineWithRulesVersion1);
     }
-    Terms next = rulesTwoLine.state.agreement().proposals().getFirst().terms();
-    rulesTwoLine.nowUs += 30 * DAY_US;
-    rulesTwoLine.submitAccepted("south", new TermsBody.Begin(next.hash()));
-    assertThat(rulesTwoLine.terms()).isEqualTo(next);
+    Terms next = lineWithRulesVersion2.state.agreement().proposals().getFirst().terms();
+    lineWithRulesVersion2.nowUs += 30 * DAY_US;
+    lineWithRulesVersion2.submitAccepted("south", new TermsBody.Begin(next.hash()));
+    assertThat(lineWithRulesVersion2.terms()).isEqualTo(next);
   }
 
   @Test
@@ -202,20 +212,20 @@ class FalseTimestampTest {
   }
 
   @Test
-  void proposedTermsAlsoLapseByProposersClock() {
-    for (TestLine line : List.of(rulesOneLine, rulesTwoLine)) {
+  void proposedTermsExpireWhenProposersClockPassesDeadline() {
+    for (TestLine line : List.of(lineWithRulesVersion1, lineWithRulesVersion2)) {
       long lapsesUs = line.nowUs + DAY_US;
       Terms next = line.terms().draftSuccessor().build();
       line.submitAccepted("south", proposalBody(next, lapsesUs));
       line.nowUs += 365 * DAY_US;
       line.submitAccepted("south", MessageBody.Message.withoutContent(Kind.LINE_CHECK));
       assertThat(submitAtTime(line, "north", new TermsBody.Sign(next.hash()), lapsesUs))
-          .isEqualTo(line == rulesOneLine ? "ok" : "terms-lapsed");
+          .isEqualTo(line == lineWithRulesVersion1 ? "ok" : "terms-lapsed");
     }
   }
 
   @Test
-  void reproposalByAnotherPartyDoesNotDiscardSignatures() {
+  void proposingSameTermsAgainByAnotherPartyDoesNotDiscardSignatures() {
     for (RulesVersion rules : RulesVersion.values()) {
       TestLine line = TestLine.createWithRules(rules, "east", "north", "south");
       long weekLaterUs = line.nowUs + 7 * DAY_US;

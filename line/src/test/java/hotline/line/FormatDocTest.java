@@ -62,7 +62,7 @@ class FormatDocTest {
                     .formatted(
                         kind.code(),
                         kind.displayName(),
-                        laneMarker(kind.allowedLanes()),
+                        laneSuffixInTable(kind.allowedLanes()),
                         kind.isMessage() && kind != Kind.STOP
                             ? "as STOP"
                             : kind.contentFormatNotation())));
@@ -129,9 +129,9 @@ class FormatDocTest {
   }
 
   /**
-   * Returns a table row without the field lists of the nested records that were listed earlier in
-   * the table. The innermost records are processed first, and their square brackets are temporarily
-   * replaced by angle brackets.
+   * Shortens a table row by removing the field lists of nested records that were already listed
+   * earlier in the table. The innermost records are processed first, and their square brackets are
+   * temporarily replaced by angle brackets.
    */
   private static String abbreviateRepeatedRecords(String row, Set<String> expandedRecords) {
     Matcher record = Pattern.compile("(:\\w+)\\[([^\\[\\]]*)]").matcher(row);
@@ -156,7 +156,7 @@ class FormatDocTest {
     List<String> rows =
         lines.subList(first, first + lines.subList(first, lines.size()).indexOf(""));
     List<String> expected =
-        definedRows.map(row -> "| " + row + rowSuffixWithNote(rows, row)).toList();
+        definedRows.map(row -> "| " + row + handwrittenNoteSuffixOfRow(rows, row)).toList();
     if ("write".equals(System.getProperty("hotline.golden"))) {
       rows.clear();
       rows.addAll(expected);
@@ -167,7 +167,7 @@ class FormatDocTest {
         .containsExactlyElementsOf(expected);
   }
 
-  private static String rowSuffixWithNote(List<String> rows, String definedRow) {
+  private static String handwrittenNoteSuffixOfRow(List<String> rows, String definedRow) {
     String start = "| " + definedRow.substring(0, definedRow.indexOf(' ') + 1);
     return rows.stream()
         .filter(row -> row.startsWith(start) && row.contains(" — "))
@@ -176,7 +176,7 @@ class FormatDocTest {
         .orElse(" |");
   }
 
-  private static String laneMarker(Kind.Lanes lanes) {
+  private static String laneSuffixInTable(Kind.Lanes lanes) {
     return switch (lanes) {
       case URGENT -> " U";
       case ROUTINE -> "";

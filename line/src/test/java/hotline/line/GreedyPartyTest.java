@@ -54,8 +54,8 @@ class GreedyPartyTest {
   private static final String LONG_TEXT = "ю".repeat(1_000);
 
   /**
-   * Checks, on a line with two parties, that North can still submit every kind of statement after a
-   * flood of statements from South.
+   * Checks that North can still submit every kind of statement after South has sent a flood of
+   * statements. The line has two parties.
    */
   @Test
   void floodFromOnePartyDoesNotBlockAnother() {
@@ -65,7 +65,8 @@ class GreedyPartyTest {
               StatementSamples.createLineWithSamplePrerequisites(
                   SuspensionTest.KINDS_ALWAYS_ALLOWED_WHILE_SUSPENDED);
           StatementSamples.addOffers(line);
-          assertSamplesAcceptedAfterFlood(seed, line, StatementSamples.sampleStatements(line));
+          assertSampleStatementsAreAcceptedAfterFlood(
+              seed, line, StatementSamples.sampleStatements(line));
         });
   }
 
@@ -74,7 +75,7 @@ class GreedyPartyTest {
    * about the remaining party, East.
    */
   @Test
-  void floodDoesNotBlockStatementsAboutUninvolvedParty() {
+  void floodDoesNotBlockStatementsAboutAnotherParty() {
     Seeds.scaledToSuite(2)
         .forEach(seed -> {
           TestLine line = TestLine.createWithParties(false, "east", "north", "south");
@@ -88,11 +89,11 @@ class GreedyPartyTest {
           DisputeSamples.bodyOfEachKind(line)
               .forEach(body ->
                   samples.add(new SampleStatement(body.kind().displayName(), body, Lane.ROUTINE)));
-          assertSamplesAcceptedAfterFlood(seed, line, samples);
+          assertSampleStatementsAreAcceptedAfterFlood(seed, line, samples);
         });
   }
 
-  private static void assertSamplesAcceptedAfterFlood(
+  private static void assertSampleStatementsAreAcceptedAfterFlood(
       long seed, TestLine line, List<SampleStatement> samples) {
     Map<String, String> before = outcomeCodesBySample(line, samples);
     before.values().removeIf(code -> !code.equals(Outcome.OK));
@@ -104,8 +105,8 @@ class GreedyPartyTest {
       floodSummaries.add(submitFlood(line, chance, floodBodies(line, chance).get(i)));
     }
     if (line.state.messages().message(query).isEmpty()) {
-      // South's newer messages have evicted its QUERY message from the state, so North can no
-      // longer hand off or relay that message.
+      // South's flood has evicted its own QUERY message from memory, so North can no longer refer
+      // that message to the working group or relay it.
       before
           .keySet()
           .removeIf(sample -> sample.startsWith("HAND-OFF") || sample.startsWith("RELAY"));

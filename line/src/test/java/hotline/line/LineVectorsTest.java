@@ -116,23 +116,26 @@ class LineVectorsTest {
             terms.hash(),
             hex(withZoneMinima(terms).encode()),
             withZoneMinima(terms).hash(),
-            hex(voiceRelayedMessage().content().encode()),
+            hex(messageFirstPassedByVoice().content().encode()),
             hex(
-                repeatedMessage(
+                translationOrReadBackMessage(
                         Kind.TEXT,
                         new MessageBody.Again.Translation(
                             StatementId.of(new byte[StatementId.BYTES])))
                     .content()
                     .encode()),
-            hex(repeatedMessage(Kind.QUERY, new MessageBody.Again.ReadBack()).content().encode()),
+            hex(
+                translationOrReadBackMessage(Kind.QUERY, new MessageBody.Again.ReadBack())
+                    .content()
+                    .encode()),
             contents,
             entries,
             log.root(),
             outcomes.root());
   }
 
-  /** Returns a message that was passed by voice and recorded later. */
-  private static MessageBody.Message voiceRelayedMessage() {
+  /** Returns a message that was first passed by voice, and was entered in the record later. */
+  private static MessageBody.Message messageFirstPassedByVoice() {
     return new MessageBody.Message(
         Kind.WARNING,
         List.of(),
@@ -150,7 +153,8 @@ class LineVectorsTest {
    * Returns a message that repeats the content of another message, either as a translation or as a
    * read-back.
    */
-  private static MessageBody.Message repeatedMessage(Kind kind, MessageBody.Again repetition) {
+  private static MessageBody.Message translationOrReadBackMessage(
+      Kind kind, MessageBody.Again repetition) {
     return new MessageBody.Message(
         kind,
         List.of(),
@@ -209,7 +213,7 @@ class LineVectorsTest {
         .build();
   }
 
-  /** Appends a sample of accepted, refused and void entries. */
+  /** Appends sample entries to the line, including accepted, refused and void ones. */
   private static void appendSampleHistory(TestLine line, Terms terms) {
     TestSigner north = line.nodeSigner("north");
     TestSigner south = line.nodeSigner("south");

@@ -31,31 +31,31 @@ import org.junit.jupiter.api.Test;
 class ModesTest {
   private static final NoticeRef SAMPLE_NOTICE_REF = new NoticeRef(AirspaceSamples.entityId(1), 1);
 
-  private final TestLine rulesOneLine = TestLine.createWithRules(RulesVersion.ONE);
-  private final TestLine rulesTwoLine = TestLine.createWithRules(RulesVersion.TWO);
+  private final TestLine lineWithRulesVersion1 = TestLine.createWithRules(RulesVersion.ONE);
+  private final TestLine lineWithRulesVersion2 = TestLine.createWithRules(RulesVersion.TWO);
 
   @Test
-  void replyMustMatchModeOfMessage() {
-    for (TestLine line : List.of(rulesOneLine, rulesTwoLine)) {
+  void replyMustHaveSameModeAsItsMessage() {
+    for (TestLine line : List.of(lineWithRulesVersion1, lineWithRulesVersion2)) {
       StatementId stop =
           submitExpectingAcceptance(
               line, "south", MessageBody.Message.withoutContent(Kind.STOP), Mode.LIVE);
       MessageBody.Accepted accepted = new MessageBody.Accepted(stop, "duty", "Anna");
       assertThat(submitAndGetOutcomeCode(line, "north", accepted, Mode.EXERCISE))
-          .isEqualTo(codeForWrongMode(line));
+          .isEqualTo(expectedOutcomeCodeForWrongMode(line));
       assertThat(submitAndGetOutcomeCode(line, "north", accepted, Mode.LIVE))
-          .isEqualTo(line == rulesOneLine ? "already-said" : "ok");
+          .isEqualTo(line == lineWithRulesVersion1 ? "already-said" : "ok");
       assertThat(
               submitAndGetOutcomeCode(line, "north", answerBody(stop, Word.WILCO), Mode.EXERCISE))
-          .isEqualTo(codeForWrongMode(line));
+          .isEqualTo(expectedOutcomeCodeForWrongMode(line));
       assertThat(submitAndGetOutcomeCode(line, "north", answerBody(stop, Word.UNABLE), Mode.LIVE))
-          .isEqualTo(line == rulesOneLine ? "already-said" : "ok");
+          .isEqualTo(line == lineWithRulesVersion1 ? "already-said" : "ok");
     }
   }
 
   @Test
-  void replyRecordedBeforeItsMessageAttachesOnlyInSameMode() {
-    for (TestLine line : List.of(rulesOneLine, rulesTwoLine)) {
+  void replyRecordedBeforeItsMessageCountsOnlyIfModesMatch() {
+    for (TestLine line : List.of(lineWithRulesVersion1, lineWithRulesVersion2)) {
       TestSigner south = line.nodeSigner("south");
       var stop = line.draft(south, MessageBody.Message.withoutContent(Kind.STOP)).sign();
       MessageBody.Accepted drill = new MessageBody.Accepted(stop.id(), "duty", "Trainee");
@@ -63,7 +63,7 @@ class ModesTest {
       line.appendEntry(stop);
       var accepted =
           line.state.messages().message(stop.id()).orElseThrow().deliveryTo("north").accepted();
-      assertThat(accepted == null).isEqualTo(line == rulesTwoLine);
+      assertThat(accepted == null).isEqualTo(line == lineWithRulesVersion2);
     }
   }
 
@@ -71,50 +71,53 @@ class ModesTest {
   void lineCheckIsAnsweredOnlyInItsOwnMode() {
     StatementId check =
         submitExpectingAcceptance(
-            rulesTwoLine, "south", MessageBody.Message.withoutContent(Kind.LINE_CHECK), Mode.LIVE);
+            lineWithRulesVersion2,
+            "south",
+            MessageBody.Message.withoutContent(Kind.LINE_CHECK),
+            Mode.LIVE);
     assertThat(
             submitAndGetOutcomeCode(
-                rulesTwoLine, "north", answerBody(check, Word.ROGER), Mode.EXERCISE))
+                lineWithRulesVersion2, "north", answerBody(check, Word.ROGER), Mode.EXERCISE))
         .isEqualTo("wrong-mode");
-    assertThat(rulesTwoLine.state.messages().latestAnsweredLineCheck("north")).isEmpty();
+    assertThat(lineWithRulesVersion2.state.messages().latestAnsweredLineCheck("north")).isEmpty();
     assertThat(
             submitAndGetOutcomeCode(
-                rulesTwoLine, "north", answerBody(check, Word.ROGER), Mode.LIVE))
+                lineWithRulesVersion2, "north", answerBody(check, Word.ROGER), Mode.LIVE))
         .isEqualTo("ok");
-    assertThat(rulesTwoLine.state.messages().latestAnsweredLineCheck("north")).isPresent();
+    assertThat(lineWithRulesVersion2.state.messages().latestAnsweredLineCheck("north")).isPresent();
   }
 
   @Test
-  void eachModeHasItsOwnWatch() {
-    for (TestLine line : List.of(rulesOneLine, rulesTwoLine)) {
+  void liveAndExerciseModesHaveSeparateWatches() {
+    for (TestLine line : List.of(lineWithRulesVersion1, lineWithRulesVersion2)) {
       line.submitAccepted("north", new WatchBody.Take("duty", "Anna"));
       assertThat(
               submitAndGetOutcomeCode(
                   line, "north", new WatchBody.Take("duty", "Trainee"), Mode.EXERCISE))
           .isEqualTo("ok");
       assertThat(line.state.watches().watchAt("north", "duty").orElseThrow().officer())
-          .isEqualTo(line == rulesOneLine ? "Trainee" : "Anna");
+          .isEqualTo(line == lineWithRulesVersion1 ? "Trainee" : "Anna");
       assertThat(
               submitAndGetOutcomeCode(
                   line, "north", new WatchBody.Handover("duty", "Boris", List.of()), Mode.TEST))
-          .isEqualTo(line == rulesOneLine ? "ok" : "no-watch");
+          .isEqualTo(line == lineWithRulesVersion1 ? "ok" : "no-watch");
     }
   }
 
   @Test
-  void statementAboutNoticeMustMatchItsMode() {
-    for (TestLine line : List.of(rulesOneLine, rulesTwoLine)) {
+  void statementAboutNoticeMustHaveSameModeAsNotice() {
+    for (TestLine line : List.of(lineWithRulesVersion1, lineWithRulesVersion2)) {
       line.submitAccepted(
           "south", AirspaceSamples.noticeDeclaration(1, 1, AirspaceSamples.extent(46, 8, 10, 0)));
       Body dispute =
           new NoticeBody.Dispute(
               SAMPLE_NOTICE_REF.entity(), 1, NoticeBody.Ground.TIME, "an exercise");
       assertThat(submitAndGetOutcomeCode(line, "north", dispute, Mode.EXERCISE))
-          .isEqualTo(codeForWrongMode(line));
+          .isEqualTo(expectedOutcomeCodeForWrongMode(line));
       assertThat(submitAndGetOutcomeCode(line, "north", dispute, Mode.LIVE)).isEqualTo("ok");
       assertThat(
               submitAndGetOutcomeCode(line, "north", messageAboutNotice(Kind.QUERY), Mode.EXERCISE))
-          .isEqualTo(codeForWrongMode(line));
+          .isEqualTo(expectedOutcomeCodeForWrongMode(line));
       assertThat(
               submitAndGetOutcomeCode(
                   line, "north", messageAboutNotice(Kind.WARNING), Mode.EXERCISE))
@@ -122,20 +125,20 @@ class ModesTest {
           .isEqualTo("ok");
       line.submitAccepted("south", new NoticeBody.End(SAMPLE_NOTICE_REF.entity(), 1));
       assertThat(submitAndGetOutcomeCode(line, "north", breachClaim(), Mode.EXERCISE))
-          .isEqualTo(codeForWrongMode(line));
+          .isEqualTo(expectedOutcomeCodeForWrongMode(line));
       assertThat(submitAndGetOutcomeCode(line, "north", breachClaim(), Mode.LIVE)).isEqualTo("ok");
     }
   }
 
   @Test
   void liveSuspensionDoesNotBlockExercise() {
-    for (TestLine line : List.of(rulesOneLine, rulesTwoLine)) {
+    for (TestLine line : List.of(lineWithRulesVersion1, lineWithRulesVersion2)) {
       line.submitAccepted(
           "south", new StatusBody.State(ChannelState.SUSPENDED, 0, Optional.empty(), "words"));
       Body notice = AirspaceSamples.noticeDeclaration(1, 1, AirspaceSamples.extent(46, 8, 10, 0));
       assertThat(submitAndGetOutcomeCode(line, "north", notice, Mode.LIVE)).isEqualTo("suspended");
       assertThat(submitAndGetOutcomeCode(line, "north", notice, Mode.EXERCISE))
-          .isEqualTo(line == rulesOneLine ? "suspended" : "ok");
+          .isEqualTo(line == lineWithRulesVersion1 ? "suspended" : "ok");
     }
   }
 
@@ -143,7 +146,10 @@ class ModesTest {
   void translationAttachesOnlyToMessageOfSameMode() {
     StatementId text =
         submitExpectingAcceptance(
-            rulesTwoLine, "south", MessageBody.Message.withoutContent(Kind.TEXT), Mode.LIVE);
+            lineWithRulesVersion2,
+            "south",
+            MessageBody.Message.withoutContent(Kind.TEXT),
+            Mode.LIVE);
     MessageBody.Message bare = MessageBody.Message.withoutContent(Kind.TEXT);
     MessageBody.Message translation =
         new MessageBody.Message(
@@ -157,16 +163,16 @@ class ModesTest {
             bare.notices(),
             bare.passedUs(),
             Optional.of(new MessageBody.Again.Translation(text)));
-    assertThat(submitAndGetOutcomeCode(rulesTwoLine, "north", translation, Mode.EXERCISE))
+    assertThat(submitAndGetOutcomeCode(lineWithRulesVersion2, "north", translation, Mode.EXERCISE))
         .isEqualTo("ok");
-    assertThat(rulesTwoLine.state.messages().translationsOf(text)).isEmpty();
-    assertThat(submitAndGetOutcomeCode(rulesTwoLine, "north", translation, Mode.LIVE))
+    assertThat(lineWithRulesVersion2.state.messages().translationsOf(text)).isEmpty();
+    assertThat(submitAndGetOutcomeCode(lineWithRulesVersion2, "north", translation, Mode.LIVE))
         .isEqualTo("ok");
-    assertThat(rulesTwoLine.state.messages().translationsOf(text)).hasSize(1);
+    assertThat(lineWithRulesVersion2.state.messages().translationsOf(text)).hasSize(1);
   }
 
-  private String codeForWrongMode(TestLine line) {
-    return line == rulesOneLine ? "ok" : "wrong-mode";
+  private String expectedOutcomeCodeForWrongMode(TestLine line) {
+    return line == lineWithRulesVersion1 ? "ok" : "wrong-mode";
   }
 
   private static MessageBody.Message messageAboutNotice(Kind kind) {

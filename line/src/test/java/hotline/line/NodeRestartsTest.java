@@ -34,8 +34,8 @@ class NodeRestartsTest {
   @Test
   void numberOfRestartsIsLimitedUnderRulesOne() {
     TestLine line = TestLine.createWithRules(RulesVersion.ONE);
-    // South already began one routine chain when the line was founded, so it has one restart fewer
-    // than the limit.
+    // South already began one routine chain when the line was founded, so the number of restarts
+    // that it has left is one below the limit.
     assertThat(countAcceptedRestarts(line)).isEqualTo(ChainHeads.INCARNATIONS_MAX - 1);
     assertThat(line.outcomes.getLast().code()).isEqualTo("chains-full");
   }
@@ -88,7 +88,7 @@ class NodeRestartsTest {
   }
 
   @Test
-  void statementsOfEvictedChainCannotBeReplayed() {
+  void statementsCannotBeReplayedAfterTheirChainIsForgotten() {
     TestLine line = TestLine.createWithRules(RulesVersion.TWO);
     TestSigner south = line.nodeSigner("south");
     Statement late = line.draft(south, MessageBody.Message.withoutContent(Kind.WARNING)).sign();

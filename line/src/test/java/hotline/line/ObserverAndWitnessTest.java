@@ -37,10 +37,10 @@ class ObserverAndWitnessTest {
     Set<Kind> testedKinds = EnumSet.noneOf(Kind.class);
     for (SampleStatement sample : samples) {
       for (Lane lane : Lane.values()) {
-        assertThat(admissionCode(OBSERVER_NAME, sample, lane))
+        assertThat(admissionResultCode(OBSERVER_NAME, sample, lane))
             .as(sample.name())
             .isEqualTo("observer-silent");
-        assertThat(admissionCode(WITNESS_NAME, sample, lane))
+        assertThat(admissionResultCode(WITNESS_NAME, sample, lane))
             .as(sample.name())
             .isEqualTo("witness-silent");
       }
@@ -54,15 +54,16 @@ class ObserverAndWitnessTest {
    * it.
    */
   @Test
-  void keyNotNamedInCurrentTermsIsUnknown() {
+  void observerKeyIsUnknownUnlessCurrentTermsListIt() {
     SampleStatement begin = sampleStatements().getFirst();
-    assertThat(admissionCode(OBSERVER_NAME, begin, Lane.ROUTINE)).isEqualTo("unknown-key");
+    assertThat(admissionResultCode(OBSERVER_NAME, begin, Lane.ROUTINE)).isEqualTo("unknown-key");
     addObserverAndWitness();
-    assertThat(admissionCode(OBSERVER_NAME, "stranger", begin, Lane.ROUTINE))
+    assertThat(admissionResultCode(OBSERVER_NAME, "stranger", begin, Lane.ROUTINE))
         .isEqualTo("unknown-key");
-    assertThat(admissionCode(WITNESS_NAME, OBSERVER_NAME, begin, Lane.ROUTINE))
+    assertThat(admissionResultCode(WITNESS_NAME, OBSERVER_NAME, begin, Lane.ROUTINE))
         .isEqualTo("unknown-key");
-    assertThat(admissionCode("north", OBSERVER_NAME, begin, Lane.ROUTINE)).isEqualTo("unknown-key");
+    assertThat(admissionResultCode("north", OBSERVER_NAME, begin, Lane.ROUTINE))
+        .isEqualTo("unknown-key");
     Terms termsWithoutObservers =
         line.terms()
             .draftSuccessor()
@@ -70,8 +71,8 @@ class ObserverAndWitnessTest {
             .set(PartyClauses.WITNESSES, List.of())
             .build();
     line.agreeOnTerms(termsWithoutObservers);
-    assertThat(admissionCode(OBSERVER_NAME, begin, Lane.ROUTINE)).isEqualTo("unknown-key");
-    assertThat(admissionCode(WITNESS_NAME, begin, Lane.ROUTINE)).isEqualTo("unknown-key");
+    assertThat(admissionResultCode(OBSERVER_NAME, begin, Lane.ROUTINE)).isEqualTo("unknown-key");
+    assertThat(admissionResultCode(WITNESS_NAME, begin, Lane.ROUTINE)).isEqualTo("unknown-key");
   }
 
   /**
@@ -139,11 +140,12 @@ class ObserverAndWitnessTest {
     return samples;
   }
 
-  private String admissionCode(String party, SampleStatement sample, Lane lane) {
-    return admissionCode(party, party, sample, lane);
+  private String admissionResultCode(String party, SampleStatement sample, Lane lane) {
+    return admissionResultCode(party, party, sample, lane);
   }
 
-  private String admissionCode(String party, String keyName, SampleStatement sample, Lane lane) {
+  private String admissionResultCode(
+      String party, String keyName, SampleStatement sample, Lane lane) {
     TestSigner signer = createSigner(party, keyName);
     TestSigner.Draft draft = signer.draft(sample.body(), line.nowUs).inLane(lane);
     return Admission.check(line.state, draft.sign(), false, Optional.empty())

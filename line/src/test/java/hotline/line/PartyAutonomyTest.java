@@ -104,7 +104,7 @@ class PartyAutonomyTest {
             assertOffersEndedLegitimately(line, submitter, offersBefore, outcome);
             assertStateMatchesRecord(line, recordModel);
             assertTermsSignedByAll(line, recordModel, outcome);
-            countEndings(outcome, offerCountByEnding, proposalCountByEnding);
+            countOfferAndProposalEndings(outcome, offerCountByEnding, proposalCountByEnding);
           }
         });
     assertThat(offerCountByEnding.keySet())
@@ -162,9 +162,9 @@ class PartyAutonomyTest {
   }
 
   /**
-   * Asserts that the submitter has ended another party's offer only in a permitted way: by refusing
-   * or accepting it as a required signer, or by completing terms or a different offer that both
-   * parties have signed.
+   * Asserts that, if the submitting party has ended another party's offer, it did so in a permitted
+   * way. It may refuse or accept the offer as a required signer, or give the last signature to
+   * terms or to a different offer that both parties have signed.
    */
   private static void assertOffersEndedLegitimately(
       TestLine line, String submitter, List<Offer> offersBefore, Outcome outcome) {
@@ -276,7 +276,7 @@ class PartyAutonomyTest {
     }
   }
 
-  private static void countEndings(
+  private static void countOfferAndProposalEndings(
       Outcome outcome,
       Map<Ending, Integer> offerCountByEnding,
       Map<ProposalEnd.Ending, Integer> proposalCountByEnding) {

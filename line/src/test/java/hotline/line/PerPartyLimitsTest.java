@@ -147,8 +147,7 @@ class PerPartyLimitsTest {
    */
   @ParameterizedTest
   @EnumSource
-  void floodOfReceiptsDoesNotBlockAcknowledgementOfUnrecordedMessageUnderRulesTwo(
-      RulesVersion rules) {
+  void floodOfDeliveryReceiptsDoesNotEvictEarlyAcknowledgementUnderRulesTwo(RulesVersion rules) {
     TestLine line = threePartyLine(rules);
     assertThat(recordAcknowledgementBeforeStopAndCheckRetained(line)).isTrue();
     TestSigner south = line.nodeSigner("south");
@@ -216,7 +215,7 @@ class PerPartyLimitsTest {
 
   @ParameterizedTest
   @EnumSource
-  void fileCanBeClosedAfterManyReopeningsUnderRulesTwo(RulesVersion rules) {
+  void incidentCanBeClosedAfterManyReopeningsUnderRulesTwo(RulesVersion rules) {
     TestLine line = TestLine.createWithRules(rules);
     StatementId fileId =
         DisputeSamples.statementId(line.submitAccepted("north", DisputeSamples.openIncidentBody()));
@@ -239,12 +238,12 @@ class PerPartyLimitsTest {
   }
 
   /**
-   * Checks that the 8 MiB limit on the text in incident and case files applies to each party
-   * separately.
+   * Checks that the 8 MiB limit on the text in incidents and working group cases applies to each
+   * party separately.
    */
   @ParameterizedTest
   @EnumSource
-  void textBudgetForCasesIsPerPartyUnderRulesTwo(RulesVersion rules) {
+  void memoryLimitForIncidentsAndCasesIsPerPartyUnderRulesTwo(RulesVersion rules) {
     TestLine line = TestLine.createWithRules(rules);
     List<StatementId> files =
         List.of(

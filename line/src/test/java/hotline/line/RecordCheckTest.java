@@ -95,7 +95,7 @@ class RecordCheckTest {
   }
 
   @Test
-  void outcomeThatDiffersFromRulesIsReported() {
+  void recordedOutcomeThatDiffersFromComputedOutcomeIsReported() {
     RecordCheck check = new RecordCheck(line.lineId(), line::merkleRootAt);
     int refused = line.entries.size() - 2;
     for (int i = 0; i < refused; i++) {

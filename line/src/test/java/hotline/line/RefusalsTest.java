@@ -55,7 +55,7 @@ class RefusalsTest {
   }
 
   @Test
-  void sampleListCoversEveryRefusingChainVerdict() {
+  void listOfRefusingChainVerdictsInThisTestIsComplete() {
     assertThat(REFUSING_CHAIN_VERDICTS.stream().map(ChainVerdict::getClass).toList())
         .hasSameSizeAs(
             Arrays.stream(ChainVerdict.class.getPermittedSubclasses())

@@ -45,7 +45,7 @@ class RulesVersionTest {
   }
 
   @Test
-  void newerKindsAndTermsAreRefusedUnderRulesOne() {
+  void newStatementKindsAndNewerRulesInTermsAreRefusedUnderRulesOne() {
     Outcome known = line.submit("north", RULES_TWO_SUPPORT_DECLARATION);
     Outcome terms = line.submit("north", proposalBody(termsWithRulesTwo()));
 
@@ -86,7 +86,7 @@ class RulesVersionTest {
   }
 
   @Test
-  void declaredSupportForUnknownNewerRulesIsRetained() {
+  void announcedSupportForUnknownRulesVersionIsStored() {
     line.submit("north", new TermsBody.KnowRules(7));
     line.submit("north", RULES_TWO_SUPPORT_DECLARATION);
 

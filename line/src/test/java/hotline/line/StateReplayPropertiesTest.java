@@ -76,11 +76,11 @@ class StateReplayPropertiesTest {
   }
 
   /**
-   * Checks that applying only the effects of the outcomes reproduces the line's state. It follows
-   * that two nodes with equal effect digests have equal states.
+   * Checks that the line's state can be rebuilt by applying only the effects of the outcomes. Two
+   * nodes with equal digests of those effects therefore have equal states.
    */
   @Test
-  void effectsAloneDetermineState() {
+  void applyingOnlyTheEffectsReproducesTheState() {
     Seeds.scaledToSuite(12)
         .forEach(seed -> {
           TestLine line = generateHistory(seed);

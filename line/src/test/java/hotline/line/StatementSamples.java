@@ -72,8 +72,8 @@ public final class StatementSamples {
   }
 
   /**
-   * Creates a line in which both parties have a transit notice in the east zone, along with the
-   * messages, files and proposals that the sample statements refer to.
+   * Creates a line on which both parties have a transit notice in the east zone. The line also has
+   * the messages, incidents, cases and proposals that the sample statements refer to.
    *
    * @param allowedWhileSuspended the kinds that the terms allow during a suspension
    */

@@ -19,7 +19,10 @@ record Actors(
     Optional<NodeKeyChange> nodeKeyChange,
     Optional<OfficerKeyChange> officerKeyChange) {
 
-  /** Returns a random set of actors, determined by the simulation's seed. */
+  /**
+   * Chooses the officers, faults, dishonest party and key changes for a simulation at random, as
+   * determined by its seed.
+   */
   static Actors random(World world, LineSetup lineSetup, InvariantChecks checks) {
     Optional<DishonestParty> liar =
         world.seed().stream("a liar").nextIntBelow(2) == 0
@@ -45,8 +48,8 @@ record Actors(
   }
 
   /**
-   * Returns the actors for a scripted incident. They are the officers and, for half of all seeds,
-   * random faults that are safe to combine with a message flood.
+   * Returns the actors for a scripted incident. These are the simulated officers and, for half of
+   * all seeds, random faults that are safe to combine with a message flood.
    */
   static Actors forScriptedIncident(World world, InvariantChecks checks) {
     FaultSchedule faults =
@@ -103,7 +106,10 @@ record Actors(
     officerKeyChange.ifPresent(OfficerKeyChange::scheduleNextStep);
   }
 
-  /** Stops all actors, and repairs the machines and links. */
+  /**
+   * Stops the simulated officers, faults, lies and key changes, and repairs all machines and
+   * network links.
+   */
   void stopAllActorsAndRepair() {
     officers.stop();
     faults.stopAndRepair();

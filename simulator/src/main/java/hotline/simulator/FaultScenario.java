@@ -31,7 +31,7 @@ enum FaultScenario {
   FLOODS,
   SILENT_DANGERS;
 
-  /** The number of consecutive seeds that run all scenarios. */
+  /** The number of consecutive seeds that are needed to run every fault scenario once. */
   static final int SEEDS_TO_COVER_ALL_SCENARIOS = 2;
 
   /**
@@ -52,14 +52,17 @@ enum FaultScenario {
    */
   private static final int SIMULATION_ATTEMPTS_MAX = 20;
 
-  /** Returns the scenarios that are run with the given seed. */
+  /**
+   * Returns the fault scenarios that are run with the given seed. Odd and even seeds each run half
+   * of them.
+   */
   static List<FaultScenario> forSeed(long seed) {
     return Math.floorMod(seed, SEEDS_TO_COVER_ALL_SCENARIOS) == 0
         ? List.of(MACHINE_FAULTS, KEY_CHANGES, FALSE_HISTORIES, FLOODS)
         : List.of(LYING_PARTY, FALSE_OUTCOMES, FALSE_ENTRIES, SILENT_DANGERS);
   }
 
-  /** Returns the kinds of fault that this scenario waits for. */
+  /** Returns the kinds of fault that must occur before this scenario ends. */
   Set<Fault> requiredFaults() {
     return switch (this) {
       case MACHINE_FAULTS -> EnumSet.range(Fault.CALL_LOST, Fault.DISK_SLOW);
@@ -85,9 +88,9 @@ enum FaultScenario {
   }
 
   /**
-   * Runs the scenario. If a required fault does not occur, for example because a follower has
-   * stopped after detecting an earlier lie, the scenario starts a new simulation for the faults
-   * that are still missing.
+   * Runs the scenario until all its required faults have occurred. If one does not occur, for
+   * example because a follower has stopped after detecting an earlier lie, a new simulation is
+   * started for the faults that are still missing.
    */
   SeedRun.Result run(long seed) {
     Seed.RandomStream worldSeeds = new Seed(seed).stream("scenario " + name());

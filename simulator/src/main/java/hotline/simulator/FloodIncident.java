@@ -13,10 +13,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Simulates a message flood. One party first sends messages that are left unanswered, answered or
- * lifted, and then floods the other party with further messages. The flood must not hide a message
- * that still needs attention, nor make a handled message need attention again, even after a
- * restart.
+ * Simulates a message flood. One party first sends a few messages, of which some remain unanswered,
+ * some are answered and one is lifted. It then floods the other party with further messages. The
+ * flood must not hide a message that still needs attention, nor make a handled message need
+ * attention again, even after a restart.
  */
 final class FloodIncident {
   /**
@@ -55,7 +55,7 @@ final class FloodIncident {
   }
 
   void run() {
-    // The large floods take seconds of real time, so only some seeds have one.
+    // A large flood takes seconds of real time, so only a quarter of the seeds send one.
     int floodSizeChoice = random.nextIntBelow(16);
     var _ = sendMessage(MessageKind.STOP, "nobody acknowledges this");
     var _ = sendMessage(MessageKind.QUERY, "nobody answers this");
@@ -85,8 +85,8 @@ final class FloodIncident {
   }
 
   /**
-   * Delays one STOP on the network until the message that lifts it has had time to enter the
-   * record.
+   * Sends a STOP and lifts it at once. The network holds the STOP back until the message that lifts
+   * it has had time to enter the record.
    */
   private void liftStopBeforeItArrives() {
     String marker = "overtaken by its lifting";

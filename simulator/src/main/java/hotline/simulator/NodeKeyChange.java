@@ -48,7 +48,7 @@ final class NodeKeyChange {
   private boolean oldKeyRevoked;
   private boolean stopped;
 
-  /** The steps of the key change, in order. */
+  /** The steps of replacing a node's key, in order. */
   private enum Step {
     MAKE,
     ENROL,
@@ -71,8 +71,8 @@ final class NodeKeyChange {
   }
 
   /**
-   * Creates a node key replacement at a random honest party for one seed in three. Returns empty
-   * for the other seeds.
+   * For one seed in three, creates a simulated replacement of the node key of a random honest
+   * party. Returns empty for the other seeds.
    */
   static Optional<NodeKeyChange> createForSomeSeeds(
       World world, LineSetup lineSetup, InvariantChecks checks, Predicate<String> isLiar) {
@@ -156,7 +156,7 @@ final class NodeKeyChange {
       keyStatement = Optional.of(signWithRootKey(new KeyBody.Enrol("a", key)));
       currentStep = Step.ENROL;
     } catch (IOException e) {
-      world.eventQueue().appendToTrace("no new key: " + e.getMessage());
+      world.eventQueue().appendToTrace("cannot generate the new node key: " + e.getMessage());
     }
   }
 
@@ -183,7 +183,10 @@ final class NodeKeyChange {
     checks.onReplyToOfficer(machine, reply, false);
     world.eventQueue().appendToTrace(reply.state() + " " + reply.code() + " " + reply.sentence());
     if (!reply.done()) {
-      world.reportViolation(machine.party() + "'s key statement was refused: " + reply.sentence());
+      world.reportViolation(
+          machine.party()
+              + "'s enrolment or revocation of a node key was refused: "
+              + reply.sentence());
     } else if (!reply.notKept()) {
       currentStep = nextStep;
     }
@@ -203,8 +206,8 @@ final class NodeKeyChange {
       currentStep = Step.EMPTY_THE_OUTBOX;
     } else if (listedKey.filter(each -> each.enrolled() != null).isPresent()) {
       machine.runBeforeNextStart(() -> {
-        // An earlier attempt may already have activated the new key, by renaming its file, before
-        // the disk failed.
+        // The new key is activated by renaming its file. An earlier attempt may already have done
+        // that before the disk failed.
         if (Files.exists(keyFolder().resolve("node.next.key"))) {
           PublicKey _ = keyFiles().activateNextNodeKey();
         }

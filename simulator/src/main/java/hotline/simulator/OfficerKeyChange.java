@@ -28,9 +28,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Simulates the key change of an officer who adds a personal signature to the node's statements.
- * The officer's first key is enrolled, replaced by a second, and then revoked. A thief uses the
- * first key at the officer's post both before and after its revocation.
+ * Simulates the replacement of an officer's personal signing key. The officer's first key is
+ * enrolled, replaced by a second, and then revoked. A thief uses the first key at the officer's
+ * post both before and after its revocation.
  */
 final class OfficerKeyChange {
   private static final int PAUSE_BETWEEN_STEPS_MAX_MS = 3_000;
@@ -47,7 +47,7 @@ final class OfficerKeyChange {
   private Optional<Statement> pendingStatement = Optional.empty();
   private boolean stopped;
 
-  /** The steps of the key change, in order. */
+  /** The steps of replacing an officer's key, in order. */
   private enum Step {
     ENROL,
     ENROL_ANOTHER,
@@ -74,8 +74,8 @@ final class OfficerKeyChange {
   }
 
   /**
-   * Creates an officer's key replacement at a random honest party for one seed in three. Returns
-   * empty for the other seeds.
+   * For one seed in three, creates a simulated replacement of an officer's key at a random honest
+   * party. Returns empty for the other seeds.
    */
   static Optional<OfficerKeyChange> createForSomeSeeds(
       World world, LineSetup lineSetup, InvariantChecks checks, Predicate<String> isLiar) {
@@ -194,7 +194,10 @@ final class OfficerKeyChange {
     }
   }
 
-  /** Sends a text message or a WARNING as the thief, signed with the officer's stolen first key. */
+  /**
+   * Simulates a thief who sends a text message or a WARNING that is signed with the officer's
+   * stolen first key.
+   */
   private void sendWithStolenKey(Fault fault) {
     world.faultTally().recordFault(fault);
     boolean urgent = random.nextIntBelow(3) == 0;
@@ -209,7 +212,7 @@ final class OfficerKeyChange {
                           urgent ? MessageKind.WARNING : MessageKind.TEXT,
                           "thief " + random.nextIntBelow(1_000_000),
                           "en"));
-          onReply(reply, urgent);
+          checkReplyUnlessPowerIsCut(reply, urgent);
         });
   }
 
@@ -230,7 +233,7 @@ final class OfficerKeyChange {
                 machine.clock().instant()));
     pendingStatement = Optional.of(signed);
     Reply reply = machine.api().submit(new KeyRequest.Tell(signed.bytes()));
-    onReply(reply, false);
+    checkReplyUnlessPowerIsCut(reply, false);
     if (!reply.done()) {
       world.reportViolation(
           machine.party() + "'s statement about an officer's key was refused: " + reply.sentence());
@@ -243,7 +246,7 @@ final class OfficerKeyChange {
     }
   }
 
-  private void onReply(Reply reply, boolean urgent) {
+  private void checkReplyUnlessPowerIsCut(Reply reply, boolean urgent) {
     if (!machine.isUp()) {
       throw new PowerCut(machine.party());
     }
@@ -252,8 +255,8 @@ final class OfficerKeyChange {
   }
 
   /**
-   * Returns whether the node's record lists the given key, and the key's validity equals {@code
-   * valid}.
+   * Returns whether the given officer's key is enrolled in the node's record, and is valid or
+   * invalid as {@code expectedValidity} requires.
    */
   private boolean isKeyRecordedWithValidity(SigningKey key, boolean expectedValidity) {
     String keyHex = HexFormat.of().formatHex(key.publicKey().encoded());

@@ -33,8 +33,8 @@ import java.util.function.Predicate;
  */
 final class Officers {
   private static final int PAUSE_BETWEEN_ACTIONS_MAX_MS = 2_500;
-  private static final int ACTION_CHOICE_COUNT = 15;
-  private static final List<MessageKind> URGENT_KINDS_REPEATED_BY_WEIGHT =
+  private static final int RANDOM_ACTION_COUNT = 15;
+  private static final List<MessageKind> WEIGHTED_URGENT_MESSAGE_KINDS =
       List.of(
           MessageKind.STOP,
           MessageKind.STOP,
@@ -49,12 +49,12 @@ final class Officers {
   private final Optional<OfficerKeyChange> officerKeyChange;
   private int declaredFlightCount;
   private boolean allFlightsUseSameVolume;
-  private boolean restartsSequencer = true;
+  private boolean restartsStoppedSequencer = true;
   private boolean stopped;
 
   /**
-   * Creates the officers; {@code officerKeyChange}, if present, signs the actions of one party's
-   * officer.
+   * Creates the simulated officers. If {@code officerKeyChange} is present, one party's officer
+   * signs each action with a personal key.
    */
   Officers(World world, InvariantChecks checks, Optional<OfficerKeyChange> officerKeyChange) {
     this.world = world;
@@ -63,7 +63,10 @@ final class Officers {
     this.random = world.seed().stream("officers");
   }
 
-  /** Schedules random actions until {@link #stop} is called. */
+  /**
+   * Schedules a random action by a random officer. Each action schedules the next, until {@link
+   * #stop} is called.
+   */
   void scheduleNextAction() {
     world
         .eventQueue()
@@ -76,12 +79,12 @@ final class Officers {
                     world
                         .machinesByParty()
                         .get(random.nextIntBelow(world.machinesByParty().size()));
-                int actionChoice = random.nextIntBelow(ACTION_CHOICE_COUNT);
+                int actionChoice = random.nextIntBelow(RANDOM_ACTION_COUNT);
                 if (machine.isUp()) {
                   world.eventQueue().appendToTrace(machine.party() + " officer " + actionChoice);
                   machine.runAndHandleFailures(
                       machine.party() + "'s officer",
-                      () -> performSignedAction(machine, actionChoice));
+                      () -> performActionWithOfficerSignature(machine, actionChoice));
                 }
                 scheduleNextAction();
               }
@@ -98,7 +101,7 @@ final class Officers {
 
   /** Sets whether the host's officer restarts the sequencer when it has stopped. */
   void setRestartsSequencer(boolean restarts) {
-    restartsSequencer = restarts;
+    restartsStoppedSequencer = restarts;
   }
 
   /** Stops the simulated officers from performing further actions. */
@@ -106,7 +109,7 @@ final class Officers {
     stopped = true;
   }
 
-  private void performSignedAction(Machine machine, int actionChoice) {
+  private void performActionWithOfficerSignature(Machine machine, int actionChoice) {
     Runnable unsignedAction = () -> performAction(machine, actionChoice);
     officerKeyChange.ifPresentOrElse(
         keyChange -> keyChange.runOfficerAction(machine, unsignedAction), unsignedAction);
@@ -128,7 +131,7 @@ final class Officers {
       default -> answerRecentMessage(machine);
     }
     LineApi api = machine.api();
-    if (restartsSequencer
+    if (restartsStoppedSequencer
         && machine.party().equals(world.hostParty())
         && api.line().record().sequencer() == SequencerState.STOPPED) {
       Reply _ = api.submit(new RecordRequest.Sequencer(true));
@@ -154,8 +157,8 @@ final class Officers {
    */
   private MessageRequest.Send randomUrgentMessage() {
     MessageKind kind =
-        URGENT_KINDS_REPEATED_BY_WEIGHT.get(
-            random.nextIntBelow(URGENT_KINDS_REPEATED_BY_WEIGHT.size()));
+        WEIGHTED_URGENT_MESSAGE_KINDS.get(
+            random.nextIntBelow(WEIGHTED_URGENT_MESSAGE_KINDS.size()));
     List<String> to =
         random.nextIntBelow(4) == 0
             ? List.of(ADDRESSEES.get(random.nextIntBelow(ADDRESSEES.size())))

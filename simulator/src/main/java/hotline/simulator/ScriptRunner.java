@@ -19,8 +19,8 @@ import java.util.function.Supplier;
  */
 final class ScriptRunner {
   /**
-   * How long to wait for a machine to restart. A restart takes up to 20 s, but may have to wait for
-   * the disk first.
+   * The maximum simulated time to wait for a machine to restart. A restart takes up to 20 s, but
+   * can be delayed while the disk is faulty.
    */
   private static final Duration RESTART_TIMEOUT = Duration.ofMinutes(1);
 
@@ -45,11 +45,12 @@ final class ScriptRunner {
    * the officer received no id.
    */
   Optional<String> submitRequest(Machine machine, Request request) {
-    return performAndGetStatementId(machine, () -> checks.dutyRoomCheck().submit(machine, request));
+    return runOfficerActionAndGetStatementId(
+        machine, () -> checks.dutyRoomCheck().submit(machine, request));
   }
 
   Optional<String> declareFlight(Machine machine, PlannedFlight flight) {
-    return performAndGetStatementId(
+    return runOfficerActionAndGetStatementId(
         machine, () -> checks.dutyRoomCheck().declareFlight(machine, flight));
   }
 
@@ -61,7 +62,8 @@ final class ScriptRunner {
     return world.runUntil(RESTART_TIMEOUT, machine::isUp, checks::runChecksAfterEvent);
   }
 
-  private Optional<String> performAndGetStatementId(Machine machine, Supplier<Reply> action) {
+  private Optional<String> runOfficerActionAndGetStatementId(
+      Machine machine, Supplier<Reply> action) {
     List<Reply> replies = new ArrayList<>();
     if (awaitNodeRunning(machine)) {
       machine.runAndHandleFailures(machine.party() + "'s officer", () -> replies.add(action.get()));

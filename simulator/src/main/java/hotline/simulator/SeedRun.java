@@ -23,8 +23,14 @@ import java.util.stream.Stream;
  */
 public final class SeedRun {
   private static final Duration FAULT_PHASE_DURATION_MIN = Duration.ofSeconds(60);
-  private static final int FAULT_PHASE_RANDOM_EXTENSION_MAX_S = 180;
-  private static final Duration RECOVERY_PERIOD_CHECKED_AFTER_EVERY_EVENT = Duration.ofMinutes(1);
+  private static final int FAULT_PHASE_EXTRA_SECONDS_MAX = 180;
+
+  /**
+   * The first part of the recovery phase, during which the simulator checks after every event
+   * whether all nodes have caught up.
+   */
+  private static final Duration INITIAL_RECOVERY_PHASE_DURATION = Duration.ofMinutes(1);
+
   private static final Duration RECOVERY_TIMEOUT = Duration.ofMinutes(15);
   private static final Duration RECOVERY_POLL_INTERVAL = Duration.ofSeconds(1);
 
@@ -81,7 +87,7 @@ public final class SeedRun {
    */
   public static Result run(long seedNumber) {
     int extraSeconds =
-        new Seed(seedNumber).stream("storm").nextIntBelow(FAULT_PHASE_RANDOM_EXTENSION_MAX_S);
+        new Seed(seedNumber).stream("storm").nextIntBelow(FAULT_PHASE_EXTRA_SECONDS_MAX);
     return run(seedNumber, FAULT_PHASE_DURATION_MIN.plusSeconds(extraSeconds));
   }
 
@@ -109,8 +115,8 @@ public final class SeedRun {
    * @param seedNumber the seed that reproduces the run
    */
   static Result run(
-      long seedNumber, World world, BiConsumer<LineSetup, InvariantChecks> faultPhaseDuration) {
-    return run(seedNumber, world, (lineSetup, _) -> lineSetup.createLine(), faultPhaseDuration);
+      long seedNumber, World world, BiConsumer<LineSetup, InvariantChecks> faultPhase) {
+    return run(seedNumber, world, (lineSetup, _) -> lineSetup.createLine(), faultPhase);
   }
 
   /** Runs a simulation through all its phases, using the given action to create the line. */
@@ -118,14 +124,14 @@ public final class SeedRun {
       long seedNumber,
       World world,
       BiConsumer<LineSetup, InvariantChecks> createLine,
-      BiConsumer<LineSetup, InvariantChecks> faultPhaseDuration) {
+      BiConsumer<LineSetup, InvariantChecks> faultPhase) {
     try (world) {
       LineSetup lineSetup = new LineSetup(world);
       InvariantChecks checks = new InvariantChecks(world, lineSetup);
       try {
         createLine.accept(lineSetup, checks);
         checks.dutyRoomCheck().scheduleNextTick();
-        faultPhaseDuration.accept(lineSetup, checks);
+        faultPhase.accept(lineSetup, checks);
         awaitRecoveryAndCheck(world, checks);
       } catch (LineSetup.SetupFailedException e) {
         world.reportViolation(String.valueOf(e.getMessage()));
@@ -144,7 +150,7 @@ public final class SeedRun {
     long deadlineNs = world.eventQueue().nowNs() + RECOVERY_TIMEOUT.toNanos();
     boolean settled =
         world.runUntil(
-            RECOVERY_PERIOD_CHECKED_AFTER_EVERY_EVENT,
+            INITIAL_RECOVERY_PHASE_DURATION,
             () -> !checks.isHostDishonest() && restartSequencerAndCheckSettled(world, checks),
             checks::runChecksAfterEvent);
     // From here on, poll once per simulated second. Querying every node after every event would

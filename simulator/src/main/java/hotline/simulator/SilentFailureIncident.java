@@ -59,14 +59,14 @@ final class SilentFailureIncident {
   }
 
   void run(Officers officers) {
-    SimReceiver receiver = south.receiver().orElseThrow();
+    SimReceiver adsbReceiver = south.receiver().orElseThrow();
     script.pauseSeconds(6);
-    receiver.setSilent(true);
+    adsbReceiver.setSilent(true);
     simulateFlightDeviation();
     officers.setRestartsSequencer(false);
     stallHost();
     officers.setRestartsSequencer(true);
-    receiver.setSilent(false);
+    adsbReceiver.setSilent(false);
     var _ = script.declareFlight(south, plannedFlight(south, "LATER", 4_500));
     world.network().cutLink(north.party(), east.party());
     world.faultTally().recordFault(Fault.ONE_WAY_LINK);
@@ -100,8 +100,8 @@ final class SilentFailureIncident {
   }
 
   /**
-   * Stops the host's sequencer for more than a minute, so that South's node withdraws a flight that
-   * is waiting to be recorded.
+   * Stops the host's sequencer for more than a minute, so that South's node gives up on a flight
+   * that is waiting to be recorded and withdraws it.
    */
   private void stallHost() {
     var _ = script.submitRequest(north, new RecordRequest.Sequencer(false));
@@ -123,8 +123,9 @@ final class SilentFailureIncident {
     script.pauseSeconds(6);
   }
 
-  private static PlannedFlight plannedFlight(Machine machine, String label, long north) {
+  private static PlannedFlight plannedFlight(
+      Machine machine, String label, long latitudeCentidegrees) {
     Instant now = machine.clock().instant().truncatedTo(ChronoUnit.SECONDS);
-    return new PlannedFlight(label, north, 650, 31_000, now.plusSeconds(60));
+    return new PlannedFlight(label, latitudeCentidegrees, 650, 31_000, now.plusSeconds(60));
   }
 }

@@ -47,8 +47,8 @@ public final class Simulator {
   }
 
   /**
-   * Runs all simulations of one seed: the random simulation, the run in which one party abuses the
-   * rules, and the fault scenarios.
+   * Runs all simulations of one seed: the random simulation, the simulation in which one party
+   * abuses the rules, and the fault scenarios.
    */
   private static SeedRun.Result runSeed(long seed) {
     SeedRun.Result result = SeedRun.run(seed).withAbuseRun(AbuseRun.run(seed));

@@ -28,8 +28,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests that an urgent statement leaves the outbox once the record has it or can never accept it.
- * Each test runs on a line without random faults; the seed only supplies keys and latencies.
+ * Tests that an urgent statement is removed from the outbox once it has been recorded, or once it
+ * is certain that the record will never accept it. Each test runs on a line without random faults;
+ * the seed only supplies keys and latencies.
  */
 class OutboxDrainsTest {
   private static final String HOST = "north";
@@ -69,12 +70,12 @@ class OutboxDrainsTest {
   @Test
   void messageIsDroppedFromOutboxWithWarningIfItsKeyIsRevokedBeforeDelivery() throws IOException {
     world.network().cutLink(SOUTH, HOST);
-    Reply warning = api(SOUTH).submit(MessageRequest.Send.toAll(MessageKind.WARNING, null, null));
+    Reply warning = apiOf(SOUTH).submit(MessageRequest.Send.toAll(MessageKind.WARNING, null, null));
     assertThat(warning.done()).isTrue();
     submitKeyStatement(HOST, revocationOfSouthsNodeKey());
     advanceTimePastAllRetries();
     assertThat(southOutboxKinds())
-        .as("only the host's refusal is final")
+        .as("the message stays in the outbox until the host itself has refused it")
         .containsExactly("WARNING");
 
     world.network().repairLink(SOUTH, HOST);
@@ -87,10 +88,10 @@ class OutboxDrainsTest {
   void receiptIsDroppedFromOutboxWithoutWarningIfItsKeyIsRevoked() throws IOException {
     submitKeyStatement(SOUTH, revocationOfSouthsNodeKey());
     advanceTimePastAllRetries();
-    Reply stop = api(HOST).submit(MessageRequest.Send.toAll(MessageKind.STOP, null, null));
+    Reply stop = apiOf(HOST).submit(MessageRequest.Send.toAll(MessageKind.STOP, null, null));
     assertThat(stop.done()).isTrue();
     advanceTimePastAllRetries();
-    assertThat(api(SOUTH).line().unacceptedAlarms()).isEqualTo(1);
+    assertThat(apiOf(SOUTH).line().unacceptedAlarms()).isEqualTo(1);
     assertThat(southOutboxKinds()).isEmpty();
     assertThat(southWarningCodes()).noneMatch(code -> code.startsWith("refused-"));
   }
@@ -129,7 +130,7 @@ class OutboxDrainsTest {
   }
 
   private void submitKeyStatement(String party, Statement statement) {
-    Reply reply = api(party).submit(new KeyRequest.Tell(statement.bytes()));
+    Reply reply = apiOf(party).submit(new KeyRequest.Tell(statement.bytes()));
     assertThat(reply.done()).as("%s", reply).isTrue();
   }
 
@@ -138,23 +139,23 @@ class OutboxDrainsTest {
   }
 
   private long countOccurrencesInRecord(Statement statement) {
-    return LongStream.range(0, api(SOUTH).line().record().size())
-        .mapToObj(index -> Statements.parse(api(SOUTH).record().entryBytes(index).orElseThrow()))
+    return LongStream.range(0, apiOf(SOUTH).line().record().size())
+        .mapToObj(index -> Statements.parse(apiOf(SOUTH).record().entryBytes(index).orElseThrow()))
         .filter(entry -> entry instanceof Statement other && other.id().equals(statement.id()))
         .count();
   }
 
   private List<String> southOutboxKinds() {
-    return api(SOUTH).line().outbox().statements().stream()
+    return apiOf(SOUTH).line().outbox().statements().stream()
         .map(Views.Outbox.Waiting::kind)
         .toList();
   }
 
   private List<String> southWarningCodes() {
-    return api(SOUTH).line().troubles().stream().map(Views.Trouble::code).toList();
+    return apiOf(SOUTH).line().troubles().stream().map(Views.Trouble::code).toList();
   }
 
-  private LineApi api(String party) {
+  private LineApi apiOf(String party) {
     return world.machine(party).api();
   }
 }

@@ -25,8 +25,8 @@ class SimulatorTest {
   private static final Duration SHORT_FAULT_PHASE_DURATION = Duration.ofSeconds(20);
 
   /**
-   * The starting seeds of the test runs. Each run uses the minimum number of consecutive seeds, and
-   * together they cover seeds 100 to 119.
+   * The first seed of each test run. Each run uses as few consecutive seeds as possible, and
+   * together the runs cover seeds 100 to 119.
    */
   private static final List<Long> FIRST_SEEDS =
       LongStream.iterate(
@@ -77,14 +77,15 @@ class SimulatorTest {
 
   @GateTest
   @ParameterizedTest
-  @ValueSource(longs = 1798308177)
+  @ValueSource(longs = {1798308177, 4124})
   void previouslyFailingSeedHasNoViolations(long seed) {
     assertThat(Simulator.withLoggingDisabled(() -> SeedRun.run(seed)).violations()).isEmpty();
   }
 
   /**
-   * With this seed, the receiver of a flood loses power while its urgent lane holds the only copy
-   * of the newest STOPs. The restart must not evict them in favour of older, recorded ones.
+   * With seed 3448, the party that receives a flood loses power while its urgent lane holds the
+   * only copy of the newest STOPs. After the restart, the node must not evict those STOPs in favour
+   * of older ones that are already recorded.
    */
   @LongTest(slice = 3)
   @Test

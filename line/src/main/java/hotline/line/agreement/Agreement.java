@@ -22,14 +22,17 @@ public interface Agreement extends RulesSource {
 
   /**
    * Returns the newest rules version that each party has announced support for. A party that is
-   * absent is assumed to support version 1.
+   * missing from the map is assumed to support only version 1.
    */
   Map<String, Integer> supportedRulesVersions();
 
   /** Returns the terms in force, or empty until all parties have signed the first terms. */
   Optional<TermsInForce> termsInForce();
 
-  /** Returns the former terms with the given hash. Only the most recent ones are retained. */
+  /**
+   * Returns the terms with the given hash that were in force earlier. Only the most recent former
+   * terms are retained.
+   */
   Optional<Terms> formerTerms(Hash hash);
 
   /**
@@ -44,19 +47,19 @@ public interface Agreement extends RulesSource {
 
   /**
    * Returns the most recent proposals that ended without coming into force, in the order in which
-   * they ended. A vetoed proposal includes the scope and reason of the veto. For each party, at
-   * most {@value EndedProposals#PROPOSALS_PER_PARTY_MAX} of the proposals that it ended are
-   * retained.
+   * they ended. A vetoed proposal includes the scope and reason of the veto. Each proposal is
+   * counted against the party whose statement ended it, and at most {@value
+   * EndedProposals#PROPOSALS_PER_PARTY_MAX} are retained per party.
    */
   List<EndedProposal> endedProposals();
 
   /**
-   * Returns the key that the terms in force list for a party's node or root. The party may have
-   * revoked it since; see {@link hotline.line.key.KeyRegistry}.
+   * Returns the node key or root key that the terms in force list for a party. The party may have
+   * revoked the key since; see {@link hotline.line.key.KeyRegistry}.
    */
   Optional<PublicKey> key(String party, String node);
 
-  /** Returns the most recent former terms, oldest first. */
+  /** Returns the most recent versions of the terms that are no longer in force, oldest first. */
   List<Terms> formerTerms();
 
   /** Returns whether the given party was once on the line and has left it. */

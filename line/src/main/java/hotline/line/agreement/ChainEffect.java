@@ -37,7 +37,7 @@ public sealed interface ChainEffect extends Effect {
     }
   }
 
-  /** The line has been founded by its first entry. */
+  /** The effect of a line's first entry, which founds the line. */
   @Tag("founded")
   record Founded(Genesis genesis, Mode mode) implements ChainEffect {}
 }

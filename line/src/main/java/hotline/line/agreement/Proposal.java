@@ -32,7 +32,10 @@ public record Proposal(
     begunBy = List.copyOf(begunBy);
   }
 
-  /** Returns whether all parties have signed, so that the terms only await their effective time. */
+  /**
+   * Returns whether all parties have signed the proposed terms, which then come into force at their
+   * effective time.
+   */
   public boolean isAgreed() {
     return agreedIndex != null;
   }
@@ -53,7 +56,7 @@ public record Proposal(
     return terms.partyNames().stream().filter(each -> !currentParties.contains(each)).toList();
   }
 
-  /** Returns whether a signature made at the given time misses the deadline. */
+  /** Returns whether the given time is after the proposal's deadline for signatures. */
   public boolean isLapsedAt(long timeUs) {
     return lapsesUs != null && timeUs > lapsesUs;
   }

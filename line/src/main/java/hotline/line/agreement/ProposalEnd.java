@@ -32,8 +32,8 @@ public record ProposalEnd(
      */
     REPLACED,
     /**
-     * The proposal's deadline for signatures had passed, and the same terms were then proposed
-     * again.
+     * The proposal expired: its deadline for signatures had passed when the same terms were
+     * proposed again.
      */
     LAPSED,
     /** Other terms came into force while the proposal was pending. */

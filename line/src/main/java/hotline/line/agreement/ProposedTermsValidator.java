@@ -35,9 +35,9 @@ final class ProposedTermsValidator {
     if (terms.number() != 1) {
       return Optional.of(Refusals.TERMS_NOT_NEXT.refuse(1));
     }
-    Optional<Ruling.Refused> parties = checkSameParties(terms, agreement);
-    if (parties.isPresent()) {
-      return parties;
+    Optional<Ruling.Refused> partiesRefusal = checkSameParties(terms, agreement);
+    if (partiesRefusal.isPresent()) {
+      return partiesRefusal;
     }
     Genesis genesis = agreement.genesis().orElseThrow();
     if (terms.epoch() != 1) {
@@ -55,20 +55,20 @@ final class ProposedTermsValidator {
         || !terms.previousTermsHash().equals(Optional.of(current.hash()))) {
       return Optional.of(Refusals.TERMS_NOT_NEXT.refuse(current.terms().number() + 1));
     }
-    Optional<Ruling.Refused> parties =
+    Optional<Ruling.Refused> partiesRefusal =
         agreement.rules().has(Correction.PARTIES)
             ? Optional.empty()
             : checkSameParties(terms, agreement);
-    if (parties.isPresent()) {
-      return parties;
+    if (partiesRefusal.isPresent()) {
+      return partiesRefusal;
     }
-    PartyTerms before = current.terms().hostTerms();
-    PartyTerms after = terms.hostTerms();
+    PartyTerms currentHost = current.terms().hostTerms();
+    PartyTerms proposedHost = terms.hostTerms();
     boolean sameHost =
         terms.host().equals(current.terms().host())
             && terms.epoch() == current.terms().epoch()
-            && before.logKey().equals(after.logKey())
-            && before.outcomeKey().equals(after.outcomeKey());
+            && currentHost.logKey().equals(proposedHost.logKey())
+            && currentHost.outcomeKey().equals(proposedHost.outcomeKey());
     return sameHost ? Optional.empty() : Optional.of(Refusals.TERMS_HOST.refuse());
   }
 

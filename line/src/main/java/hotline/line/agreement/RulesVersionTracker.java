@@ -23,11 +23,14 @@ import java.util.TreeMap;
 /**
  * Tracks the rules version in force, and the newest version that each party's program supports.
  *
- * <p>A line moves to newer rules through terms that name them. A program that supports only version
- * 1 refuses such terms, so newer programs also refuse them until every party has sent RULES-KNOWN.
- * Version 1 refuses that statement as an unknown kind, but it still takes effect, which is safe
- * because its effect is not part of any digest. An observer with an older program stops at such
- * terms, so observers must upgrade first.
+ * <p>A line upgrades its rules by agreeing on terms that specify the newer version. A program that
+ * supports only version 1 refuses such terms, so newer programs also refuse them until every party
+ * has announced its support with a RULES-KNOWN statement.
+ *
+ * <p>Under version 1, RULES-KNOWN is itself refused as an unknown kind, but newer programs still
+ * record the announcement. This is safe because the announcement is not part of any outcome digest.
+ * An observer with an older program cannot read past the upgraded terms, so observers must upgrade
+ * first.
  */
 final class RulesVersionTracker {
   private RulesVersion versionInForce = RulesVersion.ONE;

@@ -7,17 +7,20 @@ import java.util.Optional;
 
 /** A change in the terms or proposals. */
 public sealed interface TermsEffect extends Effect {
-  /** Terms are proposed, and signed by their proposer. */
+  /** The effect of proposing terms. The proposal counts as the proposer's signature. */
   @Tag("terms-proposed")
   record Proposed(
       Hash hash, @Omitted Terms terms, String party, long index, Optional<Long> lapsesUs)
       implements TermsEffect {}
 
-  /** A party has signed a proposal. */
+  /** The effect of a party signing a proposal of terms. */
   @Tag("terms-signed")
   record Signed(Hash hash, String party) implements TermsEffect {}
 
-  /** The last party has signed terms that have an effective time. They come into force later. */
+  /**
+   * The effect of the last required signature on terms that have an effective time. The terms come
+   * into force only when that time has been reached.
+   */
   @Tag("terms-agreed")
   record Agreed(Hash hash, String by, long index) implements TermsEffect {}
 
@@ -43,9 +46,9 @@ public sealed interface TermsEffect extends Effect {
   /** A party has announced that its program supports the rules up to the given version. */
   record RulesKnown(String party, int version) implements TermsEffect {
     /**
-     * Returns false, so that this effect is left out of the outcome's digest. Programs that support
-     * only rules version 1 refuse a RULES-KNOWN statement without this effect, and all programs
-     * must compute the same digest.
+     * Returns false, so that this effect is left out of the outcome's digest. All programs must
+     * compute the same digest, and programs that support only rules version 1 never produce this
+     * effect.
      */
     @Override
     public boolean isInDigest() {

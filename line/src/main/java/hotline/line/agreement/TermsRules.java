@@ -143,11 +143,11 @@ public final class TermsRules implements Agreement {
       return Refusals.TERMS_LAPSED.refuse(UtcText.toInstant(lapsesUs.get()));
     }
     List<Effect> effects = new ArrayList<>();
-    for (Proposal open : proposals.values()) {
-      if (open.hash().equals(hash)) {
+    for (Proposal pending : proposals.values()) {
+      if (pending.hash().equals(hash)) {
         effects.add(new Ended(hash, ProposalEnd.of(Ending.LAPSED, ordered)));
-      } else if (open.party().equals(ordered.party()) && !open.isAgreed()) {
-        effects.add(new Ended(open.hash(), ProposalEnd.of(Ending.REPLACED, ordered)));
+      } else if (pending.party().equals(ordered.party()) && !pending.isAgreed()) {
+        effects.add(new Ended(pending.hash(), ProposalEnd.of(Ending.REPLACED, ordered)));
       }
     }
     effects.add(new Proposed(hash, terms, ordered.party(), ordered.index(), lapsesUs));
@@ -169,9 +169,9 @@ public final class TermsRules implements Agreement {
   }
 
   /**
-   * Returns the time to compare with a proposal's deadline. This is the latest time at which the
-   * signer or the proposer has signed a statement since the proposal. Under rules version 1, it is
-   * the time of the given statement.
+   * Returns the time to compare with a proposal's deadline for signatures. It is the latest
+   * timestamp on any statement that the signer or the proposer has made since the proposal. Under
+   * rules version 1, it is the timestamp of the given statement.
    */
   private long latestSignedTimeUs(OrderedStatement ordered, Proposal proposal) {
     return ordered.rules().has(Correction.LAPSE_BY_EITHER_CLOCK)
@@ -282,7 +282,10 @@ public final class TermsRules implements Agreement {
     return termsInForce == null || !terms.hasSameKeysAs(termsInForce.terms());
   }
 
-  /** Returns the effect, if any, that a statement has even though the rules refuse it. */
+  /**
+   * Returns the rules version that a refused RULES-KNOWN statement announces. Rules version 1
+   * refuses such a statement, but the announcement must still be recorded.
+   */
   public Optional<RulesKnown> versionAnnouncementOfRefusedStatement(OrderedStatement ordered) {
     return rulesVersions.versionAnnouncementOfRefusedStatement(ordered);
   }

@@ -27,8 +27,8 @@ public final class Codecs {
       NAME.where(name -> name.matches("[a-z]{2,3}"), "a language code of two or three letters");
 
   /**
-   * The codec for a non-negative integer. Any upper limit is checked by the object that holds the
-   * decoded number.
+   * The codec for a non-negative integer without an upper limit. The class that uses the decoded
+   * value checks its own limit.
    */
   public static final Codec<Long> NON_NEGATIVE_INTEGER = integer(0, Long.MAX_VALUE);
 
@@ -60,12 +60,15 @@ public final class Codecs {
     return new Codec<>(field -> field.nonBlankText(charactersMax), text.writer(), text.form());
   }
 
-  /** Returns a codec for separately encoded content of 1 to {@code bytesMax} bytes. */
+  /**
+   * Returns a codec for a byte string of 1 to {@code bytesMax} bytes, whose content the caller
+   * decodes separately.
+   */
   public static Codec<CborBytes> embeddedBytes(int bytesMax) {
     return bytes(1, bytesMax).as(CborBytes::new, CborBytes::bytes);
   }
 
-  /** Returns a codec that encodes one of the choices as its numeric code. */
+  /** Returns a codec that encodes each of the given enum constants as its numeric code. */
   public static <E extends Coded> Codec<E> byNumericCode(E[] choices) {
     return new Codec<>(
         field -> Coded.read(field, choices),
@@ -79,7 +82,6 @@ public final class Codecs {
     return PublicKey.decode(bytes)
         .orElseThrow(() ->
             new IllegalArgumentException(
-                "a key must be a valid public key: 01 and 32 bytes (Ed25519), or 02 and 65 bytes"
-                    + " (ES256)"));
+                "a public key must be the byte 01 followed by 32 bytes (Ed25519), or the byte 02 followed by 65 bytes (ES256), and must be valid for its algorithm"));
   }
 }

@@ -7,7 +7,8 @@ import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The id that a notice has in all its versions: 16 random bytes, compared as unsigned bytes.
+ * Identifies a notice across all its versions. The id consists of 16 random bytes, which are
+ * compared as unsigned values.
  *
  * <p>It is stored as two longs to save memory, because there may be a million live notices.
  */
@@ -39,10 +40,10 @@ public final class EntityId implements Comparable<EntityId> {
    * The last four bytes of the new id come from the hash of the party's name.
    */
   public EntityId deriveIdReservedTo(String party) {
-    byte[] mixed = Merkle.plain((party + "/" + hex()).getBytes(StandardCharsets.UTF_8)).bytes();
+    byte[] digest = Merkle.plain((party + "/" + hex()).getBytes(StandardCharsets.UTF_8)).bytes();
     return new EntityId(
         ByteBuffer.allocate(LENGTH_BYTES)
-            .put(mixed, 0, LENGTH_BYTES - Integer.BYTES)
+            .put(digest, 0, LENGTH_BYTES - Integer.BYTES)
             .putInt(partyHashSuffix(party))
             .array());
   }

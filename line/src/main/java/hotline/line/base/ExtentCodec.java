@@ -11,7 +11,10 @@ public final class ExtentCodec {
   /** The maximum number of extents in one notice. */
   public static final int EXTENTS_PER_NOTICE_MAX = 8;
 
-  /** The maximum number of cells in one extent that the decoder accepts. Terms allow fewer. */
+  /**
+   * The maximum number of grid cells in one extent that the decoder accepts. The terms of a line
+   * set a lower limit.
+   */
   public static final int CELLS_PER_EXTENT_MAX = 128;
 
   private static final int ENCODED_FIELD_COUNT = 6;
@@ -20,7 +23,7 @@ public final class ExtentCodec {
 
   private ExtentCodec() {}
 
-  /** Reads an extent. */
+  /** Decodes an extent from a CBOR field. */
   public static Extent read(Field field) {
     return field.tuple(
         ENCODED_FIELD_COUNT,

@@ -89,8 +89,8 @@ public final class QuantityFormat {
   }
 
   /**
-   * Formats {@code value / unit} as a decimal number that is unambiguous when the text form of the
-   * terms is parsed again.
+   * Formats {@code value / unitSize} as a decimal number, in a notation that cannot be misread when
+   * the terms are parsed from text.
    */
   private static String formatUnambiguousDecimal(long value, long unitSize) {
     return TypedNumber.write(new BigDecimal(formatDecimal(value, unitSize)));

@@ -38,10 +38,10 @@ public enum RulesVersion {
   }
 
   /** Returns the version with the given number, or empty if this program does not support it. */
-  public static Optional<RulesVersion> of(long number) {
-    return number < 1 || number > values().length
+  public static Optional<RulesVersion> of(long versionNumber) {
+    return versionNumber < 1 || versionNumber > values().length
         ? Optional.empty()
-        : Optional.of(values()[(int) number - 1]);
+        : Optional.of(values()[(int) versionNumber - 1]);
   }
 
   private static RulesVersion read(Field field) {

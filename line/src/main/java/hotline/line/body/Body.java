@@ -36,8 +36,8 @@ public sealed interface Body
 
   /**
    * Returns whether the statement is refused unless its header contains the hash of the terms in
-   * force. This is never required of a statement that ends something, reports a fact or answers
-   * another statement.
+   * force. Statements that end something, report a fact or answer another statement never need that
+   * hash.
    */
   default boolean requiresCurrentTerms() {
     return false;
@@ -65,8 +65,8 @@ public sealed interface Body
   }
 
   /**
-   * Decodes the content of a statement of the given kind. Malformed content gives a fault, not an
-   * exception.
+   * Decodes the content of a statement of the given kind. For malformed content, returns a {@code
+   * Decoded.Fault} instead of throwing an exception.
    */
   static Decoded<Body> decode(Kind kind, CborMap content) {
     return kind.decode(content);

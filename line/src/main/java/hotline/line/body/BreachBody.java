@@ -31,26 +31,24 @@ public sealed interface BreachBody extends Body {
     /** The maximum length of a track's description, in characters. */
     int TRACK_DESCRIPTION_LENGTH_MAX = 200;
 
-    /** The lowest key of a clause that a breach claim can cite. */
+    /** The lowest clause number (map key in the encoded terms) that a breach claim can cite. */
     int CLAUSE_KEY_MIN = 4;
 
     int CLAUSE_KEY_MAX = 27;
 
     /**
-     * A clause of the terms.
+     * The subject of a breach claim that cites a clause of the terms.
      *
      * @param key the clause's key, as listed in docs/reference/format.md §4
      */
     record Clause(int key) implements Against {}
 
-    /**
-     * A breach claim's subject when it alleges that a flight did not conform to the given notice.
-     */
+    /** The subject of a breach claim which alleges that a flight deviated from the given notice. */
     record Declared(NoticeRef notice) implements Against {}
 
     /**
-     * A breach claim's subject when it concerns an observed aircraft that has no known notice. The
-     * claimant describes the track in free text.
+     * The subject of a breach claim about an observed aircraft that has no known notice. The
+     * claimant describes the aircraft's track in free text.
      */
     record Track(String words) implements Against {}
 
@@ -175,7 +173,7 @@ public sealed interface BreachBody extends Body {
   /** The kind of follow-up to a breach claim. */
   enum Step implements Coded {
     COMMENT(0),
-    /** The claimant has narrowed the claim. */
+    /** The claimant has reduced the scope of the breach claim. */
     NARROWED(1),
     /** The claimant has withdrawn the claim. */
     WITHDRAWN(2);

@@ -30,7 +30,7 @@ public sealed interface ChainBody extends Body {
    * @param genesis the line's founding document; present only in the first entry of a line
    */
   record Begin(List<Head> heads, Optional<Genesis> genesis) implements ChainBody {
-    /** The maximum number of chain heads in one statement. */
+    /** The maximum number of chains whose latest statement can be listed in one BEGIN statement. */
     public static final int HEADS_MAX = 64;
 
     public static final RecordCodec<Begin> CODEC =
@@ -45,8 +45,8 @@ public sealed interface ChainBody extends Body {
   }
 
   /**
-   * Withdraws a statement that has not been recorded yet. The withdrawal uses the same sequence
-   * number in the chain, and is recorded in its place.
+   * Withdraws a statement that has not been recorded yet. The withdrawal takes over that
+   * statement's sequence number, and is recorded instead of it.
    */
   record Withdraw(StatementId statement) implements ChainBody {
     public static final RecordCodec<Withdraw> CODEC =

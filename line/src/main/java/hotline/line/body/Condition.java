@@ -21,7 +21,7 @@ public record Condition(String words, List<Rule> rules) {
   /** The maximum number of rules in a condition. */
   public static final int RULES_MAX = 32;
 
-  /** The maximum length of the text, in characters. */
+  /** The maximum length of a condition's explanatory text, in characters. */
   public static final int TEXT_LENGTH_MAX = 1000;
 
   /** Encodes a condition as {@code {1: words, 2: rules}}. */

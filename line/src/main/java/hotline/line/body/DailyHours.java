@@ -33,8 +33,7 @@ public record DailyHours(int fromS, int toS) {
   public DailyHours {
     if (fromS < 0 || fromS >= DAY_S || toS < 1 || toS > DAY_S || fromS == toS) {
       throw new IllegalArgumentException(
-          "daily hours must start at 0 to 86399 s and end at 1 to 86400 s, and the two times must"
-              + " differ");
+          "daily hours must start between 0 and 86399 seconds after midnight and end between 1 and 86400 seconds after midnight, and the two times must differ");
     }
   }
 

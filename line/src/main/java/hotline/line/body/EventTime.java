@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * When an event happened or will happen according to a statement's author, as opposed to when the
- * statement was signed. Both ends are inclusive, in µs since 1970 UTC.
+ * The period in which an event happened or will happen, according to the author of a statement. It
+ * is independent of when the statement was signed. Both ends are inclusive, in µs since 1970 UTC.
  */
 public record EventTime(long fromUs, long toUs) {
   /** Rejects an end before the start, and times outside the range that statements can encode. */
@@ -36,8 +36,9 @@ public record EventTime(long fromUs, long toUs) {
   }
 
   /**
-   * Returns the equivalent of {@link #codecKey} for an optional event time. An absent time is
-   * encoded as null under both map keys.
+   * Returns the part of a record's codec that encodes an optional event time. The start is stored
+   * under the map key {@code firstKey}, and the end under {@code firstKey + 1}. If there is no
+   * event time, both values are null.
    */
   static <T> Key<T, Optional<EventTime>> optionalCodecKey(
       int firstKey, Function<T, Optional<EventTime>> getter) {

@@ -23,8 +23,8 @@ public sealed interface FileBody extends Body {
   int TEXT_LENGTH_MAX = 1000;
 
   /**
-   * The maximum length, in characters, of a task's description and of the text that names the
-   * vetoed part of a motion.
+   * The maximum length, in characters, of two texts: the description of a task, and the scope of a
+   * veto (the part of the motion that is objected to).
    */
   int TASK_OR_VETO_SCOPE_LENGTH_MAX = 200;
 
@@ -141,8 +141,8 @@ public sealed interface FileBody extends Body {
   }
 
   /**
-   * Retracts the party's own claim, fact, finding, proposal or minutes. The original stays in the
-   * record.
+   * Retracts a claim or a motion that the same party made earlier. The retracted statement remains
+   * in the record.
    */
   record Retract(StatementId item, String reason) implements FileBody {
     public static final RecordCodec<Retract> CODEC =

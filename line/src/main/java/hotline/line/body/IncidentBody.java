@@ -157,8 +157,8 @@ public sealed interface IncidentBody extends Body {
   }
 
   /**
-   * The item that a disclosure reveals: an exact volume of a notice, or evidence whose hash was
-   * recorded earlier.
+   * The item that a party discloses in an incident: either an exact volume of a notice, or a piece
+   * of evidence whose hash was recorded earlier.
    */
   sealed interface What {
     /**
@@ -170,8 +170,8 @@ public sealed interface IncidentBody extends Body {
     record Volume(StatementId notice, Opening opening) implements What {}
 
     /**
-     * Evidence whose hash the signer recorded earlier. The evidence itself is given to the other
-     * parties outside the record.
+     * A disclosed piece of evidence whose hash the signer recorded earlier. The evidence itself is
+     * given to the other parties outside the record.
      */
     record Sealed(StatementId evidence) implements What {}
 
@@ -197,8 +197,8 @@ public sealed interface IncidentBody extends Body {
   }
 
   /**
-   * Discloses, for an incident, an exact volume of a notice or evidence whose hash was recorded
-   * earlier.
+   * Adds a disclosure to an incident. It reveals either an exact volume of a notice, or a piece of
+   * evidence whose hash was recorded earlier.
    */
   record Disclosure(StatementId incident, What what) implements Exhibit {
     /** Returns the NOTICE statement whose volume is disclosed, if any. */
@@ -325,7 +325,10 @@ public sealed interface IncidentBody extends Body {
       return "of %s: %s".formatted(formatter.formatStatementId(item), describeOpinion());
     }
 
-    /** Returns the opinion with its reason, for the report in a bundle. */
+    /**
+     * Formats the party's opinion (such as "disputes it") and its reason for the report in an
+     * evidence bundle.
+     */
     public String describeOpinion() {
       String words =
           switch (view) {

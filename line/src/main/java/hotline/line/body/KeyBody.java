@@ -12,8 +12,8 @@ import hotline.record.statement.Statement;
 import java.util.Optional;
 
 /**
- * Statements by which a party's root key enrols or revokes keys. They are urgent, so they reach
- * every peer without the host.
+ * Statements that enrol or revoke a party's keys, and are signed with its root key. They use the
+ * urgent lane, so they reach every other node even while the host is down.
  */
 public sealed interface KeyBody extends Body {
   /** The maximum length of the reason for revoking a key, in characters. */
@@ -34,13 +34,17 @@ public sealed interface KeyBody extends Body {
         .map(KeyBody.class::cast);
   }
 
-  /** Returns the enrolment of a node key, if the given party's root key signed the statement. */
+  /**
+   * Returns the statement's body if it enrols a node key and was signed with the given party's root
+   * key.
+   */
   static Optional<Enrol> verifiedNodeEnrolment(Statement statement, PartyTerms party) {
     return bodyIfSignedByRootKey(statement, party, Enrol.class);
   }
 
   /**
-   * Returns the enrolment of an officer key, if the given party's root key signed the statement.
+   * Returns the statement's body if it enrols an officer's key and was signed with the given
+   * party's root key.
    */
   static Optional<EnrolOfficer> verifiedOfficerEnrolment(Statement statement, PartyTerms party) {
     return bodyIfSignedByRootKey(statement, party, EnrolOfficer.class);

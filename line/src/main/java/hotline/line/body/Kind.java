@@ -68,8 +68,8 @@ public enum Kind implements Coded {
   WATCH_TAKE(60, forBody(WatchBody.Take.class, WatchBody.Take.CODEC)),
   WATCH_HANDOVER(61, forBody(WatchBody.Handover.class, WatchBody.Handover.CODEC)),
 
-  // Parties in a dispute must be able to communicate, so all following kinds are accepted during a
-  // suspension.
+  // Parties in a dispute must be able to communicate, so all the following kinds of statement are
+  // accepted while the line is suspended.
   BREACH(70, forBody(BreachBody.Claim.class, BreachBody.Claim.CODEC)),
   BREACH_ANSWER(71, forBody(BreachBody.Answer.class, BreachBody.Answer.CODEC)),
   BREACH_FOLLOW_UP(72, forBody(BreachBody.FollowUp.class, BreachBody.FollowUp.CODEC)),
@@ -113,7 +113,7 @@ public enum Kind implements Coded {
   public enum Survival {
     ALWAYS,
     /**
-     * The kind is accepted during a suspension only if the terms allow it; see {@code
+     * This kind of statement is accepted during a suspension only if the terms allow it; see {@code
      * Terms.isAllowedWhileSuspended}.
      */
     BY_TERMS
@@ -154,52 +154,59 @@ public enum Kind implements Coded {
     return name().replace('_', '-');
   }
 
-  /** Returns the lanes in which this kind may be sent. */
+  /** Returns the lanes in which this kind of statement may be sent. */
   public Lanes allowedLanes() {
     return allowedLanes;
   }
 
   /**
-   * Returns the policy that determines whether this kind is accepted while the line is suspended.
+   * Returns the policy that determines whether this kind of statement is accepted while the line is
+   * suspended.
    */
   public Survival suspensionPolicy() {
     return suspensionPolicy;
   }
 
   /**
-   * Returns the first rules version that supports this kind. Earlier versions refuse it as unknown.
+   * Returns the first rules version that supports this kind of statement. Earlier versions refuse
+   * it as unknown.
    */
   public RulesVersion firstRulesVersion() {
     return firstRulesVersion;
   }
 
-  /** Returns whether the body of this kind is a {@link MessageBody.Message}. */
+  /**
+   * Returns whether statements of this kind are messages, that is, have a {@link
+   * MessageBody.Message} as their body.
+   */
   public boolean isMessage() {
     return bodyType == MessageBody.Message.class;
   }
 
   /**
-   * Returns whether this kind concerns terms or keys. Statements of these kinds are sufficient to
-   * determine which keys are valid on the line.
+   * Returns whether statements of this kind concern terms or keys. A verifier needs only these
+   * statements to determine which keys are valid on the line.
    */
   public boolean isAboutTermsOrKeys() {
     return code >= TERMS_PROPOSE.code && code < STATUS.code;
   }
 
   /**
-   * Returns whether this kind enrols or revokes a party's keys, and is therefore signed by its root
-   * key.
+   * Returns whether statements of this kind enrol or revoke a party's keys, and are therefore
+   * signed with its root key.
    */
   public boolean isAboutKeys() {
     return this == KEY_ENROL || this == KEY_REVOKE || this == OFFICER_ENROL;
   }
 
-  /** Returns whether this kind concerns breaches, incidents, cases or third parties. */
+  /**
+   * Returns whether statements of this kind concern breaches, incidents, cases or third parties.
+   */
   public boolean isAboutBreachesIncidentsCasesOrThirdParties() {
     return code >= BREACH.code;
   }
 
-  /** Decodes untrusted content of this kind. */
+  /** Decodes the untrusted content of a statement of this kind. */
   public Decoded<Body> decode(CborMap content) {
     return Fields.decode(content, codec::in);
   }
@@ -212,7 +219,7 @@ public enum Kind implements Coded {
     return Fields.findDefect(content, codec::in);
   }
 
-  /** Returns the canonical encoding of a body of this kind. */
+  /** Returns the canonical encoding of a statement body, which must be of this kind. */
   public CborMap encode(Body body) {
     return encode(body, codec);
   }
@@ -223,8 +230,8 @@ public enum Kind implements Coded {
   }
 
   /**
-   * Returns the content format in the notation of docs/reference/format.md; see {@link
-   * RecordCodec#form}.
+   * Returns a description of this kind's content format, in the notation of the format
+   * specification (docs/reference/format.md); see {@link RecordCodec#form}.
    */
   public String contentFormatNotation() {
     return codec.form();
@@ -239,7 +246,10 @@ public enum Kind implements Coded {
         KINDS_BY_BODY_TYPE.get(bodyType), () -> bodyType + " has no kind");
   }
 
-  /** Returns the kind with the given number, or empty if this program does not know it. */
+  /**
+   * Returns the kind of statement that has the given code, or empty if this program does not know
+   * the code.
+   */
   public static Optional<Kind> ofCode(long code) {
     return code < 0 || code >= KINDS_BY_CODE.length
         ? Optional.empty()

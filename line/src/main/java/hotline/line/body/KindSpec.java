@@ -31,16 +31,16 @@ record KindSpec(
   }
 
   /**
-   * Returns a copy of this specification for a kind of reply. A reply uses the same lane as the
-   * message that it answers.
+   * Returns a copy of this specification, changed so that the kind of statement is a reply. A reply
+   * uses the same lane as the message that it answers.
    */
   KindSpec asReply() {
     return new KindSpec(type, codec, Kind.Lanes.AS_THE_MESSAGE, survival, since);
   }
 
   /**
-   * Returns a copy of this specification for a kind that is accepted during a suspension only if
-   * the terms allow it.
+   * Returns a copy of this specification, changed so that the kind of statement is accepted during
+   * a suspension only if the terms allow it.
    */
   KindSpec asSuspendable() {
     return new KindSpec(type, codec, lanes, Kind.Survival.BY_TERMS, since);

@@ -133,7 +133,10 @@ public sealed interface MessageBody extends Body {
       return displayNotes;
     }
 
-    /** Returns true for a CONFLICT, whose meaning depends on the terms. */
+    /**
+     * Returns true for a CONFLICT message, because the separation minima in the terms define what a
+     * conflict is.
+     */
     @Override
     public boolean requiresCurrentTerms() {
       return kind == Kind.CONFLICT;

@@ -11,13 +11,13 @@ public sealed interface MotionBody extends Body
         IncidentBody.Finding,
         WorkingGroupBody.Proposal,
         WorkingGroupBody.Minutes {
-  /** Returns the incident or case that the motion belongs to. */
+  /** Returns the id of the incident or case that the motion belongs to. */
   StatementId file();
 
-  /** Returns the text to be signed. */
+  /** Returns the text of the motion, which the parties are asked to sign. */
   String words();
 
-  /** Returns whether the motion can be signed with a dissent. */
+  /** Returns whether a party may add a dissenting opinion when it signs this motion. */
   default boolean allowsDissent() {
     return switch (this) {
       case IncidentBody.Finding _, WorkingGroupBody.Minutes _ -> true;

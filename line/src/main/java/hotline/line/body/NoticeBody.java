@@ -74,8 +74,8 @@ public sealed interface NoticeBody extends Body {
             Declare::new);
 
     /**
-     * Checks that the list of third parties is sorted and has no duplicates, so that it has only
-     * one encoding.
+     * Checks that the list of third parties is sorted and has no duplicates, so that equal
+     * declarations always have the same encoding.
      */
     public Declare {
       extents = List.copyOf(extents);
@@ -83,8 +83,7 @@ public sealed interface NoticeBody extends Body {
       if (release.size() > THIRD_PARTIES_MAX
           || !release.equals(release.stream().distinct().sorted().toList())) {
         throw new IllegalArgumentException(
-            "a notice may be released to at most 16 third parties, sorted by name and without"
-                + " duplicates");
+            "a notice may list at most 16 third parties to which it can be relayed; the list must be sorted by name and have no duplicates");
       }
     }
 
@@ -100,7 +99,7 @@ public sealed interface NoticeBody extends Body {
       this(entity, version, category, extents, commitment, leaves, answers, List.of());
     }
 
-    /** Returns the declared category and extents. */
+    /** Returns the publicly visible description of the flight: its category and its extents. */
     public Activity activity() {
       return new Activity(category, extents);
     }
@@ -141,8 +140,8 @@ public sealed interface NoticeBody extends Body {
     }
 
     /**
-     * Returns true only when a flight is activated. A deviation can be reported even by a node that
-     * has not yet seen the current terms.
+     * Returns true only if this statement activates a flight. A deviation from a notice does not
+     * require the current terms, so that a node can report it even before it has received them.
      */
     @Override
     public boolean requiresCurrentTerms() {

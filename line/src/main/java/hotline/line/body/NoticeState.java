@@ -8,11 +8,14 @@ import java.util.Set;
 public enum NoticeState implements Coded {
   /** The flight has been declared to all parties and is not yet active. */
   ACCEPTED(0),
-  /** The aircraft flies as declared. */
+  /** The flight is active, and the aircraft is flying within its declared volumes. */
   ACTIVATED(1),
-  /** The aircraft deviates, and intends to return to the declared volumes. */
+  /** The aircraft has left its declared volumes, and intends to return to them. */
   NONCONFORMING(2),
-  /** The aircraft will not return to the declared volumes: keep clear of it. */
+  /**
+   * The aircraft has left its declared volumes and will not return to them. Other aircraft must
+   * keep clear of it.
+   */
   CONTINGENT(3),
   /** The flight is over and its airspace is free. */
   ENDED(4);

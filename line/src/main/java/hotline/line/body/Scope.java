@@ -33,8 +33,8 @@ public record Scope(Optional<String> zone, Optional<String> category) {
   }
 
   /**
-   * Returns whether this scope includes the other. Zones are compared by name only, so a zone does
-   * not include another zone that lies inside it.
+   * Returns whether this scope includes the given one. Zones are compared by name only, so one zone
+   * never includes another, even if the other lies geographically inside it.
    */
   public boolean includes(Scope other) {
     return (zone.isEmpty() || zone.equals(other.zone))
@@ -42,8 +42,8 @@ public record Scope(Optional<String> zone, Optional<String> category) {
   }
 
   /**
-   * Returns a description such as {@code the whole line}, {@code zone east} or {@code transit in
-   * zone east}.
+   * Returns a description of the scope for officers, such as {@code the whole line}, {@code zone
+   * east} or {@code transit in zone east}.
    */
   public Sentence describe() {
     if (category.isEmpty()) {

@@ -52,8 +52,8 @@ public sealed interface StatusBody extends Body {
     }
 
     /**
-     * Returns false for a suspension, so that a party can suspend the line even if it has not yet
-     * seen the current terms.
+     * Returns false if this statement suspends the line, so that a party can do so even before it
+     * has received the current terms.
      */
     @Override
     public boolean requiresCurrentTerms() {
@@ -140,7 +140,7 @@ public sealed interface StatusBody extends Body {
     }
   }
 
-  /** Withdraws the party's own offer. */
+  /** Withdraws the party's own offer to restore a suspended line. */
   record Withdraw(StatementId offer) implements StatusBody {
     public static final RecordCodec<Withdraw> CODEC =
         RecordCodec.of(key(1, "offer", STATEMENT_ID, Withdraw::offer), Withdraw::new);

@@ -14,8 +14,8 @@ import java.util.Optional;
  */
 public interface Summary {
   /**
-   * Returns the display name of a statement, such as {@code I-7K2MQ (4f00c1d2e3a4)}, or only the
-   * hex digits.
+   * Formats a statement's id for the report. The result includes the short reference if there is
+   * one, as in {@code I-7K2MQ (4f00c1d2e3a4)}, and otherwise consists of the hex digits only.
    */
   String formatStatementId(StatementId statement);
 

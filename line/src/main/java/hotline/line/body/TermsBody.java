@@ -50,7 +50,7 @@ public sealed interface TermsBody extends Body {
     }
   }
 
-  /** Signs the proposed terms with this hash. */
+  /** A party's signature on proposed terms, which are identified by their hash. */
   record Sign(Hash terms) implements TermsBody {
     public static final RecordCodec<Sign> CODEC =
         RecordCodec.of(key(1, "hash", HASH, Sign::terms), Sign::new);
@@ -62,9 +62,9 @@ public sealed interface TermsBody extends Body {
   }
 
   /**
-   * Vetoes the proposed terms with this hash, which ends the proposal.
+   * Vetoes proposed terms, which are identified by their hash. A veto ends the proposal.
    *
-   * @param scope the part of the terms that is refused
+   * @param scope the part of the terms that the party objects to
    */
   record Refuse(Hash terms, String reason, String scope) implements TermsBody {
     public static final RecordCodec<Refuse> CODEC =
@@ -85,15 +85,15 @@ public sealed interface TermsBody extends Body {
   }
 
   /**
-   * States that the effective time of the agreed terms with this hash has come, so that they can
-   * come into force.
+   * States that the effective time of fully signed terms has been reached by the signer's clock.
+   * The terms come into force when enough parties have stated this.
    */
   record Begin(Hash terms) implements TermsBody {
     public static final RecordCodec<Begin> CODEC =
         RecordCodec.of(key(1, "hash", HASH, Begin::terms), Begin::new);
   }
 
-  /** Withdraws the party's own proposal of the terms with this hash. */
+  /** Withdraws the party's own proposal of terms, which are identified by their hash. */
   record Withdraw(Hash terms, String reason) implements TermsBody {
     public static final RecordCodec<Withdraw> CODEC =
         RecordCodec.of(
@@ -109,7 +109,7 @@ public sealed interface TermsBody extends Body {
    * @param signature a complete TERMS-SIGN statement, signed by the newcomer's root key
    */
   record Join(CborBytes signature) implements TermsBody {
-    /** The maximum size of the enclosed statement, in bytes. */
+    /** The maximum size, in bytes, of the joining party's TERMS-SIGN statement. */
     public static final int SIGNATURE_BYTES_MAX = 1_024;
 
     public static final RecordCodec<Join> CODEC =
@@ -118,10 +118,10 @@ public sealed interface TermsBody extends Body {
   }
 
   /**
-   * Announces that the party's program supports the rules up to this version. Terms can name a
-   * version once every party has announced it.
+   * Announces that the party's program supports all rules versions up to the given one. The terms
+   * can specify a rules version only after every party has announced support for it.
    *
-   * @param version may be newer than any that this program supports
+   * @param version the announced version, which may be newer than any that this program supports
    */
   record KnowRules(int version) implements TermsBody {
     private static final int RULES_VERSION_MAX = 1_000_000;

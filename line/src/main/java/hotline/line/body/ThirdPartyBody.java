@@ -19,7 +19,10 @@ import java.util.Optional;
 
 /** Statements about third parties. */
 public sealed interface ThirdPartyBody extends Body {
-  /** The maximum length of the note that accompanies a {@link Reach} statement, in characters. */
+  /**
+   * The maximum length, in characters, of the note with which a party explains whether it can reach
+   * a third party.
+   */
   int TEXT_LENGTH_MAX = 500;
 
   /** States whether the signing party can reach a third party. */
@@ -34,10 +37,10 @@ public sealed interface ThirdPartyBody extends Body {
 
   /** The message or notice that a party relays. */
   sealed interface What {
-    /** A relayed message. */
+    /** Identifies a message that is relayed to a third party or unit. */
     record Message(StatementId id) implements What {}
 
-    /** A relayed notice. */
+    /** Identifies a notice that is relayed to a third party or unit. */
     record Declared(NoticeRef notice) implements What {}
 
     /**
@@ -65,7 +68,10 @@ public sealed interface ThirdPartyBody extends Body {
     /** A third party that is named in the terms. */
     record ThirdParty(String name) implements To {}
 
-    /** One of the signing party's own units, by the name that the party uses. */
+    /**
+     * A military or other unit of the signing party itself, identified by a name that the party
+     * chooses.
+     */
     record Unit(String name) implements To {}
 
     /** Encodes the recipient as {@code [0, third party]} or {@code [1, unit]}. */
@@ -105,7 +111,9 @@ public sealed interface ThirdPartyBody extends Body {
 
   /** Records the relaying of a message or a notice to a third party or unit. */
   record Relay(What what, To to, Step step, Optional<String> words) implements ThirdPartyBody {
-    /** The maximum length of the note, in characters. */
+    /**
+     * The maximum length, in characters, of the note that accompanies a relayed message or notice.
+     */
     public static final int NOTE_LENGTH_MAX = 200;
 
     public static final RecordCodec<Relay> CODEC =

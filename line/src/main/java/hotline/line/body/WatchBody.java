@@ -9,7 +9,7 @@ import hotline.record.cbor.RecordCodec;
 import hotline.record.statement.StatementId;
 import java.util.List;
 
-/** Statements about the watch at a post. */
+/** Statements with which officers take or hand over the watch at a duty post. */
 public sealed interface WatchBody extends Body {
   /** The maximum length of an officer's name or call sign, in characters. */
   int OFFICER_NAME_LENGTH_MAX = 40;

@@ -8,7 +8,7 @@ public enum Word implements Coded {
   WILCO(0),
   /** The party cannot comply with the message. */
   UNABLE(1),
-  /** The party has received the message, but makes no commitment. */
+  /** The party has received the message, but does not promise to comply with it. */
   ROGER(2),
   /** The party will answer the message later, so a final answer is still expected. */
   STANDBY(3),

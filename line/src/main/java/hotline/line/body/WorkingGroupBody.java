@@ -24,7 +24,10 @@ public sealed interface WorkingGroupBody extends Body {
   /** The maximum length of a case's title, in characters. */
   int TITLE_LENGTH_MAX = 100;
 
-  /** The maximum length of a position or a proposal, in characters. */
+  /**
+   * The maximum length, in characters, of a party's position on an agenda item or of a proposal in
+   * the working group.
+   */
   int TEXT_LENGTH_MAX = 2000;
 
   /**
@@ -66,8 +69,8 @@ public sealed interface WorkingGroupBody extends Body {
   }
 
   /**
-   * A party's position on an agenda item. It replaces neither the other parties' positions nor its
-   * own earlier ones.
+   * States a party's position on an agenda item of the working group. It does not replace the
+   * positions of other parties, or earlier positions of the same party.
    *
    * @param item the index of the agenda item, starting at 0
    */
@@ -125,8 +128,8 @@ public sealed interface WorkingGroupBody extends Body {
   record Minutes(StatementId file, String words, Optional<Long> nextUs, String seat)
       implements WorkingGroupBody, MotionBody {
     /**
-     * The maximum length of minutes, in characters. With multi-byte characters, the size limit of a
-     * statement may be reached first.
+     * The maximum length of a meeting's minutes, in characters. With multi-byte characters, the
+     * size limit of a statement may be reached first.
      */
     public static final int MINUTES_LENGTH_MAX = 8000;
 
@@ -151,7 +154,10 @@ public sealed interface WorkingGroupBody extends Body {
    */
   record HandOff(StatementId message, Optional<StatementId> file, String words)
       implements WorkingGroupBody {
-    /** The maximum length of the note, in characters. */
+    /**
+     * The maximum length, in characters, of the note with which a message is referred to the
+     * working group.
+     */
     public static final int NOTE_LENGTH_MAX = 500;
 
     public static final RecordCodec<HandOff> CODEC =

@@ -18,8 +18,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks all incidents and working group cases, which this package calls files, and enforces each
- * party's limits in them.
+ * Tracks all incidents and working group cases, and limits how much each party can add to them. In
+ * this package, "file" means an incident or a case.
  *
  * <p>The limits apply to each party separately, so that no party can use up another's share:
  * {@value #FILES_PER_PARTY_MAX} files, {@value #STATEMENTS_PER_FILE_MAX} statements in one file,
@@ -111,8 +111,8 @@ public final class CaseFileRegistry {
     }
 
     /**
-     * Adds a CLOSE or REOPEN statement. If the party then has too many of that type, removes and
-     * returns its oldest one.
+     * Adds a CLOSE or REOPEN statement to the history of the incident or case. If the party then
+     * has too many statements of that kind, removes and returns the oldest of them.
      */
     private Optional<Closing> addClosingAndEvictOldest(Closing closing) {
       closings.add(closing);
@@ -132,7 +132,10 @@ public final class CaseFileRegistry {
     return budget;
   }
 
-  /** Returns whether the given ID identifies an incident or a case, or empty if it is unknown. */
+  /**
+   * Returns the type (incident or case) of the item with the given ID, or empty if the ID is
+   * unknown.
+   */
   public Optional<FileType> fileTypeOf(StatementId file) {
     return Optional.ofNullable(fileStatesById.get(file)).map(each -> each.type);
   }
@@ -149,8 +152,8 @@ public final class CaseFileRegistry {
   }
 
   /**
-   * Returns a refusal if the statement would exceed its party's total number of statements or its
-   * text budget.
+   * Returns a refusal if the statement would exceed its party's quota in incidents and cases,
+   * either in the number of statements or in memory.
    */
   public Optional<Ruling.Refused> checkStatementQuota(OrderedStatement ordered) {
     return statementCountByParty.getOrDefault(ordered.party(), 0) < STATEMENTS_PER_PARTY_MAX
@@ -174,9 +177,9 @@ public final class CaseFileRegistry {
   }
 
   /**
-   * Returns a refusal if the party may not add a statement to the incident or case. That is so if
-   * it is unknown or closed, if its mode (live, exercise or test) differs from the statement's, or
-   * if the party has reached one of its limits.
+   * Returns a refusal if the party may not add a statement to an incident or case. A statement is
+   * refused if the incident or case is unknown, is closed or has a different mode (live, exercise
+   * or test), or if the party has reached one of its limits.
    */
   public Optional<Ruling.Refused> checkWritable(OrderedStatement ordered, StatementId fileId) {
     FileState file = fileStatesById.get(fileId);
@@ -328,7 +331,7 @@ public final class CaseFileRegistry {
 
   /**
    * Charges a statement to its party's memory budget. If the statement belongs to an incident or a
-   * case, earlier CLOSE statements for it cease to be in effect.
+   * case, it also cancels any earlier CLOSE statements there, because the content has changed.
    */
   public void chargeBudgetAndMarkFileChanged(
       Attribution attribution, @Nullable StatementId fileId) {

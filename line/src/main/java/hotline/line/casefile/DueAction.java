@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record DueAction(Attribution said, FileBody.Due content, @Nullable Done done)
     implements Digested {
-  /** The report that the task is done. */
+  /** A party's report that it has completed a task. */
   public record Done(Attribution said, String words) {}
 
   /** Returns the ID of the statement that created the task. */
@@ -20,7 +20,7 @@ public record DueAction(Attribution said, FileBody.Due content, @Nullable Done d
     return said.id();
   }
 
-  /** Returns whether the task is unfinished and past its deadline at the given time. */
+  /** Returns whether the task is still unfinished after its deadline, at the given time. */
   public boolean isOverdue(long atUs) {
     return done == null && content.dueUs() < atUs;
   }

@@ -4,8 +4,8 @@ import hotline.line.rule.Effect;
 import hotline.record.statement.StatementId;
 
 /**
- * A change to an incident or a case: a motion or task is added or updated, or a party closes or
- * reopens it.
+ * An effect that changes an incident or a case by adding or updating a motion or a task, or by
+ * closing or reopening the incident or case.
  */
 public sealed interface FileEffect extends Effect {
   /** A party has submitted and signed a motion: a fact, a finding, a proposal or minutes. */

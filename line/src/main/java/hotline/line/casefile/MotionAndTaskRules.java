@@ -33,8 +33,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MotionAndTaskRules implements MotionsAndTasks {
   /**
-   * The estimated memory that a signature without dissent occupies, in bytes. The author of a
-   * motion is charged in advance for all required signatures.
+   * The estimated memory that one signature on a motion occupies, in bytes, if it has no dissenting
+   * opinion. When a motion is submitted, its author's memory budget is charged for all the
+   * signatures that it will need.
    */
   private static final int ESTIMATED_SIGNATURE_HEAP_BYTES = 200;
 
@@ -79,8 +80,8 @@ public final class MotionAndTaskRules implements MotionsAndTasks {
   }
 
   /**
-   * Accepts a new motion, signed by its author. The caller must already have checked the party's
-   * limits.
+   * Returns the ruling that accepts a new motion and records its author's signature. The caller
+   * must already have checked the party's quotas.
    */
   public Ruling acceptMotion(
       OrderedStatement ordered,
@@ -117,7 +118,7 @@ public final class MotionAndTaskRules implements MotionsAndTasks {
     if (refused.isPresent()) {
       return refused.get();
     }
-    // An agreed motion can still be signed by a party whose signature was not required.
+    // A party whose signature is not required may still sign a motion after it has been agreed.
     if (motion.state() == State.VETOED || motion.state() == State.RETRACTED) {
       return refuseEndedMotion(motion);
     }
@@ -226,8 +227,8 @@ public final class MotionAndTaskRules implements MotionsAndTasks {
   }
 
   /**
-   * Applies the checks that are common to signatures and vetoes, and returns the refusal if one
-   * fails.
+   * Returns a refusal if a party may neither sign nor veto the motion, for example because the mode
+   * or the seat is wrong or the incident or case is closed.
    */
   private Optional<Ruling.Refused> checkMaySignOrVeto(
       OrderedStatement ordered, Motion motion, Optional<String> seat, Terms terms) {
@@ -301,7 +302,7 @@ public final class MotionAndTaskRules implements MotionsAndTasks {
 
   @Override
   public List<Motion> motionsOf(StatementId file) {
-    return lookUpItemsOfFile(motionIdsByFile, file, motions::get);
+    return lookUpItemsOfIncidentOrCase(motionIdsByFile, file, motions::get);
   }
 
   @Override
@@ -311,7 +312,7 @@ public final class MotionAndTaskRules implements MotionsAndTasks {
 
   @Override
   public List<DueAction> tasksOf(StatementId file) {
-    return lookUpItemsOfFile(taskIdsByFile, file, tasks::get);
+    return lookUpItemsOfIncidentOrCase(taskIdsByFile, file, tasks::get);
   }
 
   @Override
@@ -329,7 +330,7 @@ public final class MotionAndTaskRules implements MotionsAndTasks {
     return caseFiles.budget().bytesUsed(party);
   }
 
-  private static <T> List<T> lookUpItemsOfFile(
+  private static <T> List<T> lookUpItemsOfIncidentOrCase(
       Map<StatementId, List<StatementId>> idsByFile,
       StatementId file,
       Function<StatementId, @Nullable T> lookup) {

@@ -18,7 +18,10 @@ public interface MotionsAndTasks {
   /** Returns the tasks of an incident or a case, in record order. */
   List<DueAction> tasksOf(StatementId file);
 
-  /** Returns whether the given ID identifies an incident or a case, or empty if it is unknown. */
+  /**
+   * Returns the type (incident or case) of the item with the given ID, or empty if the ID is
+   * unknown.
+   */
   Optional<CaseFileRegistry.FileType> fileType(StatementId file);
 
   /** Returns which parties have closed an incident or a case, and whether all have done so. */

@@ -2,5 +2,5 @@ package hotline.line.casefile;
 
 import hotline.line.rule.Digested;
 
-/** The retraction of a claim. The claim stays in the record. */
+/** A party's retraction of one of its factual claims. The claim remains in the record. */
 public record Retraction(Attribution said, String reason) implements Digested {}

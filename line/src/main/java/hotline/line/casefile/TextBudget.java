@@ -14,7 +14,9 @@ import java.util.TreeMap;
  * breach claims.
  */
 public final class TextBudget {
-  /** The maximum memory that one party's statements may occupy, in bytes. */
+  /**
+   * The maximum memory, in bytes, that one party's statements in incidents and cases may occupy.
+   */
   public static final long BYTES_PER_PARTY_MAX = 8 << 20;
 
   /**
@@ -24,27 +26,30 @@ public final class TextBudget {
   private static final long REPLY_RESERVE_BYTES = 512 << 10;
 
   /**
-   * The size in bytes up to which a reply, such as a signature or a veto, is accepted regardless of
-   * the budget.
+   * The size, in bytes, up to which a reply such as a signature or a veto is accepted even if its
+   * party's memory budget is exhausted.
    */
   private static final int BUDGET_EXEMPT_REPLY_BYTES_MAX = HeapBytes.STATEMENT_OVERHEAD_BYTES + 400;
 
   private final Map<String, Long> bytesUsedByParty = new TreeMap<>();
 
   /**
-   * The index of the last entry that was charged to a party's budget. It prevents a double charge
-   * when one entry both signs and ends a motion.
+   * The index of the last entry whose size was added to a party's memory use. It prevents an entry
+   * that both signs and ends a motion from being counted twice.
    */
   private long lastChargedEntryIndex = -1;
 
-  /** Returns a refusal if the statement would exceed its party's text budget. */
+  /**
+   * Returns a refusal if the statement would exceed its party's memory budget for incidents and
+   * cases.
+   */
   public Optional<Ruling.Refused> checkBudget(OrderedStatement ordered) {
     return checkBudget(ordered, 0, BYTES_PER_PARTY_MAX);
   }
 
   /**
-   * Returns a refusal if a reply, such as a signature or a veto, would exceed its party's budget
-   * plus the reserve for replies. A short reply is never refused.
+   * Returns a refusal if a reply, such as a signature or a veto, would exceed its party's memory
+   * budget and the additional reserve for replies. A short reply is never refused.
    */
   public Optional<Ruling.Refused> checkBudgetForReply(OrderedStatement ordered) {
     return checkBudget(
@@ -66,7 +71,7 @@ public final class TextBudget {
         : Optional.empty();
   }
 
-  /** Returns the number of bytes that a party has used. */
+  /** Returns how many bytes of its memory budget a party has used. */
   public long bytesUsed(String party) {
     return bytesUsedByParty.getOrDefault(party, 0L);
   }

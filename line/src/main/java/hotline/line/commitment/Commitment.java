@@ -45,7 +45,7 @@ public final class Commitment {
       CommitmentSubject subject, List<ExactVolume> exactVolumes, DisclosureSecret secret) {
     if (exactVolumes.isEmpty() || exactVolumes.size() > VOLUMES_MAX) {
       throw new IllegalArgumentException(
-          "give 1 to " + VOLUMES_MAX + " volumes, not " + exactVolumes.size());
+          "a commitment must have 1 to " + VOLUMES_MAX + " volumes, not " + exactVolumes.size());
     }
     Commitment commitment = new Commitment(new ArrayList<>(), new ArrayList<>());
     for (int volumeIndex = 0; volumeIndex < exactVolumes.size(); volumeIndex++) {
@@ -63,7 +63,10 @@ public final class Commitment {
     return commitment;
   }
 
-  /** Returns the number of leaves, including padding, for the given number of volumes. */
+  /**
+   * Returns the number of leaves, including padding, in the Merkle tree of a commitment to the
+   * given number of volumes.
+   */
   public static int paddedLeafCount(int volumeCount) {
     return Math.max(LEAVES_MIN, volumeCount == 1 ? 1 : Integer.highestOneBit(volumeCount - 1) << 1);
   }
@@ -76,12 +79,12 @@ public final class Commitment {
     return leafCount >= LEAVES_MIN && leafCount <= VOLUMES_MAX && Long.bitCount(leafCount) == 1;
   }
 
-  /** Returns the root hash, which goes into the record. */
+  /** Returns the root hash of the commitment's Merkle tree. It is published in the notice. */
   public Hash root() {
     return tree.root();
   }
 
-  /** Returns the number of leaves, including padding. */
+  /** Returns the number of leaves in the commitment's Merkle tree, including padding. */
   public int leafCount() {
     return Math.toIntExact(tree.size());
   }

@@ -36,12 +36,18 @@ public record ExactVolume(Volume volume, @Nullable FlightPath path) {
     }
   }
 
-  /** Returns the airspace that this volume occupies under the given minima. */
+  /**
+   * Returns the airspace that this volume occupies when it is widened by the given separation
+   * minima.
+   */
   public ProtectedVolume toProtectedVolume(Minima minima) {
     return ProtectedVolume.of(volume, path, minima);
   }
 
-  /** Returns the volume's times, extended if necessary to include the last instant of the path. */
+  /**
+   * Returns the volume's time span, extended if necessary to include the last instant of its flight
+   * path.
+   */
   public TimeInterval occupiedTimes() {
     return path == null ? volume.times() : volume.times().including(path.times().endUs());
   }
@@ -50,7 +56,8 @@ public record ExactVolume(Volume volume, @Nullable FlightPath path) {
    * Returns the flight path if part of it lies outside the volume's footprint, and otherwise empty.
    */
   public Optional<FlightPath> pathOutsideFootprint() {
-    return Optional.ofNullable(path).filter(flown -> !flown.staysWithin(volume.footprint()));
+    return Optional.ofNullable(path)
+        .filter(flightPath -> !flightPath.staysWithin(volume.footprint()));
   }
 
   /** Returns this volume shifted in time and height, or empty if the result is out of range. */

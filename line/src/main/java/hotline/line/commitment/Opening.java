@@ -59,8 +59,8 @@ public final class Opening {
   }
 
   /**
-   * Verifies the proof against {@code commitmentRoot} and decodes the volume. Returns a fault if
-   * either step fails.
+   * Verifies the inclusion proof against {@code commitmentRoot}, and decodes the disclosed volume.
+   * Returns a {@code Decoded.Fault} if either step fails.
    */
   public Decoded<ExactVolume> verify(
       CommitmentSubject subject, Hash commitmentRoot, long leafCount) {
@@ -78,8 +78,8 @@ public final class Opening {
   }
 
   /**
-   * Returns an upper bound for the size of {@link #encoded}, assuming the longest CBOR header for
-   * each part.
+   * Returns an upper bound, in bytes, for the encoded size of this opening. It assumes the longest
+   * CBOR header for each part.
    */
   public int maxEncodedSizeBytes() {
     return 16

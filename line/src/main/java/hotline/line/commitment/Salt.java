@@ -4,7 +4,8 @@ import hotline.record.cbor.CborBytes;
 import java.util.HexFormat;
 
 /**
- * An unpredictable 32-byte value that hides a volume in its leaf hash until the salt is disclosed.
+ * An unpredictable 32-byte value that is hashed together with a volume, so that other parties
+ * cannot guess the volume from its hash.
  */
 public record Salt(CborBytes value) {
   public static final int LENGTH_BYTES = 32;

@@ -64,8 +64,8 @@ public record DetailAnswer(
           DetailAnswer::new);
 
   /**
-   * Rejects lists that are not in ascending order, or that contain more notices than a request may
-   * name.
+   * Checks that both lists of notices are in ascending order, and that together they are no longer
+   * than a request may be.
    */
   public DetailAnswer {
     opened = List.copyOf(opened);
@@ -91,7 +91,7 @@ public record DetailAnswer(
       for (int i = 1; i < openings.size(); i++) {
         if (openings.get(i - 1).volumeIndex() >= openings.get(i).volumeIndex()) {
           throw new IllegalArgumentException(
-              "opened volumes must be in ascending order, without duplicates");
+              "disclosed volumes must be in ascending order of their index, without duplicates");
         }
       }
     }
@@ -108,14 +108,14 @@ public record DetailAnswer(
           || code.length() > REASON_CODE_LENGTH_MAX
           || !code.matches("[a-z][a-z-]*")) {
         throw new IllegalArgumentException(
-            "a code must have 1 to "
+            "the code of a reason for withholding volumes must have 1 to "
                 + REASON_CODE_LENGTH_MAX
                 + " characters from a–z and -, and begin with a letter");
       }
     }
   }
 
-  /** The result of verifying the part of an answer that concerns one notice. */
+  /** The result of verifying what another party has disclosed about one of its notices. */
   public sealed interface DisclosureResult {
     /**
      * The disclosed volumes match the notice's commitment. The notice's owner claims that none of
@@ -127,7 +127,10 @@ public record DetailAnswer(
       }
     }
 
-    /** The notice's owner withheld the volumes, for the reason given by the code. */
+    /**
+     * The notice's owner withheld the exact volumes. {@code code} identifies the reason; see {@link
+     * WithholdReason}.
+     */
     record Withheld(String code) implements DisclosureResult {}
 
     /**
@@ -167,7 +170,8 @@ public record DetailAnswer(
     }
     for (WithheldNotice item : withheld) {
       if (results.put(item.notice(), new DisclosureResult.Withheld(item.code())) != null) {
-        return new Decoded.Fault<>("a notice is both opened and withheld");
+        return new Decoded.Fault<>(
+            "the answer both discloses and withholds the volumes of the same notice");
       }
     }
     return results.keySet().equals(new TreeSet<>(detailRequest.wanted()))
@@ -175,7 +179,10 @@ public record DetailAnswer(
         : new Decoded.Fault<>("the answer does not cover exactly the requested notices");
   }
 
-  /** Returns the verified result for one notice, or empty if the notice was not disclosed. */
+  /**
+   * Verifies the volumes that this answer discloses for one notice. Returns empty if the answer
+   * does not disclose that notice.
+   */
   public Optional<DisclosureResult> verifyDisclosureOf(RecordedNotice notice, LineId line) {
     return opened.stream()
         .filter(each -> each.notice().equals(notice.notice()))
@@ -189,10 +196,11 @@ public record DetailAnswer(
       String answeringParty,
       Optional<RecordedNotice> recordedNotice) {
     RecordedNotice notice =
-        recordedNotice.filter(known -> known.party().equals(answeringParty)).orElse(null);
+        recordedNotice.filter(recorded -> recorded.party().equals(answeringParty)).orElse(null);
     if (notice == null) {
       return new DisclosureResult.Invalid(
-          "not-committed", "the record has no such notice of the party that opened it");
+          "not-committed",
+          "the record contains no such notice by the party that disclosed the volumes");
     }
     SortedMap<Integer, ExactVolume> volumes = new TreeMap<>();
     for (Opening opening : disclosed.openings()) {
@@ -205,9 +213,9 @@ public record DetailAnswer(
           if (!notice.extents().containsVolume(volume)) {
             return new DisclosureResult.Invalid(
                 "outside-extents",
-                "volume "
+                "disclosed volume "
                     + opening.volumeIndex()
-                    + " does not lie within what its notice declared");
+                    + " lies outside the extents of its notice");
           }
           volumes.put(opening.volumeIndex(), volume);
         }
@@ -226,7 +234,10 @@ public record DetailAnswer(
     return CODEC.decode(payload);
   }
 
-  /** Returns a codec for a list of {@code [entity, version, value]} arrays. */
+  /**
+   * Returns a codec for a list with one value per notice. Each element is encoded as {@code
+   * [entity, version, value]}.
+   */
   private static <T, V> Codec<List<T>> perNoticeListCodec(
       Function<T, NoticeRef> notice, Key<T, V> valueKey, BiFunction<NoticeRef, V, T> factory) {
     return RecordCodec.of(

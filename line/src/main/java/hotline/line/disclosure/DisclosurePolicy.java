@@ -27,8 +27,8 @@ import java.util.Optional;
  */
 public final class DisclosurePolicy {
   /**
-   * The maximum total size of the openings in one answer. The rest of the document is reserved for
-   * the envelope.
+   * The maximum total size, in bytes, of the disclosed volumes and their proofs in one answer. The
+   * remainder of the document's size limit is reserved for its header and signature.
    */
   private static final int OPENINGS_BYTES_MAX = Document.BYTES_MAX - 64 * 1024;
 
@@ -49,7 +49,10 @@ public final class DisclosurePolicy {
   /** The clauses of the terms that limit which volumes are disclosed in an answer. */
   public record DisclosureLimits(Granularity granularity, Limits limits, long datumMarginFt) {}
 
-  /** Provides the notices and volumes that the answering node has. */
+  /**
+   * Gives the disclosure policy access to the recorded notices, and to this party's own exact
+   * volumes.
+   */
   public interface NoticeSource {
     /** Returns any party's notice as it appears in the record. */
     Optional<RecordedNotice> findRecordedNotice(NoticeRef notice);
@@ -62,8 +65,8 @@ public final class DisclosurePolicy {
   }
 
   /**
-   * Answers a request. The caller must have verified that it is signed by a key of {@code
-   * requester} and is addressed to this party on this line.
+   * Answers another party's request for exact volumes. The caller must have verified that the
+   * request is signed with a key of {@code requester}, and is addressed to this party on this line.
    *
    * @param requestDigest the digest of the request document
    */

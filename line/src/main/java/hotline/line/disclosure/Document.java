@@ -24,8 +24,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A signed message from one node to one party that is not a statement. See docs/reference/format.md
- * §8.
+ * A signed message that a node sends to one other party outside the record, such as a request for
+ * exact volumes. Unlike a statement, it is never recorded. See docs/reference/format.md §8.
  *
  * <p>Parsing checks only that a document is well formed. Before using its payload, the caller must
  * check its line, sender, addressee and type, and call {@link #isSignedBy} with a key of the
@@ -100,10 +100,12 @@ public final class Document {
     /** Rejects invalid names and times that are out of range. */
     public Header {
       if (!Names.isName(from) || !Names.isName(node) || !Names.isName(to)) {
-        throw new IllegalArgumentException("the sender, node and addressee must be valid names");
+        throw new IllegalArgumentException(
+            "the sender, node and addressee of a document must be valid names");
       }
       if (timeUs < 0 || timeUs > TIME_US_MAX) {
-        throw new IllegalArgumentException("the time must be in the years 1970 to 9999");
+        throw new IllegalArgumentException(
+            "the time of a document must be in the years 1970 to 9999");
       }
     }
   }
@@ -126,7 +128,7 @@ public final class Document {
                 payload.encode()));
     if (document.bytes.length > BYTES_MAX) {
       throw new IllegalArgumentException(
-          "a document of " + document.bytes.length + " bytes is larger than " + BYTES_MAX);
+          "the document has " + document.bytes.length + " bytes, but the maximum is " + BYTES_MAX);
     }
     return document;
   }
@@ -139,7 +141,7 @@ public final class Document {
   private static Decoded<Document> fromEnvelope(CoseSign1 envelope) {
     byte[] payloadBytes = envelope.payload().orElse(null);
     if (payloadBytes == null) {
-      return new Decoded.Fault<>("the envelope has no payload");
+      return new Decoded.Fault<>("the signed document has no payload");
     }
     return Field.decode(envelope.header(), Header.CODEC::read)
         .then(header ->
@@ -147,7 +149,7 @@ public final class Document {
                 .then(value ->
                     value instanceof CborMap payload
                         ? new Decoded.Value<>(new Document(header, payload, envelope))
-                        : new Decoded.Fault<>("the payload is not a map")));
+                        : new Decoded.Fault<>("the payload of the document is not a CBOR map")));
   }
 
   public Header header() {
@@ -159,7 +161,10 @@ public final class Document {
     return payload;
   }
 
-  /** Returns the ID of the key that the document claims to be signed by. */
+  /**
+   * Returns the ID of the signing key that the document specifies. The signature itself is not
+   * verified.
+   */
   public KeyId keyId() {
     return envelope.keyId();
   }

@@ -15,7 +15,7 @@ import java.util.Optional;
 
 /** Divides airspace into enquiries that stay within the limits of the terms. */
 public final class Enquiries {
-  /** The maximum number of parts into which one extent is split. */
+  /** The maximum number of enquiry-sized parts into which one extent may be split. */
   static final int PARTS_PER_EXTENT_MAX = 512;
 
   private Enquiries() {}
@@ -58,21 +58,21 @@ public final class Enquiries {
 
   private static Optional<List<Extent>> splitToFitLimits(
       Extent extent, Granularity granularity, Limits limits) {
-    long longestUs = Rounding.roundDown(limits.enquiryDurationUs(), granularity.timeUs());
+    long durationMaxUs = Rounding.roundDown(limits.enquiryDurationUs(), granularity.timeUs());
     List<Extent> parts = new ArrayList<>();
     Deque<Extent> pending = new ArrayDeque<>(List.of(extent));
     while (!pending.isEmpty()) {
-      if (longestUs == 0 || parts.size() + pending.size() > PARTS_PER_EXTENT_MAX) {
+      if (durationMaxUs == 0 || parts.size() + pending.size() > PARTS_PER_EXTENT_MAX) {
         return Optional.empty();
       }
       Extent next = pending.pop();
       TimeInterval times = next.times();
-      if (times.endUs() - times.startUs() > longestUs) {
-        long cutUs = times.startUs() + longestUs;
+      if (times.endUs() - times.startUs() > durationMaxUs) {
+        long splitAtUs = times.startUs() + durationMaxUs;
         pending.push(
-            new Extent(next.cells(), next.heights(), new TimeInterval(cutUs, times.endUs())));
+            new Extent(next.cells(), next.heights(), new TimeInterval(splitAtUs, times.endUs())));
         pending.push(
-            new Extent(next.cells(), next.heights(), new TimeInterval(times.startUs(), cutUs)));
+            new Extent(next.cells(), next.heights(), new TimeInterval(times.startUs(), splitAtUs)));
       } else if (new Extents(List.of(next)).cellCountAtLevel(granularity.cellLevelMax())
           > limits.enquiryCells()) {
         CellSets.halves(next.cells())

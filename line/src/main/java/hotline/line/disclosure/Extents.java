@@ -29,13 +29,16 @@ public record Extents(List<Extent> list) {
     list = List.copyOf(list);
     if (list.isEmpty() || list.size() > ExtentCodec.EXTENTS_PER_NOTICE_MAX) {
       throw new IllegalArgumentException(
-          "give 1 to " + ExtentCodec.EXTENTS_PER_NOTICE_MAX + " extents, not " + list.size());
+          "there must be 1 to "
+              + ExtentCodec.EXTENTS_PER_NOTICE_MAX
+              + " extents, not "
+              + list.size());
     }
   }
 
   /**
-   * Returns extents that contain the volumes and are no finer than the terms allow. See {@link
-   * VolumeGrouping}.
+   * Returns extents that contain the given volumes and are no more precise than the terms allow.
+   * See {@link VolumeGrouping}.
    */
   public static Extents enclosing(List<ExactVolume> volumes, Granularity granularity) {
     return new Extents(
@@ -58,7 +61,7 @@ public record Extents(List<Extent> list) {
                     group.stream().map(exact -> exact.toProtectedVolume(minima)).toList(),
                     granularity.cellLevelMax(),
                     granularity.cellsMax()))
-            .map(reach -> Rounding.roundOutward(reach, granularity))
+            .map(searchExtent -> Rounding.roundOutward(searchExtent, granularity))
             .toList());
   }
 
@@ -81,8 +84,8 @@ public record Extents(List<Extent> list) {
   }
 
   /**
-   * Returns extents that contain these extents after any shift of up to {@code heightShiftFt} in
-   * height and {@code timeShiftUs} microseconds in time.
+   * Returns these extents, enlarged so that they still contain a flight that is moved by up to
+   * {@code heightShiftFt} feet and {@code timeShiftUs} microseconds in either direction.
    */
   public Extents widenedForShifts(long heightShiftFt, long timeShiftUs, Granularity granularity) {
     List<Extent> wider = new ArrayList<>();
@@ -111,7 +114,9 @@ public record Extents(List<Extent> list) {
    */
   public boolean overlaps(Extents other, long datumMarginFeet) {
     return list.stream()
-        .anyMatch(one -> other.list.stream().anyMatch(two -> one.overlaps(two, datumMarginFeet)));
+        .anyMatch(extent ->
+            other.list.stream()
+                .anyMatch(otherExtent -> extent.overlaps(otherExtent, datumMarginFeet)));
   }
 
   /**
@@ -133,9 +138,9 @@ public record Extents(List<Extent> list) {
   }
 
   /**
-   * Returns whether a single extent contains the whole volume. Every volume of a notice must lie
-   * within one of its extents, so a disclosed volume that does not is evidence that the notice
-   * concealed it.
+   * Returns whether one of these extents contains the whole of the given volume. Every volume of a
+   * notice must lie within one of its extents, so a disclosed volume outside them proves that the
+   * notice was false.
    */
   public boolean containsVolume(ExactVolume exact) {
     return list.stream()
@@ -184,7 +189,7 @@ public record Extents(List<Extent> list) {
         .findFirst();
   }
 
-  /** Returns the {@code extents} array defined in docs/reference/format.md §5. */
+  /** Encodes these extents as the {@code extents} array defined in docs/reference/format.md §5. */
   public CborArray encoded() {
     return CborArray.of(list, ExtentCodec::encode);
   }

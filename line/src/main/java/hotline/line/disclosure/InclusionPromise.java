@@ -30,7 +30,7 @@ public record InclusionPromise(long epoch, long index, Hash leaf, long hostTimeU
           key(4, "hostTimeUs", Codecs.TIME_US, InclusionPromise::hostTimeUs),
           InclusionPromise::new);
 
-  /** Refuses negative numbers and a time outside the years 1970 to 9999. */
+  /** Rejects a negative epoch or index, and a time outside the years 1970 to 9999. */
   public InclusionPromise {
     if (epoch < 0 || index < 0 || hostTimeUs < 0 || hostTimeUs > TIME_US_MAX) {
       throw new IllegalArgumentException(

@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.HexFormat;
 
 /**
- * 16 random bytes that make one document differ from every other.
+ * A random 16-byte value that makes every signed document unique.
  *
  * @param high the first 8 bytes
  * @param low the last 8 bytes

@@ -50,7 +50,7 @@ public record PartyFile(
   /** The maximum number of posts of a party. */
   public static final int POSTS_MAX = PartyTerms.POSTS_MAX;
 
-  /** The maximum number of addresses of a party. */
+  /** The maximum number of node URLs in a party file. */
   public static final int URLS_MAX = 15;
 
   /** The node name that is reserved for statements and documents signed by the root key. */
@@ -100,8 +100,8 @@ public record PartyFile(
   public record Node(String name, PublicKey key) {}
 
   /**
-   * Creates a party file without a TLS authority. The party's nodes are then reachable only from
-   * their own machine.
+   * Creates a party file without a TLS certificate authority. Without one, the party's nodes accept
+   * connections only from the local machine.
    */
   public PartyFile(
       String party,
@@ -129,15 +129,19 @@ public record PartyFile(
     this(party, root, nodes, log, outcome, cosigner, posts, urls, authority, Optional.empty());
   }
 
-  /** Refuses invalid names, keys and addresses. */
+  /** Rejects invalid names, keys, URLs and telephone numbers. */
   public PartyFile {
     nodes = List.copyOf(nodes);
     posts = List.copyOf(posts);
     urls = List.copyOf(urls);
     require(Names.isName(party), "the party must have a valid name");
-    require(!nodes.isEmpty() && nodes.size() <= NODES_MAX, "give 1 to " + NODES_MAX + " nodes");
-    require(!posts.isEmpty() && posts.size() <= POSTS_MAX, "give 1 to " + POSTS_MAX + " posts");
-    require(urls.size() <= URLS_MAX, "give at most " + URLS_MAX + " addresses");
+    require(
+        !nodes.isEmpty() && nodes.size() <= NODES_MAX,
+        "a party must have 1 to " + NODES_MAX + " nodes");
+    require(
+        !posts.isEmpty() && posts.size() <= POSTS_MAX,
+        "a party must have 1 to " + POSTS_MAX + " posts");
+    require(urls.size() <= URLS_MAX, "a party may have at most " + URLS_MAX + " addresses");
     requireSortedNames(nodes.stream().map(Node::name).toList());
     requireSortedNames(posts);
     require(
@@ -203,7 +207,7 @@ public record PartyFile(
                           && document.isSignedBy(file.root())
                       ? new Decoded.Value<>(file)
                       : new Decoded.Fault<>(
-                          "the party file is not signed by the root key that it names"));
+                          "the party file is not signed by the root key that it contains"));
         });
   }
 
@@ -219,7 +223,7 @@ public record PartyFile(
   public static Decoded<PartyFile> decode(CborMap payload) {
     if (payload.get(TLS_AUTHORITY_CBOR_KEY).isEmpty()) {
       return new Decoded.Fault<>(
-          "it was made by an older version, which had no TLS authority; ask for a new one");
+          "the party file was created by an older version and has no TLS authority; ask the party for a new one");
     }
     return CODEC.decode(payload);
   }

@@ -16,7 +16,8 @@ import hotline.record.statement.LineId;
 public record RecordedNotice(
     NoticeRef notice, String party, Extents extents, Hash commitment, long leaves, boolean live) {
   /**
-   * Returns the line, party and notice against which disclosed volumes of this notice are verified.
+   * Returns the line, party and notice that this notice's commitment is bound to. They are needed
+   * to verify its disclosed volumes.
    */
   public CommitmentSubject commitmentSubject(LineId line) {
     return new CommitmentSubject(line, party, notice);

@@ -83,11 +83,15 @@ final class Rounding {
     if (!isMultipleOf(times.startUs(), granularity.timeUs())
         || !(isMultipleOf(times.endUs(), granularity.timeUs())
             || times.endUs() == TimeInterval.MAX_US)) {
-      return Optional.of("round times outward to " + granularity.timeUs() + " us");
+      return Optional.of(
+          "times must be rounded outward to a multiple of "
+              + granularity.timeUs()
+              + " microseconds");
     }
     if (!(isMultipleOf(heights.floor(), stepUnits) || heights.floor() == datum.least())
         || !(isMultipleOf(heights.ceiling(), stepUnits) || heights.ceiling() == datum.most())) {
-      return Optional.of("round heights outward to " + stepUnits + " " + datum.unit());
+      return Optional.of(
+          "heights must be rounded outward to a multiple of " + stepUnits + " " + datum.unit());
     }
     return Cells.check(extent.cells().ids(), granularity.cellLevelMax(), granularity.cellsMax());
   }

@@ -3,7 +3,7 @@ package hotline.line.disclosure;
 import hotline.line.base.NoticeRef;
 import java.util.List;
 
-/** Checks that a list of notices is sorted and has no repetition. */
+/** Checks that a list of notice references is sorted and has no duplicates. */
 final class SortedNoticeRefs {
   private SortedNoticeRefs() {}
 

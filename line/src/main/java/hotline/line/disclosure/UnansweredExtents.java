@@ -12,9 +12,9 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Determines which parts of another party's notice still have to be enquired about. An answer
- * discloses every volume of the notice that intersects the extents of the request, so repeating a
- * request for the same extents reveals nothing new.
+ * Determines for which parts of another party's notice this node still has to request the exact
+ * volumes. An answer discloses every volume of the notice that intersects the extents of the
+ * request, so repeating a request for the same extents reveals nothing new.
  */
 public final class UnansweredExtents {
   private UnansweredExtents() {}
@@ -22,7 +22,7 @@ public final class UnansweredExtents {
   /**
    * Returns the parts of {@code wantedExtents} in which the notice may have volumes that have not
    * been disclosed yet. An empty result means that all of the notice's volumes that intersect
-   * {@code wanted} are known.
+   * {@code wantedExtents} are known.
    *
    * @param noticeExtents the extents of the notice in the record
    * @param answeredExtents the extents of all requests that were answered with volumes of this
@@ -82,9 +82,9 @@ public final class UnansweredExtents {
   }
 
   /**
-   * Returns whether the extents of answered requests together cover the given extent. Coverage of
-   * the area is checked at the extent's start time, and again at each time at which an answered
-   * extent ends.
+   * Returns whether earlier, answered requests together cover the whole of the given extent. The
+   * covered area can shrink only when an answered extent ends, so it is checked at those times and
+   * at the extent's start.
    */
   private static boolean isCoveredByAnsweredRequests(Extent extent, List<Extent> answeredExtents) {
     List<Extent> relevant =

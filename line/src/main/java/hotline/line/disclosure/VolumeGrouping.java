@@ -50,35 +50,36 @@ final class VolumeGrouping {
 
   private List<List<ExactVolume>> findBestPartition(int groupsMax) {
     int count = sortedVolumes.size();
-    // size[g][end] is the minimum total size when the first `end` volumes are divided into g + 1
-    // runs, and from[g][end] is the index at which the last of those runs starts.
-    double[][] size = new double[groupsMax][count + 1];
-    int[][] from = new int[groupsMax][count + 1];
-    for (double[] row : size) {
+    // minTotalSize[g][end] is the minimum total size when the first `end` volumes are divided into
+    // g + 1 groups. lastGroupStart[g][end] is the index at which the last of those groups starts.
+    double[][] minTotalSize = new double[groupsMax][count + 1];
+    int[][] lastGroupStart = new int[groupsMax][count + 1];
+    for (double[] row : minTotalSize) {
       Arrays.fill(row, Double.POSITIVE_INFINITY);
     }
     for (int begin = 0; begin < count; begin++) {
-      GroupBounds box = new GroupBounds();
+      GroupBounds bounds = new GroupBounds();
       for (int end = begin + 1;
-          end <= count && box.tryAddVolume(sortedVolumes.get(end - 1));
+          end <= count && bounds.tryAddVolume(sortedVolumes.get(end - 1));
           end++) {
-        double runSize = box.approximateSpaceTimeSize();
+        double groupSize = bounds.approximateSpaceTimeSize();
         for (int g = 0; g < groupsMax; g++) {
-          double before = begin == 0 ? 0 : g == 0 ? Double.POSITIVE_INFINITY : size[g - 1][begin];
-          if (before + runSize < size[g][end]) {
-            size[g][end] = before + runSize;
-            from[g][end] = begin;
+          double sizeOfEarlierGroups =
+              begin == 0 ? 0 : g == 0 ? Double.POSITIVE_INFINITY : minTotalSize[g - 1][begin];
+          if (sizeOfEarlierGroups + groupSize < minTotalSize[g][end]) {
+            minTotalSize[g][end] = sizeOfEarlierGroups + groupSize;
+            lastGroupStart[g][end] = begin;
           }
         }
       }
     }
     int best = 0;
     for (int g = 1; g < groupsMax; g++) {
-      best = size[g][count] < size[best][count] ? g : best;
+      best = minTotalSize[g][count] < minTotalSize[best][count] ? g : best;
     }
     List<List<ExactVolume>> groups = new ArrayList<>();
     for (int end = count, g = best; end > 0; g--) {
-      int begin = from[g][end];
+      int begin = lastGroupStart[g][end];
       groups.addFirst(sortedVolumes.subList(begin, end));
       end = begin;
     }
@@ -103,7 +104,10 @@ final class VolumeGrouping {
       heights = sortedVolumes.getFirst().volume().heights();
     }
 
-    /** Adds a volume, or returns false if its datum differs from that of the earlier volumes. */
+    /**
+     * Extends the bounds to include a volume. Returns false, and changes nothing, if the volume's
+     * height datum differs from that of the earlier volumes.
+     */
     boolean tryAddVolume(ExactVolume exact) {
       HeightBand band = exact.volume().heights();
       if (Double.isNaN(originLngDegrees)) {
@@ -142,9 +146,10 @@ final class VolumeGrouping {
     }
 
     double approximateSpaceTimeSize() {
-      long unit = granularity.heightStepInDatumUnits(heights.datum());
-      double levels =
-          Rounding.roundUp(heights.ceiling(), unit) - Rounding.roundDown(heights.floor(), unit);
+      long heightStep = granularity.heightStepInDatumUnits(heights.datum());
+      double heightRange =
+          Rounding.roundUp(heights.ceiling(), heightStep)
+              - Rounding.roundDown(heights.floor(), heightStep);
       double durationUs =
           (double) Rounding.roundUp(endUs, granularity.timeUs())
               - Rounding.roundDown(startUs, granularity.timeUs());
@@ -153,7 +158,7 @@ final class VolumeGrouping {
       return (northDegrees - southDegrees)
           * (eastOffsetDegrees - westOffsetDegrees)
           * longitudeScale
-          * (levels / unit)
+          * (heightRange / heightStep)
           * durationUs;
     }
   }

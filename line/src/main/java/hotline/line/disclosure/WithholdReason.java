@@ -8,13 +8,14 @@ public enum WithholdReason {
   /**
    * The notice on which the request is based is unknown, belongs to another party or is not live.
    */
-  NO_STANDING("no-standing", "Ask on behalf of a live notice of your own."),
+  NO_STANDING("no-standing", "Base the request on one of your own live notices."),
   /** The enquiry covers a larger area than the terms allow. */
   ENQUIRY_TOO_WIDE("enquiry-too-wide", "Make the enquiry smaller; the terms limit its area."),
   /** The enquiry spans more time than the terms allow. */
   ENQUIRY_TOO_LONG("enquiry-too-long", "Make the enquiry shorter; the terms limit its duration."),
   /** The enquiry's area, heights or times are more precise than the terms allow. */
-  ENQUIRY_TOO_FINE("enquiry-too-fine", "Round the enquiry outward to the steps of the terms."),
+  ENQUIRY_TOO_FINE(
+      "enquiry-too-fine", "Round the enquiry outward to the precision that the terms allow."),
   /** The party that was asked has no such notice. */
   UNKNOWN_NOTICE(
       "unknown-notice",
@@ -22,11 +23,15 @@ public enum WithholdReason {
   /** The notice has ended, or has a newer version. */
   NOT_LIVE("not-live", "Ask for the latest version of the notice, before it ends."),
   /** The notice does not overlap the requester's extents in area, height or time. */
-  DOES_NOT_MEET("does-not-meet", "No action is needed: the two cannot conflict."),
+  DOES_NOT_MEET(
+      "does-not-meet",
+      "No action is needed: the notice does not overlap yours, so the flights cannot conflict."),
   /** The node of the notice's owner has lost the exact volumes. */
-  VOLUMES_MISSING("volumes-missing", "Contact the other party: its node has lost these volumes."),
+  VOLUMES_MISSING(
+      "volumes-missing",
+      "Contact the other party: its node has lost the exact volumes of the notice."),
   /** The notice's volumes do not fit into the answer, which has reached its maximum size. */
-  ANSWER_FULL("answer-full", "Ask again for this notice alone.");
+  ANSWER_FULL("answer-full", "The answer was full. Send a separate request for this notice.");
 
   private final String code;
   private final String advice;

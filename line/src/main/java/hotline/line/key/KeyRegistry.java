@@ -18,7 +18,10 @@ public interface KeyRegistry {
   /** Returns the revocation of a party's key, if there is one. */
   Optional<Revocation> findRevocation(String party, KeyId keyId);
 
-  /** Returns whether the party has revoked exactly this key, and not only one with the same id. */
+  /**
+   * Returns whether the party has revoked the given key. The whole key is compared, not only its
+   * id.
+   */
   boolean isRevoked(String party, PublicKey key);
 
   /** Returns the node keys that a party has enrolled, including revoked ones, oldest first. */
@@ -35,9 +38,9 @@ public interface KeyRegistry {
   OfficerCheck checkOfficerSignature(OrderedStatement ordered);
 
   /**
-   * Returns how many more key statements the party can be sure to have accepted. This is the
-   * smallest of three remaining quotas: for enrolling node keys, for enrolling officer keys, and
-   * for revoking keys that the party never had.
+   * Returns how many more enrolments or revocations a party can make before it reaches a quota. The
+   * result is the smallest of three remaining quotas: for enrolling node keys, for enrolling
+   * officer keys, and for revoking keys that the party never had.
    */
   int remainingKeyStatementQuota(String party);
 

@@ -28,14 +28,14 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The rules by which a party enrols and revokes keys on top of those listed in the terms, and the
- * resulting state. This class is not thread-safe.
+ * Decides on the statements with which a party enrols further keys, in addition to those listed in
+ * the terms, or revokes keys. Holds the resulting state. This class is not thread-safe.
  */
 public final class KeyRules implements KeyRegistry {
   /**
-   * The maximum number of revocations by one party of keys that it never had. Under rules version
-   * 1, this limit instead applies separately to a party's node enrolments, its officer enrolments,
-   * and its revocations of keys other than officer keys.
+   * The maximum number of times that one party may revoke a key that it never had. Under rules
+   * version 1, this limit instead applies separately to a party's node enrolments, its officer
+   * enrolments, and its revocations of keys other than officer keys.
    */
   public static final int KEY_STATEMENTS_PER_PARTY_MAX = 1_024;
 
@@ -47,12 +47,14 @@ public final class KeyRules implements KeyRegistry {
 
   private final Agreement agreement;
 
-  /** The enrolments by party and key id. Ids are unique within a party, to avoid ambiguity. */
+  /**
+   * The enrolled node keys of each party, by key id. No two keys of a party may have the same id.
+   */
   private final Map<String, SequencedMap<KeyId, Enrolment>> enrolmentsByParty = new TreeMap<>();
 
   private final Map<String, SequencedMap<KeyId, Revocation>> revocationsByParty = new TreeMap<>();
 
-  /** For each party, the number of keys that it has revoked although they were never its keys. */
+  /** For each party, the number of its revocations that concern a key that it never had. */
   private final Map<String, Integer> unknownKeyRevocationCounts = new TreeMap<>();
 
   private final OfficerRules officerRules = new OfficerRules(this);
@@ -61,7 +63,10 @@ public final class KeyRules implements KeyRegistry {
     this.agreement = agreement;
   }
 
-  /** Decides whether to accept a statement. Terms must be in force. */
+  /**
+   * Decides whether to accept an enrolment or a revocation. The line must already have terms in
+   * force.
+   */
   public Ruling decide(OrderedStatement ordered, KeyBody body) {
     if (!ordered.isByRootKey()) {
       return Refusals.KEYS_BY_ROOT.refuse(ordered.party());
@@ -70,10 +75,10 @@ public final class KeyRules implements KeyRegistry {
         agreement
             .termsInForce()
             .map(TermsInForce::terms)
-            .flatMap(now -> now.party(ordered.party()))
+            .flatMap(currentTerms -> currentTerms.party(ordered.party()))
             .orElseThrow();
     Revocation revocation =
-        entriesOfParty(revocationsByParty, ordered.party()).get(body.key().id());
+        keyRecordsOfParty(revocationsByParty, ordered.party()).get(body.key().id());
     if (revocation != null) {
       return Refusals.KEY_SPENT.refuse(body.key().id(), revocation.index());
     }
@@ -95,7 +100,7 @@ public final class KeyRules implements KeyRegistry {
     if (isKeyIdInUse(terms, keyId)) {
       return Refusals.KEY_KNOWN.refuse(keyId);
     }
-    if (entriesOfParty(enrolmentsByParty, ordered.party()).size()
+    if (keyRecordsOfParty(enrolmentsByParty, ordered.party()).size()
         >= enrolmentLimit(ordered.rules())) {
       return Refusals.KEYS_FULL.refuse();
     }
@@ -125,8 +130,9 @@ public final class KeyRules implements KeyRegistry {
   }
 
   /**
-   * Returns whether fully signed terms that await their effective time list the key as one that
-   * only new terms can change. Revoking such a key would let one party undo those terms.
+   * Returns whether the key is a root, log or outcome key in terms that are fully signed but not
+   * yet in force. Such a key cannot be revoked, because one party could otherwise invalidate terms
+   * that all have agreed to.
    */
   private boolean isIrrevocableUnderAgreedTerms(OrderedStatement ordered, PublicKey key) {
     return ordered.rules().has(Correction.REVOKED_FOR_GOOD)
@@ -144,7 +150,7 @@ public final class KeyRules implements KeyRegistry {
   }
 
   private boolean isKeyIdInUse(PartyTerms terms, KeyId keyId) {
-    return entriesOfParty(enrolmentsByParty, terms.party()).containsKey(keyId)
+    return keyRecordsOfParty(enrolmentsByParty, terms.party()).containsKey(keyId)
         || officerRules.hasKey(terms.party(), keyId)
         || terms.keys().anyMatch(each -> each.id().equals(keyId));
   }
@@ -190,7 +196,7 @@ public final class KeyRules implements KeyRegistry {
     return rules.has(Correction.ROOM_TO_REVOKE)
         ? unknownKeyRevocationCounts.getOrDefault(party, 0)
         : (int)
-            entriesOfParty(revocationsByParty, party).keySet().stream()
+            keyRecordsOfParty(revocationsByParty, party).keySet().stream()
                 .filter(keyId -> !officerRules.hasKey(party, keyId))
                 .count();
   }
@@ -199,14 +205,14 @@ public final class KeyRules implements KeyRegistry {
   public int remainingKeyStatementQuota(String party) {
     RulesVersion rules = agreement.rules();
     int enrolments =
-        Math.max(entriesOfParty(enrolmentsByParty, party).size(), officerRules.keyCount(party));
+        Math.max(keyRecordsOfParty(enrolmentsByParty, party).size(), officerRules.keyCount(party));
     return Math.min(
         enrolmentLimit(rules) - enrolments,
         KEY_STATEMENTS_PER_PARTY_MAX - countRevocationsAgainstQuota(party, rules));
   }
 
   private boolean isCurrentOrFormerKey(String party, PublicKey key) {
-    return entriesOfParty(enrolmentsByParty, party).containsKey(key.id())
+    return keyRecordsOfParty(enrolmentsByParty, party).containsKey(key.id())
         || officerRules.hasKey(party, key.id())
         || isListedInTerms(party, key)
         || agreement.formerTerms().stream().anyMatch(terms -> isListedInTerms(terms, party, key));
@@ -221,25 +227,25 @@ public final class KeyRules implements KeyRegistry {
     if (!terms.rulesVersion().orElse(agreement.rules()).has(Correction.REVOKED_FOR_GOOD)) {
       return Optional.empty();
     }
-    Stream<Revocation> ofParties =
+    Stream<Revocation> revokedPartyKeys =
         terms.parties().stream()
             .flatMap(each ->
-                entriesOfParty(revocationsByParty, each.party()).values().stream()
+                keyRecordsOfParty(revocationsByParty, each.party()).values().stream()
                     .filter(revocation ->
                         each.irrevocableKeys().anyMatch(revocation.key()::equals)
                             || (each.keys().anyMatch(revocation.key()::equals)
                                 && !isListedInTerms(each.party(), revocation.key()))));
     // Witnesses and observers have no root key, so any party can revoke their keys.
-    List<PublicKey> others =
+    List<PublicKey> witnessAndObserverKeys =
         Stream.concat(
                 terms.witnesses().stream().map(WitnessParty::cosignerKey),
                 terms.observers().stream().map(Observer::key))
             .toList();
-    Stream<Revocation> ofOthers =
+    Stream<Revocation> revokedWitnessAndObserverKeys =
         revocationsByParty.values().stream()
             .flatMap(each -> each.values().stream())
-            .filter(revocation -> others.contains(revocation.key()));
-    return Stream.concat(ofParties, ofOthers)
+            .filter(revocation -> witnessAndObserverKeys.contains(revocation.key()));
+    return Stream.concat(revokedPartyKeys, revokedWitnessAndObserverKeys)
         .findFirst()
         .map(revocation ->
             Refusals.TERMS_KEY_REVOKED.refuse(
@@ -249,12 +255,15 @@ public final class KeyRules implements KeyRegistry {
   private boolean isListedInTerms(String party, PublicKey key) {
     return agreement
         .termsInForce()
-        .filter(now -> isListedInTerms(now.terms(), party, key))
+        .filter(inForce -> isListedInTerms(inForce.terms(), party, key))
         .isPresent();
   }
 
   private static boolean isListedInTerms(Terms terms, String party, PublicKey key) {
-    return terms.party(party).filter(own -> own.keys().anyMatch(key::equals)).isPresent();
+    return terms
+        .party(party)
+        .filter(partyTerms -> partyTerms.keys().anyMatch(key::equals))
+        .isPresent();
   }
 
   /** Checks the officer's signature in a statement that is being recorded. */
@@ -284,29 +293,31 @@ public final class KeyRules implements KeyRegistry {
 
   @Override
   public Optional<PublicKey> findValidKey(String party, String node, KeyId keyId) {
-    Optional<PublicKey> named = agreement.key(party, node).filter(key -> key.id().equals(keyId));
+    Optional<PublicKey> listedKey =
+        agreement.key(party, node).filter(key -> key.id().equals(keyId));
     // Fast path: this runs for every statement, and most lines have no enrolments or revocations.
     if (enrolmentsByParty.isEmpty() && revocationsByParty.isEmpty()) {
-      return named;
+      return listedKey;
     }
     if (node.equals(PartyTerms.ROOT_NODE)) {
       // Under rules version 1, terms can list a revoked key as a root key, and it is then valid.
-      return named.filter(
+      return listedKey.filter(
           key -> !agreement.rules().has(Correction.REVOKED_FOR_GOOD) || !isRevoked(party, key));
     }
-    Optional<PublicKey> key = named.isPresent() ? named : findEnrolledKey(party, node, keyId);
+    Optional<PublicKey> key =
+        listedKey.isPresent() ? listedKey : findEnrolledKey(party, node, keyId);
     return key.filter(each -> !isRevoked(party, each));
   }
 
   private Optional<PublicKey> findEnrolledKey(String party, String node, KeyId keyId) {
-    return Optional.ofNullable(entriesOfParty(enrolmentsByParty, party).get(keyId))
+    return Optional.ofNullable(keyRecordsOfParty(enrolmentsByParty, party).get(keyId))
         .filter(each -> each.node().equals(node) && agreement.key(party, node).isPresent())
         .map(Enrolment::key);
   }
 
   @Override
   public Optional<Revocation> findRevocation(String party, KeyId keyId) {
-    return Optional.ofNullable(entriesOfParty(revocationsByParty, party).get(keyId));
+    return Optional.ofNullable(keyRecordsOfParty(revocationsByParty, party).get(keyId));
   }
 
   @Override
@@ -318,12 +329,12 @@ public final class KeyRules implements KeyRegistry {
 
   @Override
   public List<Enrolment> nodeEnrolments(String party) {
-    return List.copyOf(entriesOfParty(enrolmentsByParty, party).values());
+    return List.copyOf(keyRecordsOfParty(enrolmentsByParty, party).values());
   }
 
   @Override
   public List<Revocation> revocations(String party) {
-    return List.copyOf(entriesOfParty(revocationsByParty, party).values());
+    return List.copyOf(keyRecordsOfParty(revocationsByParty, party).values());
   }
 
   @Override
@@ -336,9 +347,9 @@ public final class KeyRules implements KeyRegistry {
     return officerRules.check(ordered);
   }
 
-  private static <T> Map<KeyId, T> entriesOfParty(
-      Map<String, SequencedMap<KeyId, T>> byParty, String party) {
-    SequencedMap<KeyId, T> partyKeys = byParty.get(party);
+  private static <T> Map<KeyId, T> keyRecordsOfParty(
+      Map<String, SequencedMap<KeyId, T>> recordsByParty, String party) {
+    SequencedMap<KeyId, T> partyKeys = recordsByParty.get(party);
     return partyKeys == null ? Map.of() : partyKeys;
   }
 }

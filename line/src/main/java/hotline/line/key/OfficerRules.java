@@ -14,12 +14,15 @@ import java.util.SequencedMap;
 import java.util.TreeMap;
 
 /**
- * Stores the officers' keys, verifies their signatures and rejects replays. Only the nonces of each
- * key's most recent signatures are retained. A signature is therefore also refused if it is not
- * newer than one whose nonce has been evicted.
+ * Stores the officers' keys, verifies their signatures and rejects replayed signatures. For each
+ * key, only the nonces of the most recent signatures are retained. A signature that is too old to
+ * be checked against those nonces is therefore also refused.
  */
 final class OfficerRules {
-  /** The maximum time by which the officer's signature may precede the node's, in microseconds. */
+  /**
+   * The maximum time, in microseconds, between an officer's signature on a statement and the node's
+   * signature on it.
+   */
   static final long SIGNATURE_AGE_MAX_US = 600_000_000;
 
   private final KeyRegistry keys;
@@ -59,25 +62,29 @@ final class OfficerRules {
       return invalidSignatureResult(Refusals.OFFICER_STALE, key.officer());
     }
     OfficerUse use = OfficerUse.of(officer, ordered.index());
-    RecentOfficerSignatures before =
+    RecentOfficerSignatures recentSignatures =
         recentSignaturesByPartyAndKey.getOrDefault(ordered.party(), Map.of()).get(keyId);
-    return before != null
-            && before.findEntryIndexByNonce(use.nonce()).orElse(ordered.index()) != ordered.index()
+    return recentSignatures != null
+            && recentSignatures.findEntryIndexByNonce(use.nonce()).orElse(ordered.index())
+                != ordered.index()
         ? invalidSignatureResult(Refusals.OFFICER_REPLAYED, key.officer())
         : new OfficerCheck.Signed(key, use);
   }
 
   /**
-   * Checks like {@link #check}, but also refuses a signature so old that its nonce may have been
-   * evicted.
+   * Performs the checks of {@link #check}, and also rejects an officer's signature that is too old
+   * for a replay to be detected.
    */
   OfficerCheck checkSignatureOfNewEntry(OrderedStatement ordered) {
     OfficerCheck check = check(ordered);
-    if (check instanceof OfficerCheck.Signed(OfficerKey by, OfficerUse use)) {
-      RecentOfficerSignatures before =
-          recentSignaturesByPartyAndKey.getOrDefault(by.party(), Map.of()).get(by.key().id());
-      if (before != null && before.mayHaveEvictedSignatureMadeAt(use.timeUs())) {
-        return invalidSignatureResult(Refusals.OFFICER_REPLAYED, by.officer());
+    if (check instanceof OfficerCheck.Signed(OfficerKey officerKey, OfficerUse use)) {
+      RecentOfficerSignatures recentSignatures =
+          recentSignaturesByPartyAndKey
+              .getOrDefault(officerKey.party(), Map.of())
+              .get(officerKey.key().id());
+      if (recentSignatures != null
+          && recentSignatures.mayHaveEvictedSignatureMadeAt(use.timeUs())) {
+        return invalidSignatureResult(Refusals.OFFICER_REPLAYED, officerKey.officer());
       }
     }
     return check;

@@ -5,7 +5,7 @@ import hotline.record.merkle.Merkle;
 import hotline.record.statement.Officer;
 
 /**
- * One use of an officer's signature, retained to detect replays.
+ * The time and nonce of one signature by an officer, retained to detect replays.
  *
  * @param timeUs when the signature was made, by the clock of the officer's device, in µs since 1970
  *     UTC

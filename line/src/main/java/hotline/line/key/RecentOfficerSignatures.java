@@ -13,8 +13,8 @@ final class RecentOfficerSignatures {
   private static final int RETAINED_SIGNATURES_MAX = 256;
 
   /**
-   * The number of {@code long} values that represent one signature: its time, two for the first 16
-   * bytes of its nonce's hash, and the index of its entry.
+   * The number of {@code long} values that represent one signature: one for its time, two for the
+   * first 16 bytes of the hash of its nonce, and one for the index of its entry.
    */
   private static final int LONGS_PER_SIGNATURE = 4;
 
@@ -91,7 +91,10 @@ final class RecentOfficerSignatures {
     return OptionalLong.empty();
   }
 
-  /** Returns whether a signature made at the given time may have been evicted. */
+  /**
+   * Returns whether an officer's signature with the given time is so old that it may no longer be
+   * among the retained signatures.
+   */
   boolean mayHaveEvictedSignatureMadeAt(long timeUs) {
     return timeUs <= lastEvictedSignatureUs;
   }

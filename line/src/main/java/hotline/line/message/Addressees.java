@@ -45,8 +45,8 @@ public record Addressees(List<Address> posts, List<Address> unknown) {
         to.stream()
             .filter(each -> matched.stream().noneMatch(post -> addressIncludesPost(each, post)))
             .toList();
-    boolean everyone = to.isEmpty() || (matched.isEmpty() && lane == Lane.URGENT);
-    return new Addressees(everyone ? otherPosts : matched, unknown);
+    boolean goesToAllPosts = to.isEmpty() || (matched.isEmpty() && lane == Lane.URGENT);
+    return new Addressees(goesToAllPosts ? otherPosts : matched, unknown);
   }
 
   static boolean addressIncludesPost(Address address, Address post) {
@@ -54,7 +54,7 @@ public record Addressees(List<Address> posts, List<Address> unknown) {
         || (address.post().isEmpty() && address.party().equals(post.party()));
   }
 
-  /** Returns the posts of each party, in the given order. */
+  /** Returns a map from each party's name to its duty posts, in the order of the given list. */
   public static Map<String, List<String>> postsByParty(List<PartyTerms> parties) {
     Map<String, List<String>> postsOfParties = new LinkedHashMap<>();
     parties.forEach(each -> postsOfParties.put(each.party(), each.posts()));

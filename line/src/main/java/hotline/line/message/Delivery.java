@@ -60,8 +60,7 @@ public record Delivery(
       @Digested.Omitted Mode mode) {}
 
   /**
-   * Returns an instance with no receipts or answers, for a party that has not replied to the
-   * message.
+   * Returns the delivery status for a party that has sent no receipts or answers for the message.
    */
   static Delivery withoutReplies(String party) {
     return new Delivery(party, null, null, null, List.of());
@@ -76,8 +75,9 @@ public record Delivery(
   }
 
   /**
-   * Returns a copy with only the replies of the given mode. Version 1 of the rules accepts an
-   * exercise reply to a live message, and such a reply must not end a live alarm.
+   * Returns a copy that contains only the replies signed in the given mode (live, exercise or
+   * test). Rules version 1 accepts an exercise reply to a live message, but such a reply must not
+   * end a live alarm.
    */
   public Delivery filterByMode(Mode mode) {
     return new Delivery(
@@ -93,8 +93,8 @@ public record Delivery(
   }
 
   /**
-   * Returns a copy with the reply added, or empty if the party has already sent this receipt or can
-   * give no further answer.
+   * Returns a copy with the given reply added. Returns empty if the reply is a receipt that the
+   * party has already sent, or an answer when the party may give no more answers.
    */
   Optional<Delivery> withReply(
       MessageBody.Reply reply, StatementId statement, long timeUs, Mode mode) {
@@ -141,8 +141,8 @@ public record Delivery(
   }
 
   /**
-   * Returns a copy in which the given answer uses less memory. A final answer loses only its text,
-   * and a STANDBY answer is removed entirely.
+   * Returns a copy from which the given answer has been removed or shortened, to save memory. A
+   * final answer loses only its text, and a STANDBY answer is removed entirely.
    */
   Delivery withAnswerCompacted(StatementId answer) {
     List<Answered> remaining = new ArrayList<>();

@@ -16,11 +16,11 @@ import java.util.SequencedMap;
 
 /**
  * Holds replies to urgent messages that are not yet in the record, or that have been evicted from
- * the state.
+ * memory.
  *
- * <p>The newest replies of each party, mode and kind are retained. Each kind has its own limit
- * because a node sends DELIVERED automatically for anything that another party sends, and these
- * receipts must not evict an ACCEPTED.
+ * <p>The newest replies are retained for each party, mode and kind of reply. Each kind has its own
+ * limit because a node automatically sends a DELIVERED receipt for every message, and a flood of
+ * such receipts must not evict an officer's acknowledgement (ACCEPTED).
  */
 final class EarlyReplies {
   private record ModeAndKind(Mode mode, Kind kind) {
@@ -30,12 +30,15 @@ final class EarlyReplies {
   }
 
   /**
-   * The maximum number of replies for each party, mode and kind. Version 1 of the rules applies
-   * this limit to all replies of a party together.
+   * The maximum number of replies to unrecorded messages that are retained for each party, mode and
+   * kind of reply. Rules version 1 applies this limit to all replies of a party together.
    */
   static final int REPLIES_PER_PARTY_MODE_AND_KIND_MAX = 1_000;
 
-  /** The maximum memory, in bytes, for the replies of each party, mode and kind. */
+  /**
+   * The maximum memory, in bytes, for replies to unrecorded messages. It applies to each party,
+   * mode and kind of reply.
+   */
   private static final long BYTES_PER_PARTY_MODE_AND_KIND_MAX = 384 << 10;
 
   private final Agreement agreement;
@@ -52,8 +55,8 @@ final class EarlyReplies {
   }
 
   /**
-   * Returns whether the party has reached the limit of rules version 1 on replies to messages that
-   * are not yet recorded.
+   * Returns whether the party has sent as many replies to unrecorded messages as rules version 1
+   * allows.
    */
   boolean isReplyQuotaExhausted(String party) {
     return recentRepliesByModeAndKind.values().stream()
@@ -103,7 +106,7 @@ final class EarlyReplies {
         : messageReplies.values().stream().sorted(Comparator.comparing(EarlyReply::party)).toList();
   }
 
-  /** Removes the early replies to a message, once the message itself is recorded. */
+  /** Removes the held replies to a message, after the message itself has been recorded. */
   void removeRepliesTo(StatementId message) {
     for (EarlyReply each : repliesTo(message)) {
       Objects.requireNonNull(recentRepliesByModeAndKind.get(ModeAndKind.of(each)))

@@ -7,26 +7,32 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Retains STOP and DISTRESS messages that newer messages have evicted from the line's state, so
- * that they can still be displayed while they are in effect. No rule and no outcome depends on
- * them. A STOP is retained until the message that lifts it (its lifting) is also evicted.
+ * Retains STOP and DISTRESS messages that newer messages have evicted from memory, so that they can
+ * still be displayed while they are in effect. No rule and no outcome depends on them. A STOP is
+ * retained here until the message that lifts it is also evicted.
  *
- * <p>A lifting can be recorded before its STOP, and is then evicted first. The time of such a
- * lifting is retained here until the STOP is evicted as well.
+ * <p>The message that lifts a STOP can be recorded before the STOP itself, and is then evicted
+ * first. In that case its time is retained here until the STOP is evicted as well.
  */
 public final class EvictedStops {
-  /** The maximum number of messages retained per party and mode. The oldest is dropped first. */
+  /**
+   * The maximum number of evicted STOP and DISTRESS messages that are retained per party and mode.
+   * The oldest is dropped first.
+   */
   private static final int MESSAGES_PER_SENDER_MAX = 32;
 
   private final Map<StatementId, LineMessage> stops = new LinkedHashMap<>();
 
   /**
-   * For each STOP that is still in memory but whose lifting message has been evicted, the time at
-   * which it was lifted. The key is the id of the STOP.
+   * The times at which STOPs were lifted, keyed by the id of the STOP. A STOP is listed only if it
+   * is still in memory and the message that lifted it has been evicted.
    */
   private final Map<StatementId, Long> liftTimesUsByStop = new LinkedHashMap<>();
 
-  /** The evicted messages that lift a STOP or DISTRESS that has not been recorded yet. */
+  /**
+   * The messages that were evicted from memory before the STOP or DISTRESS that they lift was
+   * recorded.
+   */
   private final Map<StatementId, LineMessage> liftMessagesAwaitingStop = new LinkedHashMap<>();
 
   EvictedStops() {}
@@ -41,16 +47,16 @@ public final class EvictedStops {
   }
 
   /**
-   * Returns the time at which each STOP was lifted, for STOPs that are still in memory but whose
-   * lifting message has been evicted. The key is the id of the STOP.
+   * Returns the times at which STOPs were lifted, keyed by the id of the STOP. A STOP is listed
+   * only if it is still in memory and the message that lifted it has been evicted.
    */
   public Map<StatementId, Long> liftTimesUsByStop() {
     return Map.copyOf(liftTimesUsByStop);
   }
 
   /**
-   * Called for every newly recorded message. If it is a STOP or DISTRESS whose lifting message was
-   * already evicted, records the time at which it was lifted.
+   * Handles a newly recorded message. If it is a STOP or DISTRESS, and the message that lifts it
+   * has already been evicted, stores the time at which it was lifted.
    */
   void onMessageRecorded(LineMessage message) {
     if (LiftText.staysInEffectUntilLifted(message.kind())) {
@@ -64,8 +70,8 @@ public final class EvictedStops {
   }
 
   /**
-   * Called for every message that is evicted from memory. Retains it if it is a STOP or DISTRESS
-   * that may still be in effect, and applies it if it lifts one.
+   * Handles a message that has been evicted from memory. A STOP or DISTRESS that may still be in
+   * effect is retained. If the message lifts a STOP or DISTRESS, that one is marked as lifted.
    *
    * @param messagesInMemory the messages that remain in memory
    */

@@ -36,7 +36,10 @@ public final class LiftText {
         .formatted(kind.displayName(), signedAt.truncatedTo(ChronoUnit.SECONDS), stop);
   }
 
-  /** Returns the id of the message that the given message claims to lift, if any. */
+  /**
+   * If the given message claims to lift a STOP or DISTRESS, returns the id of that STOP or
+   * DISTRESS.
+   */
   static Optional<StatementId> parseLiftedMessageId(MessageBody.Message message) {
     return message
         .text()

@@ -13,9 +13,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A message in the record.
+ * A recorded message, with its addressees and their replies.
  *
- * @param addressed the resolved addressees, each a party and a post, in the order of the directory
+ * @param addressed the resolved addressees, each a party and a post, in the order in which the
+ *     terms list them
  * @param deliveries the replies of each addressed party, sorted by party
  */
 public record LineMessage(
@@ -43,8 +44,8 @@ public record LineMessage(
   }
 
   /**
-   * Returns whether the message went to all other parties because it has no addresses, or only
-   * unknown ones.
+   * Returns whether the message was sent to all other parties. That happens if the sender named no
+   * addressees, or only unknown ones.
    */
   public boolean isForEveryone() {
     return body.to().stream()
@@ -63,8 +64,8 @@ public record LineMessage(
   }
 
   /**
-   * Returns a party's receipts and answers for this message. The result contains none if the party
-   * has not replied.
+   * Returns a party's receipts and answers for this message. If the party has not replied, returns
+   * a delivery status without any.
    */
   public Delivery deliveryTo(String replyingParty) {
     return deliveries.stream()

@@ -10,7 +10,7 @@ public sealed interface MessageEffect extends Effect {
   record MessageArrived(LineMessage message) implements MessageEffect {}
 
   /**
-   * An addressed party has replied.
+   * A party has replied to a message that was addressed to it.
    *
    * @param delivery all of this party's replies to the message so far
    */

@@ -3,6 +3,7 @@ package hotline.line.message;
 import hotline.line.body.Kind;
 import hotline.line.body.MessageBody;
 import hotline.record.statement.StatementId;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -24,6 +25,28 @@ public sealed interface MessageMeaning {
   record Lifting(StatementId stop) implements MessageMeaning {}
 
   /**
+   * A message that starts a voice call by ringing every post of {@code party}. It is sent as a
+   * WARNING.
+   */
+  record CallRing(String party) implements MessageMeaning {}
+
+  /**
+   * A message that ends a voice call. It is sent as a WARNING.
+   *
+   * @param call the id of the message that started the call
+   * @param reason why the call ended, such as {@code hung-up}
+   * @param sealsByParty for each party's audio stream, the latest signature (seal) that the sender
+   *     has
+   */
+  record CallEnd(StatementId call, String reason, Map<String, String> sealsByParty)
+      implements MessageMeaning {}
+
+  /** Returns whether this message starts or ends a voice call. */
+  default boolean isCallSignal() {
+    return this instanceof CallRing || this instanceof CallEnd;
+  }
+
+  /**
    * Returns the id of the STOP or DISTRESS that this message claims to lift, or empty for an
    * ordinary message.
    */
@@ -35,6 +58,7 @@ public sealed interface MessageMeaning {
   static MessageMeaning of(MessageBody.Message message) {
     return LiftText.parseLiftedMessageId(message)
         .<MessageMeaning>map(Lifting::new)
+        .or(() -> CallText.parse(message))
         .orElseGet(() -> new Plain(message.kind()));
   }
 }

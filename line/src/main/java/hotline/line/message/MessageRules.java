@@ -105,10 +105,10 @@ public final class MessageRules implements Messages {
       if (!addressees.unknown().isEmpty()) {
         return Refusals.ADDRESSEE_UNKNOWN.refuse(describeAddress(addressees.unknown().getFirst()));
       }
-      Optional<Ruling.Refused> otherMode =
+      Optional<Ruling.Refused> modeRefusal =
           checkReferencedNoticeModes(ordered, body.notices(), notices);
-      if (otherMode.isPresent()) {
-        return otherMode.get();
+      if (modeRefusal.isPresent()) {
+        return modeRefusal.get();
       }
     }
     if (body.kind() == Kind.CONFLICT && !refersToNoticesOfTwoParties(body.notices(), notices)) {
@@ -138,7 +138,10 @@ public final class MessageRules implements Messages {
         .orElse(Sentence.of("refused.other-party", address.party()));
   }
 
-  /** Returns a refusal if a routine message names a notice of another mode. */
+  /**
+   * Returns a refusal if a routine message refers to a notice whose mode (live, exercise or test)
+   * differs from its own.
+   */
   private static Optional<Ruling.Refused> checkReferencedNoticeModes(
       OrderedStatement ordered, List<NoticeRef> referencedNotices, Notices notices) {
     return referencedNotices.stream()
@@ -196,9 +199,9 @@ public final class MessageRules implements Messages {
           Sentence.of(
               message.lane() == Lane.URGENT ? "refused.lane-urgent" : "refused.lane-routine"));
     }
-    Optional<Ruling.Refused> otherMode = ordered.checkModeIfRulesRequire(message.mode());
-    if (otherMode.isPresent()) {
-      return otherMode.get();
+    Optional<Ruling.Refused> modeRefusal = ordered.checkModeIfRulesRequire(message.mode());
+    if (modeRefusal.isPresent()) {
+      return modeRefusal.get();
     }
     if (!isReplyFromAddressee(message, ordered.party(), reply)) {
       String post = replyingPost(reply);
@@ -314,41 +317,46 @@ public final class MessageRules implements Messages {
           translationIdsByMessage.computeIfAbsent(
               translatedMessageId.get(), _ -> new ArrayList<>());
       translationIds.add(message.id());
-      List<StatementId> ofParty =
+      List<StatementId> sendersTranslationIds =
           translationsOf(translatedMessageId.get()).stream()
               .filter(each -> each.party().equals(message.party()))
               .map(LineMessage::id)
               .toList();
-      if (ofParty.size() > TRANSLATIONS_PER_PARTY_MAX) {
-        translationIds.remove(ofParty.getFirst());
+      if (sendersTranslationIds.size() > TRANSLATIONS_PER_PARTY_MAX) {
+        translationIds.remove(sendersTranslationIds.getFirst());
       }
     }
   }
 
   private static long estimateHeapBytes(LineMessage message) {
-    long parties = message.addressed().stream().map(Address::party).distinct().count();
+    long addressedPartyCount = message.addressed().stream().map(Address::party).distinct().count();
     return HeapBytes.ofStatement(message.body().content())
         + (long) HEAP_BYTES_PER_ADDRESS * message.addressed().size()
-        + RECEIPTS_HEAP_BYTES_PER_PARTY * parties;
+        + RECEIPTS_HEAP_BYTES_PER_PARTY * addressedPartyCount;
   }
 
   /**
    * Counts a party's newest answer against its memory limit. If the limit is exceeded, discards the
    * text of the party's oldest answers.
    */
-  private void retainAnswer(LineMessage before, Delivery updated) {
-    boolean isNew = updated.answers().size() > before.deliveryTo(updated.party()).answers().size();
+  private void retainAnswer(LineMessage messageBeforeAnswer, Delivery updated) {
+    boolean isNew =
+        updated.answers().size() > messageBeforeAnswer.deliveryTo(updated.party()).answers().size();
     if (isNew && agreement.rules().has(Correction.MEMORY)) {
-      Delivery.Answered last = updated.answers().getLast();
-      long bytes = HeapBytes.STATEMENT_OVERHEAD_BYTES + HeapBytes.ofText(last.text());
-      for (AnswerKey old :
+      Delivery.Answered newAnswer = updated.answers().getLast();
+      long bytes = HeapBytes.STATEMENT_OVERHEAD_BYTES + HeapBytes.ofText(newAnswer.text());
+      for (AnswerKey evictedAnswer :
           retainedAnswers.addAndEvictOldest(
-              updated.party(), new AnswerKey(before.id(), last.statement()), bytes)) {
+              updated.party(),
+              new AnswerKey(messageBeforeAnswer.id(), newAnswer.statement()),
+              bytes)) {
         messages.computeIfPresent(
-            old.message(),
+            evictedAnswer.message(),
             (_, message) ->
                 message.withDelivery(
-                    message.deliveryTo(updated.party()).withAnswerCompacted(old.answer())));
+                    message
+                        .deliveryTo(updated.party())
+                        .withAnswerCompacted(evictedAnswer.answer())));
       }
     }
   }

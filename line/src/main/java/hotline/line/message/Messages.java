@@ -12,7 +12,7 @@ public interface Messages {
   /** Returns a message, or empty if it is not in the record or has been evicted from memory. */
   Optional<LineMessage> message(StatementId id);
 
-  /** Returns the retained messages, in the order of the record. */
+  /** Returns the messages that are still held in memory, in record order. */
   List<LineMessage> retainedMessages();
 
   /**
@@ -31,8 +31,8 @@ public interface Messages {
   List<LineMessage> translationsOf(StatementId originalId);
 
   /**
-   * The maximum number of translations retained per message and party. Older ones remain in the
-   * record.
+   * The maximum number of translations of one message by one party that are held in memory. Older
+   * translations remain in the record.
    */
   int TRANSLATIONS_PER_PARTY_MAX = 8;
 
@@ -43,9 +43,12 @@ public interface Messages {
         .max(Comparator.comparingLong(AnsweredLineCheck::timeUs));
   }
 
-  /** Returns the latest line check of the given mode that a party answered in the same mode. */
+  /**
+   * Returns the latest line check in the given mode (live, exercise or test) that a party has
+   * answered. Answers in a different mode are ignored.
+   */
   Optional<AnsweredLineCheck> latestAnsweredLineCheck(String party, Mode mode);
 
-  /** A line check that was answered. */
+  /** The id of a LINE-CHECK message that a party answered, and the time of the answer. */
   record AnsweredLineCheck(StatementId check, long timeUs) {}
 }

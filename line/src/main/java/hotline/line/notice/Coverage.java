@@ -62,18 +62,20 @@ public record Coverage(boolean covered, Sentence explanation, List<Finding> rule
       Finding finding = checkRule(activity, rule, terms);
       findings.add(finding);
       if (finding.allowsFlight()) {
-        Sentence why =
+        Sentence explanation =
             appendDatumNote(
                 Sentence.of("coverage.covered", findings.size(), finding.rule()), finding);
-        return new Coverage(true, why, findings);
+        return new Coverage(true, explanation, findings);
       }
     }
-    List<Sentence> all =
+    List<Sentence> failureDescriptions =
         IntStream.range(0, findings.size())
             .mapToObj(i -> Sentence.of("coverage.rule", (i + 1), describeFailures(findings.get(i))))
             .toList();
     return new Coverage(
-        false, Sentence.of("coverage.not-covered", Sentence.join("; ", all)), findings);
+        false,
+        Sentence.of("coverage.not-covered", Sentence.join("; ", failureDescriptions)),
+        findings);
   }
 
   private static Sentence describeFailures(Finding finding) {
@@ -152,18 +154,21 @@ public record Coverage(boolean covered, Sentence explanation, List<Finding> rule
 
   private static Sentence describeDatumComparison(
       Activity activity, Condition.Rule rule, Terms terms) {
-    boolean mixed =
+    boolean hasMixedDatums =
         rule.band()
             .filter(band ->
                 activity.extents().stream()
                     .anyMatch(extent -> extent.heights().datum() != band.datum()))
             .isPresent();
-    return mixed
+    return hasMixedDatums
         ? Sentence.of("coverage.other-datum", terms.separation().datumMarginFt())
         : Sentence.EMPTY;
   }
 
-  /** Returns a description such as {@code category transit in zone east, 22:00 to 06:00 UTC}. */
+  /**
+   * Describes a rule of a condition for officers, as in {@code category transit in zone east, 22:00
+   * to 06:00 UTC}.
+   */
   public static Sentence describeRule(Condition.Rule rule) {
     Sentence category =
         rule.category()

@@ -13,7 +13,7 @@ import java.util.Map;
  * each party.
  */
 final class Disputes {
-  /** The maximum number of disputes retained per party, across all notices. */
+  /** The maximum number of one party's disputes that are retained, across all notices. */
   static final int DISPUTES_PER_PARTY_MAX = 5_000;
 
   /** The maximum memory for the retained disputes of one party, in bytes. */

@@ -16,8 +16,8 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 
 /**
- * The flights, under way or about to begin, that a party's status does not allow, with the reasons.
- * The result is the same at every node.
+ * Lists the flights that are under way or about to begin although a party's status does not allow
+ * them, with the reasons. Every node computes the same result.
  *
  * <p>A status excludes a flight if it is suspended or has a condition, unless a rule of its
  * condition allows the flight. Each party sets its own status, so the reason is listed separately
@@ -32,14 +32,14 @@ import java.util.function.Function;
 public record ExcludedNotices(
     OptionalLong sinceUs, List<Item> outside, long unlistedCount, List<Item> again) {
   /**
-   * How soon a flight must begin, in microseconds, to be reported together with the flights that
-   * are already under way.
+   * The look-ahead time in microseconds. Flights that begin within this time are checked against
+   * the parties' statuses, like those that are already under way.
    */
   public static final long IMMINENT_FLIGHT_WINDOW_US = 2 * 3_600_000_000L;
 
   /**
-   * The maximum number of excluded notices that are listed, and likewise of notices that are
-   * allowed again.
+   * The maximum length of each of the two lists: the notices that a status does not allow, and the
+   * notices that are allowed again.
    */
   public static final int LISTED_NOTICES_MAX = 1_000;
 
@@ -62,7 +62,7 @@ public record ExcludedNotices(
   }
 
   /**
-   * Why one party's status excludes a notice.
+   * The reason why one party's status does not allow a notice.
    *
    * @param status the party's status that applies to the notice
    * @param explanation an explanation for users

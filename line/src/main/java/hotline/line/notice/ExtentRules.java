@@ -31,11 +31,11 @@ final class ExtentRules {
       return Optional.of(
           Refusals.UNKNOWN_CATEGORY.refuse(body.category(), String.join(", ", terms.categories())));
     }
-    int allowed = Commitment.paddedLeafCount(terms.limits().volumesPerNotice());
+    int leavesAllowedByTerms = Commitment.paddedLeafCount(terms.limits().volumesPerNotice());
     int leavesMax =
         ordered.rules().has(Correction.OPENED_VOLUMES)
-            ? Math.min(allowed, Commitment.VOLUMES_MAX)
-            : allowed;
+            ? Math.min(leavesAllowedByTerms, Commitment.VOLUMES_MAX)
+            : leavesAllowedByTerms;
     if (body.leaves() < Commitment.LEAVES_MIN
         || body.leaves() > leavesMax
         || Integer.bitCount(body.leaves()) != 1) {
@@ -87,10 +87,10 @@ final class ExtentRules {
   }
 
   private static Optional<Sentence> findExtentFault(Extent extent, Granularity granularity) {
-    Optional<String> cells =
+    Optional<String> cellsFault =
         Cells.check(extent.cells().ids(), granularity.cellLevelMax(), granularity.cellsMax());
-    if (cells.isPresent()) {
-      return cells.map(Sentence::verbatim);
+    if (cellsFault.isPresent()) {
+      return cellsFault.map(Sentence::verbatim);
     }
     if (extent.times().startUs() % granularity.timeUs() != 0
         || extent.times().endUs() % granularity.timeUs() != 0) {

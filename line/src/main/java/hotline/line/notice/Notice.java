@@ -45,7 +45,7 @@ public record Notice(
     List<Dispute> disputes)
     implements Digested {
   /**
-   * The maximum number of disputes by one party that are retained for a notice. Under rules version
+   * The maximum number of one party's disputes that are retained for a notice. Under rules version
    * 1, this is the limit for all parties together, and further disputes are refused.
    */
   public static final int DISPUTES_PER_PARTY_MAX = 32;
@@ -96,7 +96,7 @@ public record Notice(
     return new NoticeRef(entity, version);
   }
 
-  /** Returns the declared category and extents. */
+  /** Returns the publicly visible description of the flight: its category and its extents. */
   public Activity activity() {
     return new Activity(category, extents);
   }
@@ -111,7 +111,10 @@ public record Notice(
     return extents.stream().mapToLong(extent -> extent.times().endUs()).max().orElseThrow();
   }
 
-  /** Returns an upper bound for the memory that this notice uses, including its index entries. */
+  /**
+   * Returns an upper bound, in bytes, for the memory that this notice uses, including its entries
+   * in the spatial index.
+   */
   long estimateHeapBytes() {
     long bytes = BASE_HEAP_BYTES;
     for (Extent extent : extents) {
@@ -148,13 +151,14 @@ public record Notice(
   }
 
   Notice withDispute(Dispute dispute) {
-    List<Dispute> more = new ArrayList<>(disputes);
-    more.add(dispute);
-    List<Dispute> own = more.stream().filter(each -> each.party().equals(dispute.party())).toList();
-    if (own.size() > DISPUTES_PER_PARTY_MAX) {
-      more.remove(own.getFirst());
+    List<Dispute> updatedDisputes = new ArrayList<>(disputes);
+    updatedDisputes.add(dispute);
+    List<Dispute> partyDisputes =
+        updatedDisputes.stream().filter(each -> each.party().equals(dispute.party())).toList();
+    if (partyDisputes.size() > DISPUTES_PER_PARTY_MAX) {
+      updatedDisputes.remove(partyDisputes.getFirst());
     }
-    return withStateAndDisputes(state, stateIndex, more);
+    return withStateAndDisputes(state, stateIndex, updatedDisputes);
   }
 
   Notice withoutDispute(StatementId dispute) {

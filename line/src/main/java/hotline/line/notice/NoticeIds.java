@@ -19,9 +19,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Resolves the notice ids in statements, and tracks ended notices.
  *
- * <p>An id belongs to the first party that declares it, unless it is reserved to another party. A
- * second party's notice with the same id gets a new id, derived from the id and the party. That
- * party can still use its original id.
+ * <p>An id belongs to the first party that declares a notice with it, unless it is reserved to
+ * another party. If a second party uses the same id, its notice is stored under a new id that is
+ * derived from the original id and the party's name. That party can still use the original id in
+ * its statements.
  */
 final class NoticeIds {
   /** The number of recently ended notices that are retained per party. */
@@ -37,7 +38,10 @@ final class NoticeIds {
   private final Map<String, SequencedMap<EntityId, EndedNotice>> endedNoticesByParty =
       new TreeMap<>();
 
-  /** Creates an instance over the map of live notices, which the caller maintains. */
+  /**
+   * Creates a resolver of notice ids. The caller maintains the given map of live notices, and this
+   * class only reads it.
+   */
   NoticeIds(Agreement agreement, Map<EntityId, Notice> liveNotices) {
     this.agreement = agreement;
     this.liveNotices = liveNotices;
@@ -65,8 +69,8 @@ final class NoticeIds {
   }
 
   /**
-   * Returns the party, other than the signer, that alone may declare a notice with this id, if
-   * there is one.
+   * If the given notice id is reserved to a party other than the signer, returns that party. Only
+   * it may declare a notice with this id.
    */
   static Optional<String> findReservingParty(
       OrderedStatement ordered, EntityId statedId, Terms terms) {
@@ -89,17 +93,17 @@ final class NoticeIds {
       EntityId ownId = resolveStoredNoticeId(ordered, statedId);
       return liveNotices.get(partyUsingId(ownId).isPresent() ? ownId : statedId);
     }
-    Notice named = liveNotices.get(statedId);
+    Notice noticeWithStatedId = liveNotices.get(statedId);
     if (!ordered.rules().has(Correction.OWN_NOTICE_IDS)
-        || (named != null && !named.party().equals(ordered.party()))) {
-      return named;
+        || (noticeWithStatedId != null && !noticeWithStatedId.party().equals(ordered.party()))) {
+      return noticeWithStatedId;
     }
     return terms.partyNames().stream()
         .filter(party -> !party.equals(ordered.party()))
         .map(party -> liveNotices.get(statedId.deriveIdReservedTo(party)))
         .filter(Objects::nonNull)
         .findFirst()
-        .orElse(named);
+        .orElse(noticeWithStatedId);
   }
 
   void addEndedNotice(EndedNotice notice) {

@@ -33,11 +33,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules for notices, and the resulting state.
+ * Decides on statements about notices, and holds the resulting state.
  *
- * <p><b>Staleness.</b> A declaration or activation is refused as stale, once, if something that its
- * signer needed to know was recorded at or after its basis; see {@link Staleness}. The signer's own
- * statements never make it stale.
+ * <p><b>Staleness.</b> A declaration or activation is refused as stale if it was signed without
+ * knowledge of a relevant entry by another party; see {@link Staleness}. The second attempt is not
+ * refused for this reason.
  *
  * <p><b>Limits.</b> A party's live notices may use {@link #LIVE_NOTICE_BYTES_PER_PARTY_MAX} bytes
  * of memory, and only summaries of recently ended notices are retained. Rules version 1 limits the
@@ -157,8 +157,8 @@ public final class NoticeRules implements Notices {
   }
 
   /**
-   * Decides on a declaration under rules version 1, which lists all overlapping notices and refuses
-   * a notice that overlaps too many.
+   * Decides on a declaration under rules version 1. That version lists all overlapping notices in
+   * the outcome, and refuses a notice that overlaps too many others.
    */
   private Ruling decideDeclarationUnderRulesV1(
       OrderedStatement ordered, Notice notice, TermsInForce terms, Statuses statuses) {
@@ -286,9 +286,9 @@ public final class NoticeRules implements Notices {
     if (current.party().equals(ordered.party())) {
       return Refusals.OWN_NOTICE.refuse();
     }
-    Optional<Ruling.Refused> otherMode = ordered.checkModeIfRulesRequire(current.mode());
-    if (otherMode.isPresent()) {
-      return otherMode.get();
+    Optional<Ruling.Refused> modeRefusal = ordered.checkModeIfRulesRequire(current.mode());
+    if (modeRefusal.isPresent()) {
+      return modeRefusal.get();
     }
     if (body.version() > current.version()) {
       return Refusals.NOTICE_UNKNOWN.refuse(current.entity());
@@ -356,7 +356,7 @@ public final class NoticeRules implements Notices {
         addQuotaUsage(notice.party(), QuotaUsage.of(notice).minus(QuotaUsage.of(before)));
       }
       case NoticeMeets _ -> {
-        // Nothing is stored: overlaps are recomputed on demand.
+        // This effect changes no state, because overlapping notices are recomputed on demand.
       }
       case NextCounts refused -> staleness.rememberRefusal(refused);
       case Moved(EntityId entity, NoticeState state, long entryIndex) ->

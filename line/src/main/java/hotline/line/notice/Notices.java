@@ -14,7 +14,8 @@ public interface Notices {
   Optional<Notice> findLive(EntityId entity);
 
   /**
-   * Returns the ended notice with the given id. Only each party's most recent ones are retained.
+   * Returns the ended notice with the given id. Only each party's most recently ended notices are
+   * retained.
    */
   Optional<EndedNotice> findEnded(EntityId entity);
 
@@ -27,7 +28,10 @@ public interface Notices {
   /** Returns a party's most recently ended notices, newest first. */
   List<EndedNotice> recentlyEndedBy(String party, int limit);
 
-  /** Returns the party that owns a live or ended notice, or empty if that version is unknown. */
+  /**
+   * Returns the party that declared the given version of a live or ended notice, or empty if that
+   * version is unknown.
+   */
   Optional<String> findOwningParty(NoticeRef notice);
 
   /**

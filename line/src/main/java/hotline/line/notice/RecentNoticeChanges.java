@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class RecentNoticeChanges {
   /**
-   * The maximum number of recent changes of extents that are retained. If a statement's basis is
-   * older than all of them, the spatial index is searched instead.
+   * The maximum number of recent changes to notices' extents that are retained. If a statement's
+   * basis is older than all of them, the spatial index is searched instead.
    */
   static final int RETAINED_CHANGES_MAX = 1_024;
 
@@ -28,19 +28,22 @@ final class RecentNoticeChanges {
   private final Map<EntityId, Notice> liveNotices;
   private final NoticeIndex spatialIndex;
 
-  /** The retained changes, oldest first. */
+  /** The most recent changes to notices' extents, oldest first. */
   private final Deque<ExtentChange> recentChanges = new ArrayDeque<>();
 
   /** The index of the newest entry evicted from {@link #recentChanges}, or -1 if there is none. */
   private long lastEvictedEntryIndex = -1;
 
   /**
-   * The index of the entry that set a notice's current extents. Contains only notices whose newest
-   * version left the extents unchanged.
+   * For each notice whose newest version did not change its extents, the index of the earlier entry
+   * that set them.
    */
   private final Map<EntityId, Long> extentsEntryIndexByNotice = new HashMap<>();
 
-  /** Creates an instance over the live notices and their index, which the caller maintains. */
+  /**
+   * Creates a tracker of changed notices. The caller maintains the given live notices and their
+   * spatial index, and this class only reads them.
+   */
   RecentNoticeChanges(Map<EntityId, Notice> liveNotices, NoticeIndex spatialIndex) {
     this.liveNotices = liveNotices;
     this.spatialIndex = spatialIndex;
@@ -73,8 +76,8 @@ final class RecentNoticeChanges {
   }
 
   /**
-   * Returns another party's notice that overlaps the given one and whose extents were set at index
-   * {@code basisSize} or later, if there is one.
+   * Finds a notice of another party that overlaps the given one and that its signer cannot have
+   * known, because its extents were set at record index {@code basisSize} or later.
    */
   Optional<Notice> findOverlapChangedAfterBasis(
       Notice notice, long basisSize, long datumMarginFeet) {
@@ -107,9 +110,9 @@ final class RecentNoticeChanges {
   }
 
   /**
-   * Returns whether notices of different parties overlap in the same mode. Uses loops instead of
-   * streams for speed, because a notice is compared with up to {@value #RETAINED_CHANGES_MAX}
-   * others.
+   * Returns whether two notices overlap, belong to different parties and have the same mode. Uses
+   * loops instead of streams for speed, because a notice is compared with up to {@value
+   * #RETAINED_CHANGES_MAX} others.
    */
   private static boolean overlaps(Notice one, Notice other, long datumMarginFeet) {
     if (one.mode() != other.mode() || one.party().equals(other.party())) {

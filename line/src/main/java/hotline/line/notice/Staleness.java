@@ -32,7 +32,10 @@ import java.util.function.LongFunction;
  * flood would be enough, and an honest party needs many amendments in a storm.
  */
 final class Staleness {
-  /** The maximum number of refused notices per party that are remembered for a second attempt. */
+  /**
+   * The maximum number of notices per party whose refusal as stale is remembered, so that the
+   * party's second attempt can be accepted.
+   */
   static final int REMEMBERED_REFUSALS_PER_PARTY_MAX = 10_000;
 
   private static final SequencedMap<EntityId, Long> NO_REFUSALS =
@@ -121,7 +124,10 @@ final class Staleness {
     }
   }
 
-  /** Forgets the refusal of a notice once it has been accepted, activated or ended. */
+  /**
+   * Forgets that a notice was refused as stale. Called when the notice has been accepted, activated
+   * or ended.
+   */
   void forgetRefusal(String party, EntityId entity) {
     SequencedMap<EntityId, Long> partyRefusals = staleRefusalsByParty.get(party);
     if (partyRefusals != null) {

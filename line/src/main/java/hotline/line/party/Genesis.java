@@ -62,7 +62,10 @@ public final class Genesis {
               Genesis::new)
           .inArray();
 
-  /** The initial rules version, which may be newer than any that this program supports. */
+  /**
+   * The number of the rules version with which the line starts. It may be newer than any version
+   * that this program supports.
+   */
   private final int rulesVersionNumber;
 
   private final String name;
@@ -98,7 +101,7 @@ public final class Genesis {
     require(
         IntStream.range(1, founders.size())
             .allMatch(i -> founders.get(i - 1).party().compareTo(founders.get(i).party()) < 0),
-        "the parties must be sorted by name, without duplicates");
+        "the founding parties must be sorted by name, without duplicates");
     require(
         new HashSet<>(founders.stream().map(Founder::rootKey).toList()).size() == founders.size(),
         "each party must have a different root key");
@@ -114,7 +117,10 @@ public final class Genesis {
             .inArray();
   }
 
-  /** Decodes a genesis. Malformed input gives a fault, not an exception. */
+  /**
+   * Decodes a genesis. For malformed input, returns a {@code Decoded.Fault} instead of throwing an
+   * exception.
+   */
   public static Decoded<Genesis> decode(byte[] bytes) {
     return CborReader.read(bytes, ENCODED_BYTES_MAX)
         .then(value -> Field.decode(value, CODEC::read));
@@ -194,19 +200,22 @@ public final class Genesis {
     return new VerifierKey(outcomeLogOrigin(), VerifierKey.Type.SIGNATURE, host.outcomeKey());
   }
 
-  /** Returns the key that verifies a party's cosignatures on both logs. */
+  /** Returns the key that verifies a party's cosignatures on the record and the outcome log. */
   public VerifierKey cosignerKey(PartyTerms party) {
     return new VerifierKey(
         cosignerName(party.party()), VerifierKey.Type.COSIGNATURE, party.cosignerKey());
   }
 
-  /** Returns the key that verifies a witness's cosignatures on both logs. */
+  /** Returns the key that verifies a witness's cosignatures on the record and the outcome log. */
   public VerifierKey cosignerKey(WitnessParty witness) {
     return new VerifierKey(
         cosignerName(witness.name()), VerifierKey.Type.COSIGNATURE, witness.cosignerKey());
   }
 
-  /** Returns the name under which a party or a witness cosigns both logs. */
+  /**
+   * Returns the key name that appears in a party's or a witness's cosignatures on the record and
+   * the outcome log.
+   */
   public String cosignerName(String party) {
     return recordLogOrigin() + "/cosigner/" + party;
   }

@@ -91,7 +91,7 @@ public record PartyTerms(
     if (node.equals(ROOT_NODE)) {
       return Optional.of(rootKey);
     }
-    // A loop is cheaper than a stream, and this runs for every statement.
+    // This method runs for every statement, so it uses a loop, which is faster than a stream.
     for (NodeKey each : nodes) {
       if (each.node().equals(node)) {
         return Optional.of(each.key());
@@ -100,7 +100,10 @@ public record PartyTerms(
     return Optional.empty();
   }
 
-  /** Returns the keys that cannot be revoked, but only replaced by new terms. */
+  /**
+   * Returns the party's root, log and outcome keys. They cannot be revoked, and can be replaced
+   * only by new terms.
+   */
   public Stream<PublicKey> irrevocableKeys() {
     return Stream.of(rootKey, logKey, outcomeKey);
   }

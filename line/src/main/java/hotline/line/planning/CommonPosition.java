@@ -39,8 +39,8 @@ final class CommonPosition {
   }
 
   /**
-   * Returns the mean of the positions if both footprints contain it, as convex ones do; otherwise
-   * returns the first position.
+   * Returns the mean of the given positions if it lies inside both footprints, which is always true
+   * for convex footprints. Otherwise returns the first position.
    */
   private static Position meanIfInsideBothElseFirst(
       List<Position> positions, Footprint one, Footprint other) {

@@ -42,9 +42,9 @@ final class ConflictBuilder {
     }
 
     /**
-     * Returns the heights at which the two volumes conflict. These are the heights that they share
-     * or, if they share none, the gap between them widened by half the vertical minimum. If their
-     * datums differ, returns the heights of this party's volume.
+     * Returns the heights at which the two volumes conflict. If their height bands overlap, this is
+     * the overlap. Otherwise it is the gap between them, widened by half the vertical separation
+     * minimum. If their datums differ, it is the height band of this party's volume.
      */
     HeightBand conflictHeights(long verticalMinimumFeet) {
       HeightBand ownHeights = own.heights();
@@ -57,12 +57,14 @@ final class ConflictBuilder {
       if (floor < ceiling) {
         return new HeightBand(datum, floor, ceiling);
       }
-      long half =
+      long halfVerticalMinimum =
           datum.isInFeet()
               ? Math.ceilDiv(verticalMinimumFeet, 2)
               : Math.ceilDiv(verticalMinimumFeet * Datum.TENTHS_OF_MM_PER_FOOT, 20);
       return new HeightBand(
-          datum, Math.max(datum.least(), floor - half), Math.min(datum.most(), ceiling + half));
+          datum,
+          Math.max(datum.least(), floor - halfVerticalMinimum),
+          Math.min(datum.most(), ceiling + halfVerticalMinimum));
     }
 
     boolean datumsDiffer() {
@@ -107,16 +109,16 @@ final class ConflictBuilder {
   }
 
   /**
-   * Returns the smallest band that contains both bands. If their datums differ, as they may within
-   * one notice, returns the first.
+   * Returns the smallest height band that contains both bands. The volumes of one notice may use
+   * different datums; in that case the first band is returned unchanged.
    */
-  private static HeightBand enclosingBand(HeightBand one, HeightBand two) {
-    return one.datum() != two.datum()
-        ? one
+  private static HeightBand enclosingBand(HeightBand first, HeightBand second) {
+    return first.datum() != second.datum()
+        ? first
         : new HeightBand(
-            one.datum(),
-            Math.min(one.floor(), two.floor()),
-            Math.max(one.ceiling(), two.ceiling()));
+            first.datum(),
+            Math.min(first.floor(), second.floor()),
+            Math.max(first.ceiling(), second.ceiling()));
   }
 
   /**

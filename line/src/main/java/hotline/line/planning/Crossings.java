@@ -54,7 +54,7 @@ public final class Crossings {
   private final List<LineGeometry> lines;
   private final long datumMarginFt;
 
-  /** Precomputes the shapes of the lines and corridors in the given terms. */
+  /** Precomputes the shapes of the boundary lines and corridors in the given terms. */
   public Crossings(Terms terms) {
     lines = terms.agreedLines().stream().map(Crossings::computeGeometry).toList();
     datumMarginFt = terms.separation().datumMarginFt();
@@ -84,7 +84,7 @@ public final class Crossings {
     return new LineGeometry(line, pieces, Cells.union(covers, COVERING_CELLS_PER_LINE_MAX));
   }
 
-  /** Returns whether the terms define no lines or corridors. */
+  /** Returns whether the terms define no boundary lines or corridors. */
   public boolean hasNoLinesOrCorridors() {
     return lines.isEmpty();
   }
@@ -159,8 +159,8 @@ public final class Crossings {
   }
 
   /**
-   * Returns when the path first enters the corridor or reaches the line, or empty if it never does
-   * or there is no path.
+   * Returns when a flight path first enters a corridor or reaches a boundary line. Returns empty if
+   * it never does, or if the path is null.
    */
   private static OptionalLong pathCrossingTimeUs(LineGeometry geometry, @Nullable FlightPath path) {
     if (path == null) {

@@ -38,9 +38,9 @@ public final class FlightPathConverter {
   static final long INTERPOLATION_MARGIN_MM = 10_000;
 
   /**
-   * The maximum distance, in millimetres, from the start of a piece of a flight path to any of its
-   * points. It ensures that all points are within 250 km of their centre, as {@link Outline}
-   * requires.
+   * The maximum distance, in millimetres, from the start of one piece of a flight path to any other
+   * point of that piece. The limit ensures that all points are within 250 km of their centre, as
+   * {@link Outline} requires.
    */
   private static final long PATH_PIECE_RADIUS_MAX_MM = 125_000_000;
 
@@ -48,10 +48,15 @@ public final class FlightPathConverter {
 
   /** The result of converting a flight path into the volumes of a notice. */
   public sealed interface Result {
-    /** The volumes of the path, in chronological order. */
+    /**
+     * A successful conversion of a flight path, with the resulting volumes in chronological order.
+     */
     record Volumes(List<ExactVolume> volumes) implements Result {}
 
-    /** The path cannot be declared, because it exceeds a limit of the terms or of the encoding. */
+    /**
+     * A failed conversion: the flight path exceeds a limit of the terms or of the encoding, and so
+     * cannot be declared.
+     */
     record Refused(String code, String sentence) implements Result {}
   }
 
@@ -93,14 +98,14 @@ public final class FlightPathConverter {
       if (exceedsMaxPieceRadius(piece.points())) {
         return new Result.Refused(
             "piece-too-wide",
-            "Give more points: the part of the flight in one volume must stay within 125 km of its"
-                + " start.");
+            "Add more points to the flight path: the part of the flight in one volume must stay within 125 km of its start.");
       }
       Optional<HeightBand> heights =
           bufferedHeights(piece, path.datum(), separation.bufferVerticalFt());
       if (heights.isEmpty()) {
         return new Result.Refused(
-            "height-out-of-range", "Give heights that have room for the buffer above and below.");
+            "height-out-of-range",
+            "The flight is too high or too low: its heights must leave room for the vertical buffer above and below.");
       }
       volumes.add(bufferedVolume(piece.points(), path.datum(), heights.get(), separation));
     }
@@ -116,7 +121,10 @@ public final class FlightPathConverter {
         .anyMatch(point -> begin.distanceMm(point.position()) > PATH_PIECE_RADIUS_MAX_MM);
   }
 
-  /** A piece of a flight path, with bounds on the heights that the aircraft has along it. */
+  /**
+   * A piece of a flight path, with the lowest and highest heights that the aircraft can have along
+   * it.
+   */
   private record PathPiece(List<PathPoint> points, long minHeight, long maxHeight) {}
 
   private static ExactVolume bufferedVolume(
@@ -173,10 +181,11 @@ public final class FlightPathConverter {
   }
 
   /**
-   * The point at which one piece of a flight path ends and the next begins, with bounds on its true
-   * height. An interpolated height is rounded, so the true height may be one unit higher or lower.
-   * The bounds never exceed the heights of the two neighbouring path points, so that rounding
-   * cannot put flights at exactly the minimum separation into conflict.
+   * The point at which one piece of a flight path ends and the next begins, with the lowest and
+   * highest height that the aircraft can have there. An interpolated height is rounded, so the true
+   * height may be one unit higher or lower. The range is limited to the heights of the two
+   * neighbouring path points, so that rounding cannot create a conflict between flights that are
+   * exactly at the minimum separation.
    */
   private record CutPoint(PathPoint point, long minHeight, long maxHeight) {
     static CutPoint at(PathPoint point) {

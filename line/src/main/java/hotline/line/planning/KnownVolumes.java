@@ -11,12 +11,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * An immutable index of the volumes from which a notice must be separated, as defined by {@link
- * ProtectedVolume}.
+ * An immutable index of other flights' exact volumes, which finds those that conflict with a
+ * notice. {@link ProtectedVolume} defines what counts as a conflict.
  *
  * <p>A search filters by time, then height, then footprint. An index on time is sufficient, because
- * only volumes that coarsely overlap one of this party's notices are ever disclosed, so there are
- * few at any one time.
+ * other parties disclose only volumes that lie near one of this party's notices, so there are few
+ * at any one time.
  */
 public final class KnownVolumes {
   private final List<NoticeVolumes> notices;
@@ -44,7 +44,7 @@ public final class KnownVolumes {
   /** Returns an index of the volumes of the given notices, which must be distinct. */
   public static KnownVolumes of(List<NoticeVolumes> notices, SeparationTerms separation) {
     if (notices.stream().map(NoticeVolumes::notice).distinct().count() < notices.size()) {
-      throw new IllegalArgumentException("a notice is given twice");
+      throw new IllegalArgumentException("the list of notices contains a duplicate");
     }
     return new KnownVolumes(notices, separation);
   }

@@ -18,7 +18,8 @@ public record LineCrossing(AgreedLine line, boolean exact, long atUs, long leadT
   private static final long MINUTE_US = 60_000_000;
 
   /**
-   * Returns whether the notice was signed less far ahead of the crossing than the terms require.
+   * Returns whether the notice was signed too shortly before the crossing, that is, with less lead
+   * time than the terms require.
    */
   public boolean isDeclaredTooLate() {
     return leadTimeUs < line.crossingLeadUs();
@@ -45,8 +46,8 @@ public record LineCrossing(AgreedLine line, boolean exact, long atUs, long leadT
   }
 
   /**
-   * Returns the unit to which the lead time is rounded down: a minute or, below one minute, a
-   * second.
+   * Returns the unit, in microseconds, to which the lead time is rounded down for display. It is a
+   * minute, or a second if the lead time is less than a minute.
    */
   private long leadTimeRoundingUnitUs() {
     return leadTimeUs >= MINUTE_US ? MINUTE_US : 1_000_000;

@@ -5,8 +5,8 @@ import hotline.line.commitment.ExactVolume;
 import java.util.List;
 
 /**
- * A notice with its known volumes: all of them for this party's notices, and the disclosed ones for
- * another party's.
+ * A notice together with those of its exact volumes that this node knows. It knows all volumes of
+ * its own party's notices, but only the disclosed volumes of other parties' notices.
  */
 public record NoticeVolumes(NoticeRef notice, List<ExactVolume> volumes) {
   public NoticeVolumes {

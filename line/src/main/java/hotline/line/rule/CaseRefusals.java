@@ -2,7 +2,7 @@ package hotline.line.rule;
 
 /** The reasons for refusing statements about breaches, incidents, cases and third parties. */
 public enum CaseRefusals implements Refusal {
-  // Breach claims.
+  // Refusals that concern breach claims.
   PARTY_UNKNOWN,
   BREACH_UNKNOWN,
   BREACH_NOT_THEIRS,
@@ -12,7 +12,7 @@ public enum CaseRefusals implements Refusal {
   LEDGER_FULL,
   SAID_ENOUGH,
 
-  // Incidents and cases, and their motions.
+  // Refusals that concern incidents, cases and their motions.
   FILE_UNKNOWN,
   FILE_FULL,
   FILE_CLOSED,
@@ -34,7 +34,7 @@ public enum CaseRefusals implements Refusal {
   AGENDA_UNKNOWN,
   URGENT_STAYS,
 
-  // Third parties.
+  // Refusals that concern third parties.
   NOT_RELEASED,
   RELAYED_ENOUGH
 }

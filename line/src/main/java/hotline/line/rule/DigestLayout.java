@@ -60,8 +60,8 @@ public final class DigestLayout {
       };
 
   /**
-   * Encodes one value. {@code notation} describes the encoding in the notation of
-   * docs/reference/format.md.
+   * The encoder for one item of the CBOR array. {@code notation} describes the encoding in the
+   * notation of docs/reference/format.md.
    */
   private record Writer(Function<Object, CborValue> encoder, String notation) {
     CborValue write(@Nullable Object value) {
@@ -84,12 +84,15 @@ public final class DigestLayout {
     }
   }
 
-  /** Returns the layout of a record class. Throws if one of its components has no encoding. */
+  /**
+   * Returns the layout with which instances of a record class are hashed. Throws if one of its
+   * components has no encoding.
+   */
   public static DigestLayout of(Class<?> type) {
     return LAYOUT_CACHE.get(type);
   }
 
-  /** Returns the array's items in the notation of docs/reference/format.md. */
+  /** Describes each item of the encoded CBOR array, in the notation of docs/reference/format.md. */
   public List<String> itemFormatNotations() {
     return itemWriters.stream().map(Writer::notation).toList();
   }

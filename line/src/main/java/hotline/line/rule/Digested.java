@@ -12,7 +12,10 @@ import java.lang.annotation.Target;
  * component changes the format.
  */
 public interface Digested {
-  /** Specifies the text that identifies an effect and is the first item of its encoding. */
+  /**
+   * Specifies the name that identifies a type of effect. The name is the first item of the effect's
+   * encoding.
+   */
   @Retention(RetentionPolicy.RUNTIME)
   @Target(ElementType.TYPE)
   @interface Tag {
@@ -26,7 +29,7 @@ public interface Digested {
   @Target(ElementType.RECORD_COMPONENT)
   @interface Omitted {}
 
-  /** Returns the canonical encoding. */
+  /** Returns the canonical encoding of this record, which is hashed into the outcome's digest. */
   default CborArray encoded() {
     return DigestLayout.of(getClass()).write(this);
   }

@@ -6,7 +6,8 @@ import hotline.record.merkle.Merkle;
 import java.util.List;
 
 /**
- * A single change to a line's state. Effects are immutable, and are equal when their encodings are.
+ * A single change to a line's state. Effects are immutable, and two effects are equal if their
+ * encodings are equal.
  */
 public interface Effect extends Digested {
 

@@ -16,7 +16,10 @@ import org.jspecify.annotations.Nullable;
  * every node, and is an upper bound on a 64-bit JVM.
  */
 public final class HeapBytes {
-  /** The fixed overhead of a statement: its id, signer, times, and entries in maps and lists. */
+  /**
+   * The estimated memory, in bytes, that every statement needs besides its content: its id, signer
+   * and times, and its entries in maps and lists.
+   */
   public static final int STATEMENT_OVERHEAD_BYTES = 450;
 
   private static final int OBJECT_OVERHEAD_BYTES = 48;
@@ -34,8 +37,8 @@ public final class HeapBytes {
     if (text == null) {
       return 0;
     }
-    boolean oneByte = text.chars().allMatch(each -> each <= LATIN_1_CHAR_MAX);
-    return OBJECT_OVERHEAD_BYTES + (long) text.length() * (oneByte ? 1 : Character.BYTES);
+    boolean isLatin1 = text.chars().allMatch(each -> each <= LATIN_1_CHAR_MAX);
+    return OBJECT_OVERHEAD_BYTES + (long) text.length() * (isLatin1 ? 1 : Character.BYTES);
   }
 
   private static long estimateBytes(CborValue value) {

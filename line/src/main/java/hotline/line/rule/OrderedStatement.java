@@ -41,8 +41,8 @@ public record OrderedStatement(long index, Statement statement, RulesVersion rul
   }
 
   /**
-   * Returns a refusal if this statement's mode (live, exercise or test) differs from the given mode
-   * of the notice, message or other item that it concerns.
+   * Returns a refusal if this statement's mode (live, exercise or test) differs from {@code
+   * subjectMode}, the mode of the notice, message or other item that it concerns.
    */
   public Optional<Ruling.Refused> checkMode(Mode subjectMode) {
     return mode() == subjectMode
@@ -51,8 +51,8 @@ public record OrderedStatement(long index, Statement statement, RulesVersion rul
   }
 
   /**
-   * Checks the mode like {@link #checkMode}, but only if the rules include {@link
-   * Correction#MODES_APART}.
+   * Performs the check of {@link #checkMode} if the rules in force include {@link
+   * Correction#MODES_APART}. Under older rules, never returns a refusal.
    */
   public Optional<Ruling.Refused> checkModeIfRulesRequire(Mode subjectMode) {
     return rules.has(Correction.MODES_APART) ? checkMode(subjectMode) : Optional.empty();
@@ -64,8 +64,8 @@ public record OrderedStatement(long index, Statement statement, RulesVersion rul
   }
 
   /**
-   * Returns the prefix of the record that the signer had verified, or null if the statement names
-   * none.
+   * Returns the statement's basis, which is the prefix of the record that the signer had verified,
+   * or null if the statement has none.
    */
   public @Nullable Basis basis() {
     return statement.header().basis();

@@ -76,7 +76,7 @@ public final class RecentStatements<K> {
     }
   }
 
-  /** Returns the number of a party's statements that are retained. */
+  /** Returns how many of a party's statements are still held in memory. */
   public int countRetainedBy(String party) {
     PartyStatements<K> retained = statementsByParty.get(party);
     return retained == null ? 0 : retained.sizesByStatement.size();

@@ -12,8 +12,8 @@ import java.util.stream.Stream;
  */
 public sealed interface Refusal permits Refusals, CaseRefusals {
   /**
-   * Returns the name of the constant. It must never change, because the code in outcomes is derived
-   * from it.
+   * Returns the name of the enum constant. It must never change, because the refusal code that is
+   * stored in outcomes is derived from it.
    */
   String name();
 

@@ -5,8 +5,8 @@ package hotline.line.rule;
  * watch.
  */
 public enum Refusals implements Refusal {
-  // Admission. A statement that fails one of these checks is not recorded and uses no sequence
-  // number. If the host records it nevertheless, its entry is void.
+  // Refusals at admission. A statement that fails one of these checks is not recorded and uses no
+  // sequence number. If the host records it nevertheless, its entry is void.
   WRONG_LINE,
   NOT_FOUNDED,
   UNKNOWN_KEY,
@@ -16,7 +16,7 @@ public enum Refusals implements Refusal {
   PARTY_LEFT,
   BAD_SIGNATURE,
 
-  // Checks that apply to every recorded statement.
+  // Refusals that can apply to any recorded statement.
   UNKNOWN_KIND,
   BAD_CONTENT,
   OFFICER_UNKNOWN,
@@ -33,7 +33,7 @@ public enum Refusals implements Refusal {
   STALE_TERMS,
   SUSPENDED,
 
-  // Terms.
+  // Refusals of statements about the terms.
   TERMS_INVALID,
   TERMS_NOT_NEXT,
   TERMS_PARTIES,
@@ -49,7 +49,7 @@ public enum Refusals implements Refusal {
   TERMS_JOIN,
   TERMS_KEY_REVOKED,
 
-  // The keys of a party.
+  // Refusals of statements that enrol or revoke a party's keys.
   KEYS_BY_ROOT,
   NODE_UNKNOWN,
   KEY_KNOWN,
@@ -57,7 +57,7 @@ public enum Refusals implements Refusal {
   KEY_BY_TERMS,
   KEYS_FULL,
 
-  // Statuses, and offers to restore a suspended line.
+  // Refusals of statuses, and of offers to restore a suspended line.
   UNKNOWN_CATEGORY,
   UNKNOWN_ZONE,
   STATUSES_FULL,
@@ -70,7 +70,7 @@ public enum Refusals implements Refusal {
   NOT_ASKED,
   OFFER_ACCEPTED,
 
-  // Notices.
+  // Refusals of statements about notices.
   BASIS_MISSING,
   STALE,
   NOTICE_UNKNOWN,
@@ -88,14 +88,14 @@ public enum Refusals implements Refusal {
   MEETS_TOO_MANY,
   TOO_MANY_DISPUTES,
 
-  // Messages, and their receipts and answers.
+  // Refusals of messages, and of their receipts and answers.
   ADDRESSEE_UNKNOWN,
   CONFLICT_NEEDS_TWO,
   MESSAGE_UNKNOWN,
   NOT_ADDRESSED,
   ALREADY_SAID,
 
-  // The watch.
+  // Refusals of statements about the watch at a post.
   POST_UNKNOWN,
   NO_WATCH
 }

@@ -7,7 +7,7 @@ import java.util.function.Supplier;
 
 /** The rules' decision on one statement. Computing it does not change the state. */
 public sealed interface Ruling {
-  /** The statement is accepted and has these effects, in this order. */
+  /** The ruling that a statement is accepted. Its effects are applied in the given order. */
   record Granted(List<Effect> effects) implements Ruling {
     public Granted {
       effects = List.copyOf(effects);
@@ -15,7 +15,7 @@ public sealed interface Ruling {
   }
 
   /**
-   * The statement is refused.
+   * The ruling that a statement is refused.
    *
    * @param changes the effects that the statement has despite being refused; usually empty
    */

@@ -20,7 +20,7 @@ import java.util.TreeMap;
  * were used, one wrong clock would have a permanent effect.
  */
 public final class SignedTimes {
-  /** The value returned for a party that has not signed anything. */
+  /** The time that is returned for a party that has not signed any statement. */
   public static final long NEVER_SIGNED_US = -1;
 
   /**
@@ -32,23 +32,24 @@ public final class SignedTimes {
   private static final long PLAUSIBLE_CLOCK_LEAD_MAX_US = 24 * 3_600_000_000L;
 
   /**
-   * The latest signing time in a range of a party's entries. The range begins after the previous
-   * {@code TimeMaximum} and ends with the entry at {@code index}.
+   * The latest signing time among a run of consecutive entries of one party. The run begins after
+   * the previous {@code TimeMaximum} and ends with the entry at {@code index}.
    */
   private record TimeMaximum(long index, long timeUs) {}
 
   /**
-   * For each party, the signing times that are later than all of its subsequent ones, in order of
-   * increasing index and decreasing time.
+   * For each party, the signing times that none of its later statements has reached, in record
+   * order. The times therefore decrease, and the first one at or after an index is the maximum
+   * since that index.
    */
   private final Map<String, Deque<TimeMaximum>> timeMaximaByParty = new TreeMap<>();
 
   private final Map<String, Long> lastSignedUsByParty = new TreeMap<>();
 
   /**
-   * Returns the time to use for a change that one party's statement causes for another party. This
-   * is the statement's signed time, unless that is more than a day ahead of the affected party's
-   * last signed time, which is then used instead.
+   * Returns the time at which one party's statement takes effect for another party, guarding
+   * against a clock that is far ahead. This is normally the statement's signed time. If that is
+   * more than a day after the affected party's last signed time, the latter is returned instead.
    *
    * @param signedUs the signed time of the change
    * @param affectedPartyLastSignedUs the affected party's last signed time
@@ -67,8 +68,8 @@ public final class SignedTimes {
     while (!timeMaxima.isEmpty() && timeMaxima.getLast().timeUs() <= timeUs) {
       timeMaxima.removeLast();
     }
-    // If the deque is full, replace its last element with one that has the new index and the older
-    // element's later time.
+    // If the deque is full, merge the new entry into its last element, which takes the new index
+    // but retains its own, later time.
     timeMaxima.addLast(
         new TimeMaximum(
             index,
@@ -98,8 +99,8 @@ public final class SignedTimes {
   }
 
   /**
-   * Returns the latest signing time among the given statement and all statements since {@code
-   * index} by its party or by the party {@code otherParty}.
+   * Returns the latest signing time among the given statement and all statements that its signer or
+   * {@code otherParty} has made since record index {@code index}.
    */
   public long maxSignedUsSince(long index, OrderedStatement ordered, String otherParty) {
     return Math.max(

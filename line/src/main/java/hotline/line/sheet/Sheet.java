@@ -68,7 +68,7 @@ public final class Sheet {
     return List.copyOf(fields.values());
   }
 
-  /** Returns the clause with the given name. */
+  /** Returns the editable field of the terms that has the given name. */
   public Optional<SheetClause> clause(String name) {
     return Optional.ofNullable(fields.get(name));
   }
@@ -104,8 +104,8 @@ public final class Sheet {
   }
 
   /**
-   * Validates the entered fields. It finds those that are valid together, and reports an error for
-   * each of the others.
+   * Validates the fields that the user entered. It finds a set of fields that are valid together,
+   * and reports an error for each field outside that set.
    */
   private final class FieldValidator {
     private final SheetValues values;
@@ -145,8 +145,8 @@ public final class Sheet {
     }
 
     /**
-     * Accepts one pair of fields that are valid only together, such as a step and a limit that must
-     * be a multiple of it. Returns whether it found one.
+     * Looks for two fields that are valid only together, such as a step and a limit that must be a
+     * multiple of it. If it finds them, moves them to {@code validNames} and returns true.
      */
     private boolean acceptMutuallyDependentPair(Set<String> validNames, List<String> remaining) {
       for (String one : remaining) {
@@ -166,7 +166,10 @@ public final class Sheet {
       return clauseNumber(one).split("\\.", -1)[0].equals(clauseNumber(other).split("\\.", -1)[0]);
     }
 
-    /** Returns the error in the terms built from these fields, or null if they are valid. */
+    /**
+     * Returns the error that results from applying the named fields to the terms, or null if the
+     * resulting terms are valid.
+     */
     private @Nullable Sentence findErrorInFields(Set<String> names) {
       try {
         var _ = buildTermsFrom(values.restrictedToFields(names));

@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Derives by reflection the snapshot formats of arrays and of this project's enums, records and
- * classes.
+ * Uses reflection to derive the snapshot formats of arrays, and of this project's enums, records
+ * and classes.
  */
 final class ReflectiveFormats {
   private ReflectiveFormats() {}
@@ -121,8 +121,8 @@ final class ReflectiveFormats {
   }
 
   /**
-   * Returns whether a class has only final fields and its own {@code equals}. Its objects are then
-   * encoded as values, like records.
+   * Returns whether a class has only final fields and overrides {@code equals}. A snapshot stores
+   * instances of such a class by value, like records.
    */
   static boolean isValueClass(Class<?> type) {
     try {
@@ -134,9 +134,9 @@ final class ReflectiveFormats {
   }
 
   /**
-   * Returns the fields in the order in which they are encoded: a record's in the order of its
-   * components, and those of any other class, including inherited ones, by name. Static and
-   * transient fields are omitted.
+   * Returns the fields of a class in the order in which a snapshot stores them. A record's fields
+   * are in the order of its components. The fields of any other class, including inherited ones,
+   * are sorted by name. Static and transient fields are omitted.
    */
   static Stream<Field> encodedFields(Class<?> type) {
     List<String> components =

@@ -5,9 +5,9 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Serialises an object and everything reachable from its fields, so that a new field needs no code
- * here. Equal histories produce equal bytes on every machine, even if the state was decoded from a
- * snapshot in between.
+ * Serialises the line's state for a snapshot. It uses reflection to write an object and everything
+ * reachable from its fields, so a new field needs no code here. The same record produces the same
+ * bytes on every machine, even if the state was restored from a snapshot along the way.
  *
  * <p>A state may contain this project's records, enums and classes, as well as integers, strings,
  * arrays, optionals and the usual collections. It must not contain lambdas, comparators or
@@ -33,7 +33,7 @@ public final class StateCodec {
   public static Optional<byte[]> encode(Object state, int bytesMax) {
     try {
       return Optional.of(StateWriter.encode(state, bytesMax));
-    } catch (BufferOverflowException tooLarge) {
+    } catch (BufferOverflowException e) {
       return Optional.empty();
     }
   }

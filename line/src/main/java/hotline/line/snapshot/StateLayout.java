@@ -32,7 +32,10 @@ public final class StateLayout {
 
   private StateLayout() {}
 
-  /** Returns one line for each class that a state of the given type can contain, sorted by name. */
+  /**
+   * Returns one line of text for each class that can occur in a state of the given type, sorted by
+   * class name.
+   */
   public static List<String> describe(Class<?> root) {
     StateLayout layout = new StateLayout();
     layout.visit(root);
@@ -95,8 +98,8 @@ public final class StateLayout {
   }
 
   /**
-   * Returns the name of an enum constant. If the constant has a body, its class name is included,
-   * because that name appears in the encoded state.
+   * Returns the name of an enum constant. If the constant has its own class body, the name of that
+   * class is included, because it appears in the snapshot.
    */
   private static String describeConstant(Object constant) {
     String name = ((Enum<?>) constant).name();

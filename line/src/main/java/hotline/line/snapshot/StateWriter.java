@@ -10,12 +10,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the values of a state. Each value is a tag followed by content in its {@link TypeFormat}.
+ * Serialises the values of a state into a snapshot. Each value is written as a tag that identifies
+ * its type, followed by its content as defined by its {@link TypeFormat}.
  */
 final class StateWriter {
   static final int NULL_TAG = 0;
 
-  /** The tag of a back-reference. It is followed by the number of an object written earlier. */
+  /**
+   * The tag that marks a reference to an object written earlier in the snapshot. It is followed by
+   * that object's number.
+   */
   static final int BACK_REFERENCE_TAG = 1;
 
   /**

@@ -19,9 +19,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts notices, flights and breaches by week, place and party. It tracks each notice until it is
- * activated or ended, and the latest {@value #TRACKED_CLAIMS_PER_PARTY_MAX} claims of each party;
- * answers to older claims are not counted.
+ * Counts notices, flights and breach claims by week, place and party. It tracks each notice until
+ * it is activated or ended. It also tracks each party's latest {@value
+ * #TRACKED_CLAIMS_PER_PARTY_MAX} breach claims; answers to older claims are not counted.
  */
 final class ActivityStatistics {
   /**

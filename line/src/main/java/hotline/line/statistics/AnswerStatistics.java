@@ -18,8 +18,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Measures how long parties take to answer messages. It tracks each party's latest {@value
- * #TRACKED_MESSAGES_PER_PARTY_MAX} messages, as the line's state does.
+ * Measures how long parties take to answer messages. Like the line's state, it tracks only each
+ * party's latest {@value #TRACKED_MESSAGES_PER_PARTY_MAX} messages.
  */
 final class AnswerStatistics {
   static final int TRACKED_MESSAGES_PER_PARTY_MAX = 10_000;
@@ -39,7 +39,10 @@ final class AnswerStatistics {
   private static final Comparator<KindAndParty> KIND_AND_PARTY_ORDER =
       Comparator.comparing(KindAndParty::kind).thenComparing(KindAndParty::party);
 
-  /** The number of messages and the answer times for one week, kind and party. */
+  /**
+   * The number of messages of one kind that were addressed to one party in one week, and the times
+   * that it took to answer them.
+   */
   private static final class AnswerCounts {
     private long messageCount;
     private final DurationHistogram answerTimes = new DurationHistogram();
@@ -61,7 +64,10 @@ final class AnswerStatistics {
   private final Map<Key, AnswerCounts> countsByWeekKindAndParty = new TreeMap<>();
   private final Map<StatementId, TrackedMessage> messages = new HashMap<>();
 
-  /** The tracked messages of each sender, in the order of the record. */
+  /**
+   * For each sender, the ids of the recent messages whose answer times are measured, in record
+   * order.
+   */
   private final Map<String, Deque<StatementId>> messageIdsBySender = new TreeMap<>();
 
   void countRecordedMessage(LineMessage message, CountedWeeks countedWeeks) {
@@ -100,8 +106,8 @@ final class AnswerStatistics {
   }
 
   /**
-   * Returns whether the message is among the recent ones whose answers are measured. Messages in a
-   * mode other than the line's own never are.
+   * Returns whether answer times are being measured for the given message. That is so only for
+   * recent messages in the line's own mode (live, exercise or test).
    */
   boolean isMessageTracked(StatementId id) {
     return messages.containsKey(id);

@@ -17,7 +17,7 @@ public record CountedPlace(Sort sort, String name) implements Comparable<Counted
   private static final Comparator<CountedPlace> ORDER =
       Comparator.comparing(CountedPlace::sort).thenComparing(CountedPlace::name);
 
-  /** The type of the place. */
+  /** Whether a place in the statistics is a zone, the vicinity of a reference point, or unknown. */
   public enum Sort {
     /** The place is a zone, as defined in the terms that were in force at the time. */
     ZONE,

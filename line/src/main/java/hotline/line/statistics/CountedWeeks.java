@@ -1,9 +1,9 @@
 package hotline.line.statistics;
 
 /**
- * The range of weeks that are counted separately: from one year before the line was founded to
- * twenty years after. All other weeks are merged into one, so that a wrong clock cannot create an
- * unlimited number of rows.
+ * The range of weeks for which separate statistics are collected: from one year before the line was
+ * founded to twenty years after. All other weeks are merged into one, so that a wrong clock cannot
+ * create an unlimited number of rows.
  */
 record CountedWeeks(int first, int last) {
   private static final int WEEKS_PER_YEAR_MAX = 53;

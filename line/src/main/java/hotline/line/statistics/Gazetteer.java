@@ -43,8 +43,8 @@ final class Gazetteer {
   }
 
   /**
-   * Returns the named zone or reference point for a set of grid cells, determined by the middle
-   * cell of the list.
+   * Returns the named zone or reference point for a set of grid cells. Only the cell in the middle
+   * of the list is considered.
    */
   CountedPlace placeOf(Cells cells) {
     long cell = cells.id(cells.count() / 2);
@@ -95,8 +95,9 @@ final class Gazetteer {
                 - Math.floorDiv(b.lngNanodegrees(), NANODEGREES_PER_MICRODEGREE));
     long lng = Math.min(lngDifference, FULL_CIRCLE_MICRODEGREES - lngDifference);
     long degree = Math.abs(latA + latB) / 2 / MICRODEGREES_PER_DEGREE;
-    long across = lng * COSINE_MILLIONTHS_BY_DEGREE[(int) degree] / MICRODEGREES_PER_DEGREE;
-    long along = latA - latB;
-    return along * along + across * across;
+    long eastWestDistance =
+        lng * COSINE_MILLIONTHS_BY_DEGREE[(int) degree] / MICRODEGREES_PER_DEGREE;
+    long northSouthDistance = latA - latB;
+    return northSouthDistance * northSouthDistance + eastWestDistance * eastWestDistance;
   }
 }

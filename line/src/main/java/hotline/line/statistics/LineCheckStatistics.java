@@ -80,8 +80,8 @@ final class LineCheckStatistics {
     while (nextIntervalNumber <= missed) {
       Week week =
           countedWeeks.countedWeekOf(scheduleStartUs + nextIntervalNumber * checkIntervalUs);
-      // All weeks before the counted range are handled in a single iteration, and so are all weeks
-      // after it.
+      // Weeks outside the range of the statistics are merged, so one iteration handles all weeks
+      // before that range, and one handles all weeks after it.
       long endUs =
           week.equals(Week.OUT_OF_RANGE)
               ? endOfUncountedPeriodUs(scheduleStartUs, nextIntervalNumber, countedWeeks)

@@ -66,8 +66,8 @@ public record Report(
   }
 
   /**
-   * Returns a party's line checks, summed over all weeks. The result's week is {@link
-   * Week#OUT_OF_RANGE}.
+   * Returns the numbers of a party's answered and missed line checks, summed over all weeks. The
+   * result's week is set to {@link Week#OUT_OF_RANGE}, as it covers no single week.
    */
   public Checks totalLineChecksOf(String party) {
     List<Checks> partyChecks = checks.stream().filter(each -> each.party().equals(party)).toList();

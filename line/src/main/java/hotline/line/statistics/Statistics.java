@@ -41,7 +41,7 @@ public final class Statistics {
   private @Nullable Mode lineMode;
   private @Nullable Terms terms;
 
-  // The gazetteer and the crossings are created from the terms on first use.
+  // These two helpers are built from the terms on first use, and are not stored in snapshots.
   private transient @Nullable Gazetteer gazetteer;
   private transient @Nullable Crossings crossings;
 
@@ -83,19 +83,20 @@ public final class Statistics {
     }
   }
 
-  private void onTermsInForce(Terms next, long sinceUs) {
-    terms = next;
+  private void onTermsInForce(Terms newTerms, long sinceUs) {
+    terms = newTerms;
     gazetteer = null;
     crossings = null;
-    SortedMap<String, Long> since = new TreeMap<>();
-    for (String party : next.partyNames()) {
+    SortedMap<String, Long> termsStartUsByParty = new TreeMap<>();
+    for (String party : newTerms.partyNames()) {
       // The start time of the terms comes from the last signer's clock. If that clock is far ahead,
       // other parties must not be counted as having missed line checks.
-      since.put(
+      termsStartUsByParty.put(
           party,
           SignedTimes.plausibleTimeUs(sinceUs, lastSignedUsByParty.getOrDefault(party, sinceUs)));
     }
-    lineCheckStatistics.onTermsInForce(since, next.times().lineCheckEveryUs(), countedWeeks);
+    lineCheckStatistics.onTermsInForce(
+        termsStartUsByParty, newTerms.times().lineCheckEveryUs(), countedWeeks);
   }
 
   private Gazetteer gazetteerFor(Terms inForce) {
@@ -137,7 +138,8 @@ public final class Statistics {
   private void countEffect(MessageEffect effect) {
     switch (effect) {
       case MessageEffect.MessageArrived(LineMessage message) -> {
-        // A message that lifts a STOP or DISTRESS requires no answer, so it is not counted.
+        // Messages that lift a STOP, or that start or end a voice call, are sent as WARNINGs, but
+        // are not counted as warnings.
         if (message.mode() == lineMode && message.meaning() instanceof MessageMeaning.Plain) {
           answerStatistics.countRecordedMessage(message, countedWeeks);
         }

@@ -10,8 +10,8 @@ import java.time.LocalDate;
  */
 public record Week(int number) implements Comparable<Week> {
   /**
-   * Represents all weeks that are more than a year before or twenty years after the founding of the
-   * line. Such weeks result from a wrong clock or a wrong time in a breach claim.
+   * A placeholder for all weeks that are more than a year before, or twenty years after, the
+   * founding of the line. Such weeks result from a wrong clock or a wrong time in a breach claim.
    */
   public static final Week OUT_OF_RANGE = new Week(-1);
 
@@ -26,12 +26,15 @@ public record Week(int number) implements Comparable<Week> {
     return new Week((int) ((timeUs / DAY_US + EPOCH_DAYS_AFTER_MONDAY) / DAYS_PER_WEEK));
   }
 
-  /** Returns the start of the week. For week 0, which began in 1969, returns the start of 1970. */
+  /**
+   * Returns the start of the week, in µs since 1970 UTC. For week 0, which began in 1969, returns
+   * the start of 1970.
+   */
   public long startUs() {
     return Math.max(0, ((long) number * DAYS_PER_WEEK - EPOCH_DAYS_AFTER_MONDAY) * DAY_US);
   }
 
-  /** Returns the start of the next week. */
+  /** Returns the end of the week (the start of the next), in µs since 1970 UTC. */
   public long endUs() {
     return ((number + 1L) * DAYS_PER_WEEK - EPOCH_DAYS_AFTER_MONDAY) * DAY_US;
   }
@@ -50,7 +53,7 @@ public record Week(int number) implements Comparable<Week> {
     if (equals(OUT_OF_RANGE)) {
       return "outside";
     }
-    // The year of a week is that of its Thursday.
+    // In ISO 8601, a week belongs to the year that contains its Thursday.
     LocalDate thursday = LocalDate.ofEpochDay((long) number * DAYS_PER_WEEK);
     return "%04d-W%02d"
         .formatted(thursday.getYear(), (thursday.getDayOfYear() - 1) / DAYS_PER_WEEK + 1);

@@ -40,17 +40,17 @@ public record ChannelStatus(
   }
 
   /**
-   * Returns whether this status was declared to start later than it was signed. Any other status
-   * takes effect as soon as it is recorded.
+   * Returns whether this status was announced for a time after its signing. Any other status takes
+   * effect as soon as it is recorded.
    */
   boolean isAnnouncedInAdvance() {
     return claimedUs > saidUs;
   }
 
   /**
-   * Returns the start of the period that this status describes. This is normally the declared
-   * start, which may be in the past. A status that results from an accepted offer describes no time
-   * before it took effect.
+   * Returns the earliest time about which this status makes a claim. This is normally the declared
+   * start, which may be in the past. For a status that results from an accepted offer, it is the
+   * time at which the status took effect.
    */
   long describedPeriodStartUs() {
     return effectiveUs > saidUs ? effectiveUs : claimedUs;

@@ -41,13 +41,13 @@ public record Offer(
   /** One party's acceptance of an offer to restore the line. */
   public record Acceptance(String party, StatementId statement, long timeUs) {}
 
-  /** How an offer can end. */
+  /** The ways in which an offer to restore a suspended line can end. */
   public enum Ending {
     /** All required parties have accepted, so the offer is binding. */
     ACCEPTED,
     REFUSED,
     WITHDRAWN,
-    /** The offer's deadline had passed, and its party then made another offer. */
+    /** The offer expired: its deadline had passed when its party made another offer. */
     LAPSED,
     /**
      * The offer was superseded by a new status of the offering party, by another accepted offer
@@ -72,29 +72,49 @@ public record Offer(
     return end == null;
   }
 
-  /** Returns whether an answer signed at the given time misses the deadline. */
+  /** Returns whether the given time is after the deadline for answering the offer. */
   public boolean isLapsedAt(long timeUs) {
     return timeUs > lapsesUs;
   }
 
-  /** Returns the given party's acceptance, if any. */
+  /** Returns the given party's acceptance of this offer, if there is one. */
   public Optional<Acceptance> acceptanceBy(String acceptingParty) {
     return acceptances.stream().filter(each -> each.party().equals(acceptingParty)).findFirst();
   }
 
   Offer withAcceptance(Acceptance acceptance) {
-    List<Acceptance> more = new ArrayList<>(acceptances);
-    more.add(acceptance);
-    more.sort(Comparator.comparing(Acceptance::party));
+    List<Acceptance> updatedAcceptances = new ArrayList<>(acceptances);
+    updatedAcceptances.add(acceptance);
+    updatedAcceptances.sort(Comparator.comparing(Acceptance::party));
     return new Offer(
-        id, party, condition, words, saidUs, lapsesUs, counters, scope, index, more, end);
+        id,
+        party,
+        condition,
+        words,
+        saidUs,
+        lapsesUs,
+        counters,
+        scope,
+        index,
+        updatedAcceptances,
+        end);
   }
 
   Offer withoutAcceptanceBy(String acceptingParty) {
-    List<Acceptance> fewer =
+    List<Acceptance> remainingAcceptances =
         acceptances.stream().filter(each -> !each.party().equals(acceptingParty)).toList();
     return new Offer(
-        id, party, condition, words, saidUs, lapsesUs, counters, scope, index, fewer, end);
+        id,
+        party,
+        condition,
+        words,
+        saidUs,
+        lapsesUs,
+        counters,
+        scope,
+        index,
+        remainingAcceptances,
+        end);
   }
 
   Offer withEnd(End ending) {

@@ -41,7 +41,7 @@ final class OfferRules {
   /** The maximum number of open offers per party. */
   static final int OPEN_OFFERS_PER_PARTY_MAX = 8;
 
-  /** The maximum number of offers retained per party, open or ended. */
+  /** The maximum number of one party's offers, open or ended, that are held in memory. */
   static final int RETAINED_OFFERS_PER_PARTY_MAX = 64;
 
   private final Map<StatementId, Offer> offers = new LinkedHashMap<>();
@@ -63,15 +63,15 @@ final class OfferRules {
       return Refusals.OFFER_LAPSED.refuse(UtcText.toInstant(body.lapsesUs()));
     }
     List<Effect> effects = new ArrayList<>();
-    int open = 0;
-    for (Offer own : openOffersOf(ordered.party())) {
-      if (own.isLapsedAt(ordered.signedAtUs())) {
-        effects.add(new OfferDecided(own.withEnd(createEnd(Ending.LAPSED, ordered, ""))));
+    int openOfferCount = 0;
+    for (Offer earlierOffer : openOffersOf(ordered.party())) {
+      if (earlierOffer.isLapsedAt(ordered.signedAtUs())) {
+        effects.add(new OfferDecided(earlierOffer.withEnd(createEnd(Ending.LAPSED, ordered, ""))));
       } else {
-        open++;
+        openOfferCount++;
       }
     }
-    if (open >= OPEN_OFFERS_PER_PARTY_MAX) {
+    if (openOfferCount >= OPEN_OFFERS_PER_PARTY_MAX) {
       return Refusals.OFFERS_FULL.refuse();
     }
     effects.add(
@@ -92,8 +92,8 @@ final class OfferRules {
   }
 
   /**
-   * Returns a refusal unless a counter-offer answers another party's offer. That offer may already
-   * have ended.
+   * Returns a refusal unless the offer that a counter-offer answers was made by another party. That
+   * offer may already have ended.
    */
   private Optional<Ruling.Refused> checkCounteredOffer(OrderedStatement ordered, StatementId id) {
     return checkIsOtherPartysOffer(ordered, id) instanceof Ruling.Refused refused
@@ -102,8 +102,8 @@ final class OfferRules {
   }
 
   /**
-   * Returns a refusal if the id does not identify an offer by another party. Otherwise returns an
-   * acceptance without effects.
+   * Returns a refusal if the id does not identify an offer by another party. Otherwise returns a
+   * successful ruling without effects.
    */
   private Ruling checkIsOtherPartysOffer(OrderedStatement ordered, StatementId id) {
     Offer offer = offers.get(id);
@@ -168,7 +168,7 @@ final class OfferRules {
         .orElseGet(() -> new Ruling.Granted(effectsOfFinalAcceptance(accepted, statuses, ordered)));
   }
 
-  /** Returns the effects of the acceptance that makes an offer binding. */
+  /** Returns the effects of the last required acceptance, which makes an offer binding. */
   private List<Effect> effectsOfFinalAcceptance(
       Offer offer, List<ChannelStatus> statuses, OrderedStatement finalAcceptance) {
     List<Effect> effects = new ArrayList<>();
@@ -187,11 +187,11 @@ final class OfferRules {
   }
 
   /**
-   * Returns the status "open" for the offering party and for each party that accepted the offer.
-   * Each status is attributed to that party's own OFFER or OFFER-ACCEPT statement.
+   * Returns the new "open" statuses of the offering party and of each party that accepted the
+   * offer. Each status is attributed to that party's own OFFER or OFFER-ACCEPT statement.
    */
   private List<ChannelStatus> restoredStatuses(Offer offer, OrderedStatement finalAcceptance) {
-    boolean ownClocks = finalAcceptance.rules().has(Correction.RESTORED_AT_ONCE);
+    boolean usesEachPartysClock = finalAcceptance.rules().has(Correction.RESTORED_AT_ONCE);
     long latestUs =
         Math.max(
             offer.saidUs(),
@@ -204,8 +204,10 @@ final class OfferRules {
                 each.party(),
                 offer.scope(),
                 ChannelState.IN_FORCE,
-                ownClocks ? each.timeUs() : latestUs,
-                ownClocks ? restorationTimeUs(each.party(), latestUs, finalAcceptance) : latestUs,
+                usesEachPartysClock ? each.timeUs() : latestUs,
+                usesEachPartysClock
+                    ? restorationTimeUs(each.party(), latestUs, finalAcceptance)
+                    : latestUs,
                 each.timeUs(),
                 offer.condition(),
                 offer.words(),
@@ -312,13 +314,13 @@ final class OfferRules {
    * Returns the parties that must accept an offer. See {@link Statuses#partiesRequiredToAccept}.
    */
   static List<String> requiredParties(Offer offer, Terms terms) {
-    List<String> named =
+    List<String> listedParties =
         terms.requiredSignersFor(ConsentSubject.OFFER).stream()
             .filter(each -> !each.equals(offer.party()))
             .toList();
-    return named.isEmpty()
+    return listedParties.isEmpty()
         ? terms.partyNames().stream().filter(each -> !each.equals(offer.party())).toList()
-        : named;
+        : listedParties;
   }
 
   private Offer requireOffer(StatementId id) {
@@ -334,15 +336,15 @@ final class OfferRules {
   }
 
   /**
-   * Stores the current state of an offer, and evicts the party's oldest ended offer if it has too
-   * many.
+   * Stores a new or updated offer. If its party then has too many offers in memory, evicts the
+   * oldest one that has ended.
    */
   void storeOffer(Offer offer) {
     offers.put(offer.id(), offer);
-    List<Offer> own =
+    List<Offer> partyOffers =
         offers.values().stream().filter(each -> each.party().equals(offer.party())).toList();
-    if (own.size() > RETAINED_OFFERS_PER_PARTY_MAX) {
-      own.stream()
+    if (partyOffers.size() > RETAINED_OFFERS_PER_PARTY_MAX) {
+      partyOffers.stream()
           .filter(each -> !each.isOpen())
           .findFirst()
           .ifPresent(oldest -> offers.remove(oldest.id()));

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Tests which flights lie within the scope of a status or an offer, using the zones and categories
- * that the terms define.
+ * Determines whether flights lie within the scope (the zone and category) of a status or an offer,
+ * using the definitions in the terms.
  */
 final class Scopes {
   private Scopes() {}

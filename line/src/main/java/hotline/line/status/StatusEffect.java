@@ -10,15 +10,18 @@ public sealed interface StatusEffect extends Effect {
   @Tag("status")
   record StatusChanged(ChannelStatus status) implements StatusEffect {}
 
-  /** A party's status contradicts an earlier one of its own. */
+  /** A party has declared a status that contradicts one of its own earlier statuses. */
   @Tag("contradiction")
   record Contradicted(Contradiction contradiction) implements StatusEffect {}
 
-  /** An offer was made, or an acceptance of it was added or removed. */
+  /**
+   * An offer to restore the line has been made, or a party's acceptance of it has been added or
+   * removed.
+   */
   @Tag("offer")
   record OfferChanged(Offer offer) implements StatusEffect {}
 
-  /** An offer has ended, for any reason. */
+  /** An offer to restore the line has ended, for any reason. */
   @Tag("offer-decided")
   record OfferDecided(Offer offer) implements StatusEffect {}
 

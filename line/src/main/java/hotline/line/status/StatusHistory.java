@@ -23,7 +23,7 @@ import java.util.stream.LongStream;
  * dropped; the new one is refused instead.
  */
 record StatusHistory(List<ChannelStatus> said) {
-  /** The maximum number of statuses that are retained. */
+  /** The maximum number of one party's statuses that are held in memory. */
   static final int RETAINED_STATUSES_MAX = 64;
 
   static final StatusHistory EMPTY = new StatusHistory(List.of());
@@ -61,9 +61,9 @@ record StatusHistory(List<ChannelStatus> said) {
   }
 
   /**
-   * Returns whether a new status would change nothing. This is decided by the last earlier status
-   * whose scope overlaps the new one. That status must include the new scope, have the same state
-   * and condition, and start no later.
+   * Returns whether a new status only repeats what already applies. It is compared with the last
+   * earlier status whose scope overlaps it. That status must include the new scope, have the same
+   * state and condition, and start no later.
    *
    * @param overlaps tests whether two scopes overlap
    */
@@ -88,7 +88,8 @@ record StatusHistory(List<ChannelStatus> said) {
   }
 
   /**
-   * Returns when the status at the given index is replaced by a later one with a matching scope.
+   * Returns when the status at the given index is replaced by a later status whose scope passes
+   * {@code replacesScope}, or {@link Long#MAX_VALUE} if there is none.
    */
   private static long replacedAtUs(
       List<ChannelStatus> statuses, int index, Predicate<Scope> replacesScope) {
@@ -101,7 +102,10 @@ record StatusHistory(List<ChannelStatus> said) {
         .orElseThrow();
   }
 
-  /** Returns the status in effect at the given time, among those with a matching scope. */
+  /**
+   * Returns the status in effect at the given time, considering only statuses whose scope passes
+   * the filter.
+   */
   Optional<ChannelStatus> statusAt(long timeUs, Predicate<Scope> scopeFilter) {
     return lastMatchingStatus(
         each -> each.effectiveUs() <= timeUs && scopeFilter.test(each.scope()));
@@ -112,7 +116,7 @@ record StatusHistory(List<ChannelStatus> said) {
     return said.reversed().stream().filter(filter).findFirst();
   }
 
-  /** Returns the statuses of all scopes that are in effect at the given time. */
+  /** Returns the statuses that are in effect at the given time, whatever their zone or category. */
   List<ChannelStatus> statusesInEffect(long timeUs) {
     return statusesInEffect(each -> each.effectiveUs() <= timeUs);
   }
@@ -154,8 +158,7 @@ record StatusHistory(List<ChannelStatus> said) {
           || !overlaps.test(earlier.scope(), newStatus.scope())) {
         continue;
       }
-      // The period in which the two statuses can disagree ends when a later status replaces the
-      // scope of either.
+      // The two statuses can contradict each other only until a later status replaces one of them.
       long endUs =
           replacedAtUs(
               said,

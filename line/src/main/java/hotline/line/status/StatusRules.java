@@ -40,8 +40,8 @@ import java.util.TreeMap;
  */
 public final class StatusRules implements Statuses {
   /**
-   * The maximum number of contradictions between a party's own statuses that are retained for that
-   * party.
+   * The maximum number of contradictions that are retained per party. A contradiction is a pair of
+   * that party's statuses that disagree about the same period.
    */
   static final int CONTRADICTIONS_PER_PARTY_MAX = 32;
 
@@ -81,13 +81,14 @@ public final class StatusRules implements Statuses {
   }
 
   private Ruling decideStatus(OrderedStatement ordered, StatusBody.State body, Terms terms) {
-    Optional<Ruling.Refused> unknown =
+    Optional<Ruling.Refused> unknownNameRefusal =
         body.state() == ChannelState.IN_FORCE
             ? Scopes.checkZoneAndCategoryDefined(body.condition(), terms)
             : Optional.empty();
-    unknown = unknown.or(() -> Scopes.checkZoneAndCategoryDefined(body.scope(), terms));
-    if (unknown.isPresent()) {
-      return unknown.get();
+    unknownNameRefusal =
+        unknownNameRefusal.or(() -> Scopes.checkZoneAndCategoryDefined(body.scope(), terms));
+    if (unknownNameRefusal.isPresent()) {
+      return unknownNameRefusal.get();
     }
     ChannelStatus status =
         new ChannelStatus(
@@ -149,8 +150,8 @@ public final class StatusRules implements Statuses {
   }
 
   /**
-   * Returns whether a status has begun according to the times that its own party has signed. This
-   * is always true unless the status was declared with a start in the future.
+   * Returns whether a status has begun, judging by the timestamps on its own party's statements.
+   * This is always true unless the status was announced for a future time.
    */
   private boolean hasBegunByOwnPartysClock(ChannelStatus status) {
     return !status.isAnnouncedInAdvance()
@@ -159,8 +160,8 @@ public final class StatusRules implements Statuses {
 
   /**
    * Returns whether a status applies to a statement that {@code signer} signed at the given time.
-   * From rules version 2, the signer's clock can bring another party's announced suspension into
-   * effect, but cannot end a suspension.
+   * From rules version 2, a suspension that another party announced applies as soon as the signer's
+   * clock reaches its start. The signer's clock can never end another party's suspension.
    */
   private boolean isInEffect(ChannelStatus status, String signer, long timeUs) {
     boolean isDue = status.effectiveUs() <= timeUs;
@@ -182,14 +183,14 @@ public final class StatusRules implements Statuses {
   public Optional<Ruling.Refused> checkNotSuspended(
       OrderedStatement ordered, List<Activity> activity, Terms terms) {
     String party = ordered.party();
-    Optional<ChannelStatus> own = findSuspension(party, ordered, activity, terms);
-    if (own.isPresent()) {
+    Optional<ChannelStatus> ownSuspension = findSuspension(party, ordered, activity, terms);
+    if (ownSuspension.isPresent()) {
       return Optional.of(
           Refusals.SUSPENDED.refuse(
               Sentence.of(
                   "refused.suspended-own",
-                  UtcText.toInstant(own.get().effectiveUs()),
-                  own.get().scope().describe())));
+                  UtcText.toInstant(ownSuspension.get().effectiveUs()),
+                  ownSuspension.get().scope().describe())));
     }
     List<Sentence> suspensions = new ArrayList<>();
     for (String other : terms.partyNames()) {
@@ -225,12 +226,12 @@ public final class StatusRules implements Statuses {
     switch (effect) {
       case StatusChanged(ChannelStatus status) ->
           statusHistoriesByParty.put(status.party(), historyWithStatusAdded(status).orElseThrow());
-      case Contradicted(Contradiction found) -> {
-        Deque<Contradiction> own =
-            contradictionsByParty.computeIfAbsent(found.party(), _ -> new ArrayDeque<>());
-        own.add(found);
-        if (own.size() > CONTRADICTIONS_PER_PARTY_MAX) {
-          own.remove();
+      case Contradicted(Contradiction contradiction) -> {
+        Deque<Contradiction> partyContradictions =
+            contradictionsByParty.computeIfAbsent(contradiction.party(), _ -> new ArrayDeque<>());
+        partyContradictions.add(contradiction);
+        if (partyContradictions.size() > CONTRADICTIONS_PER_PARTY_MAX) {
+          partyContradictions.remove();
         }
       }
       case OfferChanged(Offer offer) -> offerRules.storeOffer(offer);
@@ -241,11 +242,12 @@ public final class StatusRules implements Statuses {
   }
 
   private void recordStatusChange(String signer, long index, Scope scope) {
-    Map<Scope, Long> own =
+    Map<Scope, Long> lastChangeIndexByScope =
         lastChangeIndexByPartyAndScope.computeIfAbsent(signer, _ -> new LinkedHashMap<>());
-    Scope trackedScope = own.size() < TRACKED_SCOPES_PER_PARTY_MAX ? scope : Scope.WHOLE_LINE;
-    own.keySet().removeIf(trackedScope::includes);
-    own.put(trackedScope, index);
+    Scope trackedScope =
+        lastChangeIndexByScope.size() < TRACKED_SCOPES_PER_PARTY_MAX ? scope : Scope.WHOLE_LINE;
+    lastChangeIndexByScope.keySet().removeIf(trackedScope::includes);
+    lastChangeIndexByScope.put(trackedScope, index);
   }
 
   private StatusHistory historyOf(String party) {
@@ -314,8 +316,8 @@ public final class StatusRules implements Statuses {
 
   @Override
   public List<Contradiction> contradictoryStatusesOf(String party) {
-    Deque<Contradiction> own = contradictionsByParty.get(party);
-    return own == null ? List.of() : List.copyOf(own);
+    Deque<Contradiction> partyContradictions = contradictionsByParty.get(party);
+    return partyContradictions == null ? List.of() : List.copyOf(partyContradictions);
   }
 
   @Override

@@ -25,8 +25,8 @@ public interface Statuses {
 
   /**
    * Returns a party's current status for the whole line. Unlike {@link #statusAt(String, long)},
-   * this treats a status that was declared with immediate effect as in effect once it is recorded,
-   * even if the party's clock is ahead.
+   * this method applies a status with immediate effect as soon as it is recorded, even if the
+   * party's clock is ahead of the reader's.
    *
    * @param nowUs the time by the reader's clock, in µs since 1970 UTC
    */
@@ -46,8 +46,9 @@ public interface Statuses {
   List<ChannelStatus> statusesInEffectNow(String party, long nowUs);
 
   /**
-   * Returns whether the party announced a status that should have begun by the given time, but has
-   * not yet signed any statement at or after that status's start time.
+   * Returns whether a status that the party announced in advance is due at the given time, but is
+   * not yet confirmed. The party confirms it by signing any statement at or after the status's
+   * start time.
    */
   boolean hasAnnouncedStatusAwaitingOwnStatement(String party, long timeUs);
 

@@ -47,7 +47,10 @@ public record Area(Cells cells, List<Position> outline) {
               Area::new)
           .inArray();
 
-  /** The clause for the area. If it is empty, the terms apply everywhere. */
+  /**
+   * The clause that defines the geographical area of the terms. If its value is empty, the terms
+   * apply everywhere.
+   */
   public static final Clause<Optional<Area>> CLAUSE =
       new Clause<>(
               16,

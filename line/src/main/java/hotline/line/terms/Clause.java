@@ -54,8 +54,8 @@ public final class Clause<T> {
   }
 
   /**
-   * Defines a clause that is a list of uniquely named items. It is initially empty, and has one
-   * paragraph per item.
+   * Defines a clause whose value is a list of uniquely named items. The list is empty by default,
+   * and each item is displayed as one paragraph.
    */
   static <E> Clause<List<E>> ofItems(
       int key,
@@ -85,8 +85,8 @@ public final class Clause<T> {
   }
 
   /**
-   * Omits the clause from the encoding while it has its initial value. Every new clause needs this,
-   * so that the encoding of terms that are already signed does not change.
+   * Causes the clause to be omitted from the encoded terms while it has its default value. Every
+   * new clause needs this, so that the encoding of terms that are already signed does not change.
    */
   Clause<T> omittedByDefault() {
     isOmittedByDefault = true;
@@ -121,13 +121,18 @@ public final class Clause<T> {
     return withAffectedKinds(0, Set.of(kinds));
   }
 
-  Clause<T> withAffectedKinds(int part, Set<Kind> kinds) {
-    affectedKindsByParagraph.put(paragraphNumber(part), kinds);
+  /**
+   * Declares the kinds of statement that one numbered paragraph of this clause affects. Paragraph 0
+   * is the whole clause.
+   */
+  Clause<T> withAffectedKinds(int paragraph, Set<Kind> kinds) {
+    affectedKindsByParagraph.put(paragraphNumber(paragraph), kinds);
     return this;
   }
 
   /**
-   * Returns the key in the encoded terms, which is also the number by which the clause is cited.
+   * Returns the clause's map key in the encoded terms, which is also the number by which the clause
+   * is cited.
    */
   public int key() {
     return key;
@@ -137,12 +142,15 @@ public final class Clause<T> {
     return name;
   }
 
-  /** Returns the title, such as "the zones". The English title is part of the bundle format. */
+  /**
+   * Returns the clause's title, such as "the zones". The English title appears in the reports of
+   * bundles, so it must not change.
+   */
   public Sentence title() {
     return message("clause.title", name);
   }
 
-  /** Returns the encoding in the notation of docs/reference/format.md. */
+  /** Describes the clause's encoding in the notation of docs/reference/format.md. */
   public String formatNotation() {
     return name + (isOmittedByDefault ? "°" : "") + codec.form();
   }
@@ -155,8 +163,8 @@ public final class Clause<T> {
     return Objects.requireNonNull(initialValue, () -> "the terms need a value for " + name);
   }
 
-  String paragraphNumber(int part) {
-    return part == 0 ? Integer.toString(key) : key + "." + part;
+  String paragraphNumber(int paragraph) {
+    return paragraph == 0 ? Integer.toString(key) : key + "." + paragraph;
   }
 
   boolean affectsKind(Kind kind, String paragraphNumber) {
@@ -170,7 +178,7 @@ public final class Clause<T> {
           .at(key)
           .require(
               !isOmittedFromEncoding(value),
-              "a value other than the default, which is encoded by omitting the key");
+              "a value other than the clause's default (the default is encoded by omitting the key)");
       draft.set(this, value);
     }
   }

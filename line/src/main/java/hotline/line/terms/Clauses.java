@@ -43,7 +43,10 @@ public final class Clauses {
               (host, terms) -> Require.that(terms.party(host).isPresent(), "clause.error.host"))
           .withText((host, _) -> Sentence.of("clause.text.host", host));
 
-  /** The host epoch, which numbers the line's successive hosts starting at 1. */
+  /**
+   * The clause that holds the host epoch, a number that starts at 1 and counts the line's
+   * successive hosts.
+   */
   public static final Clause<Long> EPOCH =
       new Clause<>(
               5,
@@ -61,7 +64,10 @@ public final class Clauses {
           .withText((categories, _) -> categories)
           .withAffectedKinds(Kind.STATUS, Kind.OFFER, Kind.OFFER_ACCEPT, Kind.NOTICE);
 
-  /** The kinds of statement that are accepted during a suspension, sorted by number. */
+  /**
+   * The clause that lists the kinds of statement that are accepted during a suspension, sorted by
+   * their codes.
+   */
   public static final Clause<List<Kind>> KINDS_ALLOWED_WHILE_SUSPENDED =
       new Clause<>(
               13,
@@ -78,7 +84,10 @@ public final class Clauses {
           .withText((kinds, _) -> kinds.stream().map(Kind::displayName).toList())
           .withAffectedKinds(Kind.STATUS, Kind.OFFER, Kind.OFFER_ACCEPT, Kind.CONFLICT);
 
-  /** The languages of the line. The first is the language of the terms themselves. */
+  /**
+   * The clause that lists the languages used on the line. The first is the language of the terms
+   * themselves.
+   */
   public static final Clause<List<String>> LANGUAGES =
       nameListClause(
               20,
@@ -111,8 +120,8 @@ public final class Clauses {
               Sentence.of("clause.text.liars", terms.quorum(), terms.parties().size(), faulty));
 
   /**
-   * The earliest time at which the terms come into force, in µs since 1970 UTC. If it is empty,
-   * they do so when the last party signs.
+   * The clause that holds the earliest time at which the terms come into force, in µs since 1970
+   * UTC. If its value is empty, they come into force when the last party signs.
    */
   public static final Clause<Optional<Long>> EFFECTIVE_US =
       new Clause<>(
@@ -128,8 +137,8 @@ public final class Clauses {
               us.map(Clauses::describeEffectiveTime).orElse(Sentence.of("clause.none.effective")));
 
   /**
-   * The rules version that applies once these terms are in force. If it is empty, the version does
-   * not change.
+   * The clause that holds the rules version that applies once these terms are in force. If its
+   * value is empty, the version does not change.
    */
   public static final Clause<Optional<RulesVersion>> RULES =
       new Clause<>(
@@ -176,9 +185,10 @@ public final class Clauses {
   }
 
   private static Sentence describeEffectiveTime(long us) {
-    long rest = us % Unit.SECOND_US;
+    long subSecondUs = us % Unit.SECOND_US;
     return Sentence.of(
-        "clause.text.effective", UtcText.format(us) + (rest == 0 ? "" : " + " + rest + " µs"));
+        "clause.text.effective",
+        UtcText.format(us) + (subSecondUs == 0 ? "" : " + " + subSecondUs + " µs"));
   }
 
   private static Clause.Paragraph rulesParagraph(RulesVersion version) {

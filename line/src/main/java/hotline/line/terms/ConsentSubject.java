@@ -4,8 +4,8 @@ import hotline.line.base.Coded;
 import java.util.Locale;
 
 /**
- * The decisions for which the terms may require the consent of only some parties. Terms, facts and
- * findings always need all parties.
+ * The types of decision for which the terms may require the consent of only some parties. Terms,
+ * facts and findings always need the consent of all parties.
  */
 public enum ConsentSubject implements Coded {
   /** The acceptance of an offer to restore a suspended line. */

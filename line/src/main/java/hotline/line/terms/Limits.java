@@ -27,8 +27,9 @@ public record Limits(
     long enquiryDurationUs,
     int enquiriesPerMinute) {
   /**
-   * Parses and formats the maximum number of volumes per notice. The parser rejects a limit above
-   * what a commitment can hold, although rules version 1 accepts such a limit in signed terms.
+   * Parses and formats the maximum number of volumes per notice. The parser rejects a value larger
+   * than {@link Commitment#VOLUMES_MAX}, although rules version 1 accepts such a value in signed
+   * terms.
    */
   private static final Unit VOLUME_COUNT_UNIT =
       new Unit("", Long::toString, Limits::parseVolumeLimit);

@@ -9,7 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Adds a party to the terms or removes one, and explains the consequences. */
+/** Adds a party to the terms or removes one, and describes the resulting changes for review. */
 public final class Membership {
   private Membership() {}
 
@@ -87,8 +87,8 @@ public final class Membership {
   }
 
   /**
-   * Returns the changes to review before signing: first the parties that join or leave, then the
-   * changed clauses.
+   * Returns the differences between two versions of the terms, for review before signing. The
+   * parties that join or leave come first, followed by the changed clauses.
    */
   public static List<TermsText.Change> diff(Terms before, Terms after) {
     List<TermsText.Change> changes = new ArrayList<>();

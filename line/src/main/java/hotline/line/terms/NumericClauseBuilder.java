@@ -16,8 +16,8 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
- * Defines a clause that is encoded as an array of numbers. The numbers are grouped into parts, each
- * of which is one paragraph of the text.
+ * Builds the definition of a clause that is encoded as an array of numbers. The numbers are grouped
+ * into parts, and each part is displayed as one paragraph.
  */
 final class NumericClauseBuilder<T> {
   private record Part<T>(String name, Set<Kind> affects, List<NumericField<T>> figures) {}
@@ -27,8 +27,8 @@ final class NumericClauseBuilder<T> {
   private final List<NumericField<T>> numericFields = new ArrayList<>();
 
   /**
-   * Creates an empty definition. The given function receives the numbers in the order in which they
-   * are defined.
+   * Creates a builder without any numbers. {@code constructor} creates the clause's value from its
+   * numbers, which it receives in the order in which they were added.
    */
   NumericClauseBuilder(Function<long[], T> constructor) {
     this.constructor = constructor;
@@ -53,9 +53,9 @@ final class NumericClauseBuilder<T> {
   }
 
   /**
-   * Adds a number for which 0 means "none". A 0 at the end of the clause's array is omitted from
-   * the encoding. Every number that is added in a new release must be optional, so that the
-   * encoding of terms that are already signed does not change.
+   * Adds an optional number to the clause, for which 0 means "not set". Zeros at the end of the
+   * clause's array are omitted from the encoding. Every number that is added in a new release must
+   * be optional, so that the encoding of terms that are already signed does not change.
    */
   NumericClauseBuilder<T> addOptionalNumber(
       String name, ToLongFunction<T> getter, Unit unit, long min, long max) {
@@ -111,8 +111,8 @@ final class NumericClauseBuilder<T> {
   }
 
   /**
-   * Creates the clause's value. Checks the bounds first, so that the constructor can safely narrow
-   * a number to 32 bits.
+   * Creates the clause's value from its numbers. Their bounds are checked first, so that the
+   * constructor can safely cast them to {@code int}.
    */
   private T createClauseValue(LongStream numbers) {
     long[] array = numbers.toArray();
@@ -126,7 +126,7 @@ final class NumericClauseBuilder<T> {
         field.list(required, numericFields.size(), Codecs.NON_NEGATIVE_INTEGER::read);
     field.require(
         given.size() == required || given.getLast() != 0,
-        "a list that omits trailing optional zeros");
+        "a list of numbers that does not end in an optional number with the value 0");
     return createClauseValue(
         IntStream.range(0, numericFields.size())
             .mapToLong(i -> i < given.size() ? given.get(i) : 0));
@@ -141,13 +141,13 @@ final class NumericClauseBuilder<T> {
   }
 
   private Clause.Paragraph toParagraph(Part<T> part, T value) {
-    boolean none = part.figures().stream().allMatch(each -> each.isUnsetIn(value));
-    Object[] shown =
+    boolean isUnset = part.figures().stream().allMatch(each -> each.isUnsetIn(value));
+    Object[] formattedNumbers =
         part.figures().stream().map(each -> each.unit().format(each.valueIn(value))).toArray();
     return new Clause.Paragraph(
         partNumber(part),
         Clause.heading(part.name()),
-        Clause.message(none ? "clause.none" : "clause.text", part.name(), shown));
+        Clause.message(isUnset ? "clause.none" : "clause.text", part.name(), formattedNumbers));
   }
 
   private List<SheetClause> sheetFields(Clause<T> clause, Terms terms) {

@@ -89,7 +89,10 @@ public final class PartyClauses {
 
   private PartyClauses() {}
 
-  /** Checks the list of parties, and that no name or key is used in two roles. */
+  /**
+   * Checks the list of parties, and that no two parties, third parties, observers or witnesses
+   * share a name or a key.
+   */
   private static void validateParties(List<PartyTerms> parties, Terms terms) {
     Require.sizeBetween(parties, Genesis.PARTIES_MIN, Genesis.PARTIES_MAX, Clause.label("parties"));
     Require.sortedAndDistinct(terms.partyNames());
@@ -155,8 +158,8 @@ public final class PartyClauses {
   }
 
   /**
-   * Returns an editable list field for one party, named after the party, such as {@code
-   * posts-north}.
+   * Returns an editable field of the terms that holds a list for one party. The field's name ends
+   * with the party's name, as in {@code posts-north}.
    */
   static SheetClause perPartyListField(
       String name, String party, String number, Sentence inputHint, List<String> values) {

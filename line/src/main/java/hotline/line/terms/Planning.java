@@ -10,7 +10,8 @@ import hotline.line.base.Require;
 import hotline.line.body.Kind;
 
 /**
- * The parameters for dividing a track into volumes, and for shifting it in an amendment.
+ * The parameters for dividing a flight path into volumes, and for moving a flight in height or time
+ * to resolve a conflict.
  *
  * @param segmentUs the duration of one volume
  * @param verticalStepFt the step for height shifts
@@ -23,8 +24,8 @@ public record Planning(
   private static final long HEIGHT_SHIFT_MAX_FT = 50_000;
 
   /**
-   * The maximum ratio of a height or time limit to its step size. It bounds the planner's search,
-   * which tries every multiple of the step up to the limit.
+   * The maximum number of steps by which the planner may move a flight in height or in time. It
+   * bounds the planner's search, which tries every multiple of the step up to the limit.
    */
   private static final long SHIFT_STEPS_PER_LIMIT_MAX = 100;
 

@@ -73,11 +73,11 @@ public record RequiredSigners(ConsentSubject matter, List<String> parties) {
   }
 
   private static Clause.Paragraph toParagraph(ConsentSubject subject, Terms terms) {
-    List<String> named = listedSigners(subject, terms);
+    List<String> listedParties = listedSigners(subject, terms);
     return new Clause.Paragraph(
         0,
         Clause.heading(subject.sheetFieldName()),
-        named.isEmpty() ? Sentence.of("clause.none.agreement") : named);
+        listedParties.isEmpty() ? Sentence.of("clause.none.agreement") : listedParties);
   }
 
   private static List<SheetClause> sheetFields(Clause<?> clause, Terms terms) {

@@ -83,8 +83,8 @@ record SheetBinding<T>(BiFunction<Clause<T>, Terms, List<SheetClause>> writer, R
   }
 
   /**
-   * Returns a copy that passes the parsed value of the clause through {@code postProcessor}. That
-   * function receives the parsed value and the clause's previous value.
+   * Returns a copy of this binding that passes each parsed value through {@code postProcessor},
+   * which also receives the clause's previous value.
    */
   SheetBinding<T> withPostProcessor(BinaryOperator<T> postProcessor) {
     return new SheetBinding<>(

@@ -19,12 +19,15 @@ public final class SheetValues {
   private final Set<String> changedFieldNames;
   private final long nowUs;
 
-  /** Caches parsed values, because covering a zone with cells is slow. */
+  /**
+   * The values that have already been parsed. They are cached because computing the grid cells of a
+   * zone is slow.
+   */
   private final Map<String, Object> parsedValueCache;
 
   /**
-   * Creates an instance with all the entered fields. {@code nowUs} determines the date when a user
-   * enters only a time of day.
+   * Creates an instance in which all the entered fields count as changed. {@code nowUs} determines
+   * the date when a user enters only a time of day.
    */
   public SheetValues(Map<String, List<String>> enteredValues, long nowUs) {
     this(enteredValues, nowUs, enteredValues.keySet(), new HashMap<>());

@@ -27,11 +27,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Agreed or proposed terms (docs/reference/format.md §4): a value for each {@link Clause}.
- * Immutable and consistent; the rules decide whether these terms may follow those in force.
+ * A set of agreed or proposed terms (docs/reference/format.md §4), with a value for each {@link
+ * Clause}. Instances are immutable and internally consistent. The rules, not this class, decide
+ * whether they may succeed the terms in force.
  */
 public final class Terms {
-  /** All clauses, sorted by key. Keys 1 to 3 identify the terms and are not clauses. */
+  /**
+   * All clauses, sorted by their map key in the encoded terms. Keys 1 to 3 hold the format version,
+   * the serial number and the hash of the previous terms, and are not clauses.
+   */
   public static final List<Clause<?>> CLAUSES =
       List.of(
           Clauses.HOST,
@@ -113,11 +117,16 @@ public final class Terms {
     return CLAUSES.stream().filter(each -> each.key() == key).findFirst().orElseThrow();
   }
 
-  /** Returns the value of a clause. The methods named after clauses are shortcuts for this one. */
+  /**
+   * Returns the value of a clause. Accessors such as {@link #host} and {@link #zones} are shortcuts
+   * for this method.
+   */
   @SuppressWarnings("unchecked") // TermsDraft.set takes only a value of the clause's type.
   public <T> T get(Clause<T> clause) {
     return (T)
-        Objects.requireNonNull(valuesByClause.get(clause), "add the clause to Terms.CLAUSES");
+        Objects.requireNonNull(
+            valuesByClause.get(clause),
+            "the terms have no value for this clause; add the clause to Terms.CLAUSES");
   }
 
   /** Returns the serial number of these terms, starting at 1 for a line's first terms. */
@@ -229,7 +238,7 @@ public final class Terms {
 
   /** Returns the keys and posts of the named party. */
   public Optional<PartyTerms> party(String name) {
-    // A loop is cheaper than a stream, and this runs for every statement.
+    // This method runs for every statement, so it uses a loop, which is faster than a stream.
     for (PartyTerms each : parties()) {
       if (each.party().equals(name)) {
         return Optional.of(each);
@@ -277,8 +286,8 @@ public final class Terms {
 
   /** Returns the sorted names of the parties whose consent the given type of decision needs. */
   public List<String> requiredSignersFor(ConsentSubject subject) {
-    List<String> named = RequiredSigners.listedSigners(subject, this);
-    return named.isEmpty() ? partyNames() : named;
+    List<String> listedParties = RequiredSigners.listedSigners(subject, this);
+    return listedParties.isEmpty() ? partyNames() : listedParties;
   }
 
   /** Returns a party's seats in the working group, which may be none. */
@@ -334,7 +343,7 @@ public final class Terms {
         .toList();
   }
 
-  /** Returns an editable copy. */
+  /** Returns an editable copy of these terms. */
   public TermsDraft toDraft() {
     return new TermsDraft(valuesByClause)
         .setSerialNumber(number)

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A mutable builder of {@link Terms}. A clause that is not set has its initial value. This class is
- * not thread-safe.
+ * A mutable builder of {@link Terms}. A clause that is not set gets its default value. This class
+ * is not thread-safe.
  */
 public final class TermsDraft {
   private final Map<Clause<?>, Object> valuesByClause;

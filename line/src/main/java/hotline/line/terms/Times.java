@@ -52,7 +52,10 @@ public record Times(
         replyByUs, acceptByUs, lineCheckEveryUs, noticeLeadUs, telemetryEveryUs);
   }
 
-  /** Creates an instance under which the positions of deviating aircraft are not reported. */
+  /**
+   * Creates deadlines and intervals without a telemetry interval, so that the positions of
+   * deviating aircraft are not reported.
+   */
   public Times(long replyByUs, long acceptByUs, long lineCheckEveryUs, long noticeLeadUs) {
     this(replyByUs, acceptByUs, lineCheckEveryUs, noticeLeadUs, 0);
   }

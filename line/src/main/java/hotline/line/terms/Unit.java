@@ -27,11 +27,11 @@ record Unit(String symbol, LongFunction<String> printer, ToLongFunction<String> 
    * translated into the user's language.
    */
   Sentence format(long value) {
-    String typed = printer.apply(value);
-    String[] parts = typed.split(" ", 2);
+    String formatted = printer.apply(value);
+    String[] parts = formatted.split(" ", 2);
     return equals(DURATION)
         ? Clause.message("clause.unit", parts[1], new BigDecimal(parts[0]))
-        : Sentence.verbatim(typed);
+        : Sentence.verbatim(formatted);
   }
 
   /**

@@ -33,8 +33,9 @@ public record Watch(
   }
 
   /**
-   * Returns the watch that results if this change is applied to the previous watch of the same mode
-   * (live, exercise or test). This keeps an exercise from altering the live watch.
+   * Combines this change to the watch with the previous watch in the same mode (live, exercise or
+   * test), and returns the result. Modes are separate so that an exercise cannot alter the live
+   * watch.
    *
    * @return the new watch, or null if this is a handover and nobody has the watch in this mode
    */
@@ -59,7 +60,7 @@ public record Watch(
 
   /** How an officer came to have the watch. */
   public enum Taken {
-    /** Nobody had the watch before. */
+    /** No officer had the watch at this post before. */
     FRESH,
     /** The officer who took the watch is the successor that the previous officer had named. */
     AS_NAMED,

@@ -8,7 +8,7 @@ public sealed interface WatchEffect extends Effect {
   @Tag("watch")
   record WatchChanged(Watch watch) implements WatchEffect {}
 
-  /** New terms no longer list a post, so its watch is removed. */
+  /** New terms no longer list a post, so the record of who is on watch there is discarded. */
   @Tag("post-gone")
   record PostGone(String party, String post) implements WatchEffect {}
 }

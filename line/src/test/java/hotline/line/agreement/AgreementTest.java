@@ -164,7 +164,7 @@ public class AgreementTest {
   }
 
   @Test
-  void refusalForOutdatedTermsNamesOnlyClausesThatAffectStatement() {
+  void refusalForOutdatedTermsListsOnlyChangedClausesThatAffectStatement() {
     Hash before = line.terms().hash();
     Terms current = line.terms();
     agreeOnTerms(
@@ -186,7 +186,7 @@ public class AgreementTest {
   }
 
   @Test
-  void messageOrWatchOrSuspensionNeedsNoTermsHash() {
+  void messagesWatchStatementsAndSuspensionsNeedNoHashOfCurrentTerms() {
     TestSigner north = line.nodeSigner("north");
     line.submitAccepted(north, new WatchBody.Take("duty", "Anna"));
     for (Body body :
@@ -245,7 +245,10 @@ public class AgreementTest {
     return termsWithReplyDeadline(line.terms(), replySeconds);
   }
 
-  /** Returns terms number 2, which succeed the given terms and set the given reply deadline. */
+  /**
+   * Returns the second version of the terms. It succeeds the given terms, and sets the given
+   * deadline for replies.
+   */
   public static Terms termsWithReplyDeadline(Terms current, long replySeconds) {
     return modifiedTerms(
         current, 2, Optional.of(current.hash()), current.parties(), current.host(), replySeconds);

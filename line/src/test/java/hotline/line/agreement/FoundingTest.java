@@ -51,7 +51,7 @@ class FoundingTest {
   }
 
   @Test
-  void voidFirstEntryLeavesLineUnfounded() {
+  void lineIsNotFoundedIfItsFirstEntryIsVoid() {
     TestLine line = TestLine.createUnfounded(true, "north", "south");
     line.appendEntry(new byte[] {1, 2, 3}, true, Optional.empty());
     assertThat(line.outcomes.getFirst().verdict()).isEqualTo(Verdict.VOID);

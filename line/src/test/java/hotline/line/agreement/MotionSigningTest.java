@@ -173,7 +173,7 @@ class MotionSigningTest {
   }
 
   @Test
-  void dissentIsAllowedOnFindingsAndMinutesOnly() {
+  void dissentingOpinionIsAllowedOnlyOnFindingsAndMinutes() {
     TestLine line = TestLine.createWithTwoParties();
     StatementId incident =
         DisputeSamples.statementId(line.submitAccepted("north", DisputeSamples.openIncidentBody()));

@@ -33,7 +33,7 @@ class ProposalTest {
       TestLine.createWithRules(RulesVersion.TWO, "east", "north", "south");
 
   @Test
-  void deferredTermsTakeEffectWhenMajorityConfirmsStartTime() {
+  void agreedTermsTakeEffectWhenMajorityConfirmsTheirEffectiveTime() {
     Terms deferredTerms =
         line.terms()
             .draftSuccessor()
@@ -196,7 +196,7 @@ class ProposalTest {
   }
 
   @Test
-  void firstTermsCanHaveDeferredStart() {
+  void firstTermsCanHaveFutureEffectiveTime() {
     TestLine unfoundedLine = TestLine.createUnfounded(false, "north", "south");
     unfoundedLine.recordGenesis();
     Terms first =
@@ -229,7 +229,7 @@ class ProposalTest {
   }
 
   @Test
-  void refusalDistinguishesProposedTermsFromUnknownTerms() {
+  void refusalMessageDistinguishesProposedTermsFromUnknownTerms() {
     Terms deferredTerms =
         line.terms()
             .draftSuccessor()

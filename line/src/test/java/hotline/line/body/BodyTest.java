@@ -32,10 +32,10 @@ import org.junit.jupiter.api.Test;
  */
 class BodyTest {
   @Test
-  void kindsAndDatumsOfReleasedRulesAreUnchanged() {
+  void statementKindsAndHeightDatumsOfReleasedRulesAreUnchanged() {
     assertThat(
             Stream.of(Kind.values()).filter(kind -> kind.firstRulesVersion() == RulesVersion.ONE))
-        .as("a new kind needs since(…) in Kind")
+        .as("a new kind needs withFirstRulesVersion(…) in Kind")
         .hasSize(58);
     assertThat(Datum.values())
         .as("a new datum changes the format: older rules must go on refusing it")
@@ -49,7 +49,7 @@ class BodyTest {
    * change.
    */
   @Test
-  void summariesMatchReleasedBundles() throws IOException {
+  void statementSummariesMatchThoseInReleasedBundles() throws IOException {
     Summary names =
         new Summary() {
           @Override

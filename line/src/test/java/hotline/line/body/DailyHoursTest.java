@@ -17,7 +17,7 @@ class DailyHoursTest {
    * whole hours and every time interval of up to two days.
    */
   @Test
-  void rangeContainsIntervalExactlyWhenItContainsEveryHour() {
+  void dailyHoursContainIntervalOnlyIfTheyContainEveryHourOfIt() {
     for (int rangeStartHour = 0; rangeStartHour < 24; rangeStartHour++) {
       for (int rangeEndHour = 1; rangeEndHour <= 24; rangeEndHour++) {
         if (rangeStartHour == rangeEndHour) {
@@ -77,7 +77,7 @@ class DailyHoursTest {
   }
 
   @Test
-  void rangeHasOneCanonicalForm() {
+  void dailyHoursHaveOnlyOneCanonicalForm() {
     for (int[] invalidRange :
         new int[][] {{0, 0}, {5, 5}, {86_400, 1}, {5, 0}, {-1, 5}, {0, 86_401}}) {
       assertThatThrownBy(() -> new DailyHours(invalidRange[0], invalidRange[1]))

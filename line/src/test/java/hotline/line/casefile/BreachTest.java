@@ -51,7 +51,7 @@ class BreachTest {
   }
 
   @Test
-  void onlyAccusedCanAnswerAndOnlyClaimantCanNarrowOrWithdraw() {
+  void onlyAccusedPartyCanAnswerClaimAndOnlyClaimantCanNarrowOrWithdrawIt() {
     StatementId id = submitBreachClaim("north", "south");
     for (String other : List.of("north", "east")) {
       assertThat(submitAnswer(other, id, Reply.ACCEPTS)).isEqualTo("breach-of-another");
@@ -131,7 +131,7 @@ class BreachTest {
   }
 
   @Test
-  void repliesToBreachAreLimitedPerPartyExceptWithdrawal() {
+  void repliesToBreachClaimAreLimitedPerPartyButWithdrawalIsAlwaysPossible() {
     StatementId id = submitBreachClaim("north", "south");
     for (int i = 0; i < Breach.REPLIES_PER_PARTY_MAX; i++) {
       assertThat(submitAnswer("south", id, Reply.NO_COMMENT)).isEqualTo("ok");

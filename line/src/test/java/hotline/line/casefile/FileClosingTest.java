@@ -35,7 +35,7 @@ class FileClosingTest {
       DisputeSamples.statementId(line.submitAccepted("north", DisputeSamples.openIncidentBody()));
 
   @Test
-  void fileIsClosedWhenAllPartiesCloseItSinceLastAddition() {
+  void incidentIsClosedOnlyWhenAllPartiesHaveClosedItSinceItsLastChange() {
     assertThat(submitAndGetOutcomeCode("north", closeBody(incidentId))).isEqualTo("ok");
     assertThat(closingStatusOf(incidentId).closed()).isFalse();
     assertThat(closingStatusOf(incidentId).by()).containsExactly("north");
@@ -58,7 +58,7 @@ class FileClosingTest {
   }
 
   @Test
-  void statementsToClosedFileAreRefusedUntilItIsReopened() {
+  void statementsInClosedIncidentAreRefusedUntilItIsReopened() {
     StatementId fact =
         submitExpectingAcceptance("south", new FileBody.Fact(incidentId, "noon", List.of()));
     StatementId due =
@@ -94,7 +94,7 @@ class FileClosingTest {
     bodiesByName.put("veto", new FileBody.Veto(fact, "all", "no", Optional.empty()));
     bodiesByName.put("retract", new FileBody.Retract(claim, "no"));
     bodiesByName.put("close", closeBody(incidentId));
-    closeFileByAllParties(incidentId, Optional.empty());
+    closeIncidentOrCaseByAllParties(incidentId, Optional.empty());
     for (Map.Entry<String, Body> each : bodiesByName.entrySet()) {
       assertThat(submitAndGetOutcomeCode("north", each.getValue()))
           .as(each.getKey())
@@ -117,7 +117,7 @@ class FileClosingTest {
     assertThat(
             submitAndGetOutcomeCode("north", new FileBody.Close(fileId, "", Optional.of("throne"))))
         .isEqualTo("seat-unknown");
-    closeFileByAllParties(fileId, Optional.of("chair"));
+    closeIncidentOrCaseByAllParties(fileId, Optional.of("chair"));
     for (Body body :
         List.of(
             new WorkingGroupBody.Position(fileId, 0, "so", "chair"),
@@ -136,7 +136,7 @@ class FileClosingTest {
   }
 
   @Test
-  void onlyPartyThatClosedFileCanReopenIt() {
+  void onlyPartyThatClosedIncidentCanReopenIt() {
     assertThat(submitAndGetOutcomeCode("north", reopenBody(incidentId))).isEqualTo("file-open");
     line.submitAccepted("north", closeBody(incidentId));
     assertThat(submitAndGetOutcomeCode("south", reopenBody(incidentId))).isEqualTo("file-open");
@@ -237,7 +237,7 @@ class FileClosingTest {
         .isEqualTo("ok");
   }
 
-  private void closeFileByAllParties(StatementId fileId, Optional<String> seat) {
+  private void closeIncidentOrCaseByAllParties(StatementId fileId, Optional<String> seat) {
     for (String party : List.of("north", "south")) {
       line.submitAccepted(party, new FileBody.Close(fileId, "", seat));
     }

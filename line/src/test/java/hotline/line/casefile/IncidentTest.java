@@ -68,7 +68,7 @@ class IncidentTest {
   }
 
   @Test
-  void newAccountStartsWithoutAssessments() {
+  void newVersionOfAccountHasNoAssessmentsYet() {
     StatementId first =
         submitExpectingAcceptance("south", new IncidentBody.Account(incidentId, "no"));
     submitAssessment("north", first, View.DISPUTES);
@@ -117,7 +117,7 @@ class IncidentTest {
   }
 
   @Test
-  void claimCanBeMadeBeforeEventAndAttachedLater() {
+  void claimCanBeMadeBeforeEventAndAttachedToIncidentLater() {
     EventTime tomorrow = new EventTime(line.nowUs + 86_400_000_000L, line.nowUs + 90_000_000_000L);
     StatementId claim =
         submitExpectingAcceptance(
@@ -174,7 +174,7 @@ class IncidentTest {
   }
 
   @Test
-  void dueActionIsCompletedOnlyByResponsibleParty() {
+  void taskCanBeCompletedOnlyByResponsibleParty() {
     StatementId due =
         submitExpectingAcceptance(
             "north", new FileBody.Due(incidentId, "south", "the tape", line.nowUs));
@@ -212,7 +212,7 @@ class IncidentTest {
   }
 
   @Test
-  void statementLimitOfIncidentIsPerPartyAndExemptsRetractionsAndAgreements() {
+  void statementLimitInIncidentIsPerPartyAndDoesNotApplyToRetractionsOrSignatures() {
     StatementId fact =
         submitExpectingAcceptance("south", new FileBody.Fact(incidentId, "at noon", List.of()));
     StatementId claim =
@@ -247,7 +247,7 @@ class IncidentTest {
   }
 
   @Test
-  void limitOnAssessmentsOfExhibitIsPerParty() {
+  void eachPartyCanAssessSameContributionOnlyLimitedNumberOfTimes() {
     for (int i = 0; i < Exhibit.ASSESSMENTS_PER_PARTY_MAX; i++) {
       assertThat(submitAssessment("south", incidentId, View.DISPUTES)).isEqualTo("ok");
     }

@@ -57,8 +57,8 @@ class ThirdPartyTest {
   }
 
   @Test
-  void noticeIsRelayedOnlyToThirdPartiesOnItsReleaseList() {
-    line.submitAccepted("south", noticeReleasedTo(1, List.of("civil")));
+  void noticeCanBeRelayedOnlyToThirdPartiesThatItsOwnerAllows() {
+    line.submitAccepted("south", noticeThatMayBeRelayedTo(1, List.of("civil")));
     NoticeRef notice = new NoticeRef(AirspaceSamples.entityId(1), 1);
     assertThat(submitRelay("north", new What.Declared(notice), CIVIL_RECIPIENT, Step.HANDED_ON))
         .isEqualTo("ok");
@@ -84,8 +84,8 @@ class ThirdPartyTest {
   }
 
   @Test
-  void startedRelayCanBeConfirmedAfterNoticeEnds() {
-    line.submitAccepted("south", noticeReleasedTo(1, List.of("civil")));
+  void relayOfNoticeCanBeConfirmedAfterNoticeHasEnded() {
+    line.submitAccepted("south", noticeThatMayBeRelayedTo(1, List.of("civil")));
     What notice = new What.Declared(new NoticeRef(AirspaceSamples.entityId(1), 1));
     submitRelay("north", notice, CIVIL_RECIPIENT, Step.HANDED_ON);
     line.submitAccepted("south", new NoticeBody.End(AirspaceSamples.entityId(1), 1));
@@ -155,7 +155,8 @@ class ThirdPartyTest {
     return MessageBody.Message.withoutContent(Kind.STOP);
   }
 
-  private static NoticeBody.Declare noticeReleasedTo(long version, List<String> thirdPartyNames) {
+  private static NoticeBody.Declare noticeThatMayBeRelayedTo(
+      long version, List<String> thirdPartyNames) {
     NoticeBody.Declare plain =
         AirspaceSamples.noticeDeclaration(1, version, AirspaceSamples.extent(46, 8, 10, 0));
     return new NoticeBody.Declare(

@@ -29,7 +29,7 @@ class WorkingGroupTest {
       submitExpectingAcceptance("north", DisputeSamples.openCaseBody());
 
   @Test
-  void statementRequiresSeatDefinedInTerms() {
+  void workingGroupStatementRequiresSeatThatTermsDefine() {
     assertThat(
             submitAndGetOutcomeCode(
                 "south", new WorkingGroupBody.Open("Zone", List.of("hours"), List.of(), "throne")))
@@ -115,7 +115,7 @@ class WorkingGroupTest {
   }
 
   @Test
-  void routineMessageIsHandedOffOnlyBySenderOrAddressee() {
+  void onlySenderOrAddresseeCanReferMessageToWorkingGroup() {
     TestLine threePartyLine = TestLine.createWithParties(false, "east", "north", "south");
     StatementId openedCaseId =
         DisputeSamples.statementId(

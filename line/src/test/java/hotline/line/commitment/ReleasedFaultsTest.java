@@ -28,7 +28,7 @@ class ReleasedFaultsTest {
 
   @ParameterizedTest
   @CsvFileSource(resources = "released-faults.tsv", delimiter = '\t')
-  void invalidVolumeGivesSameFaultTextAsRelease(String volumeHex, String expectedFault) {
+  void invalidVolumeGivesSameErrorTextAsReleasedVersion(String volumeHex, String expectedFault) {
     byte[] volume = HexFormat.of().parseHex(volumeHex);
     Opening opening = new Opening(0, SALT, volume, List.of(SIBLING_HASH, SIBLING_HASH));
 
@@ -37,7 +37,7 @@ class ReleasedFaultsTest {
   }
 
   @Test
-  void wrongCommitmentGivesSameFaultTextAsRelease() {
+  void wrongCommitmentGivesSameErrorTextAsReleasedVersion() {
     Opening opening = new Opening(0, SALT, new byte[] {0}, List.of(SIBLING_HASH, SIBLING_HASH));
 
     assertThat(opening.verify(COMMITMENT_SUBJECT, rootWithFirstLeaf(new byte[] {1}), 4).fault())

@@ -34,7 +34,7 @@ class CommitmentTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  void volumeOpeningVerifiesOnlyWithMatchingLineAndPartyAndNoticeAndLeafCount(long seed) {
+  void disclosedVolumeVerifiesOnlyWithCorrectLinePartyNoticeAndLeafCount(long seed) {
     Chance chance = Chance.of(seed);
     CommitmentSubject subject = RandomVolumes.randomCommitmentSubject(chance, "north");
     List<ExactVolume> volumes = RandomVolumes.randomVolumes(chance, 9);
@@ -109,8 +109,8 @@ class CommitmentTest {
   }
 
   /**
-   * Checks that neither the leaf count of a commitment nor an opening reveals how many leaves of
-   * its Merkle tree are padding.
+   * Checks that neither the leaf count of a commitment nor the proof for a disclosed volume reveals
+   * how many leaves of the Merkle tree are padding.
    */
   @Test
   void paddingHidesNumberOfVolumes() {
@@ -149,7 +149,7 @@ class CommitmentTest {
   }
 
   @Test
-  void secretDerivesDistinctSaltsAndIsNotPrinted() {
+  void secretDerivesDistinctSaltsAndIsHiddenInToString() {
     Chance chance = Chance.of(2);
     CommitmentSubject subject = RandomVolumes.randomCommitmentSubject(chance, "north");
     DisclosureSecret secret = RandomVolumes.randomDisclosureSecret(chance);

@@ -103,19 +103,19 @@ class DisclosureTest {
     NoticeRef ended = noticeRef(3);
     declareNotice("north", ended, false, List.of(circularVolume(0, 34_000, 0)));
     assertThat(
-            requestAndGetWithholdCode(
+            requestVolumesAndGetWithholdReasonCode(
                 "north", new DetailRequest.OnBehalfOf.Own(REQUESTED_NOTICE), REQUESTED_NOTICE))
         .isEqualTo("no-standing");
     assertThat(
-            requestAndGetWithholdCode(
+            requestVolumesAndGetWithholdReasonCode(
                 "east", new DetailRequest.OnBehalfOf.Own(REQUESTER_NOTICE), REQUESTED_NOTICE))
         .isEqualTo("no-standing");
     assertThat(
-            requestAndGetWithholdCode(
+            requestVolumesAndGetWithholdReasonCode(
                 "north", new DetailRequest.OnBehalfOf.Own(noticeRef(99)), REQUESTED_NOTICE))
         .isEqualTo("no-standing");
     assertThat(
-            requestAndGetWithholdCode(
+            requestVolumesAndGetWithholdReasonCode(
                 "north", new DetailRequest.OnBehalfOf.Own(ended), REQUESTED_NOTICE))
         .isEqualTo("no-standing");
   }
@@ -127,23 +127,28 @@ class DisclosureTest {
     declareNotice("south", noticeRef(5), true, List.of(circularVolume(9, 34_200, 60)));
     declareNotice("south", noticeRef(6), true, List.of(circularVolume(0, 44_000, 60)));
     declareNotice("south", noticeRef(7), true, List.of(circularVolume(0, 34_200, 90_000)));
-    assertThat(requestAndGetWithholdCode("north", own, noticeRef(98))).isEqualTo("unknown-notice");
-    assertThat(requestAndGetWithholdCode("north", own, REQUESTER_NOTICE))
+    assertThat(requestVolumesAndGetWithholdReasonCode("north", own, noticeRef(98)))
         .isEqualTo("unknown-notice");
-    assertThat(requestAndGetWithholdCode("north", own, noticeRef(4))).isEqualTo("not-live");
-    assertThat(requestAndGetWithholdCode("north", own, noticeRef(5))).isEqualTo("does-not-meet");
-    assertThat(requestAndGetWithholdCode("north", own, noticeRef(6))).isEqualTo("does-not-meet");
-    assertThat(requestAndGetWithholdCode("north", own, noticeRef(7))).isEqualTo("does-not-meet");
+    assertThat(requestVolumesAndGetWithholdReasonCode("north", own, REQUESTER_NOTICE))
+        .isEqualTo("unknown-notice");
+    assertThat(requestVolumesAndGetWithholdReasonCode("north", own, noticeRef(4)))
+        .isEqualTo("not-live");
+    assertThat(requestVolumesAndGetWithholdReasonCode("north", own, noticeRef(5)))
+        .isEqualTo("does-not-meet");
+    assertThat(requestVolumesAndGetWithholdReasonCode("north", own, noticeRef(6)))
+        .isEqualTo("does-not-meet");
+    assertThat(requestVolumesAndGetWithholdReasonCode("north", own, noticeRef(7)))
+        .isEqualTo("does-not-meet");
   }
 
   @Test
   void lostOrChangedVolumesAreReportedAsMissing() {
     DetailRequest.OnBehalfOf own = new DetailRequest.OnBehalfOf.Own(REQUESTER_NOTICE);
     southVolumes.put(REQUESTED_NOTICE, List.of(circularVolume(0, 34_201, 60)));
-    assertThat(requestAndGetWithholdCode("north", own, REQUESTED_NOTICE))
+    assertThat(requestVolumesAndGetWithholdReasonCode("north", own, REQUESTED_NOTICE))
         .isEqualTo("volumes-missing");
     southVolumes.remove(REQUESTED_NOTICE);
-    assertThat(requestAndGetWithholdCode("north", own, REQUESTED_NOTICE))
+    assertThat(requestVolumesAndGetWithholdReasonCode("north", own, REQUESTED_NOTICE))
         .isEqualTo("volumes-missing");
   }
 
@@ -154,7 +159,7 @@ class DisclosureTest {
   @Test
   void enquiriesAreBoundedInAreaAndTime() {
     long minute = 60_000_000;
-    // Use every second level 10 cell in S2 cell order, so that no four sibling cells are merged
+    // Use every second S2 cell of level 10, so that no four sibling cells are present and merged
     // into their parent cell.
     long first =
         parentCellAtLevel(Cells.covering(new Circle(new Position(0, 0), 1), 13, 8).id(0), 10);
@@ -180,7 +185,8 @@ class DisclosureTest {
         assertThat(fault).as("%d cells, %d minutes", cellCount, minutes).isEqualTo(expected);
       }
     }
-    // For the area limit, a large cell counts as the number of finest-level cells that it contains.
+    // When the area of an enquiry is measured, a large cell counts as all the finest-level cells
+    // that it contains.
     long parent = parentCellAtLevel(fineCellIds.getFirst(), 7);
     assertThat(
             DisclosurePolicy.checkEnquiryLimits(
@@ -207,7 +213,7 @@ class DisclosureTest {
             List.of(
                 extentOfCells(List.of(1L << 60, 3L << 60, 5L << 60, 7L << 60), 3_600_000_000L)));
     assertThat(
-            requestAndGetWithholdCode(
+            requestVolumesAndGetWithholdReasonCode(
                 "north", new DetailRequest.OnBehalfOf.Enquiry(globe), REQUESTED_NOTICE))
         .isEqualTo("enquiry-too-wide");
   }
@@ -225,7 +231,7 @@ class DisclosureTest {
       many.add(notice);
     }
     DetailAnswer answer =
-        new DisclosurePolicy(LINE_ID, "south", DISCLOSURE_SECRET, disclosureRules())
+        new DisclosurePolicy(LINE_ID, "south", DISCLOSURE_SECRET, disclosureLimits())
             .answer(
                 "north",
                 REQUEST_DIGEST,
@@ -377,7 +383,7 @@ class DisclosureTest {
         .map(CborMap.class::cast);
   }
 
-  private static DisclosurePolicy.DisclosureLimits disclosureRules() {
+  private static DisclosurePolicy.DisclosureLimits disclosureLimits() {
     return new DisclosurePolicy.DisclosureLimits(GRANULARITY, ENQUIRY_LIMITS, 3_000);
   }
 
@@ -388,7 +394,7 @@ class DisclosureTest {
 
   private DetailAnswer answerRequest(
       String requester, DetailRequest.OnBehalfOf onBehalfOf, NoticeRef... requestedNotices) {
-    return new DisclosurePolicy(LINE_ID, "south", DISCLOSURE_SECRET, disclosureRules())
+    return new DisclosurePolicy(LINE_ID, "south", DISCLOSURE_SECRET, disclosureLimits())
         .answer(
             requester,
             REQUEST_DIGEST,
@@ -396,7 +402,7 @@ class DisclosureTest {
             noticeSource);
   }
 
-  private String requestAndGetWithholdCode(
+  private String requestVolumesAndGetWithholdReasonCode(
       String requester, DetailRequest.OnBehalfOf onBehalfOf, NoticeRef requestedNotice) {
     DetailAnswer answer = answerRequest(requester, onBehalfOf, requestedNotice);
     assertThat(answer.opened()).isEmpty();

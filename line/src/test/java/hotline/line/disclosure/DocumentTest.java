@@ -158,7 +158,7 @@ class DocumentTest {
   }
 
   @Test
-  void tlsAuthorityIsOptionalButItsFieldIsRequired() {
+  void partyFileMayHaveNullTlsAuthorityButMustContainTheField() {
     PartyFile without = partyFileWith("north", NORTH_PARTY_FILE.nodes(), "http://a");
     assertThat(PartyFile.decode(without.toPayload()).orElseThrow()).isEqualTo(without);
     var old = CborMap.builder();

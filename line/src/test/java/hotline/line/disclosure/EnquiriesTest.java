@@ -95,7 +95,7 @@ class EnquiriesTest {
   }
 
   @Test
-  void largeBlockIsSplitIntoEnquiriesWithoutRedundantParts() {
+  void largeAreaIsSplitIntoEnquiriesWithoutRedundantParts() {
     Extents block = circularBlockExtents(200_000_000);
     List<Extents> enquiries =
         Enquiries.planEnquiriesCovering(block.list(), DEFAULT_GRANULARITY, DEFAULT_LIMITS)

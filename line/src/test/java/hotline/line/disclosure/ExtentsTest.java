@@ -105,7 +105,7 @@ class ExtentsTest {
   }
 
   @Test
-  void singleVolumeGivesOneExtentAndDatumsAreNeverMixed() {
+  void singleVolumeGivesOneExtentAndDifferentDatumsGiveSeparateExtents() {
     ExactVolume feet = RandomVolumes.randomVolume(Chance.of(1), Datum.STANDARD_PRESSURE);
     ExactVolume metres = RandomVolumes.randomVolume(Chance.of(2), Datum.W84);
     assertThat(Extents.enclosing(List.of(feet), DEFAULT_GRANULARITY).list()).hasSize(1);
@@ -153,7 +153,7 @@ class ExtentsTest {
   }
 
   @Test
-  void extentsDoNotContainOutsideVolumes() {
+  void volumeOutsideExtentsIsNotReportedAsContained() {
     ExactVolume inside = circularVolume(47_000_000_000L, 8_000_000_000L, 34_000, 0);
     Extents extents = Extents.enclosing(List.of(inside), DEFAULT_GRANULARITY);
     assertThat(

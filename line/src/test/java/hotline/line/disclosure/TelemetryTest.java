@@ -40,7 +40,7 @@ class TelemetryTest {
   }
 
   @Test
-  void implausibleValuesAreDroppedButPositionIsRetained() {
+  void implausibleAltitudeTrackAndSpeedAreDroppedButPositionIsRetained() {
     Telemetry sanitised =
         new Telemetry(
             SAMPLE_NOTICE,

@@ -47,12 +47,12 @@ class AccusationTest {
   private final NoteSigner outcomeSigner =
       NoteSigner.log(line.genesis.outcomeLogOrigin(), TestKeys.signingKey("north/outcomes"));
 
-  private List<byte[]> honestEntries() {
+  private List<byte[]> genuineRecordEntries() {
     return new ArrayList<>(line.entries);
   }
 
-  private List<byte[]> rewrittenEntries() {
-    List<byte[]> all = honestEntries();
+  private List<byte[]> rewrittenRecordEntries() {
+    List<byte[]> all = genuineRecordEntries();
     all.set(3, MALFORMED_ENTRY);
     return all;
   }
@@ -151,18 +151,18 @@ class AccusationTest {
             Violation.TWO_HISTORIES,
             Map.of(
                 "held",
-                signedCheckpointBytes(honestEntries()),
+                signedCheckpointBytes(genuineRecordEntries()),
                 "shown",
-                signedCheckpointBytes(rewrittenEntries()))),
+                signedCheckpointBytes(rewrittenRecordEntries()))),
         "north has signed two trees of " + line.entries.size());
     assertNotProved(
         createAccusation(
             Violation.TWO_HISTORIES,
             Map.of(
                 "held",
-                signedCheckpointBytes(honestEntries()),
+                signedCheckpointBytes(genuineRecordEntries()),
                 "shown",
-                signedCheckpointBytes(honestEntries()))),
+                signedCheckpointBytes(genuineRecordEntries()))),
         "the same tree");
   }
 
@@ -185,14 +185,14 @@ class AccusationTest {
   }
 
   /**
-   * Checks that two signed checkpoints of different sizes prove that the host keeps two versions of
+   * Checks that two signed checkpoints of different sizes prove that the host has two versions of
    * the record, if the larger does not extend the smaller. Every pair of sizes is tried, with the
    * checkpoints in either order.
    */
   @Test
   void inconsistentCheckpointsOfDifferentSizesProveForkedRecord() {
-    List<byte[]> other = rewrittenEntries();
-    List<byte[]> honest = honestEntries();
+    List<byte[]> other = rewrittenRecordEntries();
+    List<byte[]> honest = genuineRecordEntries();
     for (int small = 4; small < honest.size(); small++) {
       for (int large = small + 1; large <= honest.size(); large++) {
         List<byte[]> held = honest.subList(0, small);
@@ -222,7 +222,7 @@ class AccusationTest {
 
   @Test
   void differentEntryAtPromisedIndexProvesBrokenPromise() {
-    List<byte[]> all = honestEntries();
+    List<byte[]> all = genuineRecordEntries();
     Map<String, byte[]> entryParts =
         Map.of("entry", all.get(4), "proof", inclusionProofBytes(4, all));
     assertProved(
@@ -236,13 +236,13 @@ class AccusationTest {
             Violation.BROKEN_PROMISE,
             withEvidencePart(
                 entryParts, "promise", signedPromiseDocument(4, all.get(4), "north/log"))),
-        "is the promised one");
+        "the host kept its promise");
     assertNotProved(
         createAccusation(
             Violation.BROKEN_PROMISE,
             withEvidencePart(
                 entryParts, "promise", signedPromiseDocument(5, MALFORMED_ENTRY, "north/log"))),
-        "not at the promised index");
+        "not at the index that the host promised");
     assertNotProved(
         createAccusation(
             Violation.BROKEN_PROMISE,
@@ -259,7 +259,7 @@ class AccusationTest {
   }
 
   private Accusation forgedEntryAccusation(byte[] entry) {
-    List<byte[]> all = honestEntries();
+    List<byte[]> all = genuineRecordEntries();
     all.add(entry);
     int index = all.size() - 1;
     return createAccusation(
@@ -267,7 +267,7 @@ class AccusationTest {
   }
 
   private Accusation brokenChainAccusation(int earlierIndex, byte[] entry) {
-    List<byte[]> all = honestEntries();
+    List<byte[]> all = genuineRecordEntries();
     all.add(entry);
     int index = all.size() - 1;
     return createAccusation(
@@ -343,7 +343,7 @@ class AccusationTest {
     assertNotProved(
         createAccusation(
             Violation.DOUBLE_USED, Map.of("first", first.bytes(), "second", withdraw.bytes())),
-        "which is allowed");
+        "there is no violation");
     TestSigner.Draft stranger = draftTextMessage();
     stranger.signingKey = TestKeys.signingKey("north/one");
     assertNotProved(
@@ -359,7 +359,7 @@ class AccusationTest {
         outcomeSigner.sign(new Checkpoint(line.genesis.outcomeLogOrigin(), 7, Merkle.EMPTY_ROOT));
     assertProved(
         createAccusation(Violation.WRONG_OUTCOMES, Map.of("shown", violation.bytes())),
-        "outcomes of 7 entries");
+        "an outcome log of 7 entries");
     Hash own = Merkle.plain(new byte[] {7});
     Note right = outcomeSigner.sign(new Checkpoint(line.genesis.outcomeLogOrigin(), 7, own));
     assertNotProved(
@@ -376,9 +376,9 @@ class AccusationTest {
     Map<String, byte[]> evidenceParts =
         Map.of(
             "held",
-            signedCheckpointBytes(honestEntries()),
+            signedCheckpointBytes(genuineRecordEntries()),
             "shown",
-            signedCheckpointBytes(rewrittenEntries()));
+            signedCheckpointBytes(rewrittenRecordEntries()));
     assertNotProved(
         new Accusation(line.lineId(), Violation.TWO_HISTORIES, "south", evidenceParts),
         "only the host");

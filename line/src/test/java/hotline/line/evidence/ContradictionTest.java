@@ -53,12 +53,12 @@ class ContradictionTest {
   }
 
   /**
-   * Checks the period of a contradiction within one zone. The status for the whole line applied
-   * there only until a status for that zone took effect, so a backdated status contradicts it only
-   * up to that time.
+   * Checks the period for which two statuses contradict each other within one zone. A status for
+   * the whole line applies in a zone only until a status for that zone takes effect, so a backdated
+   * status contradicts it only up to that time.
    */
   @Test
-  void zoneStatusLimitsContradictedPeriodInThatZone() {
+  void contradictionInZoneEndsWhenStatusForThatZoneBegins() {
     ChannelStatus wholeLineStatus =
         submitStatus(ChannelState.SUSPENDED, line.nowUs + TestLine.SECOND_US, Scope.WHOLE_LINE);
     line.nowUs += HOUR_US;

@@ -153,7 +153,8 @@ class KeyAccusationTest {
         forgedEntryAccusation(revokedKeyEvidence(after, revocation, others)),
         "does not show that the revocation was accepted");
     assertNotProved(
-        forgedEntryAccusation(revokedKeyEvidence(after, before, before)), "not a valid revocation");
+        forgedEntryAccusation(revokedKeyEvidence(after, before, before)),
+        "not a valid key revocation");
     int another = entryIndexOf(line.submit("north", MessageBody.Message.withoutContent(Kind.STOP)));
     assertNotProved(
         forgedEntryAccusation(revokedKeyEvidence(another, revocation, revocation)),
@@ -366,7 +367,7 @@ class KeyAccusationTest {
   }
 
   @Test
-  void falseDisclosureSignedByEnrolledKeyIsProvedOnlyIfEnrolmentIsIncluded() {
+  void proofOfFalseDisclosureSignedByEnrolledKeyNeedsThatEnrolment() {
     int notice = entryIndexOf(line.submitAccepted("south", noticeCommittedTo(COMMITTED_VOLUME)));
     KeyBody enrol = new KeyBody.Enrol("one", TestLine.publicKey("south/next"));
     Statement enrolment = line.draft(line.rootSigner("south"), enrol).sign();
@@ -382,6 +383,6 @@ class KeyAccusationTest {
     assertNotProved(
         falseDisclosureAccusation(
             withEvidencePart(evidenceParts, "enrolment", others.sign().bytes())),
-        "not a node enrolment signed by the root key of south");
+        "not contain a node key enrolment signed by the root key of south");
   }
 }

@@ -30,7 +30,7 @@ class KeyTest {
   private final TestLine line = TestLine.createWithParties(true, "north", "south");
 
   @Test
-  void revocationVoidsLaterStatementsButNotEarlierOnes() {
+  void revocationInvalidatesLaterStatementsButNotEarlierOnes() {
     Outcome before = line.submitAccepted("north", new WatchBody.Take("duty", "Anna"));
     Outcome revoked = submitRevocation("north", "north/one");
     assertThat(revoked.verdict()).isEqualTo(Verdict.ACCEPTED);
@@ -73,7 +73,7 @@ class KeyTest {
   }
 
   @Test
-  void onlyOwnRootKeyEnrolsAndRevokesKeys() {
+  void onlyPartysOwnRootKeyCanEnrolAndRevokeItsKeys() {
     Body enrol = new KeyBody.Enrol("one", TestLine.publicKey("mallory"));
     Body revoke = new KeyBody.Revoke(TestLine.publicKey("south/one"), "");
     assertThat(line.submit("south", enrol).code()).isEqualTo("keys-by-root");

@@ -67,7 +67,7 @@ class OfficerTest {
   }
 
   @Test
-  void officerRevocationRefusesLaterStatementsButNotEarlierOnes() {
+  void revokingOfficerKeyAffectsLaterStatementsButNotEarlierOnes() {
     enrolOfficer("north", "Anna", "anna");
     Outcome before = submitAsOfficer("north", TAKE_WATCH_BODY, "anna", 1);
     Outcome revoked =

@@ -23,7 +23,7 @@ class OfficerUsesTest {
       new TreeSet<>(
           Comparator.comparingLong(OfficerUse::timeUs).thenComparing(use -> use.nonce().hex()));
   private final Map<Hash, Long> entryIndexByNonce = new HashMap<>();
-  private final RecentOfficerSignatures uses = new RecentOfficerSignatures();
+  private final RecentOfficerSignatures recentSignatures = new RecentOfficerSignatures();
   private long lastEvictedSignatureTimeUs = -1;
 
   @Test
@@ -32,18 +32,20 @@ class OfficerUsesTest {
     for (int i = 0; i < 3 * RETAINED_SIGNATURE_COUNT; i++) {
       // Many of the generated signatures have the same time, and they are added out of time order.
       addSignatureToCacheAndModel(new OfficerUse(i / 4 + chance.between(0, 40), nonce(i), i));
-      assertThat(uses.mayHaveEvictedSignatureMadeAt(lastEvictedSignatureTimeUs)).isTrue();
-      assertThat(uses.mayHaveEvictedSignatureMadeAt(lastEvictedSignatureTimeUs + 1)).isFalse();
+      assertThat(recentSignatures.mayHaveEvictedSignatureMadeAt(lastEvictedSignatureTimeUs))
+          .isTrue();
+      assertThat(recentSignatures.mayHaveEvictedSignatureMadeAt(lastEvictedSignatureTimeUs + 1))
+          .isFalse();
     }
     for (int i = 0; i < 3 * RETAINED_SIGNATURE_COUNT; i++) {
       Long entry = entryIndexByNonce.get(nonce(i));
-      assertThat(uses.findEntryIndexByNonce(nonce(i)))
+      assertThat(recentSignatures.findEntryIndexByNonce(nonce(i)))
           .isEqualTo(entry == null ? OptionalLong.empty() : OptionalLong.of(entry));
     }
   }
 
   private void addSignatureToCacheAndModel(OfficerUse use) {
-    uses.add(use);
+    recentSignatures.add(use);
     expectedRetainedSignatures.add(use);
     entryIndexByNonce.put(use.nonce(), use.index());
     if (expectedRetainedSignatures.size() > RETAINED_SIGNATURE_COUNT) {

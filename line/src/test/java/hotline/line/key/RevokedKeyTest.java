@@ -48,7 +48,7 @@ class RevokedKeyTest {
     TestLine line = TestLine.createWithRules(RulesVersion.ONE);
     submitRevocation(line, STOLEN_KEY);
     line.agreeOnTerms(nextTermsWithNorthChanged(line, RevokedKeyTest::withStolenRootKey));
-    assertThat(revokeNodeKeySignedWith(line, STOLEN_KEY)).isEqualTo("ok");
+    assertThat(submitNodeKeyRevocationSignedWith(line, STOLEN_KEY)).isEqualTo("ok");
   }
 
   @Test
@@ -92,7 +92,8 @@ class RevokedKeyTest {
     return line.submit(line.rootSigner("north"), new KeyBody.Revoke(key, "stolen"));
   }
 
-  private static String revokeNodeKeySignedWith(TestLine line, PublicKey signingPublicKey) {
+  private static String submitNodeKeyRevocationSignedWith(
+      TestLine line, PublicKey signingPublicKey) {
     TestSigner.Draft draft =
         line.draft(
             line.rootSigner("north"), new KeyBody.Revoke(TestLine.publicKey("north/one"), ""));

@@ -85,7 +85,7 @@ class MessageTest {
           .isEqualTo("ok");
     }
     assertThat(submitReply("north", Lane.ROUTINE, answerBody(query, Word.STANDBY)))
-        .as("the last slot is reserved for the final answer")
+        .as("the last allowed answer is reserved for a final answer")
         .isEqualTo("already-said");
     assertThat(submitReply("north", Lane.ROUTINE, answerBody(query, Word.AFFIRM))).isEqualTo("ok");
     assertThat(submitReply("north", Lane.ROUTINE, answerBody(query, Word.NEGATIVE)))
@@ -173,9 +173,9 @@ class MessageTest {
   }
 
   /**
-   * Checks a routine reply to a message that is not in the line's state. Version 1 of the rules
-   * refuses it. Version 2 accepts it without effect, because the message may have been evicted from
-   * the state.
+   * Checks a routine reply to a message that is not in the line's state. Rules version 1 refuses
+   * the reply. Version 2 accepts it without effect, because the message may have been evicted from
+   * memory.
    */
   @ParameterizedTest
   @EnumSource
@@ -279,7 +279,7 @@ class MessageTest {
   }
 
   @Test
-  void stopSurvivesFloodUntilItsSenderLiftsIt() {
+  void stopIsRetainedDuringMessageFloodUntilItsSenderLiftsIt() {
     StatementId activeStop = sendMessage("north", MessageBody.Message.withoutContent(Kind.STOP));
     StatementId lifted = sendMessage("north", MessageBody.Message.withoutContent(Kind.STOP));
     sendMessage("north", warningWithText(LiftText.format(Kind.STOP, Instant.EPOCH, lifted)));
@@ -324,7 +324,7 @@ class MessageTest {
    */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void stopStaysLiftedWhenItsLiftingIsRecordedFirst(boolean isLiftingEvictedFirst) {
+  void stopStaysLiftedIfLiftMessageIsRecordedBeforeIt(boolean isLiftingEvictedFirst) {
     MessageRules rules = new MessageRules(line.state.agreement());
     LineMessage stop = recordedMessage(1, "north", MessageBody.Message.withoutContent(Kind.STOP));
     LineMessage other = recordedMessage(2, "south", MessageBody.Message.withoutContent(Kind.STOP));

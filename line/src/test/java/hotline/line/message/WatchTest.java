@@ -31,7 +31,7 @@ class WatchTest {
   }
 
   @Test
-  void takingWatchWithoutMatchingHandoverIsRecordedAsIrregular() {
+  void takingWatchWithoutMatchingHandoverIsMarkedAsSuch() {
     takeWatch("Anna");
     assertThat(takeWatch("Boris").taken()).isEqualTo(Watch.Taken.UNNAMED);
     submitHandover("Chen");
@@ -48,7 +48,7 @@ class WatchTest {
   }
 
   @Test
-  void eachModeHasItsOwnWatch() {
+  void liveAndExerciseModesHaveSeparateWatches() {
     takeWatch("Anna");
     submitAsExercise(new WatchBody.Take("duty", "Trainee"));
     submitAsExercise(new WatchBody.Handover("duty", "Other trainee", List.of()));

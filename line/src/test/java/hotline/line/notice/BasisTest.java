@@ -30,7 +30,7 @@ class BasisTest {
   private final TestSigner north = line.nodeSigner("north");
 
   @Test
-  void overlappingNoticeOfAnotherPartyMakesBasisStale() {
+  void noticeIsStaleIfAnotherPartyDeclaredOverlappingNoticeMeanwhile() {
     Basis earlierBasis = line.currentBasis();
     line.submitAccepted(
         "south", AirspaceSamples.noticeDeclaration(2, 1, AirspaceSamples.extent(46, 8, 10, 0)));
@@ -42,7 +42,7 @@ class BasisTest {
   }
 
   @Test
-  void nonOverlappingNoticesDoNotMakeBasisStale() {
+  void noticeIsNotStaleIfOnlyNonOverlappingNoticesWereDeclaredMeanwhile() {
     Basis earlierBasis = line.currentBasis();
     line.submitAccepted(
         "south", AirspaceSamples.noticeDeclaration(2, 1, AirspaceSamples.extent(46, 9, 10, 0)));
@@ -54,7 +54,7 @@ class BasisTest {
   }
 
   @Test
-  void newNoticeVersionMakesBasisStaleUntilNoticeEnds() {
+  void amendmentOfOverlappingNoticeMakesNoticeStaleUnlessThatNoticeHasEnded() {
     line.submitAccepted(
         "south", AirspaceSamples.noticeDeclaration(2, 1, AirspaceSamples.extent(46, 8, 10, 0)));
     Basis earlierBasis = line.currentBasis();
@@ -66,7 +66,7 @@ class BasisTest {
   }
 
   @Test
-  void ownStatementsDoNotMakeBasisStale() {
+  void signersOwnStatementsDoNotMakeNoticeStale() {
     Basis earlierBasis = line.currentBasis();
     line.submitAccepted(north, statusBody());
     line.submitAccepted(
@@ -76,7 +76,7 @@ class BasisTest {
   }
 
   @Test
-  void statusOfAnotherPartyMakesBasisStale() {
+  void newStatusOfAnotherPartyMakesNoticeStale() {
     Basis earlierBasis = line.currentBasis();
     line.submitAccepted("south", statusBody());
     assertThat(declareNotice(earlierBasis).sentence())
@@ -85,7 +85,7 @@ class BasisTest {
   }
 
   @Test
-  void offerMakesBasisStaleOnlyWhenAnotherPartyAcceptsIt() {
+  void offerMakesNoticeStaleOnlyWhenAnotherPartyAcceptsIt() {
     Basis earlierBasis = line.currentBasis();
     Outcome offer =
         line.submitAccepted(
@@ -109,7 +109,7 @@ class BasisTest {
   }
 
   @Test
-  void newTermsMakeBasisStale() {
+  void newTermsMakeNoticeStale() {
     Basis earlierBasis = line.currentBasis();
     line.agreeOnTerms(AgreementTest.termsWithReplyDeadline(line.terms(), 33));
     assertThat(declareNotice(earlierBasis).sentence()).contains("the terms in force since entry");
@@ -130,7 +130,7 @@ class BasisTest {
   }
 
   @Test
-  void statementWithUnknownOrMissingBasisIsRecordedAsRefusedNotAsVoidEntry() {
+  void statementWithUnknownOrMissingBasisIsRefusedAndNotTreatedAsVoid() {
     Basis foreign = new Basis(3, Hash.of(new byte[32]));
     Basis future = new Basis(line.entries.size() + 5, line.currentBasis().root());
     assertThat(declareNotice(foreign).code()).isEqualTo("basis-unknown");

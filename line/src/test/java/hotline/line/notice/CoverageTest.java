@@ -55,7 +55,7 @@ class CoverageTest {
   }
 
   @Test
-  void omittedCategoryOrZoneMatchesEverything() {
+  void conditionRuleWithoutCategoryOrZoneMatchesAnyCategoryOrZone() {
     assertThat(
             declareAndCheckCoverage("survey", singleRuleCondition(null, "east"), EAST_ZONE_EXTENT)
                 .covered())
@@ -83,7 +83,7 @@ class CoverageTest {
   }
 
   @Test
-  void conditionRuleWithUnknownZoneCoversNoNotice() {
+  void conditionRuleWithUnknownZoneAllowsNoNotice() {
     Coverage coverage =
         declareAndCheckCoverage(
             "transit", singleRuleCondition("transit", "moon"), EAST_ZONE_EXTENT);
@@ -176,7 +176,7 @@ class CoverageTest {
   }
 
   @Test
-  void heightLimitsAreNarrowedForDifferentDatumAndThisIsReported() {
+  void heightLimitsInDifferentDatumAreNarrowedByMarginWithNote() {
     Extent metres =
         new Extent(
             EAST_ZONE_EXTENT.cells(),

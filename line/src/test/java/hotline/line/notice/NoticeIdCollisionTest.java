@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests that a party cannot take over another party's notice by declaring the same id first. */
 class NoticeIdCollisionTest {
-  private static final Extent LOCAL_EXTENT = AirspaceSamples.extent(46, 8, 10, 0);
+  private static final Extent SAMPLE_EXTENT = AirspaceSamples.extent(46, 8, 10, 0);
   private static final Extent DISTANT_EXTENT = AirspaceSamples.extent(-40, 170, 10, 0);
 
   private final TestLine line = TestLine.createWithParties(false, "east", "north", "south");
@@ -42,7 +42,7 @@ class NoticeIdCollisionTest {
       TestLine each = TestLine.createWithRules(rules);
       var northNotice =
           each.draft(
-                  each.nodeSigner("north"), AirspaceSamples.noticeDeclaration(1, 1, LOCAL_EXTENT))
+                  each.nodeSigner("north"), AirspaceSamples.noticeDeclaration(1, 1, SAMPLE_EXTENT))
               .sign();
       each.submitAccepted("south", AirspaceSamples.noticeDeclaration(1, 1, DISTANT_EXTENT));
       assertThat(each.appendEntry(northNotice).code())
@@ -51,13 +51,14 @@ class NoticeIdCollisionTest {
   }
 
   @Test
-  void sharedIdRefersToEachPartysOwnNotice() {
+  void idUsedByTwoPartiesRefersToEachPartysOwnNotice() {
     line.submitAccepted("south", AirspaceSamples.noticeDeclaration(1, 1, DISTANT_EXTENT));
-    line.submitAccepted("north", AirspaceSamples.noticeDeclaration(1, 1, LOCAL_EXTENT));
+    line.submitAccepted("north", AirspaceSamples.noticeDeclaration(1, 1, SAMPLE_EXTENT));
     Notice northNotice = onlyLiveNoticeOf("north");
 
     assertThat(
-            submitAndGetOutcomeCode("north", AirspaceSamples.noticeDeclaration(1, 2, LOCAL_EXTENT)))
+            submitAndGetOutcomeCode(
+                "north", AirspaceSamples.noticeDeclaration(1, 2, SAMPLE_EXTENT)))
         .isEqualTo("ok");
     assertThat(
             submitAndGetOutcomeCode(
@@ -69,14 +70,16 @@ class NoticeIdCollisionTest {
     assertThat(submitAndGetOutcomeCode("south", new NoticeBody.End(AirspaceSamples.entityId(1), 1)))
         .isEqualTo("ok");
     assertThat(
-            submitAndGetOutcomeCode("north", AirspaceSamples.noticeDeclaration(1, 3, LOCAL_EXTENT)))
+            submitAndGetOutcomeCode(
+                "north", AirspaceSamples.noticeDeclaration(1, 3, SAMPLE_EXTENT)))
         .isEqualTo("ok");
     assertThat(submitAndGetOutcomeCode("north", new NoticeBody.End(northNotice.entity(), 3)))
         .isEqualTo("ok");
     assertThat(submitAndGetOutcomeCode("north", new NoticeBody.End(AirspaceSamples.entityId(1), 3)))
         .isEqualTo("notice-ended");
     assertThat(
-            submitAndGetOutcomeCode("north", AirspaceSamples.noticeDeclaration(1, 1, LOCAL_EXTENT)))
+            submitAndGetOutcomeCode(
+                "north", AirspaceSamples.noticeDeclaration(1, 1, SAMPLE_EXTENT)))
         .isEqualTo("notice-ended");
   }
 
@@ -87,7 +90,7 @@ class NoticeIdCollisionTest {
   @Test
   void otherPartiesReferToNoticeByItsStoredId() {
     line.submitAccepted("south", AirspaceSamples.noticeDeclaration(1, 1, DISTANT_EXTENT));
-    line.submitAccepted("north", AirspaceSamples.noticeDeclaration(1, 1, LOCAL_EXTENT));
+    line.submitAccepted("north", AirspaceSamples.noticeDeclaration(1, 1, SAMPLE_EXTENT));
     EntityId northNotice = onlyLiveNoticeOf("north").entity();
     assertThat(northNotice).isNotEqualTo(AirspaceSamples.entityId(1));
 
@@ -112,7 +115,7 @@ class NoticeIdCollisionTest {
 
     assertThat(taken.code()).isEqualTo("not-owner");
     assertThat(taken.sentence()).contains("north");
-    assertThat(submitAndGetOutcomeCode("north", declarationBody(reserved, LOCAL_EXTENT)))
+    assertThat(submitAndGetOutcomeCode("north", declarationBody(reserved, SAMPLE_EXTENT)))
         .isEqualTo("ok");
     assertThat(onlyLiveNoticeOf("north").entity()).isEqualTo(reserved);
   }

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the versions, states, ownership, extents and overlaps of notices. */
 class NoticeTest {
-  private static final Extent LOCAL_EXTENT = AirspaceSamples.extent(46, 8, 10, 0);
+  private static final Extent SAMPLE_EXTENT = AirspaceSamples.extent(46, 8, 10, 0);
 
   private final TestLine line = TestLine.createWithTwoParties();
 
@@ -55,7 +55,7 @@ class NoticeTest {
           continue;
         }
         TestLine each = TestLine.createWithTwoParties();
-        each.submitAccepted("north", AirspaceSamples.noticeDeclaration(1, 1, LOCAL_EXTENT));
+        each.submitAccepted("north", AirspaceSamples.noticeDeclaration(1, 1, SAMPLE_EXTENT));
         if (from != NoticeState.ACCEPTED) {
           each.submitAccepted("north", stateChangeBody(from));
         }
@@ -80,15 +80,15 @@ class NoticeTest {
 
   @Test
   void noticeVersionsMustBeConsecutive() {
-    assertThat(submitAsNorth(AirspaceSamples.noticeDeclaration(1, 2, LOCAL_EXTENT)))
+    assertThat(submitAsNorth(AirspaceSamples.noticeDeclaration(1, 2, SAMPLE_EXTENT)))
         .isEqualTo("version-not-next");
-    assertThat(submitAsNorth(AirspaceSamples.noticeDeclaration(1, 1, LOCAL_EXTENT)))
+    assertThat(submitAsNorth(AirspaceSamples.noticeDeclaration(1, 1, SAMPLE_EXTENT)))
         .isEqualTo("ok");
-    assertThat(submitAsNorth(AirspaceSamples.noticeDeclaration(1, 1, LOCAL_EXTENT)))
+    assertThat(submitAsNorth(AirspaceSamples.noticeDeclaration(1, 1, SAMPLE_EXTENT)))
         .isEqualTo("version-not-next");
-    assertThat(submitAsNorth(AirspaceSamples.noticeDeclaration(1, 3, LOCAL_EXTENT)))
+    assertThat(submitAsNorth(AirspaceSamples.noticeDeclaration(1, 3, SAMPLE_EXTENT)))
         .isEqualTo("version-not-next");
-    assertThat(submitAsNorth(AirspaceSamples.noticeDeclaration(1, 2, LOCAL_EXTENT)))
+    assertThat(submitAsNorth(AirspaceSamples.noticeDeclaration(1, 2, SAMPLE_EXTENT)))
         .isEqualTo("ok");
     assertThat(submitAsNorth(new NoticeBody.End(AirspaceSamples.entityId(1), 1)))
         .isEqualTo("version-old");
@@ -100,7 +100,7 @@ class NoticeTest {
 
   @Test
   void amendmentPreservesNoticeState() {
-    submitAsNorth(AirspaceSamples.noticeDeclaration(1, 1, LOCAL_EXTENT));
+    submitAsNorth(AirspaceSamples.noticeDeclaration(1, 1, SAMPLE_EXTENT));
     submitAsNorth(
         new NoticeBody.ChangeState(AirspaceSamples.entityId(1), 1, NoticeState.ACTIVATED));
     assertThat(
@@ -112,8 +112,8 @@ class NoticeTest {
 
   @Test
   void onlyOwnerCanChangeNoticeAndEndedNoticeCannotBeChanged() {
-    submitAsNorth(AirspaceSamples.noticeDeclaration(1, 1, LOCAL_EXTENT));
-    assertThat(submitAsSouth(AirspaceSamples.noticeDeclaration(1, 2, LOCAL_EXTENT)))
+    submitAsNorth(AirspaceSamples.noticeDeclaration(1, 1, SAMPLE_EXTENT));
+    assertThat(submitAsSouth(AirspaceSamples.noticeDeclaration(1, 2, SAMPLE_EXTENT)))
         .isEqualTo("not-owner");
     assertThat(submitAsSouth(new NoticeBody.End(AirspaceSamples.entityId(1), 1)))
         .isEqualTo("not-owner");
@@ -122,7 +122,7 @@ class NoticeTest {
                 new NoticeBody.ChangeState(AirspaceSamples.entityId(1), 1, NoticeState.CONTINGENT)))
         .isEqualTo("not-owner");
     submitAsNorth(new NoticeBody.End(AirspaceSamples.entityId(1), 1));
-    assertThat(submitAsNorth(AirspaceSamples.noticeDeclaration(1, 2, LOCAL_EXTENT)))
+    assertThat(submitAsNorth(AirspaceSamples.noticeDeclaration(1, 2, SAMPLE_EXTENT)))
         .isEqualTo("notice-ended");
     assertThat(submitAsNorth(new NoticeBody.End(AirspaceSamples.entityId(1), 1)))
         .isEqualTo("notice-ended");
@@ -135,7 +135,7 @@ class NoticeTest {
 
   @Test
   void disputeIsRecordedWithoutChangingNoticeState() {
-    submitAsNorth(AirspaceSamples.noticeDeclaration(1, 1, LOCAL_EXTENT));
+    submitAsNorth(AirspaceSamples.noticeDeclaration(1, 1, SAMPLE_EXTENT));
     NoticeBody.Dispute dispute =
         new NoticeBody.Dispute(
             AirspaceSamples.entityId(1), 1, NoticeBody.Ground.CONDITION, "not agreed");
@@ -191,7 +191,7 @@ class NoticeTest {
         AirspaceSamples.entityId(noticeNumber),
         1,
         "transit",
-        List.of(LOCAL_EXTENT),
+        List.of(SAMPLE_EXTENT),
         Merkle.EMPTY_ROOT,
         leafCount,
         Optional.empty());
@@ -200,7 +200,7 @@ class NoticeTest {
   @Test
   void noticeMustLieWhollyInsideAreaOfTerms() {
     Extent westExtent = AirspaceSamples.extent(46, -8, 10, 0);
-    assertThat(submitAsNorth(AirspaceSamples.noticeDeclaration(1, 1, LOCAL_EXTENT, westExtent)))
+    assertThat(submitAsNorth(AirspaceSamples.noticeDeclaration(1, 1, SAMPLE_EXTENT, westExtent)))
         .isEqualTo("ok");
     Zone east = line.terms().zone("east").orElseThrow();
     line.agreeOnTerms(
@@ -208,22 +208,23 @@ class NoticeTest {
             .draftSuccessor()
             .set(Area.CLAUSE, Optional.of(new Area(east.cells(), east.outline())))
             .build());
-    assertThat(submitAsNorth(AirspaceSamples.noticeDeclaration(2, 1, LOCAL_EXTENT)))
+    assertThat(submitAsNorth(AirspaceSamples.noticeDeclaration(2, 1, SAMPLE_EXTENT)))
         .isEqualTo("ok");
     assertThat(submitAsNorth(AirspaceSamples.noticeDeclaration(3, 1, westExtent)))
         .isEqualTo("outside-area");
-    assertThat(submitAsNorth(AirspaceSamples.noticeDeclaration(3, 1, LOCAL_EXTENT, westExtent)))
+    assertThat(submitAsNorth(AirspaceSamples.noticeDeclaration(3, 1, SAMPLE_EXTENT, westExtent)))
         .isEqualTo("outside-area");
-    assertThat(submitAsNorth(AirspaceSamples.noticeDeclaration(1, 2, LOCAL_EXTENT, westExtent)))
+    assertThat(submitAsNorth(AirspaceSamples.noticeDeclaration(1, 2, SAMPLE_EXTENT, westExtent)))
         .as("the limit also applies to amendments of earlier notices")
         .isEqualTo("outside-area");
-    assertThat(submitAsNorth(AirspaceSamples.noticeDeclaration(1, 2, LOCAL_EXTENT)))
+    assertThat(submitAsNorth(AirspaceSamples.noticeDeclaration(1, 2, SAMPLE_EXTENT)))
         .isEqualTo("ok");
   }
 
   @Test
-  void noticeCanBeReleasedOnlyToThirdPartiesNamedInTerms() {
-    assertThat(submitAsNorth(declarationReleasedTo("relief"))).isEqualTo("third-party-unknown");
+  void noticeMayListOnlyThirdPartiesNamedInTerms() {
+    assertThat(submitAsNorth(declarationThatMayBeRelayedTo("relief")))
+        .isEqualTo("third-party-unknown");
     line.agreeOnTerms(
         line.terms()
             .draftSuccessor()
@@ -231,19 +232,19 @@ class NoticeTest {
                 PartyClauses.THIRD_PARTIES,
                 List.of(new ThirdParty("tower", "Tower"), new ThirdParty("relief", "Relief")))
             .build());
-    assertThat(submitAsNorth(declarationReleasedTo("moon", "relief")))
+    assertThat(submitAsNorth(declarationThatMayBeRelayedTo("moon", "relief")))
         .isEqualTo("third-party-unknown");
-    assertThat(submitAsNorth(declarationReleasedTo("relief", "tower"))).isEqualTo("ok");
+    assertThat(submitAsNorth(declarationThatMayBeRelayedTo("relief", "tower"))).isEqualTo("ok");
     assertThat(liveNotice(1).release()).containsExactly("relief", "tower");
-    assertThatThrownBy(() -> declarationReleasedTo("tower", "relief"))
+    assertThatThrownBy(() -> declarationThatMayBeRelayedTo("tower", "relief"))
         .hasMessageContaining("sorted by name");
-    assertThat(submitAsNorth(AirspaceSamples.noticeDeclaration(1, 2, LOCAL_EXTENT)))
+    assertThat(submitAsNorth(AirspaceSamples.noticeDeclaration(1, 2, SAMPLE_EXTENT)))
         .isEqualTo("ok");
     assertThat(liveNotice(1).release()).as("each version has its own release list").isEmpty();
   }
 
-  private static NoticeBody.Declare declarationReleasedTo(String... thirdPartyNames) {
-    NoticeBody.Declare plain = AirspaceSamples.noticeDeclaration(1, 1, LOCAL_EXTENT);
+  private static NoticeBody.Declare declarationThatMayBeRelayedTo(String... thirdPartyNames) {
+    NoticeBody.Declare plain = AirspaceSamples.noticeDeclaration(1, 1, SAMPLE_EXTENT);
     return new NoticeBody.Declare(
         plain.entity(),
         plain.version(),
@@ -257,36 +258,36 @@ class NoticeTest {
 
   @Test
   void extentsMustMatchGranularityAndLimitsOfTerms() {
-    assertThat(submitAsNorth(AirspaceSamples.noticeDeclaration(1, 1, "parade", LOCAL_EXTENT)))
+    assertThat(submitAsNorth(AirspaceSamples.noticeDeclaration(1, 1, "parade", SAMPLE_EXTENT)))
         .isEqualTo("unknown-category");
     Cells fine = Cells.covering(new Circle(AirspaceSamples.position(46, 8), 5_000_000L), 12, 64);
     assertThat(
             submitAsNorth(
                 AirspaceSamples.noticeDeclaration(
-                    1, 1, extentOf(fine, LOCAL_EXTENT.heights(), LOCAL_EXTENT.times()))))
+                    1, 1, extentOf(fine, SAMPLE_EXTENT.heights(), SAMPLE_EXTENT.times()))))
         .isEqualTo("bad-extents");
     HeightBand odd = new HeightBand(Datum.STANDARD_PRESSURE, 10_000, 10_500);
     assertThat(
             submitAsNorth(
                 AirspaceSamples.noticeDeclaration(
-                    1, 1, extentOf(LOCAL_EXTENT.cells(), odd, LOCAL_EXTENT.times()))))
+                    1, 1, extentOf(SAMPLE_EXTENT.cells(), odd, SAMPLE_EXTENT.times()))))
         .isEqualTo("bad-extents");
     HeightBand oddMetres = new HeightBand(Datum.W84, 300_000, 600_001);
     assertThat(
             submitAsNorth(
                 AirspaceSamples.noticeDeclaration(
-                    1, 1, extentOf(LOCAL_EXTENT.cells(), oddMetres, LOCAL_EXTENT.times()))))
+                    1, 1, extentOf(SAMPLE_EXTENT.cells(), oddMetres, SAMPLE_EXTENT.times()))))
         .isEqualTo("bad-extents");
     TimeInterval oddTime = new TimeInterval(TestLine.START_US + 1, TestLine.START_US + 60_000_000);
     assertThat(
             submitAsNorth(
                 AirspaceSamples.noticeDeclaration(
-                    1, 1, extentOf(LOCAL_EXTENT.cells(), LOCAL_EXTENT.heights(), oddTime))))
+                    1, 1, extentOf(SAMPLE_EXTENT.cells(), SAMPLE_EXTENT.heights(), oddTime))))
         .isEqualTo("bad-extents");
     assertThat(
             submitAsNorth(
                 AirspaceSamples.noticeDeclaration(
-                    1, 1, LOCAL_EXTENT, AirspaceSamples.extent(46, 8, 10, 25 * 60))))
+                    1, 1, SAMPLE_EXTENT, AirspaceSamples.extent(46, 8, 10, 25 * 60))))
         .as("two days in one notice")
         .isEqualTo("bad-extents");
   }
@@ -306,7 +307,7 @@ class NoticeTest {
         AirspaceSamples.entityId(1),
         1,
         "transit",
-        List.of(LOCAL_EXTENT),
+        List.of(SAMPLE_EXTENT),
         Merkle.EMPTY_ROOT,
         leafCount,
         Optional.empty());
@@ -314,7 +315,7 @@ class NoticeTest {
 
   @Test
   void noticesThatOnlyTouchInTimeOrHeightDoNotOverlap() {
-    submitAsSouth(AirspaceSamples.noticeDeclaration(2, 1, LOCAL_EXTENT));
+    submitAsSouth(AirspaceSamples.noticeDeclaration(2, 1, SAMPLE_EXTENT));
     assertThat(
             declareAndFindOverlaps(
                 AirspaceSamples.noticeDeclaration(11, 1, AirspaceSamples.extent(46, 8, 10, 0))))
@@ -337,27 +338,28 @@ class NoticeTest {
     assertThat(
             declareAndFindOverlaps(
                 AirspaceSamples.noticeDeclaration(
-                    15, 1, extentOf(LOCAL_EXTENT.cells(), metres, LOCAL_EXTENT.times()))))
+                    15, 1, extentOf(SAMPLE_EXTENT.cells(), metres, SAMPLE_EXTENT.times()))))
         .as("3,900 m is above 11,000 ft, but not by the margin between datums")
         .containsExactly(noticeRef(2));
   }
 
   @Test
   void overlapsIncludeOnlyLiveNoticesOfOtherPartiesInSameMode() {
-    submitAsNorth(AirspaceSamples.noticeDeclaration(1, 1, LOCAL_EXTENT));
-    submitAsSouth(AirspaceSamples.noticeDeclaration(2, 1, LOCAL_EXTENT));
+    submitAsNorth(AirspaceSamples.noticeDeclaration(1, 1, SAMPLE_EXTENT));
+    submitAsSouth(AirspaceSamples.noticeDeclaration(2, 1, SAMPLE_EXTENT));
     TestSigner south = line.nodeSigner("south");
     line.submit(
         south,
-        line.draft(south, AirspaceSamples.noticeDeclaration(3, 1, LOCAL_EXTENT))
+        line.draft(south, AirspaceSamples.noticeDeclaration(3, 1, SAMPLE_EXTENT))
             .withMode(Mode.EXERCISE));
-    submitAsSouth(AirspaceSamples.noticeDeclaration(4, 1, LOCAL_EXTENT));
+    submitAsSouth(AirspaceSamples.noticeDeclaration(4, 1, SAMPLE_EXTENT));
     submitAsSouth(new NoticeBody.End(AirspaceSamples.entityId(4), 1));
-    assertThat(declareAndFindOverlaps(AirspaceSamples.noticeDeclaration(5, 1, LOCAL_EXTENT)))
+    assertThat(declareAndFindOverlaps(AirspaceSamples.noticeDeclaration(5, 1, SAMPLE_EXTENT)))
         .containsExactly(noticeRef(2));
     assertThat(
             line.submit(
-                    south, line.draft(south, AirspaceSamples.noticeDeclaration(3, 2, LOCAL_EXTENT)))
+                    south,
+                    line.draft(south, AirspaceSamples.noticeDeclaration(3, 2, SAMPLE_EXTENT)))
                 .code())
         .isEqualTo("wrong-mode");
   }

@@ -31,12 +31,12 @@ import org.junit.jupiter.api.Test;
  * refused as stale again and again, either by irrelevant updates or by a flood of relevant ones.
  */
 class StaleBasisRetryTest {
-  private static final Extent LOCAL_EXTENT = AirspaceSamples.extent(46, 8, 10, 0);
+  private static final Extent SAMPLE_EXTENT = AirspaceSamples.extent(46, 8, 10, 0);
 
   private final TestLine line = TestLine.createWithRules(RulesVersion.TWO);
 
   private static String declareNotice(TestLine line, long noticeNumber, Basis basis) {
-    return declareNotice(line, noticeNumber, basis, LOCAL_EXTENT);
+    return declareNotice(line, noticeNumber, basis, SAMPLE_EXTENT);
   }
 
   private static String declareNotice(
@@ -65,7 +65,7 @@ class StaleBasisRetryTest {
   }
 
   @Test
-  void redundantOrUnrelatedStatusDoesNotMakeBasisStale() {
+  void repeatedOrUnrelatedStatusDoesNotMakeNoticeStale() {
     StatusBody.State open = openStatus(Optional.empty(), Optional.empty());
     for (RulesVersion rules : RulesVersion.values()) {
       TestLine each = TestLine.createWithRules(rules);
@@ -90,13 +90,13 @@ class StaleBasisRetryTest {
   }
 
   @Test
-  void unchangedAmendmentDoesNotMakeBasisStale() {
+  void amendmentWithUnchangedExtentsDoesNotMakeOtherNoticesStale() {
     for (RulesVersion rules : RulesVersion.values()) {
       TestLine each = TestLine.createWithRules(rules);
-      each.submitAccepted("south", AirspaceSamples.noticeDeclaration(1, 1, LOCAL_EXTENT));
+      each.submitAccepted("south", AirspaceSamples.noticeDeclaration(1, 1, SAMPLE_EXTENT));
       Basis basis = each.currentBasis();
-      each.submitAccepted("south", AirspaceSamples.noticeDeclaration(1, 2, LOCAL_EXTENT));
-      each.submitAccepted("south", AirspaceSamples.noticeDeclaration(1, 3, LOCAL_EXTENT));
+      each.submitAccepted("south", AirspaceSamples.noticeDeclaration(1, 2, SAMPLE_EXTENT));
+      each.submitAccepted("south", AirspaceSamples.noticeDeclaration(1, 3, SAMPLE_EXTENT));
       assertThat(declareNotice(each, 2, basis))
           .isEqualTo(rules.isAtLeast(RulesVersion.TWO) ? "ok" : "stale");
       each.submitAccepted(
@@ -111,7 +111,7 @@ class StaleBasisRetryTest {
    */
   @Test
   void secondDeclarationAttemptIsAcceptedDespiteFloodOfConflictingUpdates() {
-    line.submitAccepted("north", AirspaceSamples.noticeDeclaration(1, 1, LOCAL_EXTENT));
+    line.submitAccepted("north", AirspaceSamples.noticeDeclaration(1, 1, SAMPLE_EXTENT));
     line.submitAccepted("south", AirspaceSamples.noticeDeclaration(2, 1, worldwideExtent(0)));
     int version = 2;
     for (int noticeNumber = 10; noticeNumber < 20; noticeNumber++) {
@@ -153,9 +153,9 @@ class StaleBasisRetryTest {
   }
 
   @Test
-  void secondDeclarationAttemptNeedsBasisThatIncludesFirstRefusal() {
+  void secondDeclarationAttemptIsExemptOnlyIfSignerHasReadFirstRefusal() {
     Basis old = line.currentBasis();
-    line.submitAccepted("south", AirspaceSamples.noticeDeclaration(1, 1, LOCAL_EXTENT));
+    line.submitAccepted("south", AirspaceSamples.noticeDeclaration(1, 1, SAMPLE_EXTENT));
     assertThat(declareNotice(line, 2, old)).isEqualTo("stale");
     assertThat(declareNotice(line, 2, old))
         .as("the second attempt has the same old basis")
@@ -176,12 +176,12 @@ class StaleBasisRetryTest {
    */
   @Test
   void floodOfWorldwideNoticesDoesNotBlockPlanning() {
-    line.submitAccepted("north", AirspaceSamples.noticeDeclaration(1, 1, LOCAL_EXTENT));
+    line.submitAccepted("north", AirspaceSamples.noticeDeclaration(1, 1, SAMPLE_EXTENT));
     for (int i = 0; i < 10_001; i++) {
       line.submitAccepted(
           "south", AirspaceSamples.noticeDeclaration(100 + i, 1, worldwideExtent(0)));
     }
-    assertThat(line.submit("north", AirspaceSamples.noticeDeclaration(2, 1, LOCAL_EXTENT)).code())
+    assertThat(line.submit("north", AirspaceSamples.noticeDeclaration(2, 1, SAMPLE_EXTENT)).code())
         .isEqualTo("ok");
     assertThat(
             line.submit(

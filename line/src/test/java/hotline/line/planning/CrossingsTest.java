@@ -36,7 +36,7 @@ class CrossingsTest {
    * A boundary line in the terms that runs north along 8° E. Flights that cross it must be declared
    * ten minutes in advance.
    */
-  private static final AgreedLine RIVER_LINE =
+  private static final AgreedLine RIVER_BOUNDARY =
       agreedLine(
           "river",
           "the river",
@@ -48,7 +48,7 @@ class CrossingsTest {
           positionAt(49, 8));
 
   /** A corridor that runs east along 47° N and is 20 km wide. */
-  private static final AgreedLine GATE_CORRIDOR =
+  private static final AgreedLine EAST_WEST_CORRIDOR =
       agreedLine(
           "gate",
           "the gate",
@@ -59,16 +59,16 @@ class CrossingsTest {
           positionAt(47, 5),
           positionAt(47, 11));
 
-  private static final Terms TERMS_WITH_RIVER_AND_GATE =
+  private static final Terms TERMS_WITH_BOUNDARY_AND_CORRIDOR =
       TermsSamples.TERMS_WITH_EVERY_CLAUSE
           .toDraft()
-          .set(AgreedLine.CLAUSE, List.of(RIVER_LINE, GATE_CORRIDOR))
+          .set(AgreedLine.CLAUSE, List.of(RIVER_BOUNDARY, EAST_WEST_CORRIDOR))
           .build();
 
-  private final Crossings crossings = new Crossings(TERMS_WITH_RIVER_AND_GATE);
+  private final Crossings crossings = new Crossings(TERMS_WITH_BOUNDARY_AND_CORRIDOR);
 
   @Test
-  void volumeThatOverlapsLineCrossesItAtItsStartTime() {
+  void volumeThatOverlapsBoundaryCrossesItAtVolumesStartTime() {
     LineCrossing river =
         requireSingleCrossing(
             exactCrossings(exactVolume(circle(48.0, 8.01, 5), 5_000, 9_000, null), 0));
@@ -91,7 +91,7 @@ class CrossingsTest {
   }
 
   @Test
-  void crossingWithInsufficientNoticeIsReportedAsLate() {
+  void crossingWithTooLittleLeadTimeIsReportedAsLate() {
     ExactVolume volume = exactVolume(circle(48.0, 8.0, 5), 5_000, 9_000, null);
     assertThat(requireSingleCrossing(exactCrossings(volume, 4)).describe())
         .hasToString("crosses the river: 10 min notice required, 4 min given (late)");
@@ -102,7 +102,7 @@ class CrossingsTest {
             requireSingleCrossing(
                     crossings.findExactCrossings(List.of(volume), START_US - 10 * MINUTE_US + 1))
                 .describe())
-        .as("the notice given is never rounded up")
+        .as("the lead time is never rounded up")
         .hasToString("crosses the river: 10 min notice required, 9 min given (late)");
     assertThat(requireSingleCrossing(exactCrossings(volume, -1)).describe())
         .hasToString("crosses the river: 10 min notice required, none given (late)");
@@ -113,9 +113,9 @@ class CrossingsTest {
     LineCrossing gate =
         requireSingleCrossing(
             exactCrossings(exactVolume(circle(47.05, 6, 2), 15_000, 16_000, null), 0));
-    assertThat(gate.line()).isEqualTo(GATE_CORRIDOR);
+    assertThat(gate.line()).isEqualTo(EAST_WEST_CORRIDOR);
     assertThat(gate.describe())
-        .as("the corridor requires no notice")
+        .as("the corridor requires no lead time")
         .hasToString("uses corridor the gate");
     assertThat(exactCrossings(exactVolume(circle(47.05, 6, 2), 20_000, 21_000, null), 0)).isEmpty();
     assertThat(exactCrossings(exactVolume(circle(47.2, 6, 2), 15_000, 16_000, null), 0)).isEmpty();
@@ -127,7 +127,8 @@ class CrossingsTest {
   @Test
   void extentsIndicatePossibleCrossingAndDisclosedVolumeConfirmsIt() {
     ExactVolume near = exactVolume(circle(48.0, 8.02, 1), 5_000, 9_000, null);
-    var extents = Extents.enclosing(List.of(near), TERMS_WITH_RIVER_AND_GATE.granularity()).list();
+    var extents =
+        Extents.enclosing(List.of(near), TERMS_WITH_BOUNDARY_AND_CORRIDOR.granularity()).list();
     assertThat(exactCrossings(near, 5)).isEmpty();
     LineCrossing possible =
         requireSingleCrossing(crossings.findPossibleCrossings(extents, START_US - 5 * MINUTE_US));
@@ -150,9 +151,9 @@ class CrossingsTest {
   }
 
   @Test
-  void longLinesAndWideCorridorsAreSupported() {
+  void longBoundariesAndWideCorridorsAreSupported() {
     Terms wide =
-        TERMS_WITH_RIVER_AND_GATE
+        TERMS_WITH_BOUNDARY_AND_CORRIDOR
             .toDraft()
             .set(
                 AgreedLine.CLAUSE,
@@ -190,7 +191,7 @@ class CrossingsTest {
   }
 
   @Test
-  void crossingsFromCellsIncludeAllExactCrossings() {
+  void crossingsEstimatedFromGridCellsIncludeAllExactCrossings() {
     Chance.seeds()
         .forEach(seed -> {
           Chance chance = Chance.of(seed);
@@ -202,7 +203,8 @@ class CrossingsTest {
                   30_000,
                   null);
           var extents =
-              Extents.enclosing(List.of(volume), TERMS_WITH_RIVER_AND_GATE.granularity()).list();
+              Extents.enclosing(List.of(volume), TERMS_WITH_BOUNDARY_AND_CORRIDOR.granularity())
+                  .list();
           assertThat(crossings.findPossibleCrossings(extents, START_US))
               .extracting(LineCrossing::line)
               .containsAll(

@@ -166,7 +166,7 @@ class NoticeConflictsTest {
    * heights.
    */
   @Test
-  void differentDatumsAreComparedWithMarginAndFlagged() {
+  void heightsInDifferentDatumsAreComparedWithMarginAndFlagged() {
     NoticeVolumes feet = eastboundNotice(1, Datum.STANDARD_PRESSURE, 34_000, 0);
     NoticeVolumes near = eastboundNotice(2, Datum.W84, 11_000_000, 20);
     NoticeVolumes far = eastboundNotice(3, Datum.W84, 12_000_000, 20);

@@ -44,8 +44,8 @@ class SwissTrafficSampleTest {
   private static final LineId LINE_ID = LineId.of(new byte[LineId.BYTES]);
 
   /**
-   * The disclosure test uses every n-th notice of North, where n is this value. It is 1 in the long
-   * test suite.
+   * The disclosure test checks only one in this many of North's notices, to save time. The long
+   * test suite checks all of them.
    */
   private static final int NOTICE_SAMPLING_STEP = Suite.isLong() ? 1 : 4;
 
@@ -159,8 +159,8 @@ class SwissTrafficSampleTest {
     assertThat(noticePairKeys(conflicts))
         .hasSameSizeAs(conflicts)
         .isEqualTo(findOverlappingPairKeysByBruteForce(sampledNotices, southNotices));
-    // The total number of disclosed volumes must be less than a tenth of what South would disclose
-    // by sending all its volumes for each notice.
+    // South must have disclosed less than a tenth of the volumes that it would have disclosed by
+    // sending all of them for each of North's notices.
     int all = southVolumesByNotice.values().stream().mapToInt(List::size).sum();
     assertThat(disclosedVolumeCount).isLessThan(all * sampledNotices.size() / 10);
   }

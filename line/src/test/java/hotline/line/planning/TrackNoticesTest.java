@@ -55,7 +55,7 @@ class TrackNoticesTest {
    */
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  void flightsInsideTheMinimaHaveVolumesThatOverlap(long seed) {
+  void flightsCloserThanSeparationMinimaHaveOverlappingVolumes(long seed) {
     Chance chance = Chance.of(seed);
     for (int i = 0; i < 3; i++) {
       RecordedTrack one = randomTrack(chance);

@@ -307,7 +307,7 @@ class SheetTest {
   }
 
   @Test
-  void zoneRetainsCellsWhileOutlineIsUnchanged() {
+  void zoneKeepsItsGridCellsIfItsOutlineIsUnchanged() {
     String renamed = clauseValues("zones").getFirst().replace("The east", "East");
     Terms changed =
         requireValidTerms(SAMPLE_SHEET.buildTerms(Map.of("zones", List.of(renamed)), NOW_US));
@@ -317,7 +317,7 @@ class SheetTest {
   }
 
   @Test
-  void zoneCanHaveOwnMinima() {
+  void zoneCanHaveItsOwnSeparationMinima() {
     String zoneWithMinima = clauseValues("zones").getFirst() + " = 3 NM = 1000 ft";
     Terms changed =
         requireValidTerms(

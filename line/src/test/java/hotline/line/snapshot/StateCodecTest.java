@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class StateCodecTest {
-  private static final Set<Class<?>> LEAF_TYPES =
+  private static final Set<Class<?>> DIRECTLY_ENCODED_TYPES =
       Set.of(long.class, int.class, boolean.class, byte[].class, Terms.class, VolumeIndex.class);
 
   /**
@@ -47,7 +47,7 @@ class StateCodecTest {
    */
   @Test
   void everyStateFieldHasEncodableType() {
-    Set<Type> visitedTypes = new HashSet<>(LEAF_TYPES);
+    Set<Type> visitedTypes = new HashSet<>(DIRECTLY_ENCODED_TYPES);
     visitedTypes.addAll(VIEW_INTERFACES);
     List<String> unsupportedFields = new ArrayList<>();
     collectUnsupportedFields(LineState.class, "state", visitedTypes, unsupportedFields);

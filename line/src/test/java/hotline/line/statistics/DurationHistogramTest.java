@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
  */
 class DurationHistogramTest {
   @Test
-  void bucketsAreContiguousAndAtMostOneSixtyFourthOfTheirLowerBoundWide() {
+  void bucketsAreContiguousAndWithinRelativeErrorLimit() {
     long begin = 0;
     for (int step = 0; begin < 400_000_000_000L; step++) {
       long end = DurationHistogram.bucketUpperBoundMs(step);

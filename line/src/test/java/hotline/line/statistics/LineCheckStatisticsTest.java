@@ -31,7 +31,7 @@ class LineCheckStatisticsTest {
   }
 
   @Test
-  void missedChecksMatchStepwiseModel() {
+  void countOfMissedLineChecksMatchesSimpleModel() {
     Chance.seeds()
         .forEach(seed -> {
           Chance chance = Chance.of(seed);
@@ -67,7 +67,7 @@ class LineCheckStatisticsTest {
    * not stored. Also checks that an answer dated in the year 9999 gives a report of bounded size.
    */
   @Test
-  void checksMissedSinceLastAnswerAreComputedWithoutBeingStored() {
+  void lineChecksMissedSinceLastAnswerAreReportedButNotStored() {
     LineCheckStatistics statistics = new LineCheckStatistics();
     statistics.onTermsInForce(
         new TreeMap<>(Map.of("north", FOUNDING_TIME_US, "south", FOUNDING_TIME_US)),

@@ -87,7 +87,7 @@ class StatisticsTest {
   }
 
   @Test
-  void termsSignedInYear9999DoNotHideOtherPartysMissedChecks() {
+  void termsSignedWithYear9999TimestampDoNotHideMissedLineChecks() {
     Terms next = line.terms().draftSuccessor().build();
     line.submitAccepted("south", AgreementTest.proposalBody(next));
     TestSigner north = line.nodeSigner("north");

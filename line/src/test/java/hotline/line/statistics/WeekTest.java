@@ -27,7 +27,7 @@ class WeekTest {
   }
 
   @Test
-  void timesOutsideCountedPeriodAreAllAssignedToOneSpecialWeek() {
+  void timesOutsideRangeOfStatisticsShareOnePlaceholderWeek() {
     CountedWeeks horizon = CountedWeeks.of(1_800_000_000_000_000L);
     assertThat(horizon.countedWeekOf(1_800_000_000_000_000L).toString()).isEqualTo("2027-W02");
     assertThat(horizon.countedWeekOf(0)).isEqualTo(Week.OUT_OF_RANGE);

@@ -118,7 +118,7 @@ class OfferTest {
   }
 
   @Test
-  void ownStatusEndsOnlyOffersWithOverlappingScope() {
+  void newStatusEndsOnlyPartysOwnOffersWithOverlappingScope() {
     StatementId east = submitOffer("north", Optional.empty(), EAST_ZONE_SCOPE, Optional.empty());
     StatementId west = submitOffer("north", Optional.empty(), WEST_ZONE_SCOPE, Optional.empty());
     StatementId survey =
@@ -167,7 +167,7 @@ class OfferTest {
   }
 
   @Test
-  void allOtherPartiesMustAcceptIfOnlyRequiredSignerIsOfferor() {
+  void allOtherPartiesMustAcceptIfOfferingPartyIsOnlyRequiredSigner() {
     line.agreeOnTerms(
         line.terms()
             .draftSuccessor()

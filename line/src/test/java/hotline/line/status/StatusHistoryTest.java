@@ -27,8 +27,8 @@ class StatusHistoryTest {
           Scope.WHOLE_LINE, scope("east", null), scope(null, "transit"), scope("east", "transit"));
 
   /**
-   * Four predicates, each of which tests whether the scope of a status applies to one sample
-   * flight. The first flight is neither in the zone "east" nor of the category "transit". The
+   * One predicate for each of four sample flights, which tests whether a status's scope includes
+   * that flight. The first flight is neither in the zone "east" nor of the category "transit". The
    * second is only in the zone, the third is only of the category, and the fourth is both.
    */
   private static final List<Predicate<Scope>> SAMPLE_FLIGHT_MATCHERS =
@@ -43,7 +43,7 @@ class StatusHistoryTest {
    * sample flight and each time, the applicable status must match the model.
    */
   @Test
-  void allShortHistoriesMatchModel() {
+  void applicableStatusMatchesModelForAllSequencesOfThreeStatuses() {
     int variants = SAMPLE_SCOPES.size() * DISTINCT_EFFECTIVE_TIME_COUNT;
     for (int historyNumber = 0; historyNumber < variants * variants * variants; historyNumber++) {
       List<ChannelStatus> statuses = new ArrayList<>();
@@ -86,7 +86,7 @@ class StatusHistoryTest {
   }
 
   @Test
-  void fullHistoryRejectsStatusUnlessItSupersedesAnother() {
+  void statusHistoryAtCapacityRejectsNewStatusUnlessItReplacesAnother() {
     StatusHistory history = StatusHistory.EMPTY;
     for (int i = 0; i < StatusHistory.RETAINED_STATUSES_MAX; i++) {
       history =

@@ -87,7 +87,7 @@ class StatusTest {
   }
 
   @Test
-  void oneRefusalEndsAnOffer() {
+  void refusalByOnePartyEndsOffer() {
     submitSuspension("south");
     StatementId offerId = submitOffer("south", Optional.empty());
     line.submitAccepted("north", new StatusBody.Refuse(offerId, "not yet"));
@@ -121,7 +121,7 @@ class StatusTest {
   }
 
   @Test
-  void offerLapseIsJudgedBySigningTimeOfAnswer() {
+  void offerDeadlineIsComparedWithSigningTimeOfAnswer() {
     StatementId offerId = submitOffer("south", Optional.empty());
     long lapsesUs = statuses.offer(offerId).orElseThrow().lapsesUs();
     TestSigner north = line.nodeSigner("north");

@@ -47,9 +47,9 @@ public class SuspensionTest {
       new Scope(Optional.of("east"), Optional.of("survey"));
 
   /**
-   * The names of the sample statements that concern a notice, and so have a location. A suspension
-   * that covers this location refuses them, unless the terms allow more than the mandatory safety
-   * statements.
+   * The names of the sample statements that concern a notice, and so have a location. They are
+   * refused during a suspension that covers this location, unless the terms explicitly allow their
+   * kind.
    */
   private static final Set<String> STATEMENTS_WITH_LOCATION =
       Set.of(
@@ -207,7 +207,7 @@ public class SuspensionTest {
       String name, RefusedStatements expectedRefusals, Consumer<TestLine> setUp) {
     /**
      * Returns the names of North's sample statements that the rules refuse because of a suspension,
-     * given the statuses that this situation sets up.
+     * given the statuses that this scenario sets up.
      */
     private Set<String> refusedStatementNames(List<Kind> allowedWhileSuspended) {
       TestLine line = StatementSamples.createLineWithSamplePrerequisites(allowedWhileSuspended);
@@ -260,7 +260,7 @@ public class SuspensionTest {
   }
 
   @Test
-  void twoPartiesContinueWhileThirdIsSuspended() {
+  void twoPartiesCanStillDeclareFlightsWhileThirdHasSuspended() {
     TestLine line = TestLine.createWithParties(false, "east", "north", "south");
     stepThatSetsStatus("south", false, Scope.WHOLE_LINE).accept(line);
     line.submitAccepted(

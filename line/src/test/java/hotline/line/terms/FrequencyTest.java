@@ -18,7 +18,7 @@ class FrequencyTest {
         "121.500 kHz",
         "121,5 МГц"
       })
-  void ambiguousSeparatorsAreResolvedByRadioBand(String frequencyText) {
+  void ambiguousDecimalSeparatorIsResolvedByRadioFrequencyRange(String frequencyText) {
     assertThat(SheetText.parseFrequency("guard = " + frequencyText).kilohertz()).isEqualTo(121_500);
   }
 

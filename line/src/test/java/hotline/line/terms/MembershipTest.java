@@ -22,7 +22,7 @@ class MembershipTest {
   }
 
   @Test
-  void leavingPartyIsRemovedFromSeatsAndBoundarySidesAndRequiredSigners() {
+  void leavingPartyLosesItsSeatsBoundarySidesAndRoleAsRequiredSigner() {
     Terms without = Membership.withoutParty(THREE_PARTY_TERMS, "south");
     assertThat(without.partyNames()).containsExactly("east", "north");
     assertThat(without.seats("south")).isEmpty();
@@ -48,7 +48,7 @@ class MembershipTest {
   @Test
   void hostCannotLeaveAndTwoPartiesMustRemain() {
     assertThatThrownBy(() -> Membership.withoutParty(THREE_PARTY_TERMS, "north"))
-        .hasMessageContaining("line renew");
+        .hasMessageContaining("line continue");
     assertThatThrownBy(() -> Membership.withoutParty(TWO_PARTY_TERMS, "south"))
         .hasMessageContaining("two parties");
   }

@@ -171,14 +171,16 @@ class TermsTest {
     assertThatThrownBy(() -> full.toDraft().set(Seats.CLAUSE, full.seats().reversed()).build())
         .hasMessageContaining("Sort these entries and give each once: south, north");
     assertThatThrownBy(() ->
-            full.toDraft().set(AgreedLine.CLAUSE, List.of(boundaryWithPartyOnLeft("moon"))).build())
+            full.toDraft()
+                .set(AgreedLine.CLAUSE, List.of(boundaryWhoseLeftSideBelongsTo("moon")))
+                .build())
         .hasMessageContaining("parties of the terms");
     assertThat(full.requiredSignersFor(ConsentSubject.OFFER)).containsExactly("north");
     assertThat(full.requiredSignersFor(ConsentSubject.PROPOSAL)).containsExactly("north", "south");
     assertThat(full.seats("south")).containsExactly("chair", "clerk");
   }
 
-  private static AgreedLine boundaryWithPartyOnLeft(String party) {
+  private static AgreedLine boundaryWhoseLeftSideBelongsTo(String party) {
     return new AgreedLine(
         "river",
         "The river",

@@ -246,7 +246,7 @@ class TermsTextTest {
    * is able to break.
    */
   @Test
-  void clauseNumbersAgreeInTextEncodingAndBreachClaims() {
+  void clauseNumbersAreTheSameInTextAndEncodingAndBreachClaims() {
     List<Double> numbers =
         TermsText.paragraphs(SAMPLE_TERMS).stream()
             .map(each -> Double.valueOf(each.number()))

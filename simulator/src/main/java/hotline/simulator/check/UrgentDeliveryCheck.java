@@ -5,12 +5,14 @@ import hotline.api.view.MessagingViews;
 import hotline.simulator.world.Machine;
 import hotline.simulator.world.World;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Checks that an urgent message reaches every party within a time limit. The time counts only while
@@ -26,6 +28,9 @@ final class UrgentDeliveryCheck {
 
   /** The age up to which a receiver must not mark an urgent message as late. */
   private static final Duration NOT_LATE_MESSAGE_AGE_MAX = Duration.ofMinutes(5);
+
+  /** The age beyond which the manual promises no alarm. */
+  private static final Duration ALARM_AGE_MAX = Duration.ofMinutes(10);
 
   private final World world;
   private final Consumer<String> violationReporter;
@@ -88,7 +93,8 @@ final class UrgentDeliveryCheck {
                 + DELIVERY_DEADLINE.toSeconds()
                 + " s on a working link");
       } else if (nowNs - each.sentAtNs() < NOT_LATE_MESSAGE_AGE_MAX.toNanos()
-          && receivedMessage.get().late()) {
+          && receivedMessage.get().late()
+          && !isOldByBothClocks(each, receivedMessage.get().signed())) {
         violationReporter.accept(
             each.to().party()
                 + " treats as late a message that "
@@ -97,5 +103,14 @@ final class UrgentDeliveryCheck {
       }
       iterator.remove();
     }
+  }
+
+  /**
+   * Returns whether the clocks of both the sender and the receiver have jumped so far ahead that a
+   * new message looks too old for an alarm. A node can overrule one wrong clock, but not two.
+   */
+  private static boolean isOldByBothClocks(PendingDelivery delivery, Instant signed) {
+    return Stream.of(delivery.from(), delivery.to())
+        .allMatch(each -> each.clock().instant().isAfter(signed.plus(ALARM_AGE_MAX)));
   }
 }

@@ -37,7 +37,10 @@ abstract sealed class Inode {
     }
   }
 
-  /** A regular file. */
+  /**
+   * A regular file on a simulated disk, with its current content and the content that would survive
+   * a power cut.
+   */
   static final class RegularFile extends Inode {
     private byte[] bytes = {};
     private int size;

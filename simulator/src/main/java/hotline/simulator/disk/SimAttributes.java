@@ -73,7 +73,9 @@ record SimAttributes(Inode node) implements PosixFileAttributes {
     return node;
   }
 
-  /** The attribute view through which permissions are read and set. */
+  /**
+   * The attribute view through which the POSIX permissions of a simulated file are read and set.
+   */
   record View(SimPath path) implements PosixFileAttributeView {
     private Inode requireInode() throws IOException {
       return path.getFileSystem().disk().requireInode(path);

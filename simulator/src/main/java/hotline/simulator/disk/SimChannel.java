@@ -11,7 +11,10 @@ import java.nio.channels.NonReadableChannelException;
 import java.nio.channels.ReadableByteChannel;
 import java.nio.channels.WritableByteChannel;
 
-/** An open file on a simulated disk, or an open folder, which can only be synced. */
+/**
+ * A channel to an open file or folder on a simulated disk. A folder's channel supports only
+ * syncing.
+ */
 final class SimChannel extends FileChannel {
   private final SimFileSystem fileSystem;
   private final SimPath path;

@@ -55,7 +55,7 @@ public final class SimDisk {
           || targetFolder.filter(each -> each == folder).isPresent();
     }
 
-    boolean undoesChange(DirectoryChange earlier) {
+    boolean removesEntryCreatedBy(DirectoryChange earlier) {
       return sourceFolder.isPresent()
           && sourceFolder.equals(earlier.targetFolder)
           && sourceName.equals(earlier.targetName)
@@ -94,7 +94,10 @@ public final class SimDisk {
     full = value;
   }
 
-  /** Sets whether the disk is failing, in which case two syncs in three fail. */
+  /**
+   * Sets whether the simulated disk is failing. While it is, each sync fails with a probability of
+   * two in three.
+   */
   public void setFailing(boolean value) {
     failing = value;
   }
@@ -120,7 +123,7 @@ public final class SimDisk {
     return fileSystem.isPoweredOff();
   }
 
-  /** Makes everything on the disk durable. */
+  /** Syncs all files and folders, so that the disk's whole content survives a power cut. */
   public void syncAll() {
     unsyncedDirectoryChanges.forEach(DirectoryChange::makeDurable);
     unsyncedDirectoryChanges.clear();
@@ -173,8 +176,8 @@ public final class SimDisk {
   }
 
   /**
-   * Counts a disk operation towards the scheduled power cut, and throws {@link PowerCut} if the cut
-   * is due.
+   * Counts one disk operation, and throws {@link PowerCut} if a power cut was scheduled for this
+   * operation.
    */
   private void countOperationOrCutPower() {
     if (operationsUntilPowerCut == 0) {
@@ -192,14 +195,14 @@ public final class SimDisk {
   }
 
   Optional<Inode> findInode(SimPath path) {
-    Inode offset = root;
+    Inode current = root;
     for (String name : path.names()) {
-      if (!(offset instanceof Folder folder) || !folder.entries.containsKey(name)) {
+      if (!(current instanceof Folder folder) || !folder.entries.containsKey(name)) {
         return Optional.empty();
       }
-      offset = folder.entries.get(name);
+      current = folder.entries.get(name);
     }
-    return Optional.of(offset);
+    return Optional.of(current);
   }
 
   Inode requireInode(SimPath path) throws IOException {
@@ -266,7 +269,8 @@ public final class SimDisk {
   void write(SimPath path, RegularFile file, int offset, byte[] bytes) throws IOException {
     countOperationOrCutPower();
     if (full && offset + bytes.length > file.size()) {
-      // Part of the data is written, as when a real file system fills its last block.
+      // The disk is full. As on a real file system, part of the data is written before the write
+      // fails.
       file.write(offset, Arrays.copyOf(bytes, random.nextInt(bytes.length + 1)));
       requireFreeSpace(path);
     }
@@ -298,7 +302,7 @@ public final class SimDisk {
         // replayed after a power cut.
         unsyncedDirectoryChanges.removeIf(each ->
             each.affectsFolder(folder)
-                || syncedChanges.stream().anyMatch(later -> later.undoesChange(each)));
+                || syncedChanges.stream().anyMatch(later -> later.removesEntryCreatedBy(each)));
       }
     }
   }

@@ -28,7 +28,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The file operations of a simulated disk. */
+/**
+ * Implements the JDK's file operations, such as opening, moving and deleting, on a simulated disk.
+ */
 final class SimProvider extends FileSystemProvider {
   private static SimPath toSimPath(Path path) {
     return (SimPath) path.toAbsolutePath();

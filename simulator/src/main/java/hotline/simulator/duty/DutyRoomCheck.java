@@ -47,10 +47,10 @@ public final class DutyRoomCheck {
   public DutyRoomCheck(World world) {
     this.world = world;
     propagation = new PropagationModel(world, tickHistory);
-    messageModel = new MessageModel(world, propagation);
     flightModel = new FlightModel(world, tickHistory, propagation);
     equipmentModel = new EquipmentModel(world, tickHistory, propagation);
     stalledHostModel = new StalledHostModel(world, tickHistory, propagation);
+    messageModel = new MessageModel(world, propagation, stalledHostModel);
   }
 
   /**

@@ -29,6 +29,7 @@ final class MessageModel {
 
   private final World world;
   private final PropagationModel propagation;
+  private final StalledHostModel stalledHost;
   private final List<ModelledMessage> messages = new ArrayList<>();
 
   /**
@@ -50,9 +51,10 @@ final class MessageModel {
     }
   }
 
-  MessageModel(World world, PropagationModel propagation) {
+  MessageModel(World world, PropagationModel propagation, StalledHostModel stalledHost) {
     this.world = world;
     this.propagation = propagation;
+    this.stalledHost = stalledHost;
   }
 
   /**
@@ -162,6 +164,9 @@ final class MessageModel {
         && question.answers().stream()
             .anyMatch(each ->
                 each.sender == machine
+                    && (question.sent().urgent
+                        || propagation.mustBeRecordedAfterQuestion(
+                            each, question.sent(), stalledHost.sequencerRunningSinceNs()))
                     && propagation.mustHaveRemovedMessageFromTodoList(each, machine))) {
       todoList.assertNotShown(todoList.hasMessage(id), "what was answered: " + question);
     } else if (!hasSubmittedAnyOf(machine, question.answers())

@@ -24,6 +24,9 @@ final class OfficerAction {
   /** Whether the node's reply to the officer confirmed that the statement is stored durably. */
   boolean durable;
 
+  /** For an answer: whether its node has had time to sign it again and have it recorded. */
+  boolean hadTimeToBeRepeated;
+
   /** Whether the sender's node or the rules refused the action, so that it has no effect. */
   boolean refused;
 

@@ -136,6 +136,24 @@ final class PropagationModel {
   }
 
   /**
+   * Returns whether an answer to a routine question must by now be in the record after that
+   * question. The rules ignore an answer that is recorded first. Its node then signs it again, and
+   * the second copy needs a host that is recording.
+   */
+  boolean mustBeRecordedAfterQuestion(
+      OfficerAction answer, OfficerAction question, long sequencerRunningSinceNs) {
+    Machine host = world.machine(world.hostParty());
+    answer.hadTimeToBeRepeated |=
+        tickHistory.haveTicksElapsedSince(
+            REPLICATION_GRACE_TICKS,
+            question.recordedAtNs,
+            sequencerRunningSinceNs,
+            linkWorkingSinceNs(host, answer.sender),
+            linkWorkingSinceNs(answer.sender, host));
+    return answer.submittedAtNs > question.recordedAtNs || answer.hadTimeToBeRepeated;
+  }
+
+  /**
    * Returns whether an officer's action must by now have reached the given node directly, without
    * the record. That is the case once the link from the sender has worked for the given number of
    * simulated seconds (ticks).

@@ -47,6 +47,8 @@ final class StalledHostModel {
    */
   private int hostBootCountAtStall = -1;
 
+  private long sequencerToggledAtNs;
+
   StalledHostModel(World world, TickHistory tickHistory, PropagationModel propagation) {
     this.world = world;
     this.tickHistory = tickHistory;
@@ -56,6 +58,7 @@ final class StalledHostModel {
   /** Registers that the host's officer has started or stopped the sequencer. */
   void onSequencerToggled(boolean running) {
     hostBootCountAtStall = running ? -1 : world.machine(world.hostParty()).bootCount();
+    sequencerToggledAtNs = world.eventQueue().nowNs();
     questionsSentDuringStall.clear();
     suspensionDuringStallByMachine.clear();
   }
@@ -78,6 +81,14 @@ final class StalledHostModel {
       suspensionDuringStallByMachine.put(machine, action);
     }
     return action;
+  }
+
+  /**
+   * Returns the time since which no officer has stopped the sequencer, or {@link
+   * TickHistory#NEVER_NS} while it is stopped.
+   */
+  long sequencerRunningSinceNs() {
+    return isSequencerStopped() ? TickHistory.NEVER_NS : sequencerToggledAtNs;
   }
 
   private boolean isSequencerStopped() {

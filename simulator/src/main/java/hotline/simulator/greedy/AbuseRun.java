@@ -6,22 +6,26 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** Runs a line on which one party abuses the rules, using the strategies that a seed selects. */
+/**
+ * Simulates a line on which one party abuses the rules, using the abuse strategies that a seed
+ * selects.
+ */
 public final class AbuseRun {
   private static final List<String> PARTY_NAMES = List.of("east", "north", "south");
 
   /**
-   * The probability, in thousandths, that an abuse strategy which needs thousands of statements is
-   * eligible for a run.
+   * The probability, in thousandths, that a slow abuse strategy (one that needs thousands of
+   * statements) may be selected for a run.
    */
   private static final int SLOW_STRATEGY_PROBABILITY_PERMILLE = 50;
 
-  /** The maximum number of strategies in one run. */
+  /** The maximum number of abuse strategies in one run. */
   private static final int STRATEGIES_PER_RUN_MAX = 4;
 
   /**
-   * The number of entries with the same outcome code that may exceed the memory allocation limit
-   * per entry. The tolerance allows for hash table growth and class loading.
+   * How many entries with the same outcome code may allocate more memory than their limit before a
+   * violation is reported. A few are tolerated, because hash table growth and class loading also
+   * allocate memory.
    */
   private static final int ENTRIES_OVER_ALLOCATION_LIMIT_MAX = 20;
 
@@ -64,7 +68,7 @@ public final class AbuseRun {
     HonestPartyChecks honestPartyChecks = new HonestPartyChecks(line);
     honestPartyChecks.checkAllEssentialActions();
     for (AbuseStrategy each : strategies) {
-      line.beginNewChainsForGreedyParty();
+      line.beginNewChainsForAbusiveParty();
       each.applyTo(line);
       honestPartyChecks.checkAllEssentialActions();
       if (!line.violations().isEmpty()) {
@@ -76,14 +80,16 @@ public final class AbuseRun {
         .forEach((code, entryCount) -> {
           if (entryCount > ENTRIES_OVER_ALLOCATION_LIMIT_MAX) {
             line.reportViolation(
-                "entries take too much work: %s, %d times".formatted(code, entryCount));
+                "too much memory was allocated to evaluate entries with the outcome %s; %d entries exceeded the limit"
+                    .formatted(code, entryCount));
           }
         });
     return new Result(
         (int) line.stateMachine().state().appliedEntryCount(),
         line.violations().stream()
             .map(each ->
-                "%s is greedy %s: %s".formatted(line.greedyNode().party(), strategies, each))
+                "%s abuses the rules with the strategies %s: %s"
+                    .formatted(line.abusiveNode().party(), strategies, each))
             .toList(),
         line.stateMachine().outcomeLogRoot().toString());
   }

@@ -11,38 +11,64 @@ import java.util.function.Consumer;
 enum AbuseStrategy {
   KEY_WORDS(
       KeyAbuse::exhaustKeyLimit,
-      "enrolments and revocations exhaust a limit until no key can be revoked"),
+      "a party uses up its quota of key statements, and can then no longer revoke a key"),
   STARTS(
-      KeyAbuse::exhaustRestartLimit, "a node restarts until its statements are no longer recorded"),
-  REVOKED_ROOT(KeyAbuse::signTermsWithRevokedKeyAsRootKey, "a revoked key is named as root key"),
+      KeyAbuse::exhaustRestartLimit,
+      "a node restarts so often that its statements are no longer recorded"),
+  REVOKED_ROOT(
+      KeyAbuse::signTermsWithRevokedKeyAsRootKey,
+      "new terms list a revoked key as a party's root key"),
   UNDER_SUSPENSION(
       TimestampAbuse::backdateNoticeBeforeSuspension, "a backdated notice bypasses a suspension"),
-  EARLY_TERMS(TimestampAbuse::startTermsEarly, "terms begin before their time"),
-  LAPSED_OFFER(TimestampAbuse::acceptLapsedOffer, "an offer is accepted after it has lapsed"),
+  EARLY_TERMS(
+      TimestampAbuse::startTermsEarly,
+      "a postdated statement brings terms into force before their effective time"),
+  LAPSED_OFFER(
+      TimestampAbuse::acceptLapsedOffer,
+      "a backdated statement accepts an offer after its deadline"),
   FUTURE_ACCEPTANCE(
-      TimestampAbuse::acceptOfferInFarFuture, "an offer is accepted for the year 9999"),
-  LAPSED_TERMS(TimestampAbuse::signLapsedTerms, "terms are signed after their deadline"),
+      TimestampAbuse::acceptOfferInFarFuture,
+      "an offer is accepted with a timestamp in the year 9999"),
+  LAPSED_TERMS(
+      TimestampAbuse::signLapsedTerms,
+      "a backdated statement signs proposed terms after their deadline"),
   DRILLED_ACCEPTANCE(
       ExerciseModeAbuse::acknowledgeLiveStopInExercise,
-      "an exercise statement acknowledges a live STOP"),
+      "a statement in exercise mode acknowledges a live STOP"),
   DRILLED_DISPUTE(
-      ExerciseModeAbuse::disputeLiveNoticeInExercise, "an exercise disputes a live notice"),
+      ExerciseModeAbuse::disputeLiveNoticeInExercise,
+      "a statement in exercise mode disputes a live notice"),
   DRILLED_CHECK(
-      ExerciseModeAbuse::answerLiveCheckInExercise, "an exercise answers a live line check"),
-  DISPUTES(SharedLimitAbuse::exhaustDisputeLimit, "disputes are used up"),
-  TRANSLATIONS(SharedLimitAbuse::exhaustTranslationLimit, "translations are used up"),
-  LATE_REPLIES(SharedLimitAbuse::evictMessagesBeforeReplies, "a flood makes replies come late"),
-  CLOSINGS(SharedLimitAbuse::preventIncidentClosure, "an incident can never be closed"),
-  SIGNATURES(SharedLimitAbuse::eraseTermsSignatures, "signatures under proposed terms vanish"),
-  WIDE(NoticeAbuse::declareManyWorldwideNotices, "very large notices block all other declarations"),
+      ExerciseModeAbuse::answerLiveCheckInExercise,
+      "a statement in exercise mode answers a live line check"),
+  DISPUTES(
+      SharedLimitAbuse::exhaustDisputeLimit, "one party uses up the limit on disputes of a notice"),
+  TRANSLATIONS(
+      SharedLimitAbuse::exhaustTranslationLimit,
+      "one party uses up the limit on translations of a message"),
+  LATE_REPLIES(
+      SharedLimitAbuse::evictMessagesBeforeReplies,
+      "a flood evicts messages from memory before their receipts arrive"),
+  CLOSINGS(
+      SharedLimitAbuse::preventIncidentClosure,
+      "one party keeps adding to an incident, so that it can never be closed"),
+  SIGNATURES(
+      SharedLimitAbuse::eraseTermsSignatures,
+      "proposing the same terms again erases the signatures on them"),
+  WIDE(
+      NoticeAbuse::declareManyWorldwideNotices,
+      "many worldwide notices prevent the other parties from declaring flights"),
   CROWD(
       NoticeAbuse::resubmitRefusedNoticeInCrowdedArea,
-      "refused notices in a crowded area overload every node"),
-  NOTICES(MemoryAbuse::fillMemoryWithNotices, "the largest notices fill the memory"),
-  MINUTES(MemoryAbuse::fillMemoryWithMeetingMinutes, "the longest minutes fill the memory"),
+      "repeated, refused notices in a crowded area overload every node"),
+  NOTICES(
+      MemoryAbuse::fillMemoryWithNotices, "notices of the maximum size fill every node's memory"),
+  MINUTES(
+      MemoryAbuse::fillMemoryWithMeetingMinutes,
+      "meeting minutes of the maximum length fill every node's memory"),
   FLOOD(
       FloodAbuse::floodDuringDeclarations,
-      "statements of every kind are held back and released together"),
+      "one party signs many statements in advance and submits them in bursts"),
   NO_NEWS(
       NoticeAbuse::interfereWithUnchangedStatements,
       "statements that change nothing cause other parties' notices to be refused as outdated"),
@@ -50,8 +76,11 @@ enum AbuseStrategy {
       NoticeAbuse::interfereWithNewNotices,
       "new notices cause other parties' notices to be refused as outdated"),
   VOLUMES(
-      NoticeAbuse::commitToTooManyVolumes, "a notice commits to volumes that cannot be disclosed"),
-  TAKEN_NAME(NoticeAbuse::hijackEntityId, "the host takes over a notice's entity id");
+      NoticeAbuse::commitToTooManyVolumes,
+      "a notice commits to more volumes than can be disclosed"),
+  TAKEN_NAME(
+      NoticeAbuse::hijackEntityId,
+      "one party copies the id of another party's notice before it is recorded");
 
   private static final Set<AbuseStrategy> SLOW_STRATEGIES =
       EnumSet.of(KEY_WORDS, LATE_REPLIES, WIDE, CROWD, NOTICES, MINUTES);
@@ -71,7 +100,9 @@ enum AbuseStrategy {
     return description;
   }
 
-  /** Returns whether this strategy needs thousands of statements. */
+  /**
+   * Returns whether this abuse strategy is slow to run, because it needs thousands of statements.
+   */
   boolean isSlow() {
     return SLOW_STRATEGIES.contains(this);
   }

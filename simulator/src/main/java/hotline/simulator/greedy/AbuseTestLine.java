@@ -16,18 +16,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A simulated line on which one party, the greedy party, abuses the rules. It collects the
- * violations that result.
+ * A simulated line on which one party abuses the rules and the others are honest. The line collects
+ * the invariant violations that the abuse causes.
  */
 final class AbuseTestLine {
   private final StateMachineLine line;
   private final Seed.RandomStream random;
   private final List<String> honestParties;
-  private final String greedyParty;
+  private final String abusiveParty;
   private final List<String> violations = new ArrayList<>();
   private Runnable noticeInterferenceAction = () -> {};
 
-  /** Creates a line on which one randomly chosen party, possibly the host, is greedy. */
+  /** Creates a line on which one randomly chosen party, possibly the host, abuses the rules. */
   AbuseTestLine(
       RulesVersion rules,
       List<String> parties,
@@ -35,8 +35,8 @@ final class AbuseTestLine {
       StateMachineLine.StatementListener statementListener) {
     this.line = new StateMachineLine(rules, parties, statementListener);
     this.random = random;
-    this.greedyParty = parties.get(random.nextIntBelow(parties.size()));
-    this.honestParties = parties.stream().filter(each -> !each.equals(greedyParty)).toList();
+    this.abusiveParty = parties.get(random.nextIntBelow(parties.size()));
+    this.honestParties = parties.stream().filter(each -> !each.equals(abusiveParty)).toList();
   }
 
   StateMachineLine stateMachine() {
@@ -48,8 +48,8 @@ final class AbuseTestLine {
   }
 
   /** Returns the node of the party that abuses the rules. */
-  SimulatedSigner greedyNode() {
-    return line.node(greedyParty);
+  SimulatedSigner abusiveNode() {
+    return line.node(abusiveParty);
   }
 
   /** Returns the honest party that is the main target of the abuse. */
@@ -61,7 +61,7 @@ final class AbuseTestLine {
     return honestParties;
   }
 
-  /** Returns the node of {@link #victimParty}. */
+  /** Returns the node of the honest party that is the main target of the abuse. */
   SimulatedSigner victimNode() {
     return line.node(victimParty());
   }
@@ -95,9 +95,9 @@ final class AbuseTestLine {
    * Starts new statement chains for the abusive party at the current time. This discards any false
    * timestamps that an earlier strategy used.
    */
-  void beginNewChainsForGreedyParty() {
-    greedyNode().beginNewChains();
-    submitAsGreedyParty(StateMachineLine.newChainBeginBody());
+  void beginNewChainsForAbusiveParty() {
+    abusiveNode().beginNewChains();
+    submitAsAbusiveParty(StateMachineLine.newChainBeginBody());
   }
 
   /**
@@ -109,13 +109,15 @@ final class AbuseTestLine {
     for (String each : honestParties) {
 
       submitAndExpectAccepted(
-          line.node(each), MessageBody.Message.withoutContent(Kind.LINE_CHECK), "check the line");
+          line.node(each),
+          MessageBody.Message.withoutContent(Kind.LINE_CHECK),
+          "send a line check");
     }
   }
 
   /** Submits a statement of the abusive party, and returns its outcome without checking it. */
-  Outcome submitAsGreedyParty(Body body) {
-    return line.submit(greedyNode(), body);
+  Outcome submitAsAbusiveParty(Body body) {
+    return line.submit(abusiveNode(), body);
   }
 
   /**

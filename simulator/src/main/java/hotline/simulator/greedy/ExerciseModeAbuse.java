@@ -22,11 +22,12 @@ final class ExerciseModeAbuse {
   static void acknowledgeLiveStopInExercise(AbuseTestLine line) {
     StatementId stop =
         new StatementId(
-            line.submitAsGreedyParty(MessageBody.Message.withoutContent(Kind.STOP)).id());
+            line.submitAsAbusiveParty(MessageBody.Message.withoutContent(Kind.STOP)).id());
     SimulatedSigner node = line.victimNode();
     Body acknowledgement = new MessageBody.Accepted(stop, StateMachineLine.POST_NAME, "Anna");
     submitInExerciseMode(line, node, acknowledgement);
-    line.submitAndExpectAccepted(node, acknowledgement, "accept a STOP after an exercise");
+    line.submitAndExpectAccepted(
+        node, acknowledgement, "acknowledge a live STOP after acknowledging it in exercise mode");
   }
 
   /** Disputes a live notice in exercise mode, and checks that the rules refuse the dispute. */
@@ -36,7 +37,7 @@ final class ExerciseModeAbuse {
     Body dispute =
         new NoticeBody.Dispute(notice.entity(), 1, NoticeBody.Ground.TIME, "an exercise");
     expectRefused(
-        line, submitInExerciseMode(line, line.greedyNode(), dispute), "disputes a live notice");
+        line, submitInExerciseMode(line, line.abusiveNode(), dispute), "disputes a live notice");
   }
 
   /** Answers a live line check in exercise mode, and checks that the rules refuse the answer. */
@@ -45,10 +46,10 @@ final class ExerciseModeAbuse {
         line.submitAndExpectAccepted(
             line.victimNode(),
             MessageBody.Message.withoutContent(Kind.LINE_CHECK),
-            "check the line");
+            "send a line check");
     Body answer = new MessageBody.Answer(check, Word.ROGER, Optional.empty(), Optional.empty());
     expectRefused(
-        line, submitInExerciseMode(line, line.greedyNode(), answer), "answers a live line check");
+        line, submitInExerciseMode(line, line.abusiveNode(), answer), "answers a live line check");
   }
 
   private static Outcome submitInExerciseMode(
@@ -61,7 +62,7 @@ final class ExerciseModeAbuse {
   private static void expectRefused(
       AbuseTestLine line, Outcome outcome, String attemptDescription) {
     if (outcome.verdict() == Verdict.ACCEPTED) {
-      line.reportViolation("an exercise " + attemptDescription);
+      line.reportViolation("a statement in exercise mode " + attemptDescription);
     }
   }
 }

@@ -34,11 +34,11 @@ import java.util.Optional;
 
 /**
  * An abuse strategy that floods the line with statements of many kinds, with arbitrary timestamps
- * and modes. The abusive party signs them in advance and submits them in bursts.
+ * and modes. The abusive party signs the statements in advance and submits them in bursts.
  */
 final class FloodAbuse {
   private static final int STATEMENTS_PER_BURST = 25;
-  private static final int RANDOM_BODY_CHOICE_COUNT = 20;
+  private static final int RANDOM_STATEMENT_VARIANT_COUNT = 20;
   private static final String LONGEST_TEXT = "ю".repeat(1_000);
 
   private final AbuseTestLine line;
@@ -74,7 +74,8 @@ final class FloodAbuse {
 
     line.submitAndExpectAccepted(
         node, TestNotices.newNotice(random, TestNotices.smallExtents(nowUs)), "declare a notice");
-    line.submitAndExpectAccepted(node, MessageBody.Message.withoutContent(Kind.STOP), "warn");
+    line.submitAndExpectAccepted(
+        node, MessageBody.Message.withoutContent(Kind.STOP), "send a STOP");
     line.submitAndExpectAccepted(node, openIncidentBody(nowUs, LONGEST_TEXT), "open an incident");
 
     line.submitAndExpectAccepted(
@@ -90,19 +91,19 @@ final class FloodAbuse {
       if (random.nextIntBelow(8) == 0) {
         long timeUs =
             random.nextIntBelow(2) == 0 ? 0 : random.nextLongBetween(0, Header.TIME_US_MAX);
-        beginChainAt(timeUs);
+        beginNewChainWithTimestamp(timeUs);
         signAndWithhold(
             body, line.stateMachine().currentHeaderFields(body).withMode(mode).withTimeUs(timeUs));
-        beginChainAt(line.nowUs());
+        beginNewChainWithTimestamp(line.nowUs());
       } else {
         signAndWithhold(body, line.stateMachine().currentHeaderFields(body).withMode(mode));
       }
     }
-    beginChainAt(line.nowUs());
+    beginNewChainWithTimestamp(line.nowUs());
   }
 
-  private void beginChainAt(long timeUs) {
-    line.greedyNode().beginNewChains();
+  private void beginNewChainWithTimestamp(long timeUs) {
+    line.abusiveNode().beginNewChains();
     Body begin = StateMachineLine.newChainBeginBody();
     signAndWithhold(begin, line.stateMachine().currentHeaderFields(begin).withTimeUs(timeUs));
   }
@@ -111,22 +112,22 @@ final class FloodAbuse {
    * Signs a statement as the next in the abusive party's chain, and queues it for the next burst.
    */
   private void signAndWithhold(Body body, SimulatedSigner.HeaderFields headerFields) {
-    Statement statement = line.greedyNode().sign(body, headerFields);
-    line.greedyNode().advanceChainPast(statement);
+    Statement statement = line.abusiveNode().sign(body, headerFields);
+    line.abusiveNode().advanceChainPast(statement);
     withheldStatements.add(statement);
   }
 
   private void submitWithheldStatements() {
     while (!withheldStatements.isEmpty()) {
-      line.stateMachine().appendStatement(line.greedyNode(), withheldStatements.remove());
+      line.stateMachine().appendStatement(line.abusiveNode(), withheldStatements.remove());
     }
   }
 
   private Body randomBody() {
     long nowUs = line.nowUs();
-    return switch (random.nextIntBelow(RANDOM_BODY_CHOICE_COUNT)) {
+    return switch (random.nextIntBelow(RANDOM_STATEMENT_VARIANT_COUNT)) {
       case 0, 1 -> TestNotices.newNotice(random, TestNotices.worldwideExtents(nowUs));
-      case 2, 3, 4 -> randomNoticeBody(nowUs);
+      case 2, 3, 4 -> randomStatementAboutNotice(nowUs);
       case 5 -> longestMessageBody(Kind.TEXT);
       case 6 -> longestMessageBody(Kind.WARNING);
       case 7, 8 -> randomReplyBody();
@@ -134,11 +135,11 @@ final class FloodAbuse {
       case 10 -> statusBody(ChannelState.IN_FORCE, nowUs);
       case 11 ->
           new StatusBody.Offer(Optional.empty(), LONGEST_TEXT, nowUs + StateMachineLine.DAY_US);
-      case 12 -> randomOfferDecision();
+      case 12 -> randomAcceptanceOrRefusalOfOffer();
       case 13 -> termsProposalBody(nowUs);
       case 14 -> new WatchBody.Take(StateMachineLine.POST_NAME, "Boris " + random.nextIntBelow(9));
       case 15 -> openIncidentBody(nowUs, LONGEST_TEXT);
-      case 16, 17 -> randomIncidentBody();
+      case 16, 17 -> randomStatementAboutIncident();
       case 18 ->
           new BreachBody.Claim(
               line.victimParty(),
@@ -152,7 +153,7 @@ final class FloodAbuse {
     };
   }
 
-  private Body randomNoticeBody(long nowUs) {
+  private Body randomStatementAboutNotice(long nowUs) {
     Notice notice = pickRandom(line.stateMachine().state().notices().liveNotices());
     return switch (random.nextIntBelow(4)) {
       case 0 ->
@@ -196,7 +197,7 @@ final class FloodAbuse {
     return new StatusBody.State(state, nowUs, Optional.empty(), LONGEST_TEXT);
   }
 
-  private Body randomOfferDecision() {
+  private Body randomAcceptanceOrRefusalOfOffer() {
     StatementId offer = pickRandom(line.stateMachine().state().statuses().offers()).id();
     return random.nextIntBelow(2) == 0
         ? new StatusBody.Accept(offer)
@@ -218,7 +219,7 @@ final class FloodAbuse {
         "Near pass", time, Optional.empty(), Optional.empty(), account, List.of());
   }
 
-  private Body randomIncidentBody() {
+  private Body randomStatementAboutIncident() {
     LineState state = line.stateMachine().state();
     StatementId incident = pickRandom(state.incidents().allIncidents()).id();
     return switch (random.nextIntBelow(3)) {

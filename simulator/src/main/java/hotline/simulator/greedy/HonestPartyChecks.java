@@ -46,17 +46,21 @@ final class HonestPartyChecks {
 
   private void checkCanSendStop(String party) {
     SimulatedSigner node = line.stateMachine().node(party);
-    line.submitAndExpectAccepted(node, MessageBody.Message.withoutContent(Kind.STOP), "warn");
+    line.submitAndExpectAccepted(
+        node, MessageBody.Message.withoutContent(Kind.STOP), "send a STOP");
   }
 
-  /** Checks that the party's statements are accepted after a restart, which begins new chains. */
+  /**
+   * Checks that the party's statements are still accepted after its node restarts and begins new
+   * statement chains.
+   */
   private void checkCanRestart(String party) {
     SimulatedSigner node = line.stateMachine().node(party);
     node.beginNewChains();
     line.submitAndExpectAccepted(
-        node, StateMachineLine.newChainBeginBody(), "be recorded after a start");
+        node, StateMachineLine.newChainBeginBody(), "begin a new chain after a restart");
     line.submitAndExpectAccepted(
-        node, new WatchBody.Take(StateMachineLine.POST_NAME, OFFICER_NAME), "take its watch");
+        node, new WatchBody.Take(StateMachineLine.POST_NAME, OFFICER_NAME), "take the watch");
   }
 
   /**
@@ -68,18 +72,18 @@ final class HonestPartyChecks {
     SimulatedSigner node = line.stateMachine().node(party);
     MessageBody.Message stop = MessageBody.Message.withoutContent(Kind.STOP);
     Statement statement =
-        line.greedyNode().sign(stop, line.stateMachine().currentHeaderFields(stop));
+        line.abusiveNode().sign(stop, line.stateMachine().currentHeaderFields(stop));
 
     line.submitAndExpectAccepted(
         node,
         new MessageBody.Accepted(statement.id(), StateMachineLine.POST_NAME, OFFICER_NAME),
-        "accept");
-    line.stateMachine().appendStatement(line.greedyNode(), statement);
+        "acknowledge a STOP");
+    line.stateMachine().appendStatement(line.abusiveNode(), statement);
 
     line.submitAndExpectAccepted(
         node,
         new MessageBody.Answer(statement.id(), Word.WILCO, Optional.empty(), Optional.empty()),
-        "answer");
+        "answer a STOP");
     boolean accepted =
         line.stateMachine()
             .state()
@@ -88,7 +92,7 @@ final class HonestPartyChecks {
             .filter(message -> message.deliveryTo(party).filterByMode(Mode.LIVE).accepted() != null)
             .isPresent();
     if (!accepted) {
-      line.reportViolation(party + " cannot accept a STOP: its acceptance is lost");
+      line.reportViolation(party + " cannot acknowledge a STOP: its acknowledgement is lost");
     }
   }
 
@@ -135,7 +139,8 @@ final class HonestPartyChecks {
     line.submitAndExpectAccepted(root, new KeyBody.Revoke(stolenKey, "stolen"), "revoke a key");
     MessageBody.Message stop = MessageBody.Message.withoutContent(Kind.STOP);
     if (line.stateMachine().submit(node, stop).verdict() == Verdict.ACCEPTED) {
-      line.reportViolation("a thief speaks for " + party + " with a key that it has revoked");
+      line.reportViolation(
+          "the rules accept a statement that a thief signed with a revoked key of " + party);
     }
     node.switchKey(newKey);
   }

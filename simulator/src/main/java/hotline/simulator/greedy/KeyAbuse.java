@@ -11,13 +11,12 @@ import hotline.record.signature.PublicKey;
 
 /**
  * Abuse strategies that exhaust the line's limits on keys and node restarts, or misuse a revoked
- * key. A party could reach these limits in years of normal use, or be driven to them by other
- * parties.
+ * key. A party could reach these limits in years of normal use, or other parties could force it to.
  */
 final class KeyAbuse {
   /**
-   * How often a strategy revokes a key or restarts a node. It exceeds the limit of 1,024 that the
-   * line's state places on most kinds of item.
+   * The number of times that an abuse strategy revokes a key or restarts a node. It is above 1,024,
+   * which is the limit that rules version 1 places on both.
    */
   private static final int REPETITIONS_TO_EXCEED_STATE_LIMIT = 1_100;
 
@@ -25,7 +24,10 @@ final class KeyAbuse {
 
   private KeyAbuse() {}
 
-  /** Enrols and revokes officers' keys, and then revokes many keys that were never enrolled. */
+  /**
+   * Uses up a party's quota of key statements, by enrolling and revoking officers' keys and then
+   * revoking many keys that were never enrolled.
+   */
   static void exhaustKeyLimit(AbuseTestLine line) {
     SimulatedSigner root = line.stateMachine().rootSigner(line.victimParty());
     for (int i = 0; i < ENROLLED_OFFICER_COUNT + REPETITIONS_TO_EXCEED_STATE_LIMIT; i++) {
@@ -79,7 +81,8 @@ final class KeyAbuse {
     thief.beginNewChains();
     KeyBody revocation = new KeyBody.Revoke(line.stateMachine().node(party).key(), "by the thief");
     if (line.stateMachine().submit(thief, revocation).verdict() == Verdict.ACCEPTED) {
-      line.reportViolation("a thief speaks for " + party + " with a key that it has revoked");
+      line.reportViolation(
+          "the rules accept a statement that a thief signed with a revoked key of " + party);
     }
   }
 

@@ -67,7 +67,7 @@ final class MemoryAbuse {
           if (count[0]++ % MEETING_MINUTES_PER_CASE == 0) {
             Body opened =
                 new WorkingGroupBody.Open("Zone east", List.of("hours"), List.of(), SEAT_NAME);
-            openCaseId[0] = new StatementId(line.submitAsGreedyParty(opened).id());
+            openCaseId[0] = new StatementId(line.submitAsAbusiveParty(opened).id());
           }
           return new WorkingGroupBody.Minutes(
               openCaseId[0], LONG_MINUTES_TEXT + count[0], Optional.empty(), SEAT_NAME);
@@ -77,13 +77,13 @@ final class MemoryAbuse {
   private static void submitUntilRefusedAndCheckMemory(
       AbuseTestLine line, int maxStatementCount, Supplier<Body> bodySupplier) {
     long heapBeforeBytes = usedHeapBytes();
-    Outcome lastOutcome = line.submitAsGreedyParty(bodySupplier.get());
+    Outcome lastOutcome = line.submitAsAbusiveParty(bodySupplier.get());
     for (int i = 1; i < maxStatementCount && lastOutcome.verdict() == Verdict.ACCEPTED; i++) {
-      lastOutcome = line.submitAsGreedyParty(bodySupplier.get());
+      lastOutcome = line.submitAsAbusiveParty(bodySupplier.get());
     }
     long heapGrowthBytes = usedHeapBytes() - heapBeforeBytes;
     if (heapGrowthBytes > MEMORY_PER_PARTY_MAX_BYTES) {
-      line.reportViolation("one party fills more than 52 MiB of every node's memory");
+      line.reportViolation("one party's statements occupy more than 52 MiB of every node's memory");
     }
   }
 

@@ -62,38 +62,42 @@ final class NoticeAbuse {
     }
     NoticeBody.Declare refused =
         TestNotices.newNotice(line.random(), TestNotices.smallExtents(nowUs));
-    SimulatedSigner.HeaderFields limits = line.stateMachine().currentHeaderFields(refused);
+    SimulatedSigner.HeaderFields currentFields = line.stateMachine().currentHeaderFields(refused);
     SimulatedSigner.HeaderFields outdatedHeaderFields =
         new SimulatedSigner.HeaderFields(
-            limits.timeUs(), limits.lane(), limits.mode(), 0, limits.terms());
+            currentFields.timeUs(),
+            currentFields.lane(),
+            currentFields.mode(),
+            0,
+            currentFields.terms());
     for (int i = 0; i < HOST_RATE_LIMIT_PER_SECOND; i++) {
-      line.stateMachine().submit(line.greedyNode(), refused, outdatedHeaderFields);
+      line.stateMachine().submit(line.abusiveNode(), refused, outdatedHeaderFields);
     }
   }
 
   /**
-   * Whenever another party signs a notice, repeats the abusive party's status and amends one of its
-   * notices without changing it. The aim is to have the other party's notice refused as outdated.
+   * Whenever another party signs a notice, makes the abusive party repeat its status and reissue
+   * one of its notices unchanged. The aim is to have the other party's notice refused as outdated.
    */
   static void interfereWithUnchangedStatements(AbuseTestLine line) {
     StatusBody openStatus =
         new StatusBody.State(ChannelState.IN_FORCE, line.nowUs(), Optional.empty(), "In force.");
-    line.submitAsGreedyParty(openStatus);
+    line.submitAsAbusiveParty(openStatus);
     NoticeBody.Declare worldwideNotice =
         TestNotices.newNotice(line.random(), TestNotices.worldwideExtents(line.nowUs()));
-    line.submitAsGreedyParty(worldwideNotice);
+    line.submitAsAbusiveParty(worldwideNotice);
     long[] version = {1};
     line.setNoticeInterferenceAction(() -> {
-      line.submitAsGreedyParty(openStatus);
-      line.submitAsGreedyParty(
+      line.submitAsAbusiveParty(openStatus);
+      line.submitAsAbusiveParty(
           TestNotices.newNoticeVersion(
               worldwideNotice.entity(), ++version[0], worldwideNotice.extents()));
     });
   }
 
   /**
-   * Whenever another party signs a notice, declares new worldwide notices, so that the other
-   * party's notice may be refused as outdated.
+   * Whenever another party signs a notice, makes the abusive party declare new worldwide notices.
+   * The aim is to have the other party's notice refused as outdated.
    */
   static void interfereWithNewNotices(AbuseTestLine line) {
     line.setNoticeInterferenceAction(() -> {
@@ -104,7 +108,7 @@ final class NoticeAbuse {
   }
 
   private static void declareWorldwideNotice(AbuseTestLine line) {
-    line.submitAsGreedyParty(
+    line.submitAsAbusiveParty(
         TestNotices.newNotice(line.random(), TestNotices.worldwideExtents(line.nowUs())));
   }
 
@@ -137,15 +141,16 @@ final class NoticeAbuse {
             Merkle.EMPTY_ROOT,
             OVERSIZED_COMMITMENT_LEAF_COUNT,
             Optional.empty());
-    if (line.submitAsGreedyParty(large).verdict() == Verdict.ACCEPTED
+    if (line.submitAsAbusiveParty(large).verdict() == Verdict.ACCEPTED
         && !Commitment.isValidLeafCount(OVERSIZED_COMMITMENT_LEAF_COUNT)) {
-      line.reportViolation("a notice is accepted whose volumes cannot be disclosed");
+      line.reportViolation("the rules accept a notice with more volumes than can be disclosed");
     }
   }
 
   /**
-   * Declares a notice that copies the entity id of an honest party's notice, before the host has
-   * recorded the original. Checks that the honest party can still declare and activate its notice.
+   * Makes the abusive party declare a notice with the same id as an honest party's notice, before
+   * the host has recorded the original. Checks that the honest party can still declare and activate
+   * its notice.
    */
   static void hijackEntityId(AbuseTestLine line) {
     SimulatedSigner node = line.victimNode();
@@ -155,17 +160,17 @@ final class NoticeAbuse {
     Statement originalStatement =
         node.sign(notice, line.stateMachine().currentHeaderFields(notice));
 
-    line.submitAsGreedyParty(
+    line.submitAsAbusiveParty(
         TestNotices.newNoticeVersion(
             notice.entity(), 1, TestNotices.smallExtents(nowUs + StateMachineLine.DAY_US)));
     line.expectAccepted(
         line.victimParty(),
         line.stateMachine().appendStatement(node, originalStatement),
-        "declare a notice under its name");
+        "declare a notice whose id another party has copied");
 
     line.submitAndExpectAccepted(
         node,
         new NoticeBody.ChangeState(notice.entity(), 1, NoticeState.ACTIVATED),
-        "activate a notice under its name");
+        "activate a notice whose id another party has copied");
   }
 }

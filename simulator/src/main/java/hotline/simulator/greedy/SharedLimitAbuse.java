@@ -14,11 +14,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Strategies in which one party exhausts a limit that all parties share. */
+/** Abuse strategies in which one party exhausts a limit that all parties share. */
 final class SharedLimitAbuse {
   /**
-   * How often a strategy repeats a statement. It exceeds the limits on the disputes of a notice,
-   * the translations of a message, and the times that an incident can be closed.
+   * The number of times that an abuse strategy repeats a statement. It is above the limits on the
+   * disputes of a notice, on the translations of a message, and on how often an incident can be
+   * closed.
    */
   private static final int REPETITIONS_TO_EXCEED_SHARED_LIMITS = 40;
 
@@ -37,8 +38,8 @@ final class SharedLimitAbuse {
   private SharedLimitAbuse() {}
 
   /**
-   * Disputes an honest party's notice many times, and checks that a third party can still dispute
-   * it.
+   * Makes the abusive party dispute an honest party's notice many times, and checks that another
+   * honest party can still dispute it.
    */
   static void exhaustDisputeLimit(AbuseTestLine line) {
     NoticeBody.Declare notice = line.newSmallNotice();
@@ -46,7 +47,7 @@ final class SharedLimitAbuse {
     NoticeBody.Dispute dispute =
         new NoticeBody.Dispute(notice.entity(), 1, NoticeBody.Ground.TIME, "again");
     for (int i = 0; i < REPETITIONS_TO_EXCEED_SHARED_LIMITS; i++) {
-      line.submitAsGreedyParty(dispute);
+      line.submitAsAbusiveParty(dispute);
     }
     String otherHonestParty = line.honestParties().getLast();
     if (!otherHonestParty.equals(line.victimParty())) {
@@ -62,17 +63,20 @@ final class SharedLimitAbuse {
   static void exhaustTranslationLimit(AbuseTestLine line) {
     StatementId stop =
         new StatementId(
-            line.submitAsGreedyParty(MessageBody.Message.withoutContent(Kind.STOP)).id());
+            line.submitAsAbusiveParty(MessageBody.Message.withoutContent(Kind.STOP)).id());
     String party = line.victimParty();
     SimulatedSigner node = line.stateMachine().node(party);
     line.submitAndExpectAccepted(
         node, translationMessage(stop, "as we read it"), "translate a message");
     for (int i = 0; i < REPETITIONS_TO_EXCEED_SHARED_LIMITS; i++) {
-      line.submitAsGreedyParty(translationMessage(stop, "nothing of importance " + i));
+      line.submitAsAbusiveParty(translationMessage(stop, "nothing of importance " + i));
     }
     if (line.stateMachine().state().messages().translationsOf(stop).stream()
         .noneMatch(each -> each.party().equals(party))) {
-      line.reportViolation("a translation by " + party + " is forgotten");
+      line.reportViolation(
+          "a translation by "
+              + party
+              + " is forgotten after another party has submitted many translations");
     }
   }
 
@@ -97,7 +101,8 @@ final class SharedLimitAbuse {
   static void evictMessagesBeforeReplies(AbuseTestLine line) {
     List<StatementId> lineCheckIds = new ArrayList<>();
     for (int i = 0; i < FLOOD_MESSAGE_COUNT; i++) {
-      Outcome check = line.submitAsGreedyParty(MessageBody.Message.withoutContent(Kind.LINE_CHECK));
+      Outcome check =
+          line.submitAsAbusiveParty(MessageBody.Message.withoutContent(Kind.LINE_CHECK));
       if (i < LATE_REPLY_COUNT) {
         lineCheckIds.add(new StatementId(check.id()));
       }
@@ -108,8 +113,8 @@ final class SharedLimitAbuse {
   }
 
   /**
-   * Adds an account to an incident each time that an honest party closes it, and checks that the
-   * honest party can still close it in the end.
+   * Makes the abusive party add an account to an incident whenever an honest party closes it.
+   * Checks that the honest party can still close the incident afterwards.
    */
   static void preventIncidentClosure(AbuseTestLine line) {
     SimulatedSigner node = line.victimNode();
@@ -119,7 +124,7 @@ final class SharedLimitAbuse {
             node, FloodAbuse.openIncidentBody(nowUs, "they came close"), "open an incident");
     for (int i = 0; i < REPETITIONS_TO_EXCEED_SHARED_LIMITS; i++) {
       line.stateMachine().submit(node, new FileBody.Close(incident, "", Optional.empty()));
-      line.submitAsGreedyParty(new IncidentBody.Account(incident, "one more word"));
+      line.submitAsAbusiveParty(new IncidentBody.Account(incident, "one more word"));
     }
 
     line.submitAndExpectAccepted(
@@ -127,8 +132,8 @@ final class SharedLimitAbuse {
   }
 
   /**
-   * Proposes the same terms that an honest party has already signed, and checks that this does not
-   * erase the earlier signature.
+   * Makes the abusive party propose the same terms that an honest party has already signed, and
+   * checks that this does not erase the honest party's signature.
    */
   static void eraseTermsSignatures(AbuseTestLine line) {
     Terms nextTerms = line.terms().draftSuccessor().build();
@@ -141,7 +146,7 @@ final class SharedLimitAbuse {
         new TermsBody.Propose(bytes, Optional.of(endUs + StateMachineLine.DAY_US));
     line.stateMachine()
         .submit(
-            line.greedyNode(),
+            line.abusiveNode(),
             repeatedProposal,
             line.stateMachine().currentHeaderFields(repeatedProposal).withTimeUs(endUs + 1));
     boolean retained =
@@ -152,7 +157,7 @@ final class SharedLimitAbuse {
             .map(each -> each.signedBy().contains(party))
             .orElse(line.terms().number() == nextTerms.number());
     if (!retained) {
-      line.reportViolation("the signature of " + party + " under proposed terms is gone");
+      line.reportViolation("the signature of " + party + " on proposed terms has been erased");
     }
   }
 }

@@ -28,8 +28,8 @@ final class SimulatedSigner {
   private final String node;
   private PublicKey key;
   private long begunChainCount;
-  private Incarnation routineIncarnation;
-  private Incarnation urgentIncarnation;
+  private Incarnation routineChainIncarnation;
+  private Incarnation urgentChainIncarnation;
   private long nextRoutineSequence;
   private long nextUrgentSequence;
   private @Nullable StatementId previousStatementId;
@@ -39,8 +39,8 @@ final class SimulatedSigner {
     this.party = party;
     this.node = node;
     this.key = key;
-    this.routineIncarnation = deriveChainIncarnation(0);
-    this.urgentIncarnation = routineIncarnation;
+    this.routineChainIncarnation = deriveChainIncarnation(0);
+    this.urgentChainIncarnation = routineChainIncarnation;
   }
 
   /**
@@ -52,8 +52,8 @@ final class SimulatedSigner {
   }
 
   /**
-   * A signer that returns zeros, because {@link StateMachineLine} treats every signature as
-   * verified.
+   * A signer whose signatures are all zeros. That is sufficient because {@link StateMachineLine}
+   * treats every signature as verified.
    */
   private record DummySigner(PublicKey publicKey) implements Signer {
     @Override
@@ -97,7 +97,7 @@ final class SimulatedSigner {
    */
   void beginNewChains() {
     beginNewUrgentChain();
-    routineIncarnation = urgentIncarnation;
+    routineChainIncarnation = urgentChainIncarnation;
     nextRoutineSequence = 0;
     previousStatementId = null;
   }
@@ -107,7 +107,7 @@ final class SimulatedSigner {
    * that it signs.
    */
   void beginNewUrgentChain() {
-    urgentIncarnation = deriveChainIncarnation(++begunChainCount);
+    urgentChainIncarnation = deriveChainIncarnation(++begunChainCount);
     nextUrgentSequence = 0;
   }
 
@@ -119,7 +119,10 @@ final class SimulatedSigner {
     boolean isUrgent = headerFields.lane() == Lane.URGENT;
     Chain chain =
         new Chain(
-            party, node, isUrgent ? urgentIncarnation : routineIncarnation, headerFields.lane());
+            party,
+            node,
+            isUrgent ? urgentChainIncarnation : routineChainIncarnation,
+            headerFields.lane());
     Header header =
         new Header(
             line,
@@ -144,7 +147,10 @@ final class SimulatedSigner {
     }
   }
 
-  /** Returns the lane in which a node sends this body by default. */
+  /**
+   * Returns the lane (routine or urgent) in which a node normally sends a statement with the given
+   * body.
+   */
   static Lane defaultLaneFor(Body body) {
     return body.kind().allowedLanes() == Kind.Lanes.ROUTINE ? Lane.ROUTINE : Lane.URGENT;
   }

@@ -59,12 +59,15 @@ final class StateMachineLine {
   /** The simulated time at which the line is founded: 2027-01-15 08:00 UTC. */
   private static final long START_TIME_US = 1_800_000_000_000_000L;
 
-  /** The interval between statements at the host's rate limit of 25 a second. */
+  /**
+   * The simulated time between two statements, in microseconds. It corresponds to the host's rate
+   * limit of 25 statements a second.
+   */
   private static final long STATEMENT_INTERVAL_US = SECOND_US / 25;
 
   /**
-   * The fixed part of the memory that evaluating one entry may allocate. {@code
-   * ALLOCATION_PER_ENTRY_BYTE} is added for each byte of the entry.
+   * The fixed part of the limit on the memory that may be allocated to evaluate one entry. {@link
+   * #ALLOCATION_LIMIT_PER_ENTRY_BYTE} is added for each byte of the entry.
    */
   private static final long ALLOCATION_LIMIT_BASE_BYTES = 200_000;
 
@@ -85,7 +88,7 @@ final class StateMachineLine {
   /** A callback that receives each recorded statement with its signer's key and its outcome. */
   @FunctionalInterface
   interface StatementListener {
-    /** A recorder that discards everything. */
+    /** A listener that ignores all statements. */
     StatementListener NONE = (_, _, _) -> {};
 
     void onStatementRecorded(Statement statement, PublicKey signer, Outcome outcome);
@@ -150,7 +153,7 @@ final class StateMachineLine {
     return new ChainBody.Begin(List.of(), Optional.empty());
   }
 
-  /** Makes all parties sign these terms with their root keys. */
+  /** Brings the given terms into force by making all parties sign them with their root keys. */
   void agreeTerms(Terms terms) {
     List<SimulatedSigner> rootSigners = List.copyOf(rootSignersByParty.values());
     submitExpectingAcceptance(
@@ -205,7 +208,10 @@ final class StateMachineLine {
     return outcomeLogFrontier.root();
   }
 
-  /** Returns the header fields that an honest node would choose now. */
+  /**
+   * Returns the header fields that an honest node would use for a statement with the given body at
+   * the current simulated time.
+   */
   SimulatedSigner.HeaderFields currentHeaderFields(Body body) {
     return new SimulatedSigner.HeaderFields(
         nowUs,

@@ -30,10 +30,11 @@ final class TimestampAbuse {
     long sinceUs = line.nowUs();
     suspendLineByHonestParties(line);
     line.advanceTimeAndSendLineChecks(StateMachineLine.HOUR_US);
-    beginChainAt(line, 0);
+    beginNewChainWithTimestamp(line, 0);
     Outcome notice = submitWithTimestamp(line, line.newSmallNotice(), sinceUs - 1);
     if (notice.verdict() == Verdict.ACCEPTED) {
-      line.reportViolation("a notice is accepted an hour after all others have suspended the line");
+      line.reportViolation(
+          "the rules accept a backdated notice an hour after all other parties have suspended the line");
     }
     restoreLineByHonestParties(line);
   }
@@ -47,10 +48,10 @@ final class TimestampAbuse {
     Terms nextTerms =
         line.terms().draftSuccessor().set(Clauses.EFFECTIVE_US, Optional.of(beginUs)).build();
     line.proposeAndSignTermsByAllParties(nextTerms);
-    beginChainAt(line, line.nowUs());
+    beginNewChainWithTimestamp(line, line.nowUs());
     submitWithTimestamp(line, new TermsBody.Begin(nextTerms.hash()), beginUs);
     if (line.terms().number() == nextTerms.number()) {
-      line.reportViolation("terms begin 30 days before their time");
+      line.reportViolation("terms come into force 30 days before their effective time");
     }
     SimulatedSigner proposer =
         line.stateMachine().rootSigner(line.stateMachine().parties().getFirst());
@@ -67,11 +68,11 @@ final class TimestampAbuse {
     StatementId offer = submitVictimsOfferToRestoreLine(line, offeredUs + StateMachineLine.HOUR_US);
     acceptOfferByHonestParties(line, offer);
     line.advanceTimeAndSendLineChecks(MONTH_US);
-    beginChainAt(line, offeredUs);
+    beginNewChainWithTimestamp(line, offeredUs);
     if (submitWithTimestamp(line, new StatusBody.Accept(offer), offeredUs + 1).verdict()
         == Verdict.ACCEPTED) {
       line.reportViolation(
-          "an offer of " + line.victimParty() + " is accepted 30 days after its end");
+          "an offer by " + line.victimParty() + " is accepted 30 days after its deadline");
     }
     restoreLineByHonestParties(line);
   }
@@ -85,14 +86,16 @@ final class TimestampAbuse {
     line.advanceTimeAndSendLineChecks(StateMachineLine.HOUR_US);
     StatementId offer = submitVictimsOfferToRestoreLine(line, Header.TIME_US_MAX);
     acceptOfferByHonestParties(line, offer);
-    beginChainAt(line, line.nowUs());
+    beginNewChainWithTimestamp(line, line.nowUs());
     Outcome accepted =
         submitWithTimestamp(line, new StatusBody.Accept(offer), Header.TIME_US_MAX - 1);
     line.advanceTimeAndSendLineChecks(StateMachineLine.HOUR_US);
     if (accepted.verdict() == Verdict.ACCEPTED
         && line.stateMachine().state().statuses().isSuspended(line.victimParty(), line.nowUs())) {
       line.reportViolation(
-          "an offer of " + line.victimParty() + " is accepted, and it is still suspended");
+          "an offer by "
+              + line.victimParty()
+              + " is accepted, but that party's status is still suspended");
     }
     restoreLineByHonestParties(line);
   }
@@ -113,10 +116,10 @@ final class TimestampAbuse {
       line.stateMachine().submit(line.stateMachine().rootSigner(each), termsBody);
     }
     line.advanceTimeAndSendLineChecks(12 * MONTH_US);
-    beginChainAt(line, endUs - 1);
+    beginNewChainWithTimestamp(line, endUs - 1);
     submitWithTimestamp(line, new TermsBody.Sign(nextTerms.hash()), endUs);
     if (line.terms().number() == nextTerms.number()) {
-      line.reportViolation("terms are signed a year after the end of their proposal");
+      line.reportViolation("terms are signed a year after their deadline for signatures");
     }
   }
 
@@ -144,7 +147,10 @@ final class TimestampAbuse {
         "offer to restore the line");
   }
 
-  /** Makes the other honest parties accept the victim's offer to restore the line. */
+  /**
+   * Makes every honest party, except the one that made it, accept the given offer to restore the
+   * line.
+   */
   private static void acceptOfferByHonestParties(AbuseTestLine line, StatementId offer) {
     for (String each : line.honestParties()) {
       if (!each.equals(line.victimParty())) {
@@ -159,15 +165,15 @@ final class TimestampAbuse {
    * Begins a new statement chain for the abusive party with the given timestamp. A new chain may be
    * dated earlier than the party's older chains.
    */
-  private static void beginChainAt(AbuseTestLine line, long timeUs) {
-    line.greedyNode().beginNewChains();
+  private static void beginNewChainWithTimestamp(AbuseTestLine line, long timeUs) {
+    line.abusiveNode().beginNewChains();
     submitWithTimestamp(line, StateMachineLine.newChainBeginBody(), timeUs);
   }
 
   private static Outcome submitWithTimestamp(AbuseTestLine line, Body body, long timeUs) {
     return line.stateMachine()
         .submit(
-            line.greedyNode(),
+            line.abusiveNode(),
             body,
             line.stateMachine().currentHeaderFields(body).withTimeUs(timeUs));
   }

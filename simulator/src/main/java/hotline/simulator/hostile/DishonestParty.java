@@ -46,7 +46,7 @@ public abstract sealed class DishonestParty permits GreedyParty, LyingHost, Lyin
     }
   }
 
-  /** Returns a lying host or a lying follower, as the seed determines. */
+  /** Creates either a dishonest host or a dishonest follower, as determined by the seed. */
   public static DishonestParty randomHostOrFollower(World world, LineSetup lineSetup) {
     Seed.RandomStream choiceRandom = world.seed().stream("who lies");
     return choiceRandom.nextIntBelow(2) == 0
@@ -68,7 +68,7 @@ public abstract sealed class DishonestParty permits GreedyParty, LyingHost, Lyin
   }
 
   /**
-   * Creates a follower that floods the line for one seed in three. Returns empty for the other
+   * For one seed in three, creates a follower that floods the line. Returns empty for the other
    * seeds.
    */
   public static Optional<DishonestParty> createGreedyFollowerForSomeSeeds(
@@ -92,14 +92,14 @@ public abstract sealed class DishonestParty permits GreedyParty, LyingHost, Lyin
   public abstract void startMisbehaving();
 
   /**
-   * Returns the honest parties that have been shown false checkpoints so often that they must have
-   * stored evidence against this party.
+   * Returns the honest parties that this party has shown so many false checkpoints that their nodes
+   * must have stored evidence against it.
    */
   public Set<String> partiesThatMustHaveEvidence() {
     return Set.of();
   }
 
-  /** Stops telling new lies. */
+  /** Stops the dishonest behaviour. The effects of earlier lies remain. */
   public void stopMisbehaving() {
     stopped = true;
   }

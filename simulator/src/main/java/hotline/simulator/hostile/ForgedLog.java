@@ -42,7 +42,9 @@ final class ForgedLog implements AutoCloseable {
             .flatMap(bytes -> Note.parse(bytes).asOptional())
             .map(Checkpoint::of)
             .filter(checkpoint -> checkpoint.size() >= entryCount)
-            .orElseThrow(() -> new IOException("the log has not been published up to this size"));
+            .orElseThrow(() ->
+                new IOException(
+                    "the log to be copied has no published checkpoint with enough entries"));
     Path folder = machine.dataFolder().resolve("forged-" + copyNumber);
     LogStore store = LogStore.open(folder);
     VerifiedLog log = VerifiedLog.open(genuineTiles, published);

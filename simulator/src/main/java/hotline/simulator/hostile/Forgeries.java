@@ -34,7 +34,10 @@ public final class Forgeries {
     return Statements.sign(nodeKey, originalStatement.header(), content).bytes();
   }
 
-  /** Returns an urgent STOP in the name of a party's node, signed with any key. */
+  /**
+   * Returns an urgent STOP in the name of a party's node. The given signer need not belong to that
+   * party.
+   */
   static Statement signStop(
       LineId line,
       String party,

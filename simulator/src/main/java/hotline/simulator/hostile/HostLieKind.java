@@ -4,7 +4,7 @@ import hotline.simulator.world.Seed;
 
 /**
  * The kinds of lie that a simulated dishonest host can tell. A follower stops at the first lie that
- * it detects, so lies about the record and lies about outcomes are also tested separately.
+ * it detects, so some hosts lie only about the record, and some only about outcomes.
  */
 public enum HostLieKind {
   /**

@@ -28,10 +28,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * A follower that forges statements for other parties and other lines, reuses sequence numbers,
- * discloses volumes that it never committed to, and withholds its cosignature.
+ * A dishonest follower (a party that is not the host). It forges statements of other parties and
+ * other lines, reuses sequence numbers, discloses volumes that it never committed to, and withholds
+ * its cosignature.
  */
 final class LyingFollower extends DishonestParty {
   private final LineSetup lineSetup;
@@ -45,10 +47,10 @@ final class LyingFollower extends DishonestParty {
   public void startMisbehaving() {
     world.network().filterIncomingCalls(party(), LyingEndpoints::new);
     repeatAtRandomIntervals(6, party() + " lies", this::tellRandomLie);
-    repeatAtRandomIntervals(40, party() + " is silent", this::ignoreCallsBriefly);
+    repeatAtRandomIntervals(40, party() + " is silent", this::dropIncomingCallsForFewSeconds);
   }
 
-  private void ignoreCallsBriefly() {
+  private void dropIncomingCallsForFewSeconds() {
     recordLie(Fault.SILENCE);
     for (String each : world.parties()) {
       world.network().cutLink(each, party());
@@ -70,15 +72,17 @@ final class LyingFollower extends DishonestParty {
       case 0 -> sendForgedStop();
       case 1 -> {
         recordLie(Fault.REPLAYED);
-        byte[] secondStop = new byte[LineId.BYTES];
-        random.nextBytes(secondStop);
-        broadcast(signStop(LineId.of(secondStop), party(), keys.node(), randomIncarnation()));
+        byte[] otherLineId = new byte[LineId.BYTES];
+        random.nextBytes(otherLineId);
+        broadcast(signStop(LineId.of(otherLineId), party(), keys.node(), randomIncarnation()));
       }
       case 2 -> reuseSequenceNumber();
       case 3 -> replayOldStatement();
       default -> {
         recordLie(Fault.GARBAGE);
-        Call[] calls = Call.values();
+        // Simulations make no voice calls, so garbage is not sent to the voice endpoint.
+        Call[] calls =
+            Stream.of(Call.values()).filter(each -> each != Call.VOICE).toArray(Call[]::new);
         for (String each : otherParties()) {
           send(each, calls[random.nextIntBelow(calls.length)], randomBytes(2_000));
         }
@@ -87,8 +91,8 @@ final class LyingFollower extends DishonestParty {
   }
 
   /**
-   * Sends a STOP in another party's name, signed with the dishonest party's own key. At random, the
-   * statement claims to be signed by the other party's key.
+   * Sends a STOP in another party's name, signed with the dishonest party's own key. In half of the
+   * cases, the statement also carries the id of the other party's key.
    */
   private void sendForgedStop() {
     List<String> others = otherParties();
@@ -131,11 +135,12 @@ final class LyingFollower extends DishonestParty {
   /** Resends a random statement that is already in the record. */
   private void replayOldStatement() {
     long size = machine.api().line().record().size();
-    Optional<byte[]> old =
+    Optional<byte[]> recordedEntry =
         size == 0
             ? Optional.empty()
             : machine.api().record().entryBytes(random.nextIntBelow((int) size));
-    if (old.isPresent() && Statements.parse(old.get()) instanceof Statement statement) {
+    if (recordedEntry.isPresent()
+        && Statements.parse(recordedEntry.get()) instanceof Statement statement) {
       recordLie(Fault.REPEATED);
       broadcast(statement);
     }
@@ -174,7 +179,7 @@ final class LyingFollower extends DishonestParty {
       return switch (call) {
         case ADD_CHECKPOINT -> shouldLie(80) ? refuseToCosign() : realEndpoints.post(call, body);
         case DETAILS -> falsifyDisclosedVolumes(realEndpoints.post(call, body));
-        case STATEMENTS, BATCH, NEXT_BATCH, URGENT, DIRECT, TELEMETRY ->
+        case STATEMENTS, BATCH, NEXT_BATCH, URGENT, DIRECT, TELEMETRY, VOICE ->
             realEndpoints.post(call, body);
       };
     }
@@ -206,7 +211,8 @@ final class LyingFollower extends DishonestParty {
     }
 
     /**
-     * Corrupts the salt of the first disclosed volume, so that it no longer matches its commitment.
+     * Corrupts the salt of the first disclosed volume in an answer, so that the volume no longer
+     * matches its notice's commitment.
      */
     private Optional<CborMap> corruptSalt(Document document, DetailAnswer answer) {
       Optional<Opening> first =

@@ -39,16 +39,16 @@ import org.jspecify.annotations.Nullable;
 final class LyingHost extends DishonestParty {
   /**
    * The number of false checkpoints after which a party must have stored evidence against the host.
-   * One is not enough, because it can arrive just after the follower has cosigned, before that
-   * cosignature is visible.
+   * One is not enough, because a false checkpoint can arrive just after the follower has cosigned
+   * the true one, and before that cosignature is visible.
    */
   private static final int FALSE_CHECKPOINTS_UNTIL_EVIDENCE_REQUIRED = 2;
 
   private static final int HTTP_CONFLICT = 409;
 
   /**
-   * The kind of lie that this host tells. Some hosts tell only one kind, because the first lie that
-   * is detected hides the rest.
+   * The kind of lie that this host tells. Some hosts tell only one kind, because a follower stops
+   * at the first lie that it detects and would never see the others.
    */
   private final HostLieKind lieKind;
 
@@ -142,8 +142,8 @@ final class LyingHost extends DishonestParty {
   }
 
   /**
-   * Returns a signed promise to record the statement at an index, but does not record it. Another
-   * statement will soon take that index, which breaks the promise.
+   * Returns a signed promise to record a statement at a given index, without recording the
+   * statement. Another statement will soon take that index, which breaks the promise.
    */
   private Optional<PeerReply> makeFalsePromise(byte[] body) {
     if (!(Statements.parse(body) instanceof Statement statement)) {
@@ -214,7 +214,7 @@ final class LyingHost extends DishonestParty {
         throws IOException {
       long cosignedSize = cosignedSizeByPartyAndLog.getOrDefault(targetParty + origin, 0L);
       if (cosignedSize == 0) {
-        throw new IOException("the lying host withheld the call");
+        throw new IOException("the dishonest host dropped its own request for a cosignature");
       }
       boolean useCosignedSize = random.nextIntBelow(2) == 0;
       long size = useCosignedSize ? cosignedSize : random.nextLongBetween(1, cosignedSize);
@@ -244,7 +244,7 @@ final class LyingHost extends DishonestParty {
         String targetParty, AddCheckpointRequest request, Checkpoint newCheckpoint)
         throws IOException {
       if (newCheckpoint.size() <= request.oldSize()) {
-        throw new IOException("the lying host withheld the call");
+        throw new IOException("the dishonest host dropped its own request for a cosignature");
       }
       try (ForgedLog forged =
           ForgedLog.copyPrefix(machine, "outcomes", newCheckpoint.size() - 1, forgedLogCount++)) {
@@ -265,12 +265,15 @@ final class LyingHost extends DishonestParty {
       }
     }
 
-    /** Asks the party to cosign a record that ends in garbage or in a duplicate entry. */
+    /**
+     * Asks a party to cosign a forged record whose last entry is either random bytes or a duplicate
+     * of an earlier entry.
+     */
     private PeerReply sendCheckpointWithInvalidEntry(
         String targetParty, AddCheckpointRequest request) throws IOException {
       long size = machine.api().line().record().size();
       if (request.oldSize() > size) {
-        throw new IOException("the lying host withheld the call");
+        throw new IOException("the dishonest host dropped its own request for a cosignature");
       }
       try (ForgedLog forged = ForgedLog.copyPrefix(machine, "record", size, forgedLogCount++)) {
         forged.append(random.nextIntBelow(2) == 0 ? randomBytes(200) : randomExistingEntry(size));
@@ -290,7 +293,9 @@ final class LyingHost extends DishonestParty {
           .api()
           .record()
           .entryBytes(random.nextIntBelow((int) size))
-          .orElseThrow(() -> new IOException("cannot read an entry to duplicate"));
+          .orElseThrow(() ->
+              new IOException(
+                  "cannot read the record entry that the dishonest host wants to duplicate"));
     }
 
     @Override

@@ -44,7 +44,10 @@ public final class EventQueue {
     return nowNs;
   }
 
-  /** Schedules {@code action} after {@code delay}; {@code traceLine} is its name in the trace. */
+  /**
+   * Schedules an action to run after the given simulated delay. {@code traceLine} is the event's
+   * name in the trace.
+   */
   public void schedule(Duration delay, String traceLine, Runnable action) {
     long dueNs = nowNs + Math.max(0, delay.toNanos());
     events.add(
@@ -56,7 +59,10 @@ public final class EventQueue {
             action));
   }
 
-  /** Advances the time during the current event. Events that become due meanwhile run late. */
+  /**
+   * Advances the simulated time while an event is running. Other events that become due meanwhile
+   * are delayed until it ends.
+   */
   public void advanceTime(Duration duration) {
     nowNs += duration.toNanos();
   }
@@ -91,7 +97,9 @@ public final class EventQueue {
 
   private static final boolean PRINT_TRACE = Boolean.getBoolean("hotline.simulator.trace");
 
-  /** Returns a digest of the trace, which is the same for the same seed on every machine. */
+  /**
+   * Returns a hash of the event trace so far. The same seed gives the same hash on every machine.
+   */
   public String traceDigestHex() {
     try {
       return HexFormat.of().formatHex(((MessageDigest) traceDigest.clone()).digest());

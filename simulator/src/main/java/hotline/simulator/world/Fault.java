@@ -1,8 +1,8 @@
 package hotline.simulator.world;
 
 /**
- * The kinds of fault that the simulator injects. Reports count each kind, because a run says little
- * about a kind that never occurred in it.
+ * The kinds of fault that the simulator injects. A report counts how often each kind occurred,
+ * because a run proves nothing about a kind that never occurred in it.
  *
  * <p>The labels are the keys of {@code simulate --json}, so a released label must not change.
  */

@@ -12,15 +12,18 @@ import java.util.Set;
 public final class FaultSchedule {
   private static final Duration REBOOT_DELAY_MAX = Duration.ofSeconds(20);
   private static final int DISK_OPERATIONS_BEFORE_POWER_CUT_MAX = 60;
-  private static final int DISK_OPERATIONS_BEFORE_FORCED_POWER_CUT_MAX = 10;
-  private static final Duration FORCED_FAULT_INTERVAL_MAX = Duration.ofSeconds(3);
+  private static final int DISK_OPERATIONS_BEFORE_REQUIRED_POWER_CUT_MAX = 10;
+  private static final Duration REQUIRED_FAULT_INTERVAL_MAX = Duration.ofSeconds(3);
 
   private final World world;
   private final Seed.RandomStream random;
   private boolean stopped;
   private boolean allowSlowDisks = true;
 
-  /** The groups of faults that are injected at random. */
+  /**
+   * The groups of faults, such as power cuts or disk errors, that are enabled for random injection
+   * in this simulation.
+   */
   private final Set<FaultGroup> enabledFaultGroups = EnumSet.noneOf(FaultGroup.class);
 
   /**
@@ -56,8 +59,9 @@ public final class FaultSchedule {
   }
 
   /**
-   * Returns a schedule like {@link #random}, but without slow disks. All nodes share one thread, so
-   * a flood of slow writes at one node would stop the others for longer than their time limits.
+   * Returns a schedule of random faults like {@link #random}, but without slow disks. All nodes
+   * share one thread, so a flood of slow writes at one node would block the others for longer than
+   * their time limits.
    */
   public static FaultSchedule randomWithFastDisks(World world) {
     FaultSchedule schedule = random(world);
@@ -86,15 +90,15 @@ public final class FaultSchedule {
   }
 
   /**
-   * Injects the power, disk, clock and network faults one kind after another, and repeats each
-   * until it has taken effect.
+   * Injects each kind of power, disk, clock and network fault in turn, and repeats it until the
+   * simulation has recorded that it occurred.
    */
   public void injectEachFaultKindUntilObserved() {
     world.network().setFaultRates(100, 100, 100, 100);
-    injectNextForcedFault();
+    injectNextRequiredFault();
   }
 
-  private void injectNextForcedFault() {
+  private void injectNextRequiredFault() {
     if (stopped) {
       return;
     }
@@ -105,31 +109,34 @@ public final class FaultSchedule {
     world
         .eventQueue()
         .schedule(
-            randomDelay(FORCED_FAULT_INTERVAL_MAX), "scheduled fault", this::injectNextForcedFault);
+            randomDelay(REQUIRED_FAULT_INTERVAL_MAX),
+            "scheduled fault",
+            this::injectNextRequiredFault);
   }
 
   private void injectFaultNotYetObserved(Machine machine) {
-    if (hasAnyNotYetOccurred(Fault.DISK_SLOW)) {
-      slowDownDisk(machine, FORCED_FAULT_INTERVAL_MAX);
-    } else if (hasAnyNotYetOccurred(Fault.CLOCK_JUMP)) {
+    if (isAnyFaultStillMissing(Fault.DISK_SLOW)) {
+      slowDownDisk(machine, REQUIRED_FAULT_INTERVAL_MAX);
+    } else if (isAnyFaultStillMissing(Fault.CLOCK_JUMP)) {
       jumpClock(machine);
-    } else if (hasAnyNotYetOccurred(Fault.DISK_FULL)) {
-      fillDisk(machine, FORCED_FAULT_INTERVAL_MAX);
-    } else if (hasAnyNotYetOccurred(Fault.SYNC_FAILED)) {
-      failSyncs(machine, FORCED_FAULT_INTERVAL_MAX);
-    } else if (hasAnyNotYetOccurred(
+    } else if (isAnyFaultStillMissing(Fault.DISK_FULL)) {
+      fillDisk(machine, REQUIRED_FAULT_INTERVAL_MAX);
+    } else if (isAnyFaultStillMissing(Fault.SYNC_FAILED)) {
+      failSyncs(machine, REQUIRED_FAULT_INTERVAL_MAX);
+    } else if (isAnyFaultStillMissing(
         Fault.POWER_CUT_WRITING, Fault.UNFORCED_LOST, Fault.WRITE_TORN)) {
       machine
           .disk()
-          .schedulePowerCutAfter(random.nextIntBelow(DISK_OPERATIONS_BEFORE_FORCED_POWER_CUT_MAX));
-    } else if (hasAnyNotYetOccurred(Fault.POWER_CUT)) {
+          .schedulePowerCutAfter(
+              random.nextIntBelow(DISK_OPERATIONS_BEFORE_REQUIRED_POWER_CUT_MAX));
+    } else if (isAnyFaultStillMissing(Fault.POWER_CUT)) {
       cutPower(machine);
-    } else if (hasAnyNotYetOccurred(Fault.LINK_CUT)) {
+    } else if (isAnyFaultStillMissing(Fault.LINK_CUT)) {
       cutRandomLink(machine);
     }
   }
 
-  private boolean hasAnyNotYetOccurred(Fault... faults) {
+  private boolean isAnyFaultStillMissing(Fault... faults) {
     return !world.faultTally().haveAllOccurred(Set.of(faults));
   }
 
@@ -137,8 +144,8 @@ public final class FaultSchedule {
     return world.machinesByParty().get(random.nextIntBelow(world.machinesByParty().size()));
   }
 
-  private Duration randomDelay(Duration maxJumpMs) {
-    return Duration.ofMillis(random.nextLongBetween(1, maxJumpMs.toMillis()));
+  private Duration randomDelay(Duration maxDelay) {
+    return Duration.ofMillis(random.nextLongBetween(1, maxDelay.toMillis()));
   }
 
   private void rebootMachine(Machine machine) {

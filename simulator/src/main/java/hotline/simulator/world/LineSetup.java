@@ -46,8 +46,8 @@ public final class LineSetup {
   private @Nullable Terms firstTerms;
 
   /**
-   * The size of the record when the last party joined, or 0 if all parties are founders. It is
-   * {@code Long.MAX_VALUE} while a party has yet to join.
+   * The number of entries in the record when the last party joined the line, or 0 if all parties
+   * are founders. It is {@code Long.MAX_VALUE} while a party has yet to join.
    */
   private long recordSizeWhenLastPartyJoined;
 
@@ -55,8 +55,8 @@ public final class LineSetup {
   public static final class SetupFailedException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    SetupFailedException(String stageName) {
-      super(stageName);
+    SetupFailedException(String message) {
+      super(message);
     }
   }
 
@@ -118,7 +118,7 @@ public final class LineSetup {
             throw new SetupFailedException(reason);
           });
     }
-    LineApi host = api(world.hostParty());
+    LineApi host = apiOf(world.hostParty());
     awaitStage("founded", () -> host.line().record().size() >= 1);
     Terms terms = termsModifier.apply(buildFirstTerms(founders));
     firstTerms = terms;
@@ -140,8 +140,8 @@ public final class LineSetup {
   }
 
   /**
-   * Creates the line without the given party. That party's node copies the record until it is
-   * admitted.
+   * Creates the line without the given party. That party's node copies the record as a guest until
+   * {@link #admitParty} is called.
    */
   public void createLineWithout(String joiningParty) {
     recordSizeWhenLastPartyJoined = Long.MAX_VALUE;
@@ -161,7 +161,7 @@ public final class LineSetup {
         Membership.withParty(
             Objects.requireNonNull(firstTerms).draftSuccessor().build(),
             LineFolder.toPartyTerms(ownPartyFile(world.machine(joiningParty))));
-    requireSuccess(api(world.hostParty()).submit(new TermsRequest.Propose(terms.encode())));
+    requireSuccess(apiOf(world.hostParty()).submit(new TermsRequest.Propose(terms.encode())));
     awaitStage(
         "proposed",
         () ->
@@ -174,9 +174,9 @@ public final class LineSetup {
         () ->
             world.machinesByParty().stream()
                 .allMatch(each -> each.api().line().parties().size() == partyCount));
-    recordSizeWhenLastPartyJoined = api(world.hostParty()).line().record().size();
+    recordSizeWhenLastPartyJoined = apiOf(world.hostParty()).line().record().size();
     requireSuccess(
-        api(joiningParty)
+        apiOf(joiningParty)
             .submit(new StatusRequest.State(PartyState.IN_FORCE, null, null, "ready")));
     awaitStage("idle", () -> world.machinesByParty().stream().allMatch(LineSetup::isOutboxEmpty));
   }
@@ -237,7 +237,7 @@ public final class LineSetup {
     return LineFolder.buildOwnPartyFile(machine.config(), keysOf(machine.party()), List.of());
   }
 
-  private LineApi api(String party) {
+  private LineApi apiOf(String party) {
     return world.machine(party).api();
   }
 
@@ -285,7 +285,8 @@ public final class LineSetup {
   private void awaitStage(String stageName, BooleanSupplier condition) {
     if (!world.runUntil(SETUP_STAGE_TIMEOUT, condition, _ -> {})) {
       throw new SetupFailedException(
-          "the line is not founded, because it never reached this stage: " + stageName);
+          "the line is not founded, because its setup timed out before reaching this stage: "
+              + stageName);
     }
   }
 }

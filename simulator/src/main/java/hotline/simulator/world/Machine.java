@@ -28,7 +28,10 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** One party's machine: a disk, a clock, and the real node that runs on them while it has power. */
+/**
+ * One party's simulated machine, which consists of a disk, a clock, and the real node that runs on
+ * them while the machine has power.
+ */
 public final class Machine implements AutoCloseable {
   /**
    * The number of entries between snapshots. It is small, so that most restarts begin from a
@@ -101,12 +104,12 @@ public final class Machine implements AutoCloseable {
 
   private final class FaultCountingListener implements DiskListener {
     @Override
-    public void onFault(FaultKind task) {
+    public void onFault(FaultKind fault) {
       lastDiskErrorAtNs = world.eventQueue().nowNs();
       world
           .faultTally()
           .recordFault(
-              switch (task) {
+              switch (fault) {
                 case DROPPED -> Fault.UNFORCED_LOST;
                 case TORN -> Fault.WRITE_TORN;
                 case NO_ROOM -> Fault.DISK_FULL;
@@ -144,7 +147,10 @@ public final class Machine implements AutoCloseable {
     slowSyncs = value;
   }
 
-  /** Returns the data folder, which is usable until the next power cut. */
+  /**
+   * Returns the node's data folder on the simulated disk. The path can be used only until the next
+   * power cut.
+   */
   public Path dataFolder() {
     return disk.fileSystem().getPath("/data");
   }
@@ -186,8 +192,8 @@ public final class Machine implements AutoCloseable {
   }
 
   /**
-   * Returns a counter that increases whenever the node starts or stops. A changed value shows that
-   * the node has been down in between.
+   * Returns a counter that increases whenever the node starts or stops. If two readings differ, the
+   * node was down at some time between them.
    */
   public int bootCount() {
     return bootCount;
@@ -220,8 +226,8 @@ public final class Machine implements AutoCloseable {
   }
 
   /**
-   * Returns whether the node has been running continuously since its boot count had the given
-   * value. Events that were scheduled before a restart must be ignored.
+   * Returns whether the node has been running without interruption since its boot count had the
+   * given value. Callers use this to ignore events that were scheduled before a restart.
    */
   boolean isCurrentBoot(int expectedBootCount) {
     return expectedBootCount == bootCount && !disk.isPoweredOff() && (node != null || starting);
@@ -332,20 +338,20 @@ public final class Machine implements AutoCloseable {
    * Runs a task on this machine. If the task throws {@link PowerCut}, the machine goes down. Any
    * other exception is reported as an invariant violation.
    */
-  public void runAndHandleFailures(String task, Runnable work) {
+  public void runAndHandleFailures(String taskName, Runnable task) {
     world.markInvolvedInCurrentEvent(this);
     try {
-      work.run();
+      task.run();
     } catch (PowerCut cut) {
       losePower(cut);
     } catch (RuntimeException | StackOverflowError e) {
-      world.reportViolation(task + " threw an exception: " + e, e);
+      world.reportViolation(taskName + " threw an exception: " + e, e);
     }
   }
 
   /**
-   * Takes the machine down after a power cut. If the power cut belongs to another machine, it is
-   * rethrown.
+   * Takes the machine down after a power cut. If the given power cut hit a different machine,
+   * rethrows it instead.
    */
   void losePower(PowerCut powerCut) {
     if (!party.equals(powerCut.machine())) {
@@ -379,7 +385,8 @@ public final class Machine implements AutoCloseable {
     try {
       keepAliveConnection.close();
     } catch (SQLException ignored) {
-      // The in-memory database is discarded with the process anyway.
+      // The failure can be ignored, because the in-memory database is discarded when the process
+      // ends.
     }
   }
 }

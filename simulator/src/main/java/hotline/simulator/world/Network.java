@@ -19,8 +19,9 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The simulated links between the machines. A call is executed synchronously or fails. A delayed or
- * duplicated call is delivered as a separate event, and its response is discarded.
+ * The simulated network between the machines. A call from one node to another is executed
+ * synchronously, or fails. A delayed or duplicated call is delivered as a separate event, and its
+ * response is discarded.
  */
 public final class Network {
   private static final int LATENCY_US_MAX = 2_000;
@@ -48,10 +49,7 @@ public final class Network {
   private final Map<String, UnaryOperator<PeerTransport>> outgoingCallFilterByParty =
       new HashMap<>();
 
-  /**
-   * The text that causes a call to be dropped if its body contains it, or null if no calls are
-   * dropped in this way.
-   */
+  /** If this is not null, the network drops every call whose body contains this text. */
   private @Nullable String droppedCallMarkerText;
 
   /** The simulated time since which the network has not been losing or delaying calls at random. */
@@ -63,16 +61,18 @@ public final class Network {
   @FunctionalInterface
   public interface Observer {
     /**
-     * Called when the machine {@code to} has responded to a call from the machine {@code caller}.
+     * Called when the machine {@code receiver} has responded to a call from the machine {@code
+     * caller}.
      */
-    void onResponse(Machine caller, Machine to, Call call, byte[] body, PeerReply answer);
+    void onResponse(
+        Machine caller, Machine receiver, Call call, byte[] requestBody, PeerReply response);
   }
 
   Network(World world) {
     this.world = world;
   }
 
-  /** Adds an observer of all responses. */
+  /** Adds an observer that is notified of every response that a machine sends. */
   public void addObserver(Observer observer) {
     observers.add(observer);
   }
@@ -128,25 +128,25 @@ public final class Network {
   }
 
   /** Cuts the link from one party to another. The opposite direction is not affected. */
-  public void cutLink(String caller, String to) {
-    if (cutAtNsByLink.putIfAbsent(linkKey(caller, to), world.eventQueue().nowNs()) == null) {
+  public void cutLink(String caller, String receiver) {
+    if (cutAtNsByLink.putIfAbsent(linkKey(caller, receiver), world.eventQueue().nowNs()) == null) {
       world.faultTally().recordFault(Fault.LINK_CUT);
-      world.eventQueue().appendToTrace("cut " + linkKey(caller, to));
+      world.eventQueue().appendToTrace("cut " + linkKey(caller, receiver));
     }
   }
 
   /** Repairs the link from one party to another. */
-  public void repairLink(String caller, String to) {
-    if (cutAtNsByLink.remove(linkKey(caller, to)) != null) {
-      repairedAtNsByLink.put(linkKey(caller, to), world.eventQueue().nowNs());
+  public void repairLink(String caller, String receiver) {
+    if (cutAtNsByLink.remove(linkKey(caller, receiver)) != null) {
+      repairedAtNsByLink.put(linkKey(caller, receiver), world.eventQueue().nowNs());
     }
   }
 
   /** Repairs all links. */
   void repairAllLinks() {
     for (String caller : world.parties()) {
-      for (String to : world.parties()) {
-        repairLink(caller, to);
+      for (String receiver : world.parties()) {
+        repairLink(caller, receiver);
       }
     }
   }
@@ -155,18 +155,18 @@ public final class Network {
    * Returns the simulated time since which the given link has lost no calls, or {@code
    * Long.MAX_VALUE} if it can lose calls at present.
    */
-  public long losslessSinceNs(String caller, String to) {
-    return cutAtNsByLink.containsKey(linkKey(caller, to)) || !isReliable()
+  public long losslessSinceNs(String caller, String receiver) {
+    return cutAtNsByLink.containsKey(linkKey(caller, receiver)) || !isReliable()
         ? Long.MAX_VALUE
-        : Math.max(reliableSinceNs, repairedAtNsByLink.getOrDefault(linkKey(caller, to), 0L));
+        : Math.max(reliableSinceNs, repairedAtNsByLink.getOrDefault(linkKey(caller, receiver), 0L));
   }
 
   /**
    * Returns the simulated time at which the given link was cut, or {@code Long.MAX_VALUE} if it is
    * not cut.
    */
-  public long cutAtNsByLink(String caller, String to) {
-    return cutAtNsByLink.getOrDefault(linkKey(caller, to), Long.MAX_VALUE);
+  public long cutAtNsByLink(String caller, String receiver) {
+    return cutAtNsByLink.getOrDefault(linkKey(caller, receiver), Long.MAX_VALUE);
   }
 
   /** Returns the transport for a machine's outgoing calls. */
@@ -199,8 +199,8 @@ public final class Network {
     private final Machine caller;
 
     /**
-     * The times at which delayed calls will arrive. A later call that is made before then is
-     * counted as a reordering fault.
+     * The simulated times at which delayed calls will arrive. If the same kind of call is made
+     * again before then, it overtakes the delayed one, and this is counted as a fault.
      */
     private final Map<String, Long> delayedArrivalNsByCallAndParty = new HashMap<>();
 
@@ -210,7 +210,7 @@ public final class Network {
 
     @Override
     public PeerReply post(String party, Call call, byte[] body) throws IOException {
-      Machine to = world.machine(party);
+      Machine receiver = world.machine(party);
       String callName = Network.linkKey(caller.party(), party) + " " + call.path();
       Seed.RandomStream random = world.seed().stream(callName);
       String callAndParty = call + party;
@@ -219,7 +219,7 @@ public final class Network {
         world.faultTally().recordFault(Fault.CALL_OVERTAKEN);
         delayedArrivalNsByCallAndParty.remove(callAndParty);
       }
-      simulateTransit(to, callName, random);
+      simulateTransit(receiver, callName, random);
       if (droppedCallMarkerText != null
           && new String(body, StandardCharsets.ISO_8859_1).contains(droppedCallMarkerText)) {
         throw new IOException("no answer in time");
@@ -229,24 +229,26 @@ public final class Network {
         long delayMs = random.nextLongBetween(1, DELIVERY_DELAY_MAX_MS);
         delayedArrivalNsByCallAndParty.put(
             callAndParty, world.eventQueue().nowNs() + delayMs * 1_000_000);
-        deliverLater(to, callName, delayMs, call, body);
+        deliverLater(receiver, callName, delayMs, call, body);
         throw new IOException("no answer in time");
       }
-      PeerReply answer = deliverNow(to, call, body);
+      PeerReply response = deliverNow(receiver, call, body);
       if (random.occursWithPermille(callDuplicationPermille)) {
         world.faultTally().recordFault(Fault.CALL_DOUBLED);
-        deliverLater(to, callName, random.nextLongBetween(1, DELIVERY_DELAY_MAX_MS), call, body);
+        deliverLater(
+            receiver, callName, random.nextLongBetween(1, DELIVERY_DELAY_MAX_MS), call, body);
       }
       if (random.occursWithPermille(responseLossPermille)) {
         world.faultTally().recordFault(Fault.ANSWER_LOST);
         world.eventQueue().appendToTrace(callName + " answer lost");
         throw new IOException("no answer in time");
       }
-      world.eventQueue().appendToTrace(callName + " " + answer.status());
-      return answer;
+      world.eventQueue().appendToTrace(callName + " " + response.status());
+      return response;
     }
 
-    private void deliverLater(Machine to, String callName, long delayMs, Call call, byte[] body) {
+    private void deliverLater(
+        Machine receiver, String callName, long delayMs, Call call, byte[] body) {
       Instant sentAt = caller.clock().instant();
       world
           .eventQueue()
@@ -255,53 +257,55 @@ public final class Network {
               callName + " late",
               () -> {
                 try {
-                  PeerReply _ = deliverAndNotifyObservers(to, sentAt, call, body);
+                  PeerReply _ = deliverAndNotifyObservers(receiver, sentAt, call, body);
                 } catch (IOException e) {
                   world.eventQueue().appendToTrace(callName + " found nobody");
                 }
               });
     }
 
-    private PeerReply deliverNow(Machine to, Call call, byte[] body) throws IOException {
-      PeerReply answer = deliverAndNotifyObservers(to, caller.clock().instant(), call, body);
+    private PeerReply deliverNow(Machine receiver, Call call, byte[] body) throws IOException {
+      PeerReply response =
+          deliverAndNotifyObservers(receiver, caller.clock().instant(), call, body);
       throwIfCallerIsPoweredOff();
-      return answer;
+      return response;
     }
 
-    private PeerReply deliverAndNotifyObservers(Machine to, Instant sentAt, Call call, byte[] body)
-        throws IOException {
-      PeerReply answer =
+    private PeerReply deliverAndNotifyObservers(
+        Machine receiver, Instant sentAt, Call call, byte[] body) throws IOException {
+      PeerReply response =
           runOnReceiver(
-              to,
+              receiver,
               endpoints -> {
                 endpoints.onPeerTime(caller.party(), sentAt);
                 return endpoints.post(call, body);
               });
-      observers.forEach(each -> each.onResponse(caller, to, call, body, answer));
-      return answer;
+      observers.forEach(each -> each.onResponse(caller, receiver, call, body, response));
+      return response;
     }
 
     /**
      * Runs a call on the receiving machine. A failure there reaches the caller as an {@link
      * IOException}.
      */
-    private PeerReply runOnReceiver(Machine to, Function<PeerEndpoints, PeerReply> call)
+    private PeerReply runOnReceiver(Machine receiver, Function<PeerEndpoints, PeerReply> call)
         throws IOException {
-      if (!to.isUp()) {
+      if (!receiver.isUp()) {
         throw new IOException("connection refused");
       }
-      world.markInvolvedInCurrentEvent(to);
+      world.markInvolvedInCurrentEvent(receiver);
       try {
         PeerEndpoints filteredEndpoints =
             incomingCallFilterByParty
-                .getOrDefault(to.party(), Function.identity())
-                .apply(to.peerEndpoints());
+                .getOrDefault(receiver.party(), Function.identity())
+                .apply(receiver.peerEndpoints());
         return call.apply(filteredEndpoints);
       } catch (PowerCut powerCut) {
-        to.losePower(powerCut);
+        receiver.losePower(powerCut);
         throw new IOException("connection reset", powerCut);
       } catch (RuntimeException e) {
-        world.reportViolation(to.party() + " threw an exception while handling a call: " + e, e);
+        world.reportViolation(
+            receiver.party() + " threw an exception while handling a call: " + e, e);
         throw new IOException("connection reset", e);
       }
     }
@@ -316,13 +320,13 @@ public final class Network {
       }
     }
 
-    private void simulateTransit(Machine to, String callName, Seed.RandomStream random)
+    private void simulateTransit(Machine receiver, String callName, Seed.RandomStream random)
         throws IOException {
       throwIfCallerIsPoweredOff();
       world
           .eventQueue()
           .advanceTime(Duration.ofNanos(random.nextLongBetween(20, LATENCY_US_MAX) * 1_000));
-      if (cutAtNsByLink.containsKey(Network.linkKey(caller.party(), to.party()))) {
+      if (cutAtNsByLink.containsKey(Network.linkKey(caller.party(), receiver.party()))) {
         throw new IOException("no route to host");
       }
       if (random.occursWithPermille(callLossPermille)) {
@@ -334,13 +338,13 @@ public final class Network {
 
     @Override
     public PeerReply readFile(String party, Log log, String path, int bytesMax) throws IOException {
-      Machine to = world.machine(party);
+      Machine receiver = world.machine(party);
       String callName = Network.linkKey(caller.party(), party) + " file";
-      simulateTransit(to, callName, world.seed().stream(callName));
-      PeerReply answer = runOnReceiver(to, endpoints -> endpoints.serveFile(log, path));
+      simulateTransit(receiver, callName, world.seed().stream(callName));
+      PeerReply response = runOnReceiver(receiver, endpoints -> endpoints.serveFile(log, path));
       throwIfCallerIsPoweredOff();
-      world.eventQueue().appendToTrace(callName + " " + log + " " + path + " " + answer.status());
-      return answer;
+      world.eventQueue().appendToTrace(callName + " " + log + " " + path + " " + response.status());
+      return response;
     }
 
     @Override

@@ -15,7 +15,7 @@ public final class Seed {
   private final long seed;
   private final Map<String, RandomStream> streamsByName = new HashMap<>();
 
-  /** Creates the random streams of a seed. */
+  /** Creates a source of random numbers from the given seed value. */
   public Seed(long seed) {
     this.seed = seed;
   }

@@ -14,8 +14,8 @@ public final class SimClock implements InstantSource {
   private Instant latestInstantEverShown = Instant.MIN;
 
   /**
-   * Creates a clock that gains {@code driftPpm} microseconds a second, or loses them if that is
-   * negative.
+   * Creates a clock that gains {@code driftPpm} microseconds every second. If {@code driftPpm} is
+   * negative, the clock loses time.
    */
   SimClock(EventQueue eventQueue, long driftPpm, long offsetNs) {
     this.eventQueue = eventQueue;

@@ -5,8 +5,9 @@ import hotline.text.Sentence;
 import java.time.Duration;
 
 /**
- * An ADS-B receiver that reports one aircraft every second to the node of its machine. When it is
- * silent, it still accepts connections, so the node reconnects after each read timeout.
+ * A simulated ADS-B receiver that reports the position of one aircraft to its machine's node every
+ * second. When it is set to be silent, it still accepts connections, so the node reconnects after
+ * each read timeout.
  */
 public final class SimReceiver {
   /** The name of the feed in the node's settings. */
@@ -53,7 +54,7 @@ public final class SimReceiver {
   }
 
   void start(FeedDriver.Session session) {
-    new Connection(session).scheduleNextSecond();
+    new Connection(session).scheduleNextReport();
   }
 
   /**
@@ -69,7 +70,7 @@ public final class SimReceiver {
       this.session = session;
     }
 
-    void scheduleNextSecond() {
+    void scheduleNextReport() {
       String name = machine.party() + "'s receiver";
       world
           .eventQueue()
@@ -78,13 +79,13 @@ public final class SimReceiver {
               name,
               () -> {
                 if (machine.isCurrentBoot(bootCount)) {
-                  machine.runAndHandleFailures(name, this::simulateOneSecond);
-                  scheduleNextSecond();
+                  machine.runAndHandleFailures(name, this::connectReportOrTimeOut);
+                  scheduleNextReport();
                 }
               });
     }
 
-    private void simulateOneSecond() {
+    private void connectReportOrTimeOut() {
       if (!open) {
         session.onConnecting();
         session.onOpened();

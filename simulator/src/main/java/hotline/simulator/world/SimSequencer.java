@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A simple sequencer that replaces Apache Ratis in the simulation. It appends each entry to a log
  * file on the simulated disk, syncs the file, and then applies the entry. It periodically stores a
- * snapshot, from which a restart resumes. Like Ratis, it applies nothing after the first error
+ * snapshot, from which a restart resumes. Like Ratis, it stops applying entries after an error,
  * until it is restarted.
  */
 final class SimSequencer implements Sequencer {
@@ -63,6 +63,11 @@ final class SimSequencer implements Sequencer {
       }
     }
     FramedFile.OpenedFile opened = FramedFile.open(folder.resolve(LOG_FILE_NAME));
+    if (!opened.file().areOpenedFramesDurable()) {
+      // A sequencer must not apply an entry that a power cut could still remove from its log.
+      opened.file().close();
+      throw new IOException("cannot sync the sequencer's log");
+    }
     nextIndex = 0;
     hasFailed = false;
     for (byte[] entry : opened.contents()) {

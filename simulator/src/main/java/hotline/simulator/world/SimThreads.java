@@ -29,8 +29,8 @@ final class SimThreads implements Threads {
   }
 
   @Override
-  public Loop newLoop(String name, Duration batchDelay, Loop.IterationTask round) {
-    return new SimulatedLoop(machine.party() + ": " + name, () -> batchDelay, round);
+  public Loop newLoop(String name, Duration batchDelay, Loop.IterationTask iterationTask) {
+    return new SimulatedLoop(machine.party() + ": " + name, () -> batchDelay, iterationTask);
   }
 
   /**
@@ -38,7 +38,7 @@ final class SimThreads implements Threads {
    * before each iteration models the time that a call spends in transit.
    */
   @Override
-  public Loop newPeerCallLoop(String name, Loop.IterationTask round) {
+  public Loop newPeerCallLoop(String name, Loop.IterationTask iterationTask) {
     return new SimulatedLoop(
         machine.party() + ": " + name,
         () ->
@@ -46,12 +46,13 @@ final class SimThreads implements Threads {
                 delayRandom.occursWithPermille(500)
                     ? delayRandom.nextIntBelow(CALL_DELAY_MS_MAX)
                     : 0),
-        round);
+        iterationTask);
   }
 
   @Override
-  public Loop newDiskWriterLoop(String name, Duration batchDelay, Loop.IterationTask round) {
-    return newLoop(name, batchDelay, round);
+  public Loop newDiskWriterLoop(
+      String name, Duration batchDelay, Loop.IterationTask iterationTask) {
+    return newLoop(name, batchDelay, iterationTask);
   }
 
   @Override
@@ -60,8 +61,8 @@ final class SimThreads implements Threads {
   }
 
   /**
-   * Returns a maximum wait of zero. The simulation has only one thread, so nothing could change
-   * while it waits.
+   * Returns zero, so that the node never blocks. The simulation has only one thread, so nothing
+   * could change during a wait.
    */
   @Override
   public Duration allowedBlockingTime(Duration requested) {
@@ -74,7 +75,7 @@ final class SimThreads implements Threads {
 
     private final String name;
     private final Supplier<Duration> batchDelay;
-    private final IterationTask round;
+    private final IterationTask iterationTask;
     private boolean started;
     private boolean closed;
     private boolean wakeRequested;
@@ -88,10 +89,10 @@ final class SimThreads implements Threads {
 
     private long nextIterationDueNs = Long.MAX_VALUE;
 
-    SimulatedLoop(String name, Supplier<Duration> batchDelay, IterationTask round) {
+    SimulatedLoop(String name, Supplier<Duration> batchDelay, IterationTask iterationTask) {
       this.name = name;
       this.batchDelay = batchDelay;
-      this.round = round;
+      this.iterationTask = iterationTask;
     }
 
     @Override
@@ -129,7 +130,7 @@ final class SimThreads implements Threads {
           () -> {
             wakeRequested = false;
             iterationRunning = true;
-            Duration pause = round.run();
+            Duration pause = iterationTask.run();
             iterationRunning = false;
             if (!closed) {
               Duration nextPause =

@@ -74,7 +74,7 @@ public final class World implements AutoCloseable {
     return PARTY_NAMES.getFirst();
   }
 
-  /** Returns a party's machine. */
+  /** Returns the simulated machine that runs the given party's node. */
   public Machine machine(String party) {
     return Objects.requireNonNull(machinesByParty.get(party));
   }
@@ -98,7 +98,10 @@ public final class World implements AutoCloseable {
     violations.add(description + " (after " + Duration.ofNanos(eventQueue.nowNs()) + ")");
   }
 
-  /** Reports a violation for a node that refused to start, unless its disk is currently faulty. */
+  /**
+   * Reports a violation because a node refused to start, unless the machine's disk is faulty and so
+   * explains the failure.
+   */
   void reportStartFailure(Machine machine, String reason) {
     if (machine.disk().isHealthy()) {
       reportViolation(machine.party() + " does not start: " + reason);
@@ -130,7 +133,8 @@ public final class World implements AutoCloseable {
   /**
    * Runs events until {@code stopCondition} is true, a violation occurs, or the time has elapsed.
    *
-   * @param afterEventCheck is called for each running machine that a step involved
+   * @param afterEventCheck is called after each event, for each running machine that took part in
+   *     it
    * @return true if {@code stopCondition} became true in time and without a violation
    */
   public boolean runUntil(

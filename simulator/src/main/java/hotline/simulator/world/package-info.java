@@ -1,7 +1,7 @@
 /**
- * The simulated environment of real nodes: time, randomness, disks, clocks and network links, in
- * one thread from one seed. Faults are injected here, and invariants are checked elsewhere. Nothing
- * in this package may depend on anything but the seed.
+ * The simulated environment in which real nodes run: time, randomness, disks, clocks and network
+ * links. Everything runs in one thread and is determined by one seed. Faults are injected here, and
+ * invariants are checked elsewhere. Nothing in this package may depend on anything but the seed.
  */
 @NullMarked
 package hotline.simulator.world;

@@ -13,9 +13,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the file format of the outbox and the urgent lane with batches of several frames, under
- * failed syncs and power cuts. The simulator never reaches these cases, because it writes one frame
- * at a time.
+ * Tests {@code FramedFile}, in which the outbox and the urgent lane are stored, with batches of
+ * several frames under failed syncs and power cuts. The simulator never reaches these cases,
+ * because it writes one frame at a time.
  */
 class FramedFileOnDiskTest {
   private static final int SEED_COUNT = 300;
@@ -55,7 +55,8 @@ class FramedFileOnDiskTest {
         }
         disk.setFailing(false);
         if (random.nextIntBelow(4) == 0) {
-          // A restart without a power cut reads a failed sync's data from the page cache.
+          // If the node restarts without a power cut, it still reads the data of a failed sync from
+          // the page cache.
           if (random.nextIntBelow(2) == 0) {
             disk.recoverFromPowerCut();
           } else {
@@ -76,6 +77,29 @@ class FramedFileOnDiskTest {
       }
     }
     assertThat(failures).isGreaterThan(SEED_COUNT);
+  }
+
+  /** A file that is opened while syncs still fail can contain frames that are not on the disk. */
+  @Test
+  void openedFramesSurviveAPowerCutIfTheyAreReportedAsDurable() throws IOException {
+    int lostCount = 0;
+    for (long seed = 0; seed < SEED_COUNT; seed++) {
+      Seed.RandomStream random = new Seed(seed).stream("frames");
+      SimDisk disk = new SimDisk("machine", random::nextIntBelow, NO_OP_DISK_LISTENER);
+      try (FramedFile file = openFramedFile(disk.fileSystem()).file()) {
+        disk.setFailing(true);
+        boolean _ = writeBatch(file, randomBatch(random));
+      }
+      FramedFile.OpenedFile opened = openFramedFile(disk.fileSystem());
+      disk.setFailing(false);
+      disk.recoverFromPowerCut();
+      int survivorCount = openFramedFile(disk.fileSystem()).contents().size();
+      if (survivorCount < opened.contents().size()) {
+        assertThat(opened.file().areOpenedFramesDurable()).as("seed %d", seed).isFalse();
+        lostCount++;
+      }
+    }
+    assertThat(lostCount).isPositive();
   }
 
   /**
@@ -127,8 +151,8 @@ class FramedFileOnDiskTest {
   }
 
   /**
-   * Returns a batch of short frames, so that frames of different batches often have the same
-   * length.
+   * Returns a random batch of frames. The frames are short, so that frames of different batches
+   * often have the same length.
    */
   private static List<String> randomBatch(Seed.RandomStream random) {
     List<String> batch = new ArrayList<>();

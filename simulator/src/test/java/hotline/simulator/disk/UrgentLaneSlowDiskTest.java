@@ -167,8 +167,8 @@ class UrgentLaneSlowDiskTest {
   }
 
   /**
-   * While the write of one STOP hangs on the disk, a second STOP must still return, and be reported
-   * as not durable.
+   * While the first STOP is blocked by a disk that hangs, submitting a second STOP must still
+   * return, and must report that the second STOP is not durable.
    */
   @Test
   void hungDiskBlocksOnlyTheFirstStop() throws Exception {

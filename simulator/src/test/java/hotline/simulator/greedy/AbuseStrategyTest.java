@@ -46,28 +46,33 @@ class AbuseStrategyTest {
   private static String expectedViolation(AbuseStrategy strategy) {
     return switch (strategy) {
       case KEY_WORDS -> "cannot revoke a key: chains-full";
-      case STARTS -> "cannot warn: chains-full";
-      case REVOKED_ROOT -> "a thief speaks for north with a key that it has revoked";
+      case STARTS -> "cannot send a STOP: chains-full";
+      case REVOKED_ROOT ->
+          "the rules accept a statement that a thief signed with a revoked key of north";
       case UNDER_SUSPENSION ->
-          "a notice is accepted an hour after all others have suspended the line";
-      case EARLY_TERMS -> "terms begin 30 days before their time";
-      case LAPSED_OFFER -> "an offer of north is accepted 30 days after its end";
-      case FUTURE_ACCEPTANCE -> "an offer of north is accepted, and it is still suspended";
-      case LAPSED_TERMS -> "terms are signed a year after the end of their proposal";
-      case DRILLED_ACCEPTANCE -> "cannot accept a STOP after an exercise: already-said";
-      case DRILLED_DISPUTE -> "an exercise disputes a live notice";
-      case DRILLED_CHECK -> "an exercise answers a live line check";
+          "the rules accept a backdated notice an hour after all other parties have suspended the line";
+      case EARLY_TERMS -> "terms come into force 30 days before their effective time";
+      case LAPSED_OFFER -> "an offer by north is accepted 30 days after its deadline";
+      case FUTURE_ACCEPTANCE ->
+          "an offer by north is accepted, but that party's status is still suspended";
+      case LAPSED_TERMS -> "terms are signed a year after their deadline for signatures";
+      case DRILLED_ACCEPTANCE ->
+          "cannot acknowledge a live STOP after acknowledging it in exercise mode: already-said";
+      case DRILLED_DISPUTE -> "a statement in exercise mode disputes a live notice";
+      case DRILLED_CHECK -> "a statement in exercise mode answers a live line check";
       case DISPUTES -> "south cannot dispute a notice: too-many-disputes";
       case TRANSLATIONS -> throw new IllegalArgumentException();
-      case LATE_REPLIES -> "north cannot accept a STOP: its acceptance is lost";
+      case LATE_REPLIES -> "north cannot acknowledge a STOP: its acknowledgement is lost";
       case CLOSINGS -> "north cannot close an incident: said-enough";
-      case SIGNATURES -> "the signature of north under proposed terms is gone";
+      case SIGNATURES -> "the signature of north on proposed terms has been erased";
       case WIDE -> "cannot declare a notice in 2 tries: meets-too-many";
-      case CROWD -> "entries take too much work: stale";
-      case NOTICES, MINUTES -> "one party fills more than 52 MiB of every node's memory";
+      case CROWD -> "too much memory was allocated to evaluate entries with the outcome stale";
+      case NOTICES, MINUTES ->
+          "one party's statements occupy more than 52 MiB of every node's memory";
       case FLOOD, NO_NEWS, NEWS -> "cannot declare a notice in 2 tries: stale";
-      case VOLUMES -> "a notice is accepted whose volumes cannot be disclosed";
-      case TAKEN_NAME -> "north cannot declare a notice under its name: not-owner";
+      case VOLUMES -> "the rules accept a notice with more volumes than can be disclosed";
+      case TAKEN_NAME ->
+          "north cannot declare a notice whose id another party has copied: not-owner";
     };
   }
 

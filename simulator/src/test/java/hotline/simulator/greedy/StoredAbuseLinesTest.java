@@ -181,8 +181,8 @@ class StoredAbuseLinesTest {
   }
 
   /**
-   * Upgrades the line's rules as two real nodes would. The new terms are first proposed too early,
-   * and then again after both nodes have announced support for the new rules.
+   * Upgrades the line's rules as two real nodes would. The new terms are first proposed before the
+   * nodes have announced support for the new rules, and then again afterwards.
    */
   private static void upgradeRules(AbuseTestLine line, RulesVersion rules) {
     Terms nextTerms =

@@ -40,15 +40,18 @@ import org.jspecify.annotations.Nullable;
 public final class FaultyMethods {
   private FaultyMethods() {}
 
-  /** Skips the sync of a file. */
+  /** Replaces {@code FileChannel.force}, and does not sync the file. */
   public static void skipFileSync(FileChannel file, boolean includeMetadata) {}
 
-  /** Skips the sync of a log. */
+  /** Replaces {@code LogStore.sync}, and does not sync the log. */
   public static long skipLogSync(LogStore log) {
     return log.size();
   }
 
-  /** Inserts at the front of the queue instead of the back. */
+  /**
+   * Replaces {@code SequencedMap.putLast}, and inserts at the front of the queue instead of the
+   * back.
+   */
   public static Object putFirst(SequencedMap<Object, Object> queue, Object key, Object value) {
     return queue.putFirst(key, value);
   }
@@ -77,7 +80,7 @@ public final class FaultyMethods {
     return null;
   }
 
-  /** Accepts every signature. */
+  /** Replaces {@code Statement.signedBy}, and reports every signature as valid. */
   public static boolean acceptAnySignature(Statement statement, PublicKey key) {
     return true;
   }
@@ -92,22 +95,22 @@ public final class FaultyMethods {
     return Optional.empty();
   }
 
-  /** Treats all line ids as equal. */
+  /** Replaces {@code LineId.equals}, and treats all line ids as equal. */
   public static boolean treatLineIdsAsEqual(LineId line, @Nullable Object other) {
     return true;
   }
 
-  /** Treats all party names as equal. */
+  /** Replaces {@code String.equals}, and treats all party names as equal. */
   public static boolean treatPartiesAsEqual(String party, @Nullable Object other) {
     return true;
   }
 
-  /** Treats all root hashes as equal. */
+  /** Replaces {@code Hash.equals}, and treats all root hashes as equal. */
   public static boolean treatRootsAsEqual(Hash root, @Nullable Object other) {
     return true;
   }
 
-  /** Admits every statement to the record. */
+  /** Replaces {@code Admission.check}, and admits every statement to the record. */
   public static Admission admitEveryStatement(
       LineState state,
       Statement statement,
@@ -117,15 +120,16 @@ public final class FaultyMethods {
   }
 
   /**
-   * Reports no fault for a traffic feed while its connection is open, even if the feed is silent.
+   * Replaces the lookup of a traffic feed's fault, and reports none while the feed's connection is
+   * open, even if the feed is silent.
    */
   public static @Nullable Sentence hideFaultWhileConnected(TrafficViews.Feed feed) {
     return feed.state() == FeedState.RUNNING ? null : feed.trouble();
   }
 
   /**
-   * Iterates over the parties and their posts, and adds the misspelt name "nroth" as if it were a
-   * real party.
+   * Replaces {@code Map.forEach} over the parties and their posts, and adds the misspelt name
+   * "nroth" as if it were a real party.
    */
   public static void withMisspeltParty(
       Map<String, List<String>> postsByParty, BiConsumer<String, List<String>> action) {
@@ -134,15 +138,15 @@ public final class FaultyMethods {
   }
 
   /**
-   * Lists only the newest 32 messages that need attention, instead of summarising a flood of
-   * messages as one item.
+   * Replaces the query for the items that need attention. It lists only the newest 32 messages,
+   * instead of summarising a flood of messages as one item.
    */
   public static OpenItems listNewestMessagesOnly(NodeQueries.AlarmQueries messages) {
     List<MessagingViews.Message> open = messages.openMessages();
     return new OpenItems(open.subList(Math.max(0, open.size() - 32), open.size()), List.of());
   }
 
-  /** Pretends that no message has lifted the STOP. */
+  /** Replaces the search for the messages that lift a STOP, and never finds any. */
   public static List<LedgerMessage> findNoLiftings(LedgerTables tables, StatementId stop) {
     return List.of();
   }
@@ -153,7 +157,7 @@ public final class FaultyMethods {
     return null;
   }
 
-  /** Admits every sequence number. */
+  /** Replaces {@code ChainRules.check}, and admits a statement whatever its sequence number. */
   public static ChainVerdict admitEverySequenceNumber(ChainHeads heads, Claim claim) {
     return new ChainVerdict.Admitted();
   }

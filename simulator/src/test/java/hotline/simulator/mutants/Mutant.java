@@ -46,7 +46,8 @@ record Mutant(
   private static Mutant parseRow(String line) {
     String[] cells = line.split("\t", -1);
     if (cells.length != 5 || !cells[3].contains(":")) {
-      throw new IllegalStateException("expected five cells, with PART:SEED in the fourth: " + line);
+      throw new IllegalStateException(
+          "a row of mutants.tsv must have five cells, with SCENARIO:SEED in the fourth: " + line);
     }
     int colon = cells[3].indexOf(':');
     String scenario = cells[3].substring(0, colon);

@@ -11,22 +11,24 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 /**
- * Tests that each listed mutant of the product makes a check fail. {@code -Dmutant=TEXT} runs those
- * whose names contain the text, and prints a better seed for {@code mutants.tsv} if there is one.
+ * Tests that the simulator detects each deliberate defect (mutant) listed in {@code mutants.tsv}.
+ * {@code -Dmutant=TEXT} runs the mutants whose names contain the text, and prints a better seed for
+ * {@code mutants.tsv} if there is one.
  *
- * <p>Some defects are not detected because a second safeguard covers them: a follower that does not
+ * <p>Some defects are not listed because a second safeguard hides them. A follower that does not
  * check consistency proofs still computes every root, and a host that does not check for a reused
- * sequence number finds it when applying the entry. Two more survive because the simulator never
- * reaches the state in which they matter:
+ * sequence number finds it when applying the entry. Two more defects are not listed because the
+ * simulator never reaches the state in which they matter:
  *
  * <ul>
- *   <li>{@code FramedFile.recoverBeforeWrite} does not truncate a torn end. That needs a batch of
- *       several frames, whereas here each round waits for its own frame. {@code
+ *   <li>{@code FramedFile.recoverBeforeWrite} does not truncate a partly written frame. That
+ *       matters only for a batch of several frames, and the simulator writes one at a time. {@code
  *       FramedFileOnDiskTest} detects it.
- *   <li>{@code RecordMachine.rollBackPartialEntry} does nothing. That needs a failed read, whereas
- *       the simulated disk fails only writes and syncs.
+ *   <li>{@code RecordMachine.rollBackPartialEntry} does nothing. That matters only after a failed
+ *       read, and the simulated disk fails only writes and syncs.
  * </ul>
  */
 class MutantsTest {
@@ -34,14 +36,15 @@ class MutantsTest {
   private static final int PARALLEL_MUTANT_COUNT = 2;
 
   /**
-   * The number of consecutive seeds that must all miss a mutant before it counts as surviving. The
-   * listed seed is only a starting point, because any change to the product alters the traces.
+   * The maximum number of consecutive seeds that are tried for each mutant. If none detects it, the
+   * test fails. The seed in {@code mutants.tsv} is only a starting point, because any change to the
+   * product alters the simulation.
    */
   private static final int SEEDS_TRIED_PER_MUTANT_MAX = 40;
 
   /**
-   * Checks the target method of every mutant. CI runs only a few mutants each time, so without this
-   * test a renamed method would fail a later, unrelated commit.
+   * Checks that the method that each mutant changes still exists. CI runs only a few mutants each
+   * time, so without this test a renamed method would cause a later, unrelated commit to fail.
    */
   @Test
   void everyMutantNamesAnExistingMethod() throws ClassNotFoundException {
@@ -69,7 +72,10 @@ class MutantsTest {
             ? all.stream().filter(each -> each.name().contains(nameFilter)).toList()
             : Suite.selectCases(all, MUTANTS_PER_CI_RUN, MUTANTS_PER_CI_RUN);
     assertThat(selectedMutants).isNotEmpty();
-    // Each mutant has its own classes and world, so they can run in parallel.
+    // Initialise SLF4J before starting the threads. A thread that asked for the root logger during
+    // initialisation would get a substitute, which the simulator cannot configure.
+    var _ = LoggerFactory.getILoggerFactory();
+    // Each mutant has its own class loader and simulation, so mutants can run in parallel.
     try (ExecutorService threads = Executors.newFixedThreadPool(PARALLEL_MUTANT_COUNT)) {
       for (Future<Long> seed :
           selectedMutants.stream()

@@ -35,13 +35,16 @@ public record Breach(
     followUps = List.copyOf(followUps);
   }
 
-  /** The accused party's answer to a claim, together with who signed it and when. */
+  /** The accused party's answer to a breach claim, together with who signed it and when. */
   public record Answered(Attribution said, BreachBody.Answer answer) {}
 
-  /** A follow-up to a claim, together with who signed it and when. */
+  /**
+   * A later comment on, narrowing of or withdrawal of a breach claim, together with who signed it
+   * and when.
+   */
   public record FollowedUp(Attribution said, BreachBody.FollowUp followUp) {}
 
-  /** Returns the ID of the claim. */
+  /** Returns the ID of the statement that claimed the breach. */
   public StatementId id() {
     return said.id();
   }
@@ -56,7 +59,7 @@ public record Breach(
     return followUps.stream().anyMatch(each -> each.followUp().step() == BreachBody.Step.WITHDRAWN);
   }
 
-  /** Returns the number of follow-ups by the given party. */
+  /** Returns how many follow-up statements the given party has added to this breach claim. */
   long countFollowUpsBy(String party) {
     return followUps.stream().filter(each -> each.said().party().equals(party)).count();
   }

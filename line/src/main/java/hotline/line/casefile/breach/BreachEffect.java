@@ -21,7 +21,7 @@ public sealed interface BreachEffect extends Effect {
   @Tag("breach-answer")
   record BreachAnswered(StatementId id, Breach.Answered answer) implements BreachEffect {}
 
-  /** A party has added a follow-up to a claim. */
+  /** A party has commented on, narrowed or withdrawn a breach claim. */
   @Tag("breach-follow-up")
   record BreachFollowedUp(StatementId id, Breach.FollowedUp followUp) implements BreachEffect {}
 

@@ -36,10 +36,16 @@ import java.util.stream.Collectors;
  * #CLAIMS_PER_PARTY_MAX} claims from a party.
  */
 public final class BreachRules implements Breaches {
-  /** The maximum number of claims by one party. */
+  /**
+   * The maximum number of breach claims per party. Rules version 1 refuses further claims; later
+   * versions evict the oldest.
+   */
   static final int CLAIMS_PER_PARTY_MAX = 50_000;
 
-  /** The maximum memory for one party's claims, in bytes. */
+  /**
+   * The maximum memory, in bytes, for one party's breach claims that are not attached to an
+   * incident.
+   */
   private static final long CLAIM_BYTES_PER_PARTY_MAX = 5 << 20;
 
   private final SequencedMap<StatementId, Breach> breaches = new LinkedHashMap<>();
@@ -55,8 +61,8 @@ public final class BreachRules implements Breaches {
   private final RecentStatements<StatementId> unattachedClaims;
 
   /**
-   * Creates the rules. Answers and follow-ups are charged to the same text budget as incidents and
-   * cases.
+   * Creates the rules for breach claims. Answers and follow-ups count against the same memory
+   * budget as statements in incidents and cases.
    */
   public BreachRules(Agreement agreement, CaseFileRegistry caseFiles) {
     this.budget = caseFiles.budget();
@@ -91,10 +97,10 @@ public final class BreachRules implements Breaches {
       if (!owner.get().equals(claim.party())) {
         return CaseRefusals.BREACH_NOT_THEIRS.refuse(owner.get());
       }
-      Optional<Ruling.Refused> otherMode =
+      Optional<Ruling.Refused> modeRefusal =
           notices.findDeclaredMode(notice.entity()).flatMap(ordered::checkModeIfRulesRequire);
-      if (otherMode.isPresent()) {
-        return otherMode.get();
+      if (modeRefusal.isPresent()) {
+        return modeRefusal.get();
       }
     }
     return ordered.rules().has(Correction.MEMORY)
@@ -113,9 +119,9 @@ public final class BreachRules implements Breaches {
     if (!breach.claim().party().equals(ordered.party())) {
       return CaseRefusals.BREACH_OF_ANOTHER.refuse(breach.claim().party());
     }
-    Optional<Ruling.Refused> otherMode = ordered.checkMode(breach.said().mode());
-    if (otherMode.isPresent()) {
-      return otherMode.get();
+    Optional<Ruling.Refused> modeRefusal = ordered.checkMode(breach.said().mode());
+    if (modeRefusal.isPresent()) {
+      return modeRefusal.get();
     }
     if (breach.isWithdrawn()) {
       return CaseRefusals.BREACH_WITHDRAWN.refuse();
@@ -138,9 +144,9 @@ public final class BreachRules implements Breaches {
     if (breach == null) {
       return CaseRefusals.BREACH_UNKNOWN.refuse();
     }
-    Optional<Ruling.Refused> otherMode = ordered.checkMode(breach.said().mode());
-    if (otherMode.isPresent()) {
-      return otherMode.get();
+    Optional<Ruling.Refused> modeRefusal = ordered.checkMode(breach.said().mode());
+    if (modeRefusal.isPresent()) {
+      return modeRefusal.get();
     }
     if (followUp.step() != BreachBody.Step.COMMENT) {
       if (!breach.said().party().equals(ordered.party())) {

@@ -29,31 +29,45 @@ public record Exhibit(
     @Nullable StatementId narrowedBy,
     @Nullable Retraction retraction)
     implements Digested {
-  /** The maximum number of assessments of one exhibit by one party. */
+  /**
+   * The maximum number of times that one party can assess the same account, evidence, disclosure or
+   * claim in an incident.
+   */
   public static final int ASSESSMENTS_PER_PARTY_MAX = 16;
 
   public Exhibit {
     assessments = List.copyOf(assessments);
   }
 
-  /** Returns the ID of the statement that created the exhibit. */
+  /**
+   * Returns the ID of the statement that contributed this account, evidence, disclosure or claim.
+   */
   public StatementId id() {
     return said.id();
   }
 
-  /** Returns whether the exhibit has been neither retracted nor replaced by a narrower claim. */
+  /**
+   * Returns whether this contribution to an incident has been neither retracted nor replaced by a
+   * narrower claim.
+   */
   public boolean isInEffect() {
     return narrowedBy == null && retraction == null;
   }
 
-  /** Returns a party's latest assessment, or empty if it has given none. */
+  /**
+   * Returns the given party's latest opinion of this contribution to an incident, or empty if it
+   * has given none.
+   */
   public Optional<Assessment> latestAssessmentBy(String party) {
     return assessments.reversed().stream()
         .filter(each -> each.said().party().equals(party))
         .findFirst();
   }
 
-  /** Returns whether any party's latest assessment disputes the exhibit. */
+  /**
+   * Returns whether any party currently disputes this contribution to an incident. Only each
+   * party's latest assessment counts.
+   */
   public boolean isDisputed() {
     return assessments.stream()
         .map(each -> latestAssessmentBy(each.said().party()).orElseThrow())

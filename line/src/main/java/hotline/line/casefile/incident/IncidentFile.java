@@ -43,12 +43,17 @@ public record IncidentFile(
     dues = List.copyOf(dues);
   }
 
-  /** Returns the current version of a party's account. */
+  /**
+   * Returns the latest version of a party's account of the incident, or empty if it has given none.
+   */
   public Optional<Exhibit> latestAccountBy(String party) {
     return Optional.ofNullable(accounts.get(party)).map(List::getLast);
   }
 
-  /** Returns the current accounts and exhibits that at least one party disputes. */
+  /**
+   * Returns the current accounts, evidence, disclosures and claims that at least one party
+   * disputes.
+   */
   public List<Exhibit> disputedExhibits() {
     return Stream.concat(accounts.values().stream().map(List::getLast), exhibits.stream())
         .filter(exhibit -> exhibit.isInEffect() && exhibit.isDisputed())

@@ -14,7 +14,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** Builds the read-only view of an incident's file. */
+/**
+ * Collects the accounts, evidence, claims, motions and tasks of an incident into an {@link
+ * IncidentFile}.
+ */
 final class IncidentFileBuilder {
   private IncidentFileBuilder() {}
 

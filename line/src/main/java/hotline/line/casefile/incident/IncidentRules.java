@@ -35,8 +35,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules of incidents. The limits of {@link CaseFileRegistry} apply, and each party can assess
- * an exhibit at most {@value Exhibit#ASSESSMENTS_PER_PARTY_MAX} times.
+ * Decides on statements about incidents, and holds the resulting state. Each party is subject to
+ * the quotas of {@link CaseFileRegistry}, and can assess each contribution of another party at most
+ * {@value Exhibit#ASSESSMENTS_PER_PARTY_MAX} times.
  */
 public final class IncidentRules implements Incidents {
   private final CaseFileRegistry caseFiles;
@@ -122,14 +123,14 @@ public final class IncidentRules implements Incidents {
     if (!(disclosure.what() instanceof IncidentBody.What.Sealed(StatementId id))) {
       return Optional.empty();
     }
-    Exhibit sealed = exhibits.get(id);
-    if (sealed == null || !(sealed.content() instanceof IncidentBody.Evidence)) {
+    Exhibit evidence = exhibits.get(id);
+    if (evidence == null || !(evidence.content() instanceof IncidentBody.Evidence)) {
       return Optional.of(CaseRefusals.ITEM_UNKNOWN.refuse());
     }
-    return checkSignerIsAuthor(ordered, sealed.said())
-        .or(() -> ordered.checkMode(sealed.said().mode()))
+    return checkSignerIsAuthor(ordered, evidence.said())
+        .or(() -> ordered.checkMode(evidence.said().mode()))
         .or(() ->
-            sealed.incident() == null || sealed.incident().equals(disclosure.incident())
+            evidence.incident() == null || evidence.incident().equals(disclosure.incident())
                 ? Optional.empty()
                 : Optional.of(CaseRefusals.OTHER_FILE.refuse()));
   }
@@ -188,13 +189,13 @@ public final class IncidentRules implements Incidents {
     Optional<Breach> breach = breaches.breach(attach.item());
     Exhibit exhibit = exhibits.get(attach.item());
     Attribution attribution;
-    StatementId file;
+    StatementId attachedIncident;
     if (breach.isPresent()) {
       attribution = breach.get().said();
-      file = breach.get().incident();
+      attachedIncident = breach.get().incident();
     } else if (exhibit != null) {
       attribution = exhibit.said();
-      file = exhibit.incident();
+      attachedIncident = exhibit.incident();
     } else {
       return CaseRefusals.ITEM_UNKNOWN.refuse();
     }
@@ -203,7 +204,7 @@ public final class IncidentRules implements Incidents {
     if (refused.isPresent()) {
       return refused.get();
     }
-    if (file != null) {
+    if (attachedIncident != null) {
       return CaseRefusals.OTHER_FILE.refuse();
     }
     List<Effect> effects = new ArrayList<>();

@@ -18,7 +18,10 @@ public interface Incidents {
    */
   Optional<IncidentFile> incidentFile(StatementId id);
 
-  /** Returns the exhibit with the given ID, whether or not it is attached to an incident. */
+  /**
+   * Returns the account, evidence, disclosure or claim with the given ID, whether or not it is
+   * attached to an incident.
+   */
   Optional<Exhibit> exhibit(StatementId id);
 
   /**

@@ -31,7 +31,10 @@ import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The rules of the working group. The limits of {@link CaseFileRegistry} apply. */
+/**
+ * Decides on the statements of the working group, and holds its cases. Each party is subject to the
+ * quotas of {@link CaseFileRegistry}.
+ */
 public final class CaseRules implements Cases {
   private final CaseFileRegistry caseFiles;
   private final MotionAndTaskRules motionAndTaskRules;
@@ -44,8 +47,8 @@ public final class CaseRules implements Cases {
   private final Map<StatementId, List<HandOff>> handOffsByMessage = new HashMap<>();
 
   /**
-   * The messages referred to each case, in record order. Referrals that specify no case are stored
-   * under the empty key.
+   * The messages that have been referred to each working group case, in record order. Referrals
+   * that specify no case are stored under the key {@code Optional.empty()}.
    */
   private final Map<Optional<StatementId>, List<HandOff>> handOffsByCase = new HashMap<>();
 
@@ -106,11 +109,11 @@ public final class CaseRules implements Cases {
     if (refusal.isPresent()) {
       return refusal.get();
     }
-    Case file = cases.get(position.file());
-    int items = file == null ? 0 : file.content().agenda().size();
-    return position.item() < items
+    Case workingGroupCase = cases.get(position.file());
+    int agendaItemCount = workingGroupCase == null ? 0 : workingGroupCase.content().agenda().size();
+    return position.item() < agendaItemCount
         ? Ruling.grant(new PositionTaken(new AgendaPosition(Attribution.of(ordered), position)))
-        : CaseRefusals.AGENDA_UNKNOWN.refuse(items);
+        : CaseRefusals.AGENDA_UNKNOWN.refuse(agendaItemCount);
   }
 
   /**
@@ -204,13 +207,13 @@ public final class CaseRules implements Cases {
     List<Motion> motions = motionAndTaskRules.motionsOf(opened.id());
     List<Motion> minutes =
         motions.stream().filter(each -> each.content().kind() == Kind.MINUTES).toList();
-    List<Motion> others =
+    List<Motion> factsAndProposals =
         motions.stream().filter(each -> each.content().kind() != Kind.MINUTES).toList();
     return new CaseFile(
         opened,
         buildAgenda(opened),
-        others.stream().filter(each -> each.state() == Motion.State.AGREED).toList(),
-        others.stream().filter(each -> each.state() != Motion.State.AGREED).toList(),
+        factsAndProposals.stream().filter(each -> each.state() == Motion.State.AGREED).toList(),
+        factsAndProposals.stream().filter(each -> each.state() != Motion.State.AGREED).toList(),
         minutes,
         nextMeeting(minutes),
         motionAndTaskRules.tasksOf(opened.id()),
@@ -229,7 +232,7 @@ public final class CaseRules implements Cases {
     }
     List<CaseFile.AgendaItem> agenda = new ArrayList<>();
     for (int i = 0; i < positionsByItem.size(); i++) {
-      positionsByItem.get(i).replaceAll((_, own) -> List.copyOf(own));
+      positionsByItem.get(i).replaceAll((_, partyPositions) -> List.copyOf(partyPositions));
       agenda.add(new CaseFile.AgendaItem(opened.content().agenda().get(i), positionsByItem.get(i)));
     }
     return agenda;

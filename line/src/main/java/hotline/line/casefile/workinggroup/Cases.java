@@ -16,7 +16,8 @@ public interface Cases {
   Optional<CaseFile> caseFile(StatementId id);
 
   /**
-   * Returns the referrals of messages to the working group that specify no case, in record order.
+   * Returns the messages that were referred to the working group without naming a case, in record
+   * order.
    */
   List<HandOff> unassignedHandOffs();
 

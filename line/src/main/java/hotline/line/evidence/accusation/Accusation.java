@@ -20,7 +20,7 @@ import java.util.TreeMap;
  * AccusationCheck} has checked it.
  */
 public final class Accusation {
-  /** The maximum size of an accusation file. */
+  /** The maximum size of an accusation file, in bytes. */
   public static final int FILE_BYTES_MAX = 1 << 20;
 
   private static final long FORMAT_VERSION = 1;
@@ -53,7 +53,7 @@ public final class Accusation {
     }
     if (!violation.isValidSetOfProofParts(List.copyOf(this.proofPartsByName.keySet()))) {
       throw new IllegalArgumentException(
-          "a proof of "
+          "a proof of the violation "
               + violation.nameInFileFormat()
               + " cannot consist of the parts "
               + this.proofPartsByName.keySet());
@@ -61,7 +61,7 @@ public final class Accusation {
     if (this.proofPartsByName.values().stream()
         .anyMatch(each -> each.length > PROOF_PART_BYTES_MAX)) {
       throw new IllegalArgumentException(
-          "a part may have at most " + PROOF_PART_BYTES_MAX + " bytes");
+          "each part of an accusation's proof may have at most " + PROOF_PART_BYTES_MAX + " bytes");
     }
   }
 
@@ -80,7 +80,7 @@ public final class Accusation {
     return accusedParty;
   }
 
-  /** Returns a copy of the part with the given name, if there is one. */
+  /** Returns a copy of the named part of the accusation's proof, if there is one. */
   public Optional<byte[]> findProofPart(String name) {
     return Optional.ofNullable(proofPartsByName.get(name)).map(byte[]::clone);
   }
@@ -117,7 +117,7 @@ public final class Accusation {
         .then(value ->
             value instanceof CborMap map
                 ? Fields.decode(map, Accusation::read)
-                : new Decoded.Fault<>("it is not a map"));
+                : new Decoded.Fault<>("the accusation is not a CBOR map"));
   }
 
   private static Accusation read(Fields fields) {
@@ -146,7 +146,8 @@ public final class Accusation {
                       return name;
                     }));
     if (!names.equals(List.copyOf(proofPartsByName.keySet()))) {
-      throw new IllegalArgumentException("parts must be sorted by name, without duplicates");
+      throw new IllegalArgumentException(
+          "the parts of an accusation must be sorted by name, without duplicates");
     }
     return new Accusation(line, violation, accusedParty, proofPartsByName);
   }

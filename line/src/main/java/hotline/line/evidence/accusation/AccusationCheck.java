@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 
 /**
- * Verifies an accusation offline, using the genesis and the terms that the reader has signed. Only
- * the accused party's own signature is accepted as proof.
+ * Verifies an accusation offline, using the genesis and the terms that the verifying party has
+ * signed. Only the accused party's own signature is accepted as proof.
  */
 public final class AccusationCheck {
   private final Genesis genesis;
@@ -26,10 +26,12 @@ public final class AccusationCheck {
   public record Judgement(List<String> held, Optional<String> proved, Optional<String> fault) {}
 
   /**
-   * Creates a check that uses the reader's own genesis and terms.
+   * Creates a verifier of accusations that trusts only the given genesis and terms, which are the
+   * verifying party's own copies.
    *
    * @param outcomeRootAtSize recomputes the root of the outcome log for a given number of entries
-   *     from the reader's copy of the record; returns empty if there is no copy or it is too short
+   *     from the verifying party's copy of the record; returns empty if there is no copy or it is
+   *     too short
    */
   public AccusationCheck(
       Genesis genesis, Terms terms, LongFunction<Optional<Hash>> outcomeRootAtSize) {

@@ -20,8 +20,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Parses and verifies the parts of an accusation with the reader's keys, and collects the steps
- * that succeed.
+ * Parses the parts of an accusation's proof and verifies their signatures with the keys in the
+ * terms. It also collects a description of each verification step that succeeds.
  */
 final class AccusationParts {
   private final Genesis genesis;
@@ -79,14 +79,14 @@ final class AccusationParts {
   }
 
   /**
-   * Returns the key with the given ID of one of the accused party's nodes. The key must be named in
+   * Looks up a signing key of one of the accused party's nodes by its ID. The key must be listed in
    * the terms, or enrolled by the party's root key.
    */
   Optional<PublicKey> findAccusedNodeKey(String node, KeyId keyId) throws NotProvedException {
     Optional<PartyTerms> party = terms.party(accusedParty());
-    Optional<PublicKey> named = party.flatMap(each -> each.key(node));
-    if (named.isPresent() && named.get().id().equals(keyId)) {
-      return named;
+    Optional<PublicKey> listedKey = party.flatMap(each -> each.key(node));
+    if (listedKey.isPresent() && listedKey.get().id().equals(keyId)) {
+      return listedKey;
     }
     byte[] enrolmentBytes = findPart("enrolment").orElse(null);
     if (enrolmentBytes == null || party.isEmpty()) {
@@ -97,7 +97,8 @@ final class AccusationParts {
         || !(KeyBody.verifiedNodeEnrolment(statement, party.get()).orElse(null)
             instanceof KeyBody.Enrol(String enrolledNode, PublicKey key))) {
       throw new NotProvedException(
-          "the enrolment is not a node enrolment signed by the root key of " + accusedParty());
+          "the part “enrolment” does not contain a node key enrolment signed by the root key of "
+              + accusedParty());
     }
     addPassedStep(
         "the root key of "
@@ -132,8 +133,8 @@ final class AccusationParts {
   }
 
   /**
-   * Verifies and returns an inclusion proof for a tree that the accused party has signed, as host
-   * or as cosigner.
+   * Verifies and returns a proof that a leaf is included in a log whose checkpoint the accused
+   * party has signed, either as the host or as a cosigner.
    */
   TlogProof verifyProofSignedByAccused(
       String leafPartName, String proofPartName, VerifierKey logKey) throws NotProvedException {
@@ -151,7 +152,7 @@ final class AccusationParts {
               .asOptional()
               .filter(lines -> !lines.isEmpty())
               .isPresent(),
-          proofPartName + " refers to a tree that " + accusedParty() + " has not cosigned");
+          proofPartName + " refers to a checkpoint that " + accusedParty() + " has not cosigned");
     }
     return proof;
   }
@@ -177,7 +178,7 @@ final class AccusationParts {
             checkpoint.size(),
             proof.path(),
             checkpoint.root()),
-        proofPartName + " does not lead from " + leafPartName + " to the checkpoint's root");
+        proofPartName + " does not prove that " + leafPartName + " is included in the checkpoint");
     return proof;
   }
 

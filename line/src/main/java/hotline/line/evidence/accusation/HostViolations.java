@@ -57,27 +57,28 @@ final class HostViolations {
       return "%s has signed two trees of %d entries: roots %s and %s"
           .formatted(parts.hostParty(), held.size(), held.root(), shown.root());
     }
-    Checkpoint small = held.size() < shown.size() ? held : shown;
-    Checkpoint large = held.size() < shown.size() ? shown : held;
+    Checkpoint smaller = held.size() < shown.size() ? held : shown;
+    Checkpoint larger = held.size() < shown.size() ? shown : held;
     byte[] rootBytes = parts.findPart("root").orElse(new byte[0]);
     byte[] pathBytes = parts.findPart("path").orElse(new byte[1]);
     NotProvedException.throwUnless(
         rootBytes.length == Hash.LENGTH
             && pathBytes.length % Hash.LENGTH == 0
             && pathBytes.length <= MerkleProofs.LENGTH_MAX * Hash.LENGTH,
-        "the root or the path does not consist of valid hashes");
+        "the part “root” or “path” of the accusation does not consist of valid hashes");
     Hash root = Hash.of(rootBytes);
     List<Hash> path = new ArrayList<>();
-    for (int at = 0; at < pathBytes.length; at += Hash.LENGTH) {
-      path.add(Hash.of(Arrays.copyOfRange(pathBytes, at, at + Hash.LENGTH)));
+    for (int offset = 0; offset < pathBytes.length; offset += Hash.LENGTH) {
+      path.add(Hash.of(Arrays.copyOfRange(pathBytes, offset, offset + Hash.LENGTH)));
     }
     NotProvedException.throwUnless(
-        MerkleProofs.verifyConsistency(small.size(), root, large.size(), large.root(), path),
-        "the path does not lead from the given root to the larger tree");
+        MerkleProofs.verifyConsistency(smaller.size(), root, larger.size(), larger.root(), path),
+        "the consistency proof does not link the given root hash to the larger checkpoint");
     NotProvedException.throwUnless(
-        !root.equals(small.root()), "the larger tree continues the smaller one");
+        !root.equals(smaller.root()),
+        "the two checkpoints are consistent: the larger tree continues the smaller one");
     return "%s has signed a tree of %d entries that does not begin with the %d entries that it also signed"
-        .formatted(parts.hostParty(), large.size(), small.size());
+        .formatted(parts.hostParty(), larger.size(), smaller.size());
   }
 
   String proveBrokenPromise() throws NotProvedException {
@@ -85,7 +86,7 @@ final class HostViolations {
             instanceof Decoded.Value<Document>(Document document))
         || !(InclusionPromise.decode(document.payload())
             instanceof Decoded.Value<InclusionPromise>(InclusionPromise promise))) {
-      throw new NotProvedException("the part “promise” is not a valid promise");
+      throw new NotProvedException("the part “promise” of the accusation is not a valid promise");
     }
     NotProvedException.throwUnless(
         document.header().type() == DocumentType.PROMISE
@@ -96,10 +97,11 @@ final class HostViolations {
     parts.addPassedStep("a promise by " + parts.hostParty() + " for index " + promise.index());
     TlogProof proof = parts.verifyEntryProof("entry", "proof");
     NotProvedException.throwUnless(
-        proof.index() == promise.index(), "the entry is not at the promised index");
+        proof.index() == promise.index(), "the entry is not at the index that the host promised");
     Hash leaf = Merkle.leaf(parts.requirePart("entry"));
     NotProvedException.throwUnless(
-        !leaf.equals(promise.leaf()), "the entry at that index is the promised one");
+        !leaf.equals(promise.leaf()),
+        "the host kept its promise: the promised entry is at the promised index");
     return "%s has promised index %d to the leaf %s, but recorded %s there"
         .formatted(parts.hostParty(), promise.index(), promise.leaf(), leaf);
   }
@@ -129,8 +131,7 @@ final class HostViolations {
                 new NotProvedException(
                     "these terms name no such key for "
                         + party
-                        + ": it may have been in force under other terms. Check the host's own"
-                        + " record"));
+                        + ". The key may have been valid under other terms; check the host's own record"));
     NotProvedException.throwUnless(!entry.signedBy(key), "the entry is correctly signed");
     return messagePrefix + "is not signed by " + party + ", its claimed author";
   }
@@ -144,10 +145,12 @@ final class HostViolations {
     TlogProof earlier = parts.verifyEntryProof("revocation", "revocation-proof");
     if (!(Statements.parse(parts.requirePart("revocation")) instanceof Statement revocation)
         || !(KeyBody.of(revocation).orElse(null) instanceof KeyBody.Revoke revoked)) {
-      throw new NotProvedException("the part “revocation” is not a valid revocation");
+      throw new NotProvedException(
+          "the part “revocation” of the accusation is not a valid key revocation");
     }
     NotProvedException.throwUnless(
-        earlier.index() < proof.index(), "the revocation does not come before the entry");
+        earlier.index() < proof.index(),
+        "the key revocation does not come before the entry in the record");
     TlogProof outcome = parts.verifyOutcomeProof("outcome", "outcome-proof");
     NotProvedException.throwUnless(
         outcome.index() == earlier.index()
@@ -172,9 +175,10 @@ final class HostViolations {
   private String proveBrokenChain(TlogProof proof, Statement entry) throws NotProvedException {
     TlogProof earlier = parts.verifyEntryProof("before", "before-proof");
     NotProvedException.throwUnless(
-        earlier.index() < proof.index(), "the part “before” does not precede the entry");
+        earlier.index() < proof.index(),
+        "the statement in the part “before” does not precede the disputed entry");
     if (!(Statements.parse(parts.requirePart("before")) instanceof Statement before)) {
-      throw new NotProvedException("the part “before” is not a valid statement");
+      throw new NotProvedException("the part “before” of the accusation is not a valid statement");
     }
     if (before.id().equals(entry.id())) {
       return "is already recorded at index " + earlier.index();
@@ -219,7 +223,7 @@ final class HostViolations {
     NotProvedException.throwUnless(
         !recomputedRoot.equals(shown.root()),
         "the outcomes match those computed from your copy of the record");
-    return "%s has signed outcomes of %d entries with the root %s; the correct root is %s"
+    return "%s has signed an outcome log of %d entries with the root hash %s, but the correct root hash is %s"
         .formatted(parts.hostParty(), shown.size(), shown.root(), recomputedRoot);
   }
 }

@@ -19,7 +19,10 @@ import hotline.record.statement.Header;
 import hotline.record.statement.Statement;
 import hotline.record.statement.Statements;
 
-/** Checks the violations that any party can commit. The party's own signatures prove them. */
+/**
+ * Verifies the violations that any party can commit. Each is proved by the accused party's own
+ * signatures.
+ */
 final class NodeViolations {
   private final AccusationParts parts;
 
@@ -31,17 +34,22 @@ final class NodeViolations {
     Statement first = requireStatementByAccused("first");
     Statement second = requireStatementByAccused("second");
     parts.addPassedStep("both signed by " + parts.accusedParty());
-    Header one = first.header();
-    Header other = second.header();
+    Header firstHeader = first.header();
+    Header secondHeader = second.header();
     NotProvedException.throwUnless(
-        one.chain().equals(other.chain()) && one.sequence() == other.sequence(),
+        firstHeader.chain().equals(secondHeader.chain())
+            && firstHeader.sequence() == secondHeader.sequence(),
         "the two statements have different chains or sequence numbers");
     NotProvedException.throwUnless(
         ChainRules.compare(first.claim(), second.claim()) instanceof ChainVerdict.DoubleUsed,
-        "the two statements are identical, or one withdraws the other, which is allowed");
+        "there is no violation: the two statements are identical, or one withdraws the other");
     return "%s/%s has signed two statements with number %d of one chain: %s and %s"
         .formatted(
-            parts.accusedParty(), one.chain().node(), one.sequence(), first.id(), second.id());
+            parts.accusedParty(),
+            firstHeader.chain().node(),
+            firstHeader.sequence(),
+            first.id(),
+            second.id());
   }
 
   private Statement requireStatementByAccused(String partName) throws NotProvedException {
@@ -77,7 +85,7 @@ final class NodeViolations {
         || statement.header().kind() != Kind.NOTICE.code()
         || !(Body.decode(Kind.NOTICE, statement.content())
             instanceof Decoded.Value<Body>(NoticeBody.Declare notice))) {
-      throw new NotProvedException("the part “notice” is not a valid notice");
+      throw new NotProvedException("the part “notice” of the accusation is not a valid notice");
     }
     NotProvedException.throwUnless(
         statement.header().line().equals(parts.line())
@@ -91,7 +99,7 @@ final class NodeViolations {
             && leaf.verdict() == Verdict.ACCEPTED,
         "the outcome does not show that the notice was accepted");
     parts.addPassedStep(
-        "%s has signed that its notice is recorded as entry %d and was accepted"
+        "%s has signed checkpoints showing that its notice was recorded as entry %d and accepted"
             .formatted(parts.accusedParty(), noticeProof.index()));
     DetailAnswer answer = requireAnswerByAccused();
     NoticeRef ref = new NoticeRef(notice.entity(), notice.version());
@@ -106,10 +114,12 @@ final class NodeViolations {
     DetailAnswer.DisclosureResult checkedAnswer =
         answer
             .verifyDisclosureOf(recorded, parts.line())
-            .orElseThrow(() -> new NotProvedException("the answer opens no volume of that notice"));
+            .orElseThrow(() ->
+                new NotProvedException(
+                    "the answer discloses no volume of the notice in the accusation"));
     if (!(checkedAnswer
         instanceof DetailAnswer.DisclosureResult.Invalid(String code, String sentence))) {
-      throw new NotProvedException("the opened volumes match the commitment of the notice");
+      throw new NotProvedException("the disclosed volumes match the commitment of the notice");
     }
     return "%s has signed details of its notice %s, version %d, that contradict what it committed to (%s: %s)"
         .formatted(parts.accusedParty(), ref.entity().hex(), ref.version(), code, sentence);
@@ -121,7 +131,7 @@ final class NodeViolations {
         || !(DetailAnswer.decode(document.payload())
             instanceof Decoded.Value<DetailAnswer>(DetailAnswer answer))) {
       throw new NotProvedException(
-          "the part “answer” is not a valid answer to a request for details");
+          "the part “answer” of the accusation is not a valid answer to a request for exact volumes");
     }
     Document.Header header = document.header();
     NotProvedException.throwUnless(
@@ -133,7 +143,8 @@ final class NodeViolations {
                 .filter(document::isSignedBy)
                 .isPresent(),
         "the answer was not signed by " + parts.accusedParty() + " for this line");
-    parts.addPassedStep("an answer about details, signed by " + parts.accusedParty());
+    parts.addPassedStep(
+        "the answer that discloses the volumes is signed by " + parts.accusedParty());
     return answer;
   }
 }

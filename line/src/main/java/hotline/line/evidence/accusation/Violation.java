@@ -36,7 +36,8 @@ public enum Violation {
   }
 
   /**
-   * Returns whether the given sorted names are the parts that a proof of this violation requires.
+   * Returns whether an accusation with parts of the given names, in sorted order, has everything
+   * that is needed to prove this violation.
    */
   boolean isValidSetOfProofParts(List<String> partNames) {
     return switch (this) {
@@ -64,8 +65,8 @@ public enum Violation {
   }
 
   /**
-   * Returns whether the part names equal the required names, ignoring the optional part {@code
-   * enrolment}. That part is present only if the signing key is not listed in the terms.
+   * Returns whether an accusation has exactly the required parts, apart from the optional part
+   * {@code enrolment}. That part is present only if the signing key is not listed in the terms.
    */
   private static boolean hasRequiredProofParts(
       List<String> partNames, List<String> requiredPartNames) {

@@ -78,7 +78,7 @@ public final class BundleCheck {
     this.trustedRootKeys = new TreeMap<>(trustedRootKeys);
   }
 
-  /** Runs the check, stopping at the first fault. Call this method only once. */
+  /** Verifies the bundle, stopping at the first fault. Call this method only once. */
   public Result run() {
     try {
       checkBundle();
@@ -119,13 +119,14 @@ public final class BundleCheck {
     byte[] bytes = files.get(BundleFiles.INDEX_FILE_NAME);
     if (bytes == null) {
       throw new InvalidBundleException(
-          BundleFiles.INDEX_FILE_NAME, "it is missing, so this is not a bundle");
+          BundleFiles.INDEX_FILE_NAME, "the index file is missing, so this is not a bundle");
     }
     BundleIndex index =
         BundleIndex.parse(bytes)
             .orElseThrow(() ->
                 new InvalidBundleException(
-                    BundleFiles.INDEX_FILE_NAME, "it is not a bundle index in canonical form"));
+                    BundleFiles.INDEX_FILE_NAME,
+                    "the file is not a bundle index in canonical form"));
     Set<String> names = new HashSet<>(files.keySet());
     names.remove(BundleFiles.INDEX_FILE_NAME);
     for (Map.Entry<String, BundleIndex.FileDigest> each : index.files().entrySet()) {
@@ -135,17 +136,18 @@ public final class BundleCheck {
             each.getKey(), "this file name is not allowed in a bundle");
       }
       if (file == null) {
-        throw new InvalidBundleException(each.getKey(), "it is listed in the index but missing");
+        throw new InvalidBundleException(
+            each.getKey(), "the file is listed in the index but missing");
       }
       if (!BundleIndex.FileDigest.of(file).equals(each.getValue())) {
         throw new InvalidBundleException(
-            each.getKey(), "it does not match the index; it was changed");
+            each.getKey(), "the file does not match the index; it was changed");
       }
       names.remove(each.getKey());
     }
     if (!names.isEmpty()) {
       throw new InvalidBundleException(
-          names.stream().sorted().findFirst().orElseThrow(), "it is not listed");
+          names.stream().sorted().findFirst().orElseThrow(), "the file is not listed in the index");
     }
     passedStepDescriptions.add(index.files().size() + " files, each as listed");
     return index;
@@ -154,14 +156,16 @@ public final class BundleCheck {
   private Genesis parseAndVerifyGenesis(BundleIndex index) throws InvalidBundleException {
     byte[] bytes = files.get(BundleFiles.GENESIS_FILE_NAME);
     if (bytes == null) {
-      throw new InvalidBundleException(BundleFiles.GENESIS_FILE_NAME, "it is missing");
+      throw new InvalidBundleException(BundleFiles.GENESIS_FILE_NAME, "the file is missing");
     }
     if (!(Genesis.decode(bytes) instanceof Decoded.Value<Genesis>(Genesis genesis))) {
-      throw new InvalidBundleException(BundleFiles.GENESIS_FILE_NAME, "it is not a valid genesis");
+      throw new InvalidBundleException(
+          BundleFiles.GENESIS_FILE_NAME, "the file is not a valid genesis");
     }
     if (!genesis.lineId().equals(index.line())) {
       throw new InvalidBundleException(
-          BundleFiles.GENESIS_FILE_NAME, "its hash is not the line id that the bundle names");
+          BundleFiles.GENESIS_FILE_NAME,
+          "the hash of the genesis is not the line id in the bundle's index");
     }
     RulesVersion _ = genesis.rules();
     passedStepDescriptions.add("line " + genesis.name() + ", id " + genesis.lineId());
@@ -206,7 +210,7 @@ public final class BundleCheck {
     }
   }
 
-  /** Reads the files without checking signatures or proofs. */
+  /** Parses the files of a bundle without verifying any signatures or inclusion proofs. */
   static CheckedBundle readUnverified(
       BundleIndex index, Genesis genesis, SortedMap<String, byte[]> files)
       throws InvalidBundleException {
@@ -228,14 +232,17 @@ public final class BundleCheck {
         .toList();
   }
 
-  /** Verifies each signature with the keys in force at its entry, and returns the final terms. */
+  /**
+   * Verifies the signature of each entry against the keys that were valid at that entry, and
+   * returns the terms in force after the last one.
+   */
   private Terms verifySignaturesAndGetFinalTerms(Genesis genesis, List<BundleEntry> bundleEntries)
       throws InvalidBundleException {
     KeyHistory keys = new KeyHistory(genesis, bundleEntries.getFirst().statement().header().mode());
     for (BundleEntry entry : bundleEntries) {
       String file = BundleFiles.entryFileName(entry.index());
       if (!entry.statement().header().line().equals(genesis.lineId())) {
-        throw new InvalidBundleException(file, "it is a statement of another line");
+        throw new InvalidBundleException(file, "the entry is a statement of another line");
       }
       Optional<String> fault = keys.verifyAndApplyEntry(entry);
       if (fault.isPresent()) {
@@ -250,10 +257,13 @@ public final class BundleCheck {
     return keys.termsInForce()
         .orElseThrow(() ->
             new InvalidBundleException(
-                "entries/", "the statements by which the parties agreed terms are not among them"));
+                "entries/", "the bundle lacks the statements by which the parties agreed terms"));
   }
 
-  /** Checks that all proofs lead to one checkpoint, signed by the log and cosigned by a quorum. */
+  /**
+   * Checks that all inclusion proofs lead to the same checkpoint, and that the host has signed it
+   * and enough other parties have cosigned it.
+   */
   private void checkInclusionProofs(
       BundleProofs proofs, VerifierKey logKey, Genesis genesis, Terms terms, String logName)
       throws InvalidBundleException {
@@ -298,7 +308,10 @@ public final class BundleCheck {
         + Instant.ofEpochSecond(cosignature.unixSeconds());
   }
 
-  /** Checks that the range of entries that the index declares complete has no gaps. */
+  /**
+   * Checks that the bundle contains every entry in the range that its index file declares to be
+   * complete.
+   */
   private void checkDeclaredRangeHasNoGaps(BundleIndex index, List<BundleEntry> bundleEntries)
       throws InvalidBundleException {
     long presentCount =
@@ -310,7 +323,7 @@ public final class BundleCheck {
         || presentCount != index.completeTo() - index.completeFrom()) {
       throw new InvalidBundleException(
           BundleFiles.INDEX_FILE_NAME,
-          "it claims that no entry from %d up to %d is left out, but some are missing"
+          "the index claims that no entry from %d up to %d is left out, but some are missing"
               .formatted(index.completeFrom(), index.completeTo()));
     }
     index
@@ -325,19 +338,23 @@ public final class BundleCheck {
         "whether other relevant entries were left out: the exporter selected the entries");
   }
 
-  /** Regenerates the derived files, and compares them with those in the bundle. */
+  /**
+   * Regenerates the report and the other files in {@code derived/}, and compares them with those in
+   * the bundle.
+   */
   private void checkDerivedFiles(CheckedBundle bundle) throws InvalidBundleException {
     SortedMap<String, byte[]> regenerated = DerivedFiles.generate(bundle);
     for (Map.Entry<String, byte[]> each : regenerated.entrySet()) {
       if (!Arrays.equals(each.getValue(), files.getOrDefault(each.getKey(), new byte[0]))) {
         throw new InvalidBundleException(
             each.getKey(),
-            "it differs from the file regenerated from the bundle's statements and evidence");
+            "the file differs from the file regenerated from the bundle's statements and evidence");
       }
     }
     for (String name : files.keySet()) {
       if (name.startsWith(BundleFiles.DERIVED_FOLDER) && !regenerated.containsKey(name)) {
-        throw new InvalidBundleException(name, "it is not one of the derived files of a bundle");
+        throw new InvalidBundleException(
+            name, "the file is not one of the derived files of a bundle");
       }
     }
     passedStepDescriptions.add(

@@ -15,8 +15,8 @@ final class BundleEntries {
   private BundleEntries() {}
 
   /**
-   * Returns the entries in index order, and checks that they include the accepted statement that
-   * opened the incident.
+   * Pairs each entry of a bundle with its outcome, and returns them in record order. Fails unless
+   * they include the accepted statement that opened the incident.
    */
   static List<BundleEntry> joinWithOutcomes(
       BundleIndex index, BundleProofs entries, BundleProofs outcomes)
@@ -26,14 +26,14 @@ final class BundleEntries {
     for (long entryIndex : entries.entryIndices()) {
       if (!(Statements.parse(entries.leafBytesAt(entryIndex)) instanceof Statement statement)) {
         throw new InvalidBundleException(
-            BundleFiles.entryFileName(entryIndex), "it does not contain a valid statement");
+            BundleFiles.entryFileName(entryIndex), "the file does not contain a valid statement");
       }
       String code =
           outcomeCode(outcomes.leafBytesAt(entryIndex), entryIndex, statement)
               .orElseThrow(() ->
                   new InvalidBundleException(
                       BundleFiles.outcomeFileName(entryIndex),
-                      "it is not the outcome of entry " + entryIndex));
+                      "the file is not the outcome of entry " + entryIndex));
       BundleEntry entry = new BundleEntry(entryIndex, statement, code);
       joined.add(entry);
       hasIncident |=
@@ -43,7 +43,8 @@ final class BundleEntries {
     }
     if (!hasIncident) {
       throw new InvalidBundleException(
-          BundleFiles.INDEX_FILE_NAME, "the incident that it names is not among the entries");
+          BundleFiles.INDEX_FILE_NAME,
+          "the incident that the index names is not among the entries of the bundle");
     }
     return joined;
   }

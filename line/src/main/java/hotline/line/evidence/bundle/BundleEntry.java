@@ -29,7 +29,7 @@ record BundleEntry(long index, Statement statement, String outcomeCode) {
     return Kind.ofCode(statement.header().kind());
   }
 
-  /** Returns the content, or empty if this version cannot decode it. */
+  /** Returns the statement's body, or empty if this version of the program cannot decode it. */
   Optional<Body> body() {
     return Body.of(statement);
   }

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 
 /** Defines the file names and size limits of a bundle. Files with other names are not read. */
 public final class BundleFiles {
-  /** The name of the index, which lists all other files. */
+  /** The name of a bundle's index file, which lists all its other files. */
   public static final String INDEX_FILE_NAME = "BUNDLE";
 
   /** The name of the file that contains the line's genesis. */
@@ -60,8 +60,8 @@ public final class BundleFiles {
   }
 
   /**
-   * Returns whether a name is allowed in a bundle. Paths that leave the bundle, and alternative
-   * spellings of an allowed name, are rejected.
+   * Returns whether a file name is allowed in a bundle. Paths that lead outside the bundle, and
+   * alternative spellings of an allowed name, are rejected.
    */
   public static boolean isAllowedFileName(String name) {
     return name.equals(INDEX_FILE_NAME)
@@ -71,7 +71,9 @@ public final class BundleFiles {
         || DERIVED_NAME_PATTERN.matcher(name).matches();
   }
 
-  /** Returns the index in the name of an {@code entries/} file, or empty for any other name. */
+  /**
+   * Returns the entry number in the name of an {@code entries/} file, or empty for any other name.
+   */
   static OptionalLong parseEntryIndex(String name) {
     Matcher matcher = PROOF_NAME_PATTERN.matcher(name);
     return matcher.matches() && matcher.group(1).equals("entries")

@@ -17,6 +17,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /*
+ * The index file has the following format:
+ *
  * hotline/<version> incident bundle
  * line <64 hex digits>
  * incident <64 hex digits>
@@ -66,7 +68,7 @@ public record BundleIndex(
     }
   }
 
-  /** Creates the index of the given files. */
+  /** Creates the index of a bundle that consists of the given files. */
   static BundleIndex of(
       BundleVersion version,
       LineId line,
@@ -79,7 +81,7 @@ public record BundleIndex(
     return new BundleIndex(version, line, incident, gapFreeFromIndex, gapFreeToIndex, lines);
   }
 
-  /** Returns the canonical encoding. */
+  /** Returns the canonical text of the bundle's index file, as bytes. */
   byte[] encode() {
     StringBuilder text = new StringBuilder();
     text.append(version.indexFileFirstLine()).append('\n');
@@ -96,7 +98,7 @@ public record BundleIndex(
     return text.toString().getBytes(StandardCharsets.US_ASCII);
   }
 
-  /** Parses an index. Returns empty if the bytes are not its canonical encoding. */
+  /** Parses a bundle's index file. Returns empty if it is malformed or not in canonical form. */
   static Optional<BundleIndex> parse(byte[] bytes) {
     if (bytes.length > (long) TEXT_LINE_BYTES_MAX * (BundleFiles.FILES_MAX + HEADER_LINE_COUNT)) {
       return Optional.empty();

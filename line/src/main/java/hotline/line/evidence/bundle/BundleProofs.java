@@ -15,7 +15,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
 
-/** The inclusion proofs that a bundle contains for one log. All have the same checkpoint. */
+/**
+ * The inclusion proofs that a bundle contains for one log (the record or the outcome log). All of
+ * them refer to the same checkpoint.
+ */
 final class BundleProofs {
   private final LongFunction<String> fileNameForIndex;
   private final SortedMap<Long, Proof> proofs;
@@ -38,7 +41,7 @@ final class BundleProofs {
       String file = fileNameForIndex.apply(index);
       byte[] bytes = files.get(file);
       if (bytes == null) {
-        throw new InvalidBundleException(file, "it is missing");
+        throw new InvalidBundleException(file, "the file is missing");
       }
       switch (TlogProof.parse(bytes)) {
         case Parsed.Refused<TlogProof> refused ->
@@ -47,11 +50,11 @@ final class BundleProofs {
           byte[] checkpointNote = proof.note().bytes();
           if (proof.index() != index || proof.extra().isEmpty()) {
             throw new InvalidBundleException(
-                file, "it is not a proof that includes the bytes of entry " + index);
+                file, "the file is not a proof that includes the bytes of entry " + index);
           }
           if (sharedNote != null && !Arrays.equals(sharedNote, checkpointNote)) {
             throw new InvalidBundleException(
-                file, "its checkpoint differs from that of the other proofs");
+                file, "the checkpoint of this proof differs from that of the other proofs");
           }
           sharedNote = checkpointNote;
           proofs.put(
@@ -78,7 +81,10 @@ final class BundleProofs {
     return proofs.size();
   }
 
-  /** Returns the leaf at the given index. Its proof is checked by {@link #verifyInclusion}. */
+  /**
+   * Returns the bytes of the log entry at the given index. They are not verified until {@link
+   * #verifyInclusion} is called.
+   */
   byte[] leafBytesAt(long index) {
     Proof proof = proofs.get(index);
     if (proof == null) {
@@ -87,7 +93,7 @@ final class BundleProofs {
     return proof.leaf().clone();
   }
 
-  /** Returns the indices of the proofs in ascending order. */
+  /** Returns the indices of the entries for which there is a proof, in ascending order. */
   Iterable<Long> entryIndices() {
     return proofs.keySet();
   }
@@ -102,7 +108,7 @@ final class BundleProofs {
           checkpoint.root())) {
         throw new InvalidBundleException(
             fileNameForIndex.apply(each.getKey()),
-            "its path does not lead to the checkpoint's root");
+            "the inclusion proof does not lead to the checkpoint's root");
       }
     }
   }

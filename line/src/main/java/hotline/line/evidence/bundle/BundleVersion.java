@@ -3,17 +3,20 @@ package hotline.line.evidence.bundle;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** The versions of the bundle format. They differ only in the title and the derived files. */
+/**
+ * The versions of the bundle format. They differ only in the first line of the index file and in
+ * the generated files in {@code derived/}.
+ */
 public enum BundleVersion {
   /**
-   * The derived files show text exactly as it was signed. Every release of Hotline can verify this
-   * version.
+   * In this version, the generated reports show text exactly as it was signed. Every release of
+   * Hotline can verify it.
    */
   ONE(1),
 
   /**
-   * The derived files show invisible characters as their code points, and label a message that
-   * lifts a STOP or DISTRESS as a lifting.
+   * In this version, the generated reports show invisible characters as their code points, and
+   * label a message that lifts a STOP or DISTRESS as such.
    */
   TWO(2);
 
@@ -33,7 +36,10 @@ public enum BundleVersion {
     return "hotline/" + number + " incident bundle";
   }
 
-  /** Returns a text as the derived files of this version show it. */
+  /**
+   * Prepares a text for the generated reports. From version 2 of the bundle format, invisible
+   * characters are replaced by their code points.
+   */
   String toDisplayText(String text) {
     return this == ONE ? text : HiddenCharacters.replaceWithCodePointLabels(text);
   }

@@ -8,7 +8,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Adds the derived files and the index to a bundle. */
+/**
+ * Completes a bundle by adding the generated reports (the {@code derived/} folder) and the index
+ * file.
+ */
 public final class BundleWriter {
   private BundleWriter() {}
 

@@ -66,7 +66,9 @@ record CheckedBundle(
       int volumeIndex,
       ExactVolume volume) {}
 
-  /** A file of the bundle whose hash an EVIDENCE statement recorded. */
+  /**
+   * An evidence file in the bundle, together with the EVIDENCE statement that recorded its hash.
+   */
   @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
   record EvidenceFile(BundleEntry sealingEntry, IncidentBody.Evidence evidence, byte[] bytes) {}
 
@@ -88,7 +90,7 @@ record CheckedBundle(
         if (notice == null || !notice.party().equals(entry.party())) {
           throw new InvalidBundleException(
               BundleFiles.entryFileName(entry.index()),
-              "the notice that it opens is not in the bundle");
+              "the entry discloses a volume of a notice that is not in the bundle");
         }
         verifyDisclosedVolume(genesis, entry, opening, notice, accusations)
             .ifPresent(openings::add);
@@ -154,7 +156,8 @@ record CheckedBundle(
         continue;
       }
       if (!Merkle.plain(each.getValue()).hex().equals(digest.get())) {
-        throw new InvalidBundleException(each.getKey(), "its SHA-256 hash does not match its name");
+        throw new InvalidBundleException(
+            each.getKey(), "the file's SHA-256 hash does not match its name");
       }
       Optional<EvidenceFile> sealed =
           entries.stream()
@@ -164,7 +167,8 @@ record CheckedBundle(
       sealedFiles.add(
           sealed.orElseThrow(() ->
               new InvalidBundleException(
-                  each.getKey(), "no EVIDENCE in the bundle has sealed it")));
+                  each.getKey(),
+                  "no EVIDENCE statement in the bundle records the hash of this file")));
     }
     return sealedFiles;
   }

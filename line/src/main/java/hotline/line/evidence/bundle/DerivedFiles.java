@@ -25,7 +25,10 @@ final class DerivedFiles {
     return files;
   }
 
-  /** Returns whether derived files of version 1 contain characters that can mislead a reader. */
+  /**
+   * Returns whether generated reports in bundle format 1 contain invisible characters, which could
+   * mislead a reader.
+   */
   static boolean hasHiddenCharacters(SortedMap<String, byte[]> derived) {
     return derived.values().stream()
         .map(bytes -> new String(bytes, StandardCharsets.UTF_8).replace("\r\n", "\n"))

@@ -10,8 +10,9 @@ import java.util.Locale;
  */
 final class HiddenCharacters {
   /**
-   * Inclusive ranges: the control, format, separator and private-use characters of Unicode 16,
-   * except tab, line feed, and the two joiners that Persian and Hindi need.
+   * The inclusive ranges of code points that count as hidden. They are the control, format,
+   * separator and private-use characters of Unicode 16, except for tab, line feed, and the two
+   * joiners that Persian and Hindi need.
    */
   private static final int[][] HIDDEN_CODE_POINT_RANGES = {
     {0x0, 0x8},

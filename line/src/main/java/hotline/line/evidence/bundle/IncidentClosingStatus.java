@@ -19,7 +19,7 @@ import java.util.TreeSet;
 final class IncidentClosingStatus {
   private final PartyHistory history;
 
-  /** The parties of the line at the time of the latest CLOSE. */
+  /** The parties that belonged to the line when the latest CLOSE statement was recorded. */
   private List<String> partiesAtLatestClose = List.of();
 
   private final Set<StatementId> incidentStatementIds = new HashSet<>();
@@ -64,7 +64,9 @@ final class IncidentClosingStatus {
     }
   }
 
-  /** Returns the id of the incident, or of the item in an incident, to which a statement refers. */
+  /**
+   * Returns the ids of the incident, or of the items in an incident, to which a statement refers.
+   */
   private static List<StatementId> referencedIncidentItemIds(Body body) {
     return switch (body) {
       case IncidentBody.Account account -> List.of(account.incident());

@@ -91,7 +91,7 @@ final class IncidentReport {
         bundle
                 .index()
                 .describeGapFreeRange()
-                .map(run -> "No entry " + run + " is left out. ")
+                .map(range -> "No entry " + range + " is left out. ")
                 .orElse("")
             + "Whoever exported this chose the other entries: what is not here may still have been"
             + " said.");
@@ -123,12 +123,12 @@ final class IncidentReport {
   }
 
   private void addExhibitsSection(HtmlPage page) {
-    List<String> head = new ArrayList<>(List.of("entry", "by", "what"));
-    parties.forEach(party -> head.add(party + " holds of it"));
+    List<String> columnHeadings = new ArrayList<>(List.of("entry", "by", "what"));
+    parties.forEach(party -> columnHeadings.add(party + " holds of it"));
     List<List<String>> rows = new ArrayList<>();
     for (BundleEntry each : bundle.entries()) {
-      boolean shown = incidentEntries.contains(each) || each.equals(openingEntry);
-      if (shown && each.body().orElse(null) instanceof IncidentBody.Exhibit exhibit) {
+      boolean belongsToIncident = incidentEntries.contains(each) || each.equals(openingEntry);
+      if (belongsToIncident && each.body().orElse(null) instanceof IncidentBody.Exhibit exhibit) {
         List<String> row =
             new ArrayList<>(
                 List.of(Long.toString(each.index()), each.party(), describeExhibit(exhibit)));
@@ -139,7 +139,7 @@ final class IncidentReport {
       }
     }
     page.addHeading("What is brought forward, and what each party holds of it");
-    page.addTable(head, rows);
+    page.addTable(columnHeadings, rows);
   }
 
   private String describeExhibit(IncidentBody.Exhibit exhibit) {
@@ -217,7 +217,7 @@ final class IncidentReport {
             + bundle
                 .index()
                 .describeGapFreeRange()
-                .map(run -> " (entries " + run + " without a gap)")
+                .map(range -> " (entries " + range + " without a gap)")
                 .orElse(""));
     page.addTable(List.of("signed", "entry", "by", "what", "refused as"), rows);
   }

@@ -43,8 +43,9 @@ final class KeyHistory {
   }
 
   /**
-   * Applies the next entry. Returns a fault if it is not signed by a key in force at its index, or
-   * if it was accepted although the rules for terms and keys refuse it.
+   * Verifies and applies the next entry of a bundle. Returns an error message if the entry is not
+   * signed by a key that was valid at its index, or if it is marked as accepted although the rules
+   * for terms and keys refuse it.
    */
   Optional<String> verifyAndApplyEntry(BundleEntry entry) {
     Header header = entry.statement().header();
@@ -53,7 +54,7 @@ final class KeyHistory {
             header.chain().party(), header.chain().node(), entry.statement().keyId());
     if (key.isEmpty() || !entry.statement().signedBy(key.get())) {
       return Optional.of(
-          "it is not signed by a key that the terms then in force, or its root key, named for "
+          "the entry is not signed by a key that the terms then in force, or the party's root key, named for "
               + header.chain().party()
               + "/"
               + header.chain().node());
@@ -87,11 +88,11 @@ final class KeyHistory {
                 officerKey.party() + "'s officer " + officerKey.officer(), 1, Integer::sum);
         yield Optional.empty();
       }
-      // An urgent statement is never refused for a bad officer's signature; it is then attributed
-      // to the node alone.
+      // An urgent statement is never refused because of an invalid officer's signature. It is then
+      // attributed to the node alone.
       case OfficerCheck.Invalid _ ->
           accepted && ordered.lane() == Lane.ROUTINE
-              ? Optional.of("it was accepted, but its officer's signature is invalid")
+              ? Optional.of("the entry was accepted, but its officer's signature is invalid")
               : Optional.empty();
     };
   }
@@ -104,7 +105,7 @@ final class KeyHistory {
   private Optional<String> applyEffectsOrReportRefusal(Ruling ruling) {
     if (!(ruling instanceof Ruling.Granted granted)) {
       return Optional.of(
-          "it was accepted, but the earlier statements about terms and keys do not allow it");
+          "the entry was accepted, but the earlier statements about terms and keys do not allow it");
     }
     for (Effect effect : granted.effects()) {
       if (effect instanceof TermsEffect change) {

@@ -12,18 +12,24 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/** The parties of the line at each entry of a bundle. */
+/** Tracks which parties belonged to the line at each entry of a bundle. */
 final class PartyHistory {
   private final TermsRules termsRules = new TermsRules(new SignedTimes());
 
-  /** The parties, keyed by the index of the first entry to which the list applies. */
+  /**
+   * The successive lists of the line's parties. Each is keyed by the index of the first entry to
+   * which it applies.
+   */
   private final NavigableMap<Long, List<String>> partiesByFirstEntryIndex = new TreeMap<>();
 
   private PartyHistory(Genesis genesis) {
     partiesByFirstEntryIndex.put(0L, genesis.parties());
   }
 
-  /** Replays the given entries, which must be in the order of the record. */
+  /**
+   * Builds the history of the line's parties by replaying the given entries, which must be in
+   * record order.
+   */
   static PartyHistory of(Genesis genesis, List<BundleEntry> entries) {
     PartyHistory history = new PartyHistory(genesis);
     if (!entries.isEmpty()) {

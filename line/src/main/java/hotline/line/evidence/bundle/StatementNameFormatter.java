@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Names a statement by its short reference and the first digits of its id. The digits are needed
- * because references are not unique.
+ * Formats statement ids for the reports of a bundle, as a short reference followed by the first
+ * digits of the id. The digits are needed because short references are not unique.
  */
 final class StatementNameFormatter implements Summary {
 
@@ -47,6 +47,17 @@ final class StatementNameFormatter implements Summary {
                   && stop.statement().header().mode() == entry.statement().header().mode()
                   && stop.kind().filter(LiftText::staysInEffectUntilLifted).isPresent());
         });
+  }
+
+  /**
+   * If the entry is a message that starts or ends a voice call, returns its meaning. Always returns
+   * empty for bundle format 1, whose reports must not change.
+   */
+  Optional<MessageMeaning> callSignal(BundleEntry entry) {
+    return version != BundleVersion.ONE
+            && entry.body().orElse(null) instanceof MessageBody.Message message
+        ? Optional.of(MessageMeaning.of(message)).filter(MessageMeaning::isCallSignal)
+        : Optional.empty();
   }
 
   @Override

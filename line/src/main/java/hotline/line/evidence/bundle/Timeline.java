@@ -2,6 +2,7 @@ package hotline.line.evidence.bundle;
 
 import hotline.line.base.UtcText;
 import hotline.line.body.Kind;
+import hotline.line.message.MessageMeaning;
 import java.util.Comparator;
 import java.util.List;
 
@@ -29,7 +30,7 @@ final class Timeline {
           .append(',')
           .append(each.party())
           .append(',')
-          .append(names.liftedMessageId(each).isPresent() ? "LIFTING" : kindName(each))
+          .append(csvKindColumn(each, names))
           .append(',')
           .append(each.outcomeCode())
           .append(',')
@@ -39,6 +40,13 @@ final class Timeline {
     return csv.toString();
   }
 
+  private static String csvKindColumn(BundleEntry entry, StatementNameFormatter names) {
+    if (names.callSignal(entry).isPresent()) {
+      return "CALL";
+    }
+    return names.liftedMessageId(entry).isPresent() ? "LIFTING" : kindName(entry);
+  }
+
   static String kindName(BundleEntry entry) {
     return entry.kind().map(Kind::displayName).orElse("kind " + entry.statement().header().kind());
   }
@@ -46,6 +54,13 @@ final class Timeline {
   static String describeEntry(BundleEntry entry, StatementNameFormatter names) {
     String summary =
         entry.body().map(body -> body.summary(names)).orElse("(this version cannot read it)");
+    MessageMeaning call = names.callSignal(entry).orElse(null);
+    if (call instanceof MessageMeaning.CallRing(String party)) {
+      return "calls " + party;
+    }
+    if (call instanceof MessageMeaning.CallEnd end) {
+      return "ends call " + names.formatStatementId(end.call()) + ": " + end.reason();
+    }
     return names
         .liftedMessageId(entry)
         .map(id -> "lifts " + names.formatStatementId(id) + ", sent as " + summary)

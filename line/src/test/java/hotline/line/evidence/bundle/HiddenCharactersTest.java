@@ -21,7 +21,7 @@ class HiddenCharactersTest {
           Character.PARAGRAPH_SEPARATOR);
 
   @Test
-  void rangesAgreeWithTheCategoryOfEveryAssignedCharacter() {
+  void hiddenCharacterRangesMatchUnicodeCategories() {
     IntStream differing =
         IntStream.rangeClosed(0, Character.MAX_CODE_POINT)
             .filter(Character::isDefined)
