@@ -50,6 +50,20 @@ class WorldGazetteerTest {
   }
 
   @Test
+  void placeThatIsNotLocalNeedsItsCountryInEveryNotation() {
+    InputReader input = InputReader.at(0).withGazetteer(WORLD, place -> place.latNanodegrees() < 0);
+
+    for (String text : List.of("Tromso", "JFK", "180 60 NM from LSZH")) {
+      assertThatThrownBy(() -> input.position(text)).hasMessageContaining("No place called");
+    }
+    assertThatThrownBy(() -> input.circle("5 NM around Tromso")).hasMessageContaining(", NO”");
+    assertThatThrownBy(() -> TypedRoute.read(List.of("Labasa to JFK"), input))
+        .hasMessageContaining("Point 2")
+        .hasMessageContaining(", US”");
+    assertThat(input.position("Tromso, NO")).isEqualTo(INPUT.position("Tromso"));
+  }
+
+  @Test
   void unambiguousTextOfAPlaceDenotesThatPlace() {
     for (int row = 0; row < PlaceTable.WORLD.size(); row += 97) {
       Landmark place = PlaceTable.WORLD.landmark(row);

@@ -3,6 +3,7 @@ package hotline.formats;
 import hotline.airspace.Position;
 import hotline.airspace.TimeInterval;
 import hotline.airspace.typed.TypedDistance;
+import hotline.airspace.typed.TypedTime;
 import hotline.formats.freetext.DescribedArea;
 import hotline.formats.freetext.StatedHeight;
 import hotline.formats.freetext.StatedTime;
@@ -30,9 +31,6 @@ public final class AirspaceItem {
    */
   private static final int VALUE_LENGTH_MAX = 240;
 
-  /** Heights that differ by less than this are the same height in different units. */
-  private static final int HEIGHT_TOLERANCE_FEET = 100;
-
   private static final int REMARK_LENGTH_MAX = 20_000;
   private static final int STATED_VALUES_MAX = 200;
   private static final long REMARK_TOLERANCE_MM = 100_000;
@@ -44,10 +42,14 @@ public final class AirspaceItem {
       Pattern.compile("(?i)\\d|UNL|DAY|SUN|SAT|FRI|SR|HJ|HN|NIGHT|UFN|FURTHER");
 
   private static final Pattern EXTENT_HINT_PATTERN =
-      Pattern.compile("\\b(?:WI|WITHIN|AROUND|CORRIDOR|EXTEND\\w*)\\b|\\d{4} ?[NS]|[NS]\\d{4}|°");
+      Pattern.compile(
+          "\\b(?:WI|WITHIN|AROUND|CORRIDOR|EXTEND\\w*|UMKREIS|RADIO|RAIO|RAGGIO)\\b|РАДИУС|YARIÇAP"
+              + "|\\bR ?=|\\d ?NMR|\\d{4} ?[NS]|[NS]\\d{4}|°");
   private static final Pattern TIMESTAMP_PATTERN =
       Pattern.compile(
           "\\d{1,4}[-./]\\d\\d?[-./]\\d{1,4}(?:[T ][\\d:.]+ ?(?:Z|UTC|[-+][\\d:]+)?)?|[\\d:]+ ?(?:Z|UTC)?");
+  private static final Pattern METADATA_NAME_PATTERN =
+      Pattern.compile("(?i)creat|updat|modif|edit|issue|publi|stamp|revis|airac|version|source");
   private static final Pattern SECOND_PERIOD_NAME_PATTERN =
       Pattern.compile(
           "(?i)(?:start|begin|from|end|until|to|date|time)[_ ]?[2-9]$|backup|reserve|extend");
@@ -83,6 +85,20 @@ public final class AirspaceItem {
   /** The heights that the item's free text mentions. */
   final List<StatedHeight> statedHeights = new ArrayList<>();
 
+  /**
+   * The quantities in the item's free text that may be heights. They matter only above its ceiling.
+   */
+  final List<StatedHeight> possibleHeights = new ArrayList<>();
+
+  /** The heights that enclosing folders mention. They matter only if the item states no ceiling. */
+  List<StatedHeight> folderHeights = List.of();
+
+  /** The named heights and sizes that are not properties, such as the rows of a table. */
+  private final List<Map.Entry<String, String>> otherQuantities = new ArrayList<>();
+
+  /** The values that consist of a date or a timestamp, including the item's own start and end. */
+  private final List<String> timestamps = new ArrayList<>();
+
   /** The dates and times that the item's free text mentions. */
   final List<StatedTime> statedTimes = new ArrayList<>();
 
@@ -109,21 +125,55 @@ public final class AirspaceItem {
     copy.notes.addAll(notes);
     copy.warnings.addAll(warnings);
     copy.statedHeights.addAll(statedHeights);
+    copy.possibleHeights.addAll(possibleHeights);
+    copy.otherQuantities.addAll(otherQuantities);
+    copy.timestamps.addAll(timestamps);
     copy.statedTimes.addAll(statedTimes);
     copy.remarkedAreas.addAll(remarkedAreas);
     copy.error = error;
     return copy;
   }
 
-  /**
-   * Reads the value of a property as a remark. A lone timestamp is the item's own start or end, or
-   * metadata, unless its name suggests a second period.
-   */
+  /** Retains the heights, sizes and times in the value of a property, unless it is metadata. */
   void readProperty(String name, String value) {
     if (!TIMESTAMP_PATTERN.matcher(value).matches()
         || SECOND_PERIOD_NAME_PATTERN.matcher(name).find()) {
       readRemark(value);
+    } else if (value.matches("\\d+[-./].*")
+        && !METADATA_NAME_PATTERN.matcher(name).find()
+        && hasRoomFor(value)) {
+      timestamps.add(truncate(value));
     }
+  }
+
+  /** Retains a value that is not a property, if its name suggests a height or a size. */
+  void readOtherQuantity(String name, String value) {
+    if (NamedQuantities.suggestsQuantity(name) && hasRoomFor(value)) {
+      otherQuantities.add(Map.entry(truncate(name), truncate(value.strip())));
+    }
+  }
+
+  /** Returns whether the values of a further text can be retained, and adds a warning if not. */
+  private boolean hasRoomFor(String text) {
+    int count =
+        Stream.of(
+                statedHeights,
+                possibleHeights,
+                otherQuantities,
+                statedTimes,
+                timestamps,
+                remarkedAreas)
+            .mapToInt(List::size)
+            .sum();
+    boolean hasRoom = text.length() <= REMARK_LENGTH_MAX && count <= STATED_VALUES_MAX;
+    if (!hasRoom && warnings.isEmpty()) {
+      warnings.add(Sentence.of("import.not-understood", truncate(text)));
+    }
+    return hasRoom;
+  }
+
+  private List<Map.Entry<String, String>> namedValues() {
+    return Stream.concat(properties.entrySet().stream(), otherQuantities.stream()).toList();
   }
 
   /** Retains the heights, sizes and times in a free text, to compare them with the result. */
@@ -132,12 +182,11 @@ public final class AirspaceItem {
       return;
     }
     String plain = MARKUP_PATTERN.matcher(text).replaceAll(" ").toUpperCase(Locale.ROOT);
-    if (plain.length() > REMARK_LENGTH_MAX
-        || statedHeights.size() + statedTimes.size() + remarkedAreas.size() > STATED_VALUES_MAX) {
-      warnings.add(Sentence.of("import.not-understood", truncate(plain)));
+    if (!hasRoomFor(plain)) {
       return;
     }
     statedHeights.addAll(StatedHeight.findAll(plain));
+    possibleHeights.addAll(StatedHeight.findPossible(plain));
     statedTimes.addAll(StatedTime.findAll(plain));
     if (DescribedArea.mentionsSize(plain) || EXTENT_HINT_PATTERN.matcher(plain).find()) {
       remarkedAreas.add(DescribedArea.of(plain));
@@ -150,28 +199,39 @@ public final class AirspaceItem {
     StatedHeight high = StatedHeight.ofLimit(ceiling).orElse(null);
     // A property that has the floor or the ceiling among its readings is taken to repeat it.
     Stream<StatedHeight> ofOtherProperties =
-        NamedQuantities.heights(properties).stream()
+        NamedQuantities.heights(namedValues()).stream()
             .filter(readings ->
                 readings.stream().noneMatch(each -> repeats(each, low) || repeats(each, high)))
             .flatMap(List::stream);
+    boolean isDrawnCeiling = ceiling.equals(properties.get("altitude.top"));
+    Stream<StatedHeight> possibleCeilings =
+        Stream.concat(
+            possibleHeights.stream(), isDrawnCeiling ? folderHeights.stream() : Stream.empty());
     return Stream.concat(statedHeights.stream(), ofOtherProperties)
         .filter(stated ->
             (low != null && mayLieBelow(stated, low) && !repeats(stated, high))
                 || (high != null && mayExceed(stated, low, high)))
         .findFirst()
+        .or(() ->
+            possibleCeilings.filter(each -> high != null && mayExceed(each, low, high)).findFirst())
         .map(stated -> Sentence.of("import.other-height", stated.text(), floor, ceiling));
+  }
+
+  /** Returns the difference up to which a height is the limit itself, rounded in another unit. */
+  private static double toleranceFeet(StatedHeight limit) {
+    return Math.clamp(limit.feet() / 50, 10, 100);
   }
 
   private static boolean repeats(StatedHeight stated, @Nullable StatedHeight limit) {
     return limit != null
         && (limit.aboveGround() || !stated.aboveGround())
-        && Math.min(stated.feet(), limit.feet()) + HEIGHT_TOLERANCE_FEET
+        && Math.min(stated.feet(), limit.feet()) + toleranceFeet(limit)
             >= Math.max(stated.feet(), limit.feet());
   }
 
   private static boolean mayLieBelow(StatedHeight stated, StatedHeight floor) {
     // Without terrain, an altitude cannot be shown to lie above a height above ground.
-    return stated.feet() <= floor.feet() - HEIGHT_TOLERANCE_FEET
+    return stated.feet() <= floor.feet() - toleranceFeet(floor)
         || (floor.aboveGround() && floor.feet() > 0 && !stated.aboveGround());
   }
 
@@ -183,6 +243,28 @@ public final class AirspaceItem {
         .map(stated -> Sentence.of("import.other-time", stated.text()));
   }
 
+  /**
+   * Returns a warning for a future date or timestamp among the item's values that lies outside its
+   * validity, such as an end under a name that the mapping does not know.
+   *
+   * @param startAndEnd the texts from which the validity was read
+   */
+  public Optional<Sentence> checkTimestamps(TimeInterval validity, long nowUs, String startAndEnd) {
+    return timestamps.stream()
+        .filter(value -> !startAndEnd.contains(value) && !isCovered(value, validity, nowUs))
+        .findFirst()
+        .map(value -> Sentence.of("import.other-time", value));
+  }
+
+  private static boolean isCovered(String timestamp, TimeInterval validity, long nowUs) {
+    return TypedTime.read(timestamp, nowUs)
+        .asOptional()
+        .map(us -> us <= nowUs || (validity.startUs() <= us && us <= validity.endUs()))
+        .orElseGet(() ->
+            StatedTime.findAll(timestamp.split("[T ]", 2)[0]).stream()
+                .allMatch(date -> date.coverage().isCoveredBy(validity, nowUs)));
+  }
+
   private static boolean mayExceed(
       StatedHeight stated, @Nullable StatedHeight floor, StatedHeight ceiling) {
     if (Double.isInfinite(ceiling.feet())) {
@@ -190,7 +272,7 @@ public final class AirspaceItem {
     }
     // Without terrain, a height above ground cannot be shown to lie below an altitude.
     boolean isFloor = floor != null && floor.aboveGround() && stated.feet() <= floor.feet();
-    return stated.feet() >= ceiling.feet() + HEIGHT_TOLERANCE_FEET
+    return stated.feet() >= ceiling.feet() + toleranceFeet(ceiling)
         || (stated.aboveGround() && !ceiling.aboveGround() && stated.feet() > 0 && !isFloor);
   }
 
@@ -202,7 +284,7 @@ public final class AirspaceItem {
    */
   public Optional<Sentence> checkRemarkedSize(long radiusMm) {
     if (remarkedAreas.isEmpty()
-        && NamedQuantities.findLargerSize(properties, radiusMm, 0).isEmpty()) {
+        && NamedQuantities.findLargerSize(namedValues(), radiusMm, 0).isEmpty()) {
       return Optional.empty();
     }
     List<Position> points = shapes.stream().flatMap(each -> each.positions().stream()).toList();
@@ -218,7 +300,7 @@ public final class AirspaceItem {
                     .anyMatch(at -> points.getFirst().distanceMm(at) > spanMm + sizeMm))
         .findFirst()
         .map(DescribedArea::text)
-        .or(() -> NamedQuantities.findLargerSize(properties, radiusMm, sizeMm))
+        .or(() -> NamedQuantities.findLargerSize(namedValues(), radiusMm, sizeMm))
         .map(text -> Sentence.of("import.other-size", truncate(text)));
   }
 
@@ -258,8 +340,9 @@ public final class AirspaceItem {
 
   /** Returns the estimated heap usage, in bytes. */
   public long estimateHeapBytes() {
-    return 590
-        + 100L * statedHeights.size()
+    return 670
+        + 100L * (statedHeights.size() + possibleHeights.size() + timestamps.size())
+        + 300L * otherQuantities.size()
         + statedTimes.stream().mapToLong(time -> 160 + time.text().length()).sum()
         + (schedule == null ? 0 : schedule.estimateHeapBytes())
         + remarkedAreas.stream().mapToLong(area -> 400 + 16L * area.text().length()).sum()

@@ -159,6 +159,8 @@ final class GeoJsonParser {
             : null;
     AirspaceItem base = new AirspaceItem(line);
     addFlattenedProperties("", propertiesOf(feature), base);
+    // JSON-FG and GeoJSON-T give times beside the properties.
+    List.of("time", "when").forEach(name -> readRemarks(name, feature.path(name), false, base));
     // The FAA marks an unlimited ceiling with a code, and gives a placeholder as its value.
     if (base.properties.getOrDefault("UPPER_CODE", "").startsWith("UNL")) {
       base.putProperty("UPPER_VAL", "UNL");
@@ -235,7 +237,7 @@ final class GeoJsonParser {
         addFlattenedProperties(AirspaceItem.truncate(prefix + property.getKey() + "."), node, item);
       } else {
         if (!property.getKey().equals("schedule") || node.isString()) {
-          readRemarks(property.getKey(), node, item);
+          readRemarks(property.getKey(), node, false, item);
         }
         item.putProperty(
             prefix + property.getKey(),
@@ -244,12 +246,24 @@ final class GeoJsonParser {
     }
   }
 
-  /** Reads every string in a value, including lists of remarks and their translations. */
-  private static void readRemarks(String name, JsonNode node, AirspaceItem item) {
+  /**
+   * Reads every string in a value, including lists of remarks and their translations. A value
+   * inside a list cannot be mapped, so it is also retained for comparison under its name.
+   */
+  private static void readRemarks(String name, JsonNode node, boolean isInList, AirspaceItem item) {
     if (node.isString()) {
       item.readProperty(name, node.asString());
     }
-    node.forEach(child -> readRemarks(name, child, item));
+    if (isInList && node.isValueNode()) {
+      item.readOtherQuantity(name, toText(node));
+    }
+    if (node.isArray()) {
+      node.forEach(child -> readRemarks(name, child, true, item));
+    }
+    for (var member : node.properties()) {
+      String path = AirspaceItem.truncate(name + "." + member.getKey());
+      readRemarks(path, member.getValue(), isInList, item);
+    }
   }
 
   /**

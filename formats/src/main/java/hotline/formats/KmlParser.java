@@ -1,9 +1,12 @@
 package hotline.formats;
 
+import hotline.airspace.Position;
+import hotline.airspace.typed.TypedPosition;
 import hotline.formats.freetext.StatedHeight;
 import hotline.text.BadInput;
 import hotline.text.Sentence;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
 import java.util.HashSet;
 import java.util.List;
@@ -12,6 +15,7 @@ import java.util.MissingResourceException;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamConstants;
@@ -34,6 +38,12 @@ final class KmlParser {
           "(?im)(?:^|>) {0,40}((?:upper|lower)[ _]?limit|(?:min|max)_?alt|floor|ceiling)"
               + "(?::?</t[dh]>\\s{0,40}<td[^<>]{0,200}>|:(?:</b>)?)([^<\\n]++)");
 
+  /** Matches a name and a number in a description, as a row of a table or as a line. */
+  private static final Pattern NAMED_NUMBER_PATTERN =
+      Pattern.compile(
+          "(?im)(?:^|>)([^<>\\n:=]{1,40}+)(?::?</t[dh]>\\s{0,40}<td[^<>]{0,200}>|[:=](?:</b>)?)"
+              + " {0,9}(\\d[\\d.,]{0,12}) {0,9}(?=<|$)");
+
   private final ItemLimitedReader text;
   private final XMLStreamReader xml;
   private final Consumer<AirspaceItem> itemConsumer;
@@ -52,9 +62,18 @@ final class KmlParser {
     String childText(String child) {
       return children.stream()
           .filter(each -> each.tag.equals(child))
-          .map(Element::text)
+          .map(Element::fullText)
           .findFirst()
           .orElse("");
+    }
+
+    /** Returns the text, followed by that of any markup which the file has not escaped. */
+    String fullText() {
+      return children.isEmpty()
+          ? text
+          : children.stream()
+              .map(Element::fullText)
+              .collect(Collectors.joining("\n", text + "\n", ""));
     }
   }
 
@@ -77,7 +96,8 @@ final class KmlParser {
     factory.setProperty("jdk.xml.maxGeneralEntitySizeLimit", 0);
     factory.setProperty("jdk.xml.totalEntitySizeLimit", 0);
     try {
-      new KmlParser(text, factory.createXMLStreamReader(text), itemConsumer).readContainer(null);
+      new KmlParser(text, factory.createXMLStreamReader(text), itemConsumer)
+          .readContainer(null, List.of());
     } catch (XMLStreamException e) {
       var at = e.getLocation();
       throw new BadInput(
@@ -91,25 +111,43 @@ final class KmlParser {
     }
   }
 
-  /** Reads a container element. Its placemarks inherit its time span. */
-  private void readContainer(@Nullable Element inheritedTimeSpan) throws XMLStreamException {
+  /**
+   * Reads a container element. Its placemarks inherit its time span, and the heights in its text.
+   */
+  private void readContainer(
+      @Nullable Element inheritedTimeSpan, List<StatedHeight> inheritedHeights)
+      throws XMLStreamException {
     Element span = inheritedTimeSpan;
+    List<StatedHeight> heights = inheritedHeights;
     while (xml.hasNext() && nextEvent() != XMLStreamConstants.END_ELEMENT) {
       int line = xml.getLocation().getLineNumber();
       text.beginItem(line);
       if (xml.isStartElement()) {
         switch (currentTagName()) {
           case "TimeSpan" -> span = readElement();
-          case "Placemark" -> itemConsumer.accept(placemarkToItem(readElement(), span, line));
+          case "name", "description" -> heights = highestOf(heights, readElement().fullText());
+          case "Placemark" -> {
+            AirspaceItem item = placemarkToItem(readElement(), span, line);
+            item.folderHeights = heights;
+            itemConsumer.accept(item);
+          }
           case "NetworkLink" -> {
             AirspaceItem link = placemarkToItem(readElement(), null, line);
             link.error = Sentence.of("import.link");
             itemConsumer.accept(link);
           }
-          default -> readContainer(span);
+          default -> readContainer(span, heights);
         }
       }
     }
+  }
+
+  /** Returns the highest of the given heights and those in a text, or nothing if there are none. */
+  private static List<StatedHeight> highestOf(List<StatedHeight> heights, String text) {
+    return Stream.concat(heights.stream(), StatedHeight.findAll(text).stream())
+        .max(Comparator.comparingDouble(StatedHeight::feet))
+        .stream()
+        .toList();
   }
 
   /**
@@ -158,7 +196,7 @@ final class KmlParser {
   private static AirspaceItem placemarkToItem(
       Element placemarkElement, @Nullable Element inheritedTimeSpan, int line) {
     AirspaceItem item = new AirspaceItem(line);
-    item.putProperty("name", placemarkElement.childText("name"));
+    addProperty("name", placemarkElement.childText("name"), item);
     Element span =
         placemarkElement.children().stream()
             .filter(each -> each.tag().equals("TimeSpan"))
@@ -170,14 +208,23 @@ final class KmlParser {
     }
     placemarkElement
         .findDescendants("Data")
-        .forEach(data -> item.putProperty(String.valueOf(data.name()), data.childText("value")));
+        .forEach(data -> addProperty(String.valueOf(data.name()), data.childText("value"), item));
     placemarkElement
         .findDescendants("SimpleData")
-        .forEach(data -> item.putProperty(String.valueOf(data.name()), data.text()));
-    addLimitsFromDescription(placemarkElement.childText("description"), item);
-    item.readRemark(placemarkElement.childText("description"));
+        .forEach(data -> addProperty(String.valueOf(data.name()), data.text(), item));
+    placemarkElement.findDescendants("ExtendedData").stream()
+        .flatMap(data -> data.children().stream())
+        .filter(child -> !child.tag().matches("Data|SchemaData"))
+        .forEach(child -> readCustomData(child, item));
+    String description = placemarkElement.childText("description");
+    addLimitsFromDescription(description, item);
+    NAMED_NUMBER_PATTERN
+        .matcher(description)
+        .results()
+        .forEach(row -> item.readOtherQuantity(row.group(1), row.group(2)));
+    item.readRemark(description);
     item.readRemark(placemarkElement.childText("Snippet"));
-    item.properties.forEach(item::readProperty);
+    item.readRemark(placemarkElement.childText("snippet"));
     for (String tag : List.of("Track", "Model", "TimeStamp")) {
       if (!placemarkElement.findDescendants(tag).isEmpty()) {
         item.warnings.add(Sentence.of("import.not-understood", "<" + tag + ">"));
@@ -185,6 +232,22 @@ final class KmlParser {
     }
     item.runParsingStep(() -> addGeometry(placemarkElement, item));
     return item;
+  }
+
+  /** Adds a property. If its name is repeated, the earlier value is retained for comparison. */
+  private static void addProperty(String name, String value, AirspaceItem item) {
+    if (item.properties.containsKey(name)) {
+      item.readOtherQuantity(name, item.properties.getOrDefault(name, ""));
+    }
+    item.putProperty(name, value);
+    item.readProperty(name, value);
+  }
+
+  /** Reads extended data in a publisher's own namespace, which is only compared with the result. */
+  private static void readCustomData(Element data, AirspaceItem item) {
+    item.readProperty(data.tag(), data.text());
+    item.readOtherQuantity(data.tag(), data.text());
+    data.children().forEach(child -> readCustomData(child, item));
   }
 
   /**
@@ -216,11 +279,8 @@ final class KmlParser {
               .toList(),
           item);
     }
-    if (item.shapes.isEmpty()) {
-      placemarkElement
-          .findDescendants("LinearRing")
-          .forEach(ring -> item.shapes.add(parseShape(Shape.Kind.RING, ring, altitudes)));
-    }
+    ringsOutsidePolygons(placemarkElement)
+        .forEach(ring -> item.shapes.add(parseShape(Shape.Kind.RING, ring, altitudes)));
     // Solids are drawn with vertical walls, which have no area on the ground.
     if (!item.shapes.stream().allMatch(KmlParser::isVerticalWall)) {
       item.shapes.removeIf(KmlParser::isVerticalWall);
@@ -234,8 +294,31 @@ final class KmlParser {
           .forEach(point -> item.shapes.add(parseShape(Shape.Kind.POINT, point, altitudes)));
     } else if (!placemarkElement.findDescendants("Point").isEmpty()) {
       item.notes.add(Sentence.of("import.note.label-point"));
+      warnIfPointIsRemote(placemarkElement.findDescendants("Point"), item);
     }
     addHeights(placemarkElement, altitudes, item);
+  }
+
+  private static Stream<Element> ringsOutsidePolygons(Element parent) {
+    return parent.children().stream()
+        .filter(child -> !child.tag().equals("Polygon"))
+        .flatMap(child ->
+            child.tag().equals("LinearRing") ? Stream.of(child) : ringsOutsidePolygons(child));
+  }
+
+  /** Warns about a point that lies too far from the item's shapes to be the place of a label. */
+  private static void warnIfPointIsRemote(List<Element> points, AirspaceItem item) {
+    List<Position> box = item.extremePoints();
+    long diagonalMm = box.getFirst().distanceMm(box.getLast());
+    for (Element point : points) {
+      Position at =
+          parseShape(Shape.Kind.POINT, point, new DoubleSummaryStatistics()).positions().getFirst();
+      if (box.stream().anyMatch(corner -> corner.distanceMm(at) > diagonalMm * 11 / 10)) {
+        item.warnings.add(
+            Sentence.of("import.not-understood", "<Point> " + TypedPosition.readable(at)));
+        return;
+      }
+    }
   }
 
   /**

@@ -19,9 +19,12 @@ final class NamedQuantities {
   private static final Pattern HEIGHT_NAME_PATTERN =
       Pattern.compile(
           "upper|lower|ceiling|floor|altitude|height|hgt|flight ?level"
+              + "|obergrenze|untergrenze|höhe|hoehe|plafond|plancher|techo|потолок|высота|tavan"
               + "|\\b(?:(?:max|min)?(?:alt|fl)(?:max|min)?|top|bottom|amsl|agl)\\b");
-  private static final Pattern FLOOR_NAME_PATTERN = Pattern.compile("lower|floor|bottom|min");
-  private static final Pattern SIZE_NAME_PATTERN = Pattern.compile("radius|buffer|width");
+  private static final Pattern FLOOR_NAME_PATTERN =
+      Pattern.compile("lower|floor|bottom|min|unter|plancher");
+  private static final Pattern SIZE_NAME_PATTERN =
+      Pattern.compile("radius|buffer|width|rayon|радиус");
 
   /** Matches codes, styles, and the limits that the parsers derive and compare themselves. */
   private static final Pattern IGNORED_NAME_PATTERN =
@@ -43,14 +46,22 @@ final class NamedQuantities {
 
   private NamedQuantities() {}
 
+  /** Returns whether the name of a property suggests a height or a size. */
+  static boolean suggestsQuantity(String name) {
+    String words = wordsOf(name);
+    return HEIGHT_NAME_PATTERN.matcher(words).find() || SIZE_NAME_PATTERN.matcher(words).find();
+  }
+
   /** Returns the readings of each property that may be a height. */
-  static List<List<StatedHeight>> heights(Map<String, String> properties) {
+  static List<List<StatedHeight>> heights(List<Map.Entry<String, String>> properties) {
     List<List<StatedHeight>> found = new ArrayList<>();
-    properties.forEach((name, value) -> {
+    for (var property : properties) {
+      String name = property.getKey();
+      String value = property.getValue();
       String words = wordsOf(name);
       if (!HEIGHT_NAME_PATTERN.matcher(words).find()
           || IGNORED_NAME_PATTERN.matcher(words).find()) {
-        return;
+        continue;
       }
       String quote = name + " = " + value;
       Matcher quantity = QUANTITY_PATTERN.matcher(value.toLowerCase(Locale.ROOT));
@@ -66,7 +77,7 @@ final class NamedQuantities {
                 .map(mm -> new StatedHeight(quote, mm / MM_PER_FOOT, words.endsWith("agl")))
                 .toList());
       }
-    });
+    }
     return found;
   }
 
@@ -77,8 +88,8 @@ final class NamedQuantities {
    * @param sizeMm the largest radius that the geometry accounts for
    */
   static Optional<String> findLargerSize(
-      Map<String, String> properties, long radiusMm, long sizeMm) {
-    for (var property : properties.entrySet()) {
+      List<Map.Entry<String, String>> properties, long radiusMm, long sizeMm) {
+    for (var property : properties) {
       String words = wordsOf(property.getKey());
       Matcher quantity = QUANTITY_PATTERN.matcher(property.getValue().toLowerCase(Locale.ROOT));
       if (SIZE_NAME_PATTERN.matcher(words).find()

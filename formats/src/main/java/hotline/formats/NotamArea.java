@@ -31,7 +31,12 @@ final class NotamArea {
   static void addShapes(String text, @Nullable QCircle circle, AirspaceItem item) {
     DescribedArea area = DescribedArea.of(text);
     Optional<String> uninterpreted = area.uninterpretedPart();
-    if (!area.figures().isEmpty() && uninterpreted.isEmpty()) {
+    // A circle that is larger than the figures need may include an area that the text only names.
+    boolean mayOmitNamedArea =
+        circle != null
+            && area.namesPublishedArea()
+            && circle.radiusMm() > area.reachMm(circle.centre()) + Q_ROUNDING_MM;
+    if (!area.figures().isEmpty() && uninterpreted.isEmpty() && !mayOmitNamedArea) {
       addFigures(area, item);
       if (circle != null) {
         warnIfCircleDisagrees(area, circle, item);
@@ -82,10 +87,13 @@ final class NotamArea {
     long neededMm = reachMm + (area.positions().isEmpty() ? Q_ROUNDING_MM : 0);
     item.shapes.add(circleOfWholeMiles(circle.centre(), Math.max(allowedMm, neededMm)));
     item.notes.add(Sentence.of("import.note.q-circle"));
-    // The default radius does not depend on the size of an area that the text only names.
+    // These radii do not depend on the size of an area that the text only names.
+    boolean isDefaultRadius =
+        circle.radiusMm() == AERODROME_DEFAULT_RADIUS_MM
+            ? circle.atAerodrome() || area.namesControlledAirspace()
+            : circle.radiusMm() == 0 && area.positions().isEmpty();
     boolean hasNoSize =
-        circle.atAerodrome()
-            && circle.radiusMm() == AERODROME_DEFAULT_RADIUS_MM
+        isDefaultRadius
             && area.figures().isEmpty()
             && area.longestLengthMm() == 0
             && item.setAsideReason == null;

@@ -57,12 +57,9 @@ final class NotamParser {
    * the ground elevation is unknown.
    */
   private static final Pattern LEVEL_OR_ALTITUDE_PATTERN =
-      Pattern.compile("FL ?(\\d{1,3})|(\\d{1,5}) ?FT ?A?MSL");
+      Pattern.compile("FL ?(\\d{1,3})|\\d{1,5} ?(?:FT|M) ?A?MSL");
 
-  /**
-   * Matches a ceiling in the text of field E), such as {@code FM FL100 TO FL320} or {@code
-   * SFC-FL320}.
-   */
+  /** Matches a ceiling in field E), such as {@code FM FL100 TO FL320} or {@code SFC-FL320}. */
   private static final Pattern CEILING_IN_TEXT_PATTERN =
       Pattern.compile("(?:\\bTO|-) ?FL ?(\\d{3})\\b");
 
@@ -74,7 +71,9 @@ final class NotamParser {
 
   /** Matches the words of a schedule, which may contradict D) even within the validity. */
   private static final Pattern SCHEDULE_WORD_PATTERN =
-      Pattern.compile("\\b(?:MON|TUE|WED|THU|FRI|SAT|SUN|SR|SS|HJ|HN|H24|WEEKENDS?)\\b");
+      Pattern.compile(
+          "\\b(?:MON|TUE|WED|THU|FRI|SAT|SUN|SR|SS|HJ|HN|H24|WEEKENDS?|NIGHTS?|NGT|OTHER TIMES"
+              + "|OUTSIDE (?:OF )?(?:THESE|THE|THIS) (?:HR|HOURS|TIMES?))\\b");
 
   /** Matches the time of issue that a briefing service appends. */
   private static final Pattern CREATION_TIME_PATTERN =
@@ -295,6 +294,7 @@ final class NotamParser {
   /** Retains the heights and times of a text outside item E), and warns if it gives a place. */
   private static void readUnstructuredText(String text, AirspaceItem item) {
     item.statedHeights.addAll(StatedHeight.findAll(text));
+    item.possibleHeights.addAll(StatedHeight.findPossible(text));
     item.statedTimes.addAll(StatedTime.findAll(text));
     DescribedArea area = DescribedArea.of(text);
     if (!area.figures().isEmpty() || area.uninterpretedPart().isPresent()) {
@@ -333,6 +333,7 @@ final class NotamParser {
     StatedHeight.findAll(text).stream()
         .filter(each -> !(fromSurface && each.aboveGround() && each.feet() < ceilingFeet))
         .forEach(item.statedHeights::add);
+    item.possibleHeights.addAll(StatedHeight.findPossible(text));
   }
 
   private static String normaliseLimit(String limit) {
@@ -350,7 +351,7 @@ final class NotamParser {
     int feet =
         height.group(1) != null
             ? 100 * Integer.parseInt(height.group(1))
-            : Integer.parseInt(height.group(2));
+            : (int) StatedHeight.ofLimit(height.group()).orElseThrow().feet();
     if (Math.abs(100 * Integer.parseInt(level) - feet) >= CONTRADICTION_THRESHOLD_FEET) {
       item.warnings.add(Sentence.of("import.notam-heights", "FL" + level, height.group()));
     }

@@ -40,12 +40,22 @@ final class OpenAirParser {
   /** Matches {@code 2150mSL}, whose small m may mean metres or belong to MSL. */
   private static final Pattern METRES_OR_MSL_PATTERN = Pattern.compile("([\\d.,]+) ?mSL");
 
+  /** Matches a comment that only disables a line of geometry, or places a label. */
+  private static final Pattern DISABLED_GEOMETRY_PATTERN =
+      Pattern.compile("[*# ]+(?:D[PABCY]|V|AT) .*");
+
   private static final int PERIODS_MAX = 400;
 
   private final AirspaceItem item;
   private final List<Position> corners = new ArrayList<>();
   private final List<String> activationPeriods = new ArrayList<>();
   private final List<Position> airwayPoints = new ArrayList<>();
+
+  /**
+   * The comment lines since the last command. Those after the last one may introduce the next item.
+   */
+  private final List<String> pendingComments = new ArrayList<>();
+
   private @Nullable Position centre;
   private boolean centreSetInThisAirspace;
   private boolean arcsRunClockwise = true;
@@ -81,10 +91,7 @@ final class OpenAirParser {
         text.beginItem(lines.getLineNumber());
       }
       if (airspace != null && airspace.item.error == null && !terrain) {
-        // A comment on a height, or the extension *AH2, may give a second limit.
-        if (command.equals("AH") || command.equals("AL") || line.matches("\\*A[HL]2 .*")) {
-          airspace.item.readRemark(line.substring(content.length()));
-        }
+        airspace.readComment(command, line.substring(content.length()));
         try {
           airspace.applyCommand(command, words.length == 2 ? AirspaceItem.truncate(words[1]) : "");
         } catch (BadInput e) {
@@ -94,6 +101,23 @@ final class OpenAirParser {
     }
     if (airspace != null) {
       airspace.finishItems().forEach(itemConsumer);
+    }
+  }
+
+  /** Reads the comments within an airspace, which may give a second limit or further times. */
+  private void readComment(String command, String comment) {
+    if (command.isEmpty() && !comment.matches("\\*A[HLA]2? .*")) {
+      if (!comment.isEmpty() && !DISABLED_GEOMETRY_PATTERN.matcher(comment).matches()) {
+        pendingComments.add(comment);
+      }
+      return;
+    }
+    if (!command.isEmpty()) {
+      pendingComments.forEach(item::readRemark);
+      pendingComments.clear();
+    }
+    if (command.isEmpty() || command.matches("A[CNHLA]")) {
+      item.readRemark(comment);
     }
   }
 

@@ -34,7 +34,12 @@ public final class PolygonConverter {
   /** Corners closer together than this are merged, and spikes narrower than this are removed. */
   private static final int ARTEFACT_TOLERANCE_M = 1;
 
-  private static final int GEODESIC_DEVIATION_NOTE_THRESHOLD_M = 100;
+  /**
+   * An outline is enlarged if a geodesic edge lies farther than this from the line that is straight
+   * in longitude and latitude, because a file may mean either.
+   */
+  private static final int GEODESIC_DEVIATION_MAX_M = 100;
+
   private static final double MINOR_LOOP_FRACTION = 0.02;
   private static final double METRES_PER_DEGREE_LAT = 111_195;
 
@@ -101,10 +106,14 @@ public final class PolygonConverter {
     Coordinate[] closed = closeRing(corners);
     if (ring.boundaryErrorM() == 0 && Outline.check(exact).isEmpty()) {
       long deviationM = Math.round(plane.maxGeodesicDeviationM(closed));
-      if (deviationM > GEODESIC_DEVIATION_NOTE_THRESHOLD_M) {
-        notes.add(Sentence.of("import.note.long-edges", deviationM));
+      if (deviationM <= GEODESIC_DEVIATION_MAX_M) {
+        return exact;
       }
-      return exact;
+      List<Position> enlarged = plane.simplifyAndEnlarge(closed, 0, notes);
+      if (enlarged.isEmpty()) {
+        warnings.add(Sentence.of("import.note.long-edges", deviationM));
+      }
+      return enlarged.isEmpty() ? exact : enlarged;
     }
     Coordinate crossing = corners.size() > Outline.VERTICES_MAX ? null : findMajorCrossing(closed);
     if (crossing != null) {

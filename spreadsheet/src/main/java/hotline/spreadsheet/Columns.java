@@ -27,8 +27,11 @@ final class Columns {
           Map.entry("label", "callsign|cs|label|flight(no|number)?|позывной|çağrıadı"),
           Map.entry("category", "category|cat|категория|kategori|الفئة"),
           Map.entry(
-              "date", "(start|flight|departure)?date|day|dof|dateofflight|дата|tarih|التاريخ"),
-          Map.entry("end-date", "(end|arrival)date"),
+              "date",
+              "(start|flight|departure|from)?date|datefrom|day|dof|dateofflight|дата|tarih|التاريخ"),
+          Map.entry(
+              "end-date",
+              "(end|arrival|to|until|last)(date|day)|date(to|until|end)|valid(to|until)"),
           Map.entry("start", "start(time)?|dep(arture)?time|timefrom|etd|takeoff|begin|начало"),
           Map.entry("end", "end(time)?|arr(ival)?time|timeto|eta|landing|until|finish|конец"),
           Map.entry("time-zone", "timezone|tz|offset"),
@@ -47,6 +50,12 @@ final class Columns {
   private static final Map<String, Pattern> HEADING_PATTERNS = new LinkedHashMap<>();
   private static final Pattern QUALIFIER_PATTERN =
       Pattern.compile("ft|feet|m|fl|nm|km|a?msl|agl|std|utc|gmt|z|zulu|local|lt|l|deg|[dmyh]{2,4}");
+
+  /** Matches the headings of columns that give a further time or limit, or repeat a flight. */
+  private static final Pattern EXTENDING_HEADING_PATTERN =
+      Pattern.compile(
+          "(start|end|etd|eta|date|floor|ceiling|level|radius|area)(time)?[2-9]"
+              + "|(return|backup|reserve)(date|day|time|etd|eta)|repeats?|recurrence|(week)?days");
 
   static {
     USUAL_HEADINGS.forEach((field, regex) -> HEADING_PATTERNS.put(field, Pattern.compile(regex)));
@@ -117,15 +126,18 @@ final class Columns {
 
   private static Optional<String> usualField(String heading) {
     List<String> words = heading.length() > 60 ? List.of() : words(heading);
-    String stem =
-        String.join(
-            "", words.stream().filter(w -> !QUALIFIER_PATTERN.matcher(w).matches()).toList());
+    String stem = stemOf(words);
     return words.equals(List.of("fl"))
         ? Optional.of("level")
         : SpreadsheetViews.COLUMN_SETTING_NAMES.stream()
             .filter(field ->
                 HEADING_PATTERNS.getOrDefault(field, QUALIFIER_PATTERN).matcher(stem).matches())
             .findFirst();
+  }
+
+  private static String stemOf(List<String> words) {
+    return String.join(
+        "", words.stream().filter(w -> !QUALIFIER_PATTERN.matcher(w).matches()).toList());
   }
 
   /** Treats a heading such as "From" or "Arrival" as a time if the column begins with one. */
@@ -159,6 +171,14 @@ final class Columns {
       return chosen.equals(ImportApi.NO_PROPERTY) ? "" : chosen;
     }
     return usualHeadings(field).stream().findFirst().orElse("");
+  }
+
+  /** Returns the columns that supply no field, although their headings suggest a larger flight. */
+  List<Integer> unmappedExtendingColumns(Map<String, String> settings) {
+    return unmappedHeadings(settings).stream()
+        .filter(heading -> EXTENDING_HEADING_PATTERN.matcher(stemOf(words(heading))).matches())
+        .map(heading -> byHeading.getOrDefault(heading, -1))
+        .toList();
   }
 
   /** Returns the headings of the columns that supply no field. */

@@ -51,7 +51,7 @@ public final class DayExport {
       String ref = usedRefs.add(each.date() + each.ref()) ? each.ref() : each.reference();
       each.current(input)
           .ifPresentOrElse(
-              row -> rows.add(cells(ref, row)),
+              row -> rows.add(cells(ref, row, each.isEnclosedByItsRow(input))),
               () ->
                   others.add(
                       List.of(
@@ -79,7 +79,7 @@ public final class DayExport {
             .toList();
     return write(
         List.of(
-            new Sheet("Flights", FLIGHT_HEADINGS, rows),
+            new Sheet("Flights", FLIGHT_HEADINGS + ",remark", rows),
             new Sheet("Moves", "ref,call sign,notice,move", moves),
             new Sheet(
                 "Conflicts",
@@ -88,7 +88,7 @@ public final class DayExport {
             new Sheet("Other flights", "notice,call sign,period,levels", others)));
   }
 
-  private static List<String> cells(String ref, FlightRow row) {
+  private static List<String> cells(String ref, FlightRow row, boolean isEnclosing) {
     List<String> points = row.points();
     boolean hasLegs = row.route() && points.size() > 1;
     return List.of(
@@ -104,7 +104,9 @@ public final class DayExport {
         hasLegs ? "" : String.join("; ", points),
         row.radius(),
         row.floor(),
-        row.ceiling());
+        row.ceiling(),
+        "",
+        isEnclosing ? "This row encloses the declared volumes." : "");
   }
 
   private static String time(Instant at, String impliedDate) {

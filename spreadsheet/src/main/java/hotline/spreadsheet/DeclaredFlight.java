@@ -3,12 +3,9 @@ package hotline.spreadsheet;
 import hotline.airspace.Datum;
 import hotline.airspace.typed.InputReader;
 import hotline.api.input.FieldReader;
-import hotline.api.request.NoticeRequest;
 import hotline.api.view.FlightViews;
-import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -66,10 +63,38 @@ public record DeclaredFlight(
         : LocalDate.ofInstant(Objects.requireNonNull(notice).start(), ZoneOffset.UTC);
   }
 
-  /** Returns the flight as it is declared now, or empty if one row cannot describe it. */
+  /**
+   * Returns whether {@link #current} only encloses the flight, instead of describing it exactly.
+   */
+  boolean isEnclosedByItsRow(InputReader input) {
+    return notice != null
+        && (imported == null || amendedByHand)
+        && EnteredVolumes.describe(notice.volumes(), input)
+            .filter(EnteredVolumes::isExact)
+            .isEmpty();
+  }
+
+  /** Returns the flight as it is declared now, or empty if no row can contain it. */
   Optional<FlightRow> current(InputReader input) {
     if (notice == null || notice.volumes().isEmpty()) {
       return Optional.empty();
+    }
+    if (imported == null || amendedByHand) {
+      String category = notice.category();
+      return EnteredVolumes.describe(notice.volumes(), input)
+          .map(each ->
+              new FlightRow(
+                  ref(),
+                  date(),
+                  label(),
+                  category,
+                  each.points(),
+                  each.route(),
+                  each.radius(),
+                  each.floor(),
+                  each.ceiling(),
+                  each.start(),
+                  each.end()));
     }
     FlightViews.Volume first = notice.volumes().getFirst();
     Datum datum = first.band().datum();
@@ -80,26 +105,6 @@ public record DeclaredFlight(
         FieldReader.formatLevel(
             datum,
             notice.volumes().stream().mapToLong(v -> v.band().ceiling()).max().orElseThrow());
-    if (imported == null || amendedByHand) {
-      NoticeRequest.Volume exact = FieldReader.toExactRequestVolume(first);
-      Instant start = first.start().truncatedTo(ChronoUnit.SECONDS);
-      Instant end = first.end().plusNanos(999_999_999).truncatedTo(ChronoUnit.SECONDS);
-      String radius = Objects.requireNonNullElse(exact.radius(), "");
-      return Optional.of(
-              new FlightRow(
-                  ref(),
-                  date(),
-                  label(),
-                  notice.category(),
-                  exact.outline(),
-                  false,
-                  radius,
-                  floor,
-                  ceiling,
-                  start,
-                  end))
-          .filter(_ -> notice.volumes().size() == 1 && first.path() == null);
-    }
     if (first.path() != null) {
       long level = input.pathPoint(first.path().getFirst(), input.nowUs()).point().height();
       floor = FieldReader.formatLevel(datum, level);

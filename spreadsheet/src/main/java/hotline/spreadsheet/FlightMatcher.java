@@ -193,7 +193,9 @@ final class FlightMatcher {
     } else if (flight != null) {
       decision.outcome = RowChange.CHANGED;
       // Another call sign suggests that two sheets use the same ref.
-      (flight.label().equals(source.label) && !flight.amendedByHand()
+      (flight.label().equals(source.label)
+                  && !flight.amendedByHand()
+                  && !flight.isEnclosedByItsRow(input)
               ? decision.notes
               : decision.warnings)
           .add(Sentence.of("import.amends", flight.reference(), flight.label()));

@@ -88,6 +88,15 @@ final class RowReader {
     }
   }
 
+  /** Warns if the row has a value in a column that is not read. The value is not quoted. */
+  void warnIfFilled(int column) {
+    Grid.Cell cell = row.cells().get(column);
+    if (cell != null && !cell.text().matches("(?i)[-–]|n/a|no|none")) {
+      String address = sheet.columns().table.address(column, row.number());
+      warnings.add(Sentence.of("spreadsheet.unread-cell", address));
+    }
+  }
+
   private String dateField() {
     return cells.column("date") < 0 ? "start" : "date";
   }

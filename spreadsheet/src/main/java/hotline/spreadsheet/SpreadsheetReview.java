@@ -84,6 +84,9 @@ public final class SpreadsheetReview {
     }
     rows.forEach(RowReader::read);
     rows.forEach(this::warnIfDistant);
+    for (int column : columns.unmappedExtendingColumns(settings)) {
+      rows.forEach(row -> row.warnIfFilled(column));
+    }
     decisions = new FlightMatcher(line.flights(), line.input()).decide(rows);
   }
 

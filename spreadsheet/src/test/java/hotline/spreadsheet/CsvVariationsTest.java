@@ -130,6 +130,12 @@ class CsvVariationsTest {
           2027-03-04   | 46450      | C2 | date format
           2027-03-04   | tomorrow   | C2 | Give a date
           2027-03-04   | ''         | C2 | merged
+          2027-03-04   | 4-6 Mar 2027 | C2 | Give a date
+          2027-03-04   | 2027-03-04 to 2027-03-06 | C2 | Give a date
+          07:20        | 07:20+1    | E2 | time of day
+          07:20        | 07:20 / 18:00 | E2 | date
+          3 NM         | 3-5 NM     | G2 | 3-5 NM
+          8500 ft AMSL | FL085/FL120 | I2 | FL085/FL120
           (UTC)        | (local)    | D2 | time zone
           (UTC)        | (UTC+5.5)  | D2 | time zone
           06:30        | 6.5        | D2 | time of day
@@ -156,6 +162,21 @@ class CsvVariationsTest {
     assertThat(decide(CLEAN.replace("Remark", "Level").replace("none", "FL090")))
         .extracting(RowDecision::isPreselected)
         .containsExactly(false, true);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"End date", "Date to", "To date", "Until date", "Last day", "Valid to"})
+  void endDateUnderAnyUsualHeadingExtendsTheFlight(String heading) {
+    String text = CLEAN.replace("Remark", heading).replace("none", "2027-03-05");
+    assertThat(flights(text).getFirst().end()).hasToString("2027-03-05T07:20:00Z");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"End 2, 18:00", "Ceiling 2 (ft), 9500", "Repeat, daily", "Return time, 16:00"})
+  void rowWithAnUnreadCellThatMayExtendItIsNotPreselected(String heading, String value) {
+    String text = CLEAN.replace("Remark", heading).replaceFirst("none", value).replace("none", "");
+    assertThat(decide(text)).extracting(RowDecision::isPreselected).containsExactly(false, true);
+    assertThat(decide(text).getFirst().warnings.toString()).contains("J2").doesNotContain(value);
   }
 
   @Test

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -54,7 +55,16 @@ public record InputReader(
    * named points take precedence, and a name that several places share is refused.
    */
   public InputReader withGazetteer(PlaceDirectory gazetteer) {
-    return new InputReader(nowUs, new NamedPoints(points, gazetteer), datumMarginFeet);
+    return withGazetteer(gazetteer, _ -> true);
+  }
+
+  /**
+   * Returns a reader like {@link #withGazetteer(PlaceDirectory)}, which accepts a place that is not
+   * local only if its country or region is given. No gazetteer lists every village, so a bare name
+   * that matches only a distant town probably means another place.
+   */
+  public InputReader withGazetteer(PlaceDirectory gazetteer, Predicate<Position> isLocal) {
+    return new InputReader(nowUs, new NamedPoints(points, gazetteer, isLocal), datumMarginFeet);
   }
 
   /** Returns the gazetteer that was given to {@link #withGazetteer}, if any. */

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * A list of named points, together with a gazetteer for the names that the list lacks. The
@@ -19,8 +20,13 @@ final class NamedPoints extends AbstractList<Map.Entry<String, Position>> {
 
   private final List<Map.Entry<String, Position>> points;
   private final PlaceDirectory gazetteer;
+  private final Predicate<Position> isLocal;
 
-  NamedPoints(List<Map.Entry<String, Position>> points, PlaceDirectory gazetteer) {
+  NamedPoints(
+      List<Map.Entry<String, Position>> points,
+      PlaceDirectory gazetteer,
+      Predicate<Position> isLocal) {
+    this.isLocal = isLocal;
     this.points = List.copyOf(points);
     this.gazetteer = gazetteer;
   }
@@ -42,12 +48,16 @@ final class NamedPoints extends AbstractList<Map.Entry<String, Position>> {
   /**
    * Looks up a town or an airport.
    *
-   * @throws BadInput if several places have the name; it lists those nearest to the named points
+   * @throws BadInput if several places have the name, or if the only one is not local and the name
+   *     has no qualifier; the message lists the candidates nearest to the named points
    */
   Optional<Position> findInGazetteer(String name) {
     List<Landmark> found = name.isBlank() ? List.of() : gazetteer.find(name);
-    if (found.stream().map(Landmark::position).distinct().count() <= 1) {
-      return found.stream().map(Landmark::position).findFirst();
+    List<Position> positions = found.stream().map(Landmark::position).distinct().toList();
+    boolean isUnique = positions.size() == 1;
+    if (positions.isEmpty()
+        || (isUnique && (name.contains(",") || isLocal.test(positions.getFirst())))) {
+      return positions.stream().findFirst();
     }
     List<Sentence> candidates =
         found.stream()
@@ -60,8 +70,10 @@ final class NamedPoints extends AbstractList<Map.Entry<String, Position>> {
                     place.title(),
                     TypedPosition.readable(place.position())))
             .toList();
-    throw new BadInput(
-        "input.place-ambiguous", name, found.size(), Sentence.join("; ", candidates));
+    Sentence list = Sentence.join("; ", candidates);
+    throw isUnique
+        ? new BadInput("input.place-distant", name, list)
+        : new BadInput("input.place-ambiguous", name, found.size(), list);
   }
 
   private long distanceFromFirstPointMm(Landmark place) {

@@ -28,14 +28,14 @@ public interface PlaceDirectory {
   /** Returns a well-known town by which to describe the position, or empty if none is near. */
   Optional<Landmark> townNear(Position position);
 
-  /** Returns a short text that denotes this place alone; coordinates if no name does. */
+  /** Returns a name with a country that denotes this place alone; coordinates if none does. */
   default String unambiguousText(Landmark place) {
     String inCountry = place.name() + ", " + place.country();
     String inRegion = place.name() + ", " + place.region() + ", " + place.country();
     List<String> names =
         place.code().isEmpty()
             ? List.of(place.region().isEmpty() ? inCountry : inRegion)
-            : List.of(place.code(), place.code() + ", " + place.country());
+            : List.of(place.code() + ", " + place.country());
     return (place.code().isEmpty() && find(inCountry).size() == 1 ? List.of(inCountry) : names)
         .stream()
             .filter(name -> find(name).equals(List.of(place)))

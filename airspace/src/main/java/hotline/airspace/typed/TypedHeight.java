@@ -124,7 +124,10 @@ public final class TypedHeight {
 
   /** Formats a flight level, such as {@code FL090} for 9,000 ft. */
   public static String flightLevel(long hundredsOfFeet) {
-    return String.format(Locale.ROOT, "FL%03d", hundredsOfFeet);
+    // Every view of a flight calls this method, and String.format is slow.
+    return hundredsOfFeet >= 100
+        ? "FL" + hundredsOfFeet
+        : String.format(Locale.ROOT, "FL%03d", hundredsOfFeet);
   }
 
   /** Formats a height so that it parses back to exactly the same value. */

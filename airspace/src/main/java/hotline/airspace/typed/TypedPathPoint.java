@@ -47,6 +47,9 @@ public final class TypedPathPoint {
     if (!parts.matches() || AMBIGUOUS_THOUSANDS_PATTERN.matcher(parts.group()).find()) {
       throw new BadInput("input.path-point");
     }
+    if (VerticalLimit.read(parts.group(3)).needsMargin()) {
+      throw new BadInput("input.path-not-exact");
+    }
     TypedHeight.Height height = TypedHeight.parseExactHeight(parts.group(3));
     return new Point(
         new PathPoint(

@@ -70,7 +70,7 @@ public final class DescribedArea {
               + ")");
   private static final Pattern RADIUS_FIRST_PATTERN =
       MaskedText.compile(
-          "(?:" + RADIUS + "|\\bWI(?:THIN)? #(?= (?:OF|FM|FROM|AROUND)))" + LINK + "@");
+          "(?:" + RADIUS + "|\\b(?:WI|WITHIN|BTN # AND) #(?= (?:OF|FM|FROM|AROUND)))" + LINK + "@");
   private static final Pattern CENTRE_FIRST_PATTERN =
       MaskedText.compile("(?<!@[-, ]{0,3})@" + REMARK + LINK + RADIUS);
   private static final Pattern CHAIN_PATTERN = MaskedText.compile(CHAIN);
@@ -78,19 +78,29 @@ public final class DescribedArea {
   /** Matches a remark that locates the area relative to a named place: (3NM N OF BERN). */
   private static final Pattern LOCATOR_PATTERN =
       MaskedText.compile(
-          "\\((?:[A-Z]+, )?# (?:[NSEW]{1,3}|NORTH|SOUTH|EAST|WEST)(?: OF)? [A-Z][A-Z ,'-]{1,40}\\)");
+          "\\((?:[A-Z]+, )?# (?:[NSEW]{1,3}|NORTH|SOUTH|EAST|WEST)(?: OF)?"
+              + " (?:[A-Z][A-Z ,'-]{1,40}|[A-Z\\d]{3,4})\\)");
 
   private static final Pattern CLOSING_PATTERN =
       Pattern.compile(
           REMARK
               + "(?:[-, ]*+(?:BACK )?TO (?:THE )?(?:POINT OF|START|BEGINNING|ORIGIN)"
               + "| ?(?:\\.(?! ?THEN)|\\)?$|\\^|(?:SFC|GND)\\b))");
+
+  /**
+   * Matches the text before positions that continue an outline, or list a route or several sites.
+   */
   private static final Pattern OPEN_START_PATTERN =
-      Pattern.compile("(?:- ?|\\b(?:TO|THEN) |\\b(?:ROUTE|RTE|TRACK|CORRIDOR|LINE)\\b[^.]*)$");
+      Pattern.compile(
+          "(?:- ?|\\b(?:TO|THEN) |\\b(?:ROUTE|RTE|TRACK|CORRIDOR|LINE)\\b[^.]*"
+              + "|(?<!AREA |AS |BOUNDED )\\b(?:AT|FM|FROM|VIA|SITES|LOCATIONS|ROUTING|PATH)"
+              + "(?: (?:THE|FLW|FOLLOWING|PSNS?|POSITIONS?|POINTS|COORDS?)){0,4}[: ]*)$");
+
   private static final Pattern UNREADABLE_PATTERN =
       MaskedText.compile(
           // The first clause exempts the designators of areas, such as D098E.
           "(?!(?<=[DRP])\\d{3}[NSEW]\\b)\\d{3}[.,\\d]{0,9} ?[NSEW](?![A-Z])|\\b[NSEW]\\d{4,}+(?!/)|\\d ?° ?\\d|\\d[NS] ?\\d{4}"
+              + "|\\d\\.\\d+ ?[NS][ ,/]{0,2}\\d{1,3}\\.\\d"
               + "|§[-,/ ]{0,3}[\\dO]{5}|[\\dO]{5}[A-Z]?[-,/ ]{0,3}§|\\b\\d{6} \\d{7}\\b"
               + "|\\b\\d\\d\\.\\d{3,}[ ,;/]{1,3}-?\\d{1,3}\\.\\d{3}|\\b\\d\\d[C-X] ?[A-Z]{2} ?\\d{4}"
               + "|(?<![A-Z])(?:NM|KM|MILES?|SM|MN|YARDS?)\\b|\\d[OIL] ?(?:NM|KM|M)\\b|\\d\\.? \\d?#");
@@ -105,12 +115,24 @@ public final class DescribedArea {
               + "|\\b(?:ALONG|BORDER|BDRY|BOUNDARY|COAST\\w*|FRONTI\\w*|PART \\d+ OF|EXTEND\\w*)\\b"
               + "|\\b(?:NORTH|SOUTH|EAST|WEST|[NS]?[EW]|[NS]) OF\\b"
               + "|\\b(?:EXC|EXCEPT|EXCL|EXCLUDING|OUTSIDE|BEYOND(?! VISUAL))\\b[^.§]{0,80}§"
-              + "|§[,. ]{0,3}(?:AND|PLUS) (?:\\w+ ){0,2}(?:AREAS?|CTR|TMA|ATZ|[A-Z-]{2,5}\\d+)\\b"
-              + "(?![^.]{0,60}§)"
+              + "|§[,. ]{0,3}(?:AND|PLUS|OR)\\b(?! (?:WILL|IS|ARE|UP TO)\\b|[^.]{0,60}§)"
+              + "|\\b(?:DRIFT\\w*|MOVING|SURROUNDING|ADJACENT|(?:ADDITIONAL|ADDN) (?:AREA|AIRSPACE))"
+              + "|\\bTRANSIT\\w* (?:TO|FM|FROM|BTN|FLT|FLIGHT|ROUTE|RTE|CORRIDOR)"
+              + "|\\b(?:ENTIRE|WHOLE|THROUGHOUT)\\b[^.]{0,30}\\b(?:FIR|UIR|TERRITORY|CTR|TMA)\\b"
+              // Russian positions and lengths are recognised, but the words between them are not.
+              + "|\\p{IsCyrillic}{3}"
               + "|\\bNAMED,? (?:AND|PLUS|AS WELL AS) (?:(?:WI|WITHIN|IN|AN?|THE|AREA|BOUNDED|BY)[: ]{1,2}){0,6}§"
                   .replace("NAMED", NAMED_AREA)
               + "|§.{0,200}\\b(?:ALSO|ADDITIONALLY|AS WELL AS|INCL|INCLUDING) (?:\\w+ ){0,3}"
               + NAMED_AREA);
+
+  /** Matches the designator of a published area, such as LS-D12, but not a NOTAM's number. */
+  private static final Pattern DESIGNATOR_PATTERN =
+      Pattern.compile(
+          "\\b(?:[A-Z]{2}-?)?((?:[DRP]|TRA|TSA|CBA)[- ]?\\d{1,4}[A-Z]?)\\b(?![/.,]\\d)");
+
+  private static final Pattern CONTROLLED_AIRSPACE_PATTERN =
+      Pattern.compile("\\b(?:CTR|TMA|CTA)\\b");
 
   /** Matches a boundary that follows a feature whose course the text does not give. */
   private static final Pattern FEATURE_BOUNDARY_PATTERN =
@@ -272,7 +294,29 @@ public final class DescribedArea {
 
   /** Returns a part that may describe a place and belongs to no figure. */
   public Optional<String> uninterpretedPart() {
-    return quote(REMAINDER_PATTERN).or(this::unreadablePart);
+    return quote(REMAINDER_PATTERN)
+        .or(this::unreadablePart)
+        .or(() ->
+            countDesignators() > figures.size() ? quote(DESIGNATOR_PATTERN) : Optional.empty());
+  }
+
+  private long countDesignators() {
+    return DESIGNATOR_PATTERN
+        .matcher(remainder)
+        .results()
+        .map(each -> each.group(1))
+        .distinct()
+        .count();
+  }
+
+  /** Returns whether the text names a published area, whose limits it need not repeat. */
+  public boolean namesPublishedArea() {
+    return countDesignators() > 0 || namesControlledAirspace();
+  }
+
+  /** Returns whether the text names a control zone or a control area. */
+  public boolean namesControlledAirspace() {
+    return CONTROLLED_AIRSPACE_PATTERN.matcher(remainder).find();
   }
 
   /** Returns a part in which the boundary follows a border, a coast or a similar feature. */

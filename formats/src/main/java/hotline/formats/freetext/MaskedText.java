@@ -50,6 +50,7 @@ final class MaskedText {
 
   MaskedText(String original) {
     String masked = RESERVED_PATTERN.matcher(original.replace('–', '-')).replaceAll("?");
+    masked = Spellings.normalise(masked);
     masked = POSITION_PATTERN.matcher(masked).replaceAll(this::maskPosition);
     masked = StatedHeight.PATTERN.matcher(masked).replaceAll("^");
     masked = RADIAL_PATTERN.matcher(masked).replaceAll("RDL");

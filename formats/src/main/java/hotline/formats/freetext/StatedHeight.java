@@ -13,7 +13,8 @@ import java.util.stream.Stream;
  * @param feet the height above its own reference, which is infinite for UNL
  */
 public record StatedHeight(String text, double feet, boolean aboveGround) {
-  private static final String NUMBER = "\\d{1,2}[, ]\\d{3}|\\d{1,6}(?:[.,]\\d{1,3})?";
+  private static final String NUMBER =
+      "\\d{3},\\d{3}|\\d{3} 000|\\d{1,2}[, ]\\d{3}|\\d{1,6}(?:[.,]\\d{1,3})?";
   private static final String METRES = "M|MTRS?|MET(?:RE|ER)S?";
   private static final String REFERENCE =
       "A?MSL|ASL|AGL|AAL|A?GND|A?SFC|ALT|QNH|STD|ABV|ABOVE|HIGH|W84|WGS ?84";
@@ -48,13 +49,35 @@ public record StatedHeight(String text, double feet, boolean aboveGround) {
   private static final Pattern SECOND_LEVEL_PATTERN =
       Pattern.compile("(\\bFL ?\\d{2,3} ?(?:[-/]|TO|AND) ?)(\\d{2,3})\\b(?![.,]\\d| ?(?:FT|M)\\b)");
 
+  private static final String HORIZONTAL_PREFIX =
+      "(?:(?<![A-Z])(?:RADIUS|RAD|RAYON|RADIO|RAIO|RAGGIO|UMKREIS|WI|WITHIN|WID|WIDTH|BUFFER"
+          + "|DIAMETER|LEN|LENGTH|VIS|VISIBILITY|RVR|DIST|DISTANCE|R|X)|РАДИУС\\p{L}{0,2})"
+          + "[:= ]{0,3}(?:(?:OF|DE|DI|VON|A) )?";
+  private static final String HORIZONTAL_SUFFIX =
+      " ?(?:OF|FM|FROM|AROUND|(?:DE )?RA[DY]\\w*|EITHER|EACH|BOTH|WID\\w*|LONG|BUFFER|X|[NSEW]{1,3}"
+          + "|(?:NORTH|SOUTH|EAST|WEST)\\w*)\\b";
+
+  /**
+   * Matches a quantity that may or may not be a height. The first alternative consumes the lengths
+   * that a preceding word marks as horizontal.
+   */
+  private static final Pattern POSSIBLE_HEIGHT_PATTERN =
+      Pattern.compile(
+          (HORIZONTAL_PREFIX
+                  + "(?:NUM)|(?<![\\d.,])(?<height>(?:NUM) ?(?:METRES)\\b(?!²|HORIZONTAL)|\\d{4,5}'"
+                  + "|\\b(?:MAX|MAXIMUM|UP TO|TOPS?|REACH\\w*|(?:ASCEND|CLIMB|RIS)\\w* TO) "
+                  + "(?:NUM) ?KM\\b(?!HORIZONTAL))"
+                  + "|\\b(?:F|LEVEL |NIVEAU )(?<level>[0-6]\\d[05])\\b(?!/\\d)")
+              .replace("NUM", NUMBER)
+              .replace("METRES", METRES)
+              .replace("HORIZONTAL", HORIZONTAL_SUFFIX));
+
   private static final Pattern LIMIT_PATTERN = Pattern.compile("(?:" + NUMBER + ") ?[FM].*");
   private static final double METRES_PER_FOOT = 0.3048;
 
   /** Returns the heights in a text. The surface is included if a range begins there. */
   public static List<StatedHeight> findAll(String text) {
-    String upper =
-        SECOND_LEVEL_PATTERN.matcher(text.toUpperCase(Locale.ROOT)).replaceAll("$1 FL$2");
+    String upper = SECOND_LEVEL_PATTERN.matcher(normalise(text)).replaceAll("$1 FL$2");
     return Stream.concat(
             PATTERN.matcher(upper).results().map(MatchResult::group).map(StatedHeight::parse),
             SURFACE_RANGE_PATTERN
@@ -63,6 +86,28 @@ public record StatedHeight(String text, double feet, boolean aboveGround) {
                 .map(each -> new StatedHeight(each.group(1), 0, true)))
         .distinct()
         .toList();
+  }
+
+  /**
+   * Returns the quantities in a text that {@link #findAll} does not return, but that may be
+   * heights, such as {@code MAX 4000M}.
+   */
+  public static List<StatedHeight> findPossible(String text) {
+    return POSSIBLE_HEIGHT_PATTERN
+        .matcher(PATTERN.matcher(normalise(text)).replaceAll("^"))
+        .results()
+        .filter(each -> each.group("height") != null || each.group("level") != null)
+        .map(each ->
+            each.group("level") == null
+                ? parse(each.group())
+                : new StatedHeight(
+                    each.group(), 100 * Integer.parseInt(each.group("level")), false))
+        .distinct()
+        .toList();
+  }
+
+  private static String normalise(String text) {
+    return Spellings.normalise(text.toUpperCase(Locale.ROOT));
   }
 
   /** Returns the height of a floor or ceiling, or empty if its spelling is not recognised. */
@@ -91,7 +136,7 @@ public record StatedHeight(String text, double feet, boolean aboveGround) {
     String digits = value.group(1);
     double number =
         Double.parseDouble(
-            digits.matches("[1-9]\\d?[., ]\\d{3}|\\d+ \\d+")
+            digits.matches("[1-9]\\d?[.,]\\d{3}|[1-9]\\d\\d,\\d{3}|\\d+ \\d+")
                 ? digits.replaceAll("\\D", "")
                 : digits.replace(',', '.'));
     double feet =

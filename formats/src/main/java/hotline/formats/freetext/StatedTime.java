@@ -35,15 +35,20 @@ public record StatedTime(String text, ValidityCheck coverage) {
       "(?:,? (20[1-9]\\d|\\d\\d)\\b(?![-:.]\\d| (?:" + MONTHS + ")))?";
   private static final Pattern DAY_FIRST_PATTERN =
       Pattern.compile("(?<![\\w./])" + DAYS + "\\.? ?" + MONTH + YEAR);
+  private static final Pattern UNSPACED_DATE_PATTERN =
+      Pattern.compile("(?<![\\w./])(" + DAY + ")-?(" + MONTHS + ")-?(20\\d\\d|\\d\\d)\\b");
   private static final Pattern MONTH_FIRST_PATTERN =
       Pattern.compile("\\b" + MONTH + " " + DAYS + "\\b" + YEAR);
   private static final Pattern ISO_DATE_PATTERN =
       Pattern.compile("(?<![\\w/])(20\\d\\d)[-/](\\d\\d)[-/](\\d\\d)(?:T|\\b)");
   private static final Pattern NUMERIC_DATE_PATTERN =
-      Pattern.compile("(?<![\\w./])(\\d\\d?)[./](\\d\\d?)[./](20\\d\\d)\\b");
+      Pattern.compile(
+          "(?<![\\w./])(\\d\\d?)[./](\\d\\d?)[./]"
+              + "(20\\d\\d|(?<=\\d\\d.\\d\\d.)\\d\\d(?![./]\\d))\\b");
   private static final Pattern NOTAM_DATE_PATTERN =
       Pattern.compile(
-          "\\b(?:FM|FROM|TO|TILL?|UNTIL|WEF|[BC]\\)) ?([2-9]\\d)([01]\\d)([0-3]\\d)(?=\\d{4}(?!\\d))");
+          "(?:\\b(?:FM|FROM|TO|TILL?|UNTIL|WEF|[BC]\\)) ?|\\b(?=\\d{10}-\\d{10})|(?<=\\d{10})-)"
+              + "([2-9]\\d)([01]\\d)([0-3]\\d)(?=\\d{4}(?!\\d))");
   private static final String CLOCK =
       "((?:[01]\\d|2[0-4])\\.?[0-5]\\d|(?:[01]?\\d|2[0-4])[:H][0-5]\\d)(?::\\d\\d)?+"
           + "(?![\\d/]|[.,]\\d| ?(?:FT|FEET|M|KM|NM|[KM]HZ|A?MSL|AGL|[NSEW])\\b)";
@@ -64,11 +69,14 @@ public record StatedTime(String text, ValidityCheck coverage) {
               .replace("~", UTC)
               .replace("%", LOCAL));
 
-  /** Matches hours that cannot be converted to UTC from the text alone. */
+  /** Matches hours and further days that cannot be converted to UTC from the text alone. */
   private static final Pattern VAGUE_HOURS_PATTERN =
       Pattern.compile(
           "\\b(?:SR ?-|(?:-|TO|TILL?|UNTIL) ?SS\\b|(?:HJ|HN|SUNRISE|SUNSET|MIDNIGHT|OVERNIGHT)\\b"
-              + "|\\d\\d?(?::\\d\\d)? ?[AP]M\\b)");
+              + "|\\d\\d?(?::\\d\\d)? ?[AP]M\\b|[0-2]?\\dH? ?- ?[0-2]?\\d ?(?:H|UHR|UTC|LT|Z)\\b"
+              + "|(?:NEXT|FOLLOWING|FLW|BACK-?UP|RESERVE|ALTERNATE|ALTN|RAIN) (?:DAY|DATE)S?\\b"
+              // A date that follows has been replaced by AT, and is checked by itself.
+              + "(?![: ]*AT ))");
 
   /** Matches a weekday. An abbreviation needs a context, because it may be a word of a name. */
   private static final Pattern WEEKDAY_PATTERN =
@@ -84,8 +92,10 @@ public record StatedTime(String text, ValidityCheck coverage) {
   /** Returns the times in a text that is in upper case and has single spaces. */
   public static List<StatedTime> findAll(String text) {
     List<StatedTime> found = new ArrayList<>();
-    String rest =
-        extract(DAY_FIRST_PATTERN, text, date -> addNamedDates(date, 1, 2, found), " AT ");
+    String rest = text;
+    for (Pattern pattern : List.of(UNSPACED_DATE_PATTERN, DAY_FIRST_PATTERN)) {
+      rest = extract(pattern, rest, date -> addNamedDates(date, 1, 2, found), " AT ");
+    }
     rest = extract(MONTH_FIRST_PATTERN, rest, date -> addNamedDates(date, 2, 1, found), " AT ");
     for (Pattern pattern : List.of(ISO_DATE_PATTERN, NOTAM_DATE_PATTERN)) {
       rest = extract(pattern, rest, date -> found.add(yearFirstDate(date)), " AT ");

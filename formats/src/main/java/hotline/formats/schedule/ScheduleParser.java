@@ -22,7 +22,12 @@ final class ScheduleParser {
   private static final String WEEKDAYS = "MON|TUE|WED|THU|FRI|SAT|SUN";
   private static final String DATE = "(?:0?[1-9]|[12]\\d|3[01])\\b";
   private static final String TIME =
-      "(?:(?:[01]\\d|2[0-3])[0-5]\\d|2400|S[RS](?: ?(?:MINUS|PLUS|[-+]) ?\\d{1,3}(?!\\d)(?: ?MIN)?)?)";
+      "(?:(?:[01]\\d|2[0-3])[0-5]\\d|2400"
+          // An offset of one digit needs its unit, because it may be in hours.
+          + "|S[RS](?: ?(?:MINUS|PLUS|[-+]) ?(?:\\d{1,3} ?MIN|\\d{2,3}(?!\\d)))?)";
+  private static final Pattern OFFSET_IN_HOURS_PATTERN =
+      Pattern.compile("(MINUS|PLUS|[-+]) ?0?(\\d) ?(?:HRS?|H|HOURS?)\\b");
+  private static final String RANGE_START = "(?:(?:" + MONTHS + ") )?\\w+(?: (?:" + MONTHS + "))?";
   private static final Pattern HOURS_PATTERN = Pattern.compile("(" + TIME + ")-(" + TIME + ")\\b");
   private static final Pattern DAYS_PATTERN =
       Pattern.compile(
@@ -69,8 +74,8 @@ final class ScheduleParser {
     Matcher group = GROUP_PATTERN.matcher(text);
     for (int from = 0; from < text.length(); from = group.end()) {
       if (!group.region(from, text.length()).lookingAt()
-          // Hours after a trailing exception may or may not apply to the excepted days.
-          || (from > 0 && text.startsWith("EXC", from))) {
+          // Hours after an exception may or may not apply to the excepted days.
+          || text.startsWith("EXC", from)) {
         return Optional.empty();
       }
       Predicate<LocalDate> days =
@@ -92,7 +97,9 @@ final class ScheduleParser {
 
   private static String normalise(String original) {
     String text =
-        original
+        OFFSET_IN_HOURS_PATTERN
+            .matcher(original)
+            .replaceAll(offset -> "$1" + 60 * Integer.parseInt(offset.group(2)) + "MIN")
             .replaceAll("\\b(DLY|EVERY ?DAY)\\b", "DAILY")
             .replaceAll("\\bEXCEPT\\b", "EXC")
             .replaceAll("\\bSUNRISE\\b", "SR")
@@ -101,10 +108,14 @@ final class ScheduleParser {
             .replaceAll("\\bHJ\\b", "SR-SS")
             .replaceAll("\\bHN\\b", "SS-SR")
             .replaceAll("\\b(\\d\\d):(\\d\\d)\\b", "$1$2")
-            .replaceAll("\\b(AND|EVERY|UTC|HR|FM|FROM|BTN)\\b|(?<=\\d)(Z|UTC)\\b|[:/()]", " ")
+            .replaceAll("\\bBTN (" + RANGE_START + ") AND ", "$1-")
+            .replaceAll("\\b(AND|EVERY|UTC|HR|BTN)\\b|(?<=\\d)(Z|UTC)\\b|[:()]", " ")
+            // Any other slash may denote either a list or a range of days.
+            .replaceAll("(?<=\\d{4} ?)/|(?<=SAT)/(?=SUN)", " ")
             .replaceAll("[.;]", ",")
             .replaceAll(" +", " ")
             .replaceAll(" ?(?:[-–]|\\b(?:TO|TILL?)\\b) ?", "-")
+            .replaceAll("\\b(FM|FROM) (?=" + RANGE_START + "-)", "")
             .strip();
     return MONTH_WITHOUT_DATE_PATTERN.matcher(text).find()
         ? DATES_BEFORE_MONTH_PATTERN.matcher(text).replaceAll("$2 $1")
