@@ -5,7 +5,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The state of one aircraft, fused from all feeds. Heights, speed, track and vertical rate are null
- * if they have not been reported within {@link Tracks#HELD_US}.
+ * if they have not been reported within {@link Tracks#HELD_US}, or within the longer limit for
+ * coasting that the feed may have.
  *
  * @param id the transponder address, or {@code feed/number} if the feed's tracker reports none
  * @param source the feed that supplied the position
@@ -39,16 +40,27 @@ public record Track(
     int repeated) {
   /** How recently the aircraft was reported. */
   public enum State {
-    /** Reported within {@link Tracks#HELD_US}. */
+    /** Reported within {@link SilenceLimits#coastingUs}. */
     LIVE,
     /**
-     * Not reported recently, but within {@link Tracks#LOST_US}. It is assumed to be still flying.
+     * Not reported recently, but within {@link SilenceLimits#lostUs}. It is assumed to be still
+     * flying.
      */
     COASTING,
     /**
-     * Not reported within {@link Tracks#LOST_US}, or ended by its tracker. The position is the last
-     * known one.
+     * Not reported within {@link SilenceLimits#lostUs}, or ended by its tracker. The position is
+     * the last known one.
      */
     LOST
+  }
+
+  /**
+   * Returns whether the aircraft is assumed to be still flying, but its position is too old for a
+   * prediction. This applies to a coasting track, and to a live track of a feed that reports
+   * rarely, once its position is older than {@link Tracks#HELD_US}.
+   */
+  public boolean isTooOldToPredict(long nowUs) {
+    return state == State.COASTING
+        || (state == State.LIVE && place != null && nowUs - placeUs > Tracks.HELD_US);
   }
 }

@@ -46,6 +46,7 @@ final class TrackEstimator {
   private @Nullable String callsign;
   private @Nullable String squawk;
   private String positionFeed = "";
+  private SilenceLimits limits = SilenceLimits.DEFAULT;
   private int positionTrackerCode;
   private boolean endedByTracker;
   private long groundSinceUs;
@@ -108,7 +109,7 @@ final class TrackEstimator {
     }
   }
 
-  void update(String feed, TargetReport report) {
+  void update(String feed, SilenceLimits feedLimits, TargetReport report) {
     long timeUs = report.timeUs();
     boolean newest = timeUs >= lastReportTimeUs;
     lastReportTimeUs = Math.max(lastReportTimeUs, timeUs);
@@ -139,6 +140,9 @@ final class TrackEstimator {
     }
     if (report.place() != null) {
       updatePosition(feed, report.tracker(), report.place(), timeUs);
+    }
+    if (feed.equals(positionFeed)) {
+      limits = feedLimits;
     }
   }
 
@@ -234,19 +238,29 @@ final class TrackEstimator {
       return Track.State.LOST;
     }
     long agoUs = nowUs - lastSeenTimeUs();
-    return agoUs <= Tracks.HELD_US
+    return agoUs <= limits.coastingUs()
         ? Track.State.LIVE
-        : agoUs <= Tracks.LOST_US ? Track.State.COASTING : Track.State.LOST;
+        : agoUs <= limits.lostUs() ? Track.State.COASTING : Track.State.LOST;
+  }
+
+  /**
+   * Returns a value if it is fresh. If the feed reports rarely, a value that was fresh at the time
+   * of the position remains valid until the feed's limit for coasting.
+   */
+  private @Nullable Integer current(TimedValue timed, long nowUs) {
+    return timed.value != null && nowUs - timed.timeUs <= limits.coastingUs()
+        ? timed.valueIfFresh(Math.min(nowUs, lastSeenTimeUs()))
+        : timed.valueIfFresh(nowUs);
   }
 
   private boolean isOnGround(long nowUs) {
     boolean airborne =
         pressureAltitude.acceptedHeightFt.timeUs >= groundSinceUs
-            && Objects.requireNonNullElse(pressureAltitude.acceptedHeightFt.valueIfFresh(nowUs), 0)
+            && Objects.requireNonNullElse(current(pressureAltitude.acceptedHeightFt, nowUs), 0)
                 > AIRFIELD_ELEVATION_MAX_FT
-            && Objects.requireNonNullElse(speedMilliknots.valueIfFresh(nowUs), 0)
+            && Objects.requireNonNullElse(current(speedMilliknots, nowUs), 0)
                 > GROUND_ROLL_MAX_MILLIKNOTS;
-    return Objects.equals(onGroundFlag.valueIfFresh(nowUs), 1) && !airborne;
+    return Objects.equals(current(onGroundFlag, nowUs), 1) && !airborne;
   }
 
   Track toTrack(long nowUs) {
@@ -259,12 +273,12 @@ final class TrackEstimator {
         lastReportTimeUs,
         position,
         positionTimeUs,
-        pressureAltitude.acceptedHeightFt.valueIfFresh(nowUs),
-        geometricHeight.acceptedHeightFt.valueIfFresh(nowUs),
-        clearedLevelFt.valueIfFresh(nowUs),
-        speedMilliknots.valueIfFresh(nowUs),
-        trackMillidegrees.valueIfFresh(nowUs),
-        verticalRateFpm.valueIfFresh(nowUs),
+        current(pressureAltitude.acceptedHeightFt, nowUs),
+        current(geometricHeight.acceptedHeightFt, nowUs),
+        current(clearedLevelFt, nowUs),
+        current(speedMilliknots, nowUs),
+        current(trackMillidegrees, nowUs),
+        current(verticalRateFpm, nowUs),
         isOnGround(nowUs),
         discardedCount,
         repeatedPositionCount);

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>Reports with the same transponder address belong to one aircraft, regardless of their feed.
  *       A track number stands for the address last reported with it, until the number is released
- *       or has been silent for {@link #LOST_US}. If two numbers of one feed share an address but
+ *       or has been silent until its track is lost. If two numbers of one feed share an address but
  *       are too far apart to be one aircraft, they are tracked separately.
  *   <li>The position follows one feed, and switches only to a feed that is {@link
  *       TrackEstimator#FEED_TAKEOVER_DELAY_US} newer, so that small disagreements between receivers
@@ -39,7 +40,7 @@ public final class Tracks {
   /** How long heights, speed, track and vertical rate remain valid after they were reported. */
   public static final long HELD_US = 15_000_000;
 
-  /** How long an aircraft must be silent to count as lost. */
+  /** How long an aircraft must be silent to count as lost, unless its feed has other limits. */
   public static final long LOST_US = 60_000_000;
 
   /**
@@ -57,6 +58,7 @@ public final class Tracks {
   private static final Set<String> PLACEHOLDER_ADDRESSES = Set.of("000000", "ffffff");
 
   private final int maxTracks;
+  private final Function<String, SilenceLimits> limitsOfFeed;
   private final Map<String, TrackEstimator> estimatorsById = new LinkedHashMap<>();
   private final LinkedHashMap<TrackNumberKey, TrackNumberAssignment> assignments =
       new LinkedHashMap<>();
@@ -99,7 +101,20 @@ public final class Tracks {
 
   /** Creates an empty table for up to {@code maxTracks} tracks. */
   Tracks(int maxTracks) {
+    this(maxTracks, Map.of());
+  }
+
+  /**
+   * Creates an empty table in which each track has the limits of the feed that supplies its
+   * position. A feed that is not in the map has {@link SilenceLimits#DEFAULT}.
+   */
+  public Tracks(Map<String, SilenceLimits> limitsByFeed) {
+    this(LIMIT, Map.copyOf(limitsByFeed));
+  }
+
+  private Tracks(int maxTracks, Map<String, SilenceLimits> limitsByFeed) {
     this.maxTracks = maxTracks;
+    limitsOfFeed = feed -> limitsByFeed.getOrDefault(feed, SilenceLimits.DEFAULT);
   }
 
   /** Applies a report from the given feed. */
@@ -122,7 +137,7 @@ public final class Tracks {
       known = new TrackEstimator(id);
       estimatorsById.put(id, known);
     }
-    known.update(feed, report);
+    known.update(feed, limitsOfFeed.apply(feed), report);
   }
 
   /**
@@ -154,7 +169,7 @@ public final class Tracks {
     }
     TrackNumberKey trackNumber = new TrackNumberKey(feed, report.tracker(), number);
     TrackNumberAssignment before = assignments.get(trackNumber);
-    if (before == null || report.timeUs() - before.timeUs > LOST_US) {
+    if (before == null || report.timeUs() - before.timeUs > limitsOfFeed.apply(feed).lostUs()) {
       // Trackers reuse their numbers, so remove the aircraft that had this one before.
       estimatorsById.remove(idWithoutAddress(trackNumber));
       before = null;

@@ -198,8 +198,9 @@ public final class LiveWatch {
     Set<String> silent = new HashSet<>();
     int seen = 0;
     for (Track track : tracks) {
-      if (track.state() == Track.State.COASTING) {
+      if (track.isTooOldToPredict(nowUs)) {
         silent.add(track.id());
+        continue;
       }
       if (track.state() != Track.State.LIVE || track.onGround() || track.place() == null) {
         continue;
