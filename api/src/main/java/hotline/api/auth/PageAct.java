@@ -33,9 +33,7 @@ public enum PageAct {
   /** Validates a form while it is being typed, without submitting it. */
   CHECK("check", Right.SEE),
   /** Searches for a change of level or time that resolves all conflicts of a notice. */
-  FIND_SHIFT("notices/{notice}/find-shift", Right.SPEAK),
-  /** Another path of the same search, under which the API returns all alternatives. */
-  FIND_MOVES("notices/{notice}/find-moves", Right.SPEAK),
+  FIND_SHIFT("notices/{notice}/find-shift", Right.SPEAK, "notices/{notice}/find-moves"),
   /** Shows a preview of a notice without declaring it. */
   LOOK_AT_NOTICE("notices/draft", Right.SPEAK),
   /**
@@ -57,11 +55,13 @@ public enum PageAct {
   /** Imports an offline transfer file from another party's node. */
   STICK("stick", Right.SPEAK);
 
-  private final String path;
+  @SuppressWarnings("ImmutableEnumChecker") // The list is unmodifiable.
+  private final List<String> paths;
+
   private final Right right;
 
-  PageAct(String path, Right right) {
-    this.path = path;
+  PageAct(String path, Right right, String... otherPaths) {
+    this.paths = Stream.concat(Stream.of(path), Stream.of(otherPaths)).toList();
     this.right = right;
   }
 
@@ -73,7 +73,9 @@ public enum PageAct {
   /** Returns the action at the given path, if there is one. */
   public static Optional<PageAct> forPath(List<String> segments) {
     return Stream.of(values())
-        .filter(each -> PathTemplate.match("/" + each.path, segments).isPresent())
+        .filter(each ->
+            each.paths.stream()
+                .anyMatch(path -> PathTemplate.match("/" + path, segments).isPresent()))
         .findFirst();
   }
 }

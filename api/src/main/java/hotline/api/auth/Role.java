@@ -10,20 +10,30 @@ import java.util.Set;
 /** A person's role at a node, with its rights. */
 public enum Role {
   /** A duty officer, who takes the watch, sends messages and declares flights. */
-  OFFICER(Right.URGENT, Right.WATCH, Right.SPEAK),
+  OFFICER(Right.URGENT, Right.WATCH, Right.TEST_CONNECTORS, Right.SPEAK, Right.REPORT),
   /**
    * A supervisor, who has an officer's rights, also decides on the party's status and terms, and
    * works on incidents and cases.
    */
-  SUPERVISOR(Right.URGENT, Right.WATCH, Right.SPEAK, Right.DECIDE, Right.INVESTIGATE, Right.GROUP),
+  SUPERVISOR(
+      Right.URGENT,
+      Right.WATCH,
+      Right.TEST_CONNECTORS,
+      Right.MANAGE_LAYERS,
+      Right.SPEAK,
+      Right.REPORT,
+      Right.DECIDE,
+      Right.LISTEN,
+      Right.INVESTIGATE,
+      Right.GROUP),
   /** An interpreter, who signs translations of messages. */
   INTERPRETER(Right.INTERPRET),
   /** A member of the working group, who works on its cases and on incidents. */
-  WORKING_GROUP(Right.INVESTIGATE, Right.GROUP),
+  WORKING_GROUP(Right.REPORT, Right.LISTEN, Right.INVESTIGATE, Right.GROUP),
   /** An investigator, who works on incidents and breach claims. */
-  INVESTIGATOR(Right.INVESTIGATE),
+  INVESTIGATOR(Right.REPORT, Right.LISTEN, Right.INVESTIGATE),
   /** An administrator, who operates the node but cannot make statements for the party. */
-  ADMINISTRATOR,
+  ADMINISTRATOR(Right.TEST_CONNECTORS, Right.MANAGE_LAYERS),
   /** A viewer, who has read-only access. */
   VIEWER;
 

@@ -22,6 +22,8 @@ public record Visitor(Way way, @Nullable String officer, @Nullable Role role, bo
      * sign in.
      */
     LINK,
+    /** A program presented a named API token, which is limited to its scopes. */
+    TOKEN,
     /** The user signed in with a name and password. */
     SIGNED_IN
   }
@@ -31,6 +33,12 @@ public record Visitor(Way way, @Nullable String officer, @Nullable Role role, bo
 
   /** A visitor who used a one-time link on a node with user accounts. */
   public static final Visitor LINK = new Visitor(Way.LINK, null, null, false);
+
+  /**
+   * A program that uses a named API token. Its scopes decide which routes it reaches. Code that
+   * checks a further right treats it as a viewer.
+   */
+  public static final Visitor SCOPED_TOKEN = new Visitor(Way.TOKEN, null, Role.VIEWER, false);
 
   /** Checks that an officer and a role are given exactly when the visitor has signed in. */
   public Visitor {

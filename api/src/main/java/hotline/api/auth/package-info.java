@@ -1,4 +1,4 @@
-/** Users, their roles, and the rights that each operation requires. */
+/** Users, their roles, and the rights of each role. */
 @NullMarked
 package hotline.api.auth;
 

@@ -44,9 +44,11 @@ public final class PlaceReader {
    */
   public record Candidate(String typed, String text, Sentence description) {}
 
-  /** Returns the candidates that an error message about an ambiguous name lists, if any. */
+  /**
+   * Returns the candidates that an error message about an ambiguous or distant name lists, if any.
+   */
   public static List<Candidate> candidatesIn(Sentence error) {
-    if (!error.key().equals("input.place-ambiguous")) {
+    if (!List.of("input.place-ambiguous", "input.place-distant").contains(error.key())) {
       return nestedSentences(error).flatMap(each -> candidatesIn(each).stream()).toList();
     }
     String typed = error.values().getFirst().toString();
@@ -63,6 +65,9 @@ public final class PlaceReader {
   public static Sentence withoutCandidates(Sentence error) {
     if (error.key().equals("input.place-ambiguous")) {
       return Sentence.of("input.place-choose", error.values().get(0), error.values().get(1));
+    }
+    if (error.key().equals("input.place-distant")) {
+      return Sentence.of("input.place-confirm", error.values().getFirst());
     }
     return nestedSentences(error)
         .reduce(error, (whole, part) -> whole.replace(part, withoutCandidates(part)));

@@ -1,6 +1,6 @@
 package hotline.api.page;
 
-import hotline.api.auth.Rights;
+import hotline.api.access.Rights;
 import hotline.api.auth.Visitor;
 import hotline.api.request.Request;
 import java.util.List;
@@ -49,6 +49,11 @@ public interface Pages {
     return OptionalInt.empty();
   }
 
+  /** Returns the sounding items of the officer's list, for the node's pagers. */
+  default AlarmList alarmList() {
+    return AlarmList.EMPTY;
+  }
+
   /** Handles one request from a signed-in browser. An unknown path gives a 404 page. */
   Response renderPage(Request request);
 
@@ -87,6 +92,28 @@ public interface Pages {
    * @param message the reason why the user must sign in
    */
   Response renderSignInPage(CharSequence message);
+
+  /** Renders the sign-in page of a node with single sign-on. */
+  default Response renderSignInPage(CharSequence message, SignInOptions options) {
+    return renderSignInPage(message);
+  }
+
+  /**
+   * Renders the page that is shown while the browser proceeds from the identity provider's response
+   * to {@code address}. It has a link to that address.
+   */
+  default Response renderContinuePage(String address) {
+    return renderLinkPage(address);
+  }
+
+  /**
+   * Renders the page at {@code /account}. Its forms are posted to the same path. The field {@code
+   * form} is either {@code sessions}, or {@code password} with the fields {@code password}, {@code
+   * code}, {@code new} and {@code again}.
+   */
+  default Response renderAccountPage(Request request, OwnAccount account) {
+    return renderPage(request);
+  }
 
   /**
    * Renders the error page that is shown when a user submits a form without permission. Alarms

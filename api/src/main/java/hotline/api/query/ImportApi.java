@@ -177,26 +177,5 @@ public interface ImportApi {
       List<Sentence> faults,
       List<Sentence> warnings,
       List<Sentence> notes,
-      SpreadsheetViews.@Nullable SpreadsheetRow row) {
-    /** Creates an item of a file that is not a spreadsheet. */
-    public ImportItem(
-        int number,
-        int line,
-        String key,
-        String label,
-        boolean setAside,
-        NoticeRequest.@Nullable Declare declare,
-        NoticeRequest.@Nullable ChangeState end,
-        @Nullable Instant from,
-        @Nullable Instant until,
-        Sentence heights,
-        List<List<Long>> outlines,
-        List<Sentence> faults,
-        List<Sentence> warnings,
-        List<Sentence> notes) {
-      this(
-          number, line, key, label, setAside, declare, end, from, until, heights, outlines, faults,
-          warnings, notes, null);
-    }
-  }
+      SpreadsheetViews.@Nullable SpreadsheetRow row) {}
 }

@@ -8,10 +8,10 @@ import hotline.api.RecordUnavailableException;
  * by feature, as in {@code api.notices().notice(entity)}.
  *
  * <p>While the node's record is closed (see {@link #urgentOnly}), only {@link #line}, {@link
- * #fieldReader}, {@link #messages}, {@link #watches}, {@link #health} and {@link #noticeExclusions}
- * are available. The other features and {@link #viewAsOf} throw {@link RecordUnavailableException}.
- * Ask for a feature each time you use it, because the node replaces its services when it reopens
- * the record.
+ * #fieldReader}, {@link #messages}, {@link #calls}, {@link #watches}, {@link #health}, {@link
+ * #connectors} and {@link #noticeExclusions} are available. The other features and {@link
+ * #viewAsOf} throw {@link RecordUnavailableException}. Ask for a feature each time you use it,
+ * because the node replaces its services when it reopens the record.
  *
  * <p>Implementations are thread-safe.
  */
@@ -31,6 +31,8 @@ public interface LineApi
   NodeQueries.SealedFileQueries sealedFiles();
 
   NodeQueries.BundleExporter bundles();
+
+  CallApi calls();
 
   CaseworkApi casework();
 
@@ -57,6 +59,10 @@ public interface LineApi
   UnrecordedStatementApi unrecordedStatements();
 
   OfflineTransferApi offlineTransfer();
+
+  ConnectorApi connectors();
+
+  LayerApi layers();
 
   HealthApi health();
 }

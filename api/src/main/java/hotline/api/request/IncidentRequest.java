@@ -33,7 +33,7 @@ public sealed interface IncidentRequest extends Request {
   @Operation(
       path = "/incidents/from",
       summary = "Open an incident from an alert or an urgent message, with its tracks and messages",
-      right = Right.INVESTIGATE)
+      right = Right.REPORT)
   record OpenFrom(@Nullable Long alert, @Nullable String message) implements IncidentRequest {}
 
   @Operation(

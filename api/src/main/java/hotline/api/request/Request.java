@@ -8,10 +8,13 @@ package hotline.api.request;
 public sealed interface Request
     permits AlertRequest,
         BreachRequest,
+        CallRequest,
         CaseRequest,
+        ConnectorRequest,
         FileRequest,
         IncidentRequest,
         KeyRequest,
+        LayerRequest,
         MessageRequest,
         NoticeRequest,
         PlanRequest,

@@ -10,6 +10,10 @@ public enum Right {
   URGENT,
   /** The right to take and hand over the watch. */
   WATCH,
+  /** The right to send a test message through a connector. */
+  TEST_CONNECTORS,
+  /** The right to create and revoke map layers, which other systems read without signing in. */
+  MANAGE_LAYERS,
   /**
    * The right to send messages and answers, to declare notices, and to report what was relayed to
    * third parties.
@@ -22,6 +26,13 @@ public enum Right {
    * line.
    */
   DECIDE,
+  /**
+   * The right to open an incident from an alert or an urgent message. The node writes the account,
+   * so the officer who saw the event needs no right to speak for the party in an investigation.
+   */
+  REPORT,
+  /** The right to listen to the recording of any call. Its participants need no right. */
+  LISTEN,
   /** The right to work on incidents and breach claims. */
   INVESTIGATE,
   /** The right to work on cases of the working group. */

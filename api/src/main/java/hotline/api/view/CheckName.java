@@ -41,5 +41,7 @@ public enum CheckName {
   /**
    * Checks that a background task of this node runs on schedule. There is one check for each task.
    */
-  TASK
+  TASK,
+  /** Checks that a connector can reach its destination. There is one check for each connector. */
+  CONNECTOR
 }

@@ -1,5 +1,7 @@
 package hotline.api.view;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import hotline.api.view.CallViews.CallLink;
 import hotline.text.Sentence;
 import java.time.Instant;
 import java.util.List;
@@ -21,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  *     another kind of message
  * @param awaited the parties that have not answered and to which delivery has progressed least
  * @param notes a description of each additional field of the message
+ * @param call the voice call that the message rings, ends or summarises, or null
  */
 public record Understood(
     @Nullable String translates,
@@ -30,7 +33,8 @@ public record Understood(
     @Nullable String lifts,
     @Nullable Instant lifted,
     List<String> awaited,
-    List<Sentence> notes) {
+    List<Sentence> notes,
+    @Nullable CallLink call) {
   /**
    * Replaces null lists with empty ones, because nodes of earlier releases omit these fields from
    * their JSON.
@@ -40,12 +44,18 @@ public record Understood(
     notes = List.copyOf(Objects.requireNonNullElse(notes, List.of()));
   }
 
+  /** Returns whether the message rings or ends a call, and so must not be shown as a WARNING. */
+  @JsonIgnore
+  public boolean isCallSignal() {
+    return call != null && call.part() != CallViews.CallPart.SUMMARY;
+  }
+
   /**
    * An empty set of message details, for an ordinary message that raises no alarm, is not a
    * read-back and has no translations.
    */
   public static final Understood NONE =
-      new Understood(null, null, List.of(), null, null, null, List.of(), List.of());
+      new Understood(null, null, List.of(), null, null, null, List.of(), List.of(), null);
 
   /**
    * The result of checking a read-back, which is a message that repeats the position and heights of

@@ -2,15 +2,15 @@ package hotline.api.view.traffic;
 
 import java.util.Locale;
 
-/** A feed of text lines in the BaseStation (SBS) format, over TCP. */
+/** The format of a traffic feed. */
 public enum FeedKind {
-  /** A feed of binary frames in the Mode S Beast format, over TCP. */
+  /** A feed of text lines in the BaseStation (SBS) format, over TCP. */
   SBS,
-  /** A feed of system tracks in ASTERIX category 062, over UDP. */
+  /** A feed of binary frames in the Mode S Beast format, over TCP. */
   BEAST,
-  /** A feed of ADS-B reports in ASTERIX category 021, over UDP. */
+  /** A feed of system tracks in ASTERIX category 062, over UDP. */
   CAT062,
-  /** ADS-B reports over UDP. */
+  /** A feed of ADS-B reports in ASTERIX category 021, over UDP. */
   CAT021,
   /**
    * A feed that reads the aircraft JSON file of the ADS-B decoders readsb or dump1090 once a
@@ -20,7 +20,9 @@ public enum FeedKind {
   /** A recording in CSV format. */
   CSV,
   /** A recording of ASTERIX datagrams. */
-  PCAP;
+  PCAP,
+  /** A feed of the air tracks that a connector receives from a TAK server. */
+  TAK;
 
   /**
    * Returns the name of this feed format as used in the settings and in JSON, such as {@code

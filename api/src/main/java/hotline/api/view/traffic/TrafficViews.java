@@ -23,6 +23,8 @@ public final class TrafficViews {
    * @param offClock the number of reports with an implausible timestamp, for which the arrival time
    *     was used
    * @param trouble its current problem, if any
+   * @param lostAfterMs how long a track of this feed may be silent before it is lost; nodes of
+   *     earlier releases omit it
    */
   public record Feed(
       String name,
@@ -36,7 +38,8 @@ public final class TrafficViews {
       List<Count> rejects,
       long dropped,
       long offClock,
-      @Nullable Sentence trouble) {}
+      @Nullable Sentence trouble,
+      @Nullable Long lostAfterMs) {}
 
   /**
    * Summary counts of the live traffic.
@@ -60,7 +63,7 @@ public final class TrafficViews {
 
   /**
    * One aircraft, merged from all feeds. Heights, speed, track and climb rate are null if they have
-   * not been reported for 15 seconds.
+   * not been reported for 15 seconds, or for the feed's limit for coasting if that is longer.
    *
    * @param id the transponder address, or {@code feed/number}
    * @param source the feed that supplied the position
@@ -91,7 +94,19 @@ public final class TrafficViews {
       @Nullable Integer climbFpm,
       boolean onGround,
       int leftOut,
-      int repeated) {}
+      int repeated) {
+    /** The age of a position above which the node no longer predicts from it. */
+    public static final long PREDICTION_AGE_MAX_MS = 15_000;
+
+    /**
+     * Returns whether the aircraft is not lost, but its position is too old for a prediction. It is
+     * then not checked for separation.
+     */
+    public boolean tooOldToPredict() {
+      return state == TrackState.COASTING
+          || (state == TrackState.LIVE && placeAgeMs != null && placeAgeMs > PREDICTION_AGE_MAX_MS);
+    }
+  }
 
   /**
    * An alert about a predicted or actual loss of separation between two aircraft.

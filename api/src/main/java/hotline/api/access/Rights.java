@@ -1,6 +1,9 @@
-package hotline.api.auth;
+package hotline.api.access;
 
 import hotline.api.RefusalCodes;
+import hotline.api.auth.PageAct;
+import hotline.api.auth.Role;
+import hotline.api.auth.Visitor;
 import hotline.api.query.IfRecordOpen;
 import hotline.api.query.LineApi;
 import hotline.api.request.MessageRequest;
@@ -8,6 +11,8 @@ import hotline.api.request.Operations;
 import hotline.api.request.Request;
 import hotline.api.request.Right;
 import hotline.api.request.WatchRequest;
+import hotline.api.view.CallViews.CallParticipant;
+import hotline.api.view.CallViews.VoiceCall;
 import hotline.api.view.casefile.FileSort;
 import hotline.text.Sentence;
 import java.util.List;
@@ -79,6 +84,38 @@ public final class Rights {
             && !mayHandOverWatch(visitor, line, action.targetName())
         ? Optional.of(Denial.NOT_ON_WATCH)
         : Optional.empty();
+  }
+
+  /**
+   * Returns whether the visitor may hear the recording of a call. Apart from the roles that have
+   * {@link Right#LISTEN}, the users of this party who were on the call may.
+   */
+  public static boolean mayListen(Visitor visitor, VoiceCall call) {
+    return visitor.hasRight(Right.LISTEN)
+        || (visitor.isSignedIn()
+            && ownParticipantNames(call).contains(String.valueOf(visitor.officer())));
+  }
+
+  /**
+   * Returns whether the visitor may speak and listen on a call that is connected. The officer who
+   * rang or answered may, and so may supervisors and interpreters. Another officer may only if
+   * nobody of this party has joined, as when the call was answered from the command line.
+   */
+  public static boolean mayJoin(Visitor visitor, VoiceCall call) {
+    if (visitor.hasRight(Right.INTERPRET) || visitor.role() == Role.SUPERVISOR) {
+      return true;
+    }
+    List<String> names = ownParticipantNames(call);
+    String name = String.valueOf(visitor.officer());
+    return names.contains(name)
+        || (visitor.hasRight(Right.URGENT) && (names.isEmpty() || name.equals(call.officer())));
+  }
+
+  private static List<String> ownParticipantNames(VoiceCall call) {
+    return call.participants().stream()
+        .filter(each -> !each.party().equals(call.otherParty()))
+        .map(CallParticipant::officer)
+        .toList();
   }
 
   /**

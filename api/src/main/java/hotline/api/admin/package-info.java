@@ -1,0 +1,8 @@
+/**
+ * What the administration page shows and changes. None of it is published under {@code /line/v1},
+ * so that no API token can create an account or another token.
+ */
+@NullMarked
+package hotline.api.admin;
+
+import org.jspecify.annotations.NullMarked;
