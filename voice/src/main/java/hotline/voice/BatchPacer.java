@@ -1,0 +1,79 @@
+package hotline.voice;
+
+import hotline.voice.stream.StreamItem;
+import hotline.voice.stream.VoiceBatch;
+import java.time.Duration;
+
+/**
+ * Chooses the size of a call's batches, and detects a link that is too slow for speech.
+ *
+ * <p>All connections share the link's queue, so a STOP waits behind the batch that is in flight.
+ * Only one batch is in flight at a time. Its size limit grows while exchanges take less than 50 ms
+ * longer than the fastest one so far, and shrinks when they take more than 100 ms longer.
+ *
+ * <p>This class is not thread-safe.
+ */
+final class BatchPacer {
+  /** The smallest limit on the items of a batch: about 350 ms of one speaker. */
+  static final int BATCH_BYTES_MIN = 1_200;
+
+  private static final Duration GROWTH_DELAY_MAX = Duration.ofMillis(50);
+  private static final Duration QUEUE_DELAY_MAX = Duration.ofMillis(100);
+
+  /** The delay of unsent speech, and the time of observation, after which a link is too slow. */
+  private static final Duration BACKLOG_MAX = Duration.ofSeconds(5);
+
+  private static final int OBSERVED_BATCHES_MIN = 4;
+
+  private int batchBytes = BATCH_BYTES_MIN;
+  private Duration fastestExchange = Duration.ofDays(1);
+
+  // These fields describe the current run of full batches.
+  private int fullBatchCount;
+  private Duration fullBatchTime = Duration.ZERO;
+  private Duration initialBacklog = Duration.ZERO;
+
+  /** Returns the limit on the items of the next batch, in bytes. */
+  int batchBytes() {
+    return batchBytes;
+  }
+
+  /**
+   * Records a successful exchange, and returns whether the link is too slow. It is too slow if the
+   * backlog is long and has grown although every batch was full. After an outage, it shrinks.
+   *
+   * @param backlog the age of the oldest speech that is still unsent
+   */
+  boolean recordExchangeAndCheckTooSlow(int itemBytes, Duration elapsed, Duration backlog) {
+    boolean full = itemBytes + StreamItem.HEADER_BYTES + StreamItem.BODY_BYTES_MAX > batchBytes;
+    if (elapsed.compareTo(fastestExchange) < 0) {
+      fastestExchange = elapsed;
+    }
+    Duration queueDelay = elapsed.minus(fastestExchange);
+    if (queueDelay.compareTo(QUEUE_DELAY_MAX) > 0) {
+      batchBytes = Math.max(BATCH_BYTES_MIN, batchBytes * 2 / 3);
+    } else if (full && queueDelay.compareTo(GROWTH_DELAY_MAX) < 0) {
+      batchBytes = Math.min(VoiceBatch.ITEM_BYTES_MAX, batchBytes * 3 / 2);
+    }
+    if (!full) {
+      fullBatchCount = 0;
+      return false;
+    }
+    if (fullBatchCount++ == 0) {
+      fullBatchTime = Duration.ZERO;
+      initialBacklog = backlog;
+    } else {
+      fullBatchTime = fullBatchTime.plus(elapsed);
+    }
+    return fullBatchCount >= OBSERVED_BATCHES_MIN
+        && fullBatchTime.compareTo(BACKLOG_MAX) > 0
+        && backlog.compareTo(BACKLOG_MAX) > 0
+        && backlog.compareTo(initialBacklog) > 0;
+  }
+
+  /** Records a failed exchange, after which the link may have a different rate. */
+  void recordFailure() {
+    batchBytes = BATCH_BYTES_MIN;
+    fullBatchCount = 0;
+  }
+}

@@ -1,0 +1,191 @@
+package hotline.voice;
+
+import hotline.api.RefusalCodes;
+import hotline.api.RefusedException;
+import hotline.api.view.CallViews.CallChannel;
+import hotline.api.view.CallViews.CallRecording;
+import hotline.api.view.CallViews.VoiceCall;
+import hotline.record.statement.Statement;
+import hotline.record.statement.StatementId;
+import hotline.text.Sentence;
+import hotline.voice.recording.CallProof;
+import hotline.voice.recording.CallSignals;
+import hotline.voice.recording.OggOpusWriter;
+import hotline.voice.recording.RecordingStore;
+import hotline.voice.recording.SealedStream;
+import hotline.voice.recording.StoredCall;
+import hotline.voice.stream.InvalidStreamException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds a party's calls of any age, and exports their recordings. It does not check who is asking.
+ * This class is thread-safe.
+ */
+public final class CallArchive {
+  /** How many of the newest recordings are examined at startup for an interrupted call. */
+  private static final int RESTORED_RECORDINGS_MAX = 20;
+
+  private final CallHost host;
+  private final RecordingStore store;
+  private final CallRegistry registry;
+
+  CallArchive(CallHost host, RecordingStore store, CallRegistry registry) {
+    this.host = host;
+    this.store = store;
+    this.registry = registry;
+  }
+
+  /** Finds the recordings on the disk, and tracks those that were not finished. */
+  void load() throws IOException {
+    store.load();
+    for (RecordingStore.Folder each :
+        store.folders().stream().limit(RESTORED_RECORDINGS_MAX).toList().reversed()) {
+      Optional<StoredCall> stored = readIfIntact(each.call());
+      if (stored.isPresent() && !stored.get().finished()) {
+        toCall(stored.get().decodeStatements())
+            .ifPresent(call -> registry.addIfAbsent(call).restore(stored.get()));
+      }
+    }
+    for (TrackedCall call : registry.calls()) {
+      readIfIntact(call.id).ifPresent(call::restore);
+    }
+  }
+
+  boolean hasRecordings() {
+    return !store.folders().isEmpty();
+  }
+
+  /** Reads a description. A damaged one is reported, and the call is shown without a recording. */
+  private Optional<StoredCall> readIfIntact(StatementId id) {
+    try {
+      return store.read(id);
+    } catch (IOException e) {
+      host.setStorageWarning(
+          Optional.of(Sentence.of("voice.warning.storage", String.valueOf(e.getMessage()))));
+      return Optional.empty();
+    }
+  }
+
+  private Optional<TrackedCall> toCall(List<Statement> statements) {
+    return CallSignals.of(statements)
+        .filter(each -> each.involves(host.identity().party()))
+        .map(each -> new TrackedCall(host, each, false));
+  }
+
+  /** Finds a call in memory, among the recordings or among the messages. */
+  public Optional<VoiceCall> find(StatementId id) {
+    return registry
+        .find(id)
+        .or(() -> findRecorded(id))
+        .or(() -> toCall(host.findMessageWithReplies(id)))
+        .map(TrackedCall::toView);
+  }
+
+  private Optional<TrackedCall> findRecorded(StatementId id) {
+    Optional<StoredCall> stored = readIfIntact(id);
+    Optional<TrackedCall> call = stored.flatMap(each -> toCall(each.decodeStatements()));
+    call.ifPresent(each -> each.restore(stored.orElseThrow()));
+    return call;
+  }
+
+  /** Returns the calls that are in memory or have a recording, newest first. */
+  public List<VoiceCall> latest(int limit) {
+    return Stream.concat(
+            registry.calls().stream().map(each -> each.id),
+            store.folders().stream().limit(limit).map(RecordingStore.Folder::call))
+        .distinct()
+        .flatMap(id -> find(id).stream())
+        .sorted(Comparator.comparing(VoiceCall::rang).reversed())
+        .limit(limit)
+        .toList();
+  }
+
+  /**
+   * Returns the proof file of a call.
+   *
+   * @throws RefusedException if the call has no finished recording
+   */
+  public byte[] exportProof(StatementId id) throws IOException {
+    StoredCall stored = requireFinished(id);
+    // With a fixed order, both parties export the same bytes.
+    List<SealedStream> streams =
+        store.readStreams(id, stored).stream()
+            .sorted(Comparator.comparing(each -> each.signer().party()))
+            .toList();
+    return new CallProof(stored.decodeStatements(), streams).encode();
+  }
+
+  /**
+   * Returns a recording in Ogg Opus format.
+   *
+   * @param channel the index of one channel, or null for all
+   * @throws RefusedException if the call has no finished recording, or no such channel
+   */
+  public byte[] exportAudio(StatementId id, @Nullable Integer channel) throws IOException {
+    List<SealedStream> streams = store.readStreams(id, requireFinished(id));
+    List<CallChannel> channels =
+        find(id).map(VoiceCall::recording).map(CallRecording::channels).orElse(List.of());
+    if (channels.isEmpty() || (channel != null && (channel < 0 || channel >= channels.size()))) {
+      throw new RefusedException(RefusalCodes.NO_RECORDING, Sentence.of("voice.refused.no-audio"));
+    }
+    List<List<byte[]>> packets = new ArrayList<>();
+    List<String> comments = new ArrayList<>(List.of("TITLE=Hotline call " + id));
+    for (CallChannel each : channel == null ? channels : List.of(channels.get(channel))) {
+      byte[] stream =
+          streams.stream()
+              .filter(candidate -> candidate.signer().party().equals(each.party()))
+              .findFirst()
+              .orElseThrow()
+              .bytes();
+      comments.add("CHANNEL%d=%s, track %d".formatted(packets.size(), each.party(), each.track()));
+      try {
+        packets.add(OggOpusWriter.readTrack(stream, each.track()));
+      } catch (InvalidStreamException e) {
+        throw new IOException("the stream of " + each.party() + " is damaged", e);
+      }
+    }
+    return OggOpusWriter.write(packets, comments);
+  }
+
+  /**
+   * Attaches a call to an incident, and returns false if it was attached already. While a call is
+   * attached to any incident, its proof file does not change.
+   *
+   * @throws RefusedException if the call has no finished recording
+   */
+  public boolean addIncident(StatementId id, String incident) throws IOException {
+    boolean isNew = !requireFinished(id).incidents().contains(incident);
+    updateIncidents(
+        id, all -> Stream.concat(all.stream(), Stream.of(incident)).distinct().toList());
+    return isNew;
+  }
+
+  /** Undoes {@link #addIncident}. */
+  public void removeIncident(StatementId id, String incident) throws IOException {
+    updateIncidents(id, all -> all.stream().filter(each -> !each.equals(incident)).toList());
+  }
+
+  private void updateIncidents(StatementId id, UnaryOperator<List<String>> change)
+      throws IOException {
+    StoredCall updated =
+        store.update(id, each -> each.withIncidents(change.apply(each.incidents())));
+    registry.find(id).ifPresent(call -> call.setStored(updated));
+    host.onCallChanged();
+  }
+
+  private StoredCall requireFinished(StatementId id) throws IOException {
+    return store
+        .read(id)
+        .filter(StoredCall::finished)
+        .orElseThrow(() ->
+            new RefusedException(
+                RefusalCodes.NO_RECORDING, Sentence.of("voice.refused.no-recording")));
+  }
+}

@@ -1,0 +1,121 @@
+package hotline.voice;
+
+import hotline.record.statement.Statement;
+import hotline.record.statement.StatementId;
+import hotline.text.Sentence;
+import hotline.voice.recording.RecordingStore;
+import hotline.voice.recording.StoredCall;
+import hotline.voice.recording.StoredCall.StoredStream;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Writes the calls in progress to the disk, and deletes the recordings that have expired. If the
+ * disk fails or is full, the call continues unrecorded, and both parties are notified.
+ *
+ * <p>One thread at a time may use this class.
+ */
+final class CallRecorder {
+  private final CallHost host;
+  private final RecordingStore store;
+  private final Set<StatementId> begunCalls = new HashSet<>();
+
+  /** For each finished recording, the number of statements that have been written. */
+  private final Map<StatementId, Integer> statementCounts = new HashMap<>();
+
+  CallRecorder(CallHost host, RecordingStore store) {
+    this.host = host;
+    this.store = store;
+  }
+
+  /** Writes what has changed in the given calls, which must be all that the node tracks. */
+  void write(List<TrackedCall> calls) {
+    for (TrackedCall call : calls) {
+      try {
+        write(call);
+      } catch (IOException e) {
+        call.conversation().ifPresent(Conversation::stopRecording);
+        reportFailure(e);
+      }
+    }
+    Set<StatementId> ids = new HashSet<>(calls.stream().map(each -> each.id).toList());
+    begunCalls.retainAll(ids);
+    statementCounts.keySet().retainAll(ids);
+  }
+
+  private void write(TrackedCall call) throws IOException {
+    // Read this first, so that a settled call has nothing left to drain afterwards.
+    boolean settled = call.isSettled();
+    Optional<Conversation> conversation = call.conversation();
+    if (conversation.isPresent() && !statementCounts.containsKey(call.id)) {
+      writeStreams(call, conversation.get().drainUnwritten());
+    }
+    List<Statement> statements = call.statements();
+    if (settled
+        && call.stored().isPresent()
+        && statementCounts.getOrDefault(call.id, 0) != statements.size()) {
+      call.setStored(
+          store.update(call.id, each -> each.finishedWith(statements, call.endReason())));
+      statementCounts.put(call.id, statements.size());
+      host.onCallChanged();
+    }
+  }
+
+  private void writeStreams(TrackedCall call, List<Conversation.Unwritten> unwritten)
+      throws IOException {
+    if (!unwritten.isEmpty() && begunCalls.add(call.id)) {
+      store.create(new RecordingStore.Folder(call.id, call.otherParty, host.now()));
+      host.setStorageWarning(Optional.empty());
+    }
+    for (Conversation.Unwritten each : unwritten) {
+      store.append(call.id, each.stream().party(), each.bytes());
+    }
+    // Once recording has stopped, the streams remain as they were last written.
+    List<StoredStream> streams =
+        unwritten.isEmpty()
+            ? call.stored().map(StoredCall::streams).orElse(List.of())
+            : unwritten.stream().map(Conversation.Unwritten::stream).toList();
+    StoredCall description = call.describe(streams);
+    if (!streams.isEmpty() && !call.stored().equals(Optional.of(description))) {
+      store.write(call.id, description);
+      call.setStored(description);
+    }
+  }
+
+  /** Deletes the recordings that the terms no longer require and no open incident needs. */
+  void deleteExpired(List<TrackedCall> calls) {
+    for (RecordingStore.Folder folder : store.folders().reversed()) {
+      Instant began = folder.began();
+      if (began.isAfter(host.now().minus(Duration.ofDays(1)))) {
+        // The terms cannot set a shorter retention than this.
+        return;
+      }
+      try {
+        Optional<StoredCall> stored = store.read(folder.call());
+        Instant ended = began.plusMillis(stored.map(TrackedCall::durationMs).orElse(0L));
+        List<String> incidents = stored.map(StoredCall::incidents).orElse(List.of());
+        if (host.mayDeleteRecording(began, ended, incidents)) {
+          store.delete(folder.call());
+          calls.stream()
+              .filter(each -> each.id.equals(folder.call()))
+              .forEach(each -> each.setStored(null));
+          host.onCallChanged();
+        }
+      } catch (IOException e) {
+        reportFailure(e);
+      }
+    }
+  }
+
+  void reportFailure(IOException failure) {
+    host.setStorageWarning(
+        Optional.of(Sentence.of("voice.warning.storage", String.valueOf(failure.getMessage()))));
+  }
+}

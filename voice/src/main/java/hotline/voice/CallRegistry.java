@@ -1,0 +1,83 @@
+package hotline.voice;
+
+import hotline.record.statement.Statement;
+import hotline.record.statement.StatementId;
+import hotline.voice.recording.CallSignals;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Holds the latest calls with each party in memory, and the statements that have arrived before the
+ * ring to which they refer. The urgent lane sends its newest message first, so after an outage the
+ * end of a call overtakes its ring.
+ *
+ * <p>This class is thread-safe.
+ */
+final class CallRegistry {
+  /** The limit applies to each party, so that one party's rings cannot evict another's calls. */
+  private static final int CALLS_PER_PARTY_MAX = 50;
+
+  private static final int DEFERRED_STATEMENTS_PER_PARTY_MAX = 100;
+
+  private record Deferred(StatementId call, Statement statement) {}
+
+  private final Map<StatementId, TrackedCall> callsById = new LinkedHashMap<>();
+  private final Map<String, Deque<Deferred>> deferredByParty = new HashMap<>();
+
+  /** Adds a call unless it is known, and returns the call that is now held under its id. */
+  TrackedCall addIfAbsent(TrackedCall call) {
+    List<TrackedCall> earlier = callsWith(call.otherParty);
+    Optional<TrackedCall> evicted =
+        earlier.size() < CALLS_PER_PARTY_MAX
+            ? Optional.empty()
+            : earlier.stream().filter(TrackedCall::mayBeForgotten).findFirst();
+    synchronized (this) {
+      evicted.ifPresent(each -> callsById.remove(each.id));
+      return callsById.computeIfAbsent(call.id, _ -> call);
+    }
+  }
+
+  synchronized Optional<TrackedCall> find(StatementId id) {
+    return Optional.ofNullable(callsById.get(id));
+  }
+
+  /**
+   * Returns the call to which a statement refers. If there is no such call, retains the statement
+   * for {@link #deferredStatements}, until newer statements of its party evict it.
+   */
+  synchronized Optional<TrackedCall> findOrDefer(StatementId id, Statement statement) {
+    Optional<TrackedCall> call = find(id);
+    if (call.isEmpty()) {
+      Deque<Deferred> deferred =
+          deferredByParty.computeIfAbsent(CallSignals.partyOf(statement), _ -> new ArrayDeque<>());
+      deferred.addLast(new Deferred(id, statement));
+      if (deferred.size() > DEFERRED_STATEMENTS_PER_PARTY_MAX) {
+        deferred.removeFirst();
+      }
+    }
+    return call;
+  }
+
+  /** Returns the statements that referred to a call before it was added. */
+  synchronized List<Statement> deferredStatements(StatementId id) {
+    return deferredByParty.values().stream()
+        .flatMap(Deque::stream)
+        .filter(each -> each.call().equals(id))
+        .map(Deferred::statement)
+        .toList();
+  }
+
+  /** Returns the calls in the order in which they rang at this node. */
+  synchronized List<TrackedCall> calls() {
+    return List.copyOf(callsById.values());
+  }
+
+  List<TrackedCall> callsWith(String party) {
+    return calls().stream().filter(each -> each.otherParty.equals(party)).toList();
+  }
+}

@@ -1,0 +1,72 @@
+package hotline.voice;
+
+import hotline.api.query.CallConnection.Packet;
+import hotline.voice.stream.StreamItem;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Holds the latest packets of all tracks of a call, from which each page reads at its own pace. A
+ * page that stops reading therefore needs no memory and delays nobody. This class is thread-safe.
+ */
+final class PlaybackBuffer {
+  private static final long RETENTION_NS = TimeUnit.SECONDS.toNanos(10);
+
+  /** Ten seconds of eight tracks. */
+  private static final int PACKETS_MAX = 4_000;
+
+  private record Entry(Packet packet, long arrivedNs) {}
+
+  private final Deque<Entry> entries = new ArrayDeque<>();
+  private long nextSequence;
+  private boolean closed;
+
+  synchronized void add(boolean own, StreamItem audio, long nowNs) {
+    if (closed) {
+      return;
+    }
+    Packet packet = new Packet(nextSequence++, own, audio.track(), audio.timeMs(), audio.body());
+    entries.addLast(new Entry(packet, nowNs));
+    while (entries.size() > PACKETS_MAX || nowNs - entries.getFirst().arrivedNs() > RETENTION_NS) {
+      entries.removeFirst();
+    }
+    notifyAll();
+  }
+
+  synchronized long nextSequence() {
+    return nextSequence;
+  }
+
+  /** Returns the packets from a sequence number on, and waits for one if there is none. */
+  synchronized List<Packet> readFrom(long sequence, Duration timeout) throws InterruptedException {
+    long deadlineNs = System.nanoTime() + timeout.toNanos();
+    long remainingNs = timeout.toNanos();
+    while (nextSequence <= sequence && !closed && remainingNs > 0) {
+      TimeUnit.NANOSECONDS.timedWait(this, remainingNs);
+      remainingNs = deadlineNs - System.nanoTime();
+    }
+    List<Packet> newestFirst = new ArrayList<>();
+    for (Entry each : entries.reversed()) {
+      if (each.packet().sequence() < sequence) {
+        break;
+      }
+      newestFirst.add(each.packet());
+    }
+    return newestFirst.reversed();
+  }
+
+  /** Releases the waiting readers, and ignores further packets. */
+  synchronized void close() {
+    closed = true;
+    notifyAll();
+  }
+
+  /** Releases the packets. */
+  synchronized void clear() {
+    entries.clear();
+  }
+}

@@ -1,0 +1,29 @@
+package hotline.voice;
+
+import hotline.voice.stream.StreamItem;
+import java.io.ByteArrayOutputStream;
+
+/**
+ * Holds the items of one stream until they are written, so that speech never waits for the disk.
+ */
+final class RecordingBuffer {
+  /** The size at which the disk counts as failed: about five minutes of one speaker. */
+  private static final int BYTES_MAX = 1 << 20;
+
+  private ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+
+  void add(StreamItem item) {
+    bytes.writeBytes(item.encode());
+  }
+
+  boolean isOverfull() {
+    return bytes.size() > BYTES_MAX;
+  }
+
+  /** Returns the buffered bytes, and empties the buffer. */
+  byte[] drain() {
+    byte[] all = bytes.toByteArray();
+    bytes = new ByteArrayOutputStream();
+    return all;
+  }
+}

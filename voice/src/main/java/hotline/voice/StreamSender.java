@@ -1,0 +1,168 @@
+package hotline.voice;
+
+import hotline.api.view.CallViews.EndReason;
+import hotline.voice.stream.VoiceBatch;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Deque;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends this party's speech to one other party, one batch at a time. The speech that arrives during
+ * an exchange forms the next batch, so a fast link adds no delay and a slow link is never flooded.
+ *
+ * <p>While this party's call rings, the sender probes whether the other node supports calls. A call
+ * that has ended may still have speech to send. It is served whenever a newer call has none.
+ *
+ * <p>This class is thread-safe.
+ */
+final class StreamSender {
+  static final int STATUS_OK = 200;
+  static final int STATUS_NOT_FOUND = 404;
+  static final int STATUS_GONE = 410;
+  static final int STATUS_INVALID = 422;
+  static final int STATUS_NOT_YET = 503;
+
+  private static final Duration IDLE_DELAY = Duration.ofMinutes(1);
+
+  /** The shortest average interval between batches. It is less than the duration of a packet. */
+  private static final Duration BATCH_INTERVAL_MIN = Duration.ofMillis(15);
+
+  /**
+   * How far the sender may run ahead of that average. Without this allowance, each receipt and each
+   * report would delay the next packet, and the listener would need a larger jitter buffer.
+   */
+  private static final Duration BURST_ALLOWANCE = BATCH_INTERVAL_MIN.multipliedBy(4);
+
+  private static final Duration RETRY_DELAY = Duration.ofMillis(100);
+  private static final Duration PROBE_INTERVAL = Duration.ofSeconds(2);
+
+  private final CallHost host;
+  private final String party;
+  private final CallHost.Task task;
+
+  /** The calls that may still need the sender, newest first. */
+  private final Deque<ServedCall> servedCalls = new ConcurrentLinkedDeque<>();
+
+  // Only the task uses these fields.
+  private long nextBatchNs;
+  private @Nullable TrackedCall probedCall;
+  private long nextProbeNs;
+
+  private record ServedCall(TrackedCall call, BatchPacer pacer) {}
+
+  StreamSender(CallHost host, String party) {
+    this.host = host;
+    this.party = party;
+    nextBatchNs = host.nanoTime();
+    task = host.startTask("voice to " + party, this::run);
+  }
+
+  /** Begins to probe for a call or to send its speech, ahead of all earlier calls. */
+  void serve(TrackedCall call) {
+    servedCalls.removeIf(each -> each.call().equals(call));
+    servedCalls.addFirst(new ServedCall(call, new BatchPacer()));
+    task.wake();
+  }
+
+  void wake() {
+    task.wake();
+  }
+
+  void stop() {
+    task.stop();
+  }
+
+  private Duration run() {
+    servedCalls.removeIf(each -> each.call().isSettled());
+    Duration delay = IDLE_DELAY;
+    for (ServedCall each : servedCalls) {
+      Conversation conversation = each.call().conversation().orElse(null);
+      if (conversation == null) {
+        if (each.call().needsProbe()) {
+          probeIfDue(each.call());
+          delay = timeUntil(nextProbeNs);
+        }
+      } else if (conversation.hasUnsentItems()) {
+        sendIfDue(each, conversation);
+        return timeUntil(nextBatchNs);
+      }
+    }
+    return delay;
+  }
+
+  private Duration timeUntil(long timeNs) {
+    return Duration.ofNanos(Math.max(0, timeNs - host.nanoTime()));
+  }
+
+  /**
+   * Posts an empty body, which a node with calls refuses as invalid and an older node does not
+   * find. Any other status, such as that of a busy node, leaves the question open.
+   */
+  private void probeIfDue(TrackedCall call) {
+    if (call.equals(probedCall) && nextProbeNs - host.nanoTime() > 0) {
+      return;
+    }
+    try {
+      call.setProbeResult(
+          switch (host.post(party, new byte[0]).status()) {
+            case STATUS_INVALID -> TrackedCall.Probe.SUPPORTED;
+            case STATUS_NOT_FOUND -> TrackedCall.Probe.OLDER_NODE;
+            default -> TrackedCall.Probe.PENDING;
+          });
+    } catch (IOException e) {
+      call.setProbeResult(TrackedCall.Probe.UNREACHABLE);
+    }
+    probedCall = call;
+    nextProbeNs = host.nanoTime() + PROBE_INTERVAL.toNanos();
+  }
+
+  private void sendIfDue(ServedCall served, Conversation conversation) {
+    long startNs = host.nanoTime();
+    if (nextBatchNs - startNs > 0) {
+      return;
+    }
+    Optional<VoiceBatch> batch = conversation.nextBatch(served.pacer().batchBytes());
+    if (batch.isEmpty() || send(served, conversation, batch.get())) {
+      long unusedNs = Math.min(startNs - nextBatchNs, BURST_ALLOWANCE.toNanos());
+      nextBatchNs = startNs - unusedNs + BATCH_INTERVAL_MIN.toNanos();
+    } else {
+      served.pacer().recordFailure();
+      nextBatchNs = host.nanoTime() + RETRY_DELAY.toNanos();
+    }
+  }
+
+  /** Sends a batch, and returns whether the other node has accepted it. */
+  private boolean send(ServedCall served, Conversation conversation, VoiceBatch batch) {
+    long startNs = host.nanoTime();
+    CallHost.Response response;
+    try {
+      response = host.post(party, batch.encode());
+    } catch (IOException e) {
+      return false;
+    }
+    if (response.status() == STATUS_OK && response.body().length == Long.BYTES) {
+      Duration elapsed = Duration.ofNanos(host.nanoTime() - startNs);
+      Duration backlog =
+          conversation.acknowledge(ByteBuffer.wrap(response.body()).getLong(), elapsed);
+      if (served.pacer().recordExchangeAndCheckTooSlow(batch.items().length, elapsed, backlog)) {
+        conversation.abort(EndReason.SLOW_LINK);
+      }
+      return true;
+    }
+    switch (response.status()) {
+      case STATUS_NOT_FOUND -> {
+        served.call().setProbeResult(TrackedCall.Probe.OLDER_NODE);
+        conversation.abort(
+            served.call().isOtherNodeOlder() ? EndReason.OLDER_NODE : EndReason.CONNECTION_LOST);
+      }
+      case STATUS_GONE -> conversation.abort(EndReason.CONNECTION_LOST);
+      case STATUS_INVALID -> conversation.abort(EndReason.INVALID_STREAM);
+      default -> {}
+    }
+    return false;
+  }
+}

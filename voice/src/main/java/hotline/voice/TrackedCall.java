@@ -1,0 +1,426 @@
+package hotline.voice;
+
+import hotline.api.view.CallViews.CallChannel;
+import hotline.api.view.CallViews.CallParticipant;
+import hotline.api.view.CallViews.CallRecording;
+import hotline.api.view.CallViews.CallState;
+import hotline.api.view.CallViews.EndReason;
+import hotline.api.view.CallViews.Fallback;
+import hotline.api.view.CallViews.VoiceCall;
+import hotline.api.view.LineMode;
+import hotline.line.message.MessageMeaning;
+import hotline.record.statement.Statement;
+import hotline.record.statement.StatementId;
+import hotline.voice.recording.CallSignals;
+import hotline.voice.recording.StoredCall;
+import hotline.voice.recording.StoredCall.StoredStream;
+import hotline.voice.stream.StreamContents;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What this node knows about one of its party's calls, from the first ring until the recording is
+ * finished.
+ *
+ * <p>A conversation begins only while the call is ringing, and a call that was read from the disk
+ * never rings. A restarted node therefore cannot sign a second version of a stream.
+ *
+ * <p>This class is thread-safe. Its lock is taken before that of its conversation.
+ */
+final class TrackedCall {
+  static final Duration RING_TIMEOUT = Duration.ofSeconds(60);
+
+  /** The reason in the end message of a call that was not answered. */
+  private static final String UNANSWERED = "unanswered";
+
+  /**
+   * The result of the request with which the caller tests whether the other node supports calls.
+   */
+  enum Probe {
+    /** No conclusive response has arrived yet. */
+    PENDING,
+    /** The other node supports calls. */
+    SUPPORTED,
+    /** The other node has responded with the status 404, as releases without calls do. */
+    OLDER_NODE,
+    /** The latest request did not reach the other node, or its response was lost. */
+    UNREACHABLE
+  }
+
+  final StatementId id;
+  final String otherParty;
+  final boolean own;
+  private final CallHost host;
+  private final CallSignals signals;
+  private final long rangNs;
+  private boolean ringing;
+
+  /** Whether an officer of this node is answering or declining the call. */
+  private boolean claimed;
+
+  private Probe probe = Probe.PENDING;
+  private @Nullable String officer;
+  private @Nullable Conversation conversation;
+  private @Nullable StoredCall stored;
+  private @Nullable Instant endedAt;
+  private boolean endMessagePending;
+  private boolean done;
+  private List<String> reportedNotRecordedBy = List.of();
+
+  TrackedCall(CallHost host, CallSignals signals, boolean ringing) {
+    this.host = host;
+    this.signals = signals;
+    this.ringing = ringing;
+    id = signals.id();
+    own = signals.caller().equals(host.identity().party());
+    otherParty = signals.otherThan(host.identity().party());
+    rangNs = host.nanoTime();
+  }
+
+  /**
+   * Adds a statement, and returns whether it has begun the conversation.
+   *
+   * @param onItemAppended is passed to the conversation
+   */
+  synchronized boolean add(Statement statement, Runnable onItemAppended) {
+    if (!signals.add(statement)) {
+      return false;
+    }
+    boolean begins = false;
+    Optional<MessageMeaning.CallEnd> end = CallSignals.endOf(statement);
+    if (end.isPresent()) {
+      stopRinging(false);
+      if (conversation != null && CallSignals.partyOf(statement).equals(otherParty)) {
+        endAsOtherPartyDid(conversation, StreamContents.parseEndReason(end.get().reason()));
+      }
+    } else if (ringing && signals.answer().isPresent()) {
+      begins = signals.isTaken() && probe != Probe.OLDER_NODE;
+      if (begins) {
+        ringing = false;
+        conversation = new Conversation(host, id, otherParty, rangNs, onItemAppended);
+        endMessagePending = true;
+      } else {
+        stopRinging(false);
+      }
+    }
+    host.onCallChanged();
+    return begins;
+  }
+
+  private static void endAsOtherPartyDid(Conversation current, EndReason reason) {
+    switch (reason) {
+      case SLOW_LINK, INVALID_STREAM, RESTARTED -> current.abort(reason);
+      default -> current.end(reason);
+    }
+  }
+
+  private void stopRinging(boolean notifyOtherParty) {
+    if (ringing) {
+      ringing = false;
+      endedAt = host.now();
+      endMessagePending = notifyOtherParty;
+      host.onCallChanged();
+    }
+  }
+
+  /** Ends the conversation or the ringing. Returns false if the call was already over. */
+  synchronized boolean end(EndReason reason) {
+    boolean wasOpen = isOpen();
+    if (conversation != null) {
+      conversation.end(reason);
+    }
+    stopRinging(own);
+    return wasOpen;
+  }
+
+  /** Reserves a ringing call for one officer's answer. Returns false if somebody else was first. */
+  synchronized boolean claim(@Nullable String name) {
+    if (own || !ringing || claimed) {
+      return false;
+    }
+    claimed = true;
+    officer = name;
+    return true;
+  }
+
+  synchronized void releaseClaim() {
+    claimed = false;
+    officer = null;
+  }
+
+  synchronized void setOfficer(String name) {
+    officer = name;
+  }
+
+  synchronized boolean isRinging() {
+    return ringing;
+  }
+
+  /** Returns whether the call is ringing or connected. */
+  synchronized boolean isOpen() {
+    return ringing || (conversation != null && conversation.endReason().isEmpty());
+  }
+
+  /** Returns whether the call has no timer running and no message to send. */
+  synchronized boolean isSettled() {
+    return !ringing && !endMessagePending && (conversation == null || conversation.isClosed());
+  }
+
+  /** Returns whether the timers have seen that the call is settled, and so no longer visit it. */
+  synchronized boolean isDone() {
+    return done;
+  }
+
+  synchronized void markDone() {
+    done = true;
+  }
+
+  /** Returns whether nothing would be lost if the call were dropped from memory. */
+  synchronized boolean mayBeForgotten() {
+    return isSettled()
+        && (stored == null
+            ? conversation == null || !conversation.isRecording()
+            : stored.finished());
+  }
+
+  /** Returns whether another machine of this party may have answered, unknown to this node. */
+  synchronized boolean mayBeAnsweredElsewhere() {
+    return !own && signals.answer().isEmpty();
+  }
+
+  synchronized boolean isInNodeMode() {
+    return signals.mode() == host.identity().mode();
+  }
+
+  synchronized Optional<Conversation> conversation() {
+    return Optional.ofNullable(conversation);
+  }
+
+  synchronized boolean needsProbe() {
+    return ringing && (probe == Probe.PENDING || probe == Probe.UNREACHABLE);
+  }
+
+  synchronized void setProbeResult(Probe result) {
+    if (probe != result) {
+      probe = result;
+      host.onCallChanged();
+    }
+  }
+
+  /**
+   * Returns whether the other node is of a release without calls. A node that has sent speech never
+   * counts as older, because it could otherwise suppress this party's end message and its seals by
+   * responding with the status 404.
+   */
+  synchronized boolean isOtherNodeOlder() {
+    return probe == Probe.OLDER_NODE && (conversation == null || !conversation.hasIncomingStream());
+  }
+
+  /** Enforces the time limits, and returns the end message if it should be sent now. */
+  synchronized Optional<MessageMeaning.CallEnd> tick() {
+    if (host.nanoTime() - rangNs > RING_TIMEOUT.toNanos()) {
+      stopRinging(own);
+    }
+    if (conversation != null) {
+      conversation.tick();
+      if (endedAt == null && conversation.endReason().isPresent()) {
+        endedAt = host.now();
+      }
+      if (!reportedNotRecordedBy.equals(conversation.notRecordedBy())) {
+        reportedNotRecordedBy = conversation.notRecordedBy();
+        host.onCallChanged();
+      }
+    }
+    // An older node would sound the end message as a second WARNING.
+    if (isOtherNodeOlder() || localEndReason() == EndReason.OLDER_NODE) {
+      endMessagePending = false;
+    }
+    if (!endMessagePending || (conversation != null && !conversation.isEndMessageDue())) {
+      return Optional.empty();
+    }
+    EndReason reason = localEndReason();
+    return Optional.of(
+        new MessageMeaning.CallEnd(id, reason == null ? UNANSWERED : reason.word(), seals()));
+  }
+
+  private Map<String, String> seals() {
+    if (conversation != null) {
+      return conversation.sealsByParty();
+    }
+    return stored == null
+        ? Map.of()
+        : stored.streams().stream()
+            .collect(Collectors.toMap(StoredStream::party, StoredStream::seal));
+  }
+
+  synchronized void onEndMessageSubmitted() {
+    endMessagePending = false;
+  }
+
+  /** Adds what the disk holds about a call from before this node started. */
+  synchronized void restore(StoredCall fromDisk) {
+    fromDisk.decodeStatements().forEach(signals::add);
+    stored = fromDisk;
+    officer = fromDisk.officer();
+    endMessagePending = !fromDisk.finished() && signals.endBy(host.identity().party()).isEmpty();
+  }
+
+  synchronized Optional<StoredCall> stored() {
+    return Optional.ofNullable(stored);
+  }
+
+  synchronized void setStored(@Nullable StoredCall written) {
+    stored = written;
+  }
+
+  synchronized List<Statement> statements() {
+    return signals.statements();
+  }
+
+  /** Describes the unfinished recording, given the durable part of each stream. */
+  synchronized StoredCall describe(List<StoredStream> streams) {
+    return new StoredCall(
+        StoredCall.encodeStatements(signals.statements()),
+        streams,
+        participants(),
+        notRecordedBy(),
+        officer,
+        localEndReason(),
+        false,
+        List.of());
+  }
+
+  private @Nullable EndReason localEndReason() {
+    if (conversation != null) {
+      return conversation.endReason().orElse(null);
+    }
+    if (stored != null) {
+      return stored.endReason() == null ? EndReason.RESTARTED : stored.endReason();
+    }
+    return signals.isTaken() && probe == Probe.OLDER_NODE ? EndReason.OLDER_NODE : null;
+  }
+
+  /** Returns why the call ended. The other party may know why its node stopped responding. */
+  synchronized @Nullable EndReason endReason() {
+    EndReason local = localEndReason();
+    if (!signals.isTaken() || (local != null && local != EndReason.CONNECTION_LOST) || isOpen()) {
+      return local;
+    }
+    return signals
+        .endBy(otherParty)
+        .flatMap(CallSignals::endOf)
+        .map(end -> StreamContents.parseEndReason(end.reason()))
+        .orElse(local);
+  }
+
+  private List<CallParticipant> participants() {
+    if (conversation != null) {
+      return conversation.participants();
+    }
+    return stored == null ? List.of() : stored.participants();
+  }
+
+  private List<String> notRecordedBy() {
+    if (conversation != null) {
+      return conversation.notRecordedBy();
+    }
+    return stored == null ? List.of() : stored.notRecordedBy();
+  }
+
+  synchronized VoiceCall toView() {
+    CallState state = state();
+    EndReason reason = state == CallState.ENDED ? endReason() : null;
+    boolean open = state == CallState.RINGING || state == CallState.CONNECTED;
+    return new VoiceCall(
+        id.toString(),
+        signals.caller(),
+        signals.calledParty(),
+        own,
+        LineMode.valueOf(signals.mode().name()),
+        state,
+        CallSignals.timeOf(signals.ring()),
+        signals.delivered().map(CallSignals::timeOf).orElse(null),
+        signals.answer().filter(_ -> signals.isTaken()).map(CallSignals::timeOf).orElse(null),
+        signals.takenBy().orElse(null),
+        officer,
+        open ? null : endTime(),
+        reason,
+        fallback(state, reason),
+        host.telephone(otherParty).orElse(null),
+        notRecordedBy(),
+        participants().stream()
+            .sorted(Comparator.comparing(each -> !each.party().equals(signals.caller())))
+            .toList(),
+        stored == null || !stored.finished() ? null : toRecordingView(stored));
+  }
+
+  private CallState state() {
+    if (isOpen()) {
+      return ringing ? CallState.RINGING : CallState.CONNECTED;
+    }
+    if (signals.isDeclined()) {
+      return CallState.DECLINED;
+    }
+    return signals.isTaken() ? CallState.ENDED : CallState.UNANSWERED;
+  }
+
+  private Instant endTime() {
+    if (endedAt != null || conversation != null) {
+      return endedAt == null ? host.now() : endedAt;
+    }
+    Optional<Instant> answered = signals.answer().map(CallSignals::timeOf);
+    if (stored != null && answered.isPresent()) {
+      return answered.get().plusMillis(durationMs(stored));
+    }
+    return signals
+        .endBy(host.identity().party())
+        .or(() -> signals.endBy(otherParty))
+        .map(CallSignals::timeOf)
+        .or(() -> answered)
+        .orElseGet(() -> CallSignals.timeOf(signals.ring()));
+  }
+
+  private @Nullable Fallback fallback(CallState state, @Nullable EndReason reason) {
+    if (isOtherNodeOlder() || reason == EndReason.OLDER_NODE) {
+      return Fallback.OLDER_NODE;
+    }
+    return switch (state) {
+      case RINGING -> probe == Probe.UNREACHABLE ? Fallback.UNREACHABLE : null;
+      case CONNECTED ->
+          conversation != null && conversation.isReceiptOverdue() ? Fallback.NO_RECEIPT : null;
+      case DECLINED -> own ? Fallback.NO_ANSWER : null;
+      case UNANSWERED -> Fallback.NO_ANSWER;
+      case ENDED -> {
+        if (reason == null || reason == EndReason.HUNG_UP) {
+          yield null;
+        }
+        yield reason == EndReason.SLOW_LINK ? Fallback.SLOW_LINK : Fallback.FAILED;
+      }
+    };
+  }
+
+  private CallRecording toRecordingView(StoredCall call) {
+    List<StoredStream> streams =
+        call.streams().stream()
+            .sorted(Comparator.comparing(each -> !each.party().equals(signals.caller())))
+            .toList();
+    return new CallRecording(
+        durationMs(call),
+        streams.stream().mapToLong(each -> each.decodeSeal().length()).sum(),
+        streams.size() == 2 && streams.stream().allMatch(StoredStream::ended),
+        streams.stream()
+            .flatMap(each -> each.tracks().stream().map(n -> new CallChannel(each.party(), n)))
+            .toList(),
+        call.incidents());
+  }
+
+  static long durationMs(StoredCall call) {
+    return call.streams().stream().mapToLong(StoredStream::durationMs).max().orElse(0);
+  }
+}

@@ -1,0 +1,252 @@
+package hotline.voice.recording;
+
+import hotline.api.view.CallViews.CallParticipant;
+import hotline.line.message.MessageMeaning;
+import hotline.record.merkle.Merkle;
+import hotline.record.signature.PublicKey;
+import hotline.record.statement.Chain;
+import hotline.record.statement.LineId;
+import hotline.record.statement.Statement;
+import hotline.voice.stream.InvalidStreamException;
+import hotline.voice.stream.StreamContents;
+import hotline.voice.stream.StreamId;
+import hotline.voice.stream.StreamItem;
+import hotline.voice.stream.StreamSeal;
+import hotline.voice.stream.StreamSigner;
+import java.nio.ByteBuffer;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Verifies the proof file of a call offline.
+ *
+ * <p>A changed bit invalidates a signature. A cut ending cannot, because every prefix of a stream
+ * once had a seal. It is detected from the missing last item, and from the longer seals that the
+ * other stream's receipts and the end messages contain.
+ */
+public final class CallProofCheck {
+  /**
+   * The result of the verification.
+   *
+   * @param held the facts that the file proves
+   * @param fault the first check that failed, or null if the file is valid
+   * @param open what the file does not prove
+   */
+  public record Result(List<String> held, @Nullable String fault, List<String> open) {}
+
+  /** A stream whose seal has been verified, with the receipts that it contains. */
+  private record VerifiedStream(
+      SealedStream sealed, PublicKey key, StreamContents contents, List<StreamSeal> receipts) {}
+
+  private final LineId line;
+  private final Function<StreamSigner, Optional<PublicKey>> keys;
+  private final List<String> held = new ArrayList<>();
+  private final List<String> open = new ArrayList<>();
+
+  private CallProofCheck(LineId line, Function<StreamSigner, Optional<PublicKey>> keys) {
+    this.line = line;
+    this.keys = keys;
+  }
+
+  /**
+   * Verifies a file.
+   *
+   * @param keys returns the key that the verifier trusts for a node
+   */
+  public static Result verify(
+      byte[] file, LineId line, Function<StreamSigner, Optional<PublicKey>> keys) {
+    CallProofCheck check = new CallProofCheck(line, keys);
+    try {
+      check.verifyProof(CallProof.decode(file));
+      check.open.add(
+          "Names and times are their party's claims. No recording proves whose voice it holds, or"
+              + " that a person heard or understood it.");
+      return new Result(check.held, null, check.open);
+    } catch (InvalidStreamException e) {
+      return new Result(check.held, e.getMessage(), check.open);
+    }
+  }
+
+  private void verifyProof(CallProof proof) throws InvalidStreamException {
+    CallSignals call = verifyStatements(proof.statements());
+    Map<String, VerifiedStream> streamsByParty = new HashMap<>();
+    for (SealedStream each : proof.streams()) {
+      String party = each.signer().party();
+      require(
+          call.involves(party) && !streamsByParty.containsKey(party),
+          "the file has a stream that does not belong to the call");
+      streamsByParty.put(party, verifyStream(call, each));
+    }
+    require(!streamsByParty.isEmpty(), "the file has no stream");
+    for (String party : List.of(call.caller(), call.calledParty())) {
+      VerifiedStream stream = streamsByParty.get(party);
+      VerifiedStream other = streamsByParty.get(call.otherThan(party));
+      List<StreamSeal> receipts = new ArrayList<>(other == null ? List.of() : other.receipts());
+      sealInEndMessage(call, call.otherThan(party), party).ifPresent(receipts::add);
+      if (stream == null) {
+        require(
+            receipts.isEmpty()
+                && sealInEndMessage(call, party, party).isEmpty()
+                && other != null
+                && other.contents().endReason().isPresent(),
+            "the stream of " + party + " is missing");
+        open.add("The file has no stream of " + party + ". The other party confirms none.");
+      } else {
+        verifyEnding(call, stream, receipts);
+      }
+    }
+  }
+
+  private CallSignals verifyStatements(List<Statement> statements) throws InvalidStreamException {
+    CallSignals call =
+        CallSignals.of(statements)
+            .orElseThrow(() ->
+                new InvalidStreamException("the file does not begin with the message that rang"));
+    require(
+        call.statements().equals(statements),
+        "the file has a statement that does not belong to the call");
+    for (Statement each : statements) {
+      Chain chain = each.header().chain();
+      require(each.header().line().equals(line), "the call belongs to a different line");
+      require(
+          each.signedBy(keyOf(new StreamSigner(chain.party(), chain.node(), each.keyId()))),
+          "a statement of " + chain.party() + " has an invalid signature");
+    }
+    held.add(
+        "%s rang %s at %s (call %s, mode %s)."
+            .formatted(
+                call.caller(),
+                call.calledParty(),
+                CallSignals.timeOf(call.ring()).truncatedTo(ChronoUnit.SECONDS),
+                call.id(),
+                call.mode().name().toLowerCase(Locale.ROOT)));
+    if (call.isTaken()) {
+      held.add(call.calledParty() + " signed that it answered.");
+    }
+    return call;
+  }
+
+  private VerifiedStream verifyStream(CallSignals call, SealedStream sealed)
+      throws InvalidStreamException {
+    String party = sealed.signer().party();
+    PublicKey key = keyOf(sealed.signer());
+    require(
+        Merkle.plain(sealed.bytes()).equals(sealed.seal().hash())
+            && new StreamId(line, call.id(), party).isSealedBy(sealed.seal(), key),
+        "the stream of " + party + " has been altered: it does not match its seal");
+    StreamContents contents = new StreamContents(party);
+    List<StreamSeal> receipts = new ArrayList<>();
+    ByteBuffer buffer = ByteBuffer.wrap(sealed.bytes());
+    while (buffer.hasRemaining()) {
+      StreamItem item = StreamItem.read(buffer);
+      contents.add(item);
+      if (item.type() == StreamItem.RECEIPT) {
+        StreamSeal.decode(item.body()).ifPresent(receipts::add);
+      }
+    }
+    List<String> names =
+        contents.participants().stream().map(CallParticipant::officer).distinct().toList();
+    held.add(
+        "%s signed all %d bytes of its stream, which lasts %d s and names %s."
+            .formatted(
+                party,
+                contents.length(),
+                contents.durationMs() / 1_000,
+                names.isEmpty() ? "nobody" : String.join(", ", names)));
+    return new VerifiedStream(sealed, key, contents, receipts);
+  }
+
+  /**
+   * Checks that nothing is missing at the end of a stream.
+   *
+   * @param receipts the seals of this stream that the other party claims to have received
+   */
+  private void verifyEnding(CallSignals call, VerifiedStream stream, List<StreamSeal> receipts)
+      throws InvalidStreamException {
+    String party = stream.sealed().signer().party();
+    String other = call.otherThan(party);
+    StreamId id = new StreamId(line, call.id(), party);
+    long length = stream.contents().length();
+    Optional<StreamSeal> received =
+        receipts.stream()
+            .sorted(Comparator.comparingLong(StreamSeal::length).reversed())
+            .filter(each -> id.isSealedBy(each, stream.key()))
+            .findFirst();
+    Optional<StreamSeal> declared =
+        sealInEndMessage(call, party, party).filter(each -> id.isSealedBy(each, stream.key()));
+    for (Optional<StreamSeal> each : List.of(received, declared)) {
+      if (each.isPresent()) {
+        requirePrefix(stream, each.get());
+      }
+    }
+    if (stream.contents().endReason().isPresent()
+        || declared.filter(each -> each.length() == length).isPresent()) {
+      held.add("The stream of " + party + " is complete, by that party's own signature.");
+    } else {
+      require(
+          sealInEndMessage(call, other, party).filter(each -> each.length() == length).isPresent(),
+          "the ending of the stream of " + party + " is missing");
+      open.add(
+          "The stream of %s breaks off. Only %s states that nothing more arrived."
+              .formatted(party, other));
+    }
+    long receivedBytes = received.map(StreamSeal::length).orElse(0L);
+    if (receivedBytes > 0) {
+      held.add(
+          "%s signed a receipt for %d of the %d bytes from %s."
+              .formatted(other, receivedBytes, length, party));
+    }
+    if (receivedBytes < length) {
+      open.add(
+          "The file has no receipt for the last %d bytes from %s."
+              .formatted(length - receivedBytes, party));
+    }
+  }
+
+  private static void requirePrefix(VerifiedStream stream, StreamSeal seal)
+      throws InvalidStreamException {
+    String party = stream.sealed().signer().party();
+    byte[] bytes = stream.sealed().bytes();
+    require(
+        seal.length() <= bytes.length,
+        "the ending of the stream of %s is missing: that party signed %d bytes, and the file has %d"
+            .formatted(party, seal.length(), bytes.length));
+    require(
+        Merkle.plain(Arrays.copyOf(bytes, (int) seal.length())).equals(seal.hash()),
+        party + " has signed two different versions of its stream");
+  }
+
+  /** Returns the seal of the speaker's stream that the sender's end message contains. */
+  private static Optional<StreamSeal> sealInEndMessage(
+      CallSignals call, String sender, String speaker) {
+    return call.endBy(sender)
+        .flatMap(CallSignals::endOf)
+        .map(MessageMeaning.CallEnd::sealsByParty)
+        .map(seals -> seals.get(speaker))
+        .flatMap(StreamSeal::fromText);
+  }
+
+  private PublicKey keyOf(StreamSigner signer) throws InvalidStreamException {
+    return keys.apply(signer)
+        .filter(key -> key.id().equals(signer.key()))
+        .orElseThrow(() ->
+            new InvalidStreamException(
+                "the key %s is not known as that of node %s of %s"
+                    .formatted(signer.key(), signer.node(), signer.party())));
+  }
+
+  private static void require(boolean condition, String fault) throws InvalidStreamException {
+    if (!condition) {
+      throw new InvalidStreamException(fault);
+    }
+  }
+}

@@ -1,0 +1,92 @@
+package hotline.voice.stream;
+
+import hotline.record.signature.PublicKey;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The other party's stream in a call. It releases an item only after it has verified a seal that
+ * covers the item.
+ */
+public final class IncomingStream {
+  /** How far the times in a stream may be ahead of this node's clock. */
+  private static final long TIME_ALLOWANCE_MS = 15_000;
+
+  /** The highest average rate of a stream: four tracks of the largest packets, and other items. */
+  private static final long BYTES_PER_MS_MAX = 36;
+
+  private final StreamId id;
+  private StreamContents contents;
+  private StreamDigest digest = new StreamDigest();
+  private @Nullable StreamSeal seal;
+  private @Nullable StreamSigner signer;
+
+  public IncomingStream(StreamId id) {
+    this.id = id;
+    contents = new StreamContents(id.party());
+  }
+
+  /**
+   * Verifies a batch, and returns its new items. Items that arrived before are skipped, so a batch
+   * can be repeated. An invalid batch changes nothing.
+   *
+   * @param elapsedMs an upper bound on the time since the stream began
+   */
+  public List<StreamItem> accept(VoiceBatch batch, PublicKey key, long elapsedMs)
+      throws InvalidStreamException {
+    long knownBytes = digest.length() - batch.offset();
+    if (knownBytes < 0) {
+      throw new InvalidStreamException("a part of the stream is missing");
+    }
+    if (knownBytes >= batch.items().length) {
+      return List.of();
+    }
+    ByteBuffer buffer = ByteBuffer.wrap(batch.items()).position((int) knownBytes);
+    long timeMsMax = elapsedMs + TIME_ALLOWANCE_MS;
+    StreamDigest extended = digest.copy();
+    List<StreamItem> items = new ArrayList<>();
+    while (buffer.hasRemaining()) {
+      StreamItem item = StreamItem.read(buffer);
+      extended.update(item.encode());
+      if (item.timeMs() > timeMsMax || extended.length() > timeMsMax * BYTES_PER_MS_MAX) {
+        throw new InvalidStreamException("the stream arrives faster than it can be spoken");
+      }
+      items.add(item);
+    }
+    StreamSeal next = new StreamSeal(extended.length(), extended.hash(), batch.signature());
+    if (!id.isSealedBy(next, key)) {
+      throw new InvalidStreamException("the signature is invalid");
+    }
+    StreamContents extendedContents = contents.copy();
+    for (StreamItem item : items) {
+      extendedContents.add(item);
+    }
+    contents = extendedContents;
+    digest = extended;
+    seal = next;
+    signer = batch.signer();
+    return items;
+  }
+
+  /** Returns the number of bytes that have been verified. */
+  public long length() {
+    return digest.length();
+  }
+
+  public StreamContents contents() {
+    return contents;
+  }
+
+  /** Returns the latest seal, or empty if nothing has arrived. */
+  public Optional<StreamSeal> seal() {
+    return Optional.ofNullable(seal);
+  }
+
+  /** Returns the node that signs the stream, or empty if nothing has arrived. */
+  public Optional<StreamSigner> signer() {
+    return Optional.ofNullable(signer);
+  }
+}

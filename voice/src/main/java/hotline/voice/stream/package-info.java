@@ -1,0 +1,8 @@
+/**
+ * The signed, append-only stream that each party writes during a call (docs/reference/calls.md).
+ * These classes use no clock, files or threads, and are not thread-safe unless they are immutable.
+ */
+@NullMarked
+package hotline.voice.stream;
+
+import org.jspecify.annotations.NullMarked;

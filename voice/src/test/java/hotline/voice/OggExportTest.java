@@ -1,0 +1,128 @@
+package hotline.voice;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hotline.record.statement.StatementId;
+import hotline.testkit.LongTest;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.ShortBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the export of a recording as Ogg Opus. */
+class OggExportTest {
+  private static final int RATE_HZ = 48_000;
+
+  @TempDir Path folder;
+
+  @Test
+  void channelContainsEveryPacketAfterSilenceForTheTimeBeforeJoining() throws IOException {
+    TestLine line = new TestLine(folder);
+    StatementId id = line.connect();
+    line.north.join(id, "Ann");
+    line.runSeconds(1);
+    TestLine.Speaker bo = line.south.join(id, "Bo");
+    line.run(Duration.ofMillis(600));
+    line.hangUp(id);
+
+    List<byte[]> packets = readPackets(line.north.board.archive().exportAudio(id, 1));
+    assertThat(new String(packets.get(1), StandardCharsets.UTF_8)).contains("south, track 0");
+    int silence = packets.size() - 2 - bo.spoken;
+    assertThat(silence).isBetween(50, 65);
+    for (int i = 0; i < bo.spoken; i++) {
+      assertThat(packets.get(2 + silence + i)).isEqualTo(TestLine.speech(i));
+    }
+  }
+
+  /** Tones from the reference encoder pass through a call, and the reference tools read them. */
+  @Test
+  @LongTest(slice = 3)
+  void opusToolsAcceptTheExportAndFindEachSpeakerOnAChannel() throws Exception {
+    TestLine line = new TestLine(folder);
+    StatementId id = line.connect();
+    List<byte[]> low = encodeTone(440);
+    List<byte[]> high = encodeTone(1_000);
+    line.north.join(id, "Ann").voice = low::get;
+    line.south.join(id, "Bo").voice = high::get;
+    line.runSeconds(2);
+    line.hangUp(id);
+
+    Files.write(folder.resolve("one.opus"), line.south.board.archive().exportAudio(id, 0));
+    Files.write(folder.resolve("call.opus"), line.south.board.archive().exportAudio(id, null));
+    assertThat(run("opusinfo one.opus")).contains("Channels: 1").doesNotContain("WARNING");
+    assertThat(run("opusinfo call.opus"))
+        .contains("Channels: 2", "Playback length: 0m:02.")
+        .doesNotContain("WARNING");
+    run("opusdec --quiet --no-dither --rate 48000 call.opus call.raw");
+    ShortBuffer samples =
+        ByteBuffer.wrap(Files.readAllBytes(folder.resolve("call.raw")))
+            .order(ByteOrder.nativeOrder())
+            .asShortBuffer();
+    assertThat(frequencyHz(samples, 0)).isBetween(435, 445);
+    assertThat(frequencyHz(samples, 1)).isBetween(995, 1_005);
+  }
+
+  /** Counts the rising zero crossings of one of two channels during one second. */
+  private static int frequencyHz(ShortBuffer samples, int channel) {
+    int crossings = 0;
+    for (int i = RATE_HZ / 2; i < RATE_HZ * 3 / 2; i++) {
+      if (samples.get(2 * i + channel) < 0 && samples.get(2 * i + 2 + channel) >= 0) {
+        crossings++;
+      }
+    }
+    return crossings;
+  }
+
+  private List<byte[]> encodeTone(int frequencyHz) throws Exception {
+    ByteBuffer pcm = ByteBuffer.allocate(3 * RATE_HZ * Short.BYTES).order(ByteOrder.LITTLE_ENDIAN);
+    for (int i = 0; pcm.hasRemaining(); i++) {
+      pcm.putShort((short) (12_000 * Math.sin(2 * Math.PI * frequencyHz * i / RATE_HZ)));
+    }
+    Files.write(folder.resolve("tone.raw"), pcm.array());
+    run("opusenc --quiet --raw --raw-chan 1 --hard-cbr --bitrate 24 tone.raw tone.opus");
+    List<byte[]> packets = readPackets(Files.readAllBytes(folder.resolve("tone.opus")));
+    return packets.subList(2, packets.size());
+  }
+
+  private String run(String command) throws Exception {
+    Process process =
+        new ProcessBuilder(command.split(" "))
+            .directory(folder.toFile())
+            .redirectErrorStream(true)
+            .start();
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertThat(process.waitFor()).as(output).isZero();
+    return output;
+  }
+
+  /** Splits an Ogg file into its packets (RFC 3533, section 6). */
+  private static List<byte[]> readPackets(byte[] file) {
+    List<byte[]> packets = new ArrayList<>();
+    ByteArrayOutputStream packet = new ByteArrayOutputStream();
+    for (int page = 0; page < file.length; ) {
+      assertThat(new String(file, page, 4, StandardCharsets.US_ASCII)).isEqualTo("OggS");
+      int segmentCount = file[page + 26] & 0xff;
+      int position = page + 27 + segmentCount;
+      for (int i = 0; i < segmentCount; i++) {
+        int length = file[page + 27 + i] & 0xff;
+        packet.write(file, position, length);
+        position += length;
+        if (length < 255) {
+          packets.add(packet.toByteArray());
+          packet.reset();
+        }
+      }
+      page = position;
+    }
+    return packets;
+  }
+}

@@ -1,0 +1,353 @@
+package hotline.voice;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hotline.api.Reply;
+import hotline.api.query.CallConnection;
+import hotline.api.view.CallViews.VoiceCall;
+import hotline.line.body.Body;
+import hotline.record.signature.PublicKey;
+import hotline.record.signature.SigningKey;
+import hotline.record.statement.Chain;
+import hotline.record.statement.Header;
+import hotline.record.statement.Incarnation;
+import hotline.record.statement.Lane;
+import hotline.record.statement.LineId;
+import hotline.record.statement.Mode;
+import hotline.record.statement.Statement;
+import hotline.record.statement.StatementId;
+import hotline.record.statement.Statements;
+import hotline.text.Sentence;
+import hotline.voice.recording.CallProofCheck;
+import hotline.voice.recording.RecordingStore;
+import hotline.voice.stream.StreamSigner;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+
+/**
+ * Two switchboards with real keys and files, on one thread and in virtual time. The link between
+ * them can be cut, slowed and tampered with.
+ */
+final class TestLine {
+  static final LineId LINE = LineId.of(new byte[LineId.BYTES]);
+  private static final Instant START = Instant.parse("2026-11-22T03:00:00Z");
+
+  final Site north;
+  final Site south;
+  final List<Speaker> speakers = new ArrayList<>();
+  Duration step = Duration.ofMillis(100);
+  Duration roundTrip = Duration.ZERO;
+  long bitsPerSecond = Long.MAX_VALUE;
+  boolean voiceLinkDown;
+  boolean urgentLinkDown;
+  boolean deliversNewestFirst;
+  boolean losesResponses;
+  int largestBatchBytes;
+  private long nowNs;
+
+  TestLine(Path folder) {
+    north = new Site("north", folder);
+    south = new Site("south", folder);
+    north.restart();
+    south.restart();
+  }
+
+  /** Returns 20 ms of mono Opus whose content identifies the packet. */
+  static byte[] speech(int number) {
+    return ByteBuffer.allocate(60).put((byte) 0x78).putInt(number).array();
+  }
+
+  static StatementId idOf(Reply reply) {
+    assertThat(reply.done()).as(reply.toString()).isTrue();
+    return StatementId.of(HexFormat.of().parseHex(Objects.requireNonNull(reply.id())));
+  }
+
+  /** Lets North ring, and returns once the ring has arrived. */
+  StatementId ring() {
+    StatementId id = idOf(north.board.ring("south", "Ann"));
+    run(step);
+    return id;
+  }
+
+  /** Lets North ring and South answer. */
+  StatementId connect() {
+    StatementId id = ring();
+    assertThat(south.board.answer(id, "duty", "Bo").done()).isTrue();
+    run(step);
+    return id;
+  }
+
+  /** Silences everybody, hangs up at North, and waits for both recordings. */
+  void hangUp(StatementId id) {
+    speakers.forEach(each -> each.silent = true);
+    assertThat(north.board.hangUp(id).done()).isTrue();
+    runSeconds(2);
+  }
+
+  void runSeconds(int seconds) {
+    run(Duration.ofSeconds(seconds));
+  }
+
+  void run(Duration duration) {
+    long endNs = nowNs + duration.toNanos();
+    while (nowNs < endNs) {
+      nowNs += step.toNanos();
+      speakers.forEach(Speaker::speakAndListen);
+      north.runDueWork();
+      south.runDueWork();
+      speakers.forEach(Speaker::listen);
+    }
+  }
+
+  CallProofCheck.Result verify(byte[] proof) {
+    return CallProofCheck.verify(proof, LINE, north::findKey);
+  }
+
+  /** A page that speaks without pause, and collects what it hears. */
+  final class Speaker {
+    final CallConnection connection;
+    final List<CallConnection.Packet> heard = new ArrayList<>();
+    IntFunction<byte[]> voice = TestLine::speech;
+    boolean silent;
+    int spoken;
+    private final long startNs = nowNs;
+
+    Speaker(CallConnection connection) {
+      this.connection = connection;
+      speakers.add(this);
+    }
+
+    /** Returns the numbers that the other party's packets contain, in order of arrival. */
+    List<Integer> heardNumbers() {
+      return heard.stream()
+          .filter(each -> !each.own())
+          .map(each -> ByteBuffer.wrap(each.opus()).getInt(1))
+          .toList();
+    }
+
+    private void speakAndListen() {
+      for (; !silent && spoken < (nowNs - startNs) / 20_000_000; spoken++) {
+        connection.send(spoken, voice.apply(spoken));
+      }
+      listen();
+    }
+
+    private void listen() {
+      try {
+        heard.addAll(connection.receive(Duration.ZERO));
+      } catch (InterruptedException e) {
+        throw new AssertionError(e);
+      }
+    }
+  }
+
+  private final class ManualTask implements CallHost.Task {
+    private final Supplier<Duration> iteration;
+    private long dueNs;
+    private boolean woken = true;
+    private boolean stopped;
+
+    ManualTask(Supplier<Duration> iteration) {
+      this.iteration = iteration;
+    }
+
+    void runIfDue() {
+      if (!stopped && (woken || nowNs >= dueNs)) {
+        woken = false;
+        Duration delay = iteration.get();
+        dueNs = nowNs + delay.toNanos();
+      }
+    }
+
+    @Override
+    public void wake() {
+      woken = true;
+    }
+
+    @Override
+    public void stop() {
+      stopped = true;
+    }
+  }
+
+  /** One party's node. */
+  final class Site implements CallHost {
+    final String party;
+    final Path recordings;
+    final SigningKey key;
+
+    /** The statements that this node has sent or received. */
+    final List<Statement> lane = new ArrayList<>();
+
+    Switchboard board;
+    Mode mode = Mode.LIVE;
+    RecordingStore.Quota quota = new RecordingStore.Quota(Long.MAX_VALUE, 0);
+    Optional<Sentence> storageWarning = Optional.empty();
+    UnaryOperator<byte[]> tamperWithBatch = UnaryOperator.identity();
+
+    /**
+     * Whether this node behaves like release 0.2.0, which treats a ring as an ordinary WARNING, and
+     * responds to {@code POST /peer/v1/voice} with the status 404.
+     */
+    boolean lacksVoice;
+
+    /** The status with which this node refuses every batch, or 0 if it handles them. */
+    int forcedStatus;
+
+    boolean allowsDeletion;
+    int batchesPosted;
+    private final Deque<Statement> inbox = new ArrayDeque<>();
+    private final List<ManualTask> tasks = new ArrayList<>();
+
+    Site(String party, Path folder) {
+      this.party = party;
+      byte[] seed = new byte[SigningKey.SEED_BYTES];
+      Arrays.fill(seed, (byte) party.charAt(0));
+      key = SigningKey.fromSeed(seed);
+      try {
+        recordings = Files.createDirectories(folder.resolve(party)).resolve("calls");
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+      board = new Switchboard(this, new RecordingStore(recordings, quota));
+    }
+
+    /** Replaces the switchboard without warning, as after a power cut. */
+    void restart() {
+      tasks.clear();
+      board = new Switchboard(this, new RecordingStore(recordings, quota));
+      board.restore(List.copyOf(lane));
+      board.start();
+    }
+
+    Speaker join(StatementId id, String name) {
+      return new Speaker(board.join(id, "duty", "officer", name, "page-" + name, null));
+    }
+
+    VoiceCall view(StatementId id) {
+      return board.archive().find(id).orElseThrow();
+    }
+
+    private Site other() {
+      return party.equals("north") ? south : north;
+    }
+
+    private void accept(Statement statement) {
+      lane.add(statement);
+      if (!lacksVoice) {
+        board.onStatement(statement, () -> false);
+      }
+    }
+
+    private void runDueWork() {
+      while (!urgentLinkDown && !inbox.isEmpty()) {
+        accept(deliversNewestFirst ? inbox.removeLast() : inbox.removeFirst());
+      }
+      List.copyOf(tasks).forEach(ManualTask::runIfDue);
+    }
+
+    @Override
+    public Identity identity() {
+      return new Identity(LINE, party, "a", mode, key);
+    }
+
+    @Override
+    public Instant now() {
+      return START.plusNanos(nowNs);
+    }
+
+    @Override
+    public long nanoTime() {
+      return nowNs;
+    }
+
+    @Override
+    public Task startTask(String name, Supplier<Duration> iteration) {
+      ManualTask task = new ManualTask(iteration);
+      tasks.add(task);
+      return task;
+    }
+
+    @Override
+    public Reply submitUrgent(Body body) {
+      Chain chain = new Chain(party, "a", Incarnation.of(new byte[Incarnation.BYTES]), Lane.URGENT);
+      long timeUs = now().toEpochMilli() * 1_000;
+      Header header =
+          new Header(LINE, chain, lane.size(), null, null, null, mode, body.kind().code(), timeUs);
+      Statement statement = Statements.sign(key, header, body.content());
+      accept(statement);
+      other().inbox.add(statement);
+      return Reply.queued(statement.id().toString(), true, Sentence.EMPTY);
+    }
+
+    @Override
+    public Response post(String to, byte[] batch) throws IOException {
+      if (voiceLinkDown) {
+        throw new IOException("the link is down");
+      }
+      batchesPosted++;
+      largestBatchBytes = Math.max(largestBatchBytes, batch.length);
+      // The 400 bytes stand for the HTTP headers of the request and the response.
+      nowNs += roundTrip.toNanos() + (batch.length + 400) * 8_000_000_000L / bitsPerSecond;
+      if (other().lacksVoice || other().forcedStatus != 0) {
+        return new Response(other().lacksVoice ? 404 : other().forcedStatus, new byte[0]);
+      }
+      Response response = other().board.receive(tamperWithBatch.apply(batch));
+      if (losesResponses) {
+        throw new IOException("the response was lost");
+      }
+      return response;
+    }
+
+    @Override
+    public Optional<PublicKey> findKey(StreamSigner signer) {
+      return Optional.of(signer.party().equals(party) ? this : other())
+          .filter(site -> site.party.equals(signer.party()) && signer.node().equals("a"))
+          .map(site -> site.key.publicKey());
+    }
+
+    @Override
+    public boolean isParty(String name) {
+      return name.equals("north") || name.equals("south");
+    }
+
+    @Override
+    public Optional<String> telephone(String name) {
+      return Optional.of("+41 44 000 00 00");
+    }
+
+    @Override
+    public List<Statement> findMessageWithReplies(StatementId id) {
+      return lane.stream().dropWhile(each -> !each.id().equals(id)).toList();
+    }
+
+    @Override
+    public boolean mayDeleteRecording(Instant from, Instant to, List<String> incidents) {
+      return allowsDeletion && incidents.isEmpty();
+    }
+
+    @Override
+    public void onCallChanged() {}
+
+    @Override
+    public void setStorageWarning(Optional<Sentence> warning) {
+      storageWarning = warning;
+    }
+  }
+}
