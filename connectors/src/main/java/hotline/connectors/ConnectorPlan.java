@@ -1,0 +1,64 @@
+package hotline.connectors;
+
+import hotline.connectors.paging.PagerSettings;
+import hotline.connectors.spi.ConnectorSettings;
+import hotline.connectors.spi.SettingsTable;
+import hotline.connectors.tak.TakSettings;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** A connector that the settings file configures, validated but not yet running. */
+public record ConnectorPlan(String name, String kind, ConnectorSettings settings) {
+  /** The maximum number of connectors, which also bounds the labels of their metrics. */
+  private static final int CONNECTORS_MAX = 16;
+
+  /** Returns the parser of each kind of connector, by the value of the setting {@code kind}. */
+  private static Map<String, Function<SettingsTable, ConnectorSettings>> parsersByKind() {
+    Map<String, Function<SettingsTable, ConnectorSettings>> parsers = new TreeMap<>();
+    parsers.put(TakSettings.KIND, TakSettings::parse);
+    parsers.put("webhook", PagerSettings::webhook);
+    parsers.put("mail", PagerSettings::mail);
+    parsers.put("ntfy", PagerSettings::ntfy);
+    parsers.put("alertmanager", PagerSettings::alertmanager);
+    return parsers;
+  }
+
+  /**
+   * Validates the tables below {@code [connectors]}, and reads the files that they name.
+   *
+   * @param tables the keys and values of each table, by the name of its connector
+   * @throws IllegalArgumentException if a setting is invalid; the message names its key
+   */
+  public static List<ConnectorPlan> parseAll(
+      Map<String, Map<String, Object>> tables, Path dataFolder) {
+    if (tables.size() > CONNECTORS_MAX) {
+      throw SettingsTable.invalid("connectors", "configure at most " + CONNECTORS_MAX);
+    }
+    return tables.entrySet().stream()
+        .map(each -> parse(each.getKey(), new SettingsTable(each.getValue(), dataFolder)))
+        .toList();
+  }
+
+  private static ConnectorPlan parse(String name, SettingsTable table) {
+    try {
+      if (!name.matches("[a-z][a-z0-9-]{0,30}")) {
+        throw new IllegalArgumentException(
+            "the name must be a letter followed by up to 30 of a-z 0-9 -");
+      }
+      var parsers = parsersByKind();
+      String kind = table.string("kind").orElse("");
+      var parser = parsers.get(kind);
+      if (parser == null) {
+        throw SettingsTable.invalid("kind", "give one of " + String.join(", ", parsers.keySet()));
+      }
+      ConnectorSettings settings = parser.apply(table);
+      table.requireNoOtherKeys();
+      return new ConnectorPlan(name, kind, settings);
+    } catch (IllegalArgumentException e) {
+      throw SettingsTable.invalid("connectors: " + name, String.valueOf(e.getMessage()));
+    }
+  }
+}

@@ -1,0 +1,96 @@
+package hotline.connectors;
+
+import hotline.api.RefusalCodes;
+import hotline.api.Reply;
+import hotline.api.query.ConnectorApi;
+import hotline.connectors.spi.Connector;
+import hotline.connectors.spi.ConnectorContext;
+import hotline.connectors.spi.ConnectorException;
+import hotline.connectors.spi.ConnectorHealth;
+import hotline.connectors.spi.ConnectorHost;
+import hotline.text.Sentence;
+import java.io.Closeable;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * The running connectors of a node. They work whether or not the node's record is open.
+ *
+ * <p>This class is thread-safe. Reading the statuses never waits for a connector or a reload.
+ */
+public final class Connectors implements ConnectorApi, Closeable {
+  private record Running(
+      ConnectorPlan plan, Connector connector, ConnectorHealth health, AtomicBoolean testing) {}
+
+  private volatile List<Running> running = List.of();
+
+  /**
+   * Runs exactly the given connectors from now on. A connector whose settings have not changed
+   * continues without interruption.
+   */
+  public synchronized void apply(List<ConnectorPlan> plans, ConnectorHost host) {
+    List<Running> previous = running;
+    previous.stream()
+        .filter(each -> !plans.contains(each.plan()))
+        .forEach(each -> each.connector().close());
+    List<Running> next = new ArrayList<>();
+    for (ConnectorPlan plan : plans) {
+      next.add(
+          previous.stream()
+              .filter(each -> each.plan().equals(plan))
+              .findAny()
+              .orElseGet(() -> start(plan, host)));
+    }
+    running = List.copyOf(next);
+  }
+
+  private static Running start(ConnectorPlan plan, ConnectorHost host) {
+    ConnectorHealth health = new ConnectorHealth(plan.name(), host);
+    Connector connector = plan.settings().create(new ConnectorContext(plan.name(), host, health));
+    connector.start();
+    return new Running(plan, connector, health, new AtomicBoolean());
+  }
+
+  @Override
+  public List<ConnectorStatus> connectorStatuses() {
+    return running.stream()
+        .map(each -> each.health().status(each.plan().kind(), each.plan().settings().destination()))
+        .toList();
+  }
+
+  /**
+   * Sends a test message through the named connector, and waits for the result. A connector runs
+   * one test at a time.
+   */
+  public Reply test(String name) {
+    Optional<Running> found =
+        running.stream().filter(each -> each.plan().name().equals(name)).findAny();
+    if (found.isEmpty()) {
+      return Reply.refused(RefusalCodes.CONNECTOR_UNKNOWN, Sentence.of("connector.unknown"));
+    }
+    Running tested = found.get();
+    if (!tested.testing().compareAndSet(false, true)) {
+      return Reply.refused(RefusalCodes.BUSY, Sentence.of("connector.test.busy", name));
+    }
+    try {
+      Sentence result = tested.connector().test();
+      tested.health().recordSent();
+      return Reply.ok(result);
+    } catch (ConnectorException e) {
+      tested.health().recordFailure(e.problem());
+      return Reply.refused(
+          RefusalCodes.CONNECTOR_FAILED,
+          Sentence.of("connector.test.failed", name).followedBy(e.problem()));
+    } finally {
+      tested.testing().set(false);
+    }
+  }
+
+  @Override
+  public synchronized void close() {
+    running.forEach(each -> each.connector().close());
+    running = List.of();
+  }
+}

@@ -1,0 +1,86 @@
+package hotline.connectors.layer;
+
+import hotline.api.query.LineApi;
+import hotline.api.view.FlightViews;
+import hotline.api.view.LineMode;
+import hotline.api.view.TermsState;
+import hotline.api.view.Views;
+import hotline.connectors.picture.ExportText;
+import hotline.connectors.picture.MapFeature;
+import hotline.connectors.picture.MapFeatures;
+import hotline.connectors.picture.Precision;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What a layer shows at one instant.
+ *
+ * @param title the name of the picture, which includes the time at which it was made
+ * @param features the features from the bottom to the top of the drawing order
+ */
+record LayerContent(String title, Instant madeAt, LineMode mode, List<MapFeature> features) {
+  /** The maximum number of flights of each party, and of conflicts. The soonest are shown. */
+  static final int LISTED_MAX = 2_000;
+
+  /**
+   * Collects the current content from the node.
+   *
+   * @throws hotline.api.RecordUnavailableException if the node's record is closed
+   */
+  static LayerContent collect(LineApi api, MapFeatures source, Precision precision) {
+    Views.Line line = api.line();
+    List<MapFeature> features = new ArrayList<>();
+    api.terms().currentTerms().stream()
+        .filter(terms -> terms.state() == TermsState.IN_FORCE)
+        .flatMap(terms -> terms.zones().stream())
+        .forEach(zone -> features.add(MapFeatures.ofZone(zone, line.mode())));
+    Map<String, FlightViews.Notice> flights = new HashMap<>();
+    Map<String, Integer> countsByParty = new HashMap<>();
+    boolean isComplete = true;
+    for (FlightViews.Notice notice : api.notices().notices(false)) {
+      if (!notice.end().isAfter(line.now()) && !MapFeatures.isDeviating(notice)) {
+        continue;
+      }
+      flights.put(notice.entity(), notice);
+      if (countsByParty.merge(notice.party(), 1, Integer::sum) <= LISTED_MAX) {
+        features.addAll(source.ofFlight(notice, precision, line.mode()));
+      } else {
+        isComplete = false;
+      }
+    }
+    List<FlightViews.Conflict> conflicts = api.conflicts().conflicts(false);
+    for (FlightViews.Conflict conflict : conflicts.stream().limit(LISTED_MAX).toList()) {
+      FlightViews.Notice own = flights.get(conflict.ownEntity());
+      FlightViews.Notice other = flights.get(conflict.otherEntity());
+      if (own != null && other != null) {
+        features.add(source.ofConflict(conflict, own, other, precision, line.mode()));
+      }
+    }
+    String title =
+        ExportText.marked(
+                line.mode(),
+                "Hotline %s, as of %s".formatted(line.party(), ExportText.toTheSecond(line.now())))
+            + (isComplete && conflicts.size() <= LISTED_MAX ? "" : " (INCOMPLETE: too many)");
+    features.add(MapFeatures.timeMarker(title, line.mode(), features));
+    return new LayerContent(title, line.now(), line.mode(), features);
+  }
+
+  /** Returns the flat properties of a feature, which are the same in KML and GeoJSON. */
+  Map<String, String> propertiesOf(MapFeature feature) {
+    Map<String, String> properties = new LinkedHashMap<>();
+    properties.put("kind", feature.kind().word());
+    properties.putAll(feature.properties());
+    MapFeature.Period period = feature.period();
+    if (period != null) {
+      properties.put("start", period.start().toString());
+      properties.put("end", period.end().toString());
+    }
+    properties.put("mode", feature.mode().name());
+    properties.put("as_of", ExportText.toTheSecond(madeAt));
+    return properties;
+  }
+}

@@ -1,0 +1,136 @@
+package hotline.connectors.paging;
+
+import hotline.connectors.spi.SettingsTable;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Sends alerts to one Prometheus Alertmanager, by version 2 of its API. An alert's labels are its
+ * identity, so they are the same in every message about one alarm. They do not name the connector,
+ * so that the members of a cluster recognise each other's copies.
+ */
+final class AlertmanagerChannel extends JsonPostChannel {
+  /** How often a firing alert is sent again, because Alertmanager forgets it when it restarts. */
+  static final Duration RESEND_INTERVAL = Duration.ofSeconds(30);
+
+  /**
+   * How long an alert remains firing unless it is sent again. Alertmanager's default of five
+   * minutes would report an unacknowledged STOP as resolved soon after the node had died.
+   */
+  private static final Duration ALARM_VALIDITY = Duration.ofHours(1);
+
+  private static final Duration TEST_VALIDITY = Duration.ofMinutes(2);
+  private static final int HEARTBEAT_VALIDITY_INTERVALS = 3;
+  private static final String API_PATH = "/api/v2/alerts";
+
+  record Settings(HttpReceiver http, Duration heartbeatValidity) implements Receiver {
+    static Settings parse(SettingsTable table, @Nullable Duration heartbeat) {
+      HttpReceiver http = HttpReceiver.parse(table, "https://alertmanager.example.org:9093");
+      if (http.uri().getRawQuery() != null || http.uri().getRawPath().contains("/api/")) {
+        throw SettingsTable.invalid("url", "give the server's URL without " + API_PATH);
+      }
+      return new Settings(
+          http,
+          heartbeat == null ? Duration.ZERO : heartbeat.multipliedBy(HEARTBEAT_VALIDITY_INTERVALS));
+    }
+
+    @Override
+    public ReceiverEndpoint endpoint() {
+      return http.endpoint();
+    }
+
+    @Override
+    public PagerChannel open(PagerText text) {
+      return new AlertmanagerChannel(this, text);
+    }
+  }
+
+  private final Settings settings;
+  private final PagerText text;
+
+  private AlertmanagerChannel(Settings settings, PagerText text) {
+    super(settings.http());
+    this.settings = settings;
+    this.text = text;
+  }
+
+  @Override
+  public void send(PagerMessage message) throws DeliveryFailure {
+    ArrayNode alerts = JsonNodeFactory.instance.arrayNode();
+    ObjectNode alert = alerts.addObject();
+    putLabels(alert.putObject("labels"), message);
+    ObjectNode annotations = alert.putObject("annotations");
+    annotations.put("summary", text.title(asFirstPage(message)));
+    annotations.put("description", text.body(message));
+    AlarmOutcome outcome = message.outcome();
+    if (outcome != null && outcome.by() != null) {
+      annotations.put("acknowledged_by", outcome.by());
+    }
+    text.link(message).ifPresent(link -> alert.put("generatorURL", link));
+    // Without startsAt, Alertmanager would take an endsAt in the future for the start as well.
+    Instant now = text.clock().instant();
+    alert.put("startsAt", startOf(message, now).toString());
+    alert.put("endsAt", now.plus(validityOf(message)).toString());
+    String server = settings.http().url().value().replaceFirst("/+$", "");
+    post(URI.create(server + API_PATH), toBytes(alerts), Map.of());
+  }
+
+  /** Presents a repetition as the first page, because it only refreshes the same alert. */
+  private static PagerMessage asFirstPage(PagerMessage message) {
+    return message.type() == PagerMessage.EventType.ALARM_REPEATED
+        ? PagerMessage.of(PagerMessage.EventType.ALARM_RAISED, message.created(), message.alarm())
+        : message;
+  }
+
+  private void putLabels(ObjectNode labels, PagerMessage message) {
+    PagedAlarm alarm = message.alarm();
+    String name = alarm == null ? message.type().name() : alarm.kind().name();
+    labels.put("alertname", "Hotline" + toCamelCase(name));
+    labels.put("service", "hotline").put("party", text.party()).put("node", text.node());
+    labels.put("mode", text.modeWordOf(message));
+    if (alarm != null) {
+      labels.put("alarm", alarm.id());
+      labels.put("severity", alarm.kind().isCritical() ? "critical" : "warning");
+      if (alarm.party() != null) {
+        labels.put("from", alarm.party());
+      }
+    } else if (message.type() == PagerMessage.EventType.TEST) {
+      labels.put("alarm", message.id()).put("severity", "critical");
+    } else {
+      labels.put("severity", "none");
+    }
+  }
+
+  /** Converts a name such as {@code OFF_PLAN} to {@code OffPlan}. */
+  private static String toCamelCase(String constantName) {
+    return Stream.of(constantName.split("_"))
+        .map(word -> word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT))
+        .collect(Collectors.joining());
+  }
+
+  /**
+   * Returns the start of an alert by this node's clock. Alertmanager refuses a start that is after
+   * the end, and retains the earliest start that it has been sent.
+   */
+  private static Instant startOf(PagerMessage message, Instant now) {
+    return message.created().isBefore(now) ? message.created() : now;
+  }
+
+  private Duration validityOf(PagerMessage message) {
+    return switch (message.type()) {
+      case ALARM_RAISED, ALARM_REPEATED -> ALARM_VALIDITY;
+      case ALARM_ACKNOWLEDGED, ALARM_ENDED -> Duration.ZERO;
+      case HEARTBEAT -> settings.heartbeatValidity();
+      case TEST -> TEST_VALIDITY;
+    };
+  }
+}

@@ -1,0 +1,185 @@
+package hotline.connectors.paging;
+
+import hotline.connectors.paging.DeliveryFailure.Reason;
+import hotline.connectors.spi.Secret;
+import hotline.text.Sentence;
+import java.net.ConnectException;
+import java.net.Proxy;
+import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpConnectTimeoutException;
+import java.net.http.HttpHeaders;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodySubscribers;
+import java.net.http.HttpResponse.ResponseInfo;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * A channel that posts JSON over HTTP. Only a status of 2xx is success. Redirects are not followed
+ * and no proxy is used, so a message goes only to the configured URL. The response's body is
+ * discarded.
+ */
+abstract class JsonPostChannel implements PagerChannel {
+  private static final int RESPONSE_BYTES_MAX = 65_536;
+  private static final int PAUSE_DEFAULT_S = 10;
+  private static final int PAUSE_MAX_S = 60;
+
+  private final HttpReceiver receiver;
+  private @Nullable HttpClient client;
+  private boolean closed;
+
+  JsonPostChannel(HttpReceiver receiver) {
+    this.receiver = receiver;
+  }
+
+  /**
+   * Returns the client, which is created on first use so that it does not delay the node's start.
+   */
+  private synchronized HttpClient client() throws DeliveryFailure {
+    if (closed) {
+      throw receiver.endpoint().unreachable();
+    }
+    if (client == null) {
+      client =
+          HttpClient.newBuilder()
+              .version(HttpClient.Version.HTTP_1_1)
+              .followRedirects(HttpClient.Redirect.NEVER)
+              .proxy(HttpClient.Builder.NO_PROXY)
+              .connectTimeout(ReceiverEndpoint.CONNECT_TIMEOUT)
+              .sslContext(receiver.endpoint().createSslContext())
+              .build();
+    }
+    return client;
+  }
+
+  static byte[] toBytes(JsonNode json) {
+    return JsonMapper.shared().writeValueAsBytes(json);
+  }
+
+  final void post(URI uri, byte[] body, Map<String, String> headers) throws DeliveryFailure {
+    HttpRequest.Builder request =
+        HttpRequest.newBuilder(uri)
+            .header("Content-Type", "application/json")
+            .header("User-Agent", "Hotline")
+            .POST(HttpRequest.BodyPublishers.ofByteArray(body));
+    headers.forEach(request::header);
+    Secret authorization = receiver.authorization();
+    if (authorization != null) {
+      request.header("Authorization", authorization.value());
+    }
+    ResponseInfo response = exchange(request.build());
+    if (response.statusCode() / 100 != 2) {
+      throw refusal(response);
+    }
+  }
+
+  /** Sends a request, and returns as soon as the response's headers have arrived. */
+  private ResponseInfo exchange(HttpRequest request) throws DeliveryFailure {
+    CompletableFuture<ResponseInfo> head = new CompletableFuture<>();
+    var exchange =
+        client()
+            .sendAsync(
+                request,
+                response -> {
+                  head.complete(response);
+                  return BodySubscribers.limiting(BodySubscribers.discarding(), RESPONSE_BYTES_MAX);
+                });
+    var _ =
+        exchange.whenComplete((_, failure) -> {
+          if (failure != null) {
+            head.completeExceptionally(failure);
+          }
+        });
+    long timeoutMs = ReceiverEndpoint.ATTEMPT_TIMEOUT.toMillis();
+    CompletableFuture.delayedExecutor(timeoutMs + 100, TimeUnit.MILLISECONDS)
+        .execute(() -> exchange.cancel(true));
+    ReceiverEndpoint endpoint = receiver.endpoint();
+    try {
+      return head.get(timeoutMs, TimeUnit.MILLISECONDS);
+    } catch (ExecutionException e) {
+      throw switch (e.getCause()) {
+        case SSLException _ -> endpoint.tlsFailure();
+        case ConnectException _, HttpConnectTimeoutException _ -> endpoint.unreachable();
+        case null, default -> endpoint.noAnswer();
+      };
+    } catch (TimeoutException _) {
+      throw endpoint.noAnswer();
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      throw endpoint.noAnswer();
+    }
+  }
+
+  private DeliveryFailure refusal(ResponseInfo response) {
+    String server = receiver.endpoint().hostAndPort();
+    int status = response.statusCode();
+    if (status == 410) {
+      return new DeliveryFailure(Reason.GONE, Sentence.of("paging.problem.gone", server));
+    }
+    if (status == 429) {
+      return new DeliveryFailure(
+          Reason.NOT_ACCEPTED,
+          Sentence.of("paging.problem.throttled", server),
+          requestedPause(response.headers()));
+    }
+    String code = "HTTP " + status;
+    return new DeliveryFailure(
+        Reason.NOT_ACCEPTED,
+        status == 401 || status == 403
+            ? Sentence.of("paging.problem.credentials", server, code)
+            : status / 100 == 3
+                ? Sentence.of("paging.problem.redirect", server, code)
+                : Sentence.of("paging.problem.refused", server, code));
+  }
+
+  /**
+   * Returns the pause that the header {@code Retry-After} asks for, up to a limit. A date is
+   * compared with the response's own date, because the receiver's clock may differ from this one.
+   */
+  static Duration requestedPause(HttpHeaders headers) {
+    String retryAfter = headers.firstValue("Retry-After").orElse("");
+    long pauseS;
+    try {
+      pauseS =
+          retryAfter.matches("[0-9]{1,18}")
+              ? Long.parseLong(retryAfter)
+              : epochSecondOf(retryAfter) - epochSecondOf(headers.firstValue("Date").orElse(""));
+    } catch (DateTimeException _) {
+      pauseS = PAUSE_DEFAULT_S;
+    }
+    return Duration.ofSeconds(Math.clamp(pauseS, 0, PAUSE_MAX_S));
+  }
+
+  private static long epochSecondOf(String httpDate) {
+    return DateTimeFormatter.RFC_1123_DATE_TIME.parse(httpDate, Instant::from).getEpochSecond();
+  }
+
+  @Override
+  public final void probe() throws DeliveryFailure {
+    // Creating the client now spares the first page the time that this takes.
+    var _ = client();
+    boolean tls = receiver.uri().getScheme().equals("https");
+    ReceiverEndpoint.closeQuietly(receiver.endpoint().connect(new Socket(Proxy.NO_PROXY), tls));
+  }
+
+  @Override
+  public final synchronized void close() {
+    closed = true;
+    if (client != null) {
+      client.shutdownNow();
+    }
+  }
+}

@@ -1,0 +1,239 @@
+package hotline.connectors.paging;
+
+import hotline.connectors.paging.DeliveryFailure.Reason;
+import hotline.connectors.paging.MailReceiver.Security;
+import hotline.text.Sentence;
+import jakarta.mail.Address;
+import jakarta.mail.AuthenticationFailedException;
+import jakarta.mail.Message;
+import jakarta.mail.MessagingException;
+import jakarta.mail.SendFailedException;
+import jakarta.mail.Session;
+import jakarta.mail.internet.InternetAddress;
+import jakarta.mail.internet.MimeMessage;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.Proxy;
+import java.net.Socket;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLException;
+import org.eclipse.angus.mail.smtp.SMTPTransport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends plain-text mail through one SMTP server. The mail library has no limits of its own, so it
+ * is given a socket that closes after a fixed time and that refuses an endless response.
+ *
+ * <p>If the server refuses some recipients, the others still receive the mail. The attempt counts
+ * as failed, and its retries go only to the recipients who were refused.
+ */
+final class MailChannel implements PagerChannel {
+  private static final int RESPONSE_BYTES_MAX = 256 * 1024;
+  private static final int PARTLY_SENT_MESSAGES_MAX = 1_000;
+
+  private final MailReceiver receiver;
+  private final PagerText text;
+
+  /** The recipients who have yet to receive a message that others have received, by its id. */
+  private final Map<String, List<Address>> remainingRecipientsById =
+      Collections.synchronizedMap(
+          new LinkedHashMap<>() {
+            @Override
+            protected boolean removeEldestEntry(Map.Entry<String, List<Address>> eldest) {
+              return size() > PARTLY_SENT_MESSAGES_MAX;
+            }
+          });
+
+  MailChannel(MailReceiver receiver, PagerText text) {
+    this.receiver = receiver;
+    this.text = text;
+  }
+
+  @Override
+  public void probe() throws DeliveryFailure {
+    converse(null);
+  }
+
+  @Override
+  public void send(PagerMessage message) throws DeliveryFailure {
+    converse(message);
+  }
+
+  /** Connects, signs in and, unless {@code message} is null, sends it. */
+  private void converse(@Nullable PagerMessage message) throws DeliveryFailure {
+    Session session = createSession();
+    SMTPTransport transport = createTransport(session);
+    Socket socket =
+        receiver.endpoint().connect(new BoundedSocket(), receiver.security() == Security.TLS);
+    try {
+      transport.connect(socket);
+      if (message != null) {
+        deliver(transport, compose(session, message), message.id());
+      }
+      quit(transport);
+    } catch (MessagingException e) {
+      throw describe(e, transport);
+    } finally {
+      ReceiverEndpoint.closeQuietly(socket);
+    }
+  }
+
+  private Session createSession() {
+    Properties properties = new Properties();
+    properties.put("mail.smtp.localhost", receiver.senderDomain());
+    properties.put("mail.smtp.auth", Boolean.toString(receiver.login() != null));
+    properties.put("mail.smtp.sendpartial", "true");
+    properties.put("mail.smtp.quitwait", "false");
+    if (receiver.security() == Security.STARTTLS) {
+      properties.put("mail.smtp.starttls.enable", "true");
+      properties.put("mail.smtp.starttls.required", "true");
+      properties.put("mail.smtp.ssl.checkserveridentity", "true");
+      properties.put(
+          "mail.smtp.ssl.socketFactory", receiver.endpoint().createSslContext().getSocketFactory());
+    }
+    return Session.getInstance(properties);
+  }
+
+  /** Creates a transport that takes its server and credentials only from the settings. */
+  private SMTPTransport createTransport(Session session) {
+    return new SMTPTransport(session, null) {
+      @Override
+      protected synchronized boolean protocolConnect(
+          String host, int port, String user, String password) throws MessagingException {
+        var login = receiver.login();
+        return super.protocolConnect(
+            receiver.endpoint().host(),
+            receiver.endpoint().port(),
+            login == null ? null : login.username(),
+            login == null ? null : login.password().value());
+      }
+    };
+  }
+
+  private MimeMessage compose(Session session, PagerMessage message) throws MessagingException {
+    MimeMessage mail =
+        new MimeMessage(session) {
+          @Override
+          protected void updateMessageID() throws MessagingException {
+            setHeader("Message-ID", "<" + message.id() + "@" + receiver.senderDomain() + ">");
+          }
+        };
+    mail.setFrom(new InternetAddress(receiver.from()));
+    mail.setRecipients(Message.RecipientType.TO, String.join(",", receiver.to()));
+    mail.setHeader(
+        "Date",
+        DateTimeFormatter.RFC_1123_DATE_TIME.format(message.created().atOffset(ZoneOffset.UTC)));
+    mail.setHeader("Auto-Submitted", "auto-generated");
+    mail.setSubject(text.title(message), "UTF-8");
+    String link = text.link(message).map(each -> "\n\n" + each).orElse("");
+    mail.setText(text.body(message) + link + "\n", "UTF-8");
+    mail.saveChanges();
+    return mail;
+  }
+
+  private void deliver(SMTPTransport transport, MimeMessage mail, String id)
+      throws MessagingException {
+    List<Address> recipients =
+        remainingRecipientsById.getOrDefault(id, List.of(mail.getAllRecipients()));
+    try {
+      transport.sendMessage(mail, recipients.toArray(Address[]::new));
+      remainingRecipientsById.remove(id);
+    } catch (SendFailedException e) {
+      List<Address> sent =
+          Stream.ofNullable(e.getValidSentAddresses()).flatMap(Stream::of).toList();
+      if (!sent.isEmpty()) {
+        remainingRecipientsById.put(
+            id, recipients.stream().filter(each -> !sent.contains(each)).toList());
+      }
+      throw e;
+    }
+  }
+
+  private static void quit(SMTPTransport transport) {
+    try {
+      transport.close();
+    } catch (MessagingException _) {
+      // The server has already accepted the mail.
+    }
+  }
+
+  private DeliveryFailure describe(MessagingException failure, SMTPTransport transport) {
+    ReceiverEndpoint endpoint = receiver.endpoint();
+    String server = endpoint.hostAndPort();
+    int code = transport.getLastReturnCode();
+    Sentence problem;
+    if (failure instanceof AuthenticationFailedException || code == 530) {
+      problem = Sentence.of("paging.problem.credentials", server, "SMTP " + code);
+    } else if (failure instanceof SendFailedException refused && hasRefusedRecipient(refused)) {
+      return new DeliveryFailure(
+          hasAcceptedRecipient(refused) ? Reason.PARTLY_ACCEPTED : Reason.NOT_ACCEPTED,
+          Sentence.of("paging.problem.recipient", server));
+    } else if (failure.getCause() instanceof SSLException || lacksStartTls(transport)) {
+      return endpoint.tlsFailure();
+    } else if (code >= 400) {
+      problem = Sentence.of("paging.problem.refused", server, "SMTP " + code);
+    } else {
+      return endpoint.noAnswer();
+    }
+    return new DeliveryFailure(Reason.NOT_ACCEPTED, problem);
+  }
+
+  private static boolean hasRefusedRecipient(SendFailedException failure) {
+    return Stream.ofNullable(failure.getInvalidAddresses()).anyMatch(each -> each.length > 0)
+        || hasAcceptedRecipient(failure);
+  }
+
+  private static boolean hasAcceptedRecipient(SendFailedException failure) {
+    return Stream.ofNullable(failure.getValidSentAddresses()).anyMatch(each -> each.length > 0);
+  }
+
+  /** Returns whether the server has answered the greeting without offering a required STARTTLS. */
+  private boolean lacksStartTls(SMTPTransport transport) {
+    return receiver.security() == Security.STARTTLS
+        && transport.getLastReturnCode() == 250
+        && !transport.isSSL()
+        && !transport.supportsExtension("STARTTLS");
+  }
+
+  /** A socket that fails once the server has sent more than any SMTP session needs. */
+  private static final class BoundedSocket extends Socket {
+    private int remainingBytes = RESPONSE_BYTES_MAX;
+
+    BoundedSocket() {
+      super(Proxy.NO_PROXY);
+    }
+
+    @Override
+    public InputStream getInputStream() throws IOException {
+      return new FilterInputStream(super.getInputStream()) {
+        @Override
+        public int read() throws IOException {
+          count(1);
+          return super.read();
+        }
+
+        @Override
+        public int read(byte[] buffer, int offset, int length) throws IOException {
+          int read = super.read(buffer, offset, length);
+          count(read);
+          return read;
+        }
+      };
+    }
+
+    private void count(int bytes) throws IOException {
+      remainingBytes -= bytes;
+      if (remainingBytes < 0) {
+        throw new IOException("the response is too long");
+      }
+    }
+  }
+}

@@ -1,0 +1,25 @@
+package hotline.connectors.paging;
+
+/**
+ * The protocol of one kind of receiver. Each method returns or fails within a bounded time.
+ *
+ * <p>Implementations are thread-safe.
+ */
+interface PagerChannel extends AutoCloseable {
+  /** Makes one attempt to have the receiver accept a message. */
+  void send(PagerMessage message) throws DeliveryFailure;
+
+  /** Checks that the receiver accepts a connection, without sending it a message. */
+  void probe() throws DeliveryFailure;
+
+  /** Releases the channel's connections without waiting for attempts in progress. */
+  @Override
+  default void close() {}
+
+  /** The validated settings of a channel. */
+  interface Receiver {
+    ReceiverEndpoint endpoint();
+
+    PagerChannel open(PagerText text);
+  }
+}

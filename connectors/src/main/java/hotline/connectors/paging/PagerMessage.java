@@ -1,0 +1,63 @@
+package hotline.connectors.paging;
+
+import java.time.Instant;
+import java.util.Locale;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One message to a receiver. Every retry sends the same message, with the same id.
+ *
+ * @param alarm the alarm that the message concerns; null for a heartbeat or a test
+ * @param outcome why the alarm has ended; null if it has not
+ */
+record PagerMessage(
+    String id,
+    EventType type,
+    Instant created,
+    @Nullable PagedAlarm alarm,
+    @Nullable AlarmOutcome outcome) {
+  enum EventType {
+    ALARM_RAISED,
+    ALARM_REPEATED,
+    ALARM_ACKNOWLEDGED,
+    ALARM_ENDED,
+    HEARTBEAT,
+    TEST;
+
+    /** Returns the name of this type in JSON, such as {@code alarm.raised}. */
+    String word() {
+      return name().toLowerCase(Locale.ROOT).replace('_', '.');
+    }
+  }
+
+  /** Creates a message that reports no outcome. */
+  static PagerMessage of(EventType type, Instant now, @Nullable PagedAlarm alarm) {
+    return new PagerMessage(newId(), type, now, alarm, null);
+  }
+
+  /** Creates the message that reports the end of an alarm. */
+  static PagerMessage reportOf(PagedAlarm alarm, AlarmOutcome outcome, Instant now) {
+    boolean acknowledged = outcome.cause() == AlarmOutcome.Cause.ACKNOWLEDGED;
+    return new PagerMessage(
+        newId(),
+        acknowledged ? EventType.ALARM_ACKNOWLEDGED : EventType.ALARM_ENDED,
+        now,
+        alarm,
+        outcome);
+  }
+
+  private static String newId() {
+    return "msg_" + UUID.randomUUID().toString().replace("-", "");
+  }
+
+  /** Returns the alarm's id, or the type if there is no alarm. */
+  String topic() {
+    return alarm == null ? type.word() : alarm.id();
+  }
+
+  /** Returns whether this message pages for an alarm that is still sounding. */
+  boolean isPage() {
+    return alarm != null && outcome == null;
+  }
+}

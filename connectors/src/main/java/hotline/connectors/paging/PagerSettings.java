@@ -1,0 +1,66 @@
+package hotline.connectors.paging;
+
+import hotline.connectors.spi.Connector;
+import hotline.connectors.spi.ConnectorContext;
+import hotline.connectors.spi.ConnectorSettings;
+import hotline.connectors.spi.SettingsTable;
+import hotline.text.Languages;
+import java.util.List;
+
+/** Parses the settings of the four kinds of paging connector. */
+public final class PagerSettings {
+  private PagerSettings() {}
+
+  /**
+   * The settings of one pager.
+   *
+   * @param details whether pages include texts, positions and call signs
+   */
+  record Parsed(
+      PagerChannel.Receiver receiver, PagingPolicy policy, String language, boolean details)
+      implements ConnectorSettings {
+    @Override
+    public String destination() {
+      return receiver.endpoint().hostAndPort();
+    }
+
+    @Override
+    public Connector create(ConnectorContext context) {
+      return new Pager(this, context);
+    }
+  }
+
+  public static ConnectorSettings webhook(SettingsTable table) {
+    return complete(
+        table,
+        WebhookChannel.Settings.parse(table),
+        PagingPolicy.parse(table, null, PagingPolicy.parseHeartbeat(table)));
+  }
+
+  public static ConnectorSettings mail(SettingsTable table) {
+    return complete(table, MailReceiver.parse(table), PagingPolicy.parse(table, null, null));
+  }
+
+  public static ConnectorSettings ntfy(SettingsTable table) {
+    return complete(
+        table, NtfyChannel.Settings.parse(table), PagingPolicy.parse(table, null, null));
+  }
+
+  public static ConnectorSettings alertmanager(SettingsTable table) {
+    var heartbeat = PagingPolicy.parseHeartbeat(table);
+    return complete(
+        table,
+        AlertmanagerChannel.Settings.parse(table, heartbeat),
+        PagingPolicy.parse(table, AlertmanagerChannel.RESEND_INTERVAL, heartbeat));
+  }
+
+  private static ConnectorSettings complete(
+      SettingsTable table, PagerChannel.Receiver receiver, PagingPolicy policy) {
+    String language = table.string("language").orElse("en");
+    List<String> codes = Languages.BUILT_IN.codes();
+    if (!codes.contains(language)) {
+      throw SettingsTable.invalid("language", "give one of " + String.join(", ", codes));
+    }
+    return new Parsed(receiver, policy, language, table.flag("details", false));
+  }
+}

@@ -1,0 +1,160 @@
+package hotline.connectors.paging;
+
+import hotline.api.view.LineMode;
+import hotline.text.Language;
+import hotline.text.Sentence;
+import java.net.URI;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Composes the words of a message, for all kinds of receiver. A title consists only of fixed texts,
+ * numbers and a party's name, so it can be used in a header. Free text appears only in the body,
+ * where it is confined to one labelled line.
+ *
+ * @param party this node's party
+ * @param withDetails whether texts, positions and call signs may be sent
+ * @param publicUrl the origin of the node's pages; null if messages have no link
+ */
+record PagerText(
+    String party,
+    String node,
+    LineMode nodeMode,
+    Language language,
+    boolean withDetails,
+    @Nullable URI publicUrl,
+    InstantSource clock) {
+  private static final int DETAIL_CODE_POINTS_MAX = 300;
+
+  /** Matches line breaks, control characters, and characters that change the text's direction. */
+  private static final Pattern UNSAFE_CHARACTERS =
+      Pattern.compile("[\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}\\u202A-\\u202E\\u2066-\\u2069]+");
+
+  private static final DateTimeFormatter TIME_FORMAT =
+      DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+  LineMode modeOf(PagerMessage message) {
+    PagedAlarm alarm = message.alarm();
+    return alarm == null ? nodeMode : alarm.mode();
+  }
+
+  /** Returns the mode in lower case, as in {@code exercise}. */
+  String modeWordOf(PagerMessage message) {
+    return modeOf(message).name().toLowerCase(Locale.ROOT);
+  }
+
+  /** Returns one line that says what has happened. It begins with the mode unless that is live. */
+  String title(PagerMessage message) {
+    PagedAlarm alarm = message.alarm();
+    Sentence title =
+        alarm == null
+            ? Sentence.displayNameOf("paging.title", message.type())
+            : switch (message.type()) {
+              case ALARM_REPEATED -> Sentence.of("paging.repeated", subjectOf(alarm));
+              case ALARM_ACKNOWLEDGED -> Sentence.of("paging.acknowledged", subjectOf(alarm));
+              case ALARM_ENDED -> Sentence.of("paging.ended", subjectOf(alarm));
+              case ALARM_RAISED, HEARTBEAT, TEST -> subjectOf(alarm);
+            };
+    return oneLine(modeMark(message) + language.format(title));
+  }
+
+  private String modeMark(PagerMessage message) {
+    LineMode mode = modeOf(message);
+    return mode == LineMode.LIVE
+        ? ""
+        : "[" + language.format(Sentence.displayNameOf("frame.mode", mode)) + "] ";
+  }
+
+  private static Sentence subjectOf(PagedAlarm alarm) {
+    Sentence plain =
+        switch (alarm.kind()) {
+          case STOP, DISTRESS, WARNING ->
+              Sentence.of("paging.alarm.message", alarm.kind().name(), alarm.party());
+          case QUESTION -> Sentence.of("paging.alarm.question", alarm.party());
+          case CALL -> Sentence.of("paging.alarm.call", alarm.party());
+          case TRAFFIC -> Sentence.of("paging.alarm.traffic");
+          case PROXIMITY -> Sentence.of("paging.alarm.proximity");
+          case OFF_PLAN -> Sentence.of("paging.alarm.off-plan", alarm.party());
+          case CONFLICT -> Sentence.of("paging.alarm.conflict");
+          case SUSPENSION -> Sentence.of("paging.alarm.suspension", alarm.party());
+          case FAULT -> Sentence.of("paging.alarm.fault");
+          case OTHER -> Sentence.of("paging.alarm.other");
+        };
+    // A flood of warnings can be mixed, so it must not be announced as a lifting.
+    Sentence subject =
+        switch (alarm.variant()) {
+          case PLAIN -> plain;
+          case UNVERIFIED -> Sentence.of("paging.alarm.unverified", plain);
+          case LIFTING ->
+              alarm.isFlood() ? plain : Sentence.of("paging.alarm.lifting", alarm.party());
+          case LOST -> Sentence.of("paging.alarm.lost");
+        };
+    return alarm.count() > 1 ? Sentence.of("paging.alarm.flood", subject, alarm.count()) : subject;
+  }
+
+  /** Returns the text below the title, without the link. */
+  String body(PagerMessage message) {
+    List<Sentence> lines = new ArrayList<>();
+    PagedAlarm alarm = message.alarm();
+    AlarmOutcome outcome = message.outcome();
+    if (alarm == null) {
+      lines.add(Sentence.of("paging.body.no-alarm", party));
+    } else {
+      String time = TIME_FORMAT.format(alarm.time());
+      lines.add(
+          Sentence.of(alarm.count() > 1 ? "paging.body.flood" : "paging.body.alarm", party, time));
+      lines.add(outcome == null ? Sentence.of("paging.body.sounding") : describe(outcome, message));
+      details(message).forEach(each -> lines.add(Sentence.of("paging.body.detail", each)));
+    }
+    return modeMark(message) + String.join("\n", lines.stream().map(language::format).toList());
+  }
+
+  private static Sentence describe(AlarmOutcome outcome, PagerMessage message) {
+    Instant at = outcome.at();
+    String time = TIME_FORMAT.format(at == null ? message.created() : at);
+    String by = outcome.by();
+    return switch (outcome.cause()) {
+      case ACKNOWLEDGED ->
+          by == null
+              ? Sentence.of("paging.body.answered", time)
+              : Sentence.of("paging.body.acknowledged", oneLine(by), time);
+      case LIFTED -> Sentence.of("paging.body.lifted", time);
+      case OVER -> Sentence.of("paging.body.over");
+    };
+  }
+
+  /**
+   * Returns the alarm's texts, positions and call signs if they may be sent, and otherwise none.
+   */
+  List<String> details(PagerMessage message) {
+    PagedAlarm alarm = message.alarm();
+    return alarm == null || !withDetails
+        ? List.of()
+        : alarm.details().stream().map(each -> shorten(oneLine(each))).toList();
+  }
+
+  /** Returns the URL of the page that shows the alarm. Opening it acknowledges nothing. */
+  Optional<String> link(PagerMessage message) {
+    PagedAlarm alarm = message.alarm();
+    return Optional.ofNullable(publicUrl)
+        .map(origin -> origin + (alarm == null ? "/connectors" : alarm.path()));
+  }
+
+  private static String oneLine(String text) {
+    return UNSAFE_CHARACTERS.matcher(text).replaceAll(" ").strip();
+  }
+
+  private static String shorten(String text) {
+    return text.codePointCount(0, text.length()) <= DETAIL_CODE_POINTS_MAX
+        ? text
+        : text.substring(0, text.offsetByCodePoints(0, DETAIL_CODE_POINTS_MAX)) + "…";
+  }
+}

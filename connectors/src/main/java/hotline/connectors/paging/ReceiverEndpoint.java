@@ -1,0 +1,147 @@
+package hotline.connectors.paging;
+
+import hotline.connectors.paging.DeliveryFailure.Reason;
+import hotline.connectors.spi.SettingsTable;
+import hotline.text.Sentence;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.TrustManagerFactory;
+
+/**
+ * A receiver's host and port, and the means to connect to it.
+ *
+ * @param host a host name or IP address, without brackets
+ * @param authorities the only certificate authorities to trust; empty for those of the system
+ */
+record ReceiverEndpoint(String host, int port, List<Certificate> authorities) {
+  static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+
+  /** The limit on a whole attempt, which also ends a response that only trickles. */
+  static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(10);
+
+  /** Creates an endpoint that trusts the authorities in the setting {@code ca-file}, if any. */
+  static ReceiverEndpoint of(String host, int port, SettingsTable table) {
+    return new ReceiverEndpoint(
+        host.replaceAll("^\\[|]$", ""),
+        port,
+        table.fileContents("ca-file").map(ReceiverEndpoint::parseCertificates).orElse(List.of()));
+  }
+
+  private static List<Certificate> parseCertificates(byte[] pem) {
+    List<Certificate> all;
+    try {
+      all =
+          List.copyOf(
+              CertificateFactory.getInstance("X.509")
+                  .generateCertificates(new ByteArrayInputStream(pem)));
+    } catch (CertificateException _) {
+      all = List.of();
+    }
+    if (all.isEmpty()) {
+      throw SettingsTable.invalid("ca-file", "name a file of certificates in PEM format");
+    }
+    return all;
+  }
+
+  String hostAndPort() {
+    return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+  }
+
+  /** Returns whether the host is this machine, without relying on a name server. */
+  boolean isLoopback() {
+    try {
+      return host.equals("localhost") || InetAddress.ofLiteral(host).isLoopbackAddress();
+    } catch (IllegalArgumentException _) {
+      return false;
+    }
+  }
+
+  SSLContext createSslContext() {
+    try {
+      if (authorities.isEmpty()) {
+        return SSLContext.getDefault();
+      }
+      KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
+      store.load(null, null);
+      for (Certificate each : authorities) {
+        store.setCertificateEntry("authority-" + store.size(), each);
+      }
+      var trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+      trust.init(store);
+      SSLContext context = SSLContext.getInstance("TLS");
+      context.init(null, trust.getTrustManagers(), null);
+      return context;
+    } catch (GeneralSecurityException | IOException e) {
+      throw new IllegalStateException("TLS is not available", e);
+    }
+  }
+
+  /**
+   * Connects a socket, which is closed after {@link #ATTEMPT_TIMEOUT} at the latest. This bounds
+   * every read and write.
+   *
+   * @return the socket itself or, if {@code tls} is true, a verified TLS connection over it
+   */
+  Socket connect(Socket socket, boolean tls) throws DeliveryFailure {
+    CompletableFuture.delayedExecutor(ATTEMPT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+        .execute(() -> closeQuietly(socket));
+    try {
+      // The address carries the configured name, so that nothing later looks up another name.
+      InetAddress address =
+          InetAddress.getByAddress(host, InetAddress.getByName(host).getAddress());
+      socket.connect(new InetSocketAddress(address, port), (int) CONNECT_TIMEOUT.toMillis());
+      if (!tls) {
+        return socket;
+      }
+      SSLSocket secure =
+          (SSLSocket) createSslContext().getSocketFactory().createSocket(socket, host, port, true);
+      SSLParameters parameters = secure.getSSLParameters();
+      parameters.setEndpointIdentificationAlgorithm("HTTPS");
+      secure.setSSLParameters(parameters);
+      secure.startHandshake();
+      return secure;
+    } catch (IOException e) {
+      closeQuietly(socket);
+      throw e instanceof SSLException ? tlsFailure() : unreachable();
+    }
+  }
+
+  static void closeQuietly(Socket socket) {
+    try {
+      socket.close();
+    } catch (IOException _) {
+      // The attempt's result is already known.
+    }
+  }
+
+  DeliveryFailure unreachable() {
+    return new DeliveryFailure(
+        Reason.UNREACHABLE, Sentence.of("paging.problem.unreachable", hostAndPort()));
+  }
+
+  DeliveryFailure tlsFailure() {
+    return new DeliveryFailure(
+        Reason.UNREACHABLE, Sentence.of("paging.problem.tls", hostAndPort()));
+  }
+
+  DeliveryFailure noAnswer() {
+    return new DeliveryFailure(
+        Reason.NOT_ACCEPTED, Sentence.of("paging.problem.no-answer", hostAndPort()));
+  }
+}

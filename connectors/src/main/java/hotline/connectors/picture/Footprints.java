@@ -1,0 +1,180 @@
+package hotline.connectors.picture;
+
+import com.google.common.geometry.S2CellId;
+import hotline.airspace.Cells;
+import hotline.airspace.Position;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.locationtech.jts.algorithm.Distance;
+import org.locationtech.jts.algorithm.Orientation;
+import org.locationtech.jts.geom.Coordinate;
+import org.locationtech.jts.geom.Envelope;
+import org.locationtech.jts.geom.Geometry;
+import org.locationtech.jts.geom.GeometryFactory;
+import org.locationtech.jts.geom.Polygon;
+import org.locationtech.jts.geom.util.AffineTransformation;
+import org.locationtech.jts.geom.util.GeometryFixer;
+import org.locationtech.jts.operation.buffer.BufferOp;
+import org.locationtech.jts.operation.buffer.BufferParameters;
+import org.locationtech.jts.operation.overlayng.OverlayNG;
+import org.locationtech.jts.operation.overlayng.OverlayNGRobust;
+import org.locationtech.jts.simplify.DouglasPeuckerSimplifier;
+
+/**
+ * Converts areas on the globe into polygons in degrees, with the longitude as x.
+ *
+ * <p>A map joins corners with lines that are straight in degrees, whereas the edges of a volume are
+ * geodesics. Long edges therefore receive additional corners. Polygons are cut at the antimeridian,
+ * have no holes, and run anticlockwise, as RFC 7946 and KML require.
+ */
+public final class Footprints {
+  private static final GeometryFactory FACTORY = new GeometryFactory();
+  private static final Envelope WORLD = new Envelope(-180, 180, -90, 90);
+  private static final int CIRCLE_CORNERS = 72;
+
+  /** How far a drawn edge may deviate from its geodesic. This is 50 m in degrees of latitude. */
+  private static final double DEVIATION_MAX_DEGREES = 0.000_45;
+
+  /**
+   * Longer edges are always divided, because one across the equator deviates least at its middle.
+   */
+  private static final long UNDIVIDED_EDGE_MAX_MM = 200_000_000;
+
+  /** Edges that span less longitude than this never deviate by more than the maximum. */
+  private static final double NEGLIGIBLE_SPAN_DEGREES = 0.1;
+
+  private static final int DIVISIONS_MAX = 7;
+
+  /** The margin around cells, which closes the gaps between cells of different sizes. */
+  private static final double CELL_MARGIN_DEGREES = 2 * DEVIATION_MAX_DEGREES;
+
+  private static final BufferParameters MITRED =
+      new BufferParameters(1, BufferParameters.CAP_SQUARE, BufferParameters.JOIN_MITRE, 2);
+
+  private Footprints() {}
+
+  /**
+   * Returns the area of an outline or, if there is a radius, a polygon that encloses the circle
+   * around the first point.
+   */
+  static Geometry of(List<Long> latLngNanodegrees, @Nullable Long radiusMm) {
+    List<Position> points =
+        IntStream.range(0, latLngNanodegrees.size() / 2)
+            .mapToObj(
+                i -> new Position(latLngNanodegrees.get(2 * i), latLngNanodegrees.get(2 * i + 1)))
+            .toList();
+    if (radiusMm == null) {
+      return normalise(polygon(points));
+    }
+    long cornerMm = (long) Math.ceil(radiusMm / Math.cos(Math.PI / CIRCLE_CORNERS));
+    return normalise(
+        polygon(
+            IntStream.range(0, CIRCLE_CORNERS)
+                .mapToObj(i -> points.getFirst().toward(-i * 360_000L / CIRCLE_CORNERS, cornerMm))
+                .toList()));
+  }
+
+  /** Returns an area that contains the S2 cells with the given tokens. */
+  static Geometry ofCells(List<String> tokens) {
+    List<Geometry> cells =
+        tokens.stream()
+            .map(token -> polygon(Cells.corners(S2CellId.fromToken(token).id())))
+            .toList();
+    Geometry widened = BufferOp.bufferOp(FACTORY.buildGeometry(cells), CELL_MARGIN_DEGREES, MITRED);
+    Geometry simplified = DouglasPeuckerSimplifier.simplify(widened, DEVIATION_MAX_DEGREES / 2);
+    return intersection(simplified, FACTORY.toGeometry(WORLD));
+  }
+
+  static Geometry point(double latDegrees, double lngDegrees) {
+    return FACTORY.createPoint(new Coordinate(lngDegrees, latDegrees));
+  }
+
+  /** Returns the geometry of a feature that has no place. */
+  public static Geometry nowhere() {
+    return FACTORY.createGeometryCollection();
+  }
+
+  static Geometry intersection(Geometry first, Geometry second) {
+    return normalise(OverlayNGRobust.overlay(first, second, OverlayNG.INTERSECTION));
+  }
+
+  /** Returns the polygons of a geometry. The list is empty for a point. */
+  public static List<Polygon> polygonsOf(Geometry geometry) {
+    return IntStream.range(0, geometry.getNumGeometries())
+        .mapToObj(geometry::getGeometryN)
+        .filter(part -> part instanceof Polygon && !part.isEmpty())
+        .map(Polygon.class::cast)
+        .toList();
+  }
+
+  private static Geometry polygon(List<Position> corners) {
+    List<Coordinate> ring = new ArrayList<>();
+    Coordinate first = toCoordinate(corners.getFirst(), 0);
+    ring.add(first);
+    for (int i = 0; i < corners.size(); i++) {
+      addEdge(corners.get(i), corners.get((i + 1) % corners.size()), DIVISIONS_MAX, ring);
+    }
+    if (Math.abs(ring.getLast().x - first.x) > 180) {
+      // The ring encircles a pole, so it is closed along the edge of the map.
+      double poleLat = Math.copySign(90, ring.stream().mapToDouble(each -> each.y).sum());
+      ring.add(new Coordinate(ring.getLast().x, poleLat));
+      ring.add(new Coordinate(first.x, poleLat));
+      ring.add(first);
+    }
+    Polygon drawn = FACTORY.createPolygon(ring.toArray(Coordinate[]::new));
+    Geometry valid = drawn.isValid() ? drawn : GeometryFixer.fix(drawn);
+    if (WORLD.covers(valid.getEnvelopeInternal())) {
+      return valid;
+    }
+    List<Geometry> parts = new ArrayList<>();
+    for (int shift = -360; shift <= 360; shift += 360) {
+      Geometry shifted = AffineTransformation.translationInstance(shift, 0).transform(valid);
+      parts.addAll(polygonsOf(intersection(shifted, FACTORY.toGeometry(WORLD))));
+    }
+    return OverlayNGRobust.union(parts, FACTORY);
+  }
+
+  /** Adds the end of an edge to the ring, preceded by as many points on the edge as it needs. */
+  private static void addEdge(Position from, Position to, int divisions, List<Coordinate> ring) {
+    Coordinate start = ring.getLast();
+    Coordinate end = toCoordinate(to, start.x);
+    if (divisions > 0 && Math.abs(end.x - start.x) > NEGLIGIBLE_SPAN_DEGREES) {
+      long lengthMm = from.distanceMm(to);
+      Position middle = from.toward(from.initialBearingMillidegrees(to), lengthMm / 2);
+      if (lengthMm > UNDIVIDED_EDGE_MAX_MM
+          || Distance.pointToSegment(toCoordinate(middle, start.x), start, end)
+              > DEVIATION_MAX_DEGREES) {
+        addEdge(from, middle, divisions - 1, ring);
+        addEdge(middle, to, divisions - 1, ring);
+        return;
+      }
+    }
+    ring.add(end);
+  }
+
+  /** Converts a position, adding whole turns to bring its longitude close to the given one. */
+  private static Coordinate toCoordinate(Position position, double nearLng) {
+    double lng = position.lngNanodegrees() / 1e9;
+    return new Coordinate(
+        lng + 360 * Math.rint((nearLng - lng) / 360), position.latNanodegrees() / 1e9);
+  }
+
+  /** Fills the holes of the polygons, and makes them run anticlockwise. */
+  private static Geometry normalise(Geometry area) {
+    List<Polygon> parts = polygonsOf(area);
+    if (parts.stream().anyMatch(part -> part.getNumInteriorRing() > 0)) {
+      // A filled hole may cover other parts.
+      List<Geometry> filled =
+          parts.stream().<Geometry>map(p -> FACTORY.createPolygon(p.getExteriorRing())).toList();
+      parts = polygonsOf(OverlayNGRobust.union(filled, FACTORY));
+    }
+    return FACTORY.createMultiPolygon(
+        parts.stream()
+            .map(Polygon::getExteriorRing)
+            .map(ring -> Orientation.isCCW(ring.getCoordinates()) ? ring : ring.reverse())
+            .map(FACTORY::createPolygon)
+            .toArray(Polygon[]::new));
+  }
+}

@@ -1,0 +1,56 @@
+package hotline.connectors.picture;
+
+import hotline.api.view.LineMode;
+import java.time.Instant;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.locationtech.jts.geom.Geometry;
+
+/**
+ * One thing on an exported map. Its texts may come from another party, so every writer must escape
+ * them.
+ *
+ * @param id an identifier that is the same in every export; it is also a valid XML name
+ * @param name the label, which begins with {@code EXERCISE} or {@code TEST} unless the mode is live
+ * @param geometry polygons or a point, as {@link Footprints} makes them; empty if it has no place
+ * @param period when the feature applies, or null if it always does
+ * @param properties further facts, in the order in which they are written
+ */
+public record MapFeature(
+    String id,
+    Kind kind,
+    String name,
+    LineMode mode,
+    Geometry geometry,
+    @Nullable Period period,
+    Map<String, String> properties) {
+
+  /** What a feature shows, with its colour as 0xRRGGBB. */
+  public enum Kind {
+    OWN_FLIGHT("flight", 0x2f81f7),
+    OTHER_FLIGHT("flight", 0xffb000),
+    CONFLICT("conflict", 0xff2020),
+    ZONE("zone", 0xa0a0a0),
+    /** The marker whose label gives the time of the export. */
+    TIME("time", 0xffffff);
+
+    private final String word;
+    private final int rgb;
+
+    Kind(String word, int rgb) {
+      this.word = word;
+      this.rgb = rgb;
+    }
+
+    public String word() {
+      return word;
+    }
+
+    public int rgb() {
+      return rgb;
+    }
+  }
+
+  /** The start and the end of a feature. */
+  public record Period(Instant start, Instant end) {}
+}

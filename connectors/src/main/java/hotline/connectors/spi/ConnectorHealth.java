@@ -1,0 +1,127 @@
+package hotline.connectors.spi;
+
+import hotline.api.query.ConnectorApi.ConnectorState;
+import hotline.api.query.ConnectorApi.ConnectorStatus;
+import hotline.text.Sentence;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Records the successes and failures of one connector. Its row on the page, its health check and
+ * its metrics are all derived from this record.
+ *
+ * <p>A connector counts as working only while it has recent evidence, so one whose thread hangs is
+ * reported as failing although it reports nothing. An idle connector must therefore call {@link
+ * #recordContact} more often than {@link #EVIDENCE_AGE_MAX}.
+ *
+ * <p>This class is thread-safe.
+ */
+public final class ConnectorHealth {
+  /** How long a success counts as evidence that the connector works. */
+  public static final Duration EVIDENCE_AGE_MAX = Duration.ofMinutes(10);
+
+  private static final Duration START_TIMEOUT = Duration.ofMinutes(1);
+  private static final Logger LOG = LoggerFactory.getLogger(ConnectorHealth.class);
+
+  private final String name;
+  private final ConnectorHost host;
+  private final long startedNs;
+
+  // The following fields are guarded by this object's lock.
+  private @Nullable Long lastContactNs;
+  private @Nullable Instant lastSent;
+  private @Nullable Sentence problem;
+  private @Nullable Sentence activity;
+  private long sent;
+  private long failed;
+  private long dropped;
+
+  public ConnectorHealth(String name, ConnectorHost host) {
+    this.name = name;
+    this.host = host;
+    startedNs = host.nanoTime().getAsLong();
+  }
+
+  /** Records that the destination has accepted a message, and clears any problem. */
+  public void recordSent() {
+    synchronized (this) {
+      sent++;
+      lastSent = host.clock().instant();
+    }
+    recordContact();
+  }
+
+  /** Records that the destination is reachable, and clears any problem. */
+  public void recordContact() {
+    boolean recovered;
+    boolean first;
+    synchronized (this) {
+      recovered = problem != null;
+      first = lastContactNs == null;
+      problem = null;
+      lastContactNs = host.nanoTime().getAsLong();
+    }
+    if (recovered) {
+      LOG.atInfo().addKeyValue("connector", name).log("the connector works again");
+    }
+    if (recovered || first) {
+      host.onChange().run();
+    }
+  }
+
+  /** Records a failed attempt. The problem is shown and logged, and must not contain a secret. */
+  public void recordFailure(Sentence newProblem) {
+    boolean changed;
+    synchronized (this) {
+      failed++;
+      changed = !newProblem.equals(problem);
+      problem = newProblem;
+    }
+    if (changed) {
+      LOG.atWarn()
+          .addKeyValue("connector", name)
+          .addKeyValue("problem", newProblem.toString())
+          .log("the connector is failing");
+      host.onChange().run();
+    }
+  }
+
+  /** Records that a message was given up without having been accepted by the destination. */
+  public synchronized void recordDropped() {
+    dropped++;
+  }
+
+  /** Sets the description of what the destination has at present. Null removes it. */
+  public void recordActivity(@Nullable Sentence newActivity) {
+    boolean changed;
+    synchronized (this) {
+      changed = !Objects.equals(newActivity, activity);
+      activity = newActivity;
+    }
+    if (changed) {
+      host.onChange().run();
+    }
+  }
+
+  /** Returns the connector's current status. */
+  public synchronized ConnectorStatus status(String kind, String destination) {
+    long nowNs = host.nanoTime().getAsLong();
+    Duration age = lastContactNs == null ? null : Duration.ofNanos(nowNs - lastContactNs);
+    boolean silent =
+        age == null
+            ? nowNs - startedNs > START_TIMEOUT.toNanos()
+            : age.compareTo(EVIDENCE_AGE_MAX) > 0;
+    Sentence shown = problem == null && silent ? Sentence.of("connector.problem.silent") : problem;
+    ConnectorState state =
+        shown != null
+            ? ConnectorState.FAILING
+            : age == null ? ConnectorState.STARTING : ConnectorState.WORKING;
+    Long ageMs = age == null ? null : age.toMillis();
+    return new ConnectorStatus(
+        name, kind, destination, state, shown, ageMs, lastSent, sent, failed, dropped, activity);
+  }
+}

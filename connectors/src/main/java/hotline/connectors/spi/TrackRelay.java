@@ -1,0 +1,64 @@
+package hotline.connectors.spi;
+
+import hotline.text.Sentence;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/**
+ * Passes air tracks from the TAK connection to the traffic feed. The two have different lifetimes,
+ * so both hold this object, which lasts as long as the node. Tracks that arrive while nobody is
+ * subscribed are discarded.
+ *
+ * <p>This class is thread-safe.
+ */
+public final class TrackRelay {
+  /** Receives the input on the connector's threads. Its methods must return immediately. */
+  public interface Listener {
+    void onConnected();
+
+    /** Reports that the connection was lost, or that an attempt to connect failed. */
+    void onFailure(Sentence reason);
+
+    void onTrack(AirTrack track);
+
+    void onSkipped(SkipReason reason);
+  }
+
+  private final List<Listener> listeners = new CopyOnWriteArrayList<>();
+  private boolean connected;
+
+  /** Adds a listener. If the server is connected, the listener is notified of that at once. */
+  public synchronized void subscribe(Listener listener) {
+    listeners.add(listener);
+    if (connected) {
+      listener.onConnected();
+    }
+  }
+
+  public void unsubscribe(Listener listener) {
+    listeners.remove(listener);
+  }
+
+  public synchronized void reportConnected() {
+    connected = true;
+    listeners.forEach(Listener::onConnected);
+  }
+
+  public synchronized void reportFailure(Sentence reason) {
+    connected = false;
+    listeners.forEach(listener -> listener.onFailure(reason));
+  }
+
+  /** Notes that the connector was closed on purpose, which is not a fault of the feed. */
+  public synchronized void reportClosed() {
+    connected = false;
+  }
+
+  public void reportTrack(AirTrack track) {
+    listeners.forEach(listener -> listener.onTrack(track));
+  }
+
+  public void reportSkipped(SkipReason reason) {
+    listeners.forEach(listener -> listener.onSkipped(reason));
+  }
+}

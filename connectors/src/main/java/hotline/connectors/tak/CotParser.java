@@ -1,0 +1,163 @@
+package hotline.connectors.tak;
+
+import hotline.api.view.LineMode;
+import hotline.connectors.spi.AirTrack;
+import hotline.connectors.spi.SkipReason;
+import java.io.StringReader;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.MissingResourceException;
+import java.util.Set;
+import java.util.regex.Pattern;
+import javax.xml.stream.XMLInputFactory;
+import javax.xml.stream.XMLStreamConstants;
+import javax.xml.stream.XMLStreamException;
+import javax.xml.stream.XMLStreamReader;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Interprets one event from the server. Unknown elements are ignored, and no DTD or entity is ever
+ * resolved. This class is not thread-safe.
+ */
+final class CotParser {
+  private static final Pattern AIR_TYPE = Pattern.compile("a-.-A(-.*)?");
+  private static final Pattern EXCESS_DECIMALS = Pattern.compile("(\\.\\d{9})\\d+");
+  private static final int VALUE_LENGTH_MAX = 256;
+
+  /** Senders write 9999999 or 999999 for a value that they do not know. */
+  private static final double UNKNOWN_FROM = 999_999;
+
+  /** The elements whose attributes are read, by their depth in the event. */
+  private static final List<Set<String>> READ_ELEMENTS =
+      List.of(Set.of("event"), Set.of("point"), Set.of("contact", "track", "__adsb"));
+
+  /** The meaning of an event. */
+  sealed interface Result {}
+
+  record Track(AirTrack track) implements Result {}
+
+  record Skipped(SkipReason reason) implements Result {}
+
+  /** An event about the connection itself, such as the answer to a ping. */
+  record Control(boolean answersPing) implements Result {}
+
+  private final XMLInputFactory factory = newInputFactory();
+
+  /** Returns a factory for XML from an untrusted source. */
+  static XMLInputFactory newInputFactory() {
+    XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
+    factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
+    factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
+    factory.setProperty(XMLInputFactory.IS_NAMESPACE_AWARE, false);
+    return factory;
+  }
+
+  /**
+   * Interprets an event that arrived at the given time.
+   *
+   * @param mode the node's mode; a live node ignores the tracks of exercises and simulations
+   */
+  Result parse(String event, Instant now, LineMode mode) {
+    try {
+      return interpret(readAttributes(event), now, mode);
+    } catch (XMLStreamException | DateTimeException | MissingResourceException e) {
+      // The JDK's parser throws the last of these for errors for which it has no message.
+      return new Skipped(SkipReason.MALFORMED);
+    }
+  }
+
+  /** Returns the attributes of the known elements, under keys such as {@code point.lat}. */
+  private Map<String, String> readAttributes(String event) throws XMLStreamException {
+    Map<String, String> values = new HashMap<>();
+    XMLStreamReader xml = factory.createXMLStreamReader(new StringReader(event));
+    int depth = 0;
+    while (xml.hasNext()) {
+      int token = xml.next();
+      if (token == XMLStreamConstants.END_ELEMENT) {
+        depth--;
+      } else if (token == XMLStreamConstants.START_ELEMENT) {
+        if (depth < READ_ELEMENTS.size() && READ_ELEMENTS.get(depth).contains(xml.getLocalName())) {
+          for (int i = 0; i < xml.getAttributeCount(); i++) {
+            if (xml.getAttributeValue(i).length() <= VALUE_LENGTH_MAX) {
+              values.putIfAbsent(
+                  xml.getLocalName() + "." + xml.getAttributeLocalName(i),
+                  xml.getAttributeValue(i).strip());
+            }
+          }
+        }
+        depth++;
+      }
+    }
+    return values;
+  }
+
+  private static Result interpret(Map<String, String> values, Instant now, LineMode mode) {
+    String uid = values.getOrDefault("event.uid", "");
+    String type = values.getOrDefault("event.type", "");
+    if (type.startsWith("t-x-c-t") || type.startsWith("t-x-takp")) {
+      return new Control(type.equals("t-x-c-t-r"));
+    }
+    if (uid.isEmpty() || type.isEmpty()) {
+      return new Skipped(SkipReason.MALFORMED);
+    }
+    if (uid.startsWith(CotEvents.UID_PREFIX)) {
+      return new Skipped(SkipReason.OWN_EVENT);
+    }
+    if (!AIR_TYPE.matcher(type).matches()) {
+      return new Skipped(SkipReason.NOT_AIR_TRACK);
+    }
+    if (mode == LineMode.LIVE && values.getOrDefault("event.opex", "").matches("(?is)[es].*")) {
+      return new Skipped(SkipReason.NO_AIRCRAFT);
+    }
+    if (time(values.getOrDefault("event.stale", "")).isBefore(now)) {
+      return new Skipped(SkipReason.EXPIRED);
+    }
+    Double lat = number(values.get("point.lat"));
+    Double lng = number(values.get("point.lon"));
+    // Senders without a fix report 0°, 0°.
+    if (lat == null
+        || lng == null
+        || Math.abs(lat) > 90
+        || Math.abs(lng) > 180
+        || (lat == 0 && lng == 0)) {
+      return new Skipped(SkipReason.NO_PLACE);
+    }
+    Double hae = number(values.get("point.hae"));
+    Double course = number(values.get("track.course"));
+    return new Track(
+        new AirTrack(
+            uid,
+            time(values.getOrDefault("event.time", "")),
+            values.get("contact.callsign"),
+            lat,
+            lng,
+            // Some senders write zero for an unknown height. Taken literally, it would make the
+            // aircraft appear clear of all others.
+            hae == null || hae == 0 ? null : hae,
+            number(values.get("__adsb.alt_baro")),
+            course == null || course < 0 || course > 360 ? null : course,
+            number(values.get("track.speed")),
+            "ground".equals(values.get("__adsb.alt_baro"))));
+  }
+
+  private static Instant time(String text) {
+    return OffsetDateTime.parse(EXCESS_DECIMALS.matcher(text).replaceFirst("$1")).toInstant();
+  }
+
+  /** Parses a number, or returns null if it is absent, unreadable or marked as unknown. */
+  private static @Nullable Double number(@Nullable String text) {
+    if (text == null) {
+      return null;
+    }
+    try {
+      double value = Double.parseDouble(text);
+      return Math.abs(value) < UNKNOWN_FROM ? value : null;
+    } catch (NumberFormatException e) {
+      return null;
+    }
+  }
+}

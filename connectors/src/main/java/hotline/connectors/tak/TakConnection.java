@@ -1,0 +1,303 @@
+package hotline.connectors.tak;
+
+import hotline.api.view.LineMode;
+import hotline.connectors.spi.AirTrack;
+import hotline.connectors.spi.ConnectorException;
+import hotline.connectors.spi.SkipReason;
+import hotline.connectors.spi.TrackRelay;
+import hotline.text.Sentence;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.Socket;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
+import javax.net.ssl.SSLSocket;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One connection to the server, from the attempt to open it until it fails.
+ *
+ * <p>One thread reads and one writes. The thread that calls {@link #run} supervises both, and
+ * closes the socket if no event arrives or a write makes no progress. An open socket proves
+ * nothing, so the connection counts as established only when the first event has arrived.
+ *
+ * <p>This class is thread-safe.
+ */
+final class TakConnection {
+  private static final Logger LOG = LoggerFactory.getLogger(TakConnection.class);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+  private static final int UNANSWERED_PINGS_MAX = 16;
+
+  /**
+   * Answers do not name their ping, so they are matched in order. If the server has ignored a ping,
+   * only the answer to a further one confirms a test. These values limit such further pings.
+   */
+  private static final int EXTRA_TEST_PINGS_MAX = 3;
+
+  private static final Duration EXTRA_TEST_PING_INTERVAL = Duration.ofSeconds(1);
+
+  /** The input rate above which reading pauses, so that a flood cannot occupy a processor core. */
+  private static final int READ_BYTES_PER_SECOND_MAX = 4 << 20;
+
+  /**
+   * The time limits of a connection.
+   *
+   * @param ping the silence after which the server is pinged
+   * @param silence the silence, or the duration of one write, after which the connection is closed
+   * @param retry the first delay before a new connection; it doubles up to eight times this value
+   */
+  record Timeouts(Duration ping, Duration silence, Duration retry) {
+    static final Timeouts DEFAULT =
+        new Timeouts(Duration.ofSeconds(10), Duration.ofSeconds(25), Duration.ofSeconds(2));
+  }
+
+  /** Receives what happens on the connection. */
+  interface Listener {
+    /** Reports an event from the server. It is called for the first one, and then once a second. */
+    void onContact();
+
+    /** Reports that an item was written. */
+    void onSent();
+  }
+
+  private final TakSettings settings;
+  private final Timeouts timeouts;
+  private final InstantSource clock;
+  private final LineMode mode;
+  private final CotEvents events;
+  private final TakOutbox outbox;
+  private final TrackRelay relay;
+  private final Listener listener;
+  private final Socket plain = new Socket();
+  private final CotParser parser = new CotParser();
+  private final CompletableFuture<Sentence> failure = new CompletableFuture<>();
+  private final AtomicReference<@Nullable Probe> pendingProbe = new AtomicReference<>();
+  private final BlockingQueue<CompletableFuture<Boolean>> unansweredPings =
+      new ArrayBlockingQueue<>(UNANSWERED_PINGS_MAX);
+  private volatile @Nullable Thread writer;
+  private volatile boolean established;
+  private volatile long lastEventNs = System.nanoTime();
+  private volatile long lastWriterRoundNs = System.nanoTime();
+  private long lastContactReportNs;
+
+  /** A test message, and the future that completes when the server has read it. */
+  private record Probe(String text, CompletableFuture<Boolean> answered) {}
+
+  TakConnection(
+      TakSettings settings,
+      Timeouts timeouts,
+      InstantSource clock,
+      LineMode mode,
+      CotEvents events,
+      TakOutbox outbox,
+      TrackRelay relay,
+      Listener listener) {
+    this.settings = settings;
+    this.timeouts = timeouts;
+    this.clock = clock;
+    this.mode = mode;
+    this.events = events;
+    this.outbox = outbox;
+    this.relay = relay;
+    this.listener = listener;
+  }
+
+  /** Opens the connection, and returns the reason once it has failed and its threads have ended. */
+  Sentence run() throws InterruptedException {
+    Thread reader = startThread("tak-reader", this::connectAndRead);
+    try {
+      while (!reader.join(POLL_INTERVAL)) {
+        long nowNs = System.nanoTime();
+        long silenceNs = timeouts.silence().toNanos();
+        if (nowNs - lastEventNs > silenceNs || nowNs - lastWriterRoundNs > silenceNs) {
+          fail(Sentence.of("tak.problem.silent"));
+        }
+      }
+    } finally {
+      close();
+    }
+    Thread startedWriter = writer;
+    if (startedWriter != null) {
+      startedWriter.join();
+    }
+    return failure.join();
+  }
+
+  boolean isEstablished() {
+    return established && !failure.isDone();
+  }
+
+  /** Returns why the connection has failed. */
+  Sentence failure() {
+    return failure.getNow(Sentence.of("tak.problem.closed"));
+  }
+
+  boolean wasEstablished() {
+    return established;
+  }
+
+  /** Wakes the writing thread, so that it sends any due events at once. */
+  void wake() {
+    Thread current = writer;
+    if (current != null) {
+      LockSupport.unpark(current);
+    }
+  }
+
+  /**
+   * Sends a chat message that is followed by a ping. The server reads the stream in order, so its
+   * answer shows that it has read the message.
+   *
+   * @return a future that yields true when the server has answered, or false if the connection
+   *     fails first
+   */
+  CompletableFuture<Boolean> probe(String text) {
+    Probe probe = new Probe(text, new CompletableFuture<>());
+    pendingProbe.set(probe);
+    wake();
+    return probe.answered().applyToEither(failure.thenApply(_ -> false), answered -> answered);
+  }
+
+  void close() {
+    fail(Sentence.of("tak.problem.closed"));
+  }
+
+  private void fail(Sentence reason) {
+    failure.complete(reason);
+    try {
+      plain.close();
+    } catch (IOException e) {
+      LOG.debug("the connection to the TAK server did not close cleanly", e);
+    }
+    wake();
+  }
+
+  @FunctionalInterface
+  private interface Task {
+    void run() throws IOException, ConnectorException;
+  }
+
+  /** Starts a thread whose end, for whatever reason, ends the connection. */
+  private Thread startThread(String name, Task task) {
+    Runnable guarded =
+        () -> {
+          try {
+            task.run();
+          } catch (ConnectorException e) {
+            fail(e.problem());
+          } catch (IOException _) {
+            // The server has closed the connection, which is reported below.
+          } catch (RuntimeException | LinkageError e) {
+            LOG.atError().setCause(e).log("the connection to the TAK server failed");
+            fail(Sentence.of("tak.problem.fault"));
+          } finally {
+            // With TLS 1.3, a server rejects a client's certificate only after the handshake.
+            fail(Sentence.of(established ? "tak.problem.closed" : "tak.problem.handshake"));
+          }
+        };
+    return Thread.ofPlatform().daemon().name(name).start(guarded);
+  }
+
+  private void connectAndRead() throws IOException, ConnectorException {
+    SSLSocket socket = TakSocket.connect(plain, settings, clock.instant());
+    writer = startThread("tak-writer", () -> write(socket.getOutputStream()));
+    InputStream in = socket.getInputStream();
+    CotFramer framer = new CotFramer(this::onEvent, relay::reportSkipped);
+    byte[] chunk = new byte[16_384];
+    long secondStartNs = System.nanoTime();
+    long bytesInSecond = 0;
+    for (int length = in.read(chunk); length >= 0; length = in.read(chunk)) {
+      framer.accept(chunk, length);
+      bytesInSecond += length;
+      if (bytesInSecond >= READ_BYTES_PER_SECOND_MAX) {
+        LockSupport.parkNanos(secondStartNs + 1_000_000_000L - System.nanoTime());
+        secondStartNs = System.nanoTime();
+        bytesInSecond = 0;
+      }
+    }
+  }
+
+  private void onEvent(String event) {
+    CotParser.Result result = parser.parse(event, clock.instant(), mode);
+    if (!result.equals(new CotParser.Skipped(SkipReason.MALFORMED))) {
+      noteContact();
+    }
+    switch (result) {
+      case CotParser.Track(AirTrack track) -> relay.reportTrack(track);
+      case CotParser.Skipped(SkipReason reason) -> relay.reportSkipped(reason);
+      case CotParser.Control(boolean answersPing) -> {
+        CompletableFuture<Boolean> oldest = answersPing ? unansweredPings.poll() : null;
+        if (oldest != null) {
+          oldest.complete(true);
+        }
+      }
+    }
+  }
+
+  private void noteContact() {
+    long nowNs = System.nanoTime();
+    lastEventNs = nowNs;
+    boolean first = !established;
+    established = true;
+    if (first) {
+      relay.reportConnected();
+      wake();
+    }
+    if (first || nowNs - lastContactReportNs >= 1_000_000_000L) {
+      lastContactReportNs = nowNs;
+      listener.onContact();
+    }
+  }
+
+  private void write(OutputStream out) throws IOException {
+    long lastPingNs = ping(out, new CompletableFuture<>());
+    CompletableFuture<Boolean> testAnswered = CompletableFuture.completedFuture(true);
+    int extraPingsLeft = 0;
+    while (!failure.isDone()) {
+      long nowNs = System.nanoTime();
+      lastWriterRoundNs = nowNs;
+      Probe probe = pendingProbe.getAndSet(null);
+      if (probe != null) {
+        out.write(events.chat(UUID.randomUUID().toString(), probe.text(), mode, clock.instant()));
+        lastPingNs = ping(out, probe.answered());
+        testAnswered = probe.answered();
+        extraPingsLeft = EXTRA_TEST_PINGS_MAX;
+      } else if (!testAnswered.isDone()
+          && extraPingsLeft > 0
+          && nowNs - lastPingNs >= EXTRA_TEST_PING_INTERVAL.toNanos()) {
+        extraPingsLeft--;
+        lastPingNs = ping(out, new CompletableFuture<>());
+      } else if (Math.min(nowNs - lastEventNs, nowNs - lastPingNs) >= timeouts.ping().toNanos()) {
+        lastPingNs = ping(out, new CompletableFuture<>());
+      }
+      Optional<TakOutbox.Batch> batch = outbox.takeNext(clock.instant(), nowNs);
+      if (batch.isEmpty()) {
+        LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+        continue;
+      }
+      for (byte[] event : batch.get().events()) {
+        out.write(event);
+      }
+      batch.get().onWritten().run();
+      listener.onSent();
+    }
+  }
+
+  /** Sends a ping, and returns the time at which it did so. */
+  private long ping(OutputStream out, CompletableFuture<Boolean> answered) throws IOException {
+    // The queue is full only if the server does not answer pings, and then no test can succeed.
+    var _ = unansweredPings.offer(answered);
+    out.write(events.ping(mode, clock.instant()));
+    return System.nanoTime();
+  }
+}

@@ -1,0 +1,303 @@
+package hotline.connectors.tak;
+
+import hotline.api.view.LineMode;
+import hotline.api.view.Views;
+import hotline.connectors.picture.ExportText;
+import hotline.connectors.spi.Connector;
+import hotline.connectors.spi.ConnectorContext;
+import hotline.connectors.spi.ConnectorException;
+import hotline.connectors.spi.ConnectorHealth;
+import hotline.connectors.spi.ConnectorHost;
+import hotline.connectors.spi.StateFile;
+import hotline.connectors.spi.TrackRelay;
+import hotline.text.Sentence;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Maintains the connection to a TAK server, and the picture that is sent over it.
+ *
+ * <p>Emergencies and shapes are watched on separate threads, so that computing many shapes never
+ * delays an emergency. Before an item is sent, its identity is persisted, so that it can still be
+ * withdrawn if it ends while the node is down. If that write fails, the item is sent all the same,
+ * and the connector reports the problem.
+ *
+ * <p>This class is thread-safe.
+ */
+final class TakConnector implements Connector {
+  private static final Logger LOG = LoggerFactory.getLogger(TakConnector.class);
+  private static final Duration TEST_TIMEOUT = Duration.ofSeconds(8);
+  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
+
+  /** How often the node is queried if it reports no change, because volumes also end with time. */
+  private static final Duration WATCH_INTERVAL_MAX = Duration.ofSeconds(2);
+
+  private static final Duration EMERGENCY_INTERVAL_MIN = Duration.ofMillis(100);
+  private static final Duration SHAPE_INTERVAL_MIN = Duration.ofMillis(500);
+  private static final int RETRY_FACTOR_MAX = 8;
+
+  /** The contents of the state file. */
+  record Stored(Set<TakItem.Identity> possiblyShown) {
+    Stored {
+      possiblyShown.forEach(Objects::requireNonNull);
+    }
+  }
+
+  private final TakSettings settings;
+  private final TakConnection.Timeouts timeouts;
+  private final ConnectorHost host;
+  private final ConnectorHealth health;
+  private final TrackRelay relay;
+  private final StateFile<Stored> stateFile;
+  private final LineMode mode;
+  private final String party;
+  private final CotEvents events;
+  private final TakPicture picture;
+  private final TakOutbox outbox;
+  private final CountDownLatch closed = new CountDownLatch(1);
+
+  /** The problems that exist although the connection works, by their source. */
+  private final Map<String, Sentence> problems = new ConcurrentHashMap<>();
+
+  /** The lock that makes persisting and publishing an item one step. It guards {@link #stored}. */
+  private final Lock publishing = new ReentrantLock();
+
+  private Set<TakItem.Identity> stored;
+
+  /** The current connection, or the one that failed last. It may not have been opened yet. */
+  private volatile TakConnection connection;
+
+  TakConnector(TakSettings settings, ConnectorContext context, TakConnection.Timeouts timeouts) {
+    this.settings = settings;
+    this.timeouts = timeouts;
+    host = context.host();
+    health = context.health();
+    relay = host.trackRelays().apply(context.name());
+    stateFile = new StateFile<>(context.stateFile(), Stored.class);
+    Views.Line line = host.api().line();
+    mode = line.mode();
+    party = line.party();
+    events = new CotEvents(party, settings.position());
+    picture = new TakPicture(host.api(), settings, events);
+    stored = readStored();
+    outbox = new TakOutbox(events, stored);
+    connection = newConnection();
+  }
+
+  private TakConnection newConnection() {
+    return new TakConnection(
+        settings, timeouts, host.clock(), mode, events, outbox, relay, new HealthListener());
+  }
+
+  private Set<TakItem.Identity> readStored() {
+    try {
+      return stateFile.read().map(Stored::possiblyShown).orElse(Set.of());
+    } catch (IOException e) {
+      LOG.atError()
+          .setCause(e)
+          .log("items that were sent to the TAK server before the restart cannot be withdrawn");
+      return Set.of();
+    }
+  }
+
+  @FunctionalInterface
+  private interface Task {
+    void run() throws InterruptedException;
+  }
+
+  @Override
+  public void start() {
+    startThread("tak-emergencies", () -> watch(true));
+    startThread("tak-shapes", () -> watch(false));
+    startThread("tak-connection", this::connectRepeatedly);
+  }
+
+  private static void startThread(String name, Task task) {
+    Runnable untilInterrupted =
+        () -> {
+          try {
+            task.run();
+          } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+          }
+        };
+    Thread.ofPlatform().daemon().name(name).start(untilInterrupted);
+  }
+
+  /** Waits for the given time, and returns false if the connector has been closed. */
+  private boolean pause(Duration duration) throws InterruptedException {
+    return !closed.await(duration.toNanos(), TimeUnit.NANOSECONDS);
+  }
+
+  private boolean isClosed() {
+    return closed.getCount() == 0;
+  }
+
+  private void watch(boolean emergencies) throws InterruptedException {
+    String source = emergencies ? "emergencies" : "shapes";
+    long seenChanges = -1;
+    Duration interval = Duration.ZERO;
+    while (pause(interval)) {
+      seenChanges = host.api().awaitChange(seenChanges, WATCH_INTERVAL_MAX.toMillis());
+      if (isClosed()) {
+        return;
+      }
+      long startNs = System.nanoTime();
+      try {
+        TakPicture.Items items =
+            emergencies
+                ? picture.emergencies(outbox.uncancelledEmergencies(), mode)
+                : picture.shapes(host.clock().instant(), mode);
+        publish(emergencies, items);
+        if (items.isComplete()) {
+          problems.remove(source);
+        } else {
+          problems.put(source, Sentence.of("tak.problem.too-many", TakPicture.SHAPES_MAX));
+        }
+      } catch (RuntimeException | LinkageError e) {
+        if (problems.put(source, Sentence.of("tak.problem.fault")) == null) {
+          LOG.atError().setCause(e).log("the {} for the TAK server cannot be computed", source);
+        }
+      }
+      reportActivity();
+      // On a busy line, the shapes use at most a fifth of one processor core.
+      interval =
+          emergencies
+              ? EMERGENCY_INTERVAL_MIN
+              : SHAPE_INTERVAL_MIN.plusNanos(4 * (System.nanoTime() - startNs));
+    }
+  }
+
+  private void publish(boolean emergencies, TakPicture.Items items) {
+    publishing.lock();
+    try {
+      if (isClosed()) {
+        return; // A successor may already be using the state file.
+      }
+      Set<TakItem.Identity> possiblyShown = outbox.possiblyShown();
+      items.current().forEach(item -> possiblyShown.add(item.identity()));
+      if (!possiblyShown.equals(stored)) {
+        try {
+          stateFile.write(new Stored(possiblyShown));
+          stored = possiblyShown;
+          problems.remove("disk");
+        } catch (IOException _) {
+          problems.put("disk", Sentence.of("tak.problem.disk"));
+        }
+      }
+      outbox.replace(emergencies, items.current(), items.hasEnded());
+    } finally {
+      publishing.unlock();
+    }
+    connection.wake();
+  }
+
+  private void connectRepeatedly() throws InterruptedException {
+    int retryFactor = 0;
+    while (!isClosed()) {
+      TakConnection current = connection;
+      Sentence failure = current.run();
+      if (isClosed()) {
+        return;
+      }
+      outbox.resendAll();
+      health.recordFailure(failure);
+      relay.reportFailure(failure);
+      reportActivity();
+      retryFactor =
+          current.wasEstablished() ? 1 : Math.clamp(2L * retryFactor, 1, RETRY_FACTOR_MAX);
+      if (pause(timeouts.retry().multipliedBy(retryFactor))) {
+        connection = newConnection();
+      }
+    }
+  }
+
+  /** Reports successes, unless a problem exists, which a success would otherwise clear. */
+  private final class HealthListener implements TakConnection.Listener {
+    /** The items that were written before the server had shown that it accepts the connection. */
+    private final AtomicLong uncounted = new AtomicLong();
+
+    @Override
+    public void onContact() {
+      countSent();
+      problems.values().stream()
+          .findFirst()
+          .ifPresentOrElse(health::recordFailure, health::recordContact);
+    }
+
+    @Override
+    public void onSent() {
+      uncounted.incrementAndGet();
+      countSent();
+    }
+
+    private void countSent() {
+      if (problems.isEmpty() && isConnected()) {
+        for (long i = uncounted.getAndSet(0); i > 0; i--) {
+          health.recordSent();
+        }
+      }
+    }
+  }
+
+  private boolean isConnected() {
+    return connection.isEstablished();
+  }
+
+  private synchronized void reportActivity() {
+    TakOutbox.SentCounts sent = outbox.sentCounts();
+    health.recordActivity(
+        isConnected() ? Sentence.of("tak.sent", sent.shapes(), sent.emergencies()) : null);
+  }
+
+  @Override
+  public Sentence test() throws ConnectorException {
+    String text =
+        ExportText.marked(
+            mode, "TEST of the connection from Hotline %s. No action is needed.".formatted(party));
+    TakConnection current = connection;
+    try {
+      // A connection that is still being opened sends the message as soon as it can.
+      if (current.probe(text).get(TEST_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+        return Sentence.of("tak.test.sent");
+      }
+    } catch (TimeoutException | ExecutionException _) {
+      throw new ConnectorException(Sentence.of("tak.problem.silent"));
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+    throw new ConnectorException(current.failure());
+  }
+
+  /**
+   * Stops the connector. It withdraws nothing, because flights and STOPs remain in effect while the
+   * node is down. The threads are not interrupted, which could close files of the node.
+   */
+  @Override
+  public void close() {
+    closed.countDown();
+    connection.close();
+    relay.reportClosed();
+    try {
+      // A successor must not use the state file while a write is in progress.
+      if (publishing.tryLock(CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+        publishing.unlock();
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

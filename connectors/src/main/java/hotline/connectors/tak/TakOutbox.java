@@ -1,0 +1,225 @@
+package hotline.connectors.tak;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which event to send next. It holds the state that the clients should show, not a queue of
+ * changes, so it does not grow during an outage and never sends an outdated event.
+ *
+ * <p>The protocol has no receipts, and a client that is away misses whatever is sent meanwhile.
+ * Every item is therefore renewed, and sent again on each new connection. A withdrawal is repeated
+ * until one connection has carried it for the whole {@link CotEvents#LIFETIME}, after which no
+ * server still holds the item. Emergencies and their cancellations precede all shapes.
+ *
+ * <p>Times in nanoseconds come from a monotonic clock. This class is thread-safe.
+ */
+final class TakOutbox {
+  static final Duration EMERGENCY_RENEWAL = Duration.ofSeconds(30);
+  static final Duration SHAPE_RENEWAL = Duration.ofSeconds(60);
+
+  /**
+   * The maximum number of withdrawn shapes, and of withdrawn emergencies. The oldest are dropped.
+   */
+  static final int WITHDRAWALS_MAX = 4_000;
+
+  private enum State {
+    SHOWN,
+    /** The node cannot tell at present whether the item still applies, so it sends nothing. */
+    UNKNOWN,
+    WITHDRAWN
+  }
+
+  private static final class Entry {
+    private final TakItem.Identity identity;
+    private final State state;
+    private final @Nullable TakItem item;
+
+    /** Whether the entry was passed to the current connection, and whether that write succeeded. */
+    private boolean taken;
+
+    private boolean written;
+    private long firstTakenNs;
+    private long lastTakenNs;
+
+    Entry(TakItem.Identity identity, State state, @Nullable TakItem item) {
+      this.identity = identity;
+      this.state = state;
+      this.item = item;
+    }
+
+    boolean isDue(long nowNs) {
+      Duration renewal = identity.forEmergency() ? EMERGENCY_RENEWAL : SHAPE_RENEWAL;
+      return state != State.UNKNOWN && (!taken || nowNs - lastTakenNs >= renewal.toNanos());
+    }
+
+    /** Returns whether this entry is sent before the other. Changes precede repetitions. */
+    boolean precedes(Entry other) {
+      if (identity.forEmergency() != other.identity.forEmergency()) {
+        return identity.forEmergency();
+      }
+      if (taken != other.taken) {
+        return !taken;
+      }
+      return taken
+          ? lastTakenNs - other.lastTakenNs < 0
+          : state == State.SHOWN && other.state == State.WITHDRAWN;
+    }
+  }
+
+  /**
+   * The events for one item.
+   *
+   * @param onWritten to be called once the events have been written to the connection
+   */
+  record Batch(List<byte[]> events, Runnable onWritten) {}
+
+  /** The numbers of current items that were written to the present connection. */
+  record SentCounts(long shapes, long emergencies) {}
+
+  private final CotEvents events;
+  private final Map<String, Entry> entriesByUid = new LinkedHashMap<>();
+
+  /**
+   * Creates an outbox.
+   *
+   * @param possiblyShown the items that the node may have sent before it was restarted
+   */
+  TakOutbox(CotEvents events, Collection<TakItem.Identity> possiblyShown) {
+    this.events = events;
+    possiblyShown.forEach(each -> put(each, State.UNKNOWN, null));
+  }
+
+  /**
+   * Replaces all emergencies, or all shapes.
+   *
+   * @param hasEnded returns whether an item that is no longer among {@code current} has certainly
+   *     ended. If not, the item is neither renewed nor withdrawn.
+   */
+  synchronized void replace(
+      boolean emergencies, List<? extends TakItem> current, Predicate<TakItem.Identity> hasEnded) {
+    Set<String> currentUids = new HashSet<>();
+    for (TakItem item : current) {
+      currentUids.add(item.identity().uid());
+      Entry known = entriesByUid.get(item.identity().uid());
+      if (known == null || !item.equals(known.item)) {
+        put(item.identity(), State.SHOWN, item);
+      }
+    }
+    for (Entry entry : List.copyOf(entriesByUid.values())) {
+      if (entry.identity.forEmergency() == emergencies
+          && entry.state != State.WITHDRAWN
+          && !currentUids.contains(entry.identity.uid())) {
+        put(entry.identity, hasEnded.test(entry.identity) ? State.WITHDRAWN : State.UNKNOWN, null);
+      }
+    }
+    List<Entry> withdrawn =
+        entriesByUid.values().stream()
+            .filter(each -> each.identity.forEmergency() == emergencies)
+            .filter(each -> each.state == State.WITHDRAWN)
+            .toList();
+    withdrawn
+        .subList(0, Math.max(0, withdrawn.size() - WITHDRAWALS_MAX))
+        .forEach(each -> entriesByUid.remove(each.identity.uid()));
+  }
+
+  private void put(TakItem.Identity identity, State state, @Nullable TakItem item) {
+    entriesByUid.remove(identity.uid());
+    entriesByUid.put(identity.uid(), new Entry(identity, state, item));
+  }
+
+  /** Returns every item that a client may still show, including those being withdrawn. */
+  synchronized Set<TakItem.Identity> possiblyShown() {
+    return entriesByUid.values().stream()
+        .map(entry -> entry.identity)
+        .collect(Collectors.toCollection(LinkedHashSet::new));
+  }
+
+  /** Returns the emergencies that have not been cancelled. */
+  synchronized List<TakItem.Identity> uncancelledEmergencies() {
+    return entriesByUid.values().stream()
+        .filter(entry -> entry.identity.forEmergency() && entry.state != State.WITHDRAWN)
+        .map(entry -> entry.identity)
+        .toList();
+  }
+
+  /** Makes everything due, because the previous connection may have lost any of it. */
+  synchronized void resendAll() {
+    for (Entry entry : entriesByUid.values()) {
+      entry.taken = false;
+      entry.written = false;
+    }
+  }
+
+  /** Returns the most urgent events that are due, if there are any. */
+  synchronized Optional<Batch> takeNext(Instant now, long nowNs) {
+    Entry next = null;
+    for (Iterator<Entry> all = entriesByUid.values().iterator(); all.hasNext(); ) {
+      Entry entry = all.next();
+      if (entry.state == State.WITHDRAWN
+          && entry.taken
+          && entry.lastTakenNs - entry.firstTakenNs >= CotEvents.LIFETIME.toNanos()) {
+        all.remove();
+      } else if (entry.isDue(nowNs) && (next == null || entry.precedes(next))) {
+        next = entry;
+      }
+    }
+    if (next == null) {
+      return Optional.empty();
+    }
+    Entry chosen = next;
+    List<byte[]> encoded = encode(chosen, now);
+    chosen.firstTakenNs = chosen.taken ? chosen.firstTakenNs : nowNs;
+    chosen.lastTakenNs = nowNs;
+    chosen.taken = true;
+    return Optional.of(new Batch(encoded, () -> markWritten(chosen)));
+  }
+
+  private synchronized void markWritten(Entry entry) {
+    entry.written = entry.taken;
+  }
+
+  private List<byte[]> encode(Entry entry, Instant now) {
+    TakItem.Identity identity = entry.identity;
+    String message = identity.message();
+    if (message == null) {
+      return List.of(
+          entry.item instanceof TakItem.Shape shape
+              ? events.shape(shape, now)
+              : events.removal(identity, now));
+    }
+    // Not every client shows an emergency prominently, so a chat message accompanies it.
+    byte[] event;
+    byte[] chat;
+    if (entry.item instanceof TakItem.Emergency emergency) {
+      event = events.emergency(emergency, now);
+      chat = events.chat(message, emergency.remarks(), identity.mode(), now);
+    } else {
+      event = events.cancellation(identity, now);
+      String text = identity.title() + " is no longer in effect.";
+      chat = events.chat(message + "-ended", text, identity.mode(), now);
+    }
+    return entry.taken ? List.of(event) : List.of(event, chat);
+  }
+
+  synchronized SentCounts sentCounts() {
+    List<Entry> sent =
+        entriesByUid.values().stream()
+            .filter(entry -> entry.state == State.SHOWN && entry.written)
+            .toList();
+    long emergencies = sent.stream().filter(entry -> entry.identity.forEmergency()).count();
+    return new SentCounts(sent.size() - emergencies, emergencies);
+  }
+}

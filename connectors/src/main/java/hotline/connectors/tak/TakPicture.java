@@ -1,0 +1,203 @@
+package hotline.connectors.tak;
+
+import hotline.airspace.Position;
+import hotline.airspace.typed.TypedPosition;
+import hotline.api.RecordUnavailableException;
+import hotline.api.query.LineApi;
+import hotline.api.view.FlightViews;
+import hotline.api.view.LineMode;
+import hotline.api.view.MessagingViews;
+import hotline.api.view.NoticeStatus;
+import hotline.api.view.SignedBy;
+import hotline.connectors.picture.ExportText;
+import hotline.connectors.picture.Footprints;
+import hotline.connectors.picture.MapFeature;
+import hotline.connectors.picture.MapFeatures;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.locationtech.jts.geom.Polygon;
+
+/**
+ * Works out from the node's API what the TAK clients should show.
+ *
+ * <p>This class is thread-safe.
+ */
+final class TakPicture {
+  /** The maximum number of shapes. This party's own come first, and then the soonest. */
+  static final int SHAPES_MAX = 2_000;
+
+  /**
+   * The maximum number of emergencies for each party and kind of message. A flood from one party
+   * therefore neither hides another party's STOP nor covers the map. Further ones are sent when the
+   * older ones have been lifted.
+   */
+  static final int EMERGENCIES_PER_SENDER_MAX = 20;
+
+  /**
+   * The current items of one kind.
+   *
+   * @param hasEnded returns whether an item that is not among them has certainly ended
+   * @param isComplete false if items were omitted because there were too many
+   */
+  record Items(List<TakItem> current, Predicate<TakItem.Identity> hasEnded, boolean isComplete) {}
+
+  private final LineApi api;
+  private final TakSettings settings;
+  private final CotEvents events;
+  private final MapFeatures features = new MapFeatures();
+
+  TakPicture(LineApi api, TakSettings settings, CotEvents events) {
+    this.api = api;
+    this.settings = settings;
+    this.events = events;
+  }
+
+  /**
+   * Returns each STOP and DISTRESS that is in effect. This works without the record.
+   *
+   * @param uncancelled the emergencies that the clients may be showing
+   */
+  Items emergencies(List<TakItem.Identity> uncancelled, LineMode lineMode) {
+    boolean recordWasOpen = api.urgentOnly().isEmpty();
+    Set<String> shown = uncancelled.stream().map(TakItem.Identity::uid).collect(Collectors.toSet());
+    List<TakItem> current = new ArrayList<>();
+    Map<String, Integer> countsBySender = new HashMap<>();
+    for (MessagingViews.Message message : api.messages().openMessages()) {
+      if (message.kind().isInEffectUntilLifted() && message.understood().lifted() == null) {
+        TakItem emergency = toEmergency(message);
+        int count = countsBySender.merge(message.kind() + message.from(), 1, Integer::sum);
+        if (count <= EMERGENCIES_PER_SENDER_MAX || shown.contains(emergency.identity().uid())) {
+          current.add(emergency);
+        }
+      }
+    }
+    Set<TakItem.Identity> ended = new HashSet<>(uncancelled);
+    current.forEach(each -> ended.remove(each.identity()));
+    ended.removeIf(each -> !hasEnded(each, lineMode, recordWasOpen));
+    return new Items(current, ended::contains, true);
+  }
+
+  /**
+   * Returns whether an emergency that is no longer open has certainly ended. A false cancellation
+   * would be dangerous, so its absence counts only if the record was open all the time.
+   */
+  private boolean hasEnded(TakItem.Identity emergency, LineMode lineMode, boolean recordWasOpen) {
+    Optional<MessagingViews.Message> message =
+        api.messages().message(Objects.requireNonNull(emergency.message()));
+    if (message.filter(each -> each.understood().lifted() != null).isPresent()) {
+      return true;
+    }
+    // A node that was switched to an exercise does not list live messages, which remain in effect.
+    boolean hiddenByMode = emergency.mode() == LineMode.LIVE && lineMode != LineMode.LIVE;
+    if (!recordWasOpen || api.urgentOnly().isPresent() || (hiddenByMode && message.isPresent())) {
+      return false;
+    }
+    // What remains is a message of an earlier line or exercise, or of a party that has left.
+    return message.isEmpty()
+        || emergency.mode() != lineMode
+        || api.line().parties().stream().noneMatch(p -> p.party().equals(message.get().from()));
+  }
+
+  private TakItem toEmergency(MessagingViews.Message message) {
+    String title = ExportText.marked(message.mode(), message.kind() + " from " + message.from());
+    FlightViews.Place place = message.place();
+    Position position =
+        place == null ? null : new Position(place.latNanodegrees(), place.lngNanodegrees());
+    StringBuilder remarks = new StringBuilder(title);
+    remarks.append(" to ").append(String.join(", ", message.to()));
+    remarks.append(" at ").append(ExportText.toTheSecond(message.signed())).append('.');
+    if (message.by().equals(SignedBy.UNVERIFIED)) {
+      remarks.append(" The sender is NOT VERIFIED.");
+    }
+    remarks.append(
+        position == null
+            ? " No position was given: the marker is NOT at the place concerned."
+            : " Position: " + TypedPosition.readable(position) + ".");
+    if (message.band() != null) {
+      remarks.append(" Heights: ").append(message.band().text()).append('.');
+    }
+    if (!message.notices().isEmpty()) {
+      remarks.append(" Flights: ").append(String.join(", ", message.notices())).append('.');
+    }
+    if (message.text() != null) {
+      remarks.append(" Text: ").append(message.text());
+    }
+    // Clients recognise an emergency by the end of its uid.
+    String uid = events.uid(message.id() + "-9-1-1");
+    return new TakItem.Emergency(
+        new TakItem.Identity(uid, message.id(), message.mode(), title),
+        remarks.toString(),
+        position);
+  }
+
+  /** Returns the shapes of the active volumes. Without the record, none is known to have ended. */
+  Items shapes(Instant now, LineMode lineMode) {
+    List<FlightViews.Notice> notices;
+    try {
+      notices = new ArrayList<>(api.notices().notices(false));
+    } catch (RecordUnavailableException _) {
+      return new Items(List.of(), _ -> false, true);
+    }
+    notices.sort(Comparator.comparing(notice -> !notice.own()));
+    List<TakItem> shapes = new ArrayList<>();
+    for (FlightViews.Notice notice : notices) {
+      if (!isActive(notice, notice.start(), notice.end(), now)) {
+        continue;
+      }
+      for (MapFeature feature : features.ofFlight(notice, settings.precision(), lineMode)) {
+        MapFeature.Period period = Objects.requireNonNull(feature.period());
+        if (isActive(notice, period.start(), period.end(), now)) {
+          addShapes(feature, period, shapes);
+        }
+      }
+      if (shapes.size() > SHAPES_MAX) {
+        return new Items(shapes.subList(0, SHAPES_MAX), _ -> true, false);
+      }
+    }
+    return new Items(shapes, _ -> true, true);
+  }
+
+  private boolean isActive(FlightViews.Notice notice, Instant start, Instant end, Instant now) {
+    return MapFeatures.isDeviating(notice)
+        || (end.isAfter(now)
+            && (notice.state() == NoticeStatus.ACTIVATED
+                || !start.isAfter(now.plus(settings.ahead()))));
+  }
+
+  private void addShapes(MapFeature feature, MapFeature.Period period, List<TakItem> shapes) {
+    // The label gives the times, because a client that misses the removal of a drawing
+    // shows it indefinitely.
+    String label =
+        "%s %s-%s"
+            .formatted(
+                feature.name(),
+                ExportText.timeOfDay(period.start()),
+                ExportText.timeOfDay(period.end()));
+    String remarks =
+        "%s. Party %s, category %s, from %s until %s."
+            .formatted(
+                feature.name(),
+                feature.properties().get("party"),
+                feature.properties().get("category"),
+                ExportText.toTheSecond(period.start()),
+                ExportText.toTheSecond(period.end()));
+    List<Polygon> parts = Footprints.polygonsOf(feature.geometry());
+    for (int i = 0; i < parts.size(); i++) {
+      var identity =
+          new TakItem.Identity(events.uid(feature.id() + "." + i), null, feature.mode(), "");
+      shapes.add(
+          new TakItem.Shape(
+              identity, label, remarks, feature.kind().rgb(), parts.get(i), period.end()));
+    }
+  }
+}

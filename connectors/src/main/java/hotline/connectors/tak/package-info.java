@@ -1,0 +1,12 @@
+/**
+ * Connects the node to its party's TAK server, by Cursor on Target (CoT) in XML over mutual TLS.
+ *
+ * <p>Active volumes are sent as shapes, and each STOP and DISTRESS as an emergency and a chat
+ * message. Air tracks from the server are passed to a traffic feed. Events are unsigned, so nothing
+ * that arrives can send, acknowledge or lift a message. The protocol has no receipts, so this
+ * package knows only what was sent to the server, and never what was delivered.
+ */
+@NullMarked
+package hotline.connectors.tak;
+
+import org.jspecify.annotations.NullMarked;

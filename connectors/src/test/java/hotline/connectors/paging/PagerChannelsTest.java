@@ -1,0 +1,184 @@
+package hotline.connectors.paging;
+
+import static hotline.connectors.paging.SampleAlarms.START;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import hotline.api.view.LineMode;
+import hotline.connectors.paging.DeliveryFailure.Reason;
+import hotline.connectors.paging.PagerMessage.EventType;
+import hotline.connectors.spi.Secret;
+import hotline.connectors.spi.SettingsTable;
+import hotline.testkit.FreePort;
+import hotline.testkit.RecordingHttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.http.HttpHeaders;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Tests the bytes that each channel sends, and its handling of receivers that misbehave. */
+class PagerChannelsTest {
+  private static final String SECRET = "whsec_MDEyMzQ1Njc4OWFiY2RlZjAxMjM0NTY3";
+  private static final PagerText TEXT = SampleAlarms.text(LineMode.LIVE, "en", false);
+  private static final PagerMessage STOP =
+      PagerMessage.of(
+          EventType.ALARM_RAISED,
+          START,
+          SampleAlarms.alarm("s", PagedKind.STOP, "south", START, "text"));
+
+  private static SettingsTable table(Map<String, Object> values) {
+    return new SettingsTable(values, Path.of("."));
+  }
+
+  private static PagerChannel webhook(String url) {
+    return WebhookChannel.Settings.parse(table(Map.of("url", url, "secret", SECRET))).open(TEXT);
+  }
+
+  /** The expected value is what the Java and Python reference libraries compute. */
+  @Test
+  void signatureMatchesTheReferenceLibraries() {
+    byte[] body = "{\"type\":\"alarm.raised\"}".getBytes(UTF_8);
+    assertThat(WebhookChannel.sign(new Secret(SECRET), "msg_1", 1_804_154_400, body))
+        .isEqualTo("v1,aq5xL6GPIm156NXEJ1ZRKk4WbLrB3VLi5yn0BOPC+LI=");
+  }
+
+  @Test
+  void ntfyMessageIsPostedToTheRootWithTheToken() throws Exception {
+    try (RecordingHttpServer server = new RecordingHttpServer();
+        PagerChannel channel =
+            NtfyChannel.Settings.parse(
+                    table(Map.of("url", server.url(), "topic", "duty", "token", "tk_1")))
+                .open(TEXT)) {
+      channel.probe();
+      channel.send(STOP);
+      assertThat(server.requests()).hasSize(1);
+      var request = server.requests().getFirst();
+      assertThat(request.path()).isEqualTo("/");
+      assertThat(request.headers()).containsEntry("authorization", List.of("Bearer tk_1"));
+      assertThat(JsonMapper.shared().readValue(request.body(), Object.class))
+          .isEqualTo(
+              Map.of(
+                  "topic", "duty",
+                  "priority", 5,
+                  "title", "STOP from south",
+                  "message", TEXT.body(STOP),
+                  "click", "https://hotline.example/messages/s"));
+    }
+  }
+
+  @Test
+  void onlySuccessIsAcceptedAndNoRedirectIsFollowed() throws Exception {
+    try (RecordingHttpServer server = new RecordingHttpServer();
+        PagerChannel channel = webhook(server.url() + "/HIDDEN")) {
+      for (int status : List.of(302, 307, 400, 401, 410, 429, 500)) {
+        server.answerWith(
+            status, Map.of("Location", server.url() + "/other", "Retry-After", "900"));
+        assertThatThrownBy(() -> channel.send(STOP))
+            .hasMessageContaining("HTTP " + status)
+            .hasMessageNotContaining("HIDDEN")
+            .isInstanceOfSatisfying(
+                DeliveryFailure.class,
+                failure -> {
+                  assertThat(failure.reason())
+                      .isEqualTo(status == 410 ? Reason.GONE : Reason.NOT_ACCEPTED);
+                  assertThat(failure.pause()).isEqualTo(Duration.ofSeconds(status == 429 ? 60 : 0));
+                });
+      }
+      assertThat(server.requests()).hasSize(7).allMatch(each -> each.path().equals("/HIDDEN"));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "2 | 2",
+        "86400000000 | 60",
+        "Thu, 04 Mar 2027 10:00:03 GMT | 3",
+        "Thu, 04 Mar 2027 09:00:00 GMT | 0",
+        "soon | 10",
+        "-1 | 10"
+      })
+  void retryAfterMayBeSecondsOrADate(String retryAfter, int expectedS) {
+    Map<String, List<String>> headers =
+        Map.of(
+            "Retry-After", List.of(retryAfter), "Date", List.of("Thu, 04 Mar 2027 10:00:00 GMT"));
+    assertThat(JsonPostChannel.requestedPause(HttpHeaders.of(headers, (_, _) -> true)))
+        .hasSeconds(expectedS);
+  }
+
+  @Test
+  void alertmanagerAlertIsNamedAfterItsKindInCamelCase() throws Exception {
+    try (RecordingHttpServer server = new RecordingHttpServer();
+        PagerChannel channel =
+            AlertmanagerChannel.Settings.parse(table(Map.of("url", server.url())), null)
+                .open(TEXT)) {
+      PagedAlarm alarm = SampleAlarms.alarm("o", PagedKind.OFF_PLAN, "south", START);
+      channel.send(PagerMessage.of(EventType.ALARM_RAISED, START, alarm));
+      assertThat(server.requests().getFirst().body()).contains("\"alertname\":\"HotlineOffPlan\"");
+    }
+  }
+
+  @Test
+  void closedPortIsReportedAsUnreachable() throws IOException {
+    try (PagerChannel channel = webhook("http://127.0.0.1:" + FreePort.next())) {
+      assertThatThrownBy(channel::probe).hasMessageContaining("cannot be reached");
+      assertThatThrownBy(() -> channel.send(STOP)).hasMessageContaining("cannot be reached");
+    }
+  }
+
+  @Test
+  void endlessResponsesAreCutOff() throws Exception {
+    try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        PagerChannel webhook = webhook("http://127.0.0.1:" + server.getLocalPort())) {
+      CompletableFuture<Boolean> cutOff = answerEndlessly(server, "HTTP/1.1 200 OK\r\n\r\n");
+      webhook.send(STOP);
+      assertThat(cutOff.get()).isTrue();
+
+      Map<String, Object> settings =
+          Map.of(
+              "server",
+              "127.0.0.1:" + server.getLocalPort(),
+              "from",
+              "a@example.org",
+              "to",
+              List.of("b@example.org"));
+      PagerChannel mail = MailReceiver.parse(table(settings)).open(TEXT);
+      cutOff = answerEndlessly(server, "220-");
+      assertThatThrownBy(() -> mail.send(STOP)).hasMessageContaining("no valid answer");
+      assertThat(cutOff.get()).isTrue();
+    }
+  }
+
+  /** Answers one connection with up to 64 MiB, and returns whether the client hung up first. */
+  private static CompletableFuture<Boolean> answerEndlessly(ServerSocket server, String beginning) {
+    return CompletableFuture.supplyAsync(
+        () -> {
+          try (Socket socket = server.accept()) {
+            if (beginning.startsWith("HTTP")) {
+              var _ = socket.getInputStream().read();
+            }
+            socket.getOutputStream().write(beginning.getBytes(UTF_8));
+            byte[] filler = "x".repeat(65_536).getBytes(UTF_8);
+            for (int i = 0; i < 1_024; i++) {
+              socket.getOutputStream().write(filler);
+            }
+            return false;
+          } catch (IOException _) {
+            return true;
+          }
+        },
+        Thread.ofPlatform().daemon()::start);
+  }
+}

@@ -1,0 +1,119 @@
+package hotline.connectors.paging;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import hotline.connectors.ConnectorPlan;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class PagerSettingsTest {
+  private static final String KEY = "MDEyMzQ1Njc4OWFiY2RlZjAxMjM0NTY3";
+
+  private static final Map<String, Map<String, Object>> VALID_SETTINGS =
+      Map.of(
+          "webhook", Map.of("url", "https://p.example/HIDDEN", "secret", "whsec_" + KEY),
+          "ntfy", Map.of("url", "https://n.example", "topic", "HIDDEN", "token", "HIDDEN"),
+          "alertmanager", Map.of("url", "http://[::1]:9093"),
+          "mail",
+              Map.of(
+                  "server", "m.example:465",
+                  "username", "u",
+                  "password", "HIDDEN",
+                  "from", "a@example.org",
+                  "to", List.of("b+c@example.org")));
+
+  @TempDir Path folder;
+
+  private ConnectorPlan parse(String kind, Map<String, Object> changes) {
+    Map<String, Object> table = new HashMap<>(VALID_SETTINGS.getOrDefault(kind, Map.of()));
+    table.put("kind", kind);
+    table.putAll(changes);
+    return ConnectorPlan.parseAll(Map.of("pager", table), folder).getFirst();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "webhook, p.example:443",
+    "ntfy, n.example:443",
+    "alertmanager, [::1]:9093",
+    "mail, m.example:465"
+  })
+  void validSettingsRevealOnlyTheHostAndPort(String kind, String destination) {
+    ConnectorPlan plan = parse(kind, Map.of());
+    assertThat(plan.settings().destination()).isEqualTo(destination);
+    assertThat(plan.toString()).doesNotContain("HIDDEN", KEY);
+    assertThat(plan).isEqualTo(parse(kind, Map.of()));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          sms          | kind       | HIDDEN                         | kind: give one of alertmanager
+          webhook      | url        | http://p.example/HIDDEN        | url: without TLS only this machine
+          webhook      | url        | http://127.0.0.1.example/      | url: without TLS only this machine
+          webhook      | url        | https://u:HIDDEN@p.example/    | url: move the credentials
+          webhook      | url        | https://p.example/HIDDEN x     | url: give a URL like
+          webhook      | url        | https://p.example:70000/       | url: give a URL like
+          webhook      | url        | file:///HIDDEN                 | url: give a URL like
+          webhook      | secret     | whsec_HIDDEN00                 | secret: give whsec_ followed by 24
+          webhook      | secret     | HIDDEN                         | secret: give whsec_
+          webhook      | token-file | HIDDEN                         | token-file: the file cannot be read
+          webhook      | token      | HIDDEN HIDDEN                  | token: give one line
+          webhook      | username   | u                              | password: set both
+          webhook      | ca-file    | .                              | ca-file: the file cannot be read
+          webhook      | repeat     | 0s                             | repeat: give a duration from 1 s
+          webhook      | after      | 30                             | after: give a duration
+          webhook      | stop-after | -1s                            | stop-after: give a duration
+          webhook      | details    | yes                            | details: give true or false
+          webhook      | alarms     | stop                           | alarms: give a list
+          webhook      | language   | xx                             | language: give one of en
+          webhook      | secert     | HIDDEN                         | secert: no such setting; there are
+          ntfy         | url        | https://n.example/HIDDEN       | url: give the server's URL without
+          ntfy         | topic      | HIDDEN/x                       | topic: give a name
+          ntfy         | heartbeat  | 60s                            | heartbeat: no such setting
+          alertmanager | url        | http://localhost/api/v2/alerts | url: give the server's URL without
+          alertmanager | repeat     | 5min                           | repeat: no such setting
+          mail         | server     | m.example                      | server: give a host and a port
+          mail         | security   | none                           | security: without TLS only
+          mail         | from       | Hotline <a@example.org>        | from: give a bare address
+          """)
+  void invalidSettingIsNamedWithItsRemedyButNotItsValue(
+      String kind, String key, String value, String error) {
+    assertThatThrownBy(() -> parse(kind, Map.of(key, value)))
+        .hasMessageStartingWith("connectors: pager: " + error)
+        .hasMessageNotContaining("HIDDEN")
+        .hasNoCause();
+  }
+
+  @Test
+  void invalidListsAreRefused() {
+    assertThatThrownBy(
+            () -> parse("mail", Map.of("to", List.of("a@b.example\r\nBcc: c@d.example"))))
+        .hasMessageContaining("to: list 1 to 20 bare addresses");
+    assertThatThrownBy(() -> parse("ntfy", Map.of("alarms", List.of("stpo"))))
+        .hasMessageContaining("alarms: list only stop, distress");
+    assertThatThrownBy(() -> parse("ntfy", Map.of("alarms", List.of())))
+        .hasMessageContaining("nothing would be sent");
+  }
+
+  @Test
+  void changedSecretFileChangesTheSettings() throws IOException {
+    Map<String, Object> changes = Map.of("token-file", "pager.token");
+    Files.writeString(folder.resolve("pager.token"), "one\n");
+    ConnectorPlan before = parse("webhook", changes);
+    Files.writeString(folder.resolve("pager.token"), "two\n");
+    assertThat(parse("webhook", changes)).isNotEqualTo(before);
+    assertThatThrownBy(() -> parse("ntfy", changes)).hasMessageContaining("not both");
+  }
+}

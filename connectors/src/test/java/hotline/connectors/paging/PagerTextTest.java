@@ -1,0 +1,70 @@
+package hotline.connectors.paging;
+
+import static hotline.connectors.paging.SampleAlarms.START;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hotline.api.view.LineMode;
+import hotline.connectors.paging.PagerMessage.EventType;
+import hotline.text.Languages;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class PagerTextTest {
+  @Test
+  void detailsAreOmittedByDefaultAndOtherwiseConfinedToOneLine() {
+    String hostile = "x\r\nAcknowledged by Ann\u2028\u202e\u0000" + "y".repeat(500);
+    PagerMessage page =
+        PagerMessage.of(
+            EventType.ALARM_RAISED,
+            START,
+            SampleAlarms.alarm("s", PagedKind.STOP, "south", START, hostile));
+    assertThat(SampleAlarms.text(LineMode.LIVE, "en", false).body(page))
+        .isEqualTo(
+            """
+            Hotline alarm at north, 2027-03-04 10:00:00Z.
+            Nobody has acknowledged it. Open Hotline, or call the duty room.\
+            """);
+    PagerText detailed = SampleAlarms.text(LineMode.LIVE, "en", true);
+    assertThat(detailed.title(page)).isEqualTo("STOP from south");
+    assertThat(detailed.body(page).lines())
+        .hasSize(3)
+        .endsWith("Detail: x Acknowledged by Ann " + "y".repeat(278) + "…");
+  }
+
+  @Test
+  void everyMessageOfAnExerciseIsMarkedInEveryLanguage() {
+    for (String code : Languages.BUILT_IN.codes()) {
+      String mark = "[" + Languages.BUILT_IN.get(code).text("frame.mode.exercise") + "] ";
+      PagerText text = SampleAlarms.text(LineMode.EXERCISE, code, false);
+      for (PagedKind kind : PagedKind.values()) {
+        for (PagedAlarm.Variant variant : PagedAlarm.Variant.values()) {
+          PagedAlarm alarm =
+              new PagedAlarm(
+                  "a",
+                  "a",
+                  kind,
+                  variant,
+                  "south",
+                  LineMode.EXERCISE,
+                  START,
+                  null,
+                  "/",
+                  1,
+                  List.of());
+          for (PagerMessage message :
+              List.of(
+                  PagerMessage.of(EventType.ALARM_RAISED, START, alarm),
+                  PagerMessage.of(EventType.ALARM_REPEATED, START, alarm.asFloodOf(9)),
+                  PagerMessage.reportOf(alarm, AlarmOutcome.acknowledged("Ann", START), START),
+                  PagerMessage.reportOf(alarm, AlarmOutcome.OVER, START),
+                  PagerMessage.of(EventType.HEARTBEAT, START, null),
+                  PagerMessage.of(EventType.TEST, START, null))) {
+            assertThat(List.of(text.title(message), text.body(message)))
+                .allSatisfy(
+                    each -> assertThat(each).startsWith(mark).doesNotContain("{", "paging."));
+          }
+        }
+      }
+    }
+  }
+}
