@@ -1,0 +1,66 @@
+package hotline.oidc;
+
+import hotline.api.auth.Role;
+import java.text.Normalizer;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A user as the provider's verified claims describe them.
+ *
+ * @param subject the provider's permanent identifier for the user
+ * @param name the value of the name claim without invisible characters, or an empty string
+ * @param role the role that the claims grant, or null if they grant none
+ */
+public record ProviderUser(String issuer, String subject, String name, @Nullable Role role) {
+  /**
+   * The order in which a role is chosen if the claims grant several. The roles that can send a STOP
+   * come first, so that an additional group never takes that ability away.
+   */
+  public static final List<Role> ROLE_PRECEDENCE =
+      List.of(
+          Role.SUPERVISOR,
+          Role.OFFICER,
+          Role.ADMINISTRATOR,
+          Role.WORKING_GROUP,
+          Role.INVESTIGATOR,
+          Role.INTERPRETER,
+          Role.VIEWER);
+
+  static ProviderUser fromClaims(Map<String, Object> claims, SsoConfig config) {
+    List<?> values =
+        switch (findClaim(claims, config.rolesClaim())) {
+          case List<?> list -> list;
+          case String single -> List.of(single);
+          case null, default -> List.of();
+        };
+    List<Role> granted =
+        config.roles().entrySet().stream()
+            .filter(mapping -> values.contains(mapping.getKey()))
+            .map(Map.Entry::getValue)
+            .toList();
+    return new ProviderUser(
+        config.issuer().toString(),
+        Objects.toString(claims.get("sub")),
+        findClaim(claims, config.nameClaim()) instanceof String name ? visiblePart(name) : "",
+        ROLE_PRECEDENCE.stream().filter(granted::contains).findFirst().orElse(null));
+  }
+
+  /** Returns the claim with this name. If there is none, the name is read as a dotted path. */
+  private static @Nullable Object findClaim(Map<?, ?> claims, String name) {
+    int dot = name.indexOf('.');
+    if (dot < 0 || claims.containsKey(name)) {
+      return claims.get(name);
+    }
+    return claims.get(name.substring(0, dot)) instanceof Map<?, ?> nested
+        ? findClaim(nested, name.substring(dot + 1))
+        : null;
+  }
+
+  private static String visiblePart(String name) {
+    String visible = name.replaceAll("\\p{C}", "").replaceAll("\\p{Z}+", " ").strip();
+    return Normalizer.normalize(visible, Normalizer.Form.NFC);
+  }
+}
