@@ -29,6 +29,9 @@
     <module>atlas</module>
     <module>formats</module>
     <module>spreadsheet</module>
+    <module>connectors</module>
+    <module>voice</module>
+    <module>oidc</module>
     <module>node</module>
     <module>console</module>
     <module>simulator</module>
@@ -96,6 +99,9 @@
       <dependency><groupId>hotline</groupId><artifactId>hotline-atlas</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>hotline</groupId><artifactId>hotline-formats</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>hotline</groupId><artifactId>hotline-spreadsheet</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>hotline</groupId><artifactId>hotline-connectors</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>hotline</groupId><artifactId>hotline-voice</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>hotline</groupId><artifactId>hotline-oidc</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>hotline</groupId><artifactId>hotline-api</artifactId><version>${project.version}</version></dependency>
 
       <!-- Geometry -->
@@ -125,6 +131,8 @@
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId><version>1.87</version></dependency>
       <!-- Makes the certificates of mutual TLS; the JDK verifies them. -->
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><version>1.87</version></dependency>
+      <!-- Encrypts backups as OpenPGP messages. -->
+      <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpg-jdk18on</artifactId><version>1.87</version></dependency>
 
       <!-- Node -->
       <dependency><groupId>io.helidon</groupId><artifactId>helidon-bom</artifactId><version>${helidon.version}</version><type>pom</type><scope>import</scope></dependency>
@@ -136,6 +144,18 @@
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-bom</artifactId><version>${slf4j.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>1.6.6</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>4.7.7</version></dependency>
+
+      <!-- Single sign-on. json-smart needs ASM only to map beans, which the SDK does not do. -->
+      <dependency>
+        <groupId>com.nimbusds</groupId>
+        <artifactId>oauth2-oidc-sdk</artifactId>
+        <version>11.39</version>
+        <exclusions><exclusion><groupId>org.ow2.asm</groupId><artifactId>asm</artifactId></exclusion></exclusions>
+      </dependency>
+
+      <!-- Connectors: only the SMTP part of the mail library -->
+      <dependency><groupId>jakarta.mail</groupId><artifactId>jakarta.mail-api</artifactId><version>2.1.5</version></dependency>
+      <dependency><groupId>org.eclipse.angus</groupId><artifactId>smtp</artifactId><version>2.0.5</version></dependency>
 
       <!-- Console: the map. One built file of it is served; what that was built from is in it. -->
       <dependency>
@@ -155,6 +175,7 @@
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>${junit.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>3.27.7</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><version>1.5.0</version></dependency>
+      <dependency><groupId>com.standardwebhooks</groupId><artifactId>standardwebhooks</artifactId><version>1.3.0</version></dependency>
       <dependency><groupId>com.authlete</groupId><artifactId>cbor</artifactId><version>1.19</version></dependency>
       <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer-junit</artifactId><version>0.30.0</version></dependency>
       <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>3.0.9</version></dependency>

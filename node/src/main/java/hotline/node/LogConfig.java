@@ -15,6 +15,9 @@ import org.slf4j.Logger;
  * parsing an XML file would slow down every start.
  */
 public final class LogConfig extends ContextAwareBase implements Configurator {
+  /** The system property that limits the log to errors. It must be set before the first message. */
+  public static final String ERRORS_ONLY_PROPERTY = "hotline.log.errors-only";
+
   @Override
   public ExecutionStatus configure(LoggerContext loggerContext) {
     if (System.getProperty("logback.configurationFile") != null) {
@@ -31,7 +34,7 @@ public final class LogConfig extends ContextAwareBase implements Configurator {
 
     String format = System.getenv().getOrDefault("HOTLINE_LOG_FORMAT", "text");
     var root = loggerContext.getLogger(Logger.ROOT_LOGGER_NAME);
-    root.setLevel(Level.INFO);
+    root.setLevel(Boolean.getBoolean(ERRORS_ONLY_PROPERTY) ? Level.ERROR : Level.INFO);
     root.addAppender(
         createStandardErrorAppender(loggerContext, new LogLayout(format.equals("json"))));
     if (!format.matches("json|text|")) {

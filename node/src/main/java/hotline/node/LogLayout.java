@@ -26,7 +26,7 @@ final class LogLayout extends LayoutBase<ILoggingEvent> {
    * may quote a request that contains them.
    */
   private static final Pattern SECRET_PATTERN =
-      Pattern.compile("(?i)(ticket=|Bearer +)[\\w-]{16,}");
+      Pattern.compile("(?i)(ticket=|Bearer +|hlt_)[\\w-]{16,}");
 
   private final boolean useJson;
 

@@ -1,6 +1,8 @@
 package hotline.node;
 
 import hotline.api.BuildInfo;
+import hotline.api.query.ConnectorApi.ConnectorState;
+import hotline.api.query.ConnectorApi.ConnectorStatus;
 import hotline.api.query.HealthApi.HealthCheck;
 import hotline.api.query.IfRecordOpen;
 import hotline.api.view.CheckState;
@@ -72,6 +74,7 @@ final class NodeMetrics {
         .forEach((peer, time) -> out.addSample(time.getEpochSecond(), "peer", peer));
     writeWarningMetrics(out, line.troubles());
     writeHealthCheckMetrics(out, wiring.api().health().checks());
+    writeConnectorMetrics(out, wiring.api().connectors().connectorStatuses());
     // The following metrics are omitted while the record is unavailable, because a value of 0 would
     // look healthy.
     if (ready) {
@@ -86,10 +89,15 @@ final class NodeMetrics {
   private static void writeWarningMetrics(MetricsText out, List<Views.Trouble> activeWarnings) {
     Map<String, Boolean> isAlarmByCode = new TreeMap<>();
     activeWarnings.forEach(
-        each -> isAlarmByCode.merge(each.code(), each.alarm(), Boolean::logicalOr));
+        each -> isAlarmByCode.merge(metricCodeOf(each.code()), each.alarm(), Boolean::logicalOr));
     out.beginMetric("hotline_warning", "1 for each warning that is shown now.");
     isAlarmByCode.forEach(
         (code, alarm) -> out.addSample(1, "code", code, "alarm", alarm.toString()));
+  }
+
+  /** Removes a statement's id from a warning's code, because each label value is a new series. */
+  static String metricCodeOf(String warningCode) {
+    return warningCode.replaceFirst("^(unheard|former-stop)-[0-9a-f]+$", "$1");
   }
 
   private static void writeHealthCheckMetrics(MetricsText out, List<HealthCheck> allChecks) {
@@ -140,6 +148,20 @@ final class NodeMetrics {
       out.addSample(
           feed.rejects().stream().mapToLong(TrafficViews.Count::count).sum(), "feed", feed.name());
     }
+  }
+
+  private static void writeConnectorMetrics(MetricsText out, List<ConnectorStatus> all) {
+    out.beginMetric("hotline_connector_up", "1 if a connector can reach its destination.");
+    for (ConnectorStatus each : all) {
+      int up = each.state() == ConnectorState.WORKING ? 1 : 0;
+      out.addSample(up, "connector", each.name(), "kind", each.kind());
+    }
+    out.beginMetric("hotline_connector_sent_total", "Messages sent.");
+    all.forEach(each -> out.addSample(each.sent(), "connector", each.name()));
+    out.beginMetric("hotline_connector_failed_total", "Attempts that failed.");
+    all.forEach(each -> out.addSample(each.failed(), "connector", each.name()));
+    out.beginMetric("hotline_connector_dropped_total", "Messages that were given up.");
+    all.forEach(each -> out.addSample(each.dropped(), "connector", each.name()));
   }
 
   private void writeDiskAndCertificateMetrics(MetricsText out) {

@@ -1,5 +1,6 @@
 package hotline.node;
 
+import hotline.api.page.AlarmList;
 import hotline.api.query.LineApi;
 import hotline.line.base.RulesVersion;
 import hotline.line.base.UnsupportedRulesException;
@@ -30,13 +31,16 @@ import hotline.node.record.keys.Keyring;
 import hotline.node.record.keys.SavedKeys;
 import hotline.node.service.NodeApi;
 import hotline.node.service.UrgentOnlyService;
+import hotline.node.service.call.CallService;
 import hotline.node.service.common.ServiceContext;
 import hotline.node.service.message.LedgerWriter;
 import hotline.node.service.message.PeerClocks;
 import hotline.node.store.DataLock;
 import hotline.node.store.DiskFullException;
 import hotline.node.store.DiskReserve;
+import hotline.node.succession.CarryOverService;
 import hotline.node.tls.NodeTls;
+import hotline.node.tls.PageCertificate;
 import hotline.node.urgent.UrgentLane;
 import hotline.text.Sentence;
 import java.io.Closeable;
@@ -48,6 +52,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -79,7 +84,9 @@ final class NodeWiring implements Closeable {
   private final Loop recordOpenLoop;
   private final LedgerWriter ledgerWriter;
   private final PeerMonitor peerMonitor;
+  private final CallService calls;
   private final LineApi api;
+  private final ConnectorWiring connectorWiring;
   private final PeerEndpoints urgentOnlyPeerEndpoints;
   private final SwitchedEndpoints peerEndpoints;
 
@@ -97,6 +104,8 @@ final class NodeWiring implements Closeable {
 
   private volatile @Nullable RecordWiring record;
 
+  private volatile Optional<CarryOverService> carryOver = Optional.empty();
+
   /** The delay before the next attempt to open the record. */
   private Duration recordOpenRetryDelay = Duration.ZERO;
 
@@ -104,14 +113,16 @@ final class NodeWiring implements Closeable {
    * Opens the components that do not need the record. The record itself is opened later, by {@link
    * #start}.
    *
+   * @param baseUrl returns the URL of the page port, and waits until that port is open
    * @throws IOException if the folder has no line or no keys, or another node is using it
    */
   static NodeWiring openRecordWiring(
-      NodeConfig config, Environment environment, EntryCounts entryCounts) throws IOException {
+      NodeConfig config, Environment environment, EntryCounts entryCounts, Supplier<String> baseUrl)
+      throws IOException {
     Files.createDirectories(config.data());
     DataLock lock = DataLock.acquire(config.data());
     try {
-      return new NodeWiring(config, environment, entryCounts, lock);
+      return new NodeWiring(config, environment, entryCounts, baseUrl, lock);
     } catch (IOException | RuntimeException failure) {
       lock.close();
       throw failure;
@@ -119,7 +130,11 @@ final class NodeWiring implements Closeable {
   }
 
   private NodeWiring(
-      NodeConfig config, Environment baseEnvironment, EntryCounts entryCounts, DataLock lock)
+      NodeConfig config,
+      Environment baseEnvironment,
+      EntryCounts entryCounts,
+      Supplier<String> baseUrl,
+      DataLock lock)
       throws IOException {
     this.entryCounts = entryCounts;
     ChangeCounter changes = new ChangeCounter();
@@ -132,6 +147,7 @@ final class NodeWiring implements Closeable {
     resources.register(lock);
     try {
       Path data = config.data();
+      connectorWiring = new ConnectorWiring(config, this::baseWiring, this::api, baseUrl);
       LineFolder folder = new LineFolder(data);
       Genesis genesis =
           folder
@@ -145,6 +161,12 @@ final class NodeWiring implements Closeable {
           config.usesTls()
               ? NodeTls.open(config, environment.clock(), environment.random(), warnings)
               : null;
+      if (tls != null && tls.pageCertificate().isPresent()) {
+        PageCertificate certificate = tls.pageCertificate().get();
+        resources
+            .register(environment.threads().newLoop("certificate", certificate::checkForRenewal))
+            .start();
+      }
       PeerTransport transport =
           resources.register(
               tls == null
@@ -207,12 +229,17 @@ final class NodeWiring implements Closeable {
                   "open the record", URGENT_ONLY_WARNING_CODE, this::reopenRecordIfNeeded);
       urgentOnlyService = createUrgentOnlyService();
       ledgerWriter = new LedgerWriter(this::currentServiceContext);
+      calls = new CallService(this::currentServiceContext, this::api, transport, keys.node());
+      urgentWiring.setStatementListener(calls::onUrgentStatement);
       api =
           new NodeApi(
               () -> Optional.ofNullable(services).map(ServiceWiring::requestService).orElse(null),
-              () -> urgentOnlyService);
+              () -> urgentOnlyService,
+              connectorWiring.layers(),
+              calls,
+              connectorWiring.connectors());
       urgentOnlyPeerEndpoints = createUrgentOnlyEndpoints();
-      peerEndpoints = new SwitchedEndpoints(urgentOnlyPeerEndpoints);
+      peerEndpoints = new SwitchedEndpoints(urgentOnlyPeerEndpoints, calls::receiveBatch);
       peerMonitor =
           resources.register(
               PeerMonitor.start(
@@ -294,12 +321,24 @@ final class NodeWiring implements Closeable {
    * Starts the urgent lane and then opens the record. If the record cannot be opened, the node
    * handles only urgent messages.
    */
-  void start() {
+  void start(AlarmList alarmList) {
     baseWiring.urgent().start();
     ledgerWriter.loadOpenMessages();
+    // Opening the record can take minutes, during which a STOP must already be paged.
+    connectorWiring.start(alarmList);
     recordOpenRetryDelay = tryOpenRecordAndGetNextDelay();
+    calls.switchboard().start();
     ledgerWriter.start();
     recordOpenLoop.start();
+    // Without ports, the folder is only being read, and nothing may be sent on its behalf.
+    if (baseWiring.environment().opensPorts()) {
+      carryOver =
+          CarryOverService.startIfNeeded(
+              baseWiring.config().data(),
+              api,
+              baseWiring.warnings(),
+              baseWiring.environment().threads());
+    }
   }
 
   /** Reopens the record with new settings. The ports and the urgent lane stay open. */
@@ -399,7 +438,9 @@ final class NodeWiring implements Closeable {
       RulesVersion _ = baseWiring.genesis().rules();
       RecordWiring recordWiring = stack.register(RecordWiring.open(baseWiring));
       ServiceWiring serviceWiring =
-          stack.register(new ServiceWiring(baseWiring, recordWiring, entryCounts));
+          stack.register(
+              new ServiceWiring(
+                  baseWiring, recordWiring, entryCounts, connectorWiring::trackRelay));
       recordWiring.context().record().trust().setUnusableListener(recordOpenLoop::wake);
       urgentWiring.setRecordAccess(serviceWiring.recordAccess());
       serviceWiring.start(savedFeedStates);
@@ -421,6 +462,10 @@ final class NodeWiring implements Closeable {
     return baseWiring;
   }
 
+  ConnectorWiring connectorWiring() {
+    return connectorWiring;
+  }
+
   PeerMonitor peerMonitor() {
     return peerMonitor;
   }
@@ -440,7 +485,10 @@ final class NodeWiring implements Closeable {
 
   @Override
   public void close() throws IOException {
+    connectorWiring.connectors().close();
+    calls.switchboard().endAllCalls();
     baseWiring.changes().close();
+    carryOver.ifPresent(CarryOverService::close);
     recordOpenLoop.close();
     ledgerWriter.close();
     // The stack closes its resources in the reverse order of their registration.
@@ -453,6 +501,7 @@ final class NodeWiring implements Closeable {
     if (services != null) {
       stack.register(services);
     }
+    stack.register(calls.switchboard()::stopSenders);
     // The transport is registered last so that it is closed first. Closing it aborts the calls in
     // progress, so that the background loops that made them can finish.
     stack.register(baseWiring.transport());

@@ -1,5 +1,6 @@
 package hotline.node;
 
+import hotline.connectors.spi.TrackRelay;
 import hotline.line.agreement.TermsEffect;
 import hotline.line.key.KeyEffect;
 import hotline.line.rule.Effect;
@@ -64,7 +65,11 @@ final class ServiceWiring implements Closeable {
   private final PeerEndpoints peerEndpoints;
 
   /** Creates the services without starting them. */
-  ServiceWiring(BaseWiring baseWiring, RecordWiring recordWiring, EntryCounts entryCounts)
+  ServiceWiring(
+      BaseWiring baseWiring,
+      RecordWiring recordWiring,
+      EntryCounts entryCounts,
+      Function<String, TrackRelay> trackRelays)
       throws IOException {
     this.baseWiring = baseWiring;
     this.recordWiring = recordWiring;
@@ -131,6 +136,7 @@ final class ServiceWiring implements Closeable {
                   environment.clock(),
                   environment.threads(),
                   environment.feedDriver(),
+                  trackRelays,
                   baseWiring.warnings(),
                   this::onTrafficChanged));
       conformanceMonitor =

@@ -1,11 +1,13 @@
 package hotline.node;
 
+import hotline.connectors.ConnectorPlan;
 import hotline.line.disclosure.PartyFile;
 import hotline.node.base.Warnings;
 import hotline.node.config.NodeConfig;
 import hotline.node.keys.LineFolder;
 import hotline.node.keys.PartyKeys;
 import hotline.node.peer.HttpPeerTransport;
+import hotline.node.sso.SingleSignOn;
 import hotline.node.store.StoredFiles;
 import hotline.node.tls.NodeTls;
 import hotline.text.Sentence;
@@ -14,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,12 +41,14 @@ final class SettingsReloader {
       Pattern.compile("(feed|no-address|cosigning)-.*|traffic-crowded|traffic-clock|conformance.*");
 
   private final NodeWiring wiring;
+  private final SingleSignOn singleSignOn;
 
   /** The names of all peers for which an address has been configured since the node started. */
   private final Set<String> configuredPeerNames;
 
-  SettingsReloader(NodeWiring wiring) {
+  SettingsReloader(NodeWiring wiring, SingleSignOn singleSignOn) {
     this.wiring = wiring;
+    this.singleSignOn = singleSignOn;
     this.configuredPeerNames = new HashSet<>(wiring.baseWiring().config().peers().keySet());
   }
 
@@ -65,7 +70,7 @@ final class SettingsReloader {
    * Reloads the settings from the source, or raises a warning if they cannot be applied. This
    * method must not be called concurrently.
    */
-  void reload(Node.SettingsSource source) {
+  void reload(Node.SettingsSource source, Consumer<NodeConfig> whenApplied) {
     Warnings warnings = wiring.baseWiring().warnings();
     try {
       NodeConfig newConfig = source.read();
@@ -73,6 +78,7 @@ final class SettingsReloader {
           wiring.baseWiring().config().changesRequiringRestart(newConfig);
       if (settingsNeedingRestart.isEmpty()) {
         boolean changed = applySettingsIfChanged(newConfig);
+        whenApplied.accept(newConfig);
         warnings.clear(RELOAD_REFUSED_WARNING_CODE);
         LOG.atInfo().addKeyValue("changed", changed).log("the settings were read again");
       } else {
@@ -101,12 +107,17 @@ final class SettingsReloader {
     BaseWiring base = wiring.baseWiring();
     newConfig.requireTlsUnlessLoopback();
     Map<String, PartyFile> parties = loadPartyFiles(newConfig, base.keys());
+    List<ConnectorPlan> connectorPlans = newConfig.connectors().load(newConfig.data());
+    Runnable applySingleSignOn = singleSignOn.prepare(newConfig.sso());
     // Reloading the certificates is the last step that can reject the new settings, and the first
     // step that changes the running node.
     NodeTls tls = wiring.tls();
     if (tls != null) {
       tls.reload();
     }
+    // A file that holds a secret can have changed even if the settings have not.
+    wiring.connectorWiring().apply(connectorPlans);
+    applySingleSignOn.run();
     if (newConfig.equals(base.config()) && base.keyring().hasPartyFiles(parties)) {
       return false;
     }

@@ -19,6 +19,7 @@ import hotline.record.statement.StatementId;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Gives the urgent lane access to the rest of the node, whether or not the record is open. */
 final class UrgentWiring implements UrgentLane.LaneContext, Submitter {
@@ -29,6 +30,7 @@ final class UrgentWiring implements UrgentLane.LaneContext, Submitter {
   private final Threads threads;
   private final MessageLedger ledger;
   private volatile RecordAccess recordAccess;
+  private volatile Consumer<Statement> statementListener = _ -> {};
 
   /**
    * The record and keys that the urgent lane uses.
@@ -66,6 +68,11 @@ final class UrgentWiring implements UrgentLane.LaneContext, Submitter {
     recordAccess = newRecordAccess;
   }
 
+  /** Sets the listener for the statements that the lane sends or admits from now on. */
+  void setStatementListener(Consumer<Statement> listener) {
+    statementListener = listener;
+  }
+
   @Override
   public Optional<PublicKey> signingKeyOf(Statement statement) {
     Chain chain = statement.header().chain();
@@ -92,6 +99,7 @@ final class UrgentWiring implements UrgentLane.LaneContext, Submitter {
   @Override
   public void indexAndApplyStatement(Statement statement) {
     ledger.enqueueUrgent(statement);
+    statementListener.accept(statement);
     if (Kind.ofCode(statement.header().kind()).filter(Kind::isAboutKeys).isPresent()) {
       recordAccess.keyring().applyKeyStatement(statement);
       recordAccess.onKeyStatement().run();

@@ -1,8 +1,10 @@
 package hotline.node.account;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import hotline.api.auth.Role;
 import hotline.text.VisibleText;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  *     in yet
  * @param totp the shared secret for one-time codes in base32, or null if no code is required
  * @param disabled whether the user is barred from signing in
- * @param ended when the account was last disabled, or null if it never was
+ * @param ended when all of the user's sessions were last ended, or null if they never were
+ * @param provider the user's identity at the single sign-on provider, or null for a local account
  */
 public record Account(
     String name,
@@ -24,13 +27,25 @@ public record Account(
     @Nullable PasswordHash password,
     @Nullable String totp,
     boolean disabled,
-    @Nullable Instant ended) {
+    @Nullable Instant ended,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ProviderIdentity provider) {
   /** The maximum length of an officer's name, in characters. */
   public static final int OFFICER_NAME_LENGTH_MAX = 40;
 
   private static final Pattern SIGN_IN_NAME_PATTERN = Pattern.compile("[a-z][a-z0-9-]{0,30}");
 
-  /** Rejects names that are malformed or contain characters that could mislead a reader. */
+  /** Identifies a user of an OpenID Connect provider. A provider never reassigns a subject. */
+  public record ProviderIdentity(String issuer, String subject) {
+    public ProviderIdentity {
+      Objects.requireNonNull(issuer);
+      Objects.requireNonNull(subject);
+    }
+  }
+
+  /**
+   * Rejects names that are malformed or contain characters that could mislead a reader, and local
+   * credentials for a provider's user, because they would bypass the provider.
+   */
   public Account {
     if (!isValidSignInName(name)) {
       throw new IllegalArgumentException(
@@ -46,9 +61,25 @@ public record Account(
           "An officer's name must have 1 to 40 characters and must not contain invisible"
               + " characters.");
     }
+    if (provider != null && (password != null || totp != null)) {
+      throw new IllegalArgumentException(
+          name + " uses single sign-on. Change the password or code at the identity provider.");
+    }
   }
 
-  /** Creates an enabled account that has never been disabled. */
+  /** Creates a local account. */
+  public Account(
+      String name,
+      String officer,
+      Role role,
+      @Nullable PasswordHash password,
+      @Nullable String totp,
+      boolean disabled,
+      @Nullable Instant ended) {
+    this(name, officer, role, password, totp, disabled, ended, null);
+  }
+
+  /** Creates an enabled local account that has never been disabled. */
   public Account(
       String name,
       String officer,
@@ -74,12 +105,30 @@ public record Account(
 
   /** Returns a copy with the given password. */
   public Account withPassword(PasswordHash newPassword) {
-    return new Account(name, officer, role, newPassword, totp, disabled, ended);
+    return new Account(name, officer, role, newPassword, totp, disabled, ended, provider);
   }
 
-  /** Returns a copy with the given role. */
+  /**
+   * Returns a copy with the given role.
+   *
+   * @throws IllegalArgumentException if an identity provider assigns this account's role
+   */
   public Account withRole(Role newRole) {
-    return new Account(name, officer, newRole, password, totp, disabled, ended);
+    if (provider != null) {
+      throw new IllegalArgumentException(
+          name + " uses single sign-on. Change the role at the identity provider.");
+    }
+    return withProviderRole(newRole);
+  }
+
+  /** Returns a copy with the role that the identity provider has assigned. */
+  public Account withProviderRole(Role newRole) {
+    return new Account(name, officer, newRole, password, totp, disabled, ended, provider);
+  }
+
+  /** Returns a copy for which no existing session is valid. The user can sign in again. */
+  public Account withSessionsEndedAt(Instant now) {
+    return new Account(name, officer, role, password, totp, disabled, now, provider);
   }
 
   /**
@@ -87,12 +136,12 @@ public record Account(
    * the copy requires no one-time code.
    */
   public Account withTotpSecret(@Nullable String secret) {
-    return new Account(name, officer, role, password, secret, disabled, ended);
+    return new Account(name, officer, role, password, secret, disabled, ended, provider);
   }
 
   /** Returns a copy that is disabled as of {@code now}. */
   public Account asDisabledAt(Instant now) {
-    return new Account(name, officer, role, password, totp, true, now);
+    return new Account(name, officer, role, password, totp, true, now, provider);
   }
 
   /**
@@ -100,14 +149,16 @@ public record Account(
    * account was disabled remain invalid.
    */
   public Account asEnabled() {
-    return new Account(name, officer, role, password, totp, false, ended);
+    return new Account(name, officer, role, password, totp, false, ended, provider);
   }
 
   /**
-   * Returns a value that changes whenever the password is changed or the account is disabled. A
-   * session stores this value and ends when it changes.
+   * Returns a value that changes whenever the password is changed, the account is disabled or its
+   * sessions are ended. A session stores this value and ends when it changes.
    */
   public String sessionInvalidationStamp() {
-    return (password == null ? "" : password.salt()) + (ended == null ? "" : " " + ended);
+    return (password == null ? "" : password.salt())
+        + (provider == null ? "" : provider.issuer() + " " + provider.subject())
+        + (ended == null ? "" : " " + ended);
   }
 }

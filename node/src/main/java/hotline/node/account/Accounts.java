@@ -1,15 +1,9 @@
 package hotline.node.account;
 
 import hotline.node.keys.OwnerOnlyJsonFile;
-import hotline.node.keys.SecretFiles;
+import hotline.node.store.StoredFiles;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +33,7 @@ public final class Accounts {
   private final Path folder;
   private final OwnerOnlyJsonFile<AccountsFileContent> accountsFile;
   private final OwnerOnlyJsonFile<UsedCodes> usedCodesFile;
-  private @Nullable CachedAccounts cachedAccounts;
+  private volatile @Nullable CachedAccounts cachedAccounts;
 
   /**
    * The accounts that were last read from the accounts file. The stamp holds the file's
@@ -101,26 +95,19 @@ public final class Accounts {
   }
 
   /**
-   * Returns all accounts, sorted by name.
+   * Returns all accounts, sorted by name. This method takes no lock, because every request calls
+   * it, and a STOP must not wait while a sign-in writes to the disk.
    *
    * @throws IOException if the file cannot be read; the message explains how to repair it
    */
-  public synchronized List<Account> listAll() throws IOException {
-    Object stamp = readFileChangeStamp(folder.resolve(ACCOUNTS_FILE_NAME));
-    if (cachedAccounts == null || !cachedAccounts.stamp().equals(stamp)) {
-      cachedAccounts = new CachedAccounts(stamp, readAccounts());
+  public List<Account> listAll() throws IOException {
+    Object stamp = StoredFiles.readChangeStamp(folder.resolve(ACCOUNTS_FILE_NAME));
+    CachedAccounts cached = cachedAccounts;
+    if (cached == null || !cached.stamp().equals(stamp)) {
+      cached = new CachedAccounts(stamp, readAccounts());
+      cachedAccounts = cached;
     }
-    return cachedAccounts.accounts();
-  }
-
-  private static Object readFileChangeStamp(Path file) throws IOException {
-    try {
-      BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
-      return List.of(
-          attributes.lastModifiedTime(), attributes.size(), String.valueOf(attributes.fileKey()));
-    } catch (NoSuchFileException e) {
-      return "none";
-    }
+    return cached.accounts();
   }
 
   private List<Account> readAccounts() throws IOException {
@@ -177,22 +164,16 @@ public final class Accounts {
     });
   }
 
-  private synchronized void updateAccountsUnderLock(UnaryOperator<List<Account>> update)
-      throws IOException {
-    try (FileChannel lock = openLockFile();
-        FileLock fileLock = lock.lock()) {
-      accountsFile.write(new AccountsFileContent(update.apply(readAccounts())));
-      cachedAccounts = null;
-      assert fileLock.isValid();
-    }
+  /** Applies a change to every account, in one atomic write. */
+  public void updateAll(UnaryOperator<Account> update) throws IOException {
+    updateAccountsUnderLock(existingAccounts -> existingAccounts.stream().map(update).toList());
   }
 
-  private FileChannel openLockFile() throws IOException {
-    if (!Files.exists(folder)) {
-      SecretFiles.createEmptyFolder(folder);
-    }
-    return FileChannel.open(
-        folder.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+  private synchronized void updateAccountsUnderLock(UnaryOperator<List<Account>> update)
+      throws IOException {
+    AccountFolderLock.runLocked(
+        folder, () -> accountsFile.write(new AccountsFileContent(update.apply(readAccounts()))));
+    cachedAccounts = null;
   }
 
   /**

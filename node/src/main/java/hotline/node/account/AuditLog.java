@@ -13,18 +13,21 @@ import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The audit log of sign-ins, failed attempts and account changes. Each line is synced to disk
- * before the call returns. The log is rotated at 1 MiB, and one older file is retained.
+ * The audit log of sign-ins, failed attempts, changes to accounts and tokens, and the use of
+ * tokens. Each line is synced to disk before the call returns. The log is rotated at 1 MiB, and one
+ * older file is retained. {@link AuditFollower} copies each event to the node's log.
  *
  * <p>This class is thread-safe.
  */
 public final class AuditLog {
   private static final Logger LOG = LoggerFactory.getLogger(AuditLog.class);
   private static final int LOG_ROTATION_SIZE_BYTES = 1 << 20;
+  private static final int DETAIL_LENGTH_MAX = 200;
   private static final String FILE_NAME = "audit.log";
 
   private final Path folder;
@@ -38,12 +41,42 @@ public final class AuditLog {
     return new AuditLog(accounts.folder());
   }
 
-  /** One event in the audit log. */
-  public record Event(Instant at, String what, String name, String from) {
-    /** Formats the event as a line of space-separated fields. No field contains a space. */
+  /**
+   * One event in the audit log.
+   *
+   * @param detail further facts, such as the administrator who made a change; may be empty
+   */
+  public record Event(Instant at, String what, String name, String from, String detail) {
+    /** Formats the event as a line of space-separated fields. Only the last may contain a space. */
     private String formatLine() {
-      return at + " " + what + " " + name + " " + from + "\n";
+      return (at + " " + what + " " + name + " " + from + (detail.isEmpty() ? "" : " " + detail))
+          + "\n";
     }
+
+    /** Parses a line of the log, or returns empty if it is malformed. */
+    static Optional<Event> parse(String line) {
+      String[] parts = line.split(" ", 5);
+      if (parts.length < 4) {
+        return Optional.empty();
+      }
+      try {
+        String detail = parts.length == 5 ? parts[4] : "";
+        return Optional.of(
+            new Event(Instant.parse(parts[0]), parts[1], parts[2], parts[3], detail));
+      } catch (DateTimeParseException e) {
+        return Optional.empty();
+      }
+    }
+  }
+
+  /** Returns the file to which events are appended. */
+  Path currentFile() {
+    return folder.resolve(FILE_NAME);
+  }
+
+  /** Returns the file with the events from before the last rotation. */
+  Path previousFile() {
+    return folder.resolve(FILE_NAME + ".1");
   }
 
   /**
@@ -53,12 +86,34 @@ public final class AuditLog {
    * @param eventType the event type, such as {@code signed-in}
    * @param clientAddress the client's address, or {@code command-line}
    */
-  public synchronized void append(
+  public void append(
       Instant at, String eventType, String enteredAccountName, String clientAddress) {
+    append(at, eventType, enteredAccountName, clientAddress, "");
+  }
+
+  /**
+   * Appends an event with further facts in free text. That text is shortened if necessary, and its
+   * control characters are replaced, so that it cannot forge another event.
+   */
+  public synchronized void append(
+      Instant at,
+      String eventType,
+      String enteredAccountName,
+      String clientAddress,
+      String detail) {
+    String safeDetail =
+        detail
+            .substring(0, Math.min(detail.length(), DETAIL_LENGTH_MAX))
+            .replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", "?");
     String name = Account.isValidSignInName(enteredAccountName) ? enteredAccountName : "?";
     try {
       appendLine(
-          new Event(at, eventType, name, clientAddress.replaceAll("[^0-9A-Za-z.:%-]", "?"))
+          new Event(
+                  at,
+                  eventType,
+                  name,
+                  clientAddress.replaceAll("[^0-9A-Za-z.:%-]", "?"),
+                  safeDetail)
               .formatLine());
     } catch (IOException e) {
       // A full disk must not prevent an officer from signing in, so fall back to the node's log.
@@ -74,11 +129,11 @@ public final class AuditLog {
     if (!Files.exists(folder)) {
       SecretFiles.createEmptyFolder(folder);
     }
-    Path file = folder.resolve(FILE_NAME);
+    Path file = currentFile();
     if (Files.exists(file) && Files.size(file) + line.length() > LOG_ROTATION_SIZE_BYTES) {
       Files.move(
           file,
-          folder.resolve(FILE_NAME + ".1"),
+          previousFile(),
           StandardCopyOption.REPLACE_EXISTING,
           StandardCopyOption.ATOMIC_MOVE);
     }
@@ -86,7 +141,7 @@ public final class AuditLog {
       SecretFiles.write(file, "");
     }
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.APPEND)) {
-      ByteBuffer buffer = ByteBuffer.wrap(line.getBytes(StandardCharsets.US_ASCII));
+      ByteBuffer buffer = ByteBuffer.wrap(line.getBytes(StandardCharsets.UTF_8));
       while (buffer.hasRemaining()) {
         int _ = channel.write(buffer);
       }
@@ -97,25 +152,13 @@ public final class AuditLog {
   /** Returns the latest {@code limit} events, oldest first. Malformed lines are skipped. */
   public synchronized List<Event> readLatestEvents(int limit) throws IOException {
     List<Event> events = new ArrayList<>();
-    for (String name : List.of(FILE_NAME + ".1", FILE_NAME)) {
-      Path file = folder.resolve(name);
+    for (Path file : List.of(previousFile(), currentFile())) {
       if (Files.exists(file)) {
-        for (String line : Files.readAllLines(file, StandardCharsets.US_ASCII)) {
-          parseLineAndAddEvent(line, events);
-        }
+        new String(Files.readAllBytes(file), StandardCharsets.UTF_8)
+            .lines()
+            .forEach(line -> Event.parse(line).ifPresent(events::add));
       }
     }
     return List.copyOf(events.subList(Math.max(0, events.size() - limit), events.size()));
-  }
-
-  private static void parseLineAndAddEvent(String line, List<Event> events) {
-    String[] parts = line.split(" ", -1);
-    if (parts.length == 4) {
-      try {
-        events.add(new Event(Instant.parse(parts[0]), parts[1], parts[2], parts[3]));
-      } catch (DateTimeParseException e) {
-        LOG.debug("skipping a malformed line in the audit log", e);
-      }
-    }
   }
 }

@@ -1,5 +1,6 @@
 package hotline.node.base;
 
+import hotline.api.query.ConnectorApi;
 import hotline.api.view.CheckName;
 import java.time.Duration;
 import java.util.List;
@@ -31,6 +32,7 @@ public final class Heartbeats {
   private final Map<String, BooleanSupplier> listeningTestsByPortSetting =
       new ConcurrentHashMap<>();
   private final Set<MonitoredLoop> runningLoops = ConcurrentHashMap.newKeySet();
+  private volatile ConnectorApi connectors = List::of;
 
   public Heartbeats(LongSupplier nanoTime) {
     this.nanoTime = nanoTime;
@@ -69,6 +71,15 @@ public final class Heartbeats {
    */
   public Map<String, BooleanSupplier> listeningTestsByPortSetting() {
     return new TreeMap<>(listeningTestsByPortSetting);
+  }
+
+  /** Registers the node's connectors, which record their own successes, for the health checks. */
+  public void registerConnectors(ConnectorApi newConnectors) {
+    connectors = newConnectors;
+  }
+
+  public List<ConnectorApi.ConnectorStatus> connectorStatuses() {
+    return connectors.connectorStatuses();
   }
 
   /**

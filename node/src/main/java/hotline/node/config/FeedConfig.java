@@ -2,6 +2,7 @@ package hotline.node.config;
 
 import hotline.api.view.traffic.FeedKind;
 import hotline.record.cbor.Names;
+import hotline.traffic.track.SilenceLimits;
 import java.net.URI;
 import org.jspecify.annotations.Nullable;
 
@@ -12,14 +13,21 @@ import org.jspecify.annotations.Nullable;
  * @param kind the format of the feed
  * @param at {@code host:port} for {@code sbs} and {@code beast}; the address and port to listen on
  *     for {@code cat062} and {@code cat021}, which may be a multicast group; the URL for {@code
- *     aircraft-json}; the file for {@code csv} and {@code pcap}
+ *     aircraft-json}; the file for {@code csv} and {@code pcap}; the connector for {@code tak}
  * @param network the interface on which to join a multicast group, or null to let the system choose
  * @param speed the replay speed of a recording relative to real time, from 1 to {@link
  *     #REPLAY_SPEED_MAX}
  * @param start whether the feed starts with the node
+ * @param limits when the feed's tracks are coasting and lost
  */
 public record FeedConfig(
-    String name, FeedKind kind, String at, @Nullable String network, int speed, boolean start) {
+    String name,
+    FeedKind kind,
+    String at,
+    @Nullable String network,
+    int speed,
+    boolean start,
+    SilenceLimits limits) {
   /** The highest replay speed. Traffic monitoring could not keep up with a faster replay. */
   public static final int REPLAY_SPEED_MAX = 20;
 
@@ -27,6 +35,12 @@ public record FeedConfig(
   public static final int FEED_COUNT_MAX = 16;
 
   private static final int ADDRESS_LENGTH_MAX = 500;
+
+  /** Creates the settings of a feed that reports every few seconds. */
+  public FeedConfig(
+      String name, FeedKind kind, String at, @Nullable String network, int speed, boolean start) {
+    this(name, kind, at, network, speed, start, SilenceLimits.DEFAULT);
+  }
 
   public FeedConfig {
     require(
@@ -47,7 +61,7 @@ public record FeedConfig(
       }
       case AIRCRAFT_JSON ->
           require(isHttpUrl(at), name, "at: not an http:// or https:// address: " + at);
-      case CSV, PCAP -> {}
+      case CSV, PCAP, TAK -> {}
     }
   }
 

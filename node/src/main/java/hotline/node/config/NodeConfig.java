@@ -3,6 +3,7 @@ package hotline.node.config;
 import static hotline.node.config.SettingValues.require;
 
 import hotline.node.base.Warnings;
+import hotline.oidc.SsoConfig;
 import hotline.record.cbor.Names;
 import hotline.record.statement.Mode;
 import hotline.text.Sentence;
@@ -15,7 +16,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The validated settings of a node. They come from a TOML file ({@link NodeConfigFile}) or from
@@ -36,6 +39,9 @@ import java.util.stream.Stream;
  * @param witnesses the third-party witnesses that the host asks to cosign
  * @param traffic the settings for live traffic
  * @param terrain the settings for heights above sea level and above the ground
+ * @param connectors the settings of the connectors to the party's other systems
+ * @param site the settings for a reverse proxy and for the organisation's certificate
+ * @param sso the settings of single sign-on, or null if users sign in only with local accounts
  */
 public record NodeConfig(
     Path data,
@@ -51,7 +57,10 @@ public record NodeConfig(
     TlsConfig tls,
     List<ExternalWitness> witnesses,
     TrafficConfig traffic,
-    TerrainConfig terrain) {
+    TerrainConfig terrain,
+    ConnectorsConfig connectors,
+    SiteConfig site,
+    @Nullable SsoConfig sso) {
   /**
    * The maximum number of addresses for one party. A party that hosts the line on several machines
    * has one address for each machine.
@@ -87,6 +96,11 @@ public record NodeConfig(
     require(
         peerAddress == null || peerAddress.port() == 0 || peerAddress.port() != port,
         "peer-listen: must use a different port from listen, which serves the pages");
+    require(
+        site.publicUrl() == null || peerAddress != null,
+        "public-url: also set peer-listen, because the pages' port would otherwise serve the"
+            + " record to every user of the proxy without authentication");
+    require(site.certificate() == null || tls.pages(), "certificate: also set tls = true");
     require(witnesses.size() <= WITNESS_COUNT_MAX, "witnesses: at most " + WITNESS_COUNT_MAX);
     require(
         witnesses.stream().map(each -> each.key().name()).distinct().count() == witnesses.size(),
@@ -99,7 +113,7 @@ public record NodeConfig(
     peers = distinctAddresses(peers);
   }
 
-  /** Creates the settings of a node without terrain. */
+  /** Creates the settings of a node without terrain, connectors, a proxy or single sign-on. */
   public NodeConfig(
       Path data,
       String party,
@@ -128,7 +142,10 @@ public record NodeConfig(
         tls,
         witnesses,
         traffic,
-        TerrainConfig.DEFAULT);
+        TerrainConfig.DEFAULT,
+        ConnectorsConfig.NONE,
+        SiteConfig.DIRECT,
+        null);
   }
 
   private static Map<String, List<URI>> distinctAddresses(Map<String, List<URI>> peers) {
@@ -139,13 +156,15 @@ public record NodeConfig(
 
   /** Returns a copy with the given addresses of the other parties. */
   public NodeConfig withPeers(Map<String, List<URI>> addresses) {
-    return new NodeConfig(
-        data, party, node, host, port, hostParty, addresses, posts, officer, mode, tls, witnesses,
-        traffic, terrain);
+    return copyWith(addresses, traffic);
   }
 
   /** Returns a copy with the given traffic settings. */
   public NodeConfig withTraffic(TrafficConfig newTraffic) {
+    return copyWith(peers, newTraffic);
+  }
+
+  private NodeConfig copyWith(Map<String, List<URI>> newPeers, TrafficConfig newTraffic) {
     return new NodeConfig(
         data,
         party,
@@ -153,33 +172,17 @@ public record NodeConfig(
         host,
         port,
         hostParty,
-        peers,
+        newPeers,
         posts,
         officer,
         mode,
         tls,
         witnesses,
         newTraffic,
-        terrain);
-  }
-
-  /** Returns a copy with the given terrain settings. */
-  public NodeConfig withTerrain(TerrainConfig newTerrain) {
-    return new NodeConfig(
-        data,
-        party,
-        node,
-        host,
-        port,
-        hostParty,
-        peers,
-        posts,
-        officer,
-        mode,
-        tls,
-        witnesses,
-        traffic,
-        newTerrain);
+        terrain,
+        connectors,
+        site,
+        sso);
   }
 
   /**
@@ -194,6 +197,11 @@ public record NodeConfig(
     unchangedByKey.put("tls", tls.pages() == newConfig.tls.pages());
     unchangedByKey.put("peer-listen", Objects.equals(tls.peers(), newConfig.tls.peers()));
     unchangedByKey.put("addresses", tls.addresses().equals(newConfig.tls.addresses()));
+    SiteConfig newSite = newConfig.site;
+    unchangedByKey.put("public-url", Objects.equals(site.publicUrl(), newSite.publicUrl()));
+    unchangedByKey.put("trusted-proxies", site.trustedProxies().equals(newSite.trustedProxies()));
+    unchangedByKey.put(
+        "certificate, certificate-key", Objects.equals(site.certificate(), newSite.certificate()));
     unchangedByKey.put("host", hostParty.equals(newConfig.hostParty));
     unchangedByKey.put(
         "machine-listen, machine-joins", Objects.equals(tls.machines(), newConfig.tls.machines()));
@@ -224,6 +232,14 @@ public record NodeConfig(
             + ": not an address like https://192.0.2.7:8402, or http://127.0.0.1:8402 on one"
             + " machine: "
             + uri);
+  }
+
+  /**
+   * Returns the origin at which users reach the pages, such as {@code https://hotline.example}, if
+   * the setting {@code public-url} gives one. It has no final slash.
+   */
+  public Optional<URI> publicUrl() {
+    return Optional.ofNullable(site.publicUrl());
   }
 
   /** Returns whether the node uses TLS for any port or peer. */

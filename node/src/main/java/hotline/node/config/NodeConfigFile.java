@@ -108,6 +108,11 @@ public record NodeConfigFile(ObjectNode values) {
     return Optional.ofNullable(bindToSettings().baseMap()).map(dataDirectory::resolve);
   }
 
+  /** Returns whether the administration page is switched on. Only the console needs to know. */
+  public boolean hasAdminPage() {
+    return bindToSettings().adminPage();
+  }
+
   private Settings bindToSettings() {
     try {
       return TOML_MAPPER.treeToValue(
@@ -159,10 +164,11 @@ public record NodeConfigFile(ObjectNode values) {
   /** Returns these settings as TOML, with a comment for each key. Unset keys are commented out. */
   public String toToml() {
     return "# Settings of a Hotline node. Flags of the command line override them.\n"
-        + formatSettings(values, SettingKey.topLevelKeys());
+        + formatSettings("", values, SettingKey.topLevelKeys());
   }
 
-  private static String formatSettings(JsonNode explicitValues, List<SettingKey> keys) {
+  private static String formatSettings(
+      String tablePrefix, JsonNode explicitValues, List<SettingKey> keys) {
     StringBuilder text = new StringBuilder();
     for (SettingKey key : keys) {
       JsonNode explicitValue = explicitValues.path(key.name());
@@ -171,10 +177,10 @@ public record NodeConfigFile(ObjectNode values) {
           explicitValue.isMissingNode() || isSection
               ? parseTomlValue(key.example())
               : explicitValue;
-      String lines = formatTomlEntry("", key.name(), shown);
+      String lines = formatTomlEntry(tablePrefix, key.name(), shown);
       text.append("\n# ").append(key.setting().help()).append('\n');
       text.append(explicitValue.isMissingNode() ? lines.replaceAll("(?m)^", "#") : lines);
-      text.append(formatSettings(explicitValue, key.nestedKeys()));
+      text.append(formatSettings(key.name() + ".", explicitValue, key.nestedKeys()));
     }
     return text.toString();
   }

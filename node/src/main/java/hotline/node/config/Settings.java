@@ -1,7 +1,9 @@
 package hotline.node.config;
 
 import hotline.api.view.traffic.FeedKind;
+import hotline.connectors.tak.TakSettings;
 import hotline.record.statement.Mode;
+import hotline.traffic.track.SilenceLimits;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -48,6 +50,23 @@ record Settings(
             flag = "--address NAME")
         List<String> addresses,
     @Setting(
+            help = "The URL at which users reach the pages; see docs/operations/proxy.md.",
+            example = "'https://hotline.example'")
+        @Nullable String publicUrl,
+    @Setting(
+            help = "The addresses or networks of the proxies whose X-Forwarded-For is believed.",
+            defaultValue = "[]",
+            example = "['127.0.0.1']")
+        List<String> trustedProxies,
+    @Setting(
+            help = "A PEM file with your organisation's certificate for the pages, and its chain.",
+            example = "'/etc/hotline/fullchain.pem'")
+        @Nullable String certificate,
+    @Setting(
+            help = "A PEM file with the private key of that certificate.",
+            example = "'/etc/hotline/privkey.pem'")
+        @Nullable String certificateKey,
+    @Setting(
             help = "The party that hosts the record, if not this one.",
             example = "'north'",
             flag = "--host PARTY")
@@ -87,6 +106,10 @@ record Settings(
             example = "'charts.mbtiles'")
         @Nullable String baseMap,
     @Setting(
+            help = "Let signed-in administrators manage accounts and tokens on the page.",
+            defaultValue = "false")
+        Boolean adminPage,
+    @Setting(
             help =
                 "The URLs of the other parties' nodes. Urgent messages are sent directly to each.",
             example = "{south = 'https://192.0.2.8:8501'}",
@@ -102,10 +125,16 @@ record Settings(
     @Setting(help = "How the other parties are warned of an alert.") Alerts alerts,
     @Setting(help = "Heights above sea level and above ground; see docs/guide/heights.md.")
         TerrainSection terrain,
+    @Setting(help = "Single sign-on by OpenID Connect; see docs/operations/sso.md.") SsoSection sso,
     @Setting(
             help = "The sources of live traffic; see docs/guide/traffic.md.",
             example = "{tower = {kind = 'sbs', at = '127.0.0.1:30003'}}")
-        Map<String, FeedSource> feeds) {
+        Map<String, FeedSource> feeds,
+    @Setting(
+            help = "The systems to which the node sends; see docs/operations/connectors.md.",
+            example =
+                "{phones = {kind = 'ntfy', url = 'https://ntfy.example.org', topic = 'duty'}}")
+        Map<String, Map<String, Object>> connectors) {
 
   record Separation(
       @Setting(
@@ -185,7 +214,9 @@ record Settings(
       @Nullable String at,
       @Nullable String network,
       @Nullable Integer speed,
-      @Nullable Boolean start) {
+      @Nullable Boolean start,
+      @Nullable String coasting,
+      @Nullable String lost) {
     FeedConfig toFeedConfig(String name, Path dataDirectory) {
       if (kind == null || at == null) {
         throw new IllegalArgumentException("feeds: " + name + ": both kind and at must be set");
@@ -197,7 +228,24 @@ record Settings(
           source.isRecorded() ? dataDirectory.resolve(at).toString() : at,
           network,
           Objects.requireNonNullElse(speed, 1),
-          !Boolean.FALSE.equals(start));
+          !Boolean.FALSE.equals(start),
+          silenceLimits("feeds: " + name + ": "));
+    }
+
+    private SilenceLimits silenceLimits(String key) {
+      long coastingUs =
+          coasting == null
+              ? SilenceLimits.DEFAULT.coastingUs()
+              : 1_000_000L * SettingValues.parseWholeNumber(key + "coasting", coasting, "s");
+      long lostUs =
+          lost == null
+              ? SilenceLimits.DEFAULT.lostUs()
+              : 1_000_000L * SettingValues.parseWholeNumber(key + "lost", lost, "s");
+      SettingValues.require(coastingUs > 0, key + "coasting: must be at least 1s");
+      SettingValues.require(
+          lostUs > coastingUs,
+          key + "lost: must be longer than coasting, which is " + coastingUs / 1_000_000 + "s");
+      return new SilenceLimits(coastingUs, lostUs);
     }
   }
 
@@ -216,6 +264,7 @@ record Settings(
       peerAddresses.put(hostParty, SettingValues.parseUris("follow", follow));
     }
     ListenAddress listenAddress = ListenAddress.parse("listen", listen);
+    SiteConfig site = siteConfig(dataDirectory);
     return new NodeConfig(
         dataDirectory,
         party,
@@ -232,7 +281,10 @@ record Settings(
             .map(each -> ExternalWitness.parse(each.getKey(), each.getValue()))
             .toList(),
         trafficConfig(dataDirectory),
-        terrain.toTerrainConfig(dataDirectory));
+        terrain.toTerrainConfig(dataDirectory),
+        new ConnectorsConfig(connectors),
+        site,
+        sso.toSsoConfig(dataDirectory, site.publicUrl()));
   }
 
   private TlsConfig tlsConfig() {
@@ -246,7 +298,24 @@ record Settings(
                 ListenAddress.parse("machine-listen", machineListen), machineJoins));
   }
 
+  private SiteConfig siteConfig(Path dataDirectory) {
+    return new SiteConfig(
+        publicUrl == null ? null : SiteConfig.parsePublicUrl(publicUrl),
+        TrustedProxies.parse(trustedProxies),
+        SiteConfig.certificateFiles(dataDirectory, certificate, certificateKey));
+  }
+
+  private void requireConnectorOfTakFeed(String name, FeedSource feed) {
+    SettingValues.require(
+        !TakSettings.KIND.equalsIgnoreCase(feed.kind())
+            || (feed.at() != null
+                && TakSettings.KIND.equals(
+                    connectors.getOrDefault(feed.at(), Map.of()).get("kind"))),
+        "feeds: " + name + ": at: give the NAME of a table [connectors.NAME] whose kind is tak");
+  }
+
   private TrafficConfig trafficConfig(Path dataDirectory) {
+    feeds.forEach(this::requireConnectorOfTakFeed);
     return new TrafficConfig(
         feeds.entrySet().stream()
             .map(each -> each.getValue().toFeedConfig(each.getKey(), dataDirectory))

@@ -36,7 +36,7 @@ public record TlsConfig(
     }
   }
 
-  /** Creates the TLS settings of a party that runs its node on a single machine. */
+  /** Creates the TLS settings of a node that runs on a single machine. */
   public TlsConfig(boolean pages, @Nullable ListenAddress peers, List<String> addresses) {
     this(pages, peers, addresses, null);
   }

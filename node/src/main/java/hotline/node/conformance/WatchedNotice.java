@@ -144,6 +144,11 @@ final class WatchedNotice {
               datumMarginFt);
       lastVerdict = latestVerdict;
     }
+    // A deviation remains known between the reports of a slow feed, but conformance does not.
+    if (matchedTrack.isTooOldToPredict(nowUs)
+        && !(latestVerdict instanceof Conformance.Verdict.Outside)) {
+      return new Observation(ConformanceState.SILENT, matchedTrack.placeUs(), null, null);
+    }
     return switch (latestVerdict) {
       case Conformance.Verdict.Inside(Fit fit) ->
           new Observation(

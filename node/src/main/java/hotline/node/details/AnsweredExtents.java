@@ -3,14 +3,18 @@ package hotline.node.details;
 import hotline.airspace.Extent;
 import hotline.line.base.ExtentCodec;
 import hotline.line.base.NoticeRef;
+import hotline.node.base.BoundedMap;
 import hotline.node.store.NodeDatabase;
 import hotline.record.cbor.CborReader;
 import hotline.record.cbor.CborValue;
 import hotline.record.cbor.Decoded;
 import hotline.record.cbor.Field;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * Stores the regions of airspace (extents) for which another party has already disclosed a notice's
@@ -29,7 +33,13 @@ final class AnsweredExtents {
 
   private static final int EXTENT_BYTES_MAX = 4096;
 
+  private static final int DECODED_EXTENTS_MAX = 4096;
+
   private final NodeDatabase database;
+
+  /** Extents by their encoding. The planner reads the same ones for every flight that it moves. */
+  private final Map<String, Optional<Extent>> decodedExtents =
+      BoundedMap.evictingLeastRecentlyUsed(DECODED_EXTENTS_MAX);
 
   AnsweredExtents(NodeDatabase database) {
     this.database = database;
@@ -65,13 +75,19 @@ final class AnsweredExtents {
             notice.entity().bytes(),
             notice.version(),
             datumMarginFt)) {
-      Decoded<Extent> decoded =
-          CborReader.read(bytes, EXTENT_BYTES_MAX)
-              .then((CborValue value) -> Field.decode(value, ExtentCodec::read));
-      if (decoded instanceof Decoded.Value<Extent>(Extent extent)) {
-        extents.add(extent);
-      }
+      decode(bytes).ifPresent(extents::add);
     }
     return extents;
+  }
+
+  private synchronized Optional<Extent> decode(byte[] bytes) {
+    return decodedExtents.computeIfAbsent(
+        new String(bytes, StandardCharsets.ISO_8859_1),
+        _ ->
+            CborReader.read(bytes, EXTENT_BYTES_MAX)
+                        .then((CborValue value) -> Field.decode(value, ExtentCodec::read))
+                    instanceof Decoded.Value<Extent>(Extent extent)
+                ? Optional.of(extent)
+                : Optional.empty());
   }
 }

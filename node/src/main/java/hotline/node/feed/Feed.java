@@ -1,5 +1,6 @@
 package hotline.node.feed;
 
+import hotline.api.view.traffic.FeedKind;
 import hotline.api.view.traffic.FeedState;
 import hotline.api.view.traffic.TrafficViews;
 import hotline.node.base.Backoff;
@@ -70,7 +71,8 @@ public final class Feed implements Closeable {
     /** The most recently opened source. Guarded by {@code this}. */
     private @Nullable FeedSource source;
 
-    private final FeedStatus status = new FeedStatus(queue, config.kind().isRecorded());
+    private final FeedStatus status =
+        new FeedStatus(queue, config.kind().isRecorded(), config.limits().lostUs());
 
     @Override
     public void readOnThread() {
@@ -106,7 +108,8 @@ public final class Feed implements Closeable {
           if (readSourceUntilEnd()) {
             return;
           }
-          if (queue.statistics().reports() > before) {
+          // A TAK feed only listens to its connector, which has a backoff of its own.
+          if (queue.statistics().reports() > before || config.kind() == FeedKind.TAK) {
             backoff.reset();
           }
           if (!retryWait.await(backoff.recordFailureAndGetDelay())) {
@@ -243,7 +246,8 @@ public final class Feed implements Closeable {
             .toList(),
         counts.dropped(),
         counts.implausibleTimestamps(),
-        current == null ? null : current.status.currentFault(counts.lastReportUs(), nowUs));
+        current == null ? null : current.status.currentFault(counts.lastReportUs(), nowUs),
+        config.limits().lostUs() / 1_000);
   }
 
   @Override

@@ -1,8 +1,10 @@
 package hotline.node.feed;
 
+import hotline.connectors.spi.TrackRelay;
 import hotline.node.config.FeedConfig;
 import java.io.Closeable;
 import java.io.IOException;
+import java.util.function.Function;
 
 /** The connection, socket or file from which a feed reads. */
 public interface FeedSource extends Closeable {
@@ -23,13 +25,15 @@ public interface FeedSource extends Closeable {
   void close();
 
   /** Creates the source that the configuration describes. */
-  static FeedSource create(FeedConfig config, TrafficClock clock) {
+  static FeedSource create(
+      FeedConfig config, TrafficClock clock, Function<String, TrackRelay> trackRelays) {
     return switch (config.kind()) {
       case SBS -> new TcpSource(config.endpoint(), new SbsReader());
       case BEAST -> new TcpSource(config.endpoint(), new BeastReader());
       case CAT062 -> new UdpSource(config.endpoint(), config.network(), 62);
       case CAT021 -> new UdpSource(config.endpoint(), config.network(), 21);
       case AIRCRAFT_JSON -> new AircraftJsonSource(config.at());
+      case TAK -> new TakSource(trackRelays.apply(config.at()));
       case CSV, PCAP -> new RecordingSource(config, clock);
     };
   }

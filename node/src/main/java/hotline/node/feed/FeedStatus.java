@@ -3,6 +3,7 @@ package hotline.node.feed;
 import hotline.api.view.traffic.FeedState;
 import hotline.text.Sentence;
 import hotline.traffic.track.Tracks;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,9 +16,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>This class is thread-safe.
  */
-final class FeedStatus {
+public final class FeedStatus {
   /** The longest time for which a live feed may report nothing before it is considered faulty. */
-  private static final long SILENCE_MAX_US = Tracks.LOST_US;
+  private final long silenceMaxUs;
 
   private final FeedQueue queue;
   private final boolean isRecording;
@@ -32,10 +33,18 @@ final class FeedStatus {
    */
   private long lastUsableReportBeforeFailureUs;
 
-  FeedStatus(FeedQueue queue, boolean isRecording) {
+  FeedStatus(FeedQueue queue, boolean isRecording, long silenceMaxUs) {
+    this.silenceMaxUs = silenceMaxUs;
     this.queue = queue;
     this.isRecording = isRecording;
     this.startedUs = queue.monotonicUs();
+  }
+
+  /** Returns the warning for a feed that has reported no aircraft for the given time. */
+  public static Sentence silenceWarning(long silenceUs) {
+    return silenceUs == Tracks.LOST_US
+        ? Sentence.of("feed.trouble.mute")
+        : Sentence.of("feed.trouble.mute-for", Duration.ofNanos(silenceUs * 1_000));
   }
 
   synchronized void markConnecting() {
@@ -82,10 +91,10 @@ final class FeedStatus {
           ? Sentence.of("feed.trouble.empty")
           : usableUs < 0 ? Sentence.of("feed.trouble.blind") : null;
     }
-    if (!isRecording && nowUs - Math.max(lastReportUs, startedUs) > SILENCE_MAX_US) {
-      return Sentence.of("feed.trouble.mute");
+    if (!isRecording && nowUs - Math.max(lastReportUs, startedUs) > silenceMaxUs) {
+      return silenceWarning(silenceMaxUs);
     }
-    if (lastReportUs - Math.max(usableUs, startedUs) > SILENCE_MAX_US) {
+    if (lastReportUs - Math.max(usableUs, startedUs) > silenceMaxUs) {
       return Sentence.of("feed.trouble.blind");
     }
     return failure != null && usableUs <= lastUsableReportBeforeFailureUs

@@ -3,10 +3,12 @@ package hotline.node.feed;
 import hotline.api.RefusalCodes;
 import hotline.api.Reply;
 import hotline.api.view.traffic.TrafficViews;
+import hotline.connectors.spi.TrackRelay;
 import hotline.node.base.Threads;
 import hotline.node.config.FeedConfig;
 import hotline.text.Sentence;
 import hotline.traffic.report.TargetReport;
+import hotline.traffic.track.SilenceLimits;
 import hotline.traffic.track.Tracks;
 import java.io.Closeable;
 import java.time.Duration;
@@ -16,6 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Manages all traffic feeds of a node. This class is thread-safe. */
@@ -32,10 +36,15 @@ public final class Feeds implements Closeable {
 
   /** Creates the configured feeds without starting them. */
   public Feeds(List<FeedConfig> configs, InstantSource clock, Threads threads) {
-    this(configs, clock, threads, FeedDriver.OWN_THREAD);
+    this(configs, clock, threads, FeedDriver.OWN_THREAD, _ -> new TrackRelay());
   }
 
-  Feeds(List<FeedConfig> configs, InstantSource clock, Threads threads, FeedDriver driver) {
+  Feeds(
+      List<FeedConfig> configs,
+      InstantSource clock,
+      Threads threads,
+      FeedDriver driver,
+      Function<String, TrackRelay> trackRelays) {
     this.clock = clock;
     int speed = configs.stream().mapToInt(FeedConfig::speed).max().orElse(1);
     TrafficClock traffic = new TrafficClock(clock, threads, speed);
@@ -45,7 +54,7 @@ public final class Feeds implements Closeable {
           config.name(),
           new Feed(
               config,
-              () -> FeedSource.create(config, traffic),
+              () -> FeedSource.create(config, traffic, trackRelays),
               new FeedQueue(traffic::monotonicUs, traffic::offsetFromMonotonicUs),
               driver));
     }
@@ -81,9 +90,10 @@ public final class Feeds implements Closeable {
    */
   boolean hasLostAircraft(TrafficViews.Feed feed) {
     SavedFeedStates before = savedStates;
+    long coastingUs = limitsOf(feed.name()).coastingUs();
     return !feed.kind().isRecorded()
         && usableReportAge(feed.name())
-            .map(age -> age.compareTo(Duration.ofNanos(Tracks.HELD_US * 1_000)) > 0)
+            .map(age -> age.compareTo(Duration.ofNanos(coastingUs * 1_000)) > 0)
             .orElse(before != null && before.hasDeliveredAircraft(feed.name()));
   }
 
@@ -93,6 +103,18 @@ public final class Feeds implements Closeable {
    */
   int playbackSpeed() {
     return trafficClock.playbackSpeed();
+  }
+
+  /** Returns when the tracks of the named feed are coasting and lost. */
+  public SilenceLimits limitsOf(String feedName) {
+    Feed feed = feedsByName.get(feedName);
+    return feed == null ? SilenceLimits.DEFAULT : feed.config().limits();
+  }
+
+  /** Creates an empty table of tracks that applies each feed's limits. */
+  Tracks newTracks() {
+    return new Tracks(
+        feedsByName.keySet().stream().collect(Collectors.toMap(name -> name, this::limitsOf)));
   }
 
   /** Returns whether no feed is configured. */

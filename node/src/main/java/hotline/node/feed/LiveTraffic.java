@@ -4,6 +4,7 @@ import hotline.api.view.CheckName;
 import hotline.api.view.Views;
 import hotline.api.view.traffic.FeedState;
 import hotline.api.view.traffic.TrafficViews;
+import hotline.connectors.spi.TrackRelay;
 import hotline.line.terms.Terms;
 import hotline.node.base.Loop;
 import hotline.node.base.Threads;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -68,7 +70,7 @@ public final class LiveTraffic implements Closeable {
    * The current tracks. This field and the non-volatile fields below are accessed only by the
    * traffic thread.
    */
-  private Tracks tracks = new Tracks();
+  private Tracks tracks;
 
   /**
    * The time at which each feed's current fault began, by warning code. The feed's warning keeps
@@ -142,18 +144,30 @@ public final class LiveTraffic implements Closeable {
       Threads threads,
       Warnings warnings,
       Runnable changeListener) {
-    this(config, clock, threads, FeedDriver.OWN_THREAD, warnings, changeListener);
+    this(
+        config,
+        clock,
+        threads,
+        FeedDriver.OWN_THREAD,
+        _ -> new TrackRelay(),
+        warnings,
+        changeListener);
   }
 
-  /** Creates a monitor whose feeds get their input from {@code driver}. */
+  /**
+   * Creates a monitor whose feeds get their input from {@code driver}, or from the relay of the
+   * connector that they name.
+   */
   public LiveTraffic(
       TrafficConfig config,
       InstantSource clock,
       Threads threads,
       FeedDriver driver,
+      Function<String, TrackRelay> trackRelays,
       Warnings warnings,
       Runnable changeListener) {
-    feeds = new Feeds(config.feeds(), clock, threads, driver);
+    feeds = new Feeds(config.feeds(), clock, threads, driver, trackRelays);
+    tracks = feeds.newTracks();
     this.clock = clock;
     this.warnings = warnings;
     this.changeListener = changeListener;
@@ -271,7 +285,7 @@ public final class LiveTraffic implements Closeable {
     long stepUs = feeds.adjustForClockStep();
     long nowUs = feeds.nowUs();
     if (stepUs != 0) {
-      tracks = new Tracks();
+      tracks = feeds.newTracks();
       separationWatch.update(nowUs - stepUs + ALERT_EXPIRY_US, List.of(), ownTrackPredicate);
       separationWatch.update(nowUs, List.of(), ownTrackPredicate);
       nextUpdateUs = nowUs + UPDATE_INTERVAL_US;

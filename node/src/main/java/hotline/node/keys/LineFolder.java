@@ -35,6 +35,9 @@ public final class LineFolder {
   /** The name of the file that holds the line's genesis. */
   public static final String GENESIS_FILE = "genesis.cbor";
 
+  /** The name of the folder that exists while a data folder is being switched to a new line. */
+  public static final String SWITCH_FOLDER = "next-line";
+
   private static final String PARTIES_FOLDER = "parties";
   private static final String PARTY_FILE_SUFFIX = ".party";
 
@@ -317,6 +320,12 @@ public final class LineFolder {
    *     record, or is missing although a record exists
    */
   public Optional<Genesis> readGenesis() throws IOException {
+    if (Files.isDirectory(dataDirectory.resolve(SWITCH_FOLDER))) {
+      throw new IOException(
+          dataDirectory
+              + " was interrupted while it switched to a new line. Nothing is lost: repeat hotline"
+              + " line continue, or start the node.");
+    }
     Path file = dataDirectory.resolve(GENESIS_FILE);
     Path checkpoint = dataDirectory.resolve("record").resolve(TileSource.CHECKPOINT);
     if (!StoredFiles.exists(file)) {

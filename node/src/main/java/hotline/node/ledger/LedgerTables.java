@@ -270,6 +270,21 @@ public final class LedgerTables implements Closeable {
     return selectMessages("lifts = ? ORDER BY arrival LIMIT 1000", liftedMessageId.bytes());
   }
 
+  /** Returns the liftings that are not recorded yet, newest first. At most 1,000 are returned. */
+  List<UnrecordedLifting> readUnrecordedLiftings() throws IOException {
+    return database.read(
+        """
+        SELECT lifting.id, stop.id, stop.lifted
+        FROM ledger_message lifting INDEXED BY ledger_lifts
+          JOIN ledger_message stop ON stop.id = lifting.lifts
+        WHERE lifting.lifts IS NOT NULL AND lifting.entry IS NULL AND stop.lifted IS NOT NULL
+        ORDER BY lifting.arrival DESC LIMIT 1000\
+        """,
+        row ->
+            new UnrecordedLifting(
+                StatementId.of(row.getBytes(1)), StatementId.of(row.getBytes(2)), row.getLong(3)));
+  }
+
   Optional<LedgerMessage> find(StatementId id) throws IOException {
     return selectMessages("id = ?", id.bytes()).stream().findFirst();
   }

@@ -41,12 +41,17 @@ public final class MessageLedger implements Closeable {
    * A summary of the messages that were open when the ledger was last updated.
    *
    * @param samples the sample messages of all groups, by id
+   * @param liftings the liftings that are not recorded yet, which a flood can evict from memory
    * @param size the number of record entries that the summary reflects
    * @param current false while the ledger cannot be updated
    */
   public record Summary(
-      List<OpenGroup> groups, Map<StatementId, LedgerMessage> samples, long size, boolean current) {
-    public static final Summary EMPTY = new Summary(List.of(), Map.of(), 0, false);
+      List<OpenGroup> groups,
+      Map<StatementId, LedgerMessage> samples,
+      List<UnrecordedLifting> liftings,
+      long size,
+      boolean current) {
+    public static final Summary EMPTY = new Summary(List.of(), Map.of(), List.of(), 0, false);
 
     public boolean hasFlood() {
       return groups.stream().anyMatch(OpenGroup::isFlood);
@@ -139,7 +144,13 @@ public final class MessageLedger implements Closeable {
     List<OpenGroup> groups = openTables().readOpenGroups();
     Map<StatementId, LedgerMessage> samples = new HashMap<>();
     groups.forEach(group -> group.samples().forEach(m -> samples.put(m.statement().id(), m)));
-    summary = new Summary(groups, samples, openTables().readPosition().size(), true);
+    summary =
+        new Summary(
+            groups,
+            samples,
+            openTables().readUnrecordedLiftings(),
+            openTables().readPosition().size(),
+            true);
   }
 
   /**
@@ -148,7 +159,7 @@ public final class MessageLedger implements Closeable {
    */
   public void markFailed() {
     Summary last = summary;
-    summary = new Summary(last.groups(), last.samples(), last.size(), false);
+    summary = new Summary(last.groups(), last.samples(), last.liftings(), last.size(), false);
     try {
       close();
     } catch (IOException e) {

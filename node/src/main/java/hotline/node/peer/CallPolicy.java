@@ -51,6 +51,7 @@ public record CallPolicy(Priority priority, Duration processing, String mediaTyp
     return switch (call) {
       case URGENT -> of(Priority.URGENT, 2, COSE_MEDIA_TYPE);
       case TELEMETRY -> of(Priority.ROUTINE, 2, COSE_MEDIA_TYPE);
+      case VOICE -> of(Priority.ROUTINE, 2, "application/octet-stream");
       case DETAILS, DIRECT -> of(Priority.ROUTINE, 5, COSE_MEDIA_TYPE);
       case STATEMENTS -> of(Priority.BULK, 5, COSE_MEDIA_TYPE);
       case BATCH, NEXT_BATCH -> of(Priority.BULK, 5, CBOR_MEDIA_TYPE);

@@ -6,6 +6,7 @@ import hotline.node.base.RateLimit;
 import hotline.node.peer.PeerEndpoints.Call;
 import hotline.node.peer.PeerEndpoints.PeerReply;
 import hotline.record.cbor.Decoded;
+import hotline.voice.stream.VoiceBatch;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
@@ -87,6 +88,8 @@ public final class PeerCallLimiter {
       case DETAILS -> 100;
       // This allows a thousand aircraft to report their positions every ten seconds.
       case TELEMETRY -> 100;
+      // On average, a node sends at most one batch of speech every 15 ms.
+      case VOICE -> 100;
     };
   }
 
@@ -133,6 +136,13 @@ public final class PeerCallLimiter {
               : Optional.of(
                   PeerProblems.problem(
                       429, RefusalCodes.BUSY, "This party has sent too many statements."));
+      // An invalid batch ends its call, so no other party may send one.
+      case VOICE ->
+          VoiceBatch.decode(body)
+              .filter(batch -> !batch.signer().party().equals(party))
+              .map(_ ->
+                  PeerProblems.problem(
+                      403, RefusalCodes.WRONG_PARTY, "This is the stream of another party."));
       case DETAILS ->
           Document.parse(body) instanceof Decoded.Value<Document>(Document document)
                   && !document.header().from().equals(party)

@@ -1,5 +1,6 @@
 package hotline.node.peer;
 
+import hotline.voice.stream.VoiceBatch;
 import java.time.Instant;
 import java.util.regex.Pattern;
 
@@ -55,6 +56,8 @@ public interface PeerEndpoints {
     DETAILS("details", 65_536),
     /** Reports the position of an aircraft that has deviated from its notice. */
     TELEMETRY("telemetry", 1_024),
+    /** Delivers the next part of a party's audio stream in a voice call. */
+    VOICE("voice", VoiceBatch.ENCODED_BYTES_MAX),
     /**
      * Submits a {@link StatementBatch} to the host's sequencer. The reply is a single promise for
      * the whole batch.

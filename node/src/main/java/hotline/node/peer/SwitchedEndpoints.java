@@ -1,6 +1,7 @@
 package hotline.node.peer;
 
 import java.time.Instant;
+import java.util.function.Function;
 
 /**
  * Forwards each call of another node to the current endpoints. The node switches them when it opens
@@ -9,10 +10,17 @@ import java.time.Instant;
  * <p>This class is thread-safe.
  */
 public final class SwitchedEndpoints implements PeerEndpoints {
+  private final Function<byte[], PeerReply> voiceHandler;
   private volatile PeerEndpoints currentEndpoints;
 
-  public SwitchedEndpoints(PeerEndpoints initial) {
+  /**
+   * Creates the endpoints.
+   *
+   * @param voiceHandler handles {@link Call#VOICE}, whichever endpoints are current
+   */
+  public SwitchedEndpoints(PeerEndpoints initial, Function<byte[], PeerReply> voiceHandler) {
     currentEndpoints = initial;
+    this.voiceHandler = voiceHandler;
   }
 
   /**
@@ -30,7 +38,7 @@ public final class SwitchedEndpoints implements PeerEndpoints {
 
   @Override
   public PeerReply post(Call call, byte[] body) {
-    return currentEndpoints.post(call, body);
+    return call == Call.VOICE ? voiceHandler.apply(body) : currentEndpoints.post(call, body);
   }
 
   @Override

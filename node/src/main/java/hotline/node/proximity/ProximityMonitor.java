@@ -161,7 +161,7 @@ public final class ProximityMonitor implements Closeable {
       if (traffic.isOwnAircraft(track)) {
         own.add(track.id());
       }
-      if (track.state() == Track.State.COASTING) {
+      if (track.isTooOldToPredict(scene.nowUs())) {
         silent.add(track.id());
       }
     }

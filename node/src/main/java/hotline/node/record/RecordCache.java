@@ -28,7 +28,7 @@ public final class RecordCache {
    * changes its meaning, a statistic is corrected, or the encoding of snapshots or of the ID index
    * changes.
    */
-  private static final int CACHE_REVISION = 1;
+  private static final int CACHE_REVISION = 2;
 
   private static final String CACHE_VERSION =
       formatCacheVersion(RulesVersion.NEWEST.number(), describeSnapshotLayout(), CACHE_REVISION);

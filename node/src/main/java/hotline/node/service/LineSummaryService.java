@@ -1,7 +1,10 @@
 package hotline.node.service;
 
+import hotline.api.RefusalCodes;
+import hotline.api.Reply;
 import hotline.api.input.FieldReader;
 import hotline.api.query.NodeQueries;
+import hotline.api.request.RecordRequest;
 import hotline.api.view.LineMode;
 import hotline.api.view.Views;
 import hotline.line.terms.Terms;
@@ -102,6 +105,18 @@ final class LineSummaryService implements NodeQueries.LineSummaryQueries {
         lineCheck.by(),
         messageViews.countUnacknowledgedAlarms(),
         collectActiveWarnings());
+  }
+
+  /** Closes a warning about past misconduct. Closing one that is not active has no effect. */
+  Reply closeWarning(String code) {
+    List<String> closable = RecordRequest.CloseWarning.CODES;
+    if (!closable.contains(code)) {
+      return Reply.refused(
+          RefusalCodes.NOT_UNDERSTOOD,
+          Sentence.of("record.warning.not-closable", String.join(", ", closable)));
+    }
+    warnings.clear(code, "warning closed on request; the evidence remains stored");
+    return Reply.ok(Sentence.of("record.warning.closed"));
   }
 
   private Views.PartyStatus withRoundTrip(Views.PartyStatus status) {

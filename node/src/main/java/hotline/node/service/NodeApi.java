@@ -4,12 +4,15 @@ import hotline.api.RecordUnavailableException;
 import hotline.api.Reply;
 import hotline.api.input.FieldReader;
 import hotline.api.query.AlertApi;
+import hotline.api.query.CallApi;
 import hotline.api.query.CaseworkApi;
 import hotline.api.query.ConformanceApi;
+import hotline.api.query.ConnectorApi;
 import hotline.api.query.FlightAttentionApi;
 import hotline.api.query.HealthApi;
 import hotline.api.query.ImportApi;
 import hotline.api.query.KeyApi;
+import hotline.api.query.LayerApi;
 import hotline.api.query.LineApi;
 import hotline.api.query.LineQueries;
 import hotline.api.query.NodeQueries;
@@ -21,8 +24,14 @@ import hotline.api.query.ProximityApi;
 import hotline.api.query.TermsSheetApi;
 import hotline.api.query.TrafficApi;
 import hotline.api.query.UnrecordedStatementApi;
+import hotline.api.request.CallRequest;
+import hotline.api.request.ConnectorRequest;
+import hotline.api.request.LayerRequest;
 import hotline.api.request.Request;
 import hotline.api.view.Views;
+import hotline.connectors.Connectors;
+import hotline.connectors.layer.MapLayers;
+import hotline.node.service.call.CallService;
 import hotline.text.Sentence;
 import java.time.Instant;
 import java.util.List;
@@ -39,6 +48,9 @@ import org.jspecify.annotations.Nullable;
 public final class NodeApi implements LineApi {
   private final Supplier<@Nullable RequestService> requestServiceSupplier;
   private final Supplier<UrgentOnlyService> urgentOnlyServiceSupplier;
+  private final MapLayers layers;
+  private final CallService calls;
+  private final Connectors connectors;
 
   /**
    * Creates an API that delegates each call to whichever services are current.
@@ -49,9 +61,15 @@ public final class NodeApi implements LineApi {
    */
   public NodeApi(
       Supplier<@Nullable RequestService> requestServiceSupplier,
-      Supplier<UrgentOnlyService> urgentOnlyServiceSupplier) {
+      Supplier<UrgentOnlyService> urgentOnlyServiceSupplier,
+      MapLayers layers,
+      CallService calls,
+      Connectors connectors) {
     this.requestServiceSupplier = requestServiceSupplier;
     this.urgentOnlyServiceSupplier = urgentOnlyServiceSupplier;
+    this.layers = layers;
+    this.calls = calls;
+    this.connectors = connectors;
   }
 
   private RequestService requireRequestService() {
@@ -69,6 +87,15 @@ public final class NodeApi implements LineApi {
 
   @Override
   public Reply submit(Request request) {
+    if (request instanceof CallRequest call) {
+      return calls.submit(call);
+    }
+    if (request instanceof ConnectorRequest.Test(String name)) {
+      return connectors.test(name);
+    }
+    if (request instanceof LayerRequest layer) {
+      return layers.submit(layer);
+    }
     RequestService current = requestServiceSupplier.get();
     return current == null
         ? urgentOnlyServiceSupplier.get().submit(request)
@@ -78,7 +105,16 @@ public final class NodeApi implements LineApi {
   @Override
   public List<Reply> submitAll(List<Request> requests) {
     RequestService current = requestServiceSupplier.get();
-    return current == null ? LineApi.super.submitAll(requests) : current.submitAll(requests);
+    return current == null || requests.stream().anyMatch(NodeApi::isExecutedHere)
+        ? LineApi.super.submitAll(requests)
+        : current.submitAll(requests);
+  }
+
+  /** Returns whether a request goes to a service that outlives the record's services. */
+  private static boolean isExecutedHere(Request request) {
+    return request instanceof CallRequest
+        || request instanceof ConnectorRequest
+        || request instanceof LayerRequest;
   }
 
   @Override
@@ -217,6 +253,11 @@ public final class NodeApi implements LineApi {
   }
 
   @Override
+  public CallApi calls() {
+    return calls;
+  }
+
+  @Override
   public CaseworkApi casework() {
     return requireRequestService().casework;
   }
@@ -274,6 +315,17 @@ public final class NodeApi implements LineApi {
   @Override
   public UnrecordedStatementApi unrecordedStatements() {
     return requireRequestService().unrecordedStatements;
+  }
+
+  @Override
+  public LayerApi layers() {
+    var _ = requireRequestService();
+    return layers;
+  }
+
+  @Override
+  public ConnectorApi connectors() {
+    return connectors;
   }
 
   @Override

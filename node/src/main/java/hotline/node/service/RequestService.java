@@ -4,10 +4,13 @@ import hotline.api.Reply;
 import hotline.api.query.Past;
 import hotline.api.request.AlertRequest;
 import hotline.api.request.BreachRequest;
+import hotline.api.request.CallRequest;
 import hotline.api.request.CaseRequest;
+import hotline.api.request.ConnectorRequest;
 import hotline.api.request.FileRequest;
 import hotline.api.request.IncidentRequest;
 import hotline.api.request.KeyRequest;
+import hotline.api.request.LayerRequest;
 import hotline.api.request.MessageRequest;
 import hotline.api.request.NoticeRequest;
 import hotline.api.request.Operation;
@@ -238,7 +241,10 @@ public final class RequestService implements Closeable {
     return switch (request) {
       case AlertRequest alert -> alerts.submit(alert);
       case BreachRequest breach -> services.breachService.submit(breach);
+      case CallRequest _ -> throw new IllegalArgumentException("NodeApi executes calls");
       case CaseRequest group -> services.cases.submit(group);
+      case ConnectorRequest _, LayerRequest _ ->
+          throw new IllegalArgumentException("NodeApi executes this request");
       case FileRequest file -> services.fileService.submit(file);
       case IncidentRequest.OpenFrom source -> casework.openFrom(source);
       case IncidentRequest incident -> services.incidentService.submit(incident);
@@ -259,6 +265,7 @@ public final class RequestService implements Closeable {
       case TrafficRequest track -> traffic.submit(track, conformance);
       case WaitingItemRequest.MarkSeen(String id) -> casework.markSeen(id);
       case WatchRequest watch -> services.watches.submit(watch, postMonitor);
+      case RecordRequest.CloseWarning(String code) -> lineSummary.closeWarning(code);
       case RecordRequest.Sequencer(boolean running) ->
           services.recordService.setSequencerRunning(running);
     };

@@ -53,6 +53,21 @@ public final class DataLock implements Closeable {
   }
 
   /**
+   * Returns whether a node holds the lock of a folder. A node must not call this method on its own
+   * folder, because closing any channel of a file releases all of the process's locks on it.
+   */
+  public static boolean isHeld(Path folder) {
+    try (FileChannel channel = FileChannel.open(folder.resolve("lock"), StandardOpenOption.READ);
+        FileLock lock = channel.tryLock(0, Long.MAX_VALUE, true)) {
+      return lock == null;
+    } catch (OverlappingFileLockException e) {
+      return true;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  /**
    * Makes the folder accessible only to its owner. The files of the record and the outbox reveal
    * the party's activity, and rely on the folder's permissions for protection.
    */

@@ -79,7 +79,7 @@ public final class FramedFile implements Closeable {
   private boolean mayHaveTornTail;
 
   /** The last batch that {@link #open} found, until it is known to be on the disk. */
-  private byte @Nullable [] unconfirmedLastBatch;
+  private volatile byte @Nullable [] unconfirmedLastBatch;
 
   /**
    * Whether the directory still needs syncing, without which a power cut could undo a {@link
@@ -154,6 +154,14 @@ public final class FramedFile implements Closeable {
     } catch (IOException e) {
       LOG.atWarn().setCause(e).log("cannot sync {}; the next write retries", path.getFileName());
     }
+  }
+
+  /**
+   * Returns whether all the frames that {@link #open} found are known to be on the disk. If they
+   * are not, a power cut before the next successful write can remove the last batch.
+   */
+  public boolean areOpenedFramesDurable() {
+    return unconfirmedLastBatch == null;
   }
 
   /**

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Utilities for checking and replacing files, and for describing file errors to users. */
@@ -73,5 +74,19 @@ public final class StoredFiles {
     AtomicFiles files = new AtomicFiles(FileDisk.create(folder));
     files.clean();
     files.replace(name, bytes);
+  }
+
+  /**
+   * Returns a value that differs whenever the file has been created, changed, replaced or deleted.
+   * It consists of the file's modification time, size and identity.
+   */
+  public static Object readChangeStamp(Path file) throws IOException {
+    try {
+      BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
+      return List.of(
+          attributes.lastModifiedTime(), attributes.size(), String.valueOf(attributes.fileKey()));
+    } catch (NoSuchFileException e) {
+      return List.of();
+    }
   }
 }

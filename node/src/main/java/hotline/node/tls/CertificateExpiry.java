@@ -2,6 +2,7 @@ package hotline.node.tls;
 
 import hotline.line.disclosure.PartyFile;
 import hotline.node.config.NodeConfig;
+import hotline.node.config.SiteConfig;
 import hotline.node.keys.LineFolder;
 import hotline.node.store.StoredFiles;
 import java.io.IOException;
@@ -15,12 +16,13 @@ import java.util.List;
 /**
  * The expiry time of a TLS certificate in a data folder.
  *
- * @param kind {@code node} for a node's certificate, which is renewed automatically, or {@code
- *     authority} for a party's certificate authority, which the party must replace
+ * @param kind {@code node} for a node's certificate, which is renewed automatically; {@code page}
+ *     for the organisation's certificate for the pages; or {@code authority} for a party's
+ *     certificate authority, which the party must replace
  */
 public record CertificateExpiry(String party, String kind, Instant expiresAt) {
   /**
-   * Returns the expiry times of this node's certificate, if it exists, and of every party's
+   * Returns the expiry times of this node's certificates, if they exist, and of every party's
    * certificate authority. The list is empty if the node does not use TLS.
    */
   public static List<CertificateExpiry> listAll(NodeConfig config) throws IOException {
@@ -33,6 +35,10 @@ public record CertificateExpiry(String party, String kind, Instant expiresAt) {
     Path node = authority.resolveSibling(TlsIdentity.NODE_CREDENTIAL_FILE);
     if (StoredFiles.exists(node)) {
       all.add(fromCertificate(config.party(), "node", TlsFiles.readCertificate(node)));
+    }
+    SiteConfig.CertificateFiles page = config.site().certificate();
+    if (page != null) {
+      all.add(fromCertificate(config.party(), "page", PageCredential.read(page).certificate()));
     }
     for (PartyFile file : new LineFolder(config.data()).readPartyFiles().values()) {
       if (file.authority().isPresent() && !file.party().equals(config.party())) {

@@ -1,5 +1,6 @@
 package hotline.node.tls;
 
+import hotline.node.store.StoredFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -9,6 +10,7 @@ import java.security.cert.CertPathBuilderException;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.time.InstantSource;
+import java.util.List;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
@@ -29,12 +31,34 @@ public final class ClientTls {
         .resolve(TlsIdentity.AUTHORITY_CERTIFICATE_FILE);
   }
 
+  /** Returns the path of the node's copy of the organisation's certificate for the pages. */
+  static Path pageCertificatePath(Path dataFolder) {
+    return dataFolder.resolve(TlsIdentity.FOLDER_NAME).resolve(PageCertificate.COPY_FILE);
+  }
+
   /** Returns a context that trusts only certificates issued by the given authority. */
   public static SSLContext contextTrustingAuthority(Path authorityCertificateFile)
       throws IOException {
+    return contextTrusting(List.of(authorityCertificateFile));
+  }
+
+  /**
+   * Returns a context that trusts the certificates which the node in {@code dataFolder} can present
+   * on the port of its API.
+   */
+  public static SSLContext contextTrustingOwnNode(Path dataFolder) throws IOException {
+    Path authority = authorityCertificatePath(dataFolder);
+    Path page = pageCertificatePath(dataFolder);
+    return contextTrusting(
+        StoredFiles.exists(page) ? List.of(authority, page) : List.of(authority));
+  }
+
+  private static SSLContext contextTrusting(List<Path> certificateFiles) throws IOException {
     try {
       KeyStore store = emptyKeyStore();
-      store.setCertificateEntry("authority", TlsFiles.readCertificate(authorityCertificateFile));
+      for (Path file : certificateFiles) {
+        store.setCertificateEntry(file.toString(), TlsFiles.readCertificate(file));
+      }
       TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
       trust.init(store);
       SSLContext context = SSLContext.getInstance(ServerContext.TLS_PROTOCOL);
@@ -42,7 +66,8 @@ public final class ClientTls {
       return context;
     } catch (GeneralSecurityException e) {
       throw new IOException(
-          authorityCertificateFile + " is not a valid authority certificate: " + e.getMessage(), e);
+          certificateFiles.getFirst() + " is not a valid authority certificate: " + e.getMessage(),
+          e);
     }
   }
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * A key manager that always presents this node's current certificate, whichever issuers the peer
  * requests.
  */
-final class IdentityKeyManager extends X509ExtendedKeyManager {
+sealed class IdentityKeyManager extends X509ExtendedKeyManager permits PageKeyManager {
   private static final String KEY_TYPE = "EC";
 
   private final TlsIdentity identity;

@@ -4,12 +4,14 @@ import hotline.node.base.RateLimit;
 import hotline.node.base.Warnings;
 import hotline.node.config.ListenAddress;
 import hotline.node.config.NodeConfig;
+import hotline.node.config.SiteConfig;
 import hotline.node.peer.PeerTls;
 import hotline.text.Sentence;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.Socket;
+import java.nio.file.Files;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
@@ -20,6 +22,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
@@ -55,6 +58,7 @@ public final class NodeTls implements PeerTls {
 
   private final TlsIdentity identity;
   private final PartyTrust trust;
+  private final @Nullable PageCertificate pageCertificate;
   private final Warnings warnings;
   private final InstantSource clock;
   private final RateLimit refusalLogRateLimit =
@@ -76,9 +80,15 @@ public final class NodeTls implements PeerTls {
     }
   }
 
-  private NodeTls(TlsIdentity identity, PartyTrust trust, Warnings warnings, InstantSource clock) {
+  private NodeTls(
+      TlsIdentity identity,
+      PartyTrust trust,
+      @Nullable PageCertificate pageCertificate,
+      Warnings warnings,
+      InstantSource clock) {
     this.identity = identity;
     this.trust = trust;
+    this.pageCertificate = pageCertificate;
     this.warnings = warnings;
     this.clock = clock;
   }
@@ -94,9 +104,14 @@ public final class NodeTls implements PeerTls {
             reachableHostNames(config),
             clock,
             random);
+    SiteConfig.CertificateFiles files = config.site().certificate();
+    if (files == null) {
+      Files.deleteIfExists(ClientTls.pageCertificatePath(config.data()));
+    }
     return new NodeTls(
         identity,
         new PartyTrust(config.data(), identity.party(), identity.authorityCertificate(), clock),
+        files == null ? null : new PageCertificate(config, files, clock, warnings),
         warnings,
         clock);
   }
@@ -139,10 +154,19 @@ public final class NodeTls implements PeerTls {
     return false;
   }
 
+  /** Returns the organisation's certificate for the pages, if the settings name one. */
+  public Optional<PageCertificate> pageCertificate() {
+    return Optional.ofNullable(pageCertificate);
+  }
+
   /** Reloads the certificates. The next call to each party opens a new connection. */
   public void reload() throws IOException {
+    PageCredential renewed = pageCertificate == null ? null : pageCertificate.read();
     identity.reload();
     trust.reload(identity.authorityCertificate());
+    if (pageCertificate != null && renewed != null) {
+      pageCertificate.replaceWith(renewed);
+    }
     synchronized (this) {
       clientContextsByParty.clear();
     }
@@ -158,7 +182,8 @@ public final class NodeTls implements PeerTls {
       return cached.context();
     }
     // Create a new context, because the old one's sessions would keep the old certificate in use.
-    SSLContext context = newSslContext(PeerTrustManager.forClient(trust, party));
+    SSLContext context =
+        newSslContext(new IdentityKeyManager(identity), PeerTrustManager.forClient(trust, party));
     clientContextsByParty.put(party, new CachedClientContext(authority, now, context));
     return context;
   }
@@ -190,6 +215,9 @@ public final class NodeTls implements PeerTls {
       throws IOException {
     SSLContext base =
         newSslContext(
+            requiresClientCertificate || pageCertificate == null
+                ? new IdentityKeyManager(identity)
+                : new PageKeyManager(identity, pageCertificate),
             PeerTrustManager.forServer(trust, new IncomingHandshakeListener(connections)));
     if (requiresClientCertificate) {
       base.getServerSessionContext().setSessionTimeout(TICKETLESS_SESSION_TIMEOUT_SECONDS);
@@ -197,11 +225,11 @@ public final class NodeTls implements PeerTls {
     return new TlsPort(new ServerContext(base, requiresClientCertificate), connections);
   }
 
-  private SSLContext newSslContext(TrustManager manager) throws IOException {
+  private static SSLContext newSslContext(KeyManager keys, TrustManager manager)
+      throws IOException {
     try {
       SSLContext context = SSLContext.getInstance(ServerContext.TLS_PROTOCOL);
-      context.init(
-          new KeyManager[] {new IdentityKeyManager(identity)}, new TrustManager[] {manager}, null);
+      context.init(new KeyManager[] {keys}, new TrustManager[] {manager}, null);
       return context;
     } catch (GeneralSecurityException e) {
       throw new IOException("this Java runtime does not support TLS 1.3: " + e.getMessage(), e);

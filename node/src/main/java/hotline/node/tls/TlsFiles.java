@@ -15,13 +15,10 @@ import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
-import java.util.Base64;
 
 /** Reads and writes keys and certificates as standard PEM files (RFC 7468). */
 final class TlsFiles {
   private static final int FILE_BYTES_MAX = 16_384;
-  private static final String PRIVATE_KEY_LABEL = "PRIVATE KEY";
-  private static final String CERTIFICATE_LABEL = "CERTIFICATE";
 
   private TlsFiles() {}
 
@@ -40,12 +37,12 @@ final class TlsFiles {
 
   /** Encodes a private key as PEM. */
   static String toPem(PrivateKey key) {
-    return encodePemBlock(PRIVATE_KEY_LABEL, key.getEncoded());
+    return PemBlock.of(PemBlock.PRIVATE_KEY, key.getEncoded()).toText();
   }
 
   /** Encodes a certificate as PEM. */
   static String toPem(X509Certificate certificate) throws IOException {
-    return encodePemBlock(CERTIFICATE_LABEL, toDer(certificate));
+    return PemBlock.of(PemBlock.CERTIFICATE, toDer(certificate)).toText();
   }
 
   /** Returns the DER encoding of a certificate. */
@@ -57,22 +54,12 @@ final class TlsFiles {
     }
   }
 
-  private static String encodePemBlock(String pemLabel, byte[] der) {
-    return "-----BEGIN "
-        + pemLabel
-        + "-----\n"
-        + Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(der)
-        + "\n-----END "
-        + pemLabel
-        + "-----\n";
-  }
-
   /** Reads a private key from a file, which must be accessible only to its owner. */
   static PrivateKey readPrivateKey(Path file) throws IOException {
     requireExists(file);
     SecretFiles.requireOwnerOnly(file);
     try {
-      byte[] der = readPemBlock(file, PRIVATE_KEY_LABEL);
+      byte[] der = readPemBlock(file, PemBlock.PRIVATE_KEY);
       return KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(der));
     } catch (GeneralSecurityException | IllegalArgumentException e) {
       throw new UnusablePemException(file + " does not contain a valid private key.", e);
@@ -82,21 +69,18 @@ final class TlsFiles {
   /** Reads the certificate in a PEM file. */
   static X509Certificate readCertificate(Path file) throws IOException {
     try {
-      return parseCertificate(readPemBlock(file, CERTIFICATE_LABEL));
+      return parseCertificate(readPemBlock(file, PemBlock.CERTIFICATE));
     } catch (CertificateException | IllegalArgumentException e) {
       throw new UnusablePemException(file + " does not contain a valid certificate.", e);
     }
   }
 
   private static byte[] readPemBlock(Path file, String pemLabel) throws IOException {
-    String text = readText(file);
-    String begin = "-----BEGIN " + pemLabel + "-----";
-    int from = text.indexOf(begin);
-    int to = text.indexOf("-----END " + pemLabel + "-----");
-    if (from < 0 || to < from) {
-      throw new IllegalArgumentException("no " + pemLabel);
-    }
-    return Base64.getMimeDecoder().decode(text.substring(from + begin.length(), to));
+    return PemBlock.parseAll(readText(file)).stream()
+        .filter(block -> block.label().equals(pemLabel))
+        .findFirst()
+        .orElseThrow(() -> new IllegalArgumentException("no " + pemLabel))
+        .decode();
   }
 
   /** Parses a DER-encoded certificate. */

@@ -253,7 +253,8 @@ public final class TlsIdentity {
     }
   }
 
-  private static Set<String> hostNamesIn(X509Certificate certificate) {
+  /** Returns the host names and IP addresses among a certificate's subject alternative names. */
+  static Set<String> hostNamesIn(X509Certificate certificate) {
     Set<String> found = new HashSet<>();
     try {
       Collection<List<?>> names =

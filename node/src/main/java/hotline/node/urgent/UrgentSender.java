@@ -1,5 +1,6 @@
 package hotline.node.urgent;
 
+import hotline.line.rule.Refusals;
 import hotline.node.base.Backoff;
 import hotline.node.base.Loop;
 import hotline.node.peer.PeerEndpoints;
@@ -249,8 +250,8 @@ final class UrgentSender implements Closeable {
                   Sentence.of("warning.urgent-refused", peer, PeerProblems.detail(reply)));
         }
         // The nodes may briefly disagree about keys, so retry in case the peer does not know this
-        // key yet.
-        if (code.equals("signature")) {
+        // key yet. After a change of host, the peer may not have switched to this line yet.
+        if (code.equals("signature") || code.equals(Refusals.WRONG_LINE.code())) {
           yield AttemptResult.AGAIN;
         }
         permanentlyRefusedIds.add(statement.id());

@@ -6,14 +6,21 @@ import hotline.api.page.Pages;
 import hotline.api.query.LineApi;
 import hotline.api.request.PathTemplate;
 import hotline.api.request.Right;
+import hotline.connectors.layer.LayerSource;
 import hotline.node.account.Accounts;
+import hotline.node.account.AuditFollower;
+import hotline.node.account.AuditLog;
+import hotline.node.account.ScopedToken;
+import hotline.node.config.TrustedProxies;
 import hotline.node.peer.PeerCallLimiter;
 import hotline.node.peer.PeerEndpoints;
+import hotline.node.sso.SingleSignOn;
 import hotline.node.tls.ConnectionLimiter;
 import hotline.node.web.auth.AccessGuard;
 import hotline.node.web.auth.ApiAuthenticator;
 import hotline.node.web.auth.ApiToken;
 import hotline.node.web.auth.FailedAttempts;
+import hotline.node.web.auth.ScopedTokenGuard;
 import hotline.node.web.auth.SessionFile;
 import hotline.node.web.auth.Sessions;
 import hotline.node.web.auth.Tickets;
@@ -32,11 +39,15 @@ import hotline.node.web.http.ServerConfig;
 import hotline.node.web.http.WebRequest;
 import hotline.node.web.http.WebResponse;
 import hotline.node.web.routes.ApiRoutes;
+import hotline.node.web.routes.LayerRoutes;
 import hotline.node.web.routes.MonitoringRoutes;
 import hotline.node.web.routes.OpenApi;
+import hotline.node.web.routes.OwnAccountRoutes;
 import hotline.node.web.routes.PageRoutes;
 import hotline.node.web.routes.PeerRoutes;
+import hotline.node.web.routes.SignInRoutes;
 import hotline.node.web.routes.SignedForms;
+import hotline.node.web.routes.VoiceSockets;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import java.io.IOException;
@@ -45,6 +56,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -61,15 +73,20 @@ public final class LineServer implements AutoCloseable {
   private final Sessions sessions;
   private final AccessGuard accessGuard;
   private final ApiAuthenticator apiAuthenticator;
+  private final ScopedTokenGuard scopedTokens;
   private final Tickets tickets;
+  private final AuditFollower auditFollower;
   private final RenderLimiter renderLimiter = new RenderLimiter();
   private final PageRoutes pageRoutes;
   private final PeerRoutes peerRoutes;
   private final List<Route> routes;
   private final MonitoringRoutes monitoringRoutes;
   private final EventStreams eventStreams;
+  private final VoiceSockets voiceSockets;
   private final HttpListener listener;
   private final HostNames hostNames;
+  private final LayerRoutes layerRoutes;
+  private final TrustedProxies trustedProxies;
   private final boolean servesPeerApi;
   private final ConnectionLimiter connections;
 
@@ -81,13 +98,17 @@ public final class LineServer implements AutoCloseable {
       LineApi line,
       PeerEndpoints peers,
       Pages pages,
-      Supplier<String> metrics)
+      Supplier<String> metrics,
+      SingleSignOn singleSignOn,
+      LayerSource layers)
       throws IOException {
     ApiToken token = ApiToken.loadOrCreate(settings.tokenFile());
     InstantSource clock = InstantSource.system();
-    tickets = new Tickets(clock);
+    tickets = new Tickets(clock, token::generation);
     InetSocketAddress address = settings.bindAddress();
     hostNames = HostNames.of(settings, address.getAddress());
+    layerRoutes = new LayerRoutes(layers, hostNames);
+    trustedProxies = settings.site().trustedProxies();
     sessions = new Sessions(new SessionFile(settings.dataFolder().resolve("sessions.json")), clock);
     accessGuard =
         new AccessGuard(
@@ -96,13 +117,21 @@ public final class LineServer implements AutoCloseable {
             new FailedAttempts(clock),
             sessionCookieName(settings, token),
             hostNames);
-    VisitorLookup visitors = new VisitorLookup(Accounts.inDataFolder(settings.dataFolder()), clock);
+    VisitorLookup visitors =
+        new VisitorLookup(Accounts.inDataFolder(settings.dataFolder()), clock, singleSignOn);
     apiAuthenticator = new ApiAuthenticator(accessGuard, visitors, line);
+    SignInRoutes signIn = new SignInRoutes(pages, accessGuard, tickets, visitors, singleSignOn);
+    OwnAccountRoutes ownAccount =
+        new OwnAccountRoutes(settings.dataFolder(), sessions, accessGuard, visitors, signIn);
+    scopedTokens = new ScopedTokenGuard(accessGuard, settings.dataFolder(), clock);
+    auditFollower = new AuditFollower(AuditLog.of(Accounts.inDataFolder(settings.dataFolder())));
     this.pageRoutes =
-        new PageRoutes(pages, accessGuard, tickets, visitors, new SignedForms(line), renderLimiter);
+        new PageRoutes(
+            pages, accessGuard, signIn, ownAccount, visitors, new SignedForms(line), renderLimiter);
     this.peerRoutes = new PeerRoutes(peers, new PeerCallLimiter());
     servesPeerApi = settings.servesPeerApi();
     eventStreams = new EventStreams(line);
+    voiceSockets = new VoiceSockets(line, accessGuard, visitors);
     routes = new ArrayList<>(ApiRoutes.of(line));
     routes.addAll(builtInRoutes(metrics));
     monitoringRoutes = new MonitoringRoutes(settings.dataFolder(), line, accessGuard, metrics);
@@ -120,6 +149,24 @@ public final class LineServer implements AutoCloseable {
             this::handle);
   }
 
+  /** Starts a server without single sign-on or map layers. */
+  public static LineServer start(
+      ServerConfig settings,
+      LineApi line,
+      PeerEndpoints peers,
+      Pages pages,
+      Supplier<String> metrics)
+      throws IOException {
+    return start(
+        settings,
+        line,
+        peers,
+        pages,
+        metrics,
+        SingleSignOn.none(settings.dataFolder()),
+        LayerSource.NONE);
+  }
+
   /**
    * Starts the server.
    *
@@ -131,10 +178,13 @@ public final class LineServer implements AutoCloseable {
       LineApi line,
       PeerEndpoints peers,
       Pages pages,
-      Supplier<String> metrics)
+      Supplier<String> metrics,
+      SingleSignOn singleSignOn,
+      LayerSource layers)
       throws IOException {
-    LineServer server = new LineServer(settings, line, peers, pages, metrics);
+    LineServer server = new LineServer(settings, line, peers, pages, metrics, singleSignOn, layers);
     server.listener.start();
+    server.auditFollower.start();
     return server;
   }
 
@@ -147,7 +197,8 @@ public final class LineServer implements AutoCloseable {
         request,
         response,
         serverRequest -> {
-          WebRequest incoming = HttpAdapter.toWebRequest(serverRequest);
+          WebRequest incoming =
+              HttpAdapter.toWebRequest(serverRequest).resolveClient(trustedProxies);
           Optional<WebResponse> monitoringResponse = monitoringRoutes.handle(incoming);
           if (monitoringResponse.isPresent()) {
             return monitoringResponse;
@@ -158,14 +209,20 @@ public final class LineServer implements AutoCloseable {
             streamEvents(incoming, response);
             return Optional.empty();
           }
+          if (VoiceSockets.matches(incoming)) {
+            voiceSockets.serve(incoming);
+            return Optional.empty();
+          }
           return Optional.of(dispatch(incoming));
         });
   }
 
-  /**
-   * Returns the connection's owner: an account, a browser session, or the holders of the API token.
-   */
+  /** Returns the connection's owner: an account, a browser session, or the holders of a token. */
   private Optional<Object> connectionOwner(WebRequest request) {
+    Optional<ScopedToken> scopedToken = scopedTokens.findValidToken(request);
+    if (scopedToken.isPresent()) {
+      return Optional.of(scopedToken.get());
+    }
     return accessGuard.hasApiToken(request)
         ? Optional.of(accessGuard)
         : accessGuard
@@ -180,6 +237,7 @@ public final class LineServer implements AutoCloseable {
             request
                 .segmentsAfterPrefix("line", "v1")
                 .map(subPath -> handleApiRequest(request, subPath)))
+        .or(() -> layerRoutes.handle(request))
         .orElseGet(() -> pageRoutes.handle(request));
   }
 
@@ -196,7 +254,9 @@ public final class LineServer implements AutoCloseable {
       throw Problem.newException(
           404, RefusalCodes.ELSEWHERE, "The peer API is served on the peer port (peer-listen).");
     }
-    Visitor _ = apiAuthenticator.authenticate(request);
+    if (scopedTokens.authenticateReader(request).isEmpty()) {
+      Visitor _ = apiAuthenticator.authenticate(request);
+    }
     return peerRoutes.serveLogFile(request, subPath);
   }
 
@@ -205,19 +265,23 @@ public final class LineServer implements AutoCloseable {
       return WebResponse.of(200, "application/json", openApiDocument());
     }
     if (subPath.equals(List.of(TokenProof.ENDPOINT_PATH))) {
-      return WebResponse.text(200, accessGuard.answerTokenChallenge(request));
+      return WebResponse.text(200, scopedTokens.answerTokenChallenge(request));
     }
-    Visitor visitor = apiAuthenticator.authenticate(request);
+    Optional<ScopedToken> scopedToken = scopedTokens.authenticate(request);
+    Visitor visitor =
+        scopedToken.isPresent() ? Visitor.SCOPED_TOKEN : apiAuthenticator.authenticate(request);
     List<String> methods = new ArrayList<>();
     for (Route route : routes) {
       Optional<Map<String, String>> parts = PathTemplate.match(route.template(), subPath);
       if (parts.isPresent()) {
         if (route.method().equals(request.method())) {
           Route.Call call = new Route.Call(request, parts.get(), visitor);
+          if (scopedToken.isPresent()) {
+            return scopedTokens.runIfPermitted(
+                scopedToken.get(), route, call, () -> runHandler(route, call));
+          }
           apiAuthenticator.authorise(call);
-          return request.method().equals("GET")
-              ? renderLimiter.runWithPermit(visitor, () -> route.handler().handle(call))
-              : route.handler().handle(call);
+          return runHandler(route, call);
         }
         methods.add(route.method());
       }
@@ -229,6 +293,12 @@ public final class LineServer implements AutoCloseable {
     return WebResponse.problem(
             Problem.of(405, RefusalCodes.METHOD, "This address supports only " + allowed + "."))
         .withHeader("Allow", allowed);
+  }
+
+  private WebResponse runHandler(Route route, Route.Call call) {
+    return route.method().equals("GET")
+        ? renderLimiter.runWithPermit(call.visitor(), () -> route.handler().handle(call))
+        : route.handler().handle(call);
   }
 
   private synchronized byte[] openApiDocument() {
@@ -288,6 +358,10 @@ public final class LineServer implements AutoCloseable {
               pageRoutes.mayAcknowledgeAlarms(request),
               () -> true,
               pageRoutes.alarmRenderer(request));
+    } else if (scopedTokens.authenticateReader(request).isPresent()) {
+      subscriber =
+          new EventStreams.Subscriber(
+              user, false, () -> scopedTokens.findValidToken(request).isPresent(), null);
     } else {
       boolean mayAcknowledge = apiAuthenticator.authenticate(request).hasRight(Right.URGENT);
       subscriber =
@@ -295,6 +369,8 @@ public final class LineServer implements AutoCloseable {
     }
     long next = eventStreams.firstIndexToSend(request.header().apply("Last-Event-ID"));
     HttpAdapter.addCommonHeaders(response);
+    // Without this header, nginx would hold back alarms until its buffer is full.
+    response.header("X-Accel-Buffering", "no");
     try {
       eventStreams.streamEvents(response, next, subscriber);
     } catch (RuntimeException e) {
@@ -331,7 +407,7 @@ public final class LineServer implements AutoCloseable {
    * minutes.
    */
   public String issuePageLink() {
-    return baseUrl() + "/open?ticket=" + tickets.issue();
+    return Objects.toString(hostNames.publicUrl(), baseUrl()) + "/open?ticket=" + tickets.issue();
   }
 
   /** Returns the URL at which the server is reached from this machine. */
@@ -342,8 +418,10 @@ public final class LineServer implements AutoCloseable {
   @Override
   public void close() {
     eventStreams.close();
+    voiceSockets.close();
     listener.stop();
     sessions.close();
+    auditFollower.close();
     connections.close();
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hotline.api.view.traffic.FeedKind;
 import hotline.record.statement.Mode;
+import hotline.traffic.track.SilenceLimits;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -123,6 +124,19 @@ class NodeConfigTest {
           .isInstanceOf(IllegalArgumentException.class)
           .hasMessageContaining(invalidCase.getValue());
     }
+  }
+
+  @Test
+  void feedHasItsOwnLimitsAndATakFeedNeedsItsConnector(@TempDir Path dataFolder) {
+    String feed = "party = 'north'\n[feeds.a]\nkind = 'sbs'\nat = 'h:1'\ncoasting = '150s'\n";
+    NodeConfig config = NodeConfigFile.parse(feed + "lost = '6min'").toNodeConfig(dataFolder);
+    assertThat(config.traffic().feeds().getFirst().limits())
+        .isEqualTo(new SilenceLimits(150_000_000, 360_000_000));
+    assertThatThrownBy(() -> NodeConfigFile.parse(feed).toNodeConfig(dataFolder))
+        .hasMessage("feeds: a: lost: must be longer than coasting, which is 150s");
+    assertThatThrownBy(
+            () -> NodeConfigFile.parse(feed.replace("sbs", "tak")).toNodeConfig(dataFolder))
+        .hasMessageStartingWith("feeds: a: at: give the NAME of a table [connectors.NAME]");
   }
 
   @Test
@@ -318,6 +332,8 @@ class NodeConfigTest {
             "peer-listen = '127.0.0.1:1'\ntls = true",
             "peer-listen = '127.0.0.1:1'",
             "addresses = ['192.0.2.7']",
+            "peer-listen = '127.0.0.1:1'\npublic-url = 'https://hotline.example'",
+            "trusted-proxies = ['127.0.0.1']",
             "peers = {south = 'http://127.0.0.1:1'}\nhost = 'south'",
             "machine-listen = '192.0.2.7:1'",
             "machine-listen = '192.0.2.7:1'\nmachine-joins = true",
@@ -332,7 +348,11 @@ class NodeConfigTest {
             "separation = {lookahead = '60s'}",
             "conformance = {raise = 'say'}",
             "alerts = {callsigns = true}",
+            "connectors = {a = {kind = 'ntfy'}}",
             "terrain = {folder = 'dted'}",
+            "peer-listen = '[::1]:1'\npublic-url = 'https://a.example'\nsso = {issuer ="
+                + " 'https://id.example', client-id = 'a', client-secret-file = 'b', roles = {c ="
+                + " 'viewer'}}",
             "feeds = {a = {kind = 'sbs', at = '127.0.0.1:1'}}");
     List<String> keys = new ArrayList<>();
     for (String example :
@@ -360,9 +380,22 @@ class NodeConfigTest {
     assertThat(NodeConfigFile.parse("base-map = 'a.mbtiles'").baseMapFile(DATA_FOLDER))
         .contains(DATA_FOLDER.resolve("a.mbtiles"));
     keys.add("base-map");
+    // The command "up" passes this setting to the console at the start and after each reload.
+    assertThat(NodeConfigFile.parse("admin-page = true").hasAdminPage()).isTrue();
+    assertThat(NodeConfigFile.EMPTY.hasAdminPage()).isFalse();
+    keys.add("admin-page");
+    // These two can only be set together.
+    String withKey = "party = 'a'\ntls = true\npeer-listen = '[::1]:1'\ncertificate-key = 'k'\n";
+    assertThat(
+            NodeConfigFile.parse(withKey + "certificate = 'a'")
+                .toNodeConfig(DATA_FOLDER)
+                .changesRequiringRestart(
+                    NodeConfigFile.parse(withKey + "certificate = 'b'").toNodeConfig(DATA_FOLDER)))
+        .containsExactly("certificate, certificate-key");
+    keys.addAll(List.of("certificate", "certificate-key"));
     assertThat(SettingKey.topLevelKeys())
         .extracting(SettingKey::name)
-        .as("a setting that a port or the urgent lane reads belongs in needsRestartFor")
+        .as("a setting that a port or the urgent lane reads belongs in changesRequiringRestart")
         .containsExactlyInAnyOrderElementsOf(keys);
   }
 }

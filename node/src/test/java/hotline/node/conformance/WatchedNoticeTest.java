@@ -116,6 +116,14 @@ class WatchedNoticeTest {
   }
 
   @Test
+  void oldPositionOfASlowFeedShowsADeviationButNeverConformance() {
+    assertThat(evaluateConformance(15, liveTrack(0, 0)).state()).isEqualTo(ConformanceState.INSIDE);
+    assertThat(evaluateConformance(16, liveTrack(0, 0)).state()).isEqualTo(ConformanceState.SILENT);
+    assertThat(evaluateConformance(200, liveTrack(120, 15_000)).state())
+        .isEqualTo(ConformanceState.OUTSIDE);
+  }
+
+  @Test
   void coastingTrackIsReportedAsSilentAndLostTrackLeadsToContingentProposal() {
     assertThat(evaluateConformance(0, liveTrack(0, 0)).state()).isEqualTo(ConformanceState.INSIDE);
     ConformanceStatus coasting =

@@ -8,8 +8,12 @@ import hotline.line.disclosure.Nonce;
 import hotline.node.peer.PeerEndpoints.Call;
 import hotline.record.cbor.CborArray;
 import hotline.record.cbor.CborMap;
+import hotline.record.signature.KeyId;
 import hotline.record.signature.SigningKey;
 import hotline.record.statement.LineId;
+import hotline.record.statement.StatementId;
+import hotline.voice.stream.StreamSigner;
+import hotline.voice.stream.VoiceBatch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -108,6 +112,16 @@ class PeerCallLimiterTest {
     activePermits.getFirst().close();
     assertThat(limiter.tryAdmit("south", FILE_REQUEST)).isPresent();
     assertThat(limiter.tryAdmit("south", FILE_REQUEST)).isEmpty();
+  }
+
+  @Test
+  void speechMustComeFromThePartyThatItNames() {
+    StatementId call = StatementId.of(new byte[StatementId.BYTES]);
+    StreamSigner south = new StreamSigner("south", "a", new KeyId(1));
+    byte[] batch = new VoiceBatch(call, south, 0, new byte[64], new byte[8]).encode();
+    assertThat(limiter.findRefusalForBody("south", Call.VOICE, batch)).isEmpty();
+    assertThat(limiter.findRefusalForBody("east", Call.VOICE, batch).orElseThrow().status())
+        .isEqualTo(403);
   }
 
   @Test

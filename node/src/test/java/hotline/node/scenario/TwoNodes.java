@@ -28,8 +28,10 @@ import hotline.node.Waiting;
 import hotline.node.base.HeadlessNodes;
 import hotline.node.base.Threads;
 import hotline.node.cache.CacheFolder;
+import hotline.node.config.ConnectorsConfig;
 import hotline.node.config.ExternalWitness;
 import hotline.node.config.NodeConfig;
+import hotline.node.config.SiteConfig;
 import hotline.node.config.TerrainConfig;
 import hotline.node.config.TlsConfig;
 import hotline.node.config.TrafficConfig;
@@ -178,6 +180,9 @@ public final class TwoNodes implements AutoCloseable {
   /** The terrain settings of the nodes that are started afterwards. */
   public volatile TerrainConfig terrainConfig = TerrainConfig.DEFAULT;
 
+  /** North's connectors, which apply from its next start or reload. */
+  public volatile ConnectorsConfig northConnectors = ConnectorsConfig.NONE;
+
   public NodeConfig config(String party) {
     String other = party.equals(NORTH) ? SOUTH : NORTH;
     Map<String, List<URI>> peers = new java.util.HashMap<>();
@@ -201,7 +206,10 @@ public final class TwoNodes implements AutoCloseable {
         TlsConfig.NO_TLS,
         party.equals(NORTH) ? externalWitnesses : List.of(),
         party.equals(NORTH) ? northTrafficConfig : TrafficConfig.WITHOUT_FEEDS,
-        terrainConfig);
+        terrainConfig,
+        party.equals(NORTH) ? northConnectors : ConnectorsConfig.NONE,
+        SiteConfig.DIRECT,
+        null);
   }
 
   public TwoNodes start() throws IOException {

@@ -106,7 +106,9 @@ final class ApiCompatibility {
       JsonNode counterpart = current.path("content").path(type.getKey());
       if (counterpart.isMissingNode()) {
         breakingChanges.add(name + " as " + type.getKey() + " is gone");
-      } else {
+      } else if (type.getValue().has("schema")
+          || !counterpart.at("/schema/format").asString("").equals("binary")) {
+        // A body without a schema and a binary string both mean arbitrary bytes.
         compareSchema(name, type.getValue().path("schema"), counterpart.path("schema"), isRequest);
       }
     }

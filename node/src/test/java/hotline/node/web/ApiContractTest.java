@@ -84,6 +84,12 @@ class ApiContractTest {
               "post-floods-accept", "{\"through\": 1, \"post\": \"ops\", \"officer\": \"o\"}"),
           Map.entry("post-messages-accept", "{\"post\": \"ops\", \"officer\": \"M. Okafor\"}"),
           Map.entry("post-messages-answer", "{\"word\": \"WILCO\", \"text\": null}"),
+          Map.entry("post-calls", "{\"party\": \"south\", \"post\": \"p\", \"officer\": \"o\"}"),
+          Map.entry("post-calls-answer", "{\"post\": \"p\", \"officer\": \"o\"}"),
+          Map.entry("post-calls-decline", ""),
+          Map.entry("post-calls-hang-up", ""),
+          Map.entry("post-calls-summaries", "{\"text\": \"t\"}"),
+          Map.entry("post-calls-attach", "{\"incident\": \"I-KQWM\"}"),
           Map.entry("post-stop", ""),
           Map.entry("post-messages-lift", ""),
           Map.entry("post-watch-take", "{\"officer\": \"M. Okafor\"}"),
@@ -136,6 +142,7 @@ class ApiContractTest {
           Map.entry("post-incidents-account", "{\"words\": \"w\"}"),
           Map.entry("post-incidents-from", "{\"alert\": 1, \"message\": null}"),
           Map.entry("post-waiting-items-seen", ""),
+          Map.entry("post-warnings-close", ""),
           Map.entry(
               "post-incidents-disclosures",
               "{\"notice\": \"N-23456\", \"version\": 1, \"item\": 0, \"evidence\": null}"),
@@ -193,6 +200,9 @@ class ApiContractTest {
           Map.entry(
               "post-proximity-switch",
               "{\"category\": \"c\", \"on\": false, \"post\": \"p\", \"officer\": \"o\"}"),
+          Map.entry("post-connectors-test", ""),
+          Map.entry("post-layers", "{\"name\": \"gis\", \"exact\": true, \"officer\": \"o\"}"),
+          Map.entry("post-layers-revoke", ""),
           Map.entry("post-feeds-run", "{\"running\": true}"),
           Map.entry(
               "post-notices-flown-by",
@@ -253,9 +263,21 @@ class ApiContractTest {
           answered.add(operation.id());
         }
       }
+      assertThat(answered.stream().filter(each -> each.contains("calls")))
+          .containsExactly(
+              "get-calls",
+              "get-calls-audio",
+              "get-calls-one",
+              "get-calls-proof",
+              "get-current-calls",
+              "post-calls",
+              "post-calls-answer",
+              "post-calls-decline",
+              "post-calls-hang-up");
+      answered.removeIf(each -> each.contains("calls"));
       assertThat(String.join(" ", answered))
           .isEqualTo(
-              "get-alarms get-floods-one get-health get-messages get-messages-one get-metrics"
+              "get-alarms get-connectors get-floods-one get-health get-messages get-messages-one get-metrics"
                   + " get-open-items get-open-messages post-floods-accept post-messages"
                   + " post-messages-accept post-messages-answer post-messages-displayed"
                   + " post-messages-lift post-stop post-tickets");
@@ -274,6 +296,8 @@ class ApiContractTest {
         web.fakeNode.receivedCalls.forEach(call -> reached.add(call.replaceAll("\\[.*", "")));
       }
       reached.addAll(List.of("awaitChange", "urgentOnly", "fieldReader", "submitAll"));
+      // A WebSocket, which the OpenAPI document cannot describe, reaches this method.
+      reached.add("joinCall");
       Set<String> all =
           Stream.concat(
                   Stream.of(LineApi.class),

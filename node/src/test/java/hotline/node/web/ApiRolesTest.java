@@ -2,7 +2,7 @@ package hotline.node.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.api.auth.Rights;
+import hotline.api.access.Rights;
 import hotline.api.auth.Role;
 import hotline.api.auth.Visitor;
 import hotline.node.account.Account;

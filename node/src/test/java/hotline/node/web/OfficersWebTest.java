@@ -33,12 +33,28 @@ class OfficersWebTest {
   private static final Map<Role, Set<Right>> RIGHTS_BY_ROLE =
       Map.of(
           Role.OFFICER,
-              EnumSet.of(Right.SEE, Right.OWN_KEY, Right.URGENT, Right.WATCH, Right.SPEAK),
+              EnumSet.of(
+                  Right.SEE,
+                  Right.OWN_KEY,
+                  Right.URGENT,
+                  Right.WATCH,
+                  Right.TEST_CONNECTORS,
+                  Right.SPEAK,
+                  Right.REPORT),
           Role.SUPERVISOR, EnumSet.complementOf(EnumSet.of(Right.INTERPRET, Right.MACHINE)),
           Role.INTERPRETER, EnumSet.of(Right.SEE, Right.OWN_KEY, Right.INTERPRET),
-          Role.WORKING_GROUP, EnumSet.of(Right.SEE, Right.OWN_KEY, Right.INVESTIGATE, Right.GROUP),
-          Role.INVESTIGATOR, EnumSet.of(Right.SEE, Right.OWN_KEY, Right.INVESTIGATE),
-          Role.ADMINISTRATOR, EnumSet.of(Right.SEE, Right.OWN_KEY),
+          Role.WORKING_GROUP,
+              EnumSet.of(
+                  Right.SEE,
+                  Right.OWN_KEY,
+                  Right.REPORT,
+                  Right.LISTEN,
+                  Right.INVESTIGATE,
+                  Right.GROUP),
+          Role.INVESTIGATOR,
+              EnumSet.of(Right.SEE, Right.OWN_KEY, Right.REPORT, Right.LISTEN, Right.INVESTIGATE),
+          Role.ADMINISTRATOR,
+              EnumSet.of(Right.SEE, Right.OWN_KEY, Right.TEST_CONNECTORS, Right.MANAGE_LAYERS),
           Role.VIEWER, EnumSet.of(Right.SEE, Right.OWN_KEY));
 
   @TempDir private Path folder;

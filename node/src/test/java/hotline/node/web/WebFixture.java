@@ -1,8 +1,10 @@
 package hotline.node.web;
 
-import hotline.api.auth.Rights;
+import hotline.api.access.Rights;
+import hotline.api.page.OwnAccount;
 import hotline.api.page.Pages;
 import hotline.api.request.Right;
+import hotline.node.config.SiteConfig;
 import hotline.node.officer.OfficerSigner;
 import hotline.node.web.http.ServerConfig;
 import hotline.record.cbor.CborMap;
@@ -42,15 +44,26 @@ public final class WebFixture implements AutoCloseable {
   private final HttpClient client;
 
   public WebFixture(Path folder, long seed) throws IOException {
-    this(folder, seed, HttpClient.newBuilder().cookieHandler(new CookieManager()).build());
+    this(
+        folder,
+        seed,
+        HttpClient.newBuilder().cookieHandler(new CookieManager()).build(),
+        SiteConfig.DIRECT);
   }
 
-  private WebFixture(Path folder, long seed, HttpClient browser) throws IOException {
+  /** Starts a server that is configured for a reverse proxy. */
+  WebFixture(Path folder, SiteConfig site) throws IOException {
+    this(folder, 1, HttpClient.newHttpClient(), site);
+  }
+
+  private WebFixture(Path folder, long seed, HttpClient browser, SiteConfig site)
+      throws IOException {
     client = browser;
     fakeNode = new RandomLineApi(seed);
     tokenFile = folder.resolve("api.token");
     ServerConfig settings =
-        new ServerConfig("127.0.0.1", 0, tokenFile, "north", "a", Duration.ofMillis(300));
+        new ServerConfig("127.0.0.1", 0, tokenFile, "north", "a", Duration.ofMillis(300))
+            .withSite(site);
     server =
         LineServer.start(
             settings, fakeNode.api(), new RandomLineApi.EchoPeers(), pages, () -> "up 1\n");
@@ -59,7 +72,7 @@ public final class WebFixture implements AutoCloseable {
   /** Restarts the server, and returns a fixture that uses the same client and cookies. */
   WebFixture restartServer() throws IOException {
     server.close();
-    return new WebFixture(tokenFile.resolveSibling(""), 1, client);
+    return new WebFixture(tokenFile.resolveSibling(""), 1, client, SiteConfig.DIRECT);
   }
 
   /** Fake pages that echo the request. */
@@ -134,6 +147,12 @@ public final class WebFixture implements AutoCloseable {
     public Response renderSignInPage(CharSequence sentence) {
       return Response.of(
           200, "text/plain", ("sign in: " + sentence).getBytes(StandardCharsets.UTF_8));
+    }
+
+    @Override
+    public Response renderAccountPage(Request request, OwnAccount account) {
+      String echo = account.sessions().size() + " sessions " + account.result();
+      return Response.of(200, "text/plain", echo.getBytes(StandardCharsets.UTF_8));
     }
 
     @Override

@@ -91,6 +91,7 @@ public final class Follower implements Closeable {
   private final CheckpointFetcher outcomesFetcher;
   private final CheckpointExchange checkpointExchange;
   private final FollowerCosignatures seenCosignatures;
+  private final ConfirmedCheckpointFile confirmedCheckpointFile;
   private final Loop pollLoop;
   private final TilePruner tilePruner;
   private final SnapshotCheck snapshotCheck;
@@ -188,6 +189,7 @@ public final class Follower implements Closeable {
     this.outcomesFetcher =
         new CheckpointFetcher(transport, witnessFiles, mirror::stopIfForked, this::addCheckpoint);
     this.seenCosignatures = new FollowerCosignatures(keys);
+    this.confirmedCheckpointFile = new ConfirmedCheckpointFile(dependencies.data());
     this.checkpointExchange =
         new CheckpointExchange(
             dependencies,
@@ -413,6 +415,9 @@ public final class Follower implements Closeable {
     } catch (IOException e) {
       hostReachable = false;
     }
+    if (!hostReachable) {
+      confirmedCheckpointFile.saveIfChanged(latestConfirmedCheckpoint(PeerEndpoints.Log.RECORD));
+    }
     if (wasReachable != hostReachable) {
       onChange.run();
     }
@@ -520,6 +525,7 @@ public final class Follower implements Closeable {
   public void close() throws IOException {
     mirror.close();
     pollLoop.close();
+    confirmedCheckpointFile.saveIfChanged(latestConfirmedCheckpoint(PeerEndpoints.Log.RECORD));
     tilePruner.close();
     snapshotCheck.close();
     supervisionLoop.close();

@@ -30,7 +30,8 @@ final class SequenceReuseDetector {
 
   /**
    * The maximum number of reused sequence numbers that are stored as evidence between two restarts.
-   * One is sufficient proof.
+   * One is sufficient proof. Another is stored whenever the offence is repeated after a person has
+   * closed the warning.
    */
   private static final int STORED_PROOFS_MAX = 16;
 
@@ -51,7 +52,7 @@ final class SequenceReuseDetector {
    * warning.
    */
   synchronized void onSequenceReuseRefused(Statement refusedStatement) {
-    if (storedProofCount >= STORED_PROOFS_MAX
+    if ((storedProofCount >= STORED_PROOFS_MAX && isWarningActive())
         || refusedStatement.header().chain().lane() != Lane.ROUTINE) {
       return;
     }
@@ -76,6 +77,11 @@ final class SequenceReuseDetector {
     warnings.raise(
         Violation.DOUBLE_USED.nameInFileFormat(),
         Sentence.of("warning.double-used", party, location));
+  }
+
+  private boolean isWarningActive() {
+    String code = Violation.DOUBLE_USED.nameInFileFormat();
+    return warnings.activeWarnings().stream().anyMatch(each -> each.code().equals(code));
   }
 
   /**

@@ -90,7 +90,10 @@ public interface ViewContext {
     }
     long marginFeet = terms.map(known -> known.separation().datumMarginFt()).orElse(0L);
     return new InputReader(Micros.fromInstant(clock().instant()), points, marginFeet)
-        .withGazetteer(WorldGazetteer.INSTANCE);
+        .withGazetteer(
+            WorldGazetteer.INSTANCE,
+            place ->
+                terms.filter(known -> new LineArea(known, List.of()).isNear(place)).isPresent());
   }
 
   /** Returns a parser for floors and ceilings that uses this node's terrain. */

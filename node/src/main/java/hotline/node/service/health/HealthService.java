@@ -1,5 +1,6 @@
 package hotline.node.service.health;
 
+import hotline.api.query.ConnectorApi;
 import hotline.api.query.HealthApi;
 import hotline.api.view.CheckName;
 import hotline.api.view.CheckState;
@@ -9,6 +10,7 @@ import hotline.api.view.Views;
 import hotline.api.view.traffic.TrafficViews;
 import hotline.node.base.Heartbeats;
 import hotline.node.config.NodeConfig;
+import hotline.node.feed.FeedStatus;
 import hotline.node.feed.Feeds;
 import hotline.node.service.common.ServiceContext;
 import hotline.node.service.message.WatchService;
@@ -48,7 +50,6 @@ public final class HealthService implements HealthApi {
   private static final Duration CLOCK_OBSERVATION_MAX_AGE = Duration.ofMinutes(1);
   private static final Duration RECORD_OBSERVATION_MAX_AGE = Duration.ofSeconds(90);
   private static final Duration SOUND_OBSERVATION_MAX_AGE = Duration.ofSeconds(15);
-  private static final Duration FEED_OBSERVATION_MAX_AGE = Duration.ofMinutes(1);
   private static final Duration TRAFFIC_OBSERVATION_MAX_AGE = Duration.ofSeconds(10);
 
   private static final String URGENT_ONLY_WARNING_CODE = "urgent-only";
@@ -147,6 +148,8 @@ public final class HealthService implements HealthApi {
               : List.of();
       case PORT -> checkPorts();
       case TASK -> checkBackgroundTasks();
+      case CONNECTOR ->
+          heartbeats.connectorStatuses().stream().map(HealthService::checkConnector).toList();
     };
   }
 
@@ -247,13 +250,15 @@ public final class HealthService implements HealthApi {
 
   private List<HealthCheck> checkFeeds(Feeds trafficFeeds) {
     return trafficFeeds.feedStatusViews().stream()
-        .map(feed -> checkFeed(feed, trafficFeeds.usableReportAge(feed.name())))
+        .map(feed -> checkFeed(feed, trafficFeeds))
         .toList();
   }
 
-  private HealthCheck checkFeed(TrafficViews.Feed view, Optional<Duration> lastUsableReportAge) {
+  private HealthCheck checkFeed(TrafficViews.Feed view, Feeds trafficFeeds) {
+    long lostUs = trafficFeeds.limitsOf(view.name()).lostUs();
     CheckResultBuilder result =
-        new CheckResultBuilder(CheckName.FEED, view.name(), lastUsableReportAge);
+        new CheckResultBuilder(
+            CheckName.FEED, view.name(), trafficFeeds.usableReportAge(view.name()));
     Optional<HealthCheck> failureFromWarning =
         failureFromActiveWarning(result, ("feed-" + view.name())::equals);
     if (failureFromWarning.isPresent() || view.trouble() != null) {
@@ -265,7 +270,7 @@ public final class HealthService implements HealthApi {
           result.buildFailed(Sentence.of("health.problem.feed-stopped", view.name()));
       case CONNECTING, WAITING, RUNNING ->
           result.resultByObservationAge(
-              FEED_OBSERVATION_MAX_AGE, uptime(), Sentence.of("feed.trouble.mute"));
+              Duration.ofNanos(lostUs * 1_000), uptime(), FeedStatus.silenceWarning(lostUs));
     };
   }
 
@@ -275,6 +280,18 @@ public final class HealthService implements HealthApi {
         TRAFFIC_OBSERVATION_MAX_AGE,
         Sentence.of("health.problem.traffic"),
         Set.of("part-traffic", "traffic-crowded")::contains);
+  }
+
+  private static HealthCheck checkConnector(ConnectorApi.ConnectorStatus connector) {
+    Optional<Duration> age = Optional.ofNullable(connector.contactAgeMs()).map(Duration::ofMillis);
+    CheckResultBuilder result = new CheckResultBuilder(CheckName.CONNECTOR, connector.name(), age);
+    return switch (connector.state()) {
+      case WORKING -> result.buildHealthy();
+      case STARTING ->
+          result.buildWithState(CheckState.PENDING, null, Sentence.of("health.pending"));
+      case FAILING ->
+          result.buildFailed(Sentence.of("health.problem.connector", connector.problem()));
+    };
   }
 
   private List<HealthCheck> checkPorts() {

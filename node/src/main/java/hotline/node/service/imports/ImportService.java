@@ -10,6 +10,7 @@ import hotline.formats.AirspaceFile;
 import hotline.formats.AirspaceItem;
 import hotline.line.terms.Terms;
 import hotline.node.keys.OwnerOnlyJsonFile;
+import hotline.node.service.common.LineArea;
 import hotline.node.service.common.ViewContext;
 import hotline.record.merkle.Merkle;
 import hotline.spreadsheet.DayExport;

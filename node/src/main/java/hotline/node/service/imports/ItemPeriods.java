@@ -59,6 +59,14 @@ record ItemPeriods(List<TimeInterval> periods, List<Sentence> warnings, List<Sen
     }
     List<Sentence> warnings = new ArrayList<>();
     item.checkStatedTimes(validity, nowUs).ifPresent(warnings::add);
+    PropertyMapping mapping = context.mapping();
+    if (!mapping.setting("start").equals(ImportApi.NO_PROPERTY)) {
+      String startAndEnd =
+          mapping.fieldValue("start", item.properties)
+              + " "
+              + mapping.fieldValue("end", item.properties);
+      item.checkTimestamps(validity, nowUs, startAndEnd).ifPresent(warnings::add);
+    }
     if (first.isEmpty()) {
       warnings.add(Sentence.of("import.no-period"));
       schedule = null;

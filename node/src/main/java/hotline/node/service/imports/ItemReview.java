@@ -21,6 +21,7 @@ import hotline.line.base.QuantityFormat;
 import hotline.line.commitment.Commitment;
 import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
+import hotline.node.service.common.LineArea;
 import hotline.text.BadInput;
 import hotline.text.Sentence;
 import java.nio.charset.StandardCharsets;
@@ -199,7 +200,8 @@ final class ItemReview {
         previewOutlinesLatLng,
         List.copyOf(errors),
         List.copyOf(warnings),
-        List.copyOf(notes));
+        List.copyOf(notes),
+        null);
   }
 
   private Sentence describeHeights() {

@@ -238,6 +238,11 @@ final class PropertyMapping {
                   .or(() ->
                       relatedPropertyValue(
                           nameStems, List.of("unit", "units", "uom", "uomdimensions"), properties))
+                  // A property named just "unit" applies to a radius only if it is NM or km.
+                  // Any other unit may belong to the heights instead.
+                  .or(() ->
+                      relatedPropertyValue(List.of(""), List.of("unit", "units", "uom"), properties)
+                          .filter(unit -> unit.matches("(?i)NM|km")))
                   .orElse(setting(isHeight ? "height-unit" : "radius-unit"));
     }
     if (isHeight && LENGTH_WITH_UNIT_PATTERN.matcher(value).matches()) {
@@ -252,6 +257,12 @@ final class PropertyMapping {
                           List.of(
                               "reference", "ref", "altref", "verticalreference", "datum", "code"),
                           properties))
+                  .or(() ->
+                      relatedPropertyValue(
+                              nameStems.subList(0, nameStems.size() - 1),
+                              List.of("type", "mode"),
+                              properties)
+                          .filter(type -> HEIGHT_REFERENCES.contains(normalisePropertyName(type))))
                   .orElse(setting("height-reference"));
     }
     return value.strip();

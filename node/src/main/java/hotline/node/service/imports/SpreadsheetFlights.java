@@ -15,6 +15,7 @@ import hotline.line.body.NoticeBody;
 import hotline.line.terms.Terms;
 import hotline.node.details.ImportedRowStore.SavedRow;
 import hotline.node.details.PrivateStore;
+import hotline.node.service.common.LineArea;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.SigningContext;
 import hotline.node.service.notice.BulkDeclaration;

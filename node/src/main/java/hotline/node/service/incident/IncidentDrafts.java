@@ -146,6 +146,9 @@ final class IncidentDrafts {
     readTraffic(
         period, snapshot -> snapshot.tracks().forEach(each -> all.add(snapshot.taken(), each)));
     String kind = message.understood().lifts() == null ? message.kind().word() : "Lifting";
+    if (message.understood().isCallSignal()) {
+      kind = "Call";
+    }
     String title = "%s from %s at %s".formatted(kind, message.from(), formatTime(sent));
     Stream<String> subjects =
         Stream.concat(Stream.of(message.id()), Stream.ofNullable(message.understood().lifts()));

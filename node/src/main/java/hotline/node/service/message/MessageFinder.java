@@ -12,6 +12,7 @@ import hotline.line.message.MessageMeaning;
 import hotline.node.base.Micros;
 import hotline.node.ledger.LedgerMessage;
 import hotline.node.ledger.MessageLedger;
+import hotline.node.ledger.UnrecordedLifting;
 import hotline.node.service.common.MessageContext;
 import hotline.node.urgent.UrgentLane;
 import hotline.record.statement.Chain;
@@ -163,6 +164,14 @@ final class MessageFinder {
       findMessageLiftedBy(each)
           .ifPresent(
               stop -> liftingsByStop.put(stop, new Lifting(each.signedAtUs(), each.addressed())));
+    }
+    // A lifting that is still in memory was judged above, with the keys that are valid now.
+    for (UnrecordedLifting each : ledgerSummary().liftings()) {
+      if (!liftingsByStop.containsKey(each.stop())
+          && context.view().findInUrgentOrDirectStore(each.id()).isEmpty()
+          && !context.view().isRecorded(each.id())) {
+        liftingsByStop.put(each.stop(), new Lifting(each.liftedUs(), List.of()));
+      }
     }
     // Read the lift times of evicted STOPs last, so that a lifting message that is evicted from
     // memory during this method is not missed.

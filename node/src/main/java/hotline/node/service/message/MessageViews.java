@@ -213,7 +213,7 @@ public final class MessageViews implements NodeQueries.AlarmQueries {
   private boolean canNoLongerRaiseAlarm(MessageStatus message) {
     Optional<MessageStatus.PartyProgress> own = message.progressOf(context.party());
     return !isInCurrentMode(message)
-        || !MessageKind.of(message.body().kind().displayName()).raisesAlarm()
+        || !isOfAlarmingKind(message)
         || own.flatMap(MessageStatus.PartyProgress::finalAnswer).isPresent()
         || (own.filter(MessageStatus.PartyProgress::isAcknowledged).isPresent()
             && (messageFinder.findMessageLiftedBy(message).isPresent()
@@ -319,7 +319,8 @@ public final class MessageViews implements NodeQueries.AlarmQueries {
             messageFinder.findMessageLiftedBy(message).map(StatementId::toString).orElse(null),
             liftedAt,
             addresseesWithLeastProgress(message),
-            body.displayNotes(message.signedAtUs())));
+            body.displayNotes(message.signedAtUs()),
+            CallMessages.linkOf(message).orElse(null)));
   }
 
   /**
@@ -429,16 +430,17 @@ public final class MessageViews implements NodeQueries.AlarmQueries {
    * passed by voice should not.
    */
   static boolean isAlarm(MessageStatus message) {
+    return isOfAlarmingKind(message) && message.body().passedUs().isEmpty();
+  }
+
+  private static boolean isOfAlarmingKind(MessageStatus message) {
     return MessageKind.of(message.body().kind().displayName()).raisesAlarm()
-        && message.body().passedUs().isEmpty();
+        && !CallMessages.isSignal(message);
   }
 
   private MessageAlarm alarmState(MessageStatus message, boolean late) {
     Optional<MessageStatus.PartyProgress> own = message.progressOf(context.party());
-    if (late
-        || !isInCurrentMode(message)
-        || own.isEmpty()
-        || !MessageKind.of(message.body().kind().displayName()).raisesAlarm()) {
+    if (late || !isInCurrentMode(message) || own.isEmpty() || !isOfAlarmingKind(message)) {
       return MessageAlarm.NONE;
     }
     return own.get().isAcknowledged() ? MessageAlarm.ACCEPTED : MessageAlarm.UNACCEPTED;

@@ -194,7 +194,7 @@ final class OpenMessages {
   private boolean needsAttention(MessageStatus message) {
     boolean own = message.party().equals(context.party());
     List<MessageStatus.PartyProgress> steps = progressRelevantToOwnParty(message);
-    if (steps.isEmpty()) {
+    if (steps.isEmpty() || CallMessages.isSignal(message)) {
       return false;
     }
     if (hasLeftMoreThanOneShiftAgo(message.party())) {

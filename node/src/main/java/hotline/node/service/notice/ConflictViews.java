@@ -2,6 +2,7 @@ package hotline.node.service.notice;
 
 import hotline.airspace.ClosestApproach;
 import hotline.airspace.HeightBand;
+import hotline.airspace.Position;
 import hotline.api.query.LineQueries;
 import hotline.api.query.NodeQueries;
 import hotline.api.view.AnswerWord;
@@ -13,6 +14,7 @@ import hotline.line.base.NoticeRef;
 import hotline.line.notice.Notice;
 import hotline.line.planning.Conflict;
 import hotline.line.terms.Terms;
+import hotline.node.base.BoundedMap;
 import hotline.node.base.Micros;
 import hotline.node.details.ConflictTracker;
 import hotline.node.details.ConflictTracker.ConflictAssessment;
@@ -26,8 +28,10 @@ import hotline.node.service.message.MessageViews;
 import hotline.record.statement.StatementId;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -43,11 +47,18 @@ public final class ConflictViews
           .thenComparing(FlightViews.Conflict::reference);
 
   private static final int LISTED_DISCLOSURES_MAX = 10_000;
+  private static final int DESCRIBED_PLACES_MAX = 2_000;
 
   private final ViewContext context;
   private final DetailExchange detailExchange;
   private final ConflictTracker conflictTracker;
   private final MessageViews messageViews;
+
+  /** Describing a place takes several geodesics, and every update of a page lists all conflicts. */
+  private final Map<PlaceKey, FlightViews.Place> describedPlaces =
+      Collections.synchronizedMap(BoundedMap.evictingLeastRecentlyUsed(DESCRIBED_PLACES_MAX));
+
+  private record PlaceKey(Position position, Optional<Long> termsNumber) {}
 
   public ConflictViews(
       ViewContext context,
@@ -104,8 +115,14 @@ public final class ConflictViews
         conflict.times().startUs(),
         conflict.times().endUs(),
         conflict.heights(),
-        PlaceText.describePosition(conflict.place(), terms),
+        describePlace(conflict.place(), terms),
         closestApproach);
+  }
+
+  private FlightViews.Place describePlace(Position position, Optional<Terms> terms) {
+    return describedPlaces.computeIfAbsent(
+        new PlaceKey(position, terms.map(Terms::number)),
+        _ -> PlaceText.describePosition(position, terms));
   }
 
   /** Builds the view of a possible conflict from the coarse extents in the record. */

@@ -6,8 +6,8 @@ import hotline.airspace.Extent;
 import hotline.airspace.Footprint;
 import hotline.airspace.HeightBand;
 import hotline.airspace.Outline;
-import hotline.airspace.typed.TypedPathPoint;
 import hotline.api.Reply;
+import hotline.api.input.DeclaredPath;
 import hotline.api.query.LineQueries;
 import hotline.api.request.NoticeRequest;
 import hotline.api.view.Crossing;
@@ -428,6 +428,6 @@ public final class NoticeService implements LineQueries.NoticeQueries {
         PlaceText.describeBand(exactVolume.volume().heights()),
         Micros.toInstant(exactVolume.volume().times().startUs()),
         Micros.toInstant(exactVolume.volume().times().endUs()),
-        TypedPathPoint.lines(exactVolume.path()));
+        DeclaredPath.toLines(exactVolume.path()));
   }
 }

@@ -11,6 +11,7 @@ import hotline.api.view.Crossing;
 import hotline.api.view.NoticePreview;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
+import hotline.line.base.Reference;
 import hotline.line.body.Body;
 import hotline.line.body.Kind;
 import hotline.line.body.NoticeBody;
@@ -42,6 +43,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -269,7 +271,10 @@ public final class PlanningService implements NodeQueries.NoticePreviewQueries {
       byte[] bytes = new byte[EntityId.LENGTH_BYTES];
       random.nextBytes(bytes);
       EntityId entity = new EntityId(bytes).deriveIdReservedTo(context.party());
-      if (noticeService.findLiveNotice(NoticeText.shortReference(entity)).isEmpty()) {
+      Predicate<EntityId> collides = Reference.sameAs(entity);
+      if (context.read(
+          state ->
+              state.notices().liveNotices().stream().map(Notice::entity).noneMatch(collides))) {
         return entity;
       }
     }

@@ -2,12 +2,14 @@ package hotline.node.web.auth;
 
 import hotline.api.RefusalCodes;
 import hotline.node.account.Account;
+import hotline.node.config.TrustedProxies;
 import hotline.node.web.http.HostNames;
 import hotline.node.web.http.Problem;
 import hotline.node.web.http.WebRequest;
 import hotline.node.web.http.WebResponse;
 import hotline.text.Languages;
 import hotline.text.Sentence;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -52,9 +54,10 @@ public final class AccessGuard {
     String host = request.header().apply("Host").orElse("");
     if (!hostNames.matchesHostHeader(host, request.localPort())) {
       String detail =
-          hostNames.usesHttps()
-              ? "This node does not answer to that host name. Add it with --address."
-              : "This node answers to " + hostNames.primaryHost() + " and localhost only.";
+          (hostNames.usesHttps()
+                  ? "This node does not answer to that host name and port. Add the name with --address."
+                  : "This node answers to " + hostNames.primaryHost() + " and localhost only.")
+              + " Behind a proxy, set public-url to the address that users type.";
       throw Problem.newException(421, RefusalCodes.WRONG_HOST, detail);
     }
   }
@@ -110,17 +113,35 @@ public final class AccessGuard {
     return sessionCookieName + "=" + cookieAttributes() + "; Max-Age=0";
   }
 
+  /** Returns the {@code Set-Cookie} value that binds a single sign-on to this browser. */
+  public String signInAttemptCookie(String value, Duration lifetime) {
+    return "%s=%s%s; Max-Age=%d"
+        .formatted(signInAttemptCookieName(), value, cookieAttributes(), lifetime.toSeconds());
+  }
+
+  /** Returns the value of the cookie from {@link #signInAttemptCookie}, or an empty string. */
+  public String signInAttempt(WebRequest request) {
+    return cookieValue(request, signInAttemptCookieName()).orElse("");
+  }
+
+  /** The prefix prevents another host of the same domain from planting the cookie. */
+  private String signInAttemptCookieName() {
+    return (hostNames.browsersUseHttps() ? "__Host-" : "") + "sign-in-" + sessionCookieName;
+  }
+
   private String cookieAttributes() {
-    return "; Path=/; HttpOnly; SameSite=Strict" + (hostNames.usesHttps() ? "; Secure" : "");
+    return "; Path=/; HttpOnly; SameSite=Strict" + (hostNames.browsersUseHttps() ? "; Secure" : "");
   }
 
   /**
    * Returns whether a user on this machine typed the URL or clicked it in a terminal. This excludes
-   * mail scanners, which may run a real browser but on another machine, and prefetch requests.
+   * mail scanners, which may run a real browser but on another machine, requests through a proxy,
+   * and prefetch requests.
    */
   public static boolean isOpenedByLocalUser(WebRequest request) {
     return request.header().apply("Sec-Fetch-Site").filter("none"::equals).isPresent()
         && request.header().apply("Sec-Purpose").isEmpty()
+        && request.header().apply(TrustedProxies.HEADER).isEmpty()
         && (request.clientAddress().startsWith("127.")
             || request.clientAddress().equals("0:0:0:0:0:0:0:1"));
   }
@@ -130,13 +151,15 @@ public final class AccessGuard {
    * node from another site is allowed.
    */
   public static void rejectCrossSiteRead(WebRequest request) {
-    Optional<String> site = request.header().apply("Sec-Fetch-Site");
-
-    if (site.isPresent()
-        && !SAME_SITE_FETCH_VALUES.contains(site.get())
-        && !isNavigation(request)) {
+    if (isFromAnotherSite(request) && !isNavigation(request)) {
       throw wrongOriginException();
     }
+  }
+
+  /** Returns whether the browser reports that a page of another origin caused the request. */
+  public static boolean isFromAnotherSite(WebRequest request) {
+    return !SAME_SITE_FETCH_VALUES.contains(
+        request.header().apply("Sec-Fetch-Site").orElse("none"));
   }
 
   /**
@@ -193,7 +216,7 @@ public final class AccessGuard {
     return request
         .header()
         .apply("Origin")
-        .map(origin -> origin.equals(hostNames.scheme() + "://" + host))
+        .map(origin -> hostNames.matchesOriginHeader(origin, host, request.localPort()))
         .orElse(true);
   }
 

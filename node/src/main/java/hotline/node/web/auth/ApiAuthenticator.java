@@ -1,7 +1,7 @@
 package hotline.node.web.auth;
 
 import hotline.api.RefusalCodes;
-import hotline.api.auth.Rights;
+import hotline.api.access.Rights;
 import hotline.api.auth.Visitor;
 import hotline.api.query.LineApi;
 import hotline.node.web.http.Problem;
@@ -12,7 +12,8 @@ import java.util.Optional;
 
 /**
  * Authenticates and authorises the callers of {@code /line/v1}. The API token has all rights, and a
- * signed-in user has the rights of their role.
+ * signed-in user has the rights of their role. Scoped tokens are refused here; only {@link
+ * ScopedTokenGuard} accepts them.
  */
 public final class ApiAuthenticator {
   /** The header that carries the session's CSRF token, which other sites' pages cannot know. */
@@ -45,7 +46,8 @@ public final class ApiAuthenticator {
    * presented credentials.
    */
   private Problem.ProblemException unauthenticatedException(WebRequest request) {
-    String detail = "Send the content of DATA/api.token as Authorization: Bearer.";
+    String detail =
+        "Send a scoped token, or the content of DATA/api.token, as Authorization: Bearer.";
     boolean hasCredentials =
         request.header().apply("Authorization").isPresent()
             || request.header().apply("Cookie").isPresent();

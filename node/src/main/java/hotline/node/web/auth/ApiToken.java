@@ -7,18 +7,45 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * The bearer token of {@code /line/v1}. It is generated at the first start and stored as a single
- * line in {@code DATA/api.token}, which only its owner may read. Officers have no personal API
- * tokens, because anyone who can use the command line on this machine can read this token anyway.
+ * The bearer token that has every right under {@code /line/v1}. It is generated at the first start
+ * and stored as a single line in {@code DATA/api.token}, which only its owner may read. If the file
+ * is replaced while the node runs, only the new token is accepted from the next request on.
+ *
+ * <p>This class is thread-safe.
  */
 public final class ApiToken {
+  private static final Logger LOG = LoggerFactory.getLogger(ApiToken.class);
+  private static final String BEARER_PREFIX = "Bearer ";
 
-  private final String token;
+  /** The file that preserves {@link #fingerprint} when the token is rotated. */
+  private static final String FINGERPRINT_FILE_NAME = "cookie.id";
 
-  private ApiToken(String token) {
-    this.token = token;
+  private final Path file;
+  private final String fingerprint;
+  private volatile LoadedToken loaded;
+
+  /** The change stamp of the file when it was last reported as unusable. */
+  private volatile @Nullable Object reportedStamp;
+
+  /** A token, and the change stamp of the file when it was read. */
+  private record LoadedToken(Object stamp, String token) {}
+
+  private ApiToken(Path file) throws IOException {
+    this.file = file;
+    this.loaded = new LoadedToken(StoredFiles.readChangeStamp(file), readAndValidateToken(file));
+    Path saved = file.resolveSibling(FINGERPRINT_FILE_NAME);
+    String text =
+        Files.isReadable(saved) ? TextFiles.readIgnoringEncodingErrors(saved).strip() : "";
+    this.fingerprint =
+        text.matches("[0-9a-f]{6}")
+            ? text
+            : Secrets.digest("mark of " + loaded.token()).substring(0, 6);
   }
 
   /** Reads the token in {@code file}, and generates it if the file does not exist. */
@@ -26,7 +53,54 @@ public final class ApiToken {
     if (!StoredFiles.exists(file)) {
       SecretFiles.replace(file, Secrets.generateSecret() + "\n");
     }
-    return new ApiToken(readAndValidateToken(file));
+    return new ApiToken(file);
+  }
+
+  /**
+   * Replaces the token in {@code file} with a new one. The fingerprint is preserved, because it is
+   * part of the session cookie's name: otherwise the next restart would sign every screen out.
+   */
+  public static void rotate(Path file) throws IOException {
+    Optional<String> fingerprint = findFingerprint(file);
+    if (fingerprint.isPresent()) {
+      SecretFiles.replace(file.resolveSibling(FINGERPRINT_FILE_NAME), fingerprint.get() + "\n");
+    }
+    SecretFiles.replace(file, Secrets.generateSecret() + "\n");
+  }
+
+  private static Optional<String> findFingerprint(Path file) {
+    try {
+      return Optional.of(new ApiToken(file).fingerprint);
+    } catch (IOException e) {
+      // A token that is missing, damaged or exposed must still be replaceable.
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * Returns the current token. If the file has become unusable, the previous token remains valid,
+   * so that a fault of the disk does not prevent a program from sending a STOP.
+   */
+  private String currentToken() {
+    LoadedToken before = loaded;
+    Object stamp = before.stamp();
+    try {
+      stamp = StoredFiles.readChangeStamp(file);
+      if (stamp.equals(before.stamp())) {
+        return before.token();
+      }
+      LoadedToken fresh = new LoadedToken(stamp, readAndValidateToken(file));
+      loaded = fresh;
+      return fresh.token();
+    } catch (IOException e) {
+      if (!stamp.equals(reportedStamp)) {
+        reportedStamp = stamp;
+        LOG.atError()
+            .addKeyValue("error", StoredFiles.describeFileError(e))
+            .log("the token file cannot be used, so the previous token remains valid");
+      }
+      return before.token();
+    }
   }
 
   private static String readAndValidateToken(Path file) throws IOException {
@@ -50,17 +124,30 @@ public final class ApiToken {
 
   /** Returns six characters that distinguish this node from others without revealing the token. */
   public String fingerprint() {
-    return Secrets.digest("mark of " + token).substring(0, 6);
+    return fingerprint;
+  }
+
+  /** Returns a value that changes when the token is rotated, and does not reveal it. */
+  public String generation() {
+    return Secrets.digest("generation of " + currentToken());
   }
 
   /** Returns a proof, for the sender of {@code challenge}, that this node has the token. */
   String answerChallenge(String challenge) {
-    return TokenProof.computeProof(token, challenge);
+    return TokenProof.computeProof(currentToken(), challenge);
   }
 
   /** Returns whether an {@code Authorization} header carries this token. */
   public boolean matchesAuthorizationHeader(String authorization) {
-    return authorization.regionMatches(true, 0, "Bearer ", 0, 7)
-        && Secrets.areEqual(token, authorization.substring(7).strip());
+    return findBearerToken(authorization)
+        .filter(presented -> Secrets.areEqual(currentToken(), presented))
+        .isPresent();
+  }
+
+  /** Returns the bearer token in an {@code Authorization} header, if it has one. */
+  static Optional<String> findBearerToken(String authorization) {
+    return authorization.regionMatches(true, 0, BEARER_PREFIX, 0, BEARER_PREFIX.length())
+        ? Optional.of(authorization.substring(BEARER_PREFIX.length()).strip())
+        : Optional.empty();
   }
 }

@@ -1,5 +1,6 @@
 package hotline.node.web.auth;
 
+import hotline.api.page.OwnAccount;
 import hotline.node.account.Account;
 import hotline.node.officer.SignedActions;
 import hotline.node.web.http.WebResponse;
@@ -35,6 +36,7 @@ public final class Sessions implements AutoCloseable {
   static final Duration READ_ONLY_ACCESS_LIFETIME = Duration.ofDays(7);
   static final Duration SIGN_IN_LIFETIME = Duration.ofHours(12);
   static final Duration SIGN_IN_IDLE_TIMEOUT = Duration.ofHours(1);
+  static final Duration RECENT_SIGN_IN_AGE = Duration.ofMinutes(10);
   private static final int SESSIONS_MAX = 64;
   private static final int STORED_VALUES_MAX = 8;
   private static final int STORED_VALUE_CHARS_MAX = 64;
@@ -118,6 +120,36 @@ public final class Sessions implements AutoCloseable {
         return;
       }
     }
+    persistRemoval();
+  }
+
+  /** Ends all other sessions of this session's account, as durably as {@link #endSession}. */
+  public void endOtherSessions(Session current) {
+    synchronized (this) {
+      sessionsByDigest
+          .values()
+          .removeIf(each -> !each.equals(current) && each.account().equals(current.account()));
+    }
+    persistRemoval();
+  }
+
+  /** Returns whether the user signed in within the last ten minutes. */
+  public boolean isRecent(Session session) {
+    return !session.isOlderThan(RECENT_SIGN_IN_AGE, clock.instant());
+  }
+
+  /** Returns the valid sessions of an account, newest first. */
+  public synchronized List<OwnAccount.BrowserSession> describeSessions(
+      Account account, Session current) {
+    Instant now = clock.instant();
+    return sessionsByDigest.values().stream()
+        .filter(each -> each.belongsTo(account) && each.expiresAt().isAfter(now))
+        .map(each -> each.describe(each.equals(current)))
+        .sorted(Comparator.comparing(OwnAccount.BrowserSession::openedAt).reversed())
+        .toList();
+  }
+
+  private void persistRemoval() {
     synchronized (file) {
       if (!save()) {
         file.delete();
@@ -197,6 +229,10 @@ public final class Sessions implements AutoCloseable {
           digest, account, credentialStamp, openedAt, lastActivity, storedValues);
     }
 
+    private synchronized OwnAccount.BrowserSession describe(boolean current) {
+      return new OwnAccount.BrowserSession(openedAt, lastActivity, current);
+    }
+
     private synchronized Instant expiresAt() {
       return account == null
           ? lastActivity.plus(LINK_SESSION_LIFETIME)
@@ -231,6 +267,11 @@ public final class Sessions implements AutoCloseable {
     boolean belongsTo(Account currentAccount) {
       return currentAccount.name().equals(account)
           && currentAccount.sessionInvalidationStamp().equals(credentialStamp);
+    }
+
+    /** Returns whether the session was opened at least {@code age} ago. */
+    boolean isOlderThan(Duration age, Instant now) {
+      return hasElapsed(openedAt, age, now);
     }
 
     /** Returns whether the user's sign-in has expired, through either age or inactivity. */

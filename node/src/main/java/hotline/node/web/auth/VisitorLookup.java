@@ -5,11 +5,13 @@ import hotline.node.account.Account;
 import hotline.node.account.Accounts;
 import hotline.node.account.AuditLog;
 import hotline.node.account.Authenticator;
+import hotline.node.sso.SingleSignOn;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Resolves a session to its user, and writes the audit log. The account is looked up on every
@@ -24,17 +26,25 @@ public final class VisitorLookup {
   private final AuditLog auditLog;
   private final Authenticator authenticator;
   private final InstantSource clock;
+  private final @Nullable SingleSignOn singleSignOn;
 
+  /** Creates a lookup for a node that has only local accounts. */
   public VisitorLookup(Accounts accounts, InstantSource clock) {
+    this(accounts, clock, null);
+  }
+
+  public VisitorLookup(
+      Accounts accounts, InstantSource clock, @Nullable SingleSignOn singleSignOn) {
+    this.singleSignOn = singleSignOn;
     this.accounts = accounts;
     this.auditLog = AuditLog.of(accounts);
     this.authenticator = new Authenticator(accounts, auditLog, clock);
     this.clock = clock;
   }
 
-  /** Returns whether any officer accounts exist. */
+  /** Returns whether users sign in, because an account exists or single sign-on is configured. */
   public boolean hasAccounts() {
-    return accounts.requiresSignIn();
+    return (singleSignOn != null && singleSignOn.isConfigured()) || accounts.requiresSignIn();
   }
 
   /**
@@ -44,18 +54,35 @@ public final class VisitorLookup {
    */
   public Optional<Visitor> findVisitor(Sessions.Session session) {
     if (session.account().isEmpty()) {
-      if (accounts.requiresSignIn()) {
+      if (hasAccounts()) {
         return Optional.of(Visitor.LINK);
       }
       session.extendLinkSession(clock.instant());
       return Optional.of(Visitor.ANYBODY);
     }
-    return accounts
-        .find(session.account().get())
-        .filter(account -> !account.disabled() && session.belongsTo(account))
+    return findAccount(session)
         .map(account ->
-            Visitor.of(
-                account.officer(), account.role(), session.hasSignInExpired(clock.instant())));
+            Visitor.of(account.officer(), account.role(), hasSignInExpired(session, account)));
+  }
+
+  /** Checks the session's age and idle time and, for single sign-on, {@code sign-in-lifetime}. */
+  private boolean hasSignInExpired(Sessions.Session session, Account account) {
+    Instant now = clock.instant();
+    return session.hasSignInExpired(now)
+        || (account.provider() != null
+            && singleSignOn != null
+            && singleSignOn
+                .signInLifetime()
+                .filter(age -> session.isOlderThan(age, now))
+                .isPresent());
+  }
+
+  /** Returns the session's account, if it has one and the session is still valid for it. */
+  public Optional<Account> findAccount(Sessions.Session session) {
+    return session
+        .account()
+        .flatMap(accounts::find)
+        .filter(account -> !account.disabled() && session.belongsTo(account));
   }
 
   /**
@@ -70,6 +97,16 @@ public final class VisitorLookup {
   /** Records that the session's user has submitted a form. */
   public void recordActivity(Sessions.Session session) {
     session.recordActivity(clock.instant());
+    if (singleSignOn == null || !singleSignOn.isConfigured()) {
+      return;
+    }
+    if (session.account().isEmpty()) {
+      singleSignOn.reportContinuedBypass(null);
+    } else {
+      findAccount(session)
+          .filter(account -> account.provider() == null)
+          .ifPresent(singleSignOn::reportContinuedBypass);
+    }
   }
 
   /**
@@ -79,7 +116,7 @@ public final class VisitorLookup {
   void auditTokenUse(String clientAddress) {
     Instant now = clock.instant();
     Instant before = lastTokenUseAuditedAt.get();
-    if (accounts.requiresSignIn()
+    if (hasAccounts()
         && !now.isBefore(before.plus(TOKEN_USE_AUDIT_INTERVAL))
         && lastTokenUseAuditedAt.compareAndSet(before, now)) {
       auditLog.append(now, "by-token", "machine", clientAddress);
@@ -91,7 +128,7 @@ public final class VisitorLookup {
    * written on a node without accounts.
    */
   public void auditEvent(String event, Optional<String> account, String clientAddress) {
-    if (accounts.requiresSignIn()) {
+    if (hasAccounts()) {
       auditLog.append(
           clock.instant(),
           event,

@@ -45,12 +45,6 @@ public final class EventStreams {
   private static final long HEARTBEAT_INTERVAL_MS = 1_000;
   private static final int ENTRY_BATCH_SIZE = 256;
 
-  /**
-   * The minimum interval in milliseconds between two renderings of the alarms for one subscriber,
-   * however often the line changes.
-   */
-  private static final long ALARM_RENDER_INTERVAL_MIN_MS = 20;
-
   private final LineApi line;
 
   /** Limits the streams of users who may not acknowledge alarms. */
@@ -150,11 +144,15 @@ public final class EventStreams {
       long from = firstEntryIndex;
       long lastChangeCount = -1;
       ExcludedNoticeTracker excludedNotices = new ExcludedNoticeTracker();
+      AlarmPacer pacer = new AlarmPacer(line);
       while (!closed && subscriber.isStillAuthorised().getAsBoolean()) {
         long change =
             line.awaitChange(lastChangeCount, lastChangeCount < 0 ? 0 : HEARTBEAT_INTERVAL_MS);
-        if (alarms != null && !sendAlarms(sink, alarms.get())) {
-          return;
+        if (alarms != null) {
+          pacer.beginRendering();
+          if (!sendAlarms(sink, alarms.get())) {
+            return;
+          }
         }
         from = sendNewEntries(sink, from);
         emit(sink, "change", Json.toJsonLine(new Change(change, from)));
@@ -162,7 +160,7 @@ public final class EventStreams {
             .pollForChange(line)
             .ifPresent(outside -> emit(sink, "outside", Json.toJsonLine(outside)));
         if (alarms != null && change != lastChangeCount) {
-          TimeUnit.MILLISECONDS.sleep(ALARM_RENDER_INTERVAL_MIN_MS);
+          pacer.pause();
         }
         lastChangeCount = change;
       }

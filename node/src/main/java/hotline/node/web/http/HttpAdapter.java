@@ -3,8 +3,11 @@ package hotline.node.web.http;
 import hotline.api.RecordUnavailableException;
 import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
+import hotline.node.config.TrustedProxies;
+import io.helidon.http.HeaderName;
 import io.helidon.http.HeaderNames;
 import io.helidon.http.HeaderValues;
+import io.helidon.http.Headers;
 import io.helidon.http.Method;
 import io.helidon.http.Status;
 import io.helidon.webserver.CloseConnectionException;
@@ -39,12 +42,15 @@ public final class HttpAdapter {
       Function<ServerRequest, Optional<WebResponse>> handler) {
     RequestReader reader = RequestReader.current();
     try {
-      runHandler(request, handler)
-          .ifPresent(each -> {
-            addCommonHeaders(response);
-            response.header("Content-Type", each.mediaType());
-            send(request, response, each, reader);
-          });
+      Optional<WebResponse> result = runHandler(request, handler);
+      if (reader.isUpgraded()) {
+        throw new CloseConnectionException("the WebSocket has been closed");
+      }
+      result.ifPresent(each -> {
+        addCommonHeaders(response);
+        response.header("Content-Type", each.mediaType());
+        send(request, response, each, reader);
+      });
     } finally {
       reader.endRequest();
     }
@@ -102,8 +108,17 @@ public final class HttpAdapter {
         clientAddress(request),
         UrlDecoder.decodePath(request.prologue().uriPath().rawPath()),
         query,
-        name -> headers.first(HeaderNames.create(name)),
+        name -> headerValue(headers, name),
         (maxBytes, memory) -> RequestReader.current().openBody(request, maxBytes, memory));
+  }
+
+  /**
+   * Returns the value of a header as {@link WebRequest#header} defines it. A proxy may add a line
+   * of its own after the {@code X-Forwarded-For} that the client sent, so all of those are needed.
+   */
+  public static Optional<String> headerValue(Headers headers, String name) {
+    HeaderName header = HeaderNames.create(name);
+    return name.equals(TrustedProxies.HEADER) ? headers.value(header) : headers.first(header);
   }
 
   private static String clientAddress(ServerRequest request) {
@@ -139,9 +154,9 @@ public final class HttpAdapter {
         .headers()
         .forEach((name, values) ->
             response.header(HeaderValues.create(HeaderNames.create(name), values)));
-    if (!request.content().consumed()) {
+    if (!request.content().consumed() || reader.isHttp10()) {
       // Close the connection, or the server would read the rest of the unread body, however long it
-      // is.
+      // is. An HTTP/1.0 client expects the connection to be closed.
       response.header(HeaderValues.CONNECTION_CLOSE);
     }
     reader.startResponseTimeout(webResponse.body().length);

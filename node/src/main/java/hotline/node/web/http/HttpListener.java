@@ -70,6 +70,7 @@ public final class HttpListener {
   }
 
   public void start() {
+    CarrierThreads.ensureSpareCarriers();
     RunningServer started = RunningServer.start(serverFactory.apply(port));
     server = started;
     port = started.port();

@@ -71,11 +71,23 @@ public final class RequestReader {
 
   private static final int RESPONSE_BYTES_PER_SECOND_MIN = 16_384;
 
+  private static final String HTTP_1_PREFIX = " HTTP/1.";
+
+  /** How long the client of a WebSocket may be silent, and how long it may take to close. */
+  private static final Duration WEB_SOCKET_IDLE_TIMEOUT = Duration.ofSeconds(30);
+
+  private static final Duration WEB_SOCKET_CLOSE_TIMEOUT = Duration.ofSeconds(2);
+
   private static final ThreadLocal<RequestReader> CURRENT_READER = new ThreadLocal<>();
 
   private final HelidonSocket socket;
   private final ConnectionLimiter.Connection connection;
   private final Duration requestTimeout;
+
+  private final DataReader dataReader = DataReader.create(this::readNextChunk);
+
+  /** Whether the WebSocket on this connection is closing. Guarded by this object's lock. */
+  private boolean closing;
 
   private ReadPhase phase = ReadPhase.WAITING;
   private boolean unauthenticated = true;
@@ -92,10 +104,16 @@ public final class RequestReader {
   private boolean currentLineIsEmpty;
   private boolean headersEnded;
 
+  /** The number of characters of {@link #HTTP_1_PREFIX} with which the request line ends so far. */
+  private int versionPrefixLength;
+
+  private boolean http10;
+
   private enum ReadPhase {
     WAITING,
     HEAD,
-    BODY
+    BODY,
+    WEB_SOCKET
   }
 
   /**
@@ -118,10 +136,44 @@ public final class RequestReader {
 
   /** Returns the source from which the server reads requests. */
   DataReader dataReader() {
-    return DataReader.create(this::readNextChunk);
+    return dataReader;
+  }
+
+  /** Switches the connection from HTTP to a WebSocket, and returns its socket. */
+  HelidonSocket upgrade() {
+    phase = ReadPhase.WEB_SOCKET;
+    connection.setTimeout(WEB_SOCKET_IDLE_TIMEOUT);
+    return socket;
+  }
+
+  boolean isUpgraded() {
+    return phase == ReadPhase.WEB_SOCKET;
+  }
+
+  /** Cuts the WebSocket after a short time, whatever the client sends. Any thread may call this. */
+  synchronized void closeSoon() {
+    closing = true;
+    connection.setTimeout(WEB_SOCKET_CLOSE_TIMEOUT);
+  }
+
+  /** Reads from a WebSocket. Its timeout keeps running, so that it also ends a blocked write. */
+  private byte[] readWebSocketChunk() {
+    byte[] chunk = socket.get();
+    if (chunk == null) {
+      throw new DataReader.InsufficientDataAvailableException();
+    }
+    synchronized (this) {
+      if (!closing) {
+        connection.setTimeout(WEB_SOCKET_IDLE_TIMEOUT);
+      }
+    }
+    return chunk;
   }
 
   private byte[] readNextChunk() {
+    if (isUpgraded()) {
+      return readWebSocketChunk();
+    }
     byte[] chunk =
         readChunk(
             phase == ReadPhase.WAITING
@@ -132,6 +184,7 @@ public final class RequestReader {
       headerLineCount = 0;
       currentLineIsEmpty = false;
       headersEnded = false;
+      versionPrefixLength = 0;
     }
     bufferedBytes += chunk.length + CHUNK_OVERHEAD_BYTES;
     if (phase == ReadPhase.HEAD) {
@@ -178,6 +231,9 @@ public final class RequestReader {
   /** Counts the header lines, up to the empty line that ends them. */
   private void countHeaderLines(byte[] chunk) {
     for (int i = 0; i < chunk.length && !headersEnded; i++) {
+      if (headerLineCount == 0) {
+        chunk[i] = upgradeHttp10(chunk[i]);
+      }
       if (chunk[i] == '\n') {
         headersEnded = currentLineIsEmpty;
         currentLineIsEmpty = true;
@@ -186,6 +242,27 @@ public final class RequestReader {
         currentLineIsEmpty = false;
       }
     }
+  }
+
+  /**
+   * Takes the next byte of the request line, and returns it so that HTTP/1.0 reads as HTTP/1.1. The
+   * server refuses HTTP/1.0, which nginx and some load balancers use by default. Only event streams
+   * are chunked, and nginx decodes those even if it asked in HTTP/1.0.
+   */
+  private byte upgradeHttp10(byte next) {
+    boolean isMinorVersion = versionPrefixLength == HTTP_1_PREFIX.length();
+    boolean continuesPrefix = !isMinorVersion && next == HTTP_1_PREFIX.charAt(versionPrefixLength);
+    versionPrefixLength = continuesPrefix ? versionPrefixLength + 1 : 0;
+    if (isMinorVersion && next == '0') {
+      http10 = true;
+      return '1';
+    }
+    return next;
+  }
+
+  /** Returns whether the client uses HTTP/1.0, and so sends only one request. */
+  boolean isHttp10() {
+    return http10;
   }
 
   private void reserveMemory(int bytes) {

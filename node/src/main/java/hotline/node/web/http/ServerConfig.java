@@ -1,5 +1,6 @@
 package hotline.node.web.http;
 
+import hotline.node.config.SiteConfig;
 import hotline.node.tls.NodeTls;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param bodyTimeout the time within which a request's body must arrive
  * @param tlsSettings the TLS settings of the pages and the API, or {@code null} for plain HTTP
  * @param servesPeerApi whether other parties' nodes also use this port
+ * @param site the public URL and the trusted proxies
  */
 public record ServerConfig(
     String host,
@@ -31,7 +33,8 @@ public record ServerConfig(
     String node,
     Duration bodyTimeout,
     @Nullable TlsSettings tlsSettings,
-    boolean servesPeerApi) {
+    boolean servesPeerApi,
+    SiteConfig site) {
   private static final Pattern NAME_PATTERN = Pattern.compile("[a-z][a-z0-9-]{0,30}");
 
   private static final Duration DEFAULT_BODY_TIMEOUT = Duration.ofSeconds(20);
@@ -56,7 +59,7 @@ public record ServerConfig(
   /** Creates a configuration for a port without TLS that also serves other parties' nodes. */
   public ServerConfig(
       String host, int port, Path tokenFile, String party, String node, Duration bodyTimeout) {
-    this(host, port, tokenFile, party, node, bodyTimeout, null, true);
+    this(host, port, tokenFile, party, node, bodyTimeout, null, true, SiteConfig.DIRECT);
   }
 
   /** Returns the data folder, which contains the token and the users' accounts. */
@@ -74,7 +77,14 @@ public record ServerConfig(
    * servesPeers} is true.
    */
   public ServerConfig withTlsAndPeerAccess(@Nullable TlsSettings tls, boolean servesPeers) {
-    return new ServerConfig(host, port, tokenFile, party, node, bodyTimeout, tls, servesPeers);
+    return new ServerConfig(
+        host, port, tokenFile, party, node, bodyTimeout, tls, servesPeers, site);
+  }
+
+  /** Returns a copy with the given public URL and trusted proxies. */
+  public ServerConfig withSite(SiteConfig newSite) {
+    return new ServerConfig(
+        host, port, tokenFile, party, node, bodyTimeout, tlsSettings, servesPeerApi, newSite);
   }
 
   /**

@@ -1,6 +1,7 @@
 package hotline.node.web.http;
 
 import hotline.api.RefusalCodes;
+import hotline.node.config.TrustedProxies;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Locale;
@@ -15,7 +16,8 @@ import java.util.function.Function;
  * @param clientAddress the client's IP address
  * @param segments the decoded path segments, none of which is empty, {@code .} or {@code ..}, or
  *     contains a control character
- * @param header returns the first value of the header with a given name
+ * @param header returns the first value of the header with a given name; for {@code
+ *     X-Forwarded-For}, it returns all values, separated by commas
  * @param body the body, which must not be read until the caller is known to be allowed to send it
  */
 public record WebRequest(
@@ -37,6 +39,13 @@ public record WebRequest(
      *     request is answered
      */
     InputStream open(int maxBytes, int memoryBytesPerBodyByte);
+  }
+
+  /** Returns this request with the address of the client that a trusted proxy has reported. */
+  public WebRequest resolveClient(TrustedProxies proxies) {
+    String client =
+        proxies.clientAddress(clientAddress, header.apply(TrustedProxies.HEADER).orElse(""));
+    return new WebRequest(method, localPort, client, segments, query, header, body);
   }
 
   /** Returns the decoded path with its leading slash. */

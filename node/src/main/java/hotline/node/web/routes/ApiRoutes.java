@@ -40,6 +40,7 @@ public final class ApiRoutes {
   public static List<Route> of(LineApi line) {
     List<Route> routes = new ArrayList<>(new ApiRoutes(line).customRoutes());
     routes.replaceAll(each -> each.requiringRecord(line, false));
+    routes.addAll(RecordingRoutes.of(line));
     routes.addAll(RequestRoutes.generateRoutes(line));
     routes.addAll(QueryRoutes.generateRoutes(line));
     return routes;

@@ -119,7 +119,13 @@ public final class OpenApi {
       case Route.Body.Bytes bytes ->
           operation.put(
               "requestBody",
-              Map.of("required", true, "content", Map.of(bytes.mediaType(), Map.of())));
+              Map.of(
+                  "required",
+                  true,
+                  "content",
+                  Map.of(
+                      bytes.mediaType(),
+                      Map.of("schema", Map.of("type", "string", "format", "binary")))));
     }
     operation.put("responses", describeResponses(route.responseType()));
     return operation;

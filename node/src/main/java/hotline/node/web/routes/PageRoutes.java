@@ -1,15 +1,13 @@
 package hotline.node.web.routes;
 
 import hotline.api.RefusalCodes;
-import hotline.api.auth.Rights;
+import hotline.api.access.Rights;
 import hotline.api.auth.Visitor;
+import hotline.api.page.OwnAccount;
 import hotline.api.page.Pages;
 import hotline.api.request.Right;
-import hotline.node.account.Account;
-import hotline.node.account.Authenticator;
 import hotline.node.web.auth.AccessGuard;
 import hotline.node.web.auth.Sessions;
-import hotline.node.web.auth.Tickets;
 import hotline.node.web.auth.VisitorLookup;
 import hotline.node.web.http.BodyReader;
 import hotline.node.web.http.Multipart;
@@ -30,24 +28,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * Routes browser requests to the pages. It handles one-time links, sign-in, the session cookie, the
- * origin and CSRF checks, and the security headers.
+ * Routes browser requests to the pages. It handles the session cookie, the origin and CSRF checks,
+ * and the security headers.
  */
 public final class PageRoutes {
   private static final String CONTENT_SECURITY_POLICY_PREFIX =
       "default-src 'none'; script-src 'self' '"
           + Pages.INLINE_SCRIPT_CSP_HASH
-          + "'; style-src 'self'; img-src 'self'; font-src 'self';"
+          + "'; style-src 'self'; img-src 'self'; font-src 'self'; media-src blob:;"
           + " connect-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors ";
-
-  /**
-   * The size limit of the sign-in form. Percent-encoding takes up to nine bytes for a character.
-   */
-  private static final int SIGN_IN_FORM_BYTES_MAX = 4_096;
 
   /**
    * A form without fields, which is used for a request whose body is absent or has not been read.
@@ -59,7 +53,8 @@ public final class PageRoutes {
   private final Pages pages;
   private final OptionalInt framingPort;
   private final AccessGuard accessGuard;
-  private final Tickets tickets;
+  private final SignInRoutes signInRoutes;
+  private final OwnAccountRoutes ownAccountRoutes;
   private final VisitorLookup visitorLookup;
   private final SignedForms signedForms;
   private final RenderLimiter renderLimiter;
@@ -73,7 +68,8 @@ public final class PageRoutes {
   public PageRoutes(
       Pages pages,
       AccessGuard accessGuard,
-      Tickets tickets,
+      SignInRoutes signInRoutes,
+      OwnAccountRoutes ownAccountRoutes,
       VisitorLookup visitorLookup,
       SignedForms signedForms,
       RenderLimiter renderLimiter) {
@@ -81,7 +77,8 @@ public final class PageRoutes {
     this.pages = pages;
     this.framingPort = pages.framingLoopbackPort();
     this.accessGuard = accessGuard;
-    this.tickets = tickets;
+    this.signInRoutes = signInRoutes;
+    this.ownAccountRoutes = ownAccountRoutes;
     this.visitorLookup = visitorLookup;
     this.signedForms = signedForms;
   }
@@ -91,43 +88,16 @@ public final class PageRoutes {
     if (first.equals("assets")) {
       return serveAsset(request);
     }
-    if (request.path().equals("/open")) {
-      return redeemOneTimeLink(request);
-    }
-    if (request.path().equals("/sign-in")) {
-      return handleSignIn(request);
+    Optional<WebResponse> signIn = signInRoutes.handle(request);
+    if (signIn.isPresent()) {
+      return withSecurityHeaders(signIn.get());
     }
     Optional<Sessions.Session> session = accessGuard.findSession(request);
     Optional<Visitor> visitor = session.flatMap(visitorLookup::findVisitor);
     return visitor.isPresent()
         ? handleWithSession(request, session.get(), visitor.get())
-        : signInOrSignedOutPage(request, Sentence.of("access.no-session"), 401);
-  }
-
-  /** Serves the sign-in page and checks its form. An error never reveals which field was wrong. */
-  private WebResponse handleSignIn(WebRequest request) {
-    if (!visitorLookup.hasAccounts()) {
-      return signedOutPage(request, Sentence.of("access.no-officers"), 404);
-    }
-    if (request.method().equals("GET")) {
-      AccessGuard.rejectCrossSiteRead(request);
-      return signInPage(request, Sentence.of("access.sign-in"), 200);
-    }
-    requireMethod(request, "POST");
-    accessGuard.rejectCrossSiteWrite(request);
-    Map<String, List<String>> formFields = readFormFields(request, SIGN_IN_FORM_BYTES_MAX);
-    return switch (visitorLookup.signIn(
-        singleFieldValue(formFields, "name"),
-        singleFieldValue(formFields, "password"),
-        singleFieldValue(formFields, "code"),
-        request.clientAddress())) {
-      case Authenticator.SignInResult.Success(Account account) ->
-          withSecurityHeaders(WebResponse.text(303, ""))
-              .withHeader("Set-Cookie", accessGuard.openSession(request, account))
-              .withHeader("Location", "/watch");
-      case Authenticator.SignInResult.Failure(int status, Sentence message) ->
-          signInPage(request, message, status);
-    };
+        : withSecurityHeaders(
+            signInRoutes.pageWithoutSession(request, Sentence.of("access.no-session"), 401));
   }
 
   static String singleFieldValue(Map<String, List<String>> formFields, String field) {
@@ -211,40 +181,16 @@ public final class PageRoutes {
     return out.toByteArray();
   }
 
-  /**
-   * Redeems a one-time link and opens a session. Unless a user on this machine opened the link
-   * directly, a page with a confirmation button is shown first, so that a mail scanner cannot use
-   * up the link.
-   */
-  private WebResponse redeemOneTimeLink(WebRequest request) {
-    String ticket = request.queryParameter("ticket").orElse("");
-    if (request.method().equals("POST")) {
-      accessGuard.rejectCrossSiteWrite(request);
-    } else {
-      requireMethod(request, "GET");
-      if (!AccessGuard.isOpenedByLocalUser(request) && tickets.isValid(ticket)) {
-        return renderWithoutSession(
-            request, 200, () -> pages.renderLinkPage("/open?ticket=" + ticket));
-      }
-    }
-    if (!tickets.redeem(ticket)) {
-      Problem problem =
-          accessGuard
-              .recordFailedAttempt("ticket", Sentence.of("access.link-used").toString())
-              .problem();
-      return signInOrSignedOutPage(
-          request,
-          Sentence.of(problem.status() == 429 ? "access.too-many-links" : "access.link-used"),
-          problem.status());
-    }
-    visitorLookup.auditEvent("opened-by-link", Optional.empty(), request.clientAddress());
-    return withSecurityHeaders(WebResponse.text(303, ""))
-        .withHeader("Set-Cookie", accessGuard.openSession(request, null))
-        .withHeader("Location", "/");
-  }
-
   private WebResponse handleWithSession(
       WebRequest request, Sessions.Session session, Visitor visitor) {
+    if (request.path().equals(OwnAccountRoutes.PATH)) {
+      Pages.Request page = pageRequest(request, EMPTY_FORM, session, visitor);
+      Function<OwnAccount, WebResponse> render =
+          account ->
+              renderLimiter.runWithPermit(
+                  visitor, () -> toResponse(pages.renderAccountPage(page, account)));
+      return withSecurityHeaders(ownAccountRoutes.handle(request, session, render));
+    }
     if (!request.method().equals("POST")) {
       requireMethod(request, "GET");
       AccessGuard.rejectCrossSiteRead(request);
@@ -259,10 +205,7 @@ public final class PageRoutes {
     if (request.path().equals("/sign-out")) {
       accessGuard.requireCsrfToken(
           request, csrfTokens(readFormFields(request, BodyReader.TEXT_BODY_BYTES_MAX)));
-      accessGuard.signOut(request);
-      visitorLookup.auditEvent("signed-out", session.account(), request.clientAddress());
-      return signInOrSignedOutPage(request, Sentence.of("access.signed-out"), 200)
-          .withHeader("Set-Cookie", accessGuard.expiredSessionCookie());
+      return withSecurityHeaders(signInRoutes.signOut(request, session));
     }
     if (request.path().equals("/sign")) {
       Map<String, List<String>> fields = readFormFields(request, BodyReader.TEXT_BODY_BYTES_MAX);
@@ -350,7 +293,7 @@ public final class PageRoutes {
   }
 
   /** Reads the fields of a URL-encoded form. */
-  private static Map<String, List<String>> readFormFields(WebRequest request, int maxBytes) {
+  static Map<String, List<String>> readFormFields(WebRequest request, int maxBytes) {
     if (!request.mediaType().equals("application/x-www-form-urlencoded")) {
       String message = "Forms must be sent as application/x-www-form-urlencoded.";
       throw Problem.newException(415, RefusalCodes.CONTENT_TYPE, message);
@@ -370,35 +313,6 @@ public final class PageRoutes {
         out.status(), out.mediaType(), out.body(), out.headers(), pageResponse.afterSent());
   }
 
-  private WebResponse signInOrSignedOutPage(WebRequest request, CharSequence message, int status) {
-    return visitorLookup.hasAccounts()
-        ? signInPage(request, message, status)
-        : signedOutPage(request, message, status);
-  }
-
-  private WebResponse signInPage(WebRequest request, CharSequence message, int status) {
-    return renderWithoutSession(request, status, () -> pages.renderSignInPage(message));
-  }
-
-  private WebResponse signedOutPage(WebRequest request, CharSequence message, int status) {
-    return renderWithoutSession(request, status, () -> pages.renderSignedOutPage(message));
-  }
-
-  /**
-   * Renders a page for a browser that has no session. The page uses the language given in the URL,
-   * or else the language that the browser chose last.
-   */
-  private WebResponse renderWithoutSession(
-      WebRequest request, int status, Supplier<Pages.Response> page) {
-    Optional<String> requestedLanguage = request.queryParameter(Pages.LANGUAGE_SESSION_KEY);
-    Pages.Response pageResponse =
-        pages.renderInLanguage(
-            requestedLanguage.or(() -> accessGuard.preferredLanguage(request)).orElse(""), page);
-    return accessGuard.withLanguageCookie(
-        withSecurityHeaders(WebResponse.of(status, pageResponse.mediaType(), pageResponse.body())),
-        requestedLanguage.orElse(""));
-  }
-
   /**
    * Adds the security headers for browsers. HSTS is omitted, because it would block plain HTTP on
    * every other port of that host name for a year.
@@ -411,12 +325,12 @@ public final class PageRoutes {
     if (framingPort.isEmpty()) {
       headers.put("X-Frame-Options", List.of("DENY"));
     }
-    headers.put("Permissions-Policy", List.of("camera=(), geolocation=(), microphone=()"));
+    headers.put("Permissions-Policy", List.of("camera=(), geolocation=(), microphone=(self)"));
     return new WebResponse(
         response.status(), response.mediaType(), response.body(), headers, response.afterSent());
   }
 
-  private static void requireMethod(WebRequest request, String method) {
+  static void requireMethod(WebRequest request, String method) {
     if (!request.method().equals(method)) {
       throw Problem.newException(
           405, RefusalCodes.METHOD, "This address supports only " + method + ".");

@@ -2,11 +2,13 @@ package hotline.node.web.routes;
 
 import hotline.api.query.LineApi;
 import hotline.api.request.Acting;
+import hotline.api.request.CallRequest;
 import hotline.api.request.InQuery;
 import hotline.api.request.MessageRequest;
 import hotline.api.request.Operation;
 import hotline.api.request.Operations;
 import hotline.api.request.Request;
+import hotline.api.request.Right;
 import hotline.api.view.FlightViews;
 import hotline.node.web.http.Route;
 import hotline.node.web.http.Route.Body;
@@ -30,10 +32,15 @@ final class RequestRoutes {
 
   static List<Route> generateRoutes(LineApi line) {
     return Operations.all().stream()
-        .map(endpoint ->
-            toRoute(endpoint, line)
-                .requiringRecord(line, MessageRequest.class.isAssignableFrom(endpoint.type())))
+        .map(
+            endpoint -> toRoute(endpoint, line).requiringRecord(line, worksWithoutRecord(endpoint)))
         .toList();
+  }
+
+  private static boolean worksWithoutRecord(Operations.Endpoint endpoint) {
+    return MessageRequest.class.isAssignableFrom(endpoint.type())
+        || (CallRequest.class.isAssignableFrom(endpoint.type())
+            && endpoint.operation().right() == Right.URGENT);
   }
 
   private static Route toRoute(Operations.Endpoint endpoint, LineApi line) {

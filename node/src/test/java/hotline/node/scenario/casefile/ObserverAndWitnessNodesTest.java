@@ -151,7 +151,8 @@ class ObserverAndWitnessNodesTest {
       assertThat(reply.sentence()).contains(OBSERVER_NAME + " is an observer");
     }
     assertThat(allowed)
-        .containsExactlyInAnyOrder("KeepSealed", "RunFeed", "Sequencer", "Accept", "Nuisance");
+        .containsExactlyInAnyOrder(
+            "KeepSealed", "Test", "Create", "Revoke", "RunFeed", "Sequencer", "Accept", "Nuisance");
     assertThat(observer.submit(new TrafficRequest.RunFeed("none", true)).code())
         .isNotEqualTo("observer-silent");
   }

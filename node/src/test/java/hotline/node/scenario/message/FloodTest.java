@@ -155,4 +155,24 @@ class FloodTest {
       assertThat(messageAtNorth(line, stop).understood().lifted()).isNotNull();
     }
   }
+
+  @Test
+  @LongTest(slice = 4)
+  void recordedStopStaysLiftedAfterFloodEvictsItsUnrecordedLifting() throws Exception {
+    try (TwoNodes line = new TwoNodes(folder).start().agreeOnTerms()) {
+      String stop = sendMessage(line.south(), MessageKind.STOP, "lifted");
+      line.waitUntil(
+          () -> line.north().messages().message(stop).map(each -> each.index()).isPresent(),
+          "the STOP is recorded");
+      assertSucceeded(line.north().submit(new RecordRequest.Sequencer(false)));
+      assertSucceeded(line.south().submit(new MessageRequest.Lift(stop)));
+      line.waitUntil(
+          () -> messageAtNorth(line, stop).understood().lifted() != null, "the lifting arrives");
+      overflowUrgentLane(line);
+      awaitFlood(line, line.north(), STOP_FLOOD_KEY, 330);
+
+      assertThat(messageAtNorth(line, stop).understood().lifted()).isNotNull();
+      assertThat(messageIds(line.north().messages().alarms())).doesNotContain(stop);
+    }
+  }
 }

@@ -59,6 +59,8 @@ class HeightsAboveGroundTest {
     List<String> before =
         api.notices().notices(false).stream().map(FlightViews.Notice::entity).toList();
     assertSucceeded(api.submit(request));
+    line.waitUntil(
+        () -> api.notices().notices(false).size() > before.size(), "the notice is listed");
     String entity =
         api.notices().notices(false).stream()
             .map(FlightViews.Notice::entity)
@@ -116,10 +118,15 @@ class HeightsAboveGroundTest {
   @Test
   void conversionIsReadBack() {
     var request = area(PLAIN, "GND", "500 ft AGL", 3);
+    int countBefore = line.north().notices().notices(false).size();
     assertThat(assertSucceeded(line.north().submit(request)).sentence().toString())
         .contains("500 ft AGL is 2140 ft AMSL", "100 ft for the altimeter");
+    // Otherwise the next test could mistake this notice for its own.
+    for (LineApi each : List.of(line.north(), line.south())) {
+      line.waitUntil(() -> each.notices().notices(false).size() > countBefore, "it is recorded");
+    }
     assertThat(line.north().fieldReader().describeBandNear("GND", "500 ft AGL", PLAIN).toString())
-        .contains("2140 ft AMSL");
+        .contains("2140 ft AMSL", "W84");
   }
 
   @Test
@@ -149,6 +156,15 @@ class HeightsAboveGroundTest {
       assertThat(line.north().submit(area(PLAIN, floor, "500 ft AGL", 6)).code())
           .isEqualTo("impossible-volume");
     }
+  }
+
+  @Test
+  void pathAboveGroundIsRefusedWithTheAlternatives() {
+    List<String> path = List.of("+600 " + PLAIN + " 300 ft AGL", "+610 " + HILLS + " 300 ft AGL");
+    var volume =
+        new NoticeRequest.Volume(List.of(PLAIN), "30 NM", "GND", "FL100", "+600", "+20", path);
+    var request = new NoticeRequest.Declare(null, "transit", null, List.of(volume), null);
+    assertThat(line.north().submit(request).sentence().toString()).contains("W84", "enter a route");
   }
 
   @Test

@@ -10,6 +10,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.airspace.typed.InputReader;
+import hotline.api.input.FieldReader;
 import hotline.api.query.ImportApi.ImportQuery;
 import hotline.api.query.ImportApi.ImportReview;
 import hotline.api.request.NoticeRequest;
@@ -19,9 +21,12 @@ import hotline.node.scenario.TwoNodes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,14 +42,18 @@ class SpreadsheetImportTest {
       3,RLF23,transit,DAY,0900,0910,47.3N 8E,47.3N 9E,,,FL200,FL200,PASSENGER
       """;
 
+  private static final InputReader INPUT = InputReader.at(0);
+
+  /** Fixed once, so that a test that runs across midnight imports the same plan each time. */
+  private final LocalDate day = LocalDate.now(ZoneOffset.UTC).plusDays(2);
+
   private static ImportReview review(TwoNodes line, byte[] file, String... settings) {
     String id = line.south().imports().importFile(file).file();
     return line.south().imports().reviewImport(new ImportQuery(id, List.of(settings), null, null));
   }
 
-  private static ImportReview review(TwoNodes line, String text, String... settings) {
-    String day = LocalDate.ofInstant(line.clock.instant(), ZoneOffset.UTC).plusDays(2).toString();
-    return review(line, text.replace("DAY", day).getBytes(UTF_8), settings);
+  private ImportReview review(TwoNodes line, String text, String... settings) {
+    return review(line, text.replace("DAY", day.toString()).getBytes(UTF_8), settings);
   }
 
   private static List<SpreadsheetViews.RowChange> changes(ImportReview review) {
@@ -107,24 +116,84 @@ class SpreadsheetImportTest {
       assertThat(line.south().notices().notices(false))
           .extracting(FlightViews.Notice::label)
           .containsExactlyInAnyOrder("=1+1", "RLF23");
+      assertFlightsEnteredByHandImportUnchanged(line);
     }
     assertNoFileContains(folder, "PASSENGER");
   }
 
-  private static void assertAnswersAreRemembered(TwoNodes line) {
+  private void assertFlightsEnteredByHandImportUnchanged(TwoNodes line) {
+    List<String> points = List.of("46.6 N 7.6 E", "46.9 N 8.1 E", "46.7 N 8.6 E");
+    String start = day + "T12:00Z";
+    String end = day + "T12:30Z";
+    for (String level : List.of("FL150", "9000 ft AMSL")) {
+      var route = new NoticeRequest.Route(points, level, null, null, start, end, null);
+      assertSucceeded(
+          line.south()
+              .submit(
+                  new NoticeRequest.Declare(
+                      null, "transit", level, List.of(), null, null, null, null, route)));
+    }
+    List<NoticeRequest.Volume> areas =
+        List.of(
+            new NoticeRequest.Volume(points, null, "FL200", "FL210", start, end, null),
+            new NoticeRequest.Volume(
+                List.of("47.4 N 8 E"), "4 NM", "FL230", "FL240", end, day + "T13:00Z", null));
+    assertSucceeded(
+        line.south().submit(new NoticeRequest.Declare(null, "transit", "AREAS", areas, null)));
+    awaitRecorded(line);
+
+    byte[] export = line.south().imports().exportDay("all");
+    assertThat(changes(review(line, export))).hasSize(5).containsOnly(UNCHANGED);
+
+    // Another party has none of these flights, so its review shows what each row would declare.
+    String id = line.north().imports().importFile(export).file();
+    Map<String, NoticeRequest.Declare> rows = new HashMap<>();
+    line.north()
+        .imports()
+        .reviewImport(new ImportQuery(id, null, null, null))
+        .items()
+        .forEach(item -> rows.put(item.label(), requireNonNull(item.declare())));
+    NoticeRequest.Route path = requireNonNull(requireNonNull(rows.get("FL150")).route());
+    assertThat(path.points())
+        .map(INPUT::position)
+        .isEqualTo(points.stream().map(INPUT::position).toList());
+    assertThat(List.of(path.floor(), path.start(), path.end()))
+        .containsExactly("FL150", day + "T12:00:00Z", day + "T12:30:00Z");
+    for (FlightViews.Notice notice : line.south().notices().notices(false)) {
+      if (List.of("9000 ft AMSL", "AREAS").contains(notice.label())) {
+        notice
+            .volumes()
+            .forEach(each -> assertEncloses(requireNonNull(rows.get(notice.label())), each));
+      }
+    }
+  }
+
+  private void assertEncloses(NoticeRequest.Declare row, FlightViews.Volume volume) {
+    for (String corner : FieldReader.toExactRequestVolume(volume).outline()) {
+      assertThat(row.volumes())
+          .anyMatch(each ->
+              INPUT.footprint(each.outline(), each.radius()).contains(INPUT.position(corner))
+                  && INPUT.height(each.floor()).value() <= volume.band().floor()
+                  && INPUT.height(each.ceiling()).value() >= volume.band().ceiling()
+                  && !Instant.parse(each.start()).isAfter(volume.start())
+                  && !Instant.parse(each.end()).isBefore(volume.end()));
+    }
+  }
+
+  private void assertAnswersAreRemembered(TwoNodes line) {
     String local = PLAN.replace(" (UTC)", "").replace("DAY", "04/03/2090");
     review(line, local, "date-order=DMY", "zone=+03:00");
     assertThat(review(line, local + "\n").items().getFirst().from())
         .hasToString("2090-03-04T03:30:00Z");
   }
 
-  private static void assertRowThatTheNodeRefusesIsNotPreselected(TwoNodes line) {
+  private void assertRowThatTheNodeRefusesIsNotPreselected(TwoNodes line) {
     ImportReview withoutTerrain = review(line, PLAN.replace("8500 ft AMSL", "500 ft AGL"));
     assertThat(withoutTerrain.items().getFirst().faults().toString()).contains("A3", "500 ft AGL");
     assertThat(requireNonNull(withoutTerrain.spreadsheet()).preselected()).hasSize(2);
   }
 
-  private static void assertNoFileContains(Path folder, String text) throws IOException {
+  private void assertNoFileContains(Path folder, String text) throws IOException {
     try (Stream<Path> files = Files.walk(folder)) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
         assertThat(Files.readString(file, ISO_8859_1).contains(text)).as("%s", file).isFalse();

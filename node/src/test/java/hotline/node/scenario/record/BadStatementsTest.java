@@ -2,6 +2,7 @@ package hotline.node.scenario.record;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.api.request.RecordRequest;
 import hotline.line.body.Body;
 import hotline.line.body.ChainBody;
 import hotline.line.body.Kind;
@@ -239,6 +240,23 @@ class BadStatementsTest {
       assertRefused(line, second.bytes(), "409 sequence-used");
       EvidenceAssertions.assertEvidenceProvesFinding(
           line, TwoNodes.NORTH, "double-used", "south/a has signed two statements with number 1");
+      assertThat(line.north().line().troubles())
+          .anyMatch(trouble -> trouble.code().equals("double-used"));
+      assertClosedWarningReturnsWithEachOffence(line, second);
+    }
+  }
+
+  /** The number of repetitions exceeds the number of proofs that the host normally stores. */
+  private static void assertClosedWarningReturnsWithEachOffence(TwoNodes line, Statement forged) {
+    assertThat(line.north().submit(new RecordRequest.CloseWarning("two-histories")).done())
+        .isFalse();
+    for (int i = 0; i < 18; i++) {
+      assertThat(line.north().submit(new RecordRequest.CloseWarning("double-used")).done())
+          .isTrue();
+      assertThat(line.north().line().troubles())
+          .noneMatch(trouble -> trouble.code().equals("double-used"));
+      assertThat(EvidenceAssertions.hasEvidence(line, TwoNodes.NORTH, "double-used")).isTrue();
+      assertRefused(line, forged.bytes(), "409 sequence-used");
       assertThat(line.north().line().troubles())
           .anyMatch(trouble -> trouble.code().equals("double-used"));
     }

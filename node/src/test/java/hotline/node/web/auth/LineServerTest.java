@@ -137,7 +137,7 @@ class LineServerTest {
   @Test
   void ticketsAndSessionsAreLimitedInNumberAndLifetime() {
     var now = new Instant[] {Instant.EPOCH};
-    Tickets tickets = new Tickets(() -> now[0]);
+    Tickets tickets = new Tickets(() -> now[0], () -> "");
     List<String> issued = Stream.generate(tickets::issue).limit(33).toList();
     assertThat(tickets.redeem(issued.getFirst())).isFalse();
     assertThat(tickets.redeem(issued.get(1))).isTrue();

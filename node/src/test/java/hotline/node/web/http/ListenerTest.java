@@ -11,24 +11,57 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 class ListenerTest {
   private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
 
+  private static HttpListener startListener(ConnectionLimiter connections) throws IOException {
+    HttpListener listener =
+        HttpListener.of(
+            new InetSocketAddress(LOOPBACK, 0),
+            "--listen",
+            null,
+            connections,
+            Duration.ofSeconds(30),
+            1_024,
+            (_, response) -> response.send("served"));
+    listener.start();
+    return listener;
+  }
+
+  @Test
+  void requestIsServedWhileVirtualThreadsComputeOnEveryCore() throws Exception {
+    int cores = Runtime.getRuntime().availableProcessors();
+    CountDownLatch computing = new CountDownLatch(cores);
+    AtomicBoolean finished = new AtomicBoolean();
+    try (ConnectionLimiter connections = new ConnectionLimiter()) {
+      HttpListener listener = startListener(connections);
+      try {
+        for (int i = 0; i < cores; i++) {
+          Thread.startVirtualThread(() -> {
+            computing.countDown();
+            while (!finished.get()) {
+              Thread.onSpinWait();
+            }
+          });
+        }
+        computing.await();
+
+        assertThat(requestStatusLine(listener.port())).isEqualTo("HTTP/1.1 200");
+      } finally {
+        finished.set(true);
+        listener.stop();
+      }
+    }
+  }
+
   @Test
   void listenerReopensSamePortAfterAcceptFails() throws Exception {
     try (ConnectionLimiter connections = new ConnectionLimiter()) {
-      HttpListener listener =
-          HttpListener.of(
-              new InetSocketAddress(LOOPBACK, 0),
-              "--listen",
-              null,
-              connections,
-              Duration.ofSeconds(30),
-              1_024,
-              (_, response) -> response.send("served"));
-      listener.start();
+      HttpListener listener = startListener(connections);
       try {
         int port = listener.port();
         assertThat(requestStatusLine(port)).isEqualTo("HTTP/1.1 200");

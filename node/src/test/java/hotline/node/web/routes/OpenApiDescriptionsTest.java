@@ -35,6 +35,10 @@ class OpenApiDescriptionsTest {
       for (JsonNode operation : path) {
         String id = operation.path("operationId").asString();
         collectDescription(id, operation);
+        // A client generator skips an operation whose body has no schema.
+        assertThat(operation.at("/requestBody/content"))
+            .as(id)
+            .allMatch(body -> body.has("schema"));
         for (JsonNode parameter : operation.path("parameters")) {
           collectDescription(id + "." + parameter.path("name").asString(), parameter);
         }

@@ -1,4 +1,4 @@
-package hotline.node.service.imports;
+package hotline.node.service.common;
 
 import hotline.airspace.Circle;
 import hotline.airspace.Footprint;
@@ -15,18 +15,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Approximates the geographical area that a line covers, in order to warn about imported items that
- * lie far from it. The approximation is a set of circles: one around each area, zone, agreed line
- * and reference point in the terms. If the terms define none, the circles are placed at existing
- * notices.
+ * Approximates the geographical area that a line covers, in order to notice imported items and
+ * place names that lie far from it. The approximation is a set of circles: one around each area,
+ * zone, agreed line and reference point in the terms. If the terms define none, the circles are
+ * placed at existing notices.
  */
-final class LineArea {
+public final class LineArea {
   private static final long FAR_FROM_AREA_THRESHOLD_NM = 50;
   private static final int SAMPLED_NOTICES_MAX = 50;
 
   private final List<Circle> coveringCircles;
 
-  LineArea(Terms terms, List<FlightViews.Notice> notices) {
+  public LineArea(Terms terms, List<FlightViews.Notice> notices) {
     List<List<Position>> all = new ArrayList<>();
     terms.area().ifPresent(area -> all.add(area.outline()));
     terms.zones().forEach(zone -> all.add(zone.outline()));
@@ -57,8 +57,14 @@ final class LineArea {
     return Collections.max(corners, Comparator.comparingLong(from::distanceMm));
   }
 
+  /** Returns whether a position is in or near the area. It is not if the area is unknown. */
+  boolean isNear(Position position) {
+    return !coveringCircles.isEmpty()
+        && distanceToAreaNm(position, 0) <= FAR_FROM_AREA_THRESHOLD_NM;
+  }
+
   /** Returns a warning if the footprint lies far from the line's area. */
-  Optional<Sentence> warningIfFarFromArea(Footprint footprint) {
+  public Optional<Sentence> warningIfFarFromArea(Footprint footprint) {
     Circle item =
         switch (footprint) {
           case Circle circle -> circle;

@@ -1,0 +1,48 @@
+package hotline.node.config;
+
+import hotline.connectors.ConnectorPlan;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The unparsed tables below {@code [connectors]}. They are validated only when a node starts or
+ * reloads, because they name files that other readers of the settings do not need.
+ *
+ * @param tables the keys and values of each table, by the name of its connector
+ */
+public record ConnectorsConfig(Map<String, Map<String, Object>> tables) {
+  public static final ConnectorsConfig NONE = new ConnectorsConfig(Map.of());
+
+  public ConnectorsConfig {
+    tables = Collections.unmodifiableMap(new LinkedHashMap<>(tables));
+  }
+
+  /**
+   * Validates the settings, and reads the files that they name.
+   *
+   * @throws IOException if a setting is invalid; the message gives the file, the key and the remedy
+   */
+  public List<ConnectorPlan> load(Path dataFolder) throws IOException {
+    try {
+      return ConnectorPlan.parseAll(tables, dataFolder);
+    } catch (IllegalArgumentException e) {
+      throw new IOException(
+          dataFolder.resolve(NodeConfigFile.FILE_NAME) + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** Throws the exception that {@link #load} would throw, if any. */
+  public void validate(Path dataFolder) throws IOException {
+    var _ = load(dataFolder);
+  }
+
+  /** Returns only the connectors' names, because the values can be secrets. */
+  @Override
+  public String toString() {
+    return tables.keySet().toString();
+  }
+}

@@ -1,0 +1,190 @@
+package hotline.node.succession;
+
+import hotline.api.Reply;
+import hotline.api.query.LineApi;
+import hotline.api.request.NoticeRequest;
+import hotline.api.request.Request;
+import hotline.api.request.TrafficRequest;
+import hotline.api.view.ConformanceViews;
+import hotline.api.view.FlightViews;
+import hotline.api.view.NoticeStatus;
+import hotline.node.base.Warnings;
+import hotline.node.succession.CarryOver.OpenFlight;
+import hotline.text.Sentence;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+
+/**
+ * Declares this party's open flights again, each with its exact volumes, label, state and aircraft
+ * identifiers. A flight counts as done only once it is in the record, and a flight that is already
+ * there is not declared twice. A warning lists the others. This class is not thread-safe.
+ */
+final class CarriedFlights {
+  private static final int FLIGHTS_PER_ROUND_MAX = 200;
+  private static final int NAMES_IN_WARNING_MAX = 10;
+
+  /** The maximum number of times that a flight is declared without appearing in the record. */
+  private static final int ATTEMPTS_MAX = 3;
+
+  private final LineApi api;
+  private final Warnings warnings;
+  private final CarryOverProgress progress;
+  private final List<OpenFlight> flights;
+  private final Map<String, Sentence> refusalsByEntity = new LinkedHashMap<>();
+  private final Map<String, Integer> attemptsByEntity = new HashMap<>();
+
+  CarriedFlights(
+      LineApi api, Warnings warnings, CarryOverProgress progress, List<OpenFlight> flights) {
+    this.api = api;
+    this.warnings = warnings;
+    this.progress = progress;
+    this.flights = flights;
+  }
+
+  /** Returns the flights that still have to be declared. */
+  private List<OpenFlight> pendingFlights(Instant now) {
+    return flights.stream()
+        .filter(each -> !progress.isDone(CarryOver.FLIGHTS_CODE) && !progress.isDone(each.code()))
+        .filter(each -> mayStillFly(each, now))
+        .toList();
+  }
+
+  /** An aircraft that has left its volumes may still be in the air after their end. */
+  private static boolean mayStillFly(OpenFlight flight, Instant now) {
+    return flight.end().isAfter(now)
+        || flight.state() == NoticeStatus.NONCONFORMING
+        || flight.state() == NoticeStatus.CONTINGENT;
+  }
+
+  /** Returns the notices that are already recorded on this line, by their flight's former id. */
+  private Map<String, FlightViews.Notice> matchRecordedNotices(List<OpenFlight> batch) {
+    Map<String, FlightViews.Notice> noticesById = new HashMap<>();
+    Map<NoticeRequest.Declare, List<String>> noticeIds = new HashMap<>();
+    for (FlightViews.Notice notice : api.notices().notices(true)) {
+      if (notice.own()) {
+        noticesById.put(notice.entity(), notice);
+        noticeIds
+            .computeIfAbsent(OpenFlight.declarationOf(notice), _ -> new ArrayList<>())
+            .add(notice.entity());
+      }
+    }
+    Map<NoticeRequest.Declare, List<String>> flightIds = idsByDeclaration(flights);
+    Map<String, FlightViews.Notice> matched = new HashMap<>();
+    for (var pending : idsByDeclaration(batch).entrySet()) {
+      NoticePairing.pair(
+              flightIds.getOrDefault(pending.getKey(), List.of()),
+              pending.getValue(),
+              noticeIds.getOrDefault(pending.getKey(), List.of()),
+              progress)
+          .forEach((flight, notice) ->
+              matched.put(flight, Objects.requireNonNull(noticesById.get(notice))));
+    }
+    return matched;
+  }
+
+  private static Map<NoticeRequest.Declare, List<String>> idsByDeclaration(List<OpenFlight> group) {
+    return group.stream()
+        .collect(
+            Collectors.groupingBy(
+                OpenFlight::declaration,
+                Collectors.mapping(OpenFlight::entity, Collectors.toList())));
+  }
+
+  /** Allows refused flights to be tried again, because the terms or a status have changed. */
+  void forgetRefusals() {
+    refusalsByEntity.clear();
+  }
+
+  /**
+   * Takes the next flights one step further. No notice of this party may be waiting in the outbox.
+   * Returns false if there was nothing to do.
+   */
+  boolean advance(Instant now) {
+    List<OpenFlight> batch =
+        pendingFlights(now).stream()
+            .filter(each -> !refusalsByEntity.containsKey(each.entity()))
+            .limit(FLIGHTS_PER_ROUND_MAX)
+            .toList();
+    if (batch.isEmpty()) {
+      return false;
+    }
+    Map<String, FlightViews.Notice> recorded = matchRecordedNotices(batch);
+    List<String> done = new ArrayList<>();
+    List<OpenFlight> submitted = new ArrayList<>();
+    List<Request> requests = new ArrayList<>();
+    for (OpenFlight flight : batch) {
+      FlightViews.Notice notice = recorded.get(flight.entity());
+      if (flight.declaration().volumes().isEmpty()) {
+        refusalsByEntity.put(flight.entity(), Sentence.of("notice.volumes-lost"));
+      } else if (notice == null && !mayAttempt(flight)) {
+        refusalsByEntity.put(flight.entity(), Sentence.EMPTY);
+      } else if (notice == null) {
+        submitted.add(flight);
+        requests.add(flight.declaration());
+      } else if (notice.state() == NoticeStatus.ACCEPTED && flight.state() != notice.state()) {
+        submitted.add(flight);
+        requests.add(new NoticeRequest.ChangeState(notice.entity(), flight.state()));
+      } else {
+        identifyAircraft(flight, notice);
+        done.add(flight.code());
+      }
+    }
+    progress.markDone(done);
+    List<Reply> replies = api.submitAll(requests);
+    for (int i = 0; i < replies.size(); i++) {
+      if (!replies.get(i).done()) {
+        refusalsByEntity.put(submitted.get(i).entity(), replies.get(i).sentence());
+        attemptsByEntity.remove(submitted.get(i).entity());
+      }
+    }
+    return true;
+  }
+
+  private boolean mayAttempt(OpenFlight flight) {
+    return attemptsByEntity.merge(flight.entity(), 1, Integer::sum) <= ATTEMPTS_MAX;
+  }
+
+  /** Restores the aircraft's identifiers. A track's id is omitted, because a restart changes it. */
+  private void identifyAircraft(OpenFlight flight, FlightViews.Notice notice) {
+    ConformanceViews.FlownBy aircraft = flight.flownBy();
+    if (aircraft != null) {
+      Reply _ =
+          api.submit(
+              new TrafficRequest.FlownBy(
+                  notice.entity(),
+                  aircraft.callsign(),
+                  aircraft.address(),
+                  aircraft.squawk(),
+                  null));
+    }
+  }
+
+  /** Updates the warning, and returns whether no flight remains to be declared. */
+  boolean updateWarning(Instant now) {
+    List<OpenFlight> pending = pendingFlights(now);
+    if (pending.isEmpty()) {
+      warnings.clear(CarryOver.FLIGHTS_CODE);
+      return true;
+    }
+    List<String> names =
+        pending.stream().limit(NAMES_IN_WARNING_MAX).map(OpenFlight::name).toList();
+    Sentence summary = Sentence.of("warning.former-flights", pending.size(), names);
+    warnings.raise(
+        CarryOver.FLIGHTS_CODE,
+        pending.stream()
+            .filter(each -> refusalsByEntity.containsKey(each.entity()))
+            .findFirst()
+            .map(each ->
+                summary
+                    .followedBy(refusalsByEntity.getOrDefault(each.entity(), Sentence.EMPTY))
+                    .followedBy(Sentence.of("warning.former-dismiss", CarryOver.FLIGHTS_CODE)))
+            .orElse(summary));
+    return false;
+  }
+}

@@ -1,0 +1,157 @@
+package hotline.node.succession;
+
+import hotline.api.input.FieldReader;
+import hotline.api.request.NoticeRequest;
+import hotline.api.view.ConformanceViews;
+import hotline.api.view.FlightViews;
+import hotline.api.view.MessageKind;
+import hotline.api.view.NoticeStatus;
+import hotline.api.view.PartyState;
+import hotline.api.view.Views;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lists what was still open on a line when this party left it for its successor.
+ *
+ * @param links the texts that name the former line and its last confirmed checkpoint
+ * @param statuses this party's statuses, in the order in which they must be declared
+ * @param unrecorded a description of each of this party's statements that the former line never
+ *     recorded
+ */
+public record CarryOver(
+    List<String> links,
+    List<StopInEffect> stops,
+    List<OpenFlight> flights,
+    List<OwnStatus> statuses,
+    List<DepartedFlights> departedFlights,
+    List<String> unrecorded) {
+  /** The words with which every text in {@link #links} begins. */
+  public static final String LINK_PREFIX = "This line continues the line ";
+
+  // Each code names both a warning and the step whose completion clears that warning.
+  static final String TERMS_CODE = "former-terms";
+  static final String PROPOSAL_CODE = "former-proposal";
+  static final String FLIGHTS_CODE = "former-flights";
+  static final String LINK_CODE = "former-link";
+  static final String STATUS_CODE = "former-status";
+  static final String DEPARTED_FLIGHTS_CODE = "former-traffic";
+  static final String UNRECORDED_CODE = "former-unrecorded";
+
+  public CarryOver {
+    links = List.copyOf(links);
+    stops = List.copyOf(stops);
+    flights = List.copyOf(flights);
+    statuses = List.copyOf(statuses);
+    departedFlights = List.copyOf(departedFlights);
+    unrecorded = List.copyOf(unrecorded);
+  }
+
+  /**
+   * A STOP or DISTRESS that this party sent or received, and that had not been lifted.
+   *
+   * @param toEveryone whether it was addressed to all other parties
+   * @param acknowledged whether this party sent it, or one of its officers had acknowledged it
+   */
+  public record StopInEffect(
+      String id,
+      MessageKind kind,
+      String from,
+      List<String> to,
+      boolean toEveryone,
+      Instant signed,
+      @Nullable String text,
+      @Nullable String language,
+      @Nullable String position,
+      @Nullable String floor,
+      @Nullable String ceiling,
+      boolean acknowledged) {
+    String code() {
+      return "former-stop-" + id.substring(0, 16);
+    }
+  }
+
+  /**
+   * One of this party's flights that had not been ended.
+   *
+   * @param entity the notice's id on the former line
+   * @param name its label or, if it has none, its reference on the former line
+   */
+  public record OpenFlight(
+      String entity,
+      String name,
+      NoticeStatus state,
+      Instant end,
+      NoticeRequest.Declare declaration,
+      ConformanceViews.@Nullable FlownBy flownBy) {
+    String code() {
+      return "flight-" + entity;
+    }
+
+    /** Returns the request that would declare exactly this notice. */
+    public static NoticeRequest.Declare declarationOf(FlightViews.Notice notice) {
+      return new NoticeRequest.Declare(
+          null,
+          notice.category(),
+          notice.label(),
+          notice.volumes().stream().map(FieldReader::toExactRequestVolume).toList(),
+          null,
+          notice.release());
+    }
+  }
+
+  /** A status of this party that was in effect, or had been announced for a later time. */
+  public record OwnStatus(
+      PartyState state,
+      Instant effective,
+      Views.@Nullable Condition condition,
+      String words,
+      Views.Scope scope) {}
+
+  /** The number of a departed party's open flights, and the time at which the last one ends. */
+  public record DepartedFlights(String party, int count, Instant end) {}
+
+  /** Returns the codes of the warnings that an administrator may dismiss. */
+  public List<String> dismissibleCodes() {
+    return Stream.concat(
+            Stream.of(
+                FLIGHTS_CODE,
+                PROPOSAL_CODE,
+                LINK_CODE,
+                STATUS_CODE,
+                DEPARTED_FLIGHTS_CODE,
+                UNRECORDED_CODE),
+            stops.stream().map(StopInEffect::code))
+        .toList();
+  }
+
+  /**
+   * Returns these items, preceded by those of an earlier change of line that are not done yet. A
+   * second change therefore loses nothing from the first.
+   */
+  public CarryOver withUnfinishedItemsOf(CarryOver earlier, Set<String> done) {
+    return new CarryOver(
+        concat(done.contains(LINK_CODE) ? List.of() : earlier.links, links),
+        concat(earlier.stops.stream().filter(each -> !done.contains(each.code())).toList(), stops),
+        concat(
+            earlier.flights.stream()
+                .filter(each -> !done.contains(FLIGHTS_CODE) && !done.contains(each.code()))
+                .toList(),
+            flights),
+        statuses.isEmpty() && !done.contains(STATUS_CODE) ? earlier.statuses : statuses,
+        concat(
+            done.contains(DEPARTED_FLIGHTS_CODE) ? List.of() : earlier.departedFlights,
+            departedFlights),
+        concat(done.contains(UNRECORDED_CODE) ? List.of() : earlier.unrecorded, unrecorded));
+  }
+
+  private static <T> List<T> concat(List<T> first, List<T> second) {
+    List<T> all = new ArrayList<>(first);
+    all.addAll(second);
+    return all;
+  }
+}

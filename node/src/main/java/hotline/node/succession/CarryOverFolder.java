@@ -1,0 +1,93 @@
+package hotline.node.succession;
+
+import hotline.line.terms.Terms;
+import hotline.node.keys.SecretFiles;
+import hotline.node.store.StoredFiles;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Set;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Manages the folder {@code carry-over}, which a line has if it continues another. It holds the
+ * {@link CarryOver}, the draft of the first terms, the host's line file and the list of steps that
+ * are done. Only that list changes. Both the node and the command line append to it.
+ */
+public final class CarryOverFolder {
+  /** The folder's name in the data folder. */
+  public static final String FOLDER_NAME = "carry-over";
+
+  private static final String ITEMS_FILE = "items.json";
+  private static final String TERMS_FILE = "terms.cbor";
+  private static final String LINE_FILE = "host.line";
+  private static final String DONE_FILE = "done";
+
+  private final Path folder;
+
+  public CarryOverFolder(Path dataFolder) {
+    this.folder = dataFolder.resolve(FOLDER_NAME);
+  }
+
+  public boolean exists() {
+    return Files.isDirectory(folder);
+  }
+
+  /** Creates the folder. The caller must sync it. */
+  public void create(CarryOver items, Terms draft, byte[] lineFile) throws IOException {
+    SecretFiles.createEmptyFolder(folder);
+    SecretFiles.write(folder.resolve(ITEMS_FILE), JsonMapper.shared().writeValueAsString(items));
+    SecretFiles.write(folder.resolve(DONE_FILE), "");
+    Files.write(folder.resolve(TERMS_FILE), draft.encode());
+    Files.write(folder.resolve(LINE_FILE), lineFile);
+  }
+
+  public CarryOver readItems() throws IOException {
+    Path file = folder.resolve(ITEMS_FILE);
+    try {
+      CarryOver items = JsonMapper.shared().readValue(Files.readAllBytes(file), CarryOver.class);
+      if (items == null) {
+        throw new IOException(file + " is damaged.");
+      }
+      return items;
+    } catch (JacksonException e) {
+      throw new IOException(file + " is damaged.", e);
+    }
+  }
+
+  /** Returns the former line's terms without the departed parties, as first terms of this line. */
+  public Terms readDraftTerms() throws IOException {
+    Path file = folder.resolve(TERMS_FILE);
+    return Terms.decode(Files.readAllBytes(file))
+        .toOptional()
+        .orElseThrow(() -> new IOException(file + " is damaged."));
+  }
+
+  public byte[] readLineFile() throws IOException {
+    return Files.readAllBytes(folder.resolve(LINE_FILE));
+  }
+
+  /** Returns the codes of the steps that are done or have been dismissed. */
+  public Set<String> readDone() throws IOException {
+    Path file = folder.resolve(DONE_FILE);
+    return StoredFiles.exists(file)
+        ? new HashSet<>(Files.readAllLines(file, StandardCharsets.ISO_8859_1))
+        : new HashSet<>();
+  }
+
+  /** Durably marks steps as done. */
+  public void markDone(Collection<String> codes) throws IOException {
+    // The leading line break ends a line that a crash has left incomplete.
+    Files.writeString(
+        folder.resolve(DONE_FILE),
+        "\n" + String.join("\n", codes) + "\n",
+        StandardOpenOption.CREATE,
+        StandardOpenOption.APPEND,
+        StandardOpenOption.SYNC);
+  }
+}

@@ -1,0 +1,301 @@
+package hotline.node.succession;
+
+import hotline.api.RecordUnavailableException;
+import hotline.api.Reply;
+import hotline.api.query.LineApi;
+import hotline.api.request.MessageRequest;
+import hotline.api.request.Request;
+import hotline.api.request.StatusRequest;
+import hotline.api.request.TermsRequest;
+import hotline.api.view.MessageKind;
+import hotline.api.view.MessagingViews;
+import hotline.api.view.PartyState;
+import hotline.api.view.SequencerState;
+import hotline.api.view.TermsState;
+import hotline.api.view.TermsViews;
+import hotline.api.view.Views;
+import hotline.line.terms.Terms;
+import hotline.node.base.Loop;
+import hotline.node.base.Threads;
+import hotline.node.base.Warnings;
+import hotline.node.store.StoredFiles;
+import hotline.node.succession.CarryOver.OwnStatus;
+import hotline.text.Sentence;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Carries the open items of the former line over to this one, in the background.
+ *
+ * <p>STOPs come first, because they need no terms. The host then proposes the draft terms. Once
+ * terms are in force, the node declares its flights, records which line this one continues, and
+ * finally declares its statuses. Progress is durable, so a restart resumes the work.
+ *
+ * <p>A refused statement stays in the record. It is therefore repeated only after the terms or a
+ * status have changed, or after a restart.
+ */
+public final class CarryOverService implements Closeable {
+  private static final String UNREADABLE_WARNING_CODE = "former-unreadable";
+  private static final Duration BUSY_POLL_INTERVAL = Duration.ofMillis(200);
+  private static final Duration IDLE_POLL_INTERVAL = Duration.ofSeconds(1);
+  private static final Duration FINISHED_POLL_INTERVAL = Duration.ofMinutes(1);
+
+  /** How long a suspension waits for the other parties' flights, which it would block. */
+  private static final Duration SUSPENSION_DELAY_MAX = Duration.ofSeconds(30);
+
+  private static final int UNRECORDED_IN_WARNING_MAX = 10;
+
+  private final LineApi api;
+  private final Warnings warnings;
+  private final Threads threads;
+  private final CarryOver items;
+  private final Terms draft;
+  private final CarryOverProgress progress;
+  private final CarriedStops stops;
+  private final CarriedFlights flights;
+  private final Loop loop;
+
+  // Only the loop's thread accesses the following fields.
+  private final Set<String> refusedSteps = new HashSet<>();
+  private List<String> termsAndStatusIds = List.of();
+  private @Nullable Long suspensionDeadlineNs;
+
+  private CarryOverService(CarryOverFolder folder, LineApi api, Warnings warnings, Threads threads)
+      throws IOException {
+    this.api = api;
+    this.warnings = warnings;
+    this.threads = threads;
+    items = folder.readItems();
+    draft = folder.readDraftTerms();
+    progress = new CarryOverProgress(folder);
+    progress.refresh();
+    stops = new CarriedStops(api, warnings, progress, items.stops());
+    flights = new CarriedFlights(api, warnings, progress, items.flights());
+    loop = threads.newLoop("change of line", this::runRound);
+  }
+
+  /**
+   * Starts the service if the data folder's line continues another. Unreadable files raise an
+   * alarm, because they may have listed a STOP, but do not prevent the node from running.
+   */
+  public static Optional<CarryOverService> startIfNeeded(
+      Path dataFolder, LineApi api, Warnings warnings, Threads threads) {
+    CarryOverFolder folder = new CarryOverFolder(dataFolder);
+    if (!folder.exists()) {
+      return Optional.empty();
+    }
+    try {
+      CarryOverService service = new CarryOverService(folder, api, warnings, threads);
+      service.loop.start();
+      return Optional.of(service);
+    } catch (IOException e) {
+      warnings.raise(unreadableWarning(api.line().now(), e));
+      return Optional.empty();
+    }
+  }
+
+  private static Views.Trouble unreadableWarning(Instant now, IOException failure) {
+    Sentence text =
+        Sentence.of("warning.former-unreadable", StoredFiles.describeFileError(failure));
+    return new Views.Trouble(now, UNREADABLE_WARNING_CODE, text, true);
+  }
+
+  private Duration runRound() {
+    Views.Line line = api.line();
+    try {
+      progress.refresh();
+      warnings.clear(UNREADABLE_WARNING_CODE);
+    } catch (IOException e) {
+      warnings.raise(unreadableWarning(line.now(), e));
+    }
+    boolean finished = stops.advance(line);
+    finished &= updateReminders(line.now());
+    boolean busy = false;
+    try {
+      busy = advanceRecordedSteps(line);
+    } catch (RecordUnavailableException _) {
+      // The node shows its own warning, and the next round tries again.
+    }
+    finished &= flights.updateWarning(line.now());
+    for (String step :
+        List.of(CarryOver.PROPOSAL_CODE, CarryOver.LINK_CODE, CarryOver.STATUS_CODE)) {
+      if (progress.isDone(step)) {
+        warnings.clear(step);
+      } else {
+        finished = false;
+      }
+    }
+    if (busy) {
+      return BUSY_POLL_INTERVAL;
+    }
+    return finished ? FINISHED_POLL_INTERVAL : IDLE_POLL_INTERVAL;
+  }
+
+  /** Updates the warnings about what cannot be carried over. Returns whether none is shown. */
+  private boolean updateReminders(Instant now) {
+    List<Sentence> departed =
+        items.departedFlights().stream()
+            .filter(each -> each.end().isAfter(now))
+            .map(each ->
+                Sentence.of("warning.former-traffic", each.party(), each.count(), each.end()))
+            .toList();
+    List<String> unrecorded = items.unrecorded();
+    boolean cleared = updateReminder(CarryOver.DEPARTED_FLIGHTS_CODE, Sentence.join(" ", departed));
+    cleared &=
+        updateReminder(
+            CarryOver.UNRECORDED_CODE,
+            unrecorded.isEmpty()
+                ? Sentence.EMPTY
+                : Sentence.of(
+                    "warning.former-unrecorded",
+                    unrecorded.size(),
+                    unrecorded.stream().limit(UNRECORDED_IN_WARNING_MAX).toList()));
+    return cleared;
+  }
+
+  private boolean updateReminder(String code, Sentence text) {
+    if (text.isEmpty() || progress.isDone(code)) {
+      warnings.clear(code);
+      return true;
+    }
+    warnings.raise(code, text.followedBy(Sentence.of("warning.former-dismiss", code)));
+    return false;
+  }
+
+  /** Takes the next step that needs the record, and returns whether another may follow at once. */
+  private boolean advanceRecordedSteps(Views.Line line) {
+    Optional<TermsViews.Terms> inForce =
+        api.terms().currentTerms().stream()
+            .filter(each -> each.state() == TermsState.IN_FORCE)
+            .findFirst();
+    if (inForce.isEmpty()) {
+      warnings.raise(CarryOver.TERMS_CODE, Sentence.of("warning.former-terms", draft.hash().hex()));
+      if (line.party().equals(line.host()) && isReady(line)) {
+        submitStep(CarryOver.PROPOSAL_CODE, List.of(new TermsRequest.Propose(draft.encode())));
+      }
+      return false;
+    }
+    warnings.clear(CarryOver.TERMS_CODE);
+    progress.markDone(CarryOver.PROPOSAL_CODE);
+    List<TermsViews.ChannelWord> statuses = api.partyStatus().statusDeclarations();
+    forgetRefusalsAfterChange(inForce.get(), statuses);
+    if (!isReady(line)) {
+      return false;
+    }
+    if (flights.advance(line.now())) {
+      return true;
+    }
+    submitStep(
+        CarryOver.LINK_CODE,
+        items.links().stream()
+            .<Request>map(each -> MessageRequest.Send.toAll(MessageKind.TEXT, each, "en"))
+            .toList());
+    declareStatuses(line, statuses.stream().filter(TermsViews.ChannelWord::own).toList());
+    return false;
+  }
+
+  /** Returns whether the host is recording, and has recorded this party's notices and statuses. */
+  private static boolean isReady(Views.Line line) {
+    SequencerState sequencer = line.record().sequencer();
+    return (sequencer == SequencerState.RUNNING || sequencer == SequencerState.REACHED)
+        && line.record().size() > 0
+        && line.outbox().statements().stream()
+            .noneMatch(each -> each.kind().startsWith("NOTICE") || each.kind().equals("STATUS"));
+  }
+
+  private void forgetRefusalsAfterChange(
+      TermsViews.Terms inForce, List<TermsViews.ChannelWord> statuses) {
+    List<String> ids = new ArrayList<>(List.of(inForce.hash()));
+    statuses.stream().filter(each -> each.counts()).forEach(each -> ids.add(each.statementId()));
+    if (!ids.equals(termsAndStatusIds)) {
+      termsAndStatusIds = ids;
+      refusedSteps.clear();
+      flights.forgetRefusals();
+    }
+  }
+
+  /** Declares the former statuses, unless an officer has already declared another on this line. */
+  private void declareStatuses(Views.Line line, List<TermsViews.ChannelWord> declared) {
+    List<OwnStatus> former = items.statuses();
+    if (progress.isDone(CarryOver.STATUS_CODE)) {
+      return;
+    }
+    if (declared.stream().anyMatch(word -> former.stream().noneMatch(each -> isSame(each, word)))) {
+      progress.markDone(CarryOver.STATUS_CODE);
+    } else if (former.stream().noneMatch(each -> each.state() == PartyState.SUSPENDED)
+        || haveOthersDeclaredTheirFlights(line)) {
+      submitStep(
+          CarryOver.STATUS_CODE,
+          former.stream()
+              .filter(each -> declared.stream().noneMatch(word -> isSame(each, word)))
+              .<Request>map(each ->
+                  new StatusRequest.State(
+                      each.state(),
+                      each.effective().isAfter(line.now()) ? each.effective().toString() : null,
+                      each.condition(),
+                      each.words(),
+                      each.scope()))
+              .toList());
+    }
+  }
+
+  private static boolean isSame(OwnStatus former, TermsViews.ChannelWord declared) {
+    return former.state() == declared.state()
+        && former.scope().equals(declared.scope())
+        && former.words().equals(declared.words());
+  }
+
+  /**
+   * Returns whether every other party has sent the text that follows its flights, or the time to
+   * wait for that has passed.
+   */
+  private boolean haveOthersDeclaredTheirFlights(Views.Line line) {
+    long deadlineNs =
+        Objects.requireNonNullElse(
+            suspensionDeadlineNs, threads.nanoTime() + SUSPENSION_DELAY_MAX.toNanos());
+    suspensionDeadlineNs = deadlineNs;
+    List<String> senders =
+        api.messages().messages(1_000).stream()
+            .filter(each -> Objects.toString(each.text(), "").startsWith(CarryOver.LINK_PREFIX))
+            .map(MessagingViews.Message::from)
+            .toList();
+    return threads.nanoTime() - deadlineNs > 0
+        || line.parties().stream().allMatch(each -> each.own() || senders.contains(each.party()));
+  }
+
+  /** Submits the requests of a step that is not done yet. A refusal raises the step's warning. */
+  private void submitStep(String code, List<Request> requests) {
+    if (progress.isDone(code) || refusedSteps.contains(code)) {
+      return;
+    }
+    for (Request request : requests) {
+      Reply reply = api.submit(request);
+      if (!reply.done()) {
+        if (reply.id() != null) {
+          refusedSteps.add(code);
+        }
+        warnings.raise(
+            code,
+            Sentence.of("warning.former-refused", reply.sentence())
+                .followedBy(Sentence.of("warning.former-dismiss", code)));
+        return;
+      }
+    }
+    progress.markDone(code);
+  }
+
+  @Override
+  public void close() {
+    loop.close();
+  }
+}

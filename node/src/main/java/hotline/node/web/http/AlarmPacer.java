@@ -1,0 +1,43 @@
+package hotline.node.web.http;
+
+import hotline.api.query.LineApi;
+import java.time.Duration;
+
+/**
+ * Spaces the renderings of the alarms for one subscriber. While hundreds of flights are declared or
+ * moved, the line changes continuously, and rendering every change would occupy a whole processor
+ * in the node and another in the browser. The pause therefore grows with the time that the last
+ * rendering took, up to half a second. It ends as soon as the number of unacknowledged urgent
+ * messages changes, so a STOP does not wait for it.
+ *
+ * <p>An instance belongs to one stream, and is not thread-safe.
+ */
+final class AlarmPacer {
+  private static final Duration PAUSE_MIN = Duration.ofMillis(20);
+  private static final long PAUSE_MAX_NS = Duration.ofMillis(500).toNanos();
+  private static final int PAUSE_PER_RENDERING_TIME = 8;
+
+  private final LineApi line;
+  private int renderedAlarmCount;
+  private long renderingStartNs;
+
+  AlarmPacer(LineApi line) {
+    this.line = line;
+  }
+
+  /** Records that a rendering begins. */
+  void beginRendering() {
+    renderedAlarmCount = line.line().unacceptedAlarms();
+    renderingStartNs = System.nanoTime();
+  }
+
+  /** Waits until the next rendering may begin. */
+  void pause() throws InterruptedException {
+    long nowNs = System.nanoTime();
+    long endNs =
+        nowNs + Math.min(PAUSE_MAX_NS, PAUSE_PER_RENDERING_TIME * (nowNs - renderingStartNs));
+    do {
+      Thread.sleep(PAUSE_MIN);
+    } while (System.nanoTime() - endNs < 0 && line.line().unacceptedAlarms() == renderedAlarmCount);
+  }
+}
