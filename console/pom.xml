@@ -20,6 +20,7 @@
     <dependency><groupId>com.google.geometry</groupId><artifactId>s2-geometry</artifactId></dependency>
     <!-- The map that scripts draw. -->
     <dependency><groupId>org.webjars.npm</groupId><artifactId>ol</artifactId></dependency>
+    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <!-- Runs the templates that the build below compiles. -->
     <dependency><groupId>gg.jte</groupId><artifactId>jte-runtime</artifactId></dependency>

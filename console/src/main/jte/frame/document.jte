@@ -22,11 +22,12 @@
   @if(!refresh.isEmpty())<noscript><meta http-equiv="refresh" content="${refresh}"></noscript>@endif
   <title data-page="${title} · Hotline">@if(!alarm.isEmpty())${alarm} · @endif${title} · Hotline</title>
   <link rel="icon" href="${assets.versionedPath("icon.svg")}">
-  @for(String name : List.of("tokens.css", "console.css", "frame.css", "pages.css", "casework.css", "places.css", "map.css", "do-now.css", "side-view.css"))
+  @for(String name : List.of("tokens.css", "console.css", "frame.css", "pages.css", "casework.css", "places.css", "map.css", "do-now.css", "call.css", "side-view.css"))
     <link rel="stylesheet" href="${assets.versionedPath(name)}">
   @endfor
   @if(!scripts.isEmpty())
     <meta name="backdrop" content="${assets.backdrop().settingsJson()}">
+    <meta name="call-scripts" content="" data-worker="${assets.versionedPath("call-worker.js")}" data-worklet="${assets.versionedPath("call-worklet.js")}">
     <script src="${assets.versionedPath("text.js")}" defer data-texts="${Texts.scriptTextsJson()}"></script>
     <script src="${assets.versionedPath("navigate.js")}" defer></script>
     <script src="${assets.versionedPath("console.js")}" defer data-stream="${assets.versionedPath("stream.js")}"></script>

@@ -59,6 +59,11 @@
     </div>
   </div>
   @if(page.may(Right.URGENT))
+    !{var others = page.otherParties();}
+    <a class="btn call-key" href="/calls" data-call-action="call">
+      <svg viewBox="0 0 24 24" aria-hidden="true"><path d="M5 2h4l2 6-3 2a13 13 0 0 0 6 6l2-3 6 2v4a3 3 0 0 1-3 3A17 17 0 0 1 2 5a3 3 0 0 1 3-3z"/></svg>
+      <span>${others.size() == 1 ? page.text("call.ring", Format.party(others.getFirst().party())) : page.text("call.ring.any")}</span><kbd>F7</kbd>
+    </a>
     !{var form = Form.forAction(page, "/act/urgent").withFields("do");}
     @template.part.form(form, css = "urgent", body = @`
       @template.part.button(form, "do", "DISTRESS", label = @`<b>${page.text("message.kind.distress")}</b><kbd>F9</kbd>`, css = "btn")

@@ -1,4 +1,4 @@
-<%-- Who is signed in, with the link to sign in or the button to sign out. --%>
+<%-- Who is signed in, with the link to sign in and the button to sign out. --%>
 @import hotline.api.auth.Visitor
 @import hotline.console.page.Form
 @import hotline.console.page.Format
@@ -7,14 +7,13 @@
 !{var visitor = page.visitor();}
 @if(visitor.way() == Visitor.Way.ANYBODY)
   <span>${page.text("frame.anybody", Format.party(page.line().party()))}</span>
-@elseif(visitor.way() == Visitor.Way.LINK)
-  <span>${page.text("frame.link")}</span> <a href="/sign-in">${page.text("frame.sign-in")}</a>
 @else
-  <span>${Format.userText(visitor.officer())}, ${page.word("role", visitor.role())}</span>
-  @if(visitor.lapsed())
-    <a class="strong warn" href="/sign-in">${page.text("frame.lapsed")}</a>
+  @if(visitor.way() == Visitor.Way.LINK)
+    <span>${page.text("frame.link")}</span> <a href="/sign-in">${page.text("frame.sign-in")}</a>
   @else
-    @template.part.form(Form.forAction(page, "/sign-out"), css = "sign-out",
-        body = @`<button class="${buttonCss}">${page.text("frame.sign-out")}</button>`)
+    <span>${Format.userText(visitor.officer())}, ${page.word("role", visitor.role())}</span>
+    @if(visitor.lapsed())<a class="strong warn" href="/sign-in">${page.text("frame.lapsed")}</a>@endif
   @endif
+  @template.part.form(Form.forAction(page, "/sign-out"), css = "sign-out",
+      body = @`<button class="${buttonCss}">${page.text("frame.sign-out")}</button>`)
 @endif

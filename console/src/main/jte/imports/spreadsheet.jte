@@ -1,4 +1,4 @@
-<%-- The review of a spreadsheet: its open questions, or else its rows. --%>
+<%-- The review of a spreadsheet: its open questions, and its rows unless the questions block all of them. --%>
 @import hotline.api.query.ImportApi
 @import hotline.api.request.NoticeRequest
 @import hotline.api.view.SpreadsheetViews
@@ -12,6 +12,7 @@
 @param SpreadsheetViews.SpreadsheetSummary sheet
 !{var rows = page.form(NoticeRequest.DeclareImported.class).withFields("id", "find", "aside", "first");}
 !{var elsewhere = ImportPage.preselectedOnOtherPages(review, sheet);}
+!{boolean hasChoice = !elsewhere.isEmpty() || review.items().stream().anyMatch(item -> item.declare() != null || item.end() != null);}
 <div class="stack gap1">
   @if(!sheet.questions().isEmpty())
     @template.part.pane("iq", page.text("spreadsheet.questions"), body = @`
@@ -30,40 +31,44 @@
       `)
     `)
   @endif
-  @template.part.form(rows, body = @`
-    @template.imports.place(page, rows, review)
-    @template.part.hidden(rows, "file", review.file())
-    @template.part.pane("is", page.text("notices.import.title"),
-        aside = page.text("import.summary", review.format(), review.count(), review.items().size()), body = @`
-      <p class="row" id="row-counts">
-        @for(var each : sheet.counts())
-          @if(each.count() > 0)<b>${page.word("spreadsheet.change", each.change())}: ${each.count()}</b> @endif
+  @if(sheet.questions().isEmpty() || hasChoice)
+    @template.part.form(rows, body = @`
+      @template.imports.place(page, rows, review)
+      @template.part.hidden(rows, "file", review.file())
+      @template.part.pane("is", page.text("notices.import.title"),
+          aside = page.text("import.summary", review.format(), review.count(), review.items().size()), body = @`
+        <p class="row" id="row-counts">
+          @for(var each : sheet.counts())
+            @if(each.count() > 0)<b>${page.word("spreadsheet.change", each.change())}: ${each.count()}</b> @endif
+          @endfor
+        </p>
+        @for(var note : sheet.notes())<p class="soft">${page.localise(note)}</p>@endfor
+        @if(review.ansi())<p class="note">${page.text("import.ansi")}</p>@endif
+        @if(!elsewhere.isEmpty())
+          <label>
+            <input type="checkbox" name="keys" value="${String.join(" ", elsewhere)}">
+            ${page.text("spreadsheet.other-pages", elsewhere.size())}
+          </label>
+        @endif
+        <div class="row">
+          @if(hasChoice)
+            <button class="btn big${sheet.preselected().isEmpty() ? "" : " go"}">${page.text("import.declare")}</button>
+          @endif
+          @if(page.activeConflicts().findAny().isPresent())
+            <button class="btn big${sheet.preselected().isEmpty() ? " go" : ""}"
+                formaction="/act/plan">${page.text("plan.resolve")}</button>
+          @endif
+          @if(review.next() != null)
+            <a href="${ImportPage.itemListUrl(review.file(), "", review.next())}">${page.text("import.next")}</a>
+          @endif
+        </div>
+      `)
+      @template.part.table("ir", page.text("import.items"), page.textColumns("import.columns"),
+          none = page.text("import.none-found"), rows = @`
+        @for(var item : review.items())
+          @if(item.row() != null)@template.imports.row(page, item, item.row(), !rows.isRedisplayed())@endif
         @endfor
-      </p>
-      @for(var note : sheet.notes())<p class="soft">${page.localise(note)}</p>@endfor
-      @if(review.ansi())<p class="note">${page.text("import.ansi")}</p>@endif
-      @if(!elsewhere.isEmpty())
-        <label>
-          <input type="checkbox" name="keys" value="${String.join(" ", elsewhere)}">
-          ${page.text("spreadsheet.other-pages", elsewhere.size())}
-        </label>
-      @endif
-      <div class="row">
-        <button class="btn big${sheet.preselected().isEmpty() ? "" : " go"}">${page.text("import.declare")}</button>
-        @if(page.activeConflicts().findAny().isPresent())
-          <button class="btn big${sheet.preselected().isEmpty() ? " go" : ""}"
-              formaction="/act/plan">${page.text("plan.resolve")}</button>
-        @endif
-        @if(review.next() != null)
-          <a href="${ImportPage.itemListUrl(review.file(), "", review.next())}">${page.text("import.next")}</a>
-        @endif
-      </div>
+      `)
     `)
-    @template.part.table("ir", page.text("import.items"), page.textColumns("import.columns"),
-        none = page.text("import.none-found"), rows = @`
-      @for(var item : review.items())
-        @if(item.row() != null)@template.imports.row(page, item, item.row(), !rows.isRedisplayed())@endif
-      @endfor
-    `)
-  `)
+  @endif
 </div>

@@ -23,26 +23,31 @@
     </tr>
   @endfor
 `, none, aside = page.text("statistics.source", statistics.entries()))
-@template.part.table("sp", page.text("statistics.places"), page.textColumns("statistics.places.columns"), rows = @`
-  @for(var place : statistics.places())
-    <tr>
-      <th scope="row">${page.localise(place.place())}</th>
-      <td>${page.partyBadge(place.party(), true)}</td>
-      <td>${page.text("statistics.claims", place.breachesClaimed(), place.notices())}</td>
-    </tr>
-  @endfor
-`, none)
-@template.part.table("sa", page.text("statistics.answers"), page.textColumns("statistics.answers.columns"), rows = @`
-  @for(var times : statistics.answers())
-    <tr>
-      <th scope="row">${times.kind()}</th>
-      <td>${page.partyBadge(times.party(), true)}</td>
-      <td>${page.text("statistics.of", times.unanswered(), times.count() + times.unanswered())}</td>
-      @for(Long ms : new Long[] {times.medianMs(), times.p90Ms()})
-        <td>
-          ${ms == null ? page.text("statistics.no-answer") : page.localise(Duration.ofSeconds(Math.ceilDiv(ms, 1000)))}
-        </td>
+<details>
+  <summary>${page.text("statistics.more")}</summary>
+  <div class="stack gap1">
+    @template.part.table("sp", page.text("statistics.places"), page.textColumns("statistics.places.columns"), rows = @`
+      @for(var place : statistics.places())
+        <tr>
+          <th scope="row">${page.localise(place.place())}</th>
+          <td>${page.partyBadge(place.party(), true)}</td>
+          <td>${page.text("statistics.claims", place.breachesClaimed(), place.notices())}</td>
+        </tr>
       @endfor
-    </tr>
-  @endfor
-`, none)
+    `, none)
+    @template.part.table("sa", page.text("statistics.answers"), page.textColumns("statistics.answers.columns"), rows = @`
+      @for(var times : statistics.answers())
+        <tr>
+          <th scope="row">${times.kind()}</th>
+          <td>${page.partyBadge(times.party(), true)}</td>
+          <td>${page.text("statistics.of", times.unanswered(), times.count() + times.unanswered())}</td>
+          @for(Long ms : new Long[] {times.medianMs(), times.p90Ms()})
+            <td>
+              ${ms == null ? page.text("statistics.no-answer") : page.localise(Duration.ofSeconds(Math.ceilDiv(ms, 1000)))}
+            </td>
+          @endfor
+        </tr>
+      @endfor
+    `, none)
+  </div>
+</details>

@@ -4,7 +4,7 @@
 @param String party
 !{var telephone = page.otherParties().stream().filter(each -> each.party().equals(party)).findAny().map(e -> e.telephone());}
 @if(telephone.isPresent())
-  <a class="btn go big" href="${"tel:" + telephone.get().replace("(0)", "").replaceAll("[^+0-9]", "")}">
+  <a class="btn go big" href="${Format.telephoneUrl(telephone.get())}">
     <span>${page.text("todo.call.number", Format.party(party), Format.isolateValue(telephone.get()))}</span>
   </a>
 @else

@@ -11,6 +11,7 @@
 @param MessagingViews.Message message
 @param boolean alone = false
 !{var text = new MessageText(page, message);}
+!{boolean conflictClosed = page.concernsClosedConflict(message);}
 <li class="msg ${page.partyStyleCode(message.from())}">
   <article>
     <div class="head">
@@ -30,29 +31,33 @@
       @if(message.understood().translates() != null)
         <a href="${page.messageUrl(message.understood().translates())}">${page.text("message.translates")}</a>
       @endif
+      @if(text.isCallSummary() && !page.request().path().startsWith("/calls/"))
+        <a href="${page.urlFor("/calls/" + message.understood().call().call())}">${page.text("call.summarised")}</a>
+      @endif
       @if(text.isLifting())
         ${page.text("message.lifts", text.liftedMessage().kindName(), text.liftedMessage().firstPassedAt())}
       @else
         @template.message.content(page, message, text.freeText())
       @endif
     </p>
-    @if(!text.isLifting())@template.language.message(page, message)@endif
+    @if(!text.isLifting() && !text.isCallSignal())@template.language.message(page, message)@endif
     @template.message.translations(page, message)
     @for(var answer : message.answers())
-      <p>
-        ${page.partyBadge(answer.party(), true)} <b>${answer.word()}</b> (${page.word("message.answer", answer.word())})
+      <p class="answer">
+        ${page.partyBadge(answer.party(), true)} <b>${answer.word()}</b> (${text.answerMeaning(answer.word())})
         @if(answer.text() != null)${Format.userText(answer.text())}@endif ${page.time(answer.said())}
       </p>
     @endfor
     <div class="note">
       @if(message.late())<p>${page.text("message.late")}</p>@endif
+      @if(conflictClosed)<p>${page.text("message.conflict-closed")}</p>@endif
       @if(page.awaitsReply(message))
         <p>${page.text(message.replyBy().isBefore(page.now()) ? "message.reply-late" : "message.reply-by",
             message.replyBy())}</p>
       @endif
       @if(alone || !message.by().equals(SignedBy.NODE))@template.signing.signedBy(message.by())@endif
     </div>
-    !{var track = DeliveryProgress.render(message.delivery(), message.replyBy(), page.now());}
+    !{var track = DeliveryProgress.render(message.delivery(), conflictClosed ? null : message.replyBy(), page.now());}
     @if(alone)${track}@endif
     @template.part.details(page, body = @`
       @if(!alone)${track}@endif

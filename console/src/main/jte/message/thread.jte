@@ -1,10 +1,11 @@
 <%-- The latest messages, and the way to write one. --%>
 @import hotline.console.watch.WatchPage
+@import hotline.api.view.CallViews.CallPart
 @import hotline.api.view.MessageKind
 @import hotline.api.request.Right
 @param hotline.console.page.PageContext page
 !{var messages = page.view().messages().messages(WatchPage.MESSAGES_MAX);}
-@template.part.pane("hg", page.text("messages.title"), aside = page.text("messages.order"), flush = true, body = @`
+@template.part.pane("hg", page.text("messages.latest"), aside = page.text("messages.order"), flush = true, body = @`
   @if(page.may(Right.SPEAK))
     <form class="foot row" method="get" action="/messages/new">
       <span class="soft">${page.text("messages.write")}</span>
@@ -17,7 +18,11 @@
   @endif
   <ol id="thread" data-live>
     @for(var message : messages)
-      @template.message.item(page, message)
+      @if(!message.understood().isCallSignal())
+        @template.message.item(page, message)
+      @elseif(message.understood().call().part() == CallPart.RING)
+        @template.message.callSignal(page, message)
+      @endif
     @else
       <li class="msg soft">${page.text("messages.none")}</li>
     @endfor

@@ -16,7 +16,7 @@
     @template.signing.signedBy(each.by())
   </div>
 @endfor
-@if(message.text() != null && message.understood().lifts() == null && message.language() != null
+@if(message.text() != null && message.understood().lifts() == null && !message.understood().isCallSignal() && message.language() != null
     && !message.language().equals(reads) && translations.stream().noneMatch(each -> reads.equals(each.language())))
   <p class="note">${page.text("message.untranslated", message.language())}</p>
 @endif

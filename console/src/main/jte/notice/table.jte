@@ -50,7 +50,7 @@
       <th scope="row"><a href="${page.noticeUrl(notice.entity())}">${Format.isolateValue(notice.reference())}</a></th>
       <td>${page.partyBadge(notice.party(), true)}</td>
       <td class="full">
-        @if(notice.label() != null)${Format.userText(notice.label())} ·@endif
+        @if(notice.label() != null)<b>${Format.userText(notice.label())}</b> ·@endif
         ${notice.category()} · ${page.text("notice.version",
           page.word("notice.state", notice.state()), notice.version())}
         @for(var covered : notice.covered())

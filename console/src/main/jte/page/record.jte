@@ -2,6 +2,7 @@
 @import hotline.console.page.Format
 @import hotline.console.page.AlarmShapes
 @import hotline.console.record.EntryRange
+@import hotline.api.request.RecordRequest
 @import hotline.api.view.EntryVerdict
 @param hotline.console.page.PageContext page
 !{var range = EntryRange.of(page);}
@@ -27,6 +28,11 @@
         <div class="motion p2">
           ${AlarmShapes.renderLabelledShape("p2", page.time(trouble.since()))} ${page.localise(trouble.sentence())}
           @template.part.details(page, Format.isolateValue(trouble.code()))
+          @if(RecordRequest.CloseWarning.CODES.contains(trouble.code()) && !page.isReadOnly())
+            @template.part.form(page.form(RecordRequest.CloseWarning.class, trouble.code()), body = @`
+              <button class="btn">${page.text("record.warning.close")}</button>
+            `)
+          @endif
         </div>
       @else
         <p class="soft">${page.text("page.empty")}</p>
@@ -45,7 +51,7 @@
       <tr class="${entry.verdict() == EntryVerdict.VOID ? "p2" : null}">
         <th scope="row">${entry.index()}</th>
         <td>${page.partyBadge(entry.party(), true)} ${entry.by().officer()}</td>
-        <td>@if(EntryRange.isLifting(page, entry))${page.text("message.lifting")}@else${Format.isolateValue(entry.kind())}@endif</td>
+        <td>${EntryRange.kindName(page, entry)}</td>
         <td>${page.time(entry.signed())}</td>
         <td>${entry.confirmed() ? page.text("record.by-all") : page.text("record.not-yet")}</td>
         <td class="full result">

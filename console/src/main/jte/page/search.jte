@@ -39,7 +39,8 @@
         <div>
           <a href="${page.messageUrl(message.id())}">${page.text("message.from", new MessageText(page, message).kindName(), Format.party(message.from()))}</a>
           <span class="soft">${page.time(message.signed())}</span>
-          @if(message.text() != null)<p>${Format.userText(message.text())}</p>@endif
+          !{String words = new MessageText(page, message).freeText();}
+          @if(!words.isEmpty())<p>${Format.userText(words)}</p>@endif
         </div>
       </li>
     @endfor

@@ -27,8 +27,12 @@
     </p>
     <p class="note">${page.text("settings.sound.about")}</p>
   `)
+  @if(!page.isObserver())
+    @template.frame.setting(page.text("calls.title"), body = @`@template.call.microphoneTest(page)`)
+  @endif
   @template.frame.setting(page.text("settings.account"), body = @`
     <div class="row">@template.frame.visitor(page, buttonCss = "btn")</div>
+    @if(page.visitor().officer() != null)<p><a href="/account">${page.text("account.title")}</a></p>@endif
     @if(!page.isObserver() && page.visitor().officer() == null)
       <p class="note">${new OfficerKeySigning(page).status().sentence()}</p>
     @elseif(!page.isObserver())
@@ -40,6 +44,8 @@
       <dt><kbd>F8</kbd></dt><dd>${page.text("settings.keys.send", page.text("message.kind.stop"))}</dd>
       <dt><kbd>F9</kbd></dt><dd>${page.text("settings.keys.send", page.text("message.kind.distress"))}</dd>
       <dt><kbd>F2</kbd></dt><dd>${page.text("settings.keys.acknowledge")}</dd>
+      <dt><kbd>F7</kbd></dt><dd>${page.text("settings.keys.call")}</dd>
+      <dt><kbd>F4</kbd></dt><dd>${page.text("settings.keys.talk")}</dd>
     </dl>
   `)
   @template.frame.setting(page.text("settings.line"), body = @`

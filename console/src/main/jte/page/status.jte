@@ -15,6 +15,7 @@
 !{boolean whole = page.line().parties().stream().anyMatch(each -> each.state() == PartyState.SUSPENDED);}
 !{boolean suspending = !page.isReplay()
     && page.line().parties().stream().anyMatch(each -> UnrecordedItems.isSuspending(page, each.party()));}
+!{boolean conditional = page.line().parties().stream().anyMatch(each -> each.condition() != null);}
 !{var state = ConditionFields.addTo(page.form(StatusRequest.State.class)).withId("status");}
 <main class="page two status" id="main">
   @if(StatusPage.isAskingForConfirmation(page))
@@ -38,8 +39,6 @@
             </div>
           `)
         @endfor
-        !{var affected = AlarmShapes.renderLabelledShape("p2", page.text("status.outside", outside.outside().size() + outside.more()));}
-        @template.status.flights(page, "ou", affected, page.text("status.outside.limit"), outside.outside())
         @template.part.pane("mn", page.text("status.meaning"), body = @`
           @if(whole)
             <p>${page.text("status.meaning.whole")}</p>
@@ -51,9 +50,12 @@
             @else
               <p>${page.text(suspending ? "status.meaning.unrecorded" : "status.meaning.none")}</p>
             @endfor
+            @if(conditional)<p>${page.text("status.meaning.condition")}</p>@endif
           @endif
           @if(whole || !suspensions.isEmpty())@template.status.effects(page, whole)@endif
         `)
+        !{var affected = AlarmShapes.renderLabelledShape("p2", page.text("status.outside", outside.outside().size() + outside.more()));}
+        @template.status.flights(page, "ou", affected, page.text("status.outside.limit"), outside.outside())
       </div>
     </div>
     @for(var offer : offers)

@@ -7,10 +7,12 @@
   @if(traffic == null)
     @template.part.pane("tn", page.text("traffic.title"), body = @`<p>${page.text("replay.no-traffic")}</p>`)
   @else
+    @if(!page.isReplay())@template.traffic.summary(page)@endif
     @template.traffic.alerts(page, page.isReplay() ? traffic.alerts() : page.api().alerts().alerts(true))
     @if(!page.isReplay())
       @template.traffic.proximity(page)
       @template.traffic.flights(page, page.api().ownAircraft().conformance())
+      @template.traffic.exclusions(page)
     @endif
     !{var tracks = TrafficText.tracksToList(traffic);}
     @template.part.table("tth", page.text("traffic.tracks"), page.textColumns("traffic.tracks.columns"), rows = @`

@@ -14,7 +14,8 @@
 !{var us = Format.party(line.party());}
 !{var code = SpokenCode.encodeRootHash(line.record().root());}
 !{String lifting = page.text("message.lifting").toPlainText();}
-!{var kind = message.map(each -> new MessageText(page, each).isLifting() ? lifting : each.kind().word()).orElse("…");}
+!{var kind = message.filter(each -> !each.understood().isCallSignal())
+    .map(each -> new MessageText(page, each).isLifting() ? lifting : each.kind().word()).orElse("…");}
 !{var passed = message.map(MessagingViews.Message::passed);}
 !{var sent = passed.or(() -> message.map(MessagingViews.Message::signed));}
 !{var from = message.map(MessagingViews.Message::from).map(Format::party);}

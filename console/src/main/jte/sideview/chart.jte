@@ -19,7 +19,10 @@
       @for(var trace : chart.traces().reversed())
         <g class="trace ${trace.style()}">
           @for(var block : trace.blocks())<polygon points="${chart.outline(block)}"/>@endfor
-          @for(var line : trace.lines())<polyline points="${chart.points(line)}"/>@endfor
+          @for(var line : trace.lines())
+            @if(trace.style().equals("ground"))<polygon points="${chart.areaBelow(line)}"/>@endif
+            <polyline points="${chart.points(line)}"/>
+          @endfor
         </g>
       @endfor
     </svg>

@@ -9,8 +9,9 @@
 !{var found = FlightShift.recentSearch(page, profile.own());}
 !{var best = found == null || found.moves().isEmpty() ? null : found.moves().getFirst();}
 !{String other = Format.party(conflict.otherParty());}
+!{int number = ConflictNumbers.of(page).numberOf(conflict);}
 <div class="side-figure">
-  <h2 id="side-title">${page.text("side.conflict", ConflictNumbers.of(page).numberOf(conflict))}</h2>
+  <h2 id="side-title">${page.text("side.conflict", number > 0 ? Integer.toString(number) : conflict.reference())}</h2>
   @template.sideview.chart(profile.chart(best), conflict.overlapStart(), conflict.overlapEnd(), profile.description())
   @if(profile.mixesHeightReferences())<p class="note">${page.text("side.mixed")}</p>@endif
 </div>

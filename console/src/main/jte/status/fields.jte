@@ -7,7 +7,7 @@
 @param Form form
 @param boolean unfolded
 !{var categories = Option.of(page.fromCurrentTerms(TermsViews.Terms::categories), each -> each);}
-!{var zones = Option.of(page.fromCurrentTerms(TermsViews.Terms::zones), each -> each.zone(), each -> each.zone());}
+!{var zones = Option.of(page.fromCurrentTerms(TermsViews.Terms::zones), each -> each.zone(), each -> each.title().isBlank() ? each.zone() : each.title());}
 !{var all = page.text("condition.any-category");}
 !{var everywhere = page.text("condition.whole-line");}
 <div class="fields">

@@ -5,6 +5,7 @@
 @import hotline.api.view.TermsViews
 @import hotline.api.view.Views
 @import java.util.List
+@import java.util.Objects
 @import hotline.api.view.PartyState
 @param hotline.console.page.PageContext page
 @param Views.PartyStatus party
@@ -20,14 +21,18 @@
     @endif
     <p class="big-state ${party.state() == PartyState.IN_FORCE ? "" : "v warn"}">
       @template.status.lamp(page, party.state())
+      @if(party.state() == PartyState.IN_FORCE && party.condition() != null)<span class="tag">${page.text("frame.condition")}</span>@endif
     </p>
     @if(party.statementId() == null)
       <p>${page.text("status.unstated")}</p>
     @else
+      !{boolean signedThen = Objects.equals(party.said(), party.effective());}
       <dl class="kv">
+        @if(party.condition() != null)
+          <dt>${page.text("condition.title")}</dt><dd>@template.status.condition(page, party.condition())</dd>
+        @endif
         @template.part.fact(page.text("status.from"), page.localise(party.effective()))
-        @template.part.fact(page.text("status.said"), page.localise(party.said()))
-        <dt>${page.text("condition.title")}</dt><dd>@template.status.condition(page, party.condition())</dd>
+        @if(!signedThen)@template.part.fact(page.text("status.said"), page.localise(party.said()))@endif
       </dl>
       @if(ConditionFields.hasOwnText(party))<blockquote>${Format.userText(party.words())}</blockquote>@endif
       @if(!party.confirmed())<p class="soft">${page.text("notice.unconfirmed")}</p>@endif

@@ -9,7 +9,7 @@
 !{var agreed = all.stream().filter(each -> each.state() == TermsState.IN_FORCE).flatMap(each -> new AgreementText(each).shapes().stream()).toList();}
 <section class="pane terms-map" id="draw-pane" aria-labelledby="hm">
   @template.map.tools(page, drafting ? List.of("zone", "point", "line") : List.of())
-  @template.map.chart(page, assets)
+  @template.map.chart(page, assets, withFlights = false)
   @for(var terms : drafting ? List.<hotline.api.view.TermsViews.Terms>of() : all)
     !{var agreement = new AgreementText(terms);}
     <span hidden data-shape="zone" data-positions="${agreement.areaCorners().orElse("")}"

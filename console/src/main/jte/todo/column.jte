@@ -17,6 +17,22 @@
     @template.todo.local("node-gone", "p2", page.text("todo.node-gone"), body = @`<p id="node-gone-why"></p>${calls}`)
   </div>
   ${list}
+  !{Content dismiss = @`<button class="btn big" type="button" data-call-action="dismiss">${page.text("call.dismiss")}</button>`;}
+  <div role="alert">
+    @template.todo.local("call-problem", "p2", page.text("call.problem"), body = @`
+      <p id="call-problem-why"></p>
+      @for(var party : page.otherParties())@template.call.telephone(page, party.party())@endfor
+      ${dismiss}
+    `)
+  </div>
+  @template.todo.local("call-choice", "p3", page.text("call.choice"), body = @`
+    <div class="whole row" id="call-parties" data-live>
+      @for(var party : page.otherParties())
+        @template.call.ring(page, party.party(), page.text("call.ring", hotline.console.page.Format.party(party.party())))
+      @endfor
+    </div>
+    ${dismiss}
+  `)
   @template.todo.local("sound-off", "p3", page.text("todo.sound-off"), body = @`
     <p>${page.text("todo.sound-off.why")}</p>
     <button class="btn go big" type="button" data-sound-test>${page.text("todo.sound-on")}</button>

@@ -2,7 +2,7 @@
 @import hotline.console.page.Format
 @param hotline.console.page.PageContext page
 @param hotline.api.view.FlightViews.Conflict conflict
-${Format.isolateValue(conflict.overlapBand().text())} ·
+${Format.roundedBand(conflict.overlapBand())} ·
 @if(conflict.place() == null)
   ${page.text("todo.conflict.possible", Format.party(conflict.otherParty()))}
 @else

@@ -13,7 +13,7 @@
 <li class="item ${item.priority()}" data-state="${item.state().name().toLowerCase(java.util.Locale.ROOT)}"
     data-key="${item.key()}" data-late="${overdue}" data-select="${display.selectionKey()}">
   @if(item.isConflict())
-    <span class="shape numbered">${AlarmShapes.renderShape("p2")}<b data-digits="${Integer.toString(display.number()).length()}">${display.number()}</b></span>
+    <span class="shape numbered">${AlarmShapes.renderShape("p2")}@if(display.number() > 0)<b data-digits="${Integer.toString(display.number()).length()}">${display.number()}</b>@endif</span>
     <h3><a href="/?view=map&amp;select=${display.selectionKey()}" data-select="${display.selectionKey()}">${item.title()}</a></h3>
   @else
     <span class="shape">${AlarmShapes.renderShape(card || !item.priority().equals("p3") ? item.priority() : "p4")}</span>
@@ -30,7 +30,7 @@
       @elseif(item.canBeAcknowledged() && page.visitor().hasRight(Right.URGENT))
         !{var form = Form.forAction(page, "/act/todo/accept").withFields("item");}
         @template.part.form(form, css = "accept", body = @`
-          @template.part.button(form, "item", item.key(), label = @`${page.text(several ? "todo.flood.accept" : "todo.seen")} <kbd>F2</kbd>`)
+          @template.part.button(form, "item", item.key(), label = @`${page.text(several ? "todo.flood.accept" : item.isRing() ? "call.silence" : "todo.seen")} <kbd>F2</kbd>`)
         `)
       @endif
     @endif

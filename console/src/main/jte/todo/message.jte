@@ -7,7 +7,7 @@
 @param MessageText text
 !{var message = text.message();}
 <p>@template.message.state(page, text)</p>
-@if(!text.isLifting() && !message.own())<p>@template.language.brief(message)</p>@endif
+@if(!text.isLifting() && !text.isCallSummary() && !message.own())<p>@template.language.brief(message)</p>@endif
 !{boolean answerable = text.canBeAnswered() && (text.kind().raisesAlarm() || message.replyBy() != null);}
 <%-- Nobody must answer a text that is cut off. --%>
 !{String words = answerable ? text.freeText().replace('\n', ' ') : text.freeTextExcerpt();}
@@ -17,7 +17,7 @@
   @for(var answer : text.latestAnswers())
     <p class="brief">
       ${page.partyBadge(answer.party(), true)} ${page.text("message.word", answer.word(),
-          page.word("message.answer", answer.word()))}
+          text.answerMeaning(answer.word()))}
       @if(answer.text() != null)· ${Format.userText(answer.text())}@endif
     </p>
   @endfor
@@ -29,7 +29,7 @@
       @template.notice.version(page, message)
       @template.part.hidden(form, "text", text.quickAnswerText(word))
       @template.part.button(form, "word", word, css = "btn big word", label = @`
-        ${word} <small>${text.asksAboutAircraft() ? page.word("todo.aircraft-answer", word) : page.word("message.answer", word)}</small>
+        ${word} <small>${text.asksAboutAircraft() ? page.word("todo.aircraft-answer", word) : text.answerMeaning(word)}</small>
       `)
     `)
   @endfor

@@ -4,4 +4,4 @@
 @param hotline.console.page.PageContext page
 @param TrafficViews.Aircraft aircraft
 !{var name = Format.isolateValue(TrafficText.displayName(aircraft));}
-<b>${aircraft.own() ? page.text("traffic.ours", name) : name}</b> ${TrafficText.formatWithUnit(aircraft.pressureFt(), " ft")}
+<b>${aircraft.own() ? page.text("traffic.ours", name) : name}</b>@if(aircraft.pressureFt() != null) ${TrafficText.formatWithUnit(aircraft.pressureFt(), " ft")}@endif

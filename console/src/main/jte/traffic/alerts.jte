@@ -1,6 +1,7 @@
 @import hotline.console.page.Format
 @import hotline.console.traffic.TrafficText
 @import hotline.api.view.traffic.AlertAlarm
+@import hotline.api.view.traffic.AlertState
 @import hotline.api.view.traffic.TrafficViews
 @import java.util.List
 @param hotline.console.page.PageContext page
@@ -10,7 +11,7 @@
     @for(var alert : TrafficText.sortActiveFirst(alerts))
       !{var life = alert.life();}
       !{var name = page.text("traffic.alert", alert.number());}
-      <tr>
+      <tr class="${alert.state() == AlertState.PAST && life.alarm() == AlertAlarm.ACCEPTED ? "past" : null}">
         <th scope="row">@if(page.isReplay())${name}@else<a href="/alerts/${alert.number()}">${name}</a>@endif</th>
         <td>${TrafficText.stateLabel(page, alert)}</td>
         <td class="full">

@@ -3,20 +3,24 @@
 @import hotline.console.traffic.TrafficText
 @import hotline.api.view.ConformanceViews
 @import java.util.List
+@import java.util.Objects
 @param hotline.console.page.PageContext page
 @param List<ConformanceViews.Flight> all
 !{var flights = TrafficText.flightsToList(all);}
 @template.part.table("tch", page.text("traffic.flights"), page.textColumns("traffic.flights.columns"), rows = @`
   @for(var flight : flights)
     <tr>
-      <th scope="row"><a href="/notices/${flight.entity()}">${flight.label()} ${flight.reference()}</a></th>
+      <th scope="row"><a href="/notices/${flight.entity()}">${Format.isolateValue(Objects.requireNonNullElse(flight.label(), flight.reference()))}</a></th>
       <td>${TrafficText.stateLabel(page, flight)}</td>
       <td>${Format.timeToTheSecond(flight.since(), page.now())}</td>
+      <td class="full"><div class="row proposal">@template.traffic.proposal(page, flight)</div></td>
       <td>
-        @if(flight.aircraft() != null)${flight.aircraft().id()}@endif
-        @if(flight.matchedBy() != null)(${page.word("traffic.match", flight.matchedBy())})@endif
+        @template.part.details(page, body = @`
+          <p>${Format.isolateValue(flight.reference())}</p>
+          @if(flight.aircraft() != null)${flight.aircraft().id()}@endif
+          @if(flight.matchedBy() != null)(${page.word("traffic.match", flight.matchedBy())})@endif
+        `)
       </td>
-      <td class="full">@template.traffic.proposal(page, flight)</td>
     </tr>
   @endfor
 `, none = page.text("traffic.flights.none"), live = "tc", aside = @`

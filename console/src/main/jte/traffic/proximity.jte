@@ -1,10 +1,7 @@
-<%-- The area proximity warnings, and the categories and flights for which they are switched off. --%>
-@import hotline.console.page.Format
-@import hotline.console.page.Option
+<%-- The area proximity warnings. --%>
 @import hotline.console.traffic.ProximityText
 @import hotline.api.view.traffic.AlertAlarm
 @import hotline.api.request.ProximityRequest
-@import java.util.Objects
 @param hotline.console.page.PageContext page
 @template.part.table("tph", page.text("proximity.title"), page.textColumns("proximity.columns"), rows = @`
   @for(var warning : ProximityText.warningsToList(page))
@@ -35,29 +32,3 @@
     </tr>
   @endfor
 `, none = page.text("proximity.none"), live = "tp")
-@template.part.table("txh", page.text("proximity.off.title"), page.textColumns("proximity.off.columns"), rows = @`
-  @for(var exclusion : page.api().proximity().proximityExclusions())
-    !{var on = page.form(ProximityRequest.Switch.class);}
-    <tr>
-      <th scope="row">${Format.isolateValue(exclusion.name())}</th>
-      <td>${Format.timeToTheSecond(exclusion.since(), page.now())}</td>
-      <td>${Format.userText(exclusion.by())}</td>
-      <td class="full">
-        @template.traffic.press(page, on, body = @`
-          @template.part.hidden(on, "category", Objects.toString(exclusion.category(), ""))
-          @template.part.hidden(on, "notice", Objects.toString(exclusion.entity(), ""))
-          @template.part.button(on, "on", "yes", page.text("proximity.on.button"), "btn")
-        `)
-      </td>
-    </tr>
-  @endfor
-`, none = page.text("proximity.off.none"), aside = page.text("proximity.off.note"), live = "tx")
-!{var form = page.form(ProximityRequest.Switch.class);}
-@template.part.fold(form, page.text("proximity.off.form"), body = @`
-  @template.part.hidden(form, "post", page.currentPost().map(post -> post.post()).orElse(""))
-  @template.part.hidden(form, "officer", page.currentPost().map(post -> post.officer()).orElse(""))
-  @template.part.select(form, "category", page.text("proximity.off.category"),
-    Option.of(page.fromCurrentTerms(terms -> terms.categories()), name -> name), none = @`–`)
-  @template.part.select(form, "notice", page.text("proximity.off.notice"), ProximityText.ownFlightOptions(page), none = @`–`)
-  <button class="btn big">${page.text("proximity.off.button")}</button>
-`)

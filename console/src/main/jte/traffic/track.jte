@@ -7,7 +7,10 @@
 @param Content place
 <tr>
   <th scope="row">${track.callsign()} <span class="note">${Format.isolateValue(track.id())}</span></th>
-  <td>${page.word("traffic.track-state", track.state())}</td>
+  <td>
+    ${page.word("traffic.track-state", track.state())}
+    @if(track.tooOldToPredict())<p><b>${page.text("traffic.track.too-old")}</b></p>@endif
+  </td>
   <td>${TrafficText.formatAge(track.placeAgeMs())}</td>
   <td class="full">${place}</td>
   <td>${TrafficText.formatWithUnit(track.pressureFt(), " ft")}</td>

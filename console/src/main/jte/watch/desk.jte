@@ -24,6 +24,7 @@
             <label class="row"><input type="radio" name="sound" value="yes"> ${page.text("desk.sound.yes")}</label>
             <label class="row"><input type="radio" name="sound" value="no"> ${page.text("desk.sound.no")}</label>
           </fieldset>
+          @template.call.microphoneTest(page)
           <button class="btn go big">${page.text("desk.take")}</button>
         `)
         @if(post.officer() != null)@template.watch.handOver(page, post)@endif

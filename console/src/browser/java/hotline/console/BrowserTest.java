@@ -93,6 +93,7 @@ public abstract class BrowserTest {
   public Page openConsole(boolean scriptsEnabled, ColorScheme colours) {
     Page page = newPage(scriptsEnabled, colours);
     page.navigate(server.issuePageLink());
+    cancelAutoReload(page);
     return page;
   }
 
@@ -127,10 +128,22 @@ public abstract class BrowserTest {
   public static void clickAndAwaitPage(Locator target) {
     target.click();
     target.page().locator("html:not([data-loading])").waitFor();
+    // If the click has loaded a new document, only a part of it may have been parsed so far.
+    target.page().waitForLoadState();
+    cancelAutoReload(target.page());
   }
 
   public void navigateTo(Page page, String path) {
     page.navigate("http://127.0.0.1:" + server.port() + path);
+    cancelAutoReload(page);
+  }
+
+  /**
+   * Prevents a page without scripts from reloading itself after five seconds. On a slow machine,
+   * the reload would discard what the test has opened or typed.
+   */
+  private static void cancelAutoReload(Page page) {
+    page.evaluate("() => { if (document.querySelector('meta[http-equiv=refresh]')) stop(); }");
   }
 
   /**

@@ -69,6 +69,8 @@ class CaseworkBrowserTest extends BrowserTest {
   void zoneDrawnOnTheMapIsProposed() {
     Page page = openConsole(true, ColorScheme.LIGHT);
     navigateTo(page, "/terms/draft");
+    // The map ignores clicks until it has been drawn.
+    page.locator("#chart[data-land=drawn]").waitFor();
     page.locator("[data-tool=zone]").click();
     Locator chart = page.locator("#chart");
     for (int[] corner : new int[][] {{100, 100}, {250, 100}, {250, 220}, {100, 100}}) {

@@ -28,7 +28,7 @@ class CheckBrowserTest extends BrowserTest {
   void checksInputWhileTypingAndKeepsFocus() {
     Page page = openFlightForm(true, ColorScheme.DARK);
     fillFlightForm(page);
-    page.locator("#seen").waitFor();
+    page.locator("#check:not([data-old]) #seen").waitFor();
     assertThat(page.locator("#check").innerText()).contains("1 conflict", "1 possible", "Late");
     assertThat(page.evaluate("document.activeElement.name")).isEqualTo("when");
     assertThat(line.receivedRequests).noneMatch(call -> call.startsWith("Declare["));
@@ -40,7 +40,7 @@ class CheckBrowserTest extends BrowserTest {
   void marksResultAsOutdatedWhenInputChanges() {
     Page page = openFlightForm(true, ColorScheme.DARK);
     fillFlightForm(page);
-    page.locator("#seen").waitFor();
+    page.locator("#check:not([data-old]) #seen").waitFor();
     String atOnce =
         """
         field => {
@@ -61,7 +61,7 @@ class CheckBrowserTest extends BrowserTest {
   void checkButtonWorksWithoutScriptsAndKeepsInput() {
     Page page = openFlightForm(false, ColorScheme.LIGHT);
     fillFlightForm(page);
-    page.locator("button[value=check]").click();
+    clickAndAwaitPage(page.locator("button[value=check]"));
     assertThat(page.locator("#seen").isVisible()).isTrue();
     assertThat(page.locator("#flight input[name=levels]").inputValue()).isEqualTo("FL180-200");
     assertThat(page.locator("textarea[name=where]").inputValue()).contains("N 47 30.0");

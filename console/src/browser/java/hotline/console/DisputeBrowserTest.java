@@ -63,9 +63,10 @@ class DisputeBrowserTest extends BrowserTest {
       if (scripts) {
         assertAccessible(page, "the preview of changes");
       }
+      line.receivedRequests.clear();
       clickAndAwaitPage(page.locator("button:has-text('Sign and propose')"));
       assertThat(page.locator("#told").innerText()).contains("Recorded; not confirmed yet.");
-      assertThat(line.receivedRequests.getLast()).contains("hash=bead01");
+      assertThat(line.receivedRequests).anyMatch(call -> call.contains("hash=bead01"));
       page.context().close();
       browserErrors.removeIf(each -> each.contains("422")); // the invalid form was redisplayed
     }
@@ -116,6 +117,7 @@ class DisputeBrowserTest extends BrowserTest {
     page.keyboard().press("Tab");
     page.keyboard().type("the time base is off");
     page.keyboard().press("Enter");
+    page.waitForURL("**said=*");
     assertThat(page.locator("#told").innerText()).contains("Recorded; not confirmed yet.");
     assertThat(line.receivedRequests)
         .contains(

@@ -12,7 +12,8 @@ class DrawBrowserTest extends BrowserTest {
     Page page = newPage(true, colours);
     page.navigate(server.issuePageLink());
     navigateTo(page, "/notices/new");
-    page.locator("#chart[data-land=drawn]").waitFor();
+    // The view can move until the flights have loaded, which would displace the test's clicks.
+    page.locator("#chart[data-land=drawn][data-drawn]").waitFor();
     return page;
   }
 

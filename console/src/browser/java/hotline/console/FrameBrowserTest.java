@@ -79,11 +79,11 @@ class FrameBrowserTest extends BrowserTest {
       Page page = openConsole(scripts, ColorScheme.DARK);
       page.setViewportSize(390, 844);
       assertThat(page.locator("main").isVisible()).isFalse();
-      page.locator(".tab-bar [data-view=map]").click();
+      clickAndAwaitPage(page.locator(".tab-bar [data-view=map]"));
       page.locator("main").waitFor();
       assertInReach(page, ".urgent .stop");
-      page.locator(".tab-bar a[href='/menu']").click();
-      page.locator("main a[href='/record']").click();
+      clickAndAwaitPage(page.locator(".tab-bar a[href='/menu']"));
+      clickAndAwaitPage(page.locator("main a[href='/record']"));
       page.locator("#entries tr").last().scrollIntoViewIfNeeded();
       assertInReach(page, ".urgent .stop");
       assertInReach(page, "#alarm-title");

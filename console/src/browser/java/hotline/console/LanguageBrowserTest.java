@@ -99,7 +99,7 @@ class LanguageBrowserTest extends BrowserTest {
   void formFromEarlierSessionIsRefusedInTheOfficersLanguage() {
     Page page = openInLanguage(false, "ru");
     page.context().newPage().navigate(server.issuePageLink());
-    page.locator("main button[value=ar]").click();
+    clickAndAwaitPage(page.locator("main button[value=ar]"));
     assertThat(page.locator("html[lang=ru] #told[role=alert]").innerText())
         .contains(Languages.BUILT_IN.get("ru").text("access.old-form"));
   }

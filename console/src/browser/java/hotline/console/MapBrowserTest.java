@@ -89,8 +89,9 @@ class MapBrowserTest extends BrowserTest {
     line.tracks = Collections.nCopies(500, line.tracks.getFirst());
     Page page = openMap(ColorScheme.DARK);
     page.locator("#chart[data-tracked='500']").waitFor();
-    page.evaluate("chart.forDrawing.map.getView().setCenter(ol.proj.fromLonLat([7.12, 46.912]))");
-    page.evaluate("chart.forDrawing.markMoved()");
+    page.evaluate(
+        "chart.forDrawing.markMoved();"
+            + " chart.forDrawing.map.getView().setCenter(ol.proj.fromLonLat([7.12, 46.912]))");
     page.waitForFunction("() => chart.airPicture.painted().aircraft.length === 500");
     page.locator("#chart").press("Enter");
     assertThat(page.locator("#map-said").innerText()).contains("SWR12AB");
@@ -99,10 +100,7 @@ class MapBrowserTest extends BrowserTest {
   @Test
   void removedFlightDisappearsFromTheMap() {
     Page page = openMap(ColorScheme.DARK);
-    FakeLine node = line;
-    synchronized (node) {
-      node.notices.clear();
-    }
+    line.notices.clear();
     page.locator("#chart[data-drawn='0']").waitFor();
   }
 
@@ -170,7 +168,7 @@ class MapBrowserTest extends BrowserTest {
     assertThat(page.locator("#chart").isVisible()).isFalse();
     page.locator("#map-levels").click();
     page.locator("#map-filter input[name=low]").fill("270");
-    page.locator("#map-filter button").click();
+    clickAndAwaitPage(page.locator("#map-filter button"));
     assertThat(page.locator("#map-count").innerText()).startsWith("Flights drawn: 1 of 5");
   }
 }

@@ -35,7 +35,7 @@ class OfficerBrowserTest extends BrowserTest {
     navigateTo(page, "/sign-in");
     page.fill("input[name=name]", name);
     page.fill("input[name=password]", password);
-    page.click("text=Sign in >> nth=-1");
+    clickAndAwaitPage(page.locator("text=Sign in >> nth=-1"));
   }
 
   @Test
@@ -52,8 +52,7 @@ class OfficerBrowserTest extends BrowserTest {
       if (scripts) {
         assertAccessible(page, "/watch, signed in");
         page.click("main [data-sound-test]");
-        assertThat(page.evaluate("!!document.querySelector('.frame').dataset.sound"))
-            .isEqualTo(true);
+        page.locator(".frame[data-sound]:not([data-sound=off])").waitFor();
       }
       page.check("input[name=sound][value=yes]");
       clickAndAwaitPage(page.locator("text=Take the watch here"));
@@ -74,7 +73,7 @@ class OfficerBrowserTest extends BrowserTest {
     page.locator("#told").waitFor();
     page.locator("#key-unkept").waitFor();
     String key =
-        List.copyOf(line.receivedRequests).stream()
+        line.receivedRequests.stream()
             .filter(call -> call.startsWith("Ask["))
             .findFirst()
             .orElseThrow()
@@ -118,7 +117,7 @@ class OfficerBrowserTest extends BrowserTest {
             route.fulfill(new Route.FulfillOptions().setContentType("text/html").setBody(mail)));
     page.navigate("http://webmail.example/");
     page.click("text=Hotline");
-    page.click("text=Open the page");
+    clickAndAwaitPage(page.locator("text=Open the page"));
     assertThat(page.url()).endsWith(":" + server.port() + "/");
     assertThat(page.locator("#todo").count()).isEqualTo(1);
     page.context().close();

@@ -87,7 +87,7 @@ class PlacesBrowserTest extends BrowserTest {
     Page page = openConsole(true, ColorScheme.DARK);
     navigateTo(page, "/search?q=LSZB");
     assertAccessible(page, "search");
-    page.locator(".search-results a[href^='/notices/new']").first().click();
+    clickAndAwaitPage(page.locator(".search-results a[href^='/notices/new']").first());
     page.locator("[data-note=where]:has-text('Bern Belp Airport')").waitFor();
 
     page.fill("[name=where]", "Geneva, NY, US to geneva");

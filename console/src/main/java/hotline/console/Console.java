@@ -1,16 +1,24 @@
 package hotline.console;
 
 import hotline.api.RefusalCodes;
-import hotline.api.auth.Rights;
+import hotline.api.Reply;
+import hotline.api.access.Rights;
+import hotline.api.admin.Administration;
 import hotline.api.input.TypedInput;
+import hotline.api.page.AlarmList;
+import hotline.api.page.OwnAccount;
 import hotline.api.page.Pages;
+import hotline.api.page.SignInOptions;
 import hotline.api.query.LineApi;
 import hotline.api.query.Past;
 import hotline.api.request.MessageRequest;
 import hotline.api.request.Right;
 import hotline.api.view.MessagingViews;
 import hotline.atlas.BaseMap;
+import hotline.console.admin.AdminForms;
+import hotline.console.admin.AdminPages;
 import hotline.console.frame.AlarmBanner;
+import hotline.console.layer.LayerPage;
 import hotline.console.page.AcknowledgedItems;
 import hotline.console.page.Assets;
 import hotline.console.page.FormResponse;
@@ -21,6 +29,7 @@ import hotline.console.page.PageContext;
 import hotline.console.page.RouteResult;
 import hotline.console.page.Template;
 import hotline.console.page.Texts;
+import hotline.console.todo.TodoAlarms;
 import hotline.console.todo.TodoList;
 import hotline.console.watch.WatchPage;
 import hotline.text.Languages;
@@ -44,7 +53,7 @@ import org.jspecify.annotations.Nullable;
 public final class Console implements Pages {
   /** The first path segments of the pages that work while the node's record is unavailable. */
   private static final Set<String> URGENT_ONLY_MODE_PAGES =
-      Set.of("messages", "paper", "sounding", "settings", "menu");
+      Set.of("messages", "calls", "paper", "sounding", "settings", "menu");
 
   private static final String HTML_MEDIA_TYPE = "text/html; charset=utf-8";
 
@@ -54,6 +63,7 @@ public final class Console implements Pages {
   private final AcknowledgedItems acknowledgedItems = new AcknowledgedItems();
   private final FormActionHandler formHandler;
   private final Languages languages;
+  private final AdminPages adminPages;
 
   /** Creates a console with the built-in languages. */
   public Console(LineApi api) {
@@ -67,6 +77,16 @@ public final class Console implements Pages {
 
   /** Creates a console with the given languages and, optionally, the party's own base map. */
   public Console(LineApi api, Languages languages, @Nullable BaseMap baseMap) {
+    this(api, languages, baseMap, null);
+  }
+
+  /** Creates a console that also has the administration pages, while they are switched on. */
+  public Console(
+      LineApi api,
+      Languages languages,
+      @Nullable BaseMap baseMap,
+      @Nullable Administration administration) {
+    this.adminPages = new AdminPages(administration);
     this.assets = new Assets(baseMap);
     this.languages = languages;
     this.api = api;
@@ -91,6 +111,11 @@ public final class Console implements Pages {
     return inLanguage(
         request,
         () -> form ? handlePost(request) : renderPage(request, findStoredFormResult(request)));
+  }
+
+  @Override
+  public AlarmList alarmList() {
+    return new TodoAlarms(api, languages, acknowledgedItems);
   }
 
   @Override
@@ -123,7 +148,13 @@ public final class Console implements Pages {
               .renderValidation(PageContext.forPresent(api, request, null, acknowledgedItems))
               .renderDocument());
     }
-    FormResponse answer = formHandler.handleForm(request);
+    FormResponse answer =
+        adminPages.serves(request.path())
+            ? adminPages.handleForm(request)
+            : formHandler.handleForm(request);
+    if (AdminForms.findSecret(answer.result()).isPresent()) {
+      return renderPage(request.forPage(answer.page()), answer.result());
+    }
     if (!answer.result().isSuccessful()) {
       Response redisplayed =
           renderPage(requestForRedisplay(request, answer.page()), answer.result());
@@ -136,6 +167,10 @@ public final class Console implements Pages {
           Map.of(),
           redisplayed.afterSent());
     }
+    if (request.path().equals(LayerPage.CREATE_ACTION)) {
+      // The result contains a secret, so it is shown only in this response.
+      return renderPage(request.forPage(LayerPage.PATH), answer.result());
+    }
     String key = formResults.put(answer.result());
     String join = answer.page().contains("?") ? "&" : "?";
     return Response.redirect(answer.page() + join + "said=" + key, answer.sessionUpdates());
@@ -147,7 +182,13 @@ public final class Console implements Pages {
   }
 
   private Response renderPage(Request request, @Nullable FormResult result) {
-    PageContext context = PageContext.forPresent(api, request, result, acknowledgedItems);
+    PageContext context =
+        PageContext.forPresent(api, request, result, acknowledgedItems)
+            .withAdminLinks(adminPages.isPermitted(request.visitor()));
+    if (adminPages.serves(request.path())) {
+      return renderInFrame(
+          context, context.hasAdminLinks() ? 200 : 403, adminPages.findPage(context));
+    }
     List<String> path = List.of(request.path().substring(1).split("/", -1));
     if (api.urgentOnly().isPresent() && !URGENT_ONLY_MODE_PAGES.contains(path.getFirst())) {
       Html main = Template.of("watch/urgentOnly", context);
@@ -273,6 +314,34 @@ public final class Console implements Pages {
     return renderSignedOutPage(200, Texts.plainText("entrance.sign-in"), "signIn", values);
   }
 
+  @Override
+  public Response renderSignInPage(CharSequence sentence, SignInOptions options) {
+    Map<String, Object> values = Map.of("line", api.line(), "why", sentence, "options", options);
+    return renderSignedOutPage(200, Texts.plainText("entrance.sign-in"), "signIn", values);
+  }
+
+  @Override
+  public Response renderContinuePage(String address) {
+    return renderSignedOutPage(
+        200, Texts.plainText("entrance.signing-in"), "continue", Map.of("address", address));
+  }
+
+  @Override
+  public Response renderAccountPage(Request request, OwnAccount account) {
+    Reply reply = account.result();
+    FormResult result = reply == null ? null : FormResult.of(reply);
+    return inLanguage(
+        request,
+        () -> {
+          PageContext page = PageContext.forPresent(api, request, result, acknowledgedItems);
+          Html main = Template.of("entrance/account", page, "account", account);
+          return renderInFrame(
+              page,
+              reply == null || reply.done() ? 200 : 422,
+              new RouteResult.Page(page.text("account.title"), "/settings", main));
+        });
+  }
+
   /** Renders a page for a browser without a session. */
   private Response renderSignedOutPage(
       int status, String title, String name, Map<String, Object> values) {
@@ -290,6 +359,9 @@ public final class Console implements Pages {
 
   @Override
   public Optional<Rights.Denial> findDenial(Request request) {
+    if (adminPages.serves(request.path())) {
+      return adminPages.findDenial(request.visitor());
+    }
     return Rights.findDenial(
         request.visitor(), Rights.AttemptedAction.fromFormUrlPath(request.path(), _ -> ""), api);
   }

@@ -4,11 +4,12 @@ import hotline.api.RecordUnavailableException;
 import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.api.Reply;
+import hotline.api.access.Rights;
 import hotline.api.auth.PageAct;
-import hotline.api.auth.Rights;
 import hotline.api.page.Pages;
 import hotline.api.query.LineApi;
 import hotline.api.request.AlertRequest;
+import hotline.api.request.CallRequest;
 import hotline.api.request.IncidentRequest;
 import hotline.api.request.MessageRequest;
 import hotline.api.request.NoticeRequest;
@@ -191,6 +192,9 @@ final class FormActionHandler {
       case AlertRequest.Accept _ -> "/traffic";
       case Request _ when !reply.done() -> page;
       case MessageRequest.Send _ -> reply.id() == null ? "/" : "/messages/" + reply.id();
+      case CallRequest.RingParty _ -> reply.id() == null ? "/calls" : "/calls/" + reply.id();
+      case CallRequest.AnswerCall answer -> "/calls/" + answer.call();
+      case CallRequest.HangUp hangUp -> "/calls/" + hangUp.call();
       case NoticeRequest.Declare notice ->
           notice.entity() == null ? "/" : "/notices/" + notice.entity();
       case IncidentRequest.Open _, IncidentRequest.OpenFrom _ ->
@@ -233,7 +237,7 @@ final class FormActionHandler {
               api.submit(SignedTranslations.readTranslationForm(form, path.get(1))), page, page);
       case READ_BACK ->
           FormResponse.of(api.submit(NoticePage.readReadBackForm(form, path.get(1))), page, page);
-      case FIND_SHIFT, FIND_MOVES -> FlightShift.findClearShift(api, form, path.get(1));
+      case FIND_SHIFT -> FlightShift.findClearShift(api, form, path.get(1));
       case IMPORT -> ImportPage.handleForm(api, form);
       case STICK ->
           new FormResponse(

@@ -11,6 +11,8 @@ import hotline.api.view.MessagingViews;
 import hotline.api.view.SpreadsheetViews;
 import hotline.api.view.casefile.CaseViews;
 import hotline.api.view.casefile.WorkingGroupViews;
+import hotline.console.call.CallDescription;
+import hotline.console.call.CallPages;
 import hotline.console.map.MapData;
 import hotline.console.map.TrackData;
 import hotline.console.message.MessageText;
@@ -55,6 +57,7 @@ final class Routes {
           "/terms",
           "/notices/*",
           "/messages/*",
+          "/calls/*",
           "/incidents",
           "/incidents/*",
           "/group",
@@ -139,6 +142,9 @@ final class Routes {
       case "/notices/*/amend" ->
           view.notices().notice(id).filter(FlightViews.Notice::own).map(this::noticeFormPage);
       case "/messages/*" -> view.messages().message(id).map(this::messagePage);
+      case "/calls/*" -> CallDescription.find(page, id).map(CallPages::callPage);
+      case "/calls/*/audio" -> CallDescription.find(page, id).map(CallPages::downloadAudio);
+      case "/calls/*/proof" -> CallDescription.find(page, id).map(CallPages::downloadProof);
       case "/paper/*" -> Optional.of(paperFormPage(view.messages().message(id)));
       case "/incidents/*" -> view.incidents().incident(id).map(this::incidentPage);
       case "/incidents/*/bundle" -> view.incidents().incident(id).map(_ -> exportBundle(id));
@@ -188,6 +194,10 @@ final class Routes {
   }
 
   private Page messagePage(MessagingViews.Message shownMessage) {
+    Optional<CallDescription> call = CallDescription.forSignal(page, shownMessage);
+    if (call.isPresent()) {
+      return CallPages.callPage(call.get());
+    }
     Html name = new MessageText(page, shownMessage).kindName();
     Html title =
         shownMessage.own()

@@ -13,9 +13,9 @@ import hotline.api.view.casefile.GuestViews;
 import hotline.api.view.casefile.StatisticViews;
 import hotline.api.view.casefile.WorkingGroupViews;
 import hotline.text.Sentence;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /** The part of the fake node that logs requests and holds incidents, breaches, cases and keys. */
@@ -23,19 +23,21 @@ public abstract class FakeDisputeFeatures extends FakeTrafficFeatures {
   /** {@code LIVE}, {@code EXERCISE} or {@code TEST}. */
   String lineMode = "LIVE";
 
-  final List<BreachClaimViews.Breach> breaches = new ArrayList<>(SampleDisputes.breaches());
-  final List<CaseViews.Incident> incidents = new ArrayList<>(List.of(SampleDisputes.incident()));
+  final List<BreachClaimViews.Breach> breaches =
+      new CopyOnWriteArrayList<>(SampleDisputes.breaches());
+  final List<CaseViews.Incident> incidents =
+      new CopyOnWriteArrayList<>(List.of(SampleDisputes.incident()));
   final List<CaseViews.Exhibit> unattachedExhibits =
-      new ArrayList<>(SampleDisputes.unattachedExhibits());
+      new CopyOnWriteArrayList<>(SampleDisputes.unattachedExhibits());
   final List<WorkingGroupViews.Case> cases =
-      new ArrayList<>(List.of(SampleCases.workingGroupCase()));
+      new CopyOnWriteArrayList<>(List.of(SampleCases.workingGroupCase()));
   final List<GuestViews.ThirdParty> thirdParties =
-      new ArrayList<>(SampleCases.thirdParties("line down"));
-  final List<GuestViews.Relay> relays = new ArrayList<>(SampleCases.relays("line down"));
+      new CopyOnWriteArrayList<>(SampleCases.thirdParties("line down"));
+  final List<GuestViews.Relay> relays = new CopyOnWriteArrayList<>(SampleCases.relays("line down"));
 
-  public final List<TermsViews.ChannelWord> channelWords = new ArrayList<>();
-  public final List<TermsViews.Contradiction> contradictions = new ArrayList<>();
-  public final List<TermsViews.Terms> endedTerms = new ArrayList<>();
+  public final List<TermsViews.ChannelWord> channelWords = new CopyOnWriteArrayList<>();
+  public final List<TermsViews.Contradiction> contradictions = new CopyOnWriteArrayList<>();
+  public final List<TermsViews.Terms> endedTerms = new CopyOnWriteArrayList<>();
 
   /** The entries of the last suspension; null if there was none. */
   public TermsViews.@Nullable Reconciliation reconciliation;
@@ -47,16 +49,16 @@ public abstract class FakeDisputeFeatures extends FakeTrafficFeatures {
   boolean refuseBundleExport;
 
   /** The string form of each request received, oldest first. */
-  public final List<String> receivedRequests = new ArrayList<>();
+  public final List<String> receivedRequests = new CopyOnWriteArrayList<>();
 
   /** The keys of every party. */
-  public final List<Key> keys = new ArrayList<>();
+  public final List<Key> keys = new CopyOnWriteArrayList<>();
 
   /** The officers' keys that await enrolment. */
-  public final List<RequestedKey> keyRequests = new ArrayList<>();
+  public final List<RequestedKey> keyRequests = new CopyOnWriteArrayList<>();
 
   /** The translations that interpreters have approved. */
-  public final List<Review> reviews = new ArrayList<>();
+  public final List<Review> reviews = new CopyOnWriteArrayList<>();
 
   /** The reply to every request; null if requests succeed. */
   @Nullable public Reply forcedRefusal;

@@ -2,6 +2,7 @@ package hotline.console;
 
 import hotline.api.RecordUnavailableException;
 import hotline.api.query.AlertApi;
+import hotline.api.query.CallApi;
 import hotline.api.query.ConformanceApi;
 import hotline.api.query.ImportApi;
 import hotline.api.query.KeyApi;
@@ -15,9 +16,9 @@ import hotline.api.query.ProximityApi;
 import hotline.api.query.TermsSheetApi;
 import hotline.api.query.TrafficApi;
 import hotline.api.query.UnrecordedStatementApi;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
  * Lets one test double implement every feature of the API. Like a real node, it refuses the
@@ -164,6 +165,13 @@ public abstract class FakeFeatures
     return requireRecordOpen();
   }
 
+  public final FakeCalls calls = new FakeCalls();
+
+  @Override
+  public CallApi calls() {
+    return calls;
+  }
+
   @Override
   public PlanApi planner() {
     return requireRecordOpen();
@@ -210,7 +218,7 @@ public abstract class FakeFeatures
   }
 
   /** The statements that arrived directly from another node and are not yet in the record. */
-  public final List<Unrecorded> unrecordedStatements = new ArrayList<>();
+  public final List<Unrecorded> unrecordedStatements = new CopyOnWriteArrayList<>();
 
   @Override
   public UnrecordedStatementApi unrecordedStatements() {

@@ -6,8 +6,10 @@ import hotline.api.Reply;
 import hotline.api.input.FieldReader;
 import hotline.api.query.FlightCheck;
 import hotline.api.query.Past;
+import hotline.api.request.CallRequest;
 import hotline.api.request.IncidentRequest;
 import hotline.api.request.KeyRequest;
+import hotline.api.request.LayerRequest;
 import hotline.api.request.MessageRequest;
 import hotline.api.request.NoticeRequest;
 import hotline.api.request.Request;
@@ -33,39 +35,42 @@ import hotline.api.view.Views;
 import hotline.atlas.WorldGazetteer;
 import hotline.text.Sentence;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * An in-memory fake of a node, which starts with {@link Samples} and applies the pages' requests to
- * them. Its clock is fixed.
+ * them. Its clock is fixed. Its lists are thread-safe, because a browser test reads and changes
+ * them while the server renders pages.
  */
 public class FakeLine extends FakeDisputeFeatures {
-  public final List<OpenItems.Flood> floods = new ArrayList<>();
+  public final List<OpenItems.Flood> floods = new CopyOnWriteArrayList<>();
   private String ownParty = "north";
   public final List<Views.PartyStatus> parties =
-      new ArrayList<>(
+      new CopyOnWriteArrayList<>(
           List.of(Samples.partyInForce("north", true), Samples.partyInForce("south", false)));
-  private final List<MessagingViews.Message> messages = new ArrayList<>(SampleMessages.messages());
-  public final List<FlightViews.Notice> notices = new ArrayList<>(Samples.notices());
-  public final List<FlightViews.Conflict> conflicts = new ArrayList<>(List.of(Samples.conflict()));
-  private final List<Views.Offer> offers = new ArrayList<>();
+  private final List<MessagingViews.Message> messages =
+      new CopyOnWriteArrayList<>(SampleMessages.messages());
+  public final List<FlightViews.Notice> notices = new CopyOnWriteArrayList<>(Samples.notices());
+  public final List<FlightViews.Conflict> conflicts =
+      new CopyOnWriteArrayList<>(List.of(Samples.conflict()));
+  private final List<Views.Offer> offers = new CopyOnWriteArrayList<>();
   private final List<MessagingViews.Watch> watches =
-      new ArrayList<>(
+      new CopyOnWriteArrayList<>(
           List.of(
               Samples.watch("north", "ops", "M. Okafor", Samples.todayAt("06:02:00")),
               Samples.watch("south", "duty", "A. Петров", Samples.todayAt("08:00:00"))));
   private final List<TermsViews.Terms> terms =
-      new ArrayList<>(
+      new CopyOnWriteArrayList<>(
           List.of(
               Samples.terms(7, "IN_FORCE", List.of("north", "south"), "3,000"),
               SampleChannel.terms(Samples.terms(8, "PROPOSED", List.of("south"), "2,500"), null)));
 
-  public final List<Views.Trouble> warnings = new ArrayList<>();
+  public final List<Views.Trouble> warnings = new CopyOnWriteArrayList<>();
   public volatile boolean failOffersQuery;
   public volatile PlanViews.Plan plan = SamplePlans.readyPlan();
 
@@ -75,9 +80,15 @@ public class FakeLine extends FakeDisputeFeatures {
     parties.replaceAll(party -> Samples.partyInForce(party.party(), false));
   }
 
-  /** Logs the request in {@code calls}, and applies a simplified version of its effect. */
+  /**
+   * Logs the request in {@code receivedRequests}, and applies a simplified version of its effect.
+   */
   @Override
   public Reply submit(Request request) {
+    if (request instanceof LayerRequest.Create create) {
+      String url = "https://node.example/layers/" + create.exact() + "-secret/";
+      return new Reply(true, Reply.State.RECORDED, "ok", "Created.", url, null);
+    }
     if (request instanceof WatchRequest.Sounding(String post)) {
       postsWithWorkingSound.add(post);
       return new Reply(true, Reply.State.RECORDED, "ok", "Noted.", null, null);
@@ -107,6 +118,10 @@ public class FakeLine extends FakeDisputeFeatures {
 
   private synchronized void applyRequest(Request request, String id) {
     switch (request) {
+      case CallRequest call -> {
+        calls.apply(call, id);
+        notifyChange();
+      }
       case NoticeRequest.Declare notice -> notices.add(Samples.declaredNotice(notice));
       case MessageRequest.Send send -> addMessage(SampleMessages.sentByNorth(id, send));
       case MessageRequest.Displayed(String message, _) ->
@@ -191,7 +206,7 @@ public class FakeLine extends FakeDisputeFeatures {
   /** The refusal that previews throw; null if they succeed. */
   public volatile @Nullable RefusedException previewRefusal;
 
-  public final List<Crossing> crossings = new ArrayList<>();
+  public final List<Crossing> crossings = new CopyOnWriteArrayList<>();
 
   @Override
   public FieldReader fieldReader() {
@@ -277,6 +292,7 @@ public class FakeLine extends FakeDisputeFeatures {
         .filter(m -> m.mode().equals(line().mode()) && m.kind() != MessageKind.CONFLICT)
         .filter(m ->
             m.kind() == MessageKind.STOP
+                || (m.own() && m.kind() == MessageKind.WARNING)
                 || (m.delivery().answered() == null && (m.urgent() || m.replyBy() != null)))
         .toList();
   }

@@ -2,12 +2,16 @@ package hotline.console;
 
 import hotline.api.RefusedException;
 import hotline.api.Reply;
+import hotline.api.query.ConnectorApi;
+import hotline.api.query.ConnectorApi.ConnectorState;
+import hotline.api.query.ConnectorApi.ConnectorStatus;
 import hotline.api.query.FlightAttentionApi;
 import hotline.api.query.FlightAttentionApi.OffPlanFlight;
 import hotline.api.query.FlightAttentionApi.UndeclaredFlight;
 import hotline.api.query.HealthApi;
 import hotline.api.query.HealthApi.HealthCheck;
 import hotline.api.query.ImportApi;
+import hotline.api.query.LayerApi;
 import hotline.api.view.CheckName;
 import hotline.api.view.CheckState;
 import hotline.api.view.ConformanceViews;
@@ -18,7 +22,6 @@ import hotline.api.view.traffic.ProximityViews;
 import hotline.api.view.traffic.TrafficViews;
 import hotline.text.BadInput;
 import hotline.text.Sentence;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,6 +56,33 @@ public abstract class FakeTrafficFeatures extends FakeFeatures {
     return () -> List.copyOf(healthChecks);
   }
 
+  public final List<ConnectorStatus> connectorStatuses =
+      new CopyOnWriteArrayList<>(
+          List.of(
+              new ConnectorStatus(
+                  "phones",
+                  "ntfy",
+                  "ntfy.example.org:443",
+                  ConnectorState.WORKING,
+                  null,
+                  4_000L,
+                  Samples.todayAt("06:00:00"),
+                  12,
+                  0,
+                  0,
+                  null)));
+
+  @Override
+  public LayerApi layers() {
+    return () ->
+        List.of(new LayerApi.Layer("command-post", true, Samples.NOW, "M. Okafor", Samples.NOW));
+  }
+
+  @Override
+  public ConnectorApi connectors() {
+    return () -> List.copyOf(connectorStatuses);
+  }
+
   public final List<OffPlanFlight> offPlanFlights = new CopyOnWriteArrayList<>();
   public final List<UndeclaredFlight> undeclaredFlights = new CopyOnWriteArrayList<>();
 
@@ -71,12 +101,12 @@ public abstract class FakeTrafficFeatures extends FakeFeatures {
     };
   }
 
-  final List<TrafficViews.Feed> feeds = new ArrayList<>(SampleTraffic.feeds());
+  final List<TrafficViews.Feed> feeds = new CopyOnWriteArrayList<>(SampleTraffic.feeds());
   volatile List<TrafficViews.Track> tracks = SampleTraffic.tracks();
-  final List<TrafficViews.Alert> alerts = new ArrayList<>(SampleTraffic.alerts());
+  final List<TrafficViews.Alert> alerts = new CopyOnWriteArrayList<>(SampleTraffic.alerts());
 
-  final List<ProximityViews.Warning> proximityWarnings = new ArrayList<>();
-  final List<ProximityViews.Exclusion> proximityExclusions = new ArrayList<>();
+  final List<ProximityViews.Warning> proximityWarnings = new CopyOnWriteArrayList<>();
+  final List<ProximityViews.Exclusion> proximityExclusions = new CopyOnWriteArrayList<>();
 
   @Override
   public List<ProximityViews.Warning> proximityWarnings(boolean all) {
@@ -119,7 +149,7 @@ public abstract class FakeTrafficFeatures extends FakeFeatures {
   /** The result of importing a transfer file; null if the import is refused. */
   public @Nullable StickImport importResult;
 
-  public final List<Arrived> offlineImports = new ArrayList<>();
+  public final List<Arrived> offlineImports = new CopyOnWriteArrayList<>();
 
   /** The posts that have reported that alarms are audible. */
   public final Set<String> postsWithWorkingSound = ConcurrentHashMap.newKeySet();

@@ -2,16 +2,21 @@ package hotline.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.api.view.ConflictState;
 import hotline.api.view.FlightMoves;
+import hotline.api.view.FlightViews;
 import hotline.api.view.traffic.AdviceEffect;
 import hotline.api.view.traffic.AlertViews;
 import hotline.api.view.traffic.TrafficWarning;
 import hotline.console.page.StableNumbers;
 import hotline.console.traffic.AlertAdvice;
 import hotline.text.Sentence;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Tests the sections of the to-do list, the cards of alerts and warnings, and the side view. */
@@ -76,6 +81,23 @@ class ListSectionsTest {
         .isEqualTo(Map.of("b", 2, "c", 3));
     assertThat(numbers.assign(List.of("d"), Samples.NOW.plusSeconds(1_200)))
         .isEqualTo(Map.of("d", 1));
+  }
+
+  @Test
+  void numbersHaveAtMostTwoDigitsAndAnEarlierConflictAlwaysGetsOne() {
+    StableNumbers numbers = new StableNumbers();
+    List<String> keys = new ArrayList<>(IntStream.range(0, 300).mapToObj(i -> "k" + i).toList());
+    Map<String, Integer> before = numbers.assign(keys, Samples.NOW);
+    for (int i = 0; i < 200; i++) {
+      keys.add(i % 40, "new" + i);
+      Map<String, Integer> after = numbers.assign(keys, Samples.NOW.plusMillis(i));
+
+      assertThat(after).containsOnlyKeys(keys.subList(0, 99));
+      assertThat(after.values()).doesNotHaveDuplicates().allMatch(n -> n >= 1 && n <= 99);
+      before.forEach(
+          (key, number) -> assertThat(after.getOrDefault(key, number)).isEqualTo(number));
+      before = after;
+    }
   }
 
   @Test
@@ -146,6 +168,53 @@ class ListSectionsTest {
     assertThat(screen.fetchHtml("/side-view?select=conflict:0.0"))
         .contains(" hidden")
         .doesNotContain("<svg");
+  }
+
+  @Test
+  void searchThatFindsNoMoveReturnsToTheSelectedConflict() {
+    line.movesToFind = new FlightMoves(3, Samples.NOW, List.of(), null);
+    String action = "/act/notices/" + Samples.entityId(412) + "/find-shift";
+    String selection = SIDE_VIEW.substring(SIDE_VIEW.indexOf("select="));
+
+    assertThat(screen.postForm(action, "do=here&" + selection).location())
+        .startsWith("/?view=map&" + selection);
+    assertThat(screen.fetchHtml(SIDE_VIEW)).contains("No move that", "Ask South to move");
+    assertThat(screen.postForm(action, "").status()).as("outside the side view").isEqualTo(422);
+  }
+
+  @Test
+  void messageOfAResolvedConflictAwaitsNoReply() {
+    String messagePage = "/messages/" + Samples.statementId(91);
+    assertThat(screen.fetchHtml(messagePage)).contains("Reply by").doesNotContain("no longer open");
+
+    line.conflicts.clear();
+    assertThat(screen.fetchHtml(messagePage))
+        .as("a conflict that this node does not know")
+        .contains("Reply by")
+        .doesNotContain("no longer open");
+
+    line.conflicts.add(Samples.conflict(ConflictState.CLEARED));
+    assertThat(screen.fetchHtml(messagePage))
+        .contains("This conflict is no longer open.")
+        .doesNotContain("Reply by");
+  }
+
+  @Test
+  void watchPageAndMapEachQueryTheConflictsOnce() {
+    AtomicInteger queries = new AtomicInteger();
+    FakeLine counting =
+        new FakeLine() {
+          @Override
+          public synchronized List<FlightViews.Conflict> conflicts(boolean all) {
+            queries.incrementAndGet();
+            return super.conflicts(all);
+          }
+        };
+    for (String address : List.of(SIDE_VIEW.replace("/side-view", "/"), "/map.json")) {
+      queries.set(0);
+      assertThat(new ConsoleClient(counting).getPage(address).status()).isEqualTo(200);
+      assertThat(queries).as(address).hasValue(1);
+    }
   }
 
   @Test

@@ -2,13 +2,14 @@ package hotline.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.api.auth.Rights;
+import hotline.api.access.Rights;
 import hotline.api.auth.Role;
 import hotline.api.auth.Visitor;
 import hotline.api.page.Pages;
 import hotline.api.query.CaseworkApi;
 import hotline.api.view.Views;
 import hotline.node.web.LineServer;
+import hotline.text.Sentence;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -45,13 +46,18 @@ class RightsTest {
       """
       officer supervisor: stop urgent todo/accept messages/*/accept floods/*/accept messages/*/displayed alerts/accept proximity/*/accept undeclared-flights/*/accept watch/*/sounding
       officer supervisor: messages messages/*/answer messages/*/lift messages/*/hand-off alerts/*/* proximity/switch
+      officer supervisor: calls calls/*/answer calls/*/decline calls/*/hang-up calls/*/summaries
+      supervisor working-group investigator: calls/*/attach
       officer supervisor: notices notices/** disputes import import/* stick
       officer supervisor: plan plan/*/apply plan/*/unable
       officer supervisor: third-parties/*/reach relays waiting-items/*/seen
       officer supervisor: watch/*/take watch/*/handover
+      officer supervisor administrator: connectors/*/test
+      supervisor administrator: layers layers/*/revoke
       interpreter: translations/* phrases reviews
       supervisor: status offers offers/** terms terms/** rules/**
-      supervisor working-group investigator: incidents incidents/from breaches breaches/** claims evidence/** evidence
+      supervisor working-group investigator: incidents warnings/*/close breaches breaches/** claims evidence/** evidence
+      officer supervisor working-group investigator: incidents/from
       supervisor working-group: cases
       file: incidents/*/* cases/*/* items/*/* dues/*/*
       officer supervisor interpreter working-group investigator administrator viewer: check language key keys/requests
@@ -88,7 +94,10 @@ class RightsTest {
           "/group",
           "/group/W-TRBD",
           "/breaches",
+          "/record",
           "/third",
+          "/connectors",
+          "/layers",
           "/stick",
           "/plan",
           "/phrases");
@@ -142,6 +151,9 @@ class RightsTest {
             "7", CaseworkApi.WaitingKind.TERMS, "south", "8", "", null, false));
     line.rules = SampleChannel.rulesVersions(2, "");
     line.warnings.add(new Views.Trouble(Samples.NOW, "line-check-south", "Not proven.", true));
+    line.warnings.add(
+        new Views.Trouble(
+            Samples.NOW, "double-used", Sentence.of("warning.double-used", "south", "evidence/1")));
     List<String> pages = new ArrayList<>(PAGE_PATHS);
     line.messages(100).forEach(each -> pages.add("/messages/" + each.id()));
     line.notices(true).forEach(each -> pages.add("/notices/" + each.entity()));

@@ -2,7 +2,6 @@ package hotline.console;
 
 import static hotline.console.Samples.NOW;
 import static hotline.console.Samples.bandInFeet;
-import static hotline.console.Samples.entityId;
 import static hotline.console.Samples.message;
 import static hotline.console.Samples.place;
 import static hotline.console.Samples.todayAt;
@@ -55,7 +54,7 @@ public final class SampleMessages {
             null,
             place(47.35, 8.66, "ZUE", 124, 11),
             bandInFeet(19_000, 20_000),
-            List.of(entityId(412), entityId(287)),
+            List.of("N-0412", "S-0287"),
             conflict.delivery(),
             List.of(),
             MessageAlarm.ACCEPTED,
@@ -115,7 +114,7 @@ public final class SampleMessages {
   }
 
   static MessagingViews.Message liftingMessage(String id, Instant signed) {
-    var lifts = new Understood(null, null, List.of(), null, id, null, List.of(), List.of());
+    var lifts = new Understood(null, null, List.of(), null, id, null, List.of(), List.of(), null);
     return withDeadlineAndMeaning(message(95, "WARNING", "south", signed, 4, null), null, lifts);
   }
 

@@ -4,6 +4,7 @@ import hotline.api.query.KeyApi;
 import hotline.api.query.KeyApi.Purpose;
 import hotline.api.query.UnrecordedStatementApi.Unrecorded;
 import hotline.api.view.AnswerWord;
+import hotline.api.view.CallViews;
 import hotline.api.view.PartyState;
 import hotline.api.view.TermsViews;
 import hotline.api.view.UnrecordedState;
@@ -31,13 +32,16 @@ public final class SamplePageServer {
   }
 
   /**
-   * Sets up a scene: {@code stop} (a STOP has arrived), {@code busy} (300 conflicts), {@code
-   * slow-link}, {@code unrecorded} (South's statements are not recorded), or {@code suspended}
-   * (South has suspended the line and offers to restore it).
+   * Sets up a scene: {@code stop} (a STOP has arrived), {@code ringing} (South calls), {@code busy}
+   * (300 conflicts), {@code slow-link}, {@code unrecorded} (South's statements are not recorded),
+   * or {@code suspended} (South has suspended the line and offers to restore it).
    */
   public static void setUpScene(FakeLine line, String scene) {
     if (scene.equals("stop")) {
       line.addMessage(SampleMessages.incomingStop());
+    }
+    if (scene.equals("ringing")) {
+      line.calls.set(false, CallViews.CallState.RINGING, null);
     }
     if (scene.equals("busy")) {
       SampleConflicts.add(line, 0, 300);

@@ -183,7 +183,8 @@ final class SampleTraffic {
             List.of(new TrafficViews.Count("MALFORMED", 3)),
             0,
             0,
-            null),
+            null,
+            60_000L),
         new TrafficViews.Feed(
             "radar",
             FeedKind.CAT062,
@@ -196,6 +197,7 @@ final class SampleTraffic {
             List.of(),
             0,
             0,
-            Sentence.verbatim("This machine has no network interface eth7.")));
+            Sentence.verbatim("This machine has no network interface eth7."),
+            360_000L));
   }
 }

@@ -318,6 +318,10 @@ public final class Samples {
   }
 
   static FlightViews.Conflict conflict() {
+    return conflict(ConflictState.OPEN);
+  }
+
+  static FlightViews.Conflict conflict(ConflictState state) {
     return new FlightViews.Conflict(
         "C-31",
         entityId(412),
@@ -326,7 +330,7 @@ public final class Samples {
         "S-0287",
         "south",
         Certainty.EXACT,
-        ConflictState.OPEN,
+        state,
         "north",
         todayAt("14:20:00"),
         todayAt("14:50:00"),

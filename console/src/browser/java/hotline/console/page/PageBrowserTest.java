@@ -32,10 +32,13 @@ class PageBrowserTest extends BrowserTest {
           "/keys",
           "/watch",
           "/paper",
+          "/connectors",
+          "/layers",
           "/stick",
           "/settings",
           "/menu",
           "/plan",
+          "/calls",
           "/notices/new",
           "/notices/import",
           "/messages/new",
@@ -163,7 +166,7 @@ class PageBrowserTest extends BrowserTest {
 
   private static void acknowledgeAllAlarms(Page page) {
     Locator sounding = page.locator(".item[data-state=unaccepted]");
-    for (int left = sounding.count(); left > 0; left--) {
+    for (int left = sounding.count(); left > 0; left = sounding.count()) {
       int before = left;
       page.evaluate("sessionStorage.clear()"); // Resets the double-press guard.
       page.keyboard().press("F2");
@@ -193,8 +196,8 @@ class PageBrowserTest extends BrowserTest {
       assertThat(page.evaluate("window.kept"))
           .as("persistent storage is requested")
           .isEqualTo(true);
-      line.postsWithWorkingSound.clear();
       page.context().close();
+      line.postsWithWorkingSound.clear();
     }
   }
 
@@ -346,35 +349,35 @@ class PageBrowserTest extends BrowserTest {
   @Test
   void everythingWorksWithoutScripts() {
     Page page = openConsole(false, ColorScheme.LIGHT);
-    page.locator(".urgent .stop").click();
+    clickAndAwaitPage(page.locator(".urgent .stop"));
     assertThat(page.locator("#sh").innerText()).contains("STOP NOT DELIVERED");
     navigateTo(page, "/messages/" + Samples.statementId(94));
-    page.locator(".stopbox button").click();
+    clickAndAwaitPage(page.locator(".stopbox button"));
     assertThat(page.locator(".stopbox").innerText()).contains("Acknowledged by M. Okafor");
     page.locator("input[value=WILCO]").check();
     page.locator("main input[name=text]").fill("turning north");
-    page.locator("button:has-text('Send answer')").click();
+    clickAndAwaitPage(page.locator("button:has-text('Send answer')"));
     assertThat(page.locator(".stopbox").innerText()).contains("Answered: WILCO");
 
     navigateTo(page, "/notices/new");
     page.locator("[name=where]").fill("5 NM around N 47 30.0 E 008 20.0");
     page.locator("[name=levels]").fill("FL100-120");
     page.locator("[name=when]").fill("+20 for 1 h");
-    page.locator("button:has-text('Declare')").click();
+    clickAndAwaitPage(page.locator("button:has-text('Declare')"));
     navigateTo(page, "/flights");
     assertThat(page.locator("#table").innerText()).contains("N-0417");
 
     navigateTo(page, "/status");
-    page.locator("button:text-is('Accept')").last().click();
+    clickAndAwaitPage(page.locator("button:text-is('Accept')").last());
     assertThat(line.receivedRequests)
         .anyMatch(
             call -> call.startsWith("Decide[offer=" + Samples.statementId(99) + ", verb=ACCEPT"));
     page.locator("textarea[name=words]").last().fill("We offer to come back.");
-    page.locator("button:has-text('Offer to restore')").click();
+    clickAndAwaitPage(page.locator("button:has-text('Offer to restore')"));
     assertThat(page.locator("main").innerText()).contains("We offer to come back.");
     page.locator("textarea[name=words]").first().fill("After an incident.");
-    page.locator("button:has-text('Suspend')").first().click();
-    page.locator("button:text-is('Suspend now')").click();
+    clickAndAwaitPage(page.locator("button:has-text('Suspend')").first());
+    clickAndAwaitPage(page.locator("button:text-is('Suspend now')"));
     assertThat(page.locator("main").innerText()).contains("Suspended", "After an incident.");
   }
 

@@ -47,7 +47,7 @@ public record MapData(
   /**
    * A conflict on the map and on the time bar.
    *
-   * @param number its number in the list; 0 for a replayed conflict that is no longer open
+   * @param number its number in the list; 0 if it has none
    * @param flights the selection keys of its two flights
    * @param position its latitude and longitude; empty if only coarse areas are known to overlap
    */

@@ -48,6 +48,8 @@ record MessageMarker(
         openMessages(page)
             .filter(message -> message.kind().raisesAlarm() || message.place() != null)
             .filter(message -> message.understood().lifts() == null)
+            .filter(message -> !isSettled(message))
+            .filter(message -> !message.understood().isCallSignal())
             .sorted(
                 Comparator.comparing((Message message) -> message.kind().isInEffectUntilLifted())
                     .thenComparing(Message::signed)
@@ -57,6 +59,16 @@ record MessageMarker(
         .map(message -> of(page, message, references))
         .distinct()
         .toList();
+  }
+
+  /**
+   * Returns whether a WARNING or a question has been answered without a refusal. Its sender's list
+   * still shows the answer, but its positions are out of date.
+   */
+  private static boolean isSettled(Message message) {
+    return !message.kind().isInEffectUntilLifted()
+        && message.delivery().answered() != null
+        && message.answers().stream().noneMatch(answer -> answer.word().isNegative());
   }
 
   private static Stream<Message> openMessages(PageContext page) {

@@ -16,7 +16,7 @@ public record TermsShapes(List<Zone> zones, List<Line> lines, List<Point> points
   record Zone(String name, String words, List<Long> outline) {}
 
   /** An agreed line or corridor. */
-  record Line(String name, String words, List<Long> points) {}
+  record Line(String name, String title, String words, List<Long> points) {}
 
   /** A reference point. */
   record Point(String name, String words, long lat, long lng) {}
@@ -43,6 +43,7 @@ public record TermsShapes(List<Zone> zones, List<Line> lines, List<Point> points
   private static Line toLine(TermsViews.Terms.Line line) {
     return new Line(
         displayText(line.line()),
+        displayText(line.title()),
         displayText(MapData.describeLine(line)),
         line.latLngNanodegrees());
   }

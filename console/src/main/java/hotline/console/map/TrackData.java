@@ -1,5 +1,6 @@
 package hotline.console.map;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import hotline.api.query.Past;
 import hotline.api.view.traffic.AlertState;
 import hotline.api.view.traffic.TrackState;
@@ -25,6 +26,9 @@ public record TrackData(
   /** The path that the page's script polls. */
   public static final String TRACK_DATA_PATH = "tracks.json";
 
+  /** The limit for a replayed track whose feed is no longer configured. */
+  private static final long DEFAULT_LOST_AFTER_MS = 60_000;
+
   /**
    * An aircraft on the map.
    *
@@ -32,6 +36,9 @@ public record TrackData(
    * @param feet its pressure altitude; null if unknown, in which case no height filter hides it
    * @param climb its rate of climb in feet per minute
    * @param track its direction over the ground in degrees
+   * @param geometricFeet its geometric height, if it has no pressure altitude
+   * @param tooOld whether the track is live, but its position is too old for a prediction
+   * @param lostForMs how long the track has been lost, by the limit of its feed; 0 if it is not
    */
   record AircraftMarker(
       String id,
@@ -43,7 +50,10 @@ public record TrackData(
       @Nullable Integer feet,
       @Nullable Integer climb,
       @Nullable Integer track,
-      @Nullable Integer knots) {}
+      @Nullable Integer knots,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer geometricFeet,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean tooOld,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) long lostForMs) {}
 
   /**
    * A predicted, current or ended loss of separation.
@@ -61,32 +71,47 @@ public record TrackData(
       List<String> own) {}
 
   public static TrackData of(PageContext page) {
-    return page.traffic().map(TrackData::of).orElse(new TrackData(null, List.of(), List.of()));
+    return page.traffic()
+        .map(traffic -> of(traffic, page.api().traffic().feeds()))
+        .orElse(new TrackData(null, List.of(), List.of()));
   }
 
-  private static TrackData of(Past.Traffic traffic) {
+  static TrackData of(Past.Traffic traffic, List<TrafficViews.Feed> feeds) {
     return new TrackData(
         traffic.taken().toEpochMilli(),
         traffic.tracks().stream()
             .filter(track -> !track.onGround())
             .filter(track -> track.latNanodegrees() != null && track.lngNanodegrees() != null)
-            .map(TrackData::toAircraftMarker)
+            .map(track -> toAircraftMarker(track, feeds))
             .toList(),
         traffic.alerts().stream().map(TrackData::toAlertMarker).toList());
   }
 
-  private static AircraftMarker toAircraftMarker(TrafficViews.Track track) {
+  private static AircraftMarker toAircraftMarker(
+      TrafficViews.Track track, List<TrafficViews.Feed> feeds) {
+    long ageMs = Objects.requireNonNullElse(track.placeAgeMs(), track.ageMs());
     return new AircraftMarker(
         track.id(),
         nameOf(track.callsign(), track.id()),
         track.state(),
         Objects.requireNonNull(track.latNanodegrees()),
         Objects.requireNonNull(track.lngNanodegrees()),
-        Objects.requireNonNullElse(track.placeAgeMs(), track.ageMs()),
+        ageMs,
         track.pressureFt(),
         track.climbFpm(),
         track.trackDegrees(),
-        track.speedKnots());
+        track.speedKnots(),
+        track.pressureFt() == null ? track.geometricFt() : null,
+        track.state() == TrackState.LIVE && track.tooOldToPredict(),
+        track.state() == TrackState.LOST ? Math.max(0, ageMs - lostAfterMs(track, feeds)) : 0);
+  }
+
+  private static long lostAfterMs(TrafficViews.Track track, List<TrafficViews.Feed> feeds) {
+    return feeds.stream()
+        .filter(feed -> feed.name().equals(track.source()))
+        .findAny()
+        .map(TrafficViews.Feed::lostAfterMs)
+        .orElse(DEFAULT_LOST_AFTER_MS);
   }
 
   private static AlertMarker toAlertMarker(TrafficViews.Alert alert) {

@@ -1,6 +1,7 @@
 package hotline.console.message;
 
 import hotline.api.view.AnswerWord;
+import hotline.api.view.CallViews;
 import hotline.api.view.MessageKind;
 import hotline.api.view.MessagingViews;
 import hotline.api.view.SignedBy;
@@ -28,7 +29,29 @@ public record MessageText(PageContext page, MessagingViews.Message message) {
 
   /** Returns the name of the message's kind, for use in a sentence. */
   public Html kindName() {
+    CallViews.CallLink call = message.understood().call();
+    if (call != null) {
+      return page.word("call.part", call.part());
+    }
     return isLifting() ? page.text("message.lifting") : page.word("message.kind", kind());
+  }
+
+  /** Returns whether the message rings or ends a call. The record stores it as a WARNING. */
+  public boolean isCallSignal() {
+    return message.understood().isCallSignal();
+  }
+
+  /** Returns whether the message is the written summary of a call. */
+  public boolean isCallSummary() {
+    return message.understood().call() != null && !isCallSignal();
+  }
+
+  /** Returns what an answer means in reply to this message. */
+  public Html answerMeaning(AnswerWord word) {
+    if (isCallSummary() && (word == AnswerWord.AFFIRM || word == AnswerWord.NEGATIVE)) {
+      return page.word("call.summary-answer", word);
+    }
+    return page.word("message.answer", word);
   }
 
   /**
@@ -171,7 +194,8 @@ public record MessageText(PageContext page, MessagingViews.Message message) {
         && !page.isReadOnly()
         && page.isInCurrentMode(message)
         && message.delivery().answered() == null
-        && !isLifting();
+        && !isLifting()
+        && !isCallSignal();
   }
 
   /** Returns the parties that have answered this party's alarm with UNABLE or NEGATIVE. */
@@ -191,7 +215,7 @@ public record MessageText(PageContext page, MessagingViews.Message message) {
    * or are late in answering.
    */
   public List<String> partiesToCall() {
-    if (!message.own() || message.understood().lifted() != null) {
+    if (!message.own() || message.understood().lifted() != null || isCallSignal()) {
       return List.of();
     }
     boolean late = page.awaitsReply(message) && timerInstant().isBefore(page.now());
@@ -238,9 +262,13 @@ public record MessageText(PageContext page, MessagingViews.Message message) {
     return page.text("message.timer.since");
   }
 
-  /** Returns the sender's free text, or the empty string if there is none. */
+  /**
+   * Returns the sender's free text, or the empty string if there is none. The fixed words that mark
+   * a message as part of a call are omitted.
+   */
   public String freeText() {
-    return Objects.toString(message.text(), "");
+    String text = isCallSignal() ? "" : Objects.toString(message.text(), "");
+    return isCallSummary() ? CallViews.summaryWords(text) : text;
   }
 
   /**

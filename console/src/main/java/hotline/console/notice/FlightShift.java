@@ -29,7 +29,8 @@ public record FlightShift(long feet, long seconds) {
 
   /**
    * Searches for the moves that clear a flight, which the next page offers. A search from the side
-   * view returns to the conflict that was selected.
+   * view returns to the selected conflict even if no move exists, because the side view shows that
+   * result together with the remaining options.
    */
   public static FormResponse findClearShift(LineApi api, Pages.Request form, String entity) {
     String page =
@@ -37,18 +38,23 @@ public record FlightShift(long feet, long seconds) {
     try {
       FlightMoves found = api.planner().findMoves(entity);
       Sentence problem = found.problem();
-      if (found.moves().isEmpty()) {
-        return new FormResponse(
-            problem == null
-                ? FormResult.refused(RefusalCodes.NO_SHIFT, Sentence.of("notice.move.none"))
-                : FormResult.refused(RefusalCodes.NOT_KNOWN, problem),
-            page);
+      if (problem != null) {
+        return new FormResponse(FormResult.refused(RefusalCodes.NOT_KNOWN, problem), page);
       }
       String selection = form.formField("select");
+      boolean fromSideView = selection.matches("conflict:[0-9a-f.]{1,200}");
+      Sentence outcome =
+          found.moves().isEmpty()
+              ? Sentence.of("notice.move.none")
+              : Sentence.of("notice.move.found", of(found.moves().getFirst()).describe());
+      if (fromSideView) {
+        return new FormResponse(FormResult.of(Reply.ok(outcome)), "/?view=map&select=" + selection);
+      }
       return new FormResponse(
-          FormResult.of(
-              Reply.ok(Sentence.of("notice.move.found", of(found.moves().getFirst()).describe()))),
-          selection.matches("conflict:[0-9a-f.]{1,200}") ? "/?view=map&select=" + selection : page);
+          found.moves().isEmpty()
+              ? FormResult.refused(RefusalCodes.NO_SHIFT, outcome)
+              : FormResult.of(Reply.ok(outcome)),
+          page);
     } catch (RefusedException e) {
       return new FormResponse(FormResult.of(e.reply()), page);
     }

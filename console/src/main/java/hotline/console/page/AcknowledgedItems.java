@@ -1,12 +1,12 @@
 package hotline.console.page;
 
+import hotline.api.page.AlarmList.Acknowledgement;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.SequencedSet;
 import java.util.UUID;
 
 /**
@@ -19,7 +19,7 @@ public final class AcknowledgedItems {
   private static final int KEYS_MAX = 10_000;
   private static final int BATCHES_MAX = 64;
 
-  private final SequencedSet<String> keys = new LinkedHashSet<>();
+  private final SequencedMap<String, Acknowledgement> acknowledgementsByKey = new LinkedHashMap<>();
   private final StableNumbers conflictNumbers = new StableNumbers();
   private final SequencedMap<String, List<String>> batches = new LinkedHashMap<>();
 
@@ -28,10 +28,10 @@ public final class AcknowledgedItems {
     return conflictNumbers;
   }
 
-  public synchronized void add(String key) {
-    keys.addLast(key);
-    if (keys.size() > KEYS_MAX) {
-      keys.removeFirst();
+  public synchronized void add(String key, Acknowledgement acknowledgement) {
+    acknowledgementsByKey.putLast(key, acknowledgement);
+    if (acknowledgementsByKey.size() > KEYS_MAX) {
+      acknowledgementsByKey.pollFirstEntry();
     }
   }
 
@@ -47,16 +47,23 @@ public final class AcknowledgedItems {
   }
 
   /** Acknowledges the keys of a batch. If the batch has been forgotten, its items keep sounding. */
-  public synchronized void addBatch(String id) {
-    batches.getOrDefault(id, List.of()).forEach(this::add);
+  public synchronized void addBatch(String id, Acknowledgement acknowledgement) {
+    batches.getOrDefault(id, List.of()).forEach(key -> add(key, acknowledgement));
   }
 
   /** Removes the keys with this prefix, except those that are {@code current}. */
   public synchronized void removeResolved(String prefix, Collection<String> current) {
-    keys.removeIf(key -> key.startsWith(prefix) && !current.contains(key));
+    acknowledgementsByKey
+        .keySet()
+        .removeIf(key -> key.startsWith(prefix) && !current.contains(key));
   }
 
   public synchronized boolean contains(String key) {
-    return keys.contains(key);
+    return acknowledgementsByKey.containsKey(key);
+  }
+
+  /** Returns who acknowledged an item and when, or empty if nobody has. */
+  public synchronized Optional<Acknowledgement> find(String key) {
+    return Optional.ofNullable(acknowledgementsByKey.get(key));
   }
 }

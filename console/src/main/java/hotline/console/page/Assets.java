@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +21,27 @@ import org.jspecify.annotations.Nullable;
  * browsers can cache it indefinitely.
  */
 public final class Assets {
-  private static final List<String> ASSET_NAMES =
+  /** The scripts of a map, in the order in which they must run. */
+  static final List<String> MAP_SCRIPTS =
+      List.of(
+          "ol.js",
+          "backdrop.js",
+          "map-units.js",
+          "map-tools.js",
+          "map.js",
+          "map-clock.js",
+          "map-feed.js",
+          "map-scene.js",
+          "map-canvas.js",
+          "map-airspace.js",
+          "map-labels.js",
+          "map-blocks.js",
+          "map-traffic.js",
+          "map-menus.js",
+          "time-bar.js",
+          "air-picture.js");
+
+  private static final List<String> OTHER_ASSET_NAMES =
       List.of(
           "tokens.css",
           "console.css",
@@ -36,30 +57,21 @@ public final class Assets {
           "urgent.js",
           "navigate.js",
           "sound.js",
+          "call.css",
+          "call.js",
+          "call-audio.js",
+          "call-player.js",
+          "call-test.js",
+          "call-worker.js",
+          "call-worklet.js",
           "keys.js",
           "selection.js",
           "map.css",
-          "map-units.js",
-          "map-tools.js",
-          "map.js",
-          "map-clock.js",
-          "map-feed.js",
-          "map-scene.js",
-          "map-canvas.js",
-          "map-airspace.js",
-          "map-labels.js",
-          "map-blocks.js",
-          "map-traffic.js",
-          "map-menus.js",
-          "time-bar.js",
-          "air-picture.js",
           "draw.js",
           "terms-map.js",
           "evidence.js",
           "casework.css",
           "check.js",
-          "ol.js",
-          "backdrop.js",
           "places.css",
           "places.js",
           "icon.svg");
@@ -80,7 +92,7 @@ public final class Assets {
   /** Creates the assets of a node whose party may have its own base map. */
   public Assets(@Nullable BaseMap baseMap) {
     backdrop = new Backdrop(baseMap);
-    for (String name : ASSET_NAMES) {
+    for (String name : Stream.concat(MAP_SCRIPTS.stream(), OTHER_ASSET_NAMES.stream()).toList()) {
       byte[] bytes = readResource(name);
       String path = "/assets/" + shortDigest(bytes) + "/" + name;
       pathsByName.put(name, path);

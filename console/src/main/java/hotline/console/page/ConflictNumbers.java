@@ -8,9 +8,10 @@ import java.util.Map;
 /**
  * The numbers by which the list, the map and the time bar name the open conflicts.
  *
- * <p>A number is the same on all screens of a node, and does not change while its conflict is open
- * and the node is running. It means nothing to another party, which knows a conflict by its
- * reference. A replay numbers its conflicts by their start.
+ * <p>A number is the same on all screens of a node, and does not change while its conflict is among
+ * the 99 earliest and the node is running. Later conflicts have no number. It means nothing to
+ * another party, which knows a conflict by its reference. A replay numbers its conflicts by their
+ * start.
  */
 public final class ConflictNumbers {
   private final Map<String, Integer> numbersByKey;
@@ -38,7 +39,7 @@ public final class ConflictNumbers {
     return new ConflictNumbers(numbers.assign(keys, page.now()));
   }
 
-  /** Returns the number of a conflict, or 0 if it is not open. */
+  /** Returns the number of a conflict, or 0 if it has none. */
   public int numberOf(Conflict conflict) {
     return numbersByKey.getOrDefault(selectionKey(conflict), 0);
   }

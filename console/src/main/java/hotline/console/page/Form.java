@@ -1,6 +1,6 @@
 package hotline.console.page;
 
-import hotline.api.auth.Rights;
+import hotline.api.access.Rights;
 import hotline.api.auth.Role;
 import hotline.api.request.InForm;
 import hotline.api.request.Operation;

@@ -3,6 +3,7 @@ package hotline.console.page;
 import hotline.api.Reply;
 import hotline.text.Sentence;
 import java.security.SecureRandom;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -92,14 +93,13 @@ public record FormResult(Reply reply, Map<String, FieldFeedback.Note> notes) {
           }
         };
 
-    /**
-     * The number of the most recent key. It starts at a random value, so that a URL from before a
-     * restart cannot match another user's result.
-     */
-    private long lastKey = new SecureRandom().nextLong(1L << 60);
+    private final SecureRandom random = new SecureRandom();
 
+    /** Stores a result under a random key, so that no other user can find it. */
     public synchronized String put(FormResult result) {
-      String key = Long.toString(++lastKey, 36);
+      byte[] bytes = new byte[16];
+      random.nextBytes(bytes);
+      String key = HexFormat.of().formatHex(bytes);
       results.put(key, result);
       return key;
     }

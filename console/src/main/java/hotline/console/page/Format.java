@@ -224,6 +224,11 @@ public final class Format {
             Map.of("text", text(text.toString()), "dir", "auto", "css", "wrap-ok said"));
   }
 
+  /** Returns the {@code tel:} URL of a telephone number as a party has written it. */
+  public static String telephoneUrl(String number) {
+    return "tel:" + number.replace("(0)", "").replaceAll("[^+0-9]", "");
+  }
+
   /** Returns a party's name with a capital first letter. */
   public static String party(String name) {
     return name.isEmpty() ? "?" : name.substring(0, 1).toUpperCase(Locale.ROOT) + name.substring(1);
@@ -277,6 +282,17 @@ public final class Format {
         tenths / 10 % 60,
         tenths % 10,
         nanodegrees < 0 ? minus : plus);
+  }
+
+  /**
+   * Formats a band for a brief summary. Pressure altitudes are rounded outward to flight levels.
+   */
+  public static Html roundedBand(FlightViews.Band band) {
+    return isolateValue(
+        band.atStandardPressure() && band.floor() >= 0
+            ? String.format(
+                Locale.ROOT, "FL%03d–FL%03d", band.floor() / 100, Math.ceilDiv(band.ceiling(), 100))
+            : band.text());
   }
 
   /** Describes the closest approach of two notices, or reports that it is unknown. */

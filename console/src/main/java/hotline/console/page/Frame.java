@@ -14,31 +14,21 @@ public final class Frame {
   /** The longer reload delay after a POST, which gives the user time to read the refusal. */
   private static final String RELOAD_DELAY_AFTER_POST_SECONDS = "20";
 
-  /** The scripts of a map, in the order in which they must run. */
-  private static final List<String> MAP_SCRIPTS =
-      List.of(
-          "ol.js",
-          "backdrop.js",
-          "map-units.js",
-          "map-tools.js",
-          "map.js",
-          "map-clock.js",
-          "map-feed.js",
-          "map-scene.js",
-          "map-canvas.js",
-          "map-airspace.js",
-          "map-labels.js",
-          "map-blocks.js",
-          "map-traffic.js",
-          "map-menus.js",
-          "time-bar.js",
-          "air-picture.js");
-
   private final PageContext page;
   private final Assets assets;
   private final List<String> cssClasses = new ArrayList<>(List.of("frame"));
   private final List<String> scripts =
-      new ArrayList<>(List.of("sound.js", "keys.js", "check.js", "places.js", "selection.js"));
+      new ArrayList<>(
+          List.of(
+              "sound.js",
+              "call-audio.js",
+              "call-test.js",
+              "call.js",
+              "call-player.js",
+              "keys.js",
+              "check.js",
+              "places.js",
+              "selection.js"));
   private String metaRefreshContent = "";
   private Html replayBanner = Html.empty();
   private Html alarmBanner = Html.empty();
@@ -64,7 +54,7 @@ public final class Frame {
 
   /** Adds the scripts for drawing a volume on a map. */
   public Frame withDrawing() {
-    scripts.addAll(MAP_SCRIPTS);
+    scripts.addAll(Assets.MAP_SCRIPTS);
     scripts.add("draw.js");
     return this;
   }
@@ -104,7 +94,7 @@ public final class Frame {
     if (found.menuPath().equals("/")) {
       cssClasses.add(Navigation.isListView(page) ? "home list-view" : "home");
       scripts.add("side-view.js");
-      scripts.addAll(MAP_SCRIPTS);
+      scripts.addAll(Assets.MAP_SCRIPTS);
     }
     String css = String.join(" ", cssClasses);
     Html body =

@@ -37,6 +37,7 @@ public final class Navigation {
     public List<Entry> entriesFor(PageContext page) {
       return entries.stream()
           .filter(entry -> entry.right() == null || page.may(entry.right()))
+          .filter(entry -> page.hasAdminLinks() || !firstSegment(entry.path()).equals("/admin"))
           .toList();
     }
   }
@@ -55,6 +56,7 @@ public final class Navigation {
               "menu.messages",
               new Entry("/messages", "menu.messages"),
               new Entry("/messages/new", "messages.new.title", Right.SPEAK),
+              new Entry("/calls", "calls.title"),
               new Entry("/third", "menu.third"),
               new Entry("/paper", "menu.paper")),
           new Tab("menu.traffic", new Entry("/traffic", "menu.traffic")),
@@ -62,6 +64,8 @@ public final class Navigation {
               "menu.status",
               new Entry("/status", "menu.status"),
               new Entry("/watch", "menu.watch"),
+              new Entry("/connectors", "connectors.title"),
+              new Entry("/layers", "layers.title"),
               new Entry("/todo", "todo.title")),
           new Tab(
               "menu.incidents",
@@ -78,7 +82,10 @@ public final class Navigation {
           new Tab(
               "settings.title",
               new Entry("/settings", "settings.title"),
-              new Entry("/phrases", "phrases.title")));
+              new Entry("/phrases", "phrases.title"),
+              new Entry("/admin", "admin.node.title"),
+              new Entry("/admin/accounts", "admin.users.title"),
+              new Entry("/admin/tokens", "admin.tokens.title")));
 
   private Navigation() {}
 

@@ -8,7 +8,9 @@ import hotline.api.query.LineView;
 import hotline.api.query.Past;
 import hotline.api.request.Request;
 import hotline.api.request.Right;
+import hotline.api.view.ConflictState;
 import hotline.api.view.FlightViews;
+import hotline.api.view.MessageKind;
 import hotline.api.view.MessagingViews;
 import hotline.api.view.NoticeStatus;
 import hotline.api.view.OfferState;
@@ -30,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param view the present line, or the line as this node knew it at a past instant
  * @param result the result of the preceding form; null if there was none
+ * @param hasAdminLinks whether the navigation offers the administration pages
+ * @param cache the query results that the parts of this request's page share
  */
 public record PageContext(
     LineApi api,
@@ -37,7 +41,9 @@ public record PageContext(
     Views.Line line,
     Pages.Request request,
     @Nullable FormResult result,
-    AcknowledgedItems acknowledgedItems) {
+    AcknowledgedItems acknowledgedItems,
+    boolean hasAdminLinks,
+    QueryCache cache) {
   private static final String RETURN_PAGE_FIELD = "page";
   private static final int TRACKS_MAX = 5_000;
   private static final Pattern VALID_PATH_PATTERN = Pattern.compile("(/[A-Za-z0-9._~-]+)+");
@@ -45,12 +51,26 @@ public record PageContext(
   /** Returns a context for the present state of the line. */
   public static PageContext forPresent(
       LineApi api, Pages.Request request, @Nullable FormResult result, AcknowledgedItems accepted) {
-    return new PageContext(api, api, api.line(), request, result, accepted);
+    return new PageContext(
+        api, api, api.line(), request, result, accepted, false, new QueryCache(api));
+  }
+
+  /** Returns a copy whose navigation does or does not offer the administration pages. */
+  public PageContext withAdminLinks(boolean offered) {
+    return new PageContext(api, view, line, request, result, acknowledgedItems, offered, cache);
   }
 
   /** Returns a context for the same request at a past instant. */
   public PageContext asOf(Past past) {
-    return new PageContext(api, past, asOf(line, past), request, null, acknowledgedItems);
+    return new PageContext(
+        api,
+        past,
+        asOf(line, past),
+        request,
+        null,
+        acknowledgedItems,
+        hasAdminLinks,
+        new QueryCache(past));
   }
 
   /** Returns the line's summary at a past instant. */
@@ -130,11 +150,36 @@ public record PageContext(
     return message.mode() == line.mode();
   }
 
-  /** Returns whether a message in this node's mode has a reply deadline and is unanswered. */
+  /**
+   * Returns whether a message in this node's mode has a reply deadline, is unanswered, and does not
+   * concern a conflict that is no longer open.
+   */
   public boolean awaitsReply(MessagingViews.Message message) {
     return isInCurrentMode(message)
         && message.replyBy() != null
-        && message.delivery().answered() == null;
+        && message.delivery().answered() == null
+        && !concernsClosedConflict(message);
+  }
+
+  /**
+   * Returns whether a message reports a conflict that this node has seen end, for example because
+   * one of the flights has been moved. A conflict that this node does not know is not considered
+   * closed, because the sender may know more than this node.
+   */
+  public boolean concernsClosedConflict(MessagingViews.Message message) {
+    if (message.kind() != MessageKind.CONFLICT || !isInCurrentMode(message)) {
+      return false;
+    }
+    List<FlightViews.Conflict> reported =
+        IfRecordOpen.queryOrEmptyList(cache::allConflicts).stream()
+            .filter(each ->
+                message.notices().contains(each.ownReference())
+                    && message.notices().contains(each.otherReference()))
+            .toList();
+    return !reported.isEmpty()
+        && reported.stream()
+            .allMatch(
+                each -> each.state() == ConflictState.CLEARED || !each.overlapEnd().isAfter(now()));
   }
 
   /** Returns the URL of a notice, preserving the replayed instant. */
@@ -199,7 +244,7 @@ public record PageContext(
    * until it is ended.
    */
   public Stream<FlightViews.Notice> upcomingNotices() {
-    return view.notices().notices(false).stream()
+    return cache.liveNotices().stream()
         .filter(notice -> notice.state() != NoticeStatus.ACCEPTED || notice.end().isAfter(now()));
   }
 
@@ -218,8 +263,7 @@ public record PageContext(
 
   /** Returns the conflicts that have not ended. */
   public Stream<FlightViews.Conflict> activeConflicts() {
-    return view.conflicts().conflicts(false).stream()
-        .filter(one -> one.overlapEnd().isAfter(now()));
+    return cache.openConflicts().stream().filter(one -> one.overlapEnd().isAfter(now()));
   }
 
   /** Returns a value from the submitted form or, if there is none, from the query string. */

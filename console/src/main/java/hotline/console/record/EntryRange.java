@@ -3,8 +3,11 @@ package hotline.console.record;
 import hotline.api.view.MessageKind;
 import hotline.api.view.Views;
 import hotline.console.message.MessageText;
+import hotline.console.page.Format;
+import hotline.console.page.Html;
 import hotline.console.page.PageContext;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The entries on one page of the record, starting at the parameter {@code firstIndex}, or by
@@ -22,14 +25,15 @@ public record EntryRange(long firstIndex, long recordSize, List<Views.Entry> ent
         firstIndex, recordSize, page.api().record().entries(firstIndex, ROWS_PER_PAGE).reversed());
   }
 
-  /** Returns whether an entry lifts a STOP or DISTRESS. The record stores it as a WARNING. */
-  public static boolean isLifting(PageContext page, Views.Entry entry) {
-    return entry.kind().equals(MessageKind.WARNING.word())
-        && page.api()
-            .messages()
-            .message(entry.id())
-            .filter(message -> new MessageText(page, message).isLifting())
-            .isPresent();
+  /** Returns an entry's kind. The record stores liftings and the signals of calls as WARNINGs. */
+  public static Html kindName(PageContext page, Views.Entry entry) {
+    return Optional.of(entry)
+        .filter(each -> each.kind().equals(MessageKind.WARNING.word()))
+        .flatMap(each -> page.api().messages().message(each.id()))
+        .map(message -> new MessageText(page, message))
+        .filter(text -> text.isLifting() || text.isCallSignal())
+        .map(MessageText::kindName)
+        .orElseGet(() -> Format.isolateValue(entry.kind()));
   }
 
   public long previousPageStart() {

@@ -52,7 +52,7 @@ public record SearchResults(
             .limit(RESULTS_MAX)
             .toList(),
         page.view().messages().messages(MESSAGES_SEARCHED).stream()
-            .filter(it -> matches(words, it.kind().name(), it.from(), it.text(), placeOf(it)))
+            .filter(it -> matches(words, kindOf(it), it.from(), it.text(), placeOf(it)))
             .limit(RESULTS_MAX)
             .toList(),
         page.view().incidents().allIncidents().stream()
@@ -60,6 +60,10 @@ public record SearchResults(
             .limit(RESULTS_MAX)
             .toList(),
         page.api().fieldReader().placeReader().search(query, RESULTS_MAX));
+  }
+
+  private static String kindOf(MessagingViews.Message message) {
+    return message.understood().isCallSignal() ? "CALL" : message.kind().name();
   }
 
   private static String placeOf(MessagingViews.Message message) {

@@ -114,6 +114,14 @@ public final class SideChart {
         .collect(Collectors.joining(" "));
   }
 
+  /** Returns the SVG points of the area between a line and the bottom of the chart. */
+  public String areaBelow(List<Sample> line) {
+    List<Sample> corners = new ArrayList<>(line);
+    corners.add(new Sample(line.getLast().at(), (double) bottom));
+    corners.add(new Sample(line.getFirst().at(), (double) bottom));
+    return points(corners);
+  }
+
   /** Returns the SVG points of a block's outline. */
   public String outline(Block block) {
     return points(

@@ -1,6 +1,7 @@
 package hotline.console.todo;
 
 import hotline.api.Reply;
+import hotline.api.page.AlarmList.Acknowledgement;
 import hotline.api.request.AlertRequest;
 import hotline.api.request.MessageRequest;
 import hotline.api.request.NoticeRequest;
@@ -28,7 +29,9 @@ public final class AcknowledgeForm {
       return FormResponse.of(page.api().submit(flood.get()), "/", "/");
     }
     if (key.startsWith(ConflictItems.BATCH_KEY_PREFIX)) {
-      page.acknowledgedItems().addBatch(key.substring(ConflictItems.BATCH_KEY_PREFIX.length()));
+      page.acknowledgedItems()
+          .addBatch(
+              key.substring(ConflictItems.BATCH_KEY_PREFIX.length()), acknowledgementOf(page));
     }
     TodoItem item =
         TodoList.of(page).items().stream()
@@ -50,7 +53,7 @@ public final class AcknowledgeForm {
           page.api().submit(ProximityItems.acknowledgementRequest(key, post, officer)), "/", "/");
     }
     if (item != null) {
-      page.acknowledgedItems().add(key);
+      page.acknowledgedItems().add(key, acknowledgementOf(page));
     }
     if (item != null && item.incomingMessage() != null) {
       return FormResponse.of(
@@ -59,5 +62,14 @@ public final class AcknowledgeForm {
           "/");
     }
     return new FormResponse(FormResult.of(Reply.ok(Sentence.of("todo.accepted"))), "/");
+  }
+
+  /** Names the officer who is signed in or, on a node without accounts, the officer on watch. */
+  private static Acknowledgement acknowledgementOf(PageContext page) {
+    String officer =
+        Optional.ofNullable(page.visitor().officer())
+            .or(() -> page.currentPost().map(MessagingViews.Watch::officer))
+            .orElse(null);
+    return new Acknowledgement(officer, page.now());
   }
 }

@@ -105,7 +105,7 @@ public final class HealthItems {
     }
     boolean urgentOnly = hasItem("urgent-only:");
     return switch (check.name()) {
-      case PEER, PORT -> false;
+      case PEER, PORT, CONNECTOR -> false;
       case CLOCK -> hasNotPassed(CheckName.PEER, check.subject());
       case RECORD -> urgentOnly || hasItem("record:");
       case STATUS -> hasItem("suspended:") || hasNotPassed(CheckName.RECORD, "");
@@ -136,7 +136,7 @@ public final class HealthItems {
       case PEER ->
           check.subject().isEmpty()
               || Objects.requireNonNullElse(check.evidenceAgeMs(), 0L) > PEER_SILENCE_ALARM_MS;
-      case CLOCK, RECORD, STATUS, WATCH, SOUND, FEED -> false;
+      case CLOCK, RECORD, STATUS, WATCH, SOUND, FEED, CONNECTOR -> false;
     };
   }
 

@@ -1,6 +1,7 @@
 package hotline.console.todo;
 
 import hotline.api.query.UnrecordedStatementApi;
+import hotline.api.request.RecordRequest;
 import hotline.api.view.MessagingViews;
 import hotline.api.view.PartyState;
 import hotline.api.view.SequencerState;
@@ -43,23 +44,18 @@ public final class LineItems {
 
   /** Maps the code prefixes of warnings that have their own title to the page with the details. */
   private static final Map<String, String> PAGE_BY_WARNING_PREFIX =
-      Map.of(
-          "silent-post",
-          "/watch",
-          "no-page",
-          "/watch",
-          "handover",
-          "/watch",
-          "feed",
-          "/traffic",
-          "conformance",
-          "/traffic",
-          "notices-outside",
-          "/status#ou",
-          "not-ordered",
-          "/record",
-          "observer",
-          "/terms");
+      Map.ofEntries(
+          Map.entry("silent-post", "/watch"),
+          Map.entry("no-page", "/watch"),
+          Map.entry("handover", "/watch"),
+          Map.entry("feed", "/traffic"),
+          Map.entry("conformance", "/traffic"),
+          Map.entry("notices-outside", "/status#ou"),
+          Map.entry("not-ordered", "/record"),
+          Map.entry("sso-unavailable", "/record#rt"),
+          Map.entry("sso-bypassed", "/record#rt"),
+          Map.entry("former-stop", "/record#rt"),
+          Map.entry("observer", "/terms"));
 
   private final PageContext page;
   private final List<TodoItem> items = new ArrayList<>();
@@ -129,6 +125,14 @@ public final class LineItems {
       Html body = Template.of("todo/test", page, "sentence", page.localise(nodeWarning.sentence()));
       items.add(
           new TodoItem(key, Rank.STANDING, "p2", state, page.text("todo.test.overdue"), body)
+              .withTime(nodeWarning.since()));
+    } else if (RecordRequest.CloseWarning.CODES.contains(code)) {
+      // The full text names a file, which only an investigator needs. It begins with the party.
+      String party = Format.party(nodeWarning.sentence().values().getFirst().toString());
+      Html body =
+          renderTextWithLink(page.text("todo.misconduct.why", party), "/record#rt", "todo.show");
+      items.add(
+          new TodoItem(key, Rank.STANDING, "p2", state, page.text("todo.misconduct", party), body)
               .withTime(nodeWarning.since()));
     } else {
       String topic =

@@ -103,7 +103,8 @@ final class MessageItems {
         oldest.time(),
         flood.newest().id(),
         null,
-        flood);
+        flood,
+        TodoItem.Display.DEFAULT);
   }
 
   /**

@@ -98,20 +98,6 @@ public record TodoItem(
       @Nullable Instant time,
       @Nullable String statementId,
       MessagingViews.@Nullable Message incomingMessage) {
-    this(key, rank, priority, state, title, body, time, statementId, incomingMessage, null);
-  }
-
-  TodoItem(
-      String key,
-      Rank rank,
-      String priority,
-      State state,
-      Html title,
-      Html body,
-      @Nullable Instant time,
-      @Nullable String statementId,
-      MessagingViews.@Nullable Message incomingMessage,
-      OpenItems.@Nullable Flood flood) {
     this(
         key,
         rank,
@@ -122,7 +108,7 @@ public record TodoItem(
         time,
         statementId,
         incomingMessage,
-        flood,
+        null,
         Display.DEFAULT);
   }
 
@@ -187,6 +173,11 @@ public record TodoItem(
       case STANDING -> state == State.UNSEEN ? TodoSection.ACT_NOW : TodoSection.ONGOING;
       case LATER, PAST -> TodoSection.LATER;
     };
+  }
+
+  /** Returns whether this is an incoming call that still sounds. */
+  public boolean isRing() {
+    return state == State.UNACCEPTED && key.startsWith(CallItems.KEY_PREFIX);
   }
 
   public boolean isConflict() {

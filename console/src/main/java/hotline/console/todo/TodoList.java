@@ -32,6 +32,7 @@ public record TodoList(List<TodoItem> items) {
     List<TodoItem> open =
         Stream.of(
                 FaultIsolation.itemsOrFailureItem(page, "messages", MessageItems::of),
+                FaultIsolation.itemsOrFailureItem(page, "calls", CallItems::of),
                 FaultIsolation.itemsOrFailureItem(page, "unrecorded", UnrecordedItems::of),
                 FaultIsolation.itemsOrFailureItem(page, "conflicts", ConflictItems::of),
                 FaultIsolation.itemsOrFailureItem(

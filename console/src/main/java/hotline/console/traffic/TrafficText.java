@@ -79,11 +79,21 @@ public final class TrafficText {
 
   public static Html stateLabel(PageContext page, ConformanceViews.Flight flight) {
     Html word = page.word("traffic.flight-state", flight.state());
+    String priority = flight.state() == ConformanceState.OUTSIDE ? "p1" : "p2";
+    return needsAttention(flight) || flight.state() == ConformanceState.SILENT
+        ? AlarmShapes.renderLabelledShape(priority, word)
+        : word;
+  }
+
+  /**
+   * Returns whether the aircraft is leaving or outside its volumes, or cannot be checked. A silent
+   * track is normal for a flight that has not been activated.
+   */
+  public static boolean needsAttention(ConformanceViews.Flight flight) {
     return switch (flight.state()) {
-      case OUTSIDE -> AlarmShapes.renderLabelledShape("p1", word);
-      case LEAVING, SILENT, NO_HEIGHT, SEVERAL_TRACKS ->
-          AlarmShapes.renderLabelledShape("p2", word);
-      default -> word;
+      case OUTSIDE, LEAVING, NO_HEIGHT, SEVERAL_TRACKS -> true;
+      case SILENT -> flight.noticeState() != NoticeStatus.ACCEPTED;
+      default -> false;
     };
   }
 

@@ -114,6 +114,14 @@ hotline.backdrop = (map, chart) => {
 
   // A label is hidden while it lies under one of these boxes, which are given in CSS pixels.
   let obstacles = [];
+
+  // A town is not labelled beside a reference point of the same name.
+  const NAMESAKE_RANGE_M = 30_000;
+  const { compare } = new Intl.Collator("en", { sensitivity: "base" });
+  let namedPoints = [];
+  const hasNamesake = (place, [east, north]) => namedPoints.some(({ name, point: [x, y] }) =>
+    Math.hypot(x - east, y - north) < NAMESAKE_RANGE_M && compare(name, place.get("name")) === 0);
+
   function hideCovered() {
     const [centreX, centreY] = view.getCenter();
     const [width, height] = map.getSize() ?? [0, 0];
@@ -123,7 +131,7 @@ hotline.backdrop = (map, chart) => {
       const x = width / 2 + (east - centreX - WORLD * Math.round((east - centreX) / WORLD)) / resolution;
       const y = height / 2 - (north - centreY) / resolution;
       place.labelWidth ??= LABEL_OFFSET + measure.measureText(place.get("name")).width;
-      const covered = obstacles.some(([left, top, right, bottom]) =>
+      const covered = hasNamesake(place, [east, north]) || obstacles.some(([left, top, right, bottom]) =>
         x - 2 < right && x + place.labelWidth > left && y - 7 < bottom && y + 7 > top);
       if (covered !== Boolean(place.get("covered"))) place.set("covered", covered);
     }
@@ -141,6 +149,10 @@ hotline.backdrop = (map, chart) => {
     restyle() {
       readTheme();
       for (const layer of [water, borders, towns, airports]) layer.changed();
+    },
+    omitNamesakes(points) {
+      namedPoints = points;
+      hideCovered();
     },
     avoid(boxes) {
       obstacles = boxes;

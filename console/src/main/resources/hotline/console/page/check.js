@@ -112,8 +112,8 @@
     for (const key of Object.keys(sessionStorage)) if (key.startsWith(KEPT)) sessionStorage.removeItem(key);
   }, true);
 
-  // Only a form that was taken leads to an address with "said".
-  if (new URLSearchParams(location.search).has("said")) sessionStorage.removeItem(sessionStorage.getItem(SENT));
+  // An accepted form leads to an address with "said" or, if its result is a secret, to a page that shows it once.
+  if (new URLSearchParams(location.search).has("said") || document.querySelector("[data-shown-once]")) sessionStorage.removeItem(sessionStorage.getItem(SENT));
   sessionStorage.removeItem(SENT);
   for (const form of [...document.forms].filter(isOurs)) (form.matches("[data-returned]") ? keep : restore)(form);
   const wrong = document.querySelectorAll("main [aria-invalid=true]");

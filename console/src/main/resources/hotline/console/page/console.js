@@ -7,7 +7,9 @@
   const PRESS_MS = 500;
   const IN_PLACE_MS = 15000; // A routine statement waits for the record.
   const PAUSE_MS = 100; // Lets alarms and key presses go ahead of a page update.
-  const FRAMED = [404, 409, 422]; // These refusals are whole pages, including the list.
+  const PAUSE_PER_LOAD_TIME = 4; // Updates take at most a fifth of a busy node's or browser's time.
+  const PAUSE_MAX_MS = 3000;
+  const FRAMED = [403, 404, 409, 422]; // These refusals are whole pages, including the list.
   const frame = document.querySelector(".frame");
   if (!frame) return;
 
@@ -91,6 +93,8 @@
   let out = false;
   let loading = false;
   let again = false;
+  let pause = null; // The timer that runs between two updates.
+  let isAwaited = false;
   async function refresh() {
     if (loading) { again = true; return; }
     loading = true;
@@ -107,8 +111,23 @@
     } catch {
       // tick() marks the page as out of date.
     } finally {
-      setTimeout(() => { loading = false; if (again) { again = false; refresh(); } }, PAUSE_MS);
+      const loadMs = performance.now() - since;
+      pause = setTimeout(endPause, isAwaited ? PAUSE_MS : Math.min(PAUSE_MAX_MS, Math.max(PAUSE_MS, PAUSE_PER_LOAD_TIME * loadMs)));
+      isAwaited = false;
     }
+  }
+
+  function endPause() {
+    clearTimeout(pause);
+    [pause, loading] = [null, false];
+    if (again) { again = false; refresh(); }
+  }
+
+  // The result of the officer's own action does not wait for a long pause to end.
+  function refreshSoon() {
+    if (pause !== null) endPause();
+    isAwaited = true;
+    refresh();
   }
 
   const hear = {
@@ -179,8 +198,10 @@
     const banner = parse(text).querySelector("#told[data-open]");
     if (!answer.ok && !banner) unanswered();
     else if (!answer.ok || !accepts) showResult(banner);
-    refresh();
+    refreshSoon();
+    return answer;
   }
+  Object.assign(hotline, { sendInPlace, refreshSoon });
 
   // The second click of a double click could hit an item that has just moved under the pointer.
   for (const id of ["todo", "alarm-banner"]) {
@@ -189,7 +210,7 @@
 
   // The same button on the next page is not a double press. That page may have missed a change.
   let pages = 0;
-  document.addEventListener("hotline:page", () => { pages += 1; setTimeout(refresh, PAUSE_MS); });
+  document.addEventListener("hotline:page", () => { pages += 1; setTimeout(refreshSoon, PAUSE_MS); });
   window.addEventListener("submit", (event) => {
     const { target: form, submitter: button } = event;
     if (form.method !== "post") return;

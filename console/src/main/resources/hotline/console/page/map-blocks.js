@@ -10,14 +10,15 @@
   };
   const STATE_TEXTS = {
     COASTING: hotlineText("script.map.track.coasting"),
+    TOO_OLD: hotlineText("script.map.track.too-old"),
     LOST: hotlineText("script.map.track.lost"),
     STALE: hotlineText("script.map.track.stale"),
     DECLARED: hotlineText("script.map.track.declared"),
   };
 
-  function level({ levelText, feet, climb }, unknown) {
+  function level({ levelText, feet, geometricFeet, climb }, unknown) {
     if (levelText !== undefined) return levelText;
-    if (feet === null) return unknown;
+    if (feet === null) return geometricFeet === undefined ? unknown : `${geometricFeet} ft GNSS`;
     return flightLevel(feet) + (climb >= CLIMB_SHOWN_FPM ? "↑" : climb <= -CLIMB_SHOWN_FPM ? "↓" : "");
   }
   const speed = ({ knots }) => (Number.isFinite(knots) ? `${knots} kt` : "");

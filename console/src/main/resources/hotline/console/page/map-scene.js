@@ -10,6 +10,7 @@
 hotline.mapScene = ({ data, traffic, instant, mode, stale, hasFeed, selection, pinned, levels, allCells }) => {
   const { NM, SOON_MS, radians, project, nearestCopy, path, scaleAt, circle, timeOfDay } = hotline.mapUnits;
   const CIRCLE_CORNERS = 48;
+  const LOST_TRACK_SHOWN_MS = 30_000; // How long a lost track stays on the map. The Traffic page lists it for longer.
   const scene = { shapes: [], aircraft: [], markers: [], links: [], focus: [], trackCount: 0, flightCount: 0 };
   const { notices: flights = [], conflicts = [], messages = [] } = data ?? {};
   const { tracks = [], alerts = [] } = traffic ?? {};
@@ -45,12 +46,14 @@ hotline.mapScene = ({ data, traffic, instant, mode, stale, hasFeed, selection, p
     const selected = inSelectedAlert || selectedFlights.has(flight?.key);
     trackedFlights.add(flight);
     if (!selected && !alert && !heightInLevels(track.feet)) continue;
-    const state = stale ? "STALE" : track.state;
+    const isMissed = selected || alert || (flight && (flight.start <= instant || flight.offPlan));
+    if ((track.lostForMs ?? 0) > LOST_TRACK_SHOWN_MS && !isMissed) continue;
+    const state = stale ? "STALE" : track.tooOld ? "TOO_OLD" : track.state;
     const point = track.point ??= project(track.lat, track.lng);
     const speed = state === "LIVE" && track.track !== null ? (track.knots ?? 0) * NM / 3600 * scaleAt(point[1]) : 0;
     const aircraft = {
       id: track.id, key: alert?.key ?? flight?.key, name: track.name, flight, state, point, selected,
-      heading: track.track, feet: track.feet, climb: track.climb, knots: track.knots, ageMs: track.ageMs,
+      heading: track.track, feet: track.feet, geometricFeet: track.geometricFeet, climb: track.climb, knots: track.knots, ageMs: track.ageMs,
       velocity: speed ? [speed * Math.sin(radians(track.track)), speed * Math.cos(radians(track.track))] : null,
       own: Boolean(flight) || ownTracks.has(track.id),
       alert: alert?.state,

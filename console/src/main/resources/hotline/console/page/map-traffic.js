@@ -3,7 +3,7 @@
 // Our aircraft are airplanes and all others are arrowheads. A live track is filled and has a vector
 // for the next minute; any other position is hollow. Only live tracks move between two reports.
 "use strict";
-hotline.mapTraffic = ({ chart, map, ink, backdrop }, { airspace, controlBoxes, elapsedMs, showsLabels }) => {
+hotline.mapTraffic = ({ chart, map, ink, backdrop, termsLabelBoxes }, { airspace, controlBoxes, elapsedMs, showsLabels }) => {
   const { radians, hoursMinutes } = hotline.mapUnits;
   const { mapSymbols: symbols, mapBlocks: blocks } = hotline;
   const SYMBOLS_MAX = 400; // Beyond this many aircraft in view, the ordinary ones are dots.
@@ -88,7 +88,7 @@ hotline.mapTraffic = ({ chart, map, ink, backdrop }, { airspace, controlBoxes, e
 
   // ---- Markers. One that would cover another moves aside, and a line leads to its true position.
   function placeMarker(marker, pixel) {
-    const scale = marker.symbol === "conflict" ? [1, 1, 1.15, 1.4][Math.min(marker.text.length, 3)] : 1;
+    const scale = marker.symbol === "conflict" ? [1, 1, 1.15][marker.text.length] : 1;
     const size = { width: Math.round(28 * scale), height: Math.round(26 * scale) };
     const box = labels.place({ id: marker.key, pixel, ...size, gaps: [0, 8, 26], coversSymbols: true, farGaps: marker.selected ? FAR_GAPS_PX : undefined });
     return { marker, pixel, box, scale };
@@ -202,6 +202,8 @@ hotline.mapTraffic = ({ chart, map, ink, backdrop }, { airspace, controlBoxes, e
     painted = { aircraft: visible, markers: [], labels: [] };
 
     labels.begin(screen.width, screen.height, controlBoxes());
+    const termsBoxes = termsLabelBoxes(screen.toPixel);
+    termsBoxes.forEach(labels.avoid);
     for (const { pixel } of prominent.slice(0, FULL_BLOCKS_MAX)) labels.reserve(around(pixel, 11));
     if (!crowded) for (const { pixel } of ordinary) labels.avoid(around(pixel, 5));
     for (const { line: centreLine = [] } of airspace.painted()) for (const point of centreLine) labels.avoid(around(screen.toPixel(point), 8));
@@ -228,7 +230,7 @@ hotline.mapTraffic = ({ chart, map, ink, backdrop }, { airspace, controlBoxes, e
     for (const each of prominent) paintAircraft(pen, screen, each, crowded);
     pen.globalAlpha = 1;
     for (const label of painted.labels) paintLabel(pen, label);
-    backdrop.avoid([...painted.labels, ...painted.markers].map(({ box }) => box).filter(Boolean));
+    backdrop.avoid([...painted.labels, ...painted.markers].map(({ box }) => box).filter(Boolean).concat(termsBoxes));
     paintMs = performance.now() - started;
   }
 

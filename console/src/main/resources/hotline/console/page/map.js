@@ -31,22 +31,27 @@
   const ring = (latLng) => { const points = path(latLng); return [[...points, points[0]]]; };
 
   // ---- The terms
+  const POINT_LABEL_OFFSET_PX = [8, -7];
+  const ZONE_LABEL_OFFSET_PX = [6, 12];
+  const titleOf = ({ name, title, words }) => (title ?? words) || name;
+  const topCornerOf = (zone) => zone.getCoordinates()[0].reduce((best, [x, y]) => (y - x > best[1] - best[0] ? [x, y] : best));
+  const offset = ([offsetX, offsetY]) => ({ offsetX, offsetY });
+
   function styleTerms(feature) {
     const geometry = feature.getGeometry();
-    const { name } = feature.get("item");
+    const name = titleOf(feature.get("item"));
     const colour = ink["map-ink"];
     if (geometry instanceof Point) {
       const cross = new RegularShape({ declutterMode: "obstacle", points: 4, radius: 6, radius2: 0, stroke: stroke(colour, 1.25) });
-      return new Style({ image: cross, text: label(name, colour, { offsetX: 8, offsetY: -7 }) });
+      return new Style({ image: cross, text: label(name, colour, offset(POINT_LABEL_OFFSET_PX)) });
     }
     if (geometry instanceof LineString) {
       const text = label(name, colour, { placement: "line", textAlign: "center", textBaseline: "bottom" });
       return new Style({ stroke: stroke(colour, 1.25, [14, 4, 3, 4]), text });
     }
-    const topCorner = geometry.getCoordinates()[0].reduce((best, [x, y]) => (y - x > best[1] - best[0] ? [x, y] : best));
     return [
       new Style({ stroke: stroke(colour, 1.25, [2, 5]) }),
-      new Style({ geometry: new Point(topCorner), text: label(name, colour, { offsetX: 6, offsetY: 12 }) }),
+      new Style({ geometry: new Point(topCornerOf(geometry)), text: label(name, colour, offset(ZONE_LABEL_OFFSET_PX)) }),
     ];
   }
   const termsSource = new ol.source.Vector();
@@ -69,6 +74,22 @@
       ...terms.points.map((point) => project(point.lat, point.lng)),
     ];
     setArea("terms", () => corners);
+    backdrop.omitNamesakes(terms.points.map((point) => ({ name: titleOf(point), point: project(point.lat, point.lng) })));
+  }
+
+  // Returns the boxes, in CSS pixels, that the names of the points and zones occupy.
+  const measure = document.createElement("canvas").getContext("2d");
+  function termsLabelBoxes(toPixel) {
+    measure.font = `13px ${ink.sans}`;
+    const labelled = termsLayer.getVisible() ? termsSource.getFeatures().filter((each) => !(each.getGeometry() instanceof LineString)) : [];
+    return labelled.map((feature) => {
+      const geometry = feature.getGeometry();
+      const isPoint = geometry instanceof Point;
+      const [x, y] = toPixel(isPoint ? geometry.getCoordinates() : topCornerOf(geometry));
+      const [dx, dy] = isPoint ? POINT_LABEL_OFFSET_PX : ZONE_LABEL_OFFSET_PX;
+      feature.labelWidth ??= measure.measureText(titleOf(feature.get("item"))).width;
+      return [isPoint ? x - 6 : x, y + dy - 7, x + dx + feature.labelWidth, y + Math.max(dy + 7, 6)];
+    });
   }
 
   // ---- The map
@@ -134,6 +155,17 @@
     if (fit(Object.values(areas).flatMap((points) => points()))) markMoved();
   }
 
+  // Forgets the view that the officer chose, and shows the line's area again.
+  function resetView() {
+    [moved, shownArea] = [false, null];
+    try {
+      sessionStorage.removeItem(STORED_VIEW);
+    } catch {
+      // The browser forbids storage, so no view is stored.
+    }
+    openOnArea();
+  }
+
   // The watch page remembers a view that the officer chose, and the flight form opens on it.
   function restoreView() {
     const query = new URLSearchParams(location.search);
@@ -171,7 +203,7 @@
     return items;
   }
 
-  const base = { chart, map, backdrop, termsLayer, termsAt, setTerms, setArea, fit, showAll, markMoved, angle, ring, stroke, label, ink: () => ink };
+  const base = { chart, map, backdrop, termsLayer, termsAt, termsLabelBoxes, setTerms, setArea, fit, showAll, resetView, markMoved, angle, ring, stroke, label, ink: () => ink };
   const tools = hotline.mapTools(base);
   chart.forDrawing = { ...base, ...tools };
   restoreView();

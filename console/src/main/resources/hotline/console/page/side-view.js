@@ -44,6 +44,7 @@
       row.ariaBusy = "true";
       const body = new URLSearchParams(new FormData(form));
       await fetch(form.getAttribute("action"), { method: "POST", body, redirect: "manual" }).catch(() => {});
+      hotline.refreshSoon(); // A search changes nothing on the line, so no event announces its result.
     }, SEARCH_DELAY_MS);
   }
 

@@ -19,6 +19,7 @@
   const ALARMS = [
     { when: `${SOUNDING}[data-late]`, everyS: 0.5, tones: [[1047, 0, 0.2], [880, 0.25, 0.2]] },
     URGENT,
+    { when: `${SOUNDING}[data-key^="call-"]`, everyS: 3, tones: [0, 0.1, 0.2, 0.3, 0.6, 0.7, 0.8, 0.9].map((start, i) => [i % 2 ? 784 : 587, start, 0.1]) },
     { when: SOUNDING, everyS: 5, tones: [[660, 0, 0.3]] },
     { when: ".frame[data-stale]", everyS: 10, tones: [[660, 0, 0.3]] },
   ];

@@ -3,7 +3,10 @@ package hotline.console.map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.airspace.Datum;
+import hotline.api.query.Past;
 import hotline.api.view.FlightViews;
+import hotline.api.view.traffic.TrackState;
+import hotline.api.view.traffic.TrafficViews;
 import hotline.console.ConsoleClient;
 import hotline.console.FakeLine;
 import hotline.console.Samples;
@@ -14,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -60,6 +64,52 @@ class MapTest {
     assertThat(screen.fetchHtml("/?at=10:00Z"))
         .as("no traffic is stored for that time")
         .doesNotContain("data-tracks");
+  }
+
+  @Test
+  void trackIsLostFromTheLimitOfItsOwnFeed() {
+    List<TrafficViews.Track> tracks =
+        Stream.of("tower", "radar", "removed").map(MapTest::trackSilentFor370Seconds).toList();
+    TrackData data =
+        TrackData.of(new Past.Traffic(Samples.NOW, tracks, List.of()), line.traffic().feeds());
+    assertThat(data.tracks())
+        .extracting(TrackData.AircraftMarker::lostForMs)
+        .containsExactly(310_000L, 10_000L, 310_000L);
+  }
+
+  private static TrafficViews.Track trackSilentFor370Seconds(String feed) {
+    return new TrafficViews.Track(
+        feed,
+        null,
+        null,
+        feed,
+        TrackState.LOST,
+        370_000,
+        1L,
+        1L,
+        370_000L,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        false,
+        0,
+        0);
+  }
+
+  @Test
+  void warningLeavesTheMapWhenItIsAnsweredButAStopDoesNot() {
+    line.addMessage(Samples.message(7, "WARNING", "north", Samples.NOW, 6, null));
+    line.addMessage(Samples.message(8, "WARNING", "north", Samples.NOW, 7, null));
+    line.addMessage(Samples.message(9, "STOP", "north", Samples.NOW, 7, null));
+    String answered = "message:" + Samples.statementId(8);
+
+    assertThat(fetchJson("/map.json").get("messages").toString())
+        .contains(Samples.statementId(7), Samples.statementId(9))
+        .doesNotContain(answered);
+    assertThat(screen.fetchHtml("/terms")).contains("id=\"chart\"").doesNotContain("data-map=");
   }
 
   @Test

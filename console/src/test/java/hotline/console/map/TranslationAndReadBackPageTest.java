@@ -54,7 +54,7 @@ class TranslationAndReadBackPageTest {
         sample.by(),
         null,
         new Understood(
-            null, read, translations, acceptBy, null, null, List.of("south"), List.of()));
+            null, read, translations, acceptBy, null, null, List.of("south"), List.of(), null));
   }
 
   @Test

@@ -2,7 +2,7 @@ package hotline.console.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.api.auth.Rights;
+import hotline.api.access.Rights;
 import hotline.api.auth.Role;
 import hotline.api.auth.Visitor;
 import hotline.api.page.Pages;

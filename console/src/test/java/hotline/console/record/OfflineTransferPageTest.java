@@ -129,7 +129,8 @@ class OfflineTransferPageTest {
                 List.of(),
                 List.of(
                     Sentence.of(
-                        "message.entered-later", Samples.todayAt("12:02:03"), now.signed())))));
+                        "message.entered-later", Samples.todayAt("12:02:03"), now.signed())),
+                null)));
     assertThat(screen.bodyText(screen.getPage("/messages/" + now.id())))
         .contains("Entered later", "12:02:03Z", "13:30:00Z", "Received by USB stick.");
     assertThat(screen.bodyText(screen.getPage("/paper/" + now.id())))

@@ -1,0 +1,48 @@
+package hotline.console.page;
+
+import hotline.api.query.LineView;
+import hotline.api.view.FlightViews;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds the results of the most expensive queries for the duration of one request. The list, the
+ * map and the side view all need them, and in a busy sky each query builds hundreds of views.
+ * Sharing the results also makes all parts of a page show the same conflicts.
+ *
+ * <p>This class is not thread-safe.
+ */
+public final class QueryCache {
+  private final LineView view;
+  private @Nullable List<FlightViews.Notice> notices;
+  private @Nullable List<FlightViews.Conflict> conflicts;
+  private @Nullable List<FlightViews.Conflict> allConflicts;
+
+  QueryCache(LineView view) {
+    this.view = view;
+  }
+
+  /** Returns the notices that have not been ended. */
+  List<FlightViews.Notice> liveNotices() {
+    if (notices == null) {
+      notices = view.notices().notices(false);
+    }
+    return notices;
+  }
+
+  /** Returns the conflicts that have not been cleared. */
+  List<FlightViews.Conflict> openConflicts() {
+    if (conflicts == null) {
+      conflicts = view.conflicts().conflicts(false);
+    }
+    return conflicts;
+  }
+
+  /** Returns the open and the cleared conflicts. */
+  List<FlightViews.Conflict> allConflicts() {
+    if (allConflicts == null) {
+      allConflicts = view.conflicts().conflicts(true);
+    }
+    return allConflicts;
+  }
+}

@@ -1,0 +1,13 @@
+<%-- Why an administration page cannot be shown. It also replaces the data of a page that is open. --%>
+@param hotline.console.page.PageContext page
+@param hotline.text.Sentence reason
+<main class="page" id="main">
+  <div class="stack gap1" id="admin" data-live>
+    <section class="pane">
+      <div class="body stack">
+        <p>${page.localise(reason)}</p>
+        @if(!page.hasAdminLinks())<p><a href="/sign-in">${page.text("frame.sign-in")}</a></p>@endif
+      </div>
+    </section>
+  </div>
+</main>

@@ -1,0 +1,26 @@
+<%-- The controls of a connected call. Their state belongs to call.js, so updates leave them alone. --%>
+@import hotline.console.page.Format
+@param hotline.console.page.PageContext page
+@param hotline.api.view.CallViews.VoiceCall call
+<div class="call-controls" data-key="controls" data-kept data-connection="none">
+  <button class="btn big" type="button" data-call-action="join">${page.text("call.join")}</button>
+  <div class="call-joined">
+    <p class="call-warning" data-call-part="warnings"></p>
+    <div class="row call-telephone">@template.call.telephone(page, call.otherParty())</div>
+    <p class="call-warning" data-call-part="measurements" aria-live="off"></p>
+    <div class="call-levels" aria-live="off">
+      <label>${page.text("call.you")} <meter class="level" max="100" value="0" data-call-part="input"></meter></label>
+      <label>${Format.party(call.otherParty())} <meter class="level" max="100" value="0" data-call-part="output"></meter></label>
+    </div>
+    <div class="row">
+      <button class="btn big" type="button" data-call-action="mute" data-call-part="mute" aria-pressed="false">${page.text("call.mute")}</button>
+      <button class="btn big" type="button" data-call-part="talk" aria-pressed="false">${page.text("call.talk")} <kbd>F4</kbd></button>
+      <button class="btn big" type="button" data-call-action="leave">${page.text("call.leave")}</button>
+      @template.call.hangUp(page, call)
+    </div>
+    <p class="call-warning call-muted">${page.text("call.muted")}</p>
+    @template.call.devices(page, more = @`
+      <label><input type="checkbox" data-call-part="push-to-talk"> ${page.text("call.push-to-talk")}</label>
+    `)
+  </div>
+</div>

@@ -1,0 +1,14 @@
+<%-- Rings one party. --%>
+@import hotline.api.request.CallRequest
+@import hotline.api.request.Right
+@param hotline.console.page.PageContext page
+@param String party
+@param gg.jte.Content label
+@if(page.may(Right.URGENT))
+  !{var form = page.form(CallRequest.RingParty.class);}
+  @template.part.form(form, css = "call-ring", body = @`
+    @template.part.hidden(form, "party", party)
+    @template.message.post(form)
+    <button class="btn big" data-call-action="ring">${label}</button>
+  `)
+@endif

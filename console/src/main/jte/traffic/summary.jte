@@ -1,0 +1,17 @@
+<%-- The present traffic in four figures. Without a running feed they are unknown, and not zero. --%>
+@import hotline.api.view.traffic.AlertState
+@import hotline.api.view.traffic.FeedState
+@import hotline.console.traffic.TrafficText
+@param hotline.console.page.PageContext page
+!{var sky = page.api().traffic().trafficSummary();}
+!{boolean known = page.api().traffic().feeds().stream().anyMatch(feed -> feed.state() == FeedState.RUNNING);}
+!{long alerts = page.api().alerts().alerts(false).stream().filter(alert -> alert.state() != AlertState.PAST).count();}
+!{long warnings = page.api().proximity().proximityWarnings(false).stream().filter(each -> each.state() != AlertState.PAST).count();}
+!{long deviating = page.api().ownAircraft().conformance().stream().filter(TrafficText::needsAttention).count();}
+<ul class="figures" id="traffic-figures" data-live>
+  @template.part.figure("tah", page.text("traffic.figure.alerts"), known || alerts > 0 ? Long.toString(alerts) : "–", needsAttention = alerts > 0)
+  @template.part.figure("tph", page.text("proximity.title"), known || warnings > 0 ? Long.toString(warnings) : "–", needsAttention = warnings > 0)
+  @template.part.figure("tch", page.text("traffic.figure.flights"), known || deviating > 0 ? Long.toString(deviating) : "–", needsAttention = deviating > 0)
+  @template.part.figure(known ? "tth" : "tfh", page.text("traffic.figure.aircraft"), known ? Long.toString(sky.watched()) : "–",
+      note = !known ? page.text("todo.no-feed") : sky.whole() ? null : page.text("traffic.overload"), needsAttention = !known || !sky.whole())
+</ul>
