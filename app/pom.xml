@@ -76,7 +76,7 @@
               </execution>
             </executions>
           </plugin>
-          <!-- What ships may carry these licences only; GPL alone is refused (Logback: EPL or LGPL, we take EPL). -->
+          <!-- What ships may carry these licences only; GPL alone is refused (Logback and Jakarta Mail offer a choice; we take EPL). -->
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>license-maven-plugin</artifactId>
@@ -90,10 +90,11 @@
                   <failOnBlacklist>true</failOnBlacklist>
                   <includedLicenses>Apache-2.0|BSD-2-Clause|BSD-3-Clause|EPL-2.0|MIT</includedLicenses>
                   <licenseMerges>
-                    <licenseMerge>Apache-2.0|Apache License Version 2.0|Apache 2|Apache 2.0|Apache License, Version 2.0|The Apache License, Version 2.0|The Apache Software License, Version 2.0|The Apache Software License, version 2.0</licenseMerge>
+                    <licenseMerge>Apache-2.0|Apache Software License, Version 2.0|Apache License Version 2.0|Apache 2|Apache 2.0|Apache License, Version 2.0|Apache License, version 2.0|The Apache License, Version 2.0|The Apache Software License, Version 2.0|The Apache Software License, version 2.0</licenseMerge>
                     <licenseMerge>BSD-2-Clause|The BSD 2-Clause License</licenseMerge>
+                    <licenseMerge>BSD-3-Clause|EDL 1.0</licenseMerge>
                     <licenseMerge>MIT|Bouncy Castle Licence</licenseMerge>
-                    <licenseMerge>EPL-2.0|Eclipse Public License, Version 2.0</licenseMerge>
+                    <licenseMerge>EPL-2.0|EPL 2.0|Eclipse Public License, Version 2.0</licenseMerge>
                   </licenseMerges>
                 </configuration>
               </execution>

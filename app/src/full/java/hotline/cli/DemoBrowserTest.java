@@ -24,7 +24,11 @@ class DemoBrowserTest {
   void pageFramesBothRoomsAndSendsF8ToTheMarkedOne() throws Exception {
     Process demo = NodeSubprocess.hotlineProcessBuilder("demo").redirectErrorStream(true).start();
     try (Playwright playwright = OfficerBrowser.createPlaywright();
-        Browser browser = OfficerBrowser.launchChromium(playwright)) {
+        Browser browser =
+            OfficerBrowser.launchChromium(
+                playwright,
+                "--use-fake-device-for-media-stream",
+                "--use-fake-ui-for-media-stream")) {
       Page page = browser.newPage(new Browser.NewPageOptions().setViewportSize(1_440, 900));
       page.setDefaultTimeout(TIMEOUT_MS);
       page.navigate(readLink(demo));
@@ -34,6 +38,8 @@ class DemoBrowserTest {
       south.locator(".frame[data-fresh]").waitFor();
       assertThat(north.locator("#todo").innerText())
           .doesNotContain("never been tested", "No traffic feed", "The sound is off");
+
+      callTheOtherRoom(north, south);
 
       page.click("#start");
       page.click("#pause");
@@ -51,6 +57,16 @@ class DemoBrowserTest {
       demo.destroy();
       int _ = demo.waitFor();
     }
+  }
+
+  /** The room that answers is muted, because both rooms share one microphone and loudspeaker. */
+  private static void callTheOtherRoom(FrameLocator north, FrameLocator south) {
+    north.locator(".call-key").click();
+    south.locator("[data-call-action=answer]").click();
+    north.locator("[data-connection=open]:not([data-muted], [data-unheard])").waitFor();
+    south.locator("[data-connection=open][data-muted]").waitFor();
+    north.locator("#todo [data-call-action=hang-up]").click();
+    south.locator("#todo .call[data-state=ended]").waitFor();
   }
 
   private static String readLink(Process demo) throws IOException {

@@ -30,13 +30,19 @@ final class OfficerBrowser implements AutoCloseable {
 
   private OfficerBrowser(Browser browser, Path dataDirectory, boolean scriptsEnabled)
       throws Exception {
+    this(browser, dataDirectory, scriptsEnabled, TwoPartyLine.apiAddress(dataDirectory));
+    page.navigate(TwoPartyLine.runForJson(dataDirectory, "page").asString());
+  }
+
+  private OfficerBrowser(
+      Browser browser, Path dataDirectory, boolean scriptsEnabled, String baseUrl) {
     this.dataDirectory = dataDirectory;
-    this.baseUrl =
-        "http://" + TwoPartyLine.apiAddress(dataDirectory).replaceFirst("^https?://", "");
+    this.baseUrl = baseUrl;
     this.context =
         browser.newContext(
             new Browser.NewContextOptions()
                 .setJavaScriptEnabled(scriptsEnabled)
+                .setIgnoreHTTPSErrors(true)
                 .setViewportSize(1_440, 900));
     // A headless browser refuses the screen wake lock.
     context.addInitScript(
@@ -49,11 +55,10 @@ final class OfficerBrowser implements AutoCloseable {
       }
     });
     page.onPageError(errors::add);
-    page.navigate(TwoPartyLine.runForJson(dataDirectory, "page").asString());
   }
 
   /** Launches the system's Chromium, without downloading anything. */
-  static Browser launchChromium(Playwright playwright) {
+  static Browser launchChromium(Playwright playwright, String... moreFlags) {
     Path chromium =
         Stream.of(System.getenv("CHROMIUM"), "/usr/bin/chromium", "/usr/bin/google-chrome")
             .filter(Objects::nonNull)
@@ -66,7 +71,11 @@ final class OfficerBrowser implements AutoCloseable {
         .launch(
             new BrowserType.LaunchOptions()
                 .setExecutablePath(chromium)
-                .setArgs(List.of("--no-sandbox", "--disable-gpu", "--disable-quic")));
+                .setArgs(
+                    Stream.concat(
+                            Stream.of("--no-sandbox", "--disable-gpu", "--disable-quic"),
+                            Stream.of(moreFlags))
+                        .toList()));
   }
 
   static Playwright createPlaywright() {
@@ -77,6 +86,11 @@ final class OfficerBrowser implements AutoCloseable {
   /** Opens a node's page with a one-time link. */
   static OfficerBrowser open(Browser browser, Path dataDirectory) throws Exception {
     return new OfficerBrowser(browser, dataDirectory, true);
+  }
+
+  /** Opens the sign-in page at a node's public URL, without verifying its certificate. */
+  static OfficerBrowser openSignInPage(Browser browser, Path dataDirectory, String publicUrl) {
+    return new OfficerBrowser(browser, dataDirectory, true, publicUrl).navigateTo("/sign-in");
   }
 
   /** Works like {@link #open}, but with JavaScript disabled. */
@@ -135,6 +149,8 @@ final class OfficerBrowser implements AutoCloseable {
     actionCount++;
     target.first().click();
     page.locator("html:not([data-loading])").waitFor();
+    // If the click has loaded a new document, only a part of it may have been parsed so far.
+    page.waitForLoadState();
     return this;
   }
 

@@ -6,7 +6,9 @@ import static hotline.cli.TwoPartyLine.runForJson;
 import static hotline.cli.TwoPartyLine.submit;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.api.page.OwnAccount;
 import hotline.api.page.Pages;
+import hotline.api.page.SignInOptions;
 import hotline.console.Console;
 import hotline.testkit.InBrowser;
 import hotline.text.Language;
@@ -74,6 +76,7 @@ class PseudoLanguageTest {
       collectUntranslatedWords(
           "sign-in",
           north.renderInLanguage(PSEUDO_LANGUAGE_CODE, () -> north.renderSignInPage(reason)));
+      collectUntranslatedWordsOfSingleSignOn(north);
       collectUntranslatedWords(
           "signed out",
           north.renderInLanguage(PSEUDO_LANGUAGE_CODE, () -> north.renderSignedOutPage(reason)));
@@ -83,6 +86,25 @@ class PseudoLanguageTest {
     }
     untranslatedWords.values().stream().distinct().forEach(System.err::println);
     assertThat(untranslatedWords.values().stream().distinct()).as("English on pages").isEmpty();
+  }
+
+  private void collectUntranslatedWordsOfSingleSignOn(Console console) {
+    Sentence reason = Sentence.of("sso.failure.no-role");
+    SignInOptions options = new SignInOptions(true, true);
+    collectUntranslatedWords(
+        "single sign-on",
+        console.renderInLanguage(
+            PSEUDO_LANGUAGE_CODE, () -> console.renderSignInPage(reason, options)));
+    collectUntranslatedWords(
+        "continue",
+        console.renderInLanguage(PSEUDO_LANGUAGE_CODE, () -> console.renderContinuePage("/a")));
+    Map<String, String> session = Map.of(Pages.LANGUAGE_SESSION_KEY, PSEUDO_LANGUAGE_CODE);
+    var request = new Pages.Request("GET", "/account", Map.of(), Map.of(), "ъ", session);
+    for (boolean flag : new boolean[] {false, true}) {
+      var browser = new OwnAccount.BrowserSession(Instant.now(), Instant.now(), flag);
+      var account = new OwnAccount("ъ", flag, true, List.of(browser, browser), null);
+      collectUntranslatedWords("account", console.renderAccountPage(request, account));
+    }
   }
 
   private Languages createPseudoLanguage() throws IOException {

@@ -41,12 +41,15 @@ class ArchitectureTest {
     "formats, text airspace",
     "api, text airspace",
     "spreadsheet, text airspace api",
+    "connectors, text airspace api",
     "line, text record airspace traffic",
-    "node, text atlas record airspace traffic planner terrain formats spreadsheet api line",
+    "voice, text record api line",
+    "oidc, text api",
+    "node, oidc voice text atlas record airspace traffic planner terrain formats spreadsheet connectors api line",
     "console, text atlas api",
     "simulator, text record airspace api line node console",
     "casebook, text airspace api line node console simulator",
-    "cli, text atlas record airspace traffic terrain api line node console",
+    "cli, voice text atlas record airspace traffic terrain api line node console",
     "demo, text record airspace traffic api line node console simulator casebook cli"
   })
   void moduleDependsOnlyOnTheListedModules(String module, String dependencies) {
@@ -70,6 +73,17 @@ class ArchitectureTest {
         .should()
         .dependOnClassesThat()
         .resideInAPackage("io.helidon..")
+        .check(MAIN_CLASSES);
+  }
+
+  @Test
+  void onlyTheOidcModuleDependsOnNimbus() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackage("hotline.oidc")
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage("com.nimbusds..")
         .check(MAIN_CLASSES);
   }
 

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -112,6 +113,22 @@ class DocsTest {
     }
     String page = readPage("docs/reference/messages.md");
     assertThat(codes).hasSizeGreaterThan(20).allMatch(code -> page.contains("`" + code));
+  }
+
+  @Test
+  void everyTestThatTheSecurityPagesCiteExists() throws IOException {
+    String pages = readPage("docs/reference/trust.md") + readPage("docs/reference/asvs.md");
+    List<String> cited =
+        Pattern.compile("`(\\w+Test)`")
+            .matcher(pages)
+            .results()
+            .map(each -> each.group(1) + ".java")
+            .collect(Collectors.toCollection(ArrayList::new));
+    assertThat(cited).hasSizeGreaterThan(30);
+    try (Stream<Path> files = Files.walk(PROJECT_ROOT)) {
+      cited.removeAll(files.map(each -> each.getFileName().toString()).collect(Collectors.toSet()));
+    }
+    assertThat(cited).as("tests that do not exist").isEmpty();
   }
 
   private static boolean targetExists(String file, String heading) {

@@ -17,6 +17,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
 
 /**
  * Tests moving from a line that must end to its successor. The terms and notices are carried over,
@@ -61,6 +63,12 @@ class NextLineCommandsTest {
       runSuccessfully("notice save --data", southSuccessorDirectory, "--out", again);
       assertThat(readWithoutNoticeReferences(again))
           .isEqualTo(readWithoutNoticeReferences(notices));
+      // After a restore, a notice that was declared since the backup has no volumes.
+      ArrayNode saved = (ArrayNode) JsonMapper.shared().readTree(again);
+      ((ArrayNode) saved.at("/0/notice/volumes")).removeAll();
+      Files.writeString(again, saved.toString());
+      assertThat(Cli.run("notice load --data", southSuccessorDirectory, again).out())
+          .contains("volumes-missing: The exact volumes of this flight are not stored");
       line.stopNode(southSuccessorDirectory);
       line.stopNode(northSuccessorDirectory);
     }

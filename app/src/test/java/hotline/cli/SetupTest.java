@@ -167,6 +167,27 @@ class SetupTest {
   }
 
   @Test
+  void repeatedSetupShowsTheAnswersAndLetsThemBeChanged() throws IOException {
+    setUpParty("south");
+    NodeConfig before = loadSettings("south");
+    Cli.ArgumentGroup again =
+        new Cli.ArgumentGroup(setupCommand("south"), "--out", tempPath("south.party"));
+    assertThat(runSuccessfully(again).err()).contains("host = \"north\"", "--ask");
+
+    Cli.CommandResult corrected = runWithInput("\n\n\nnord\n\n", again, "--ask");
+    assertThat(corrected.code()).as(corrected.err()).isEqualTo(ExitCode.SUCCESS);
+    assertThat(corrected.err()).contains("[north]", "[https://127.0.0.1:" + hostPort + "]");
+    NodeConfig after = loadSettings("south");
+    assertThat(after.hostParty()).isEqualTo("nord");
+    assertThat(after.peers().get("nord")).isEqualTo(before.peers().get("north"));
+    assertThat(after.tls()).isEqualTo(before.tls());
+    assertThat(after.port()).isEqualTo(before.port());
+
+    runSuccessfully(again, "--host south");
+    assertThat(loadSettings("south").isHost()).isTrue();
+  }
+
+  @Test
   void failedCheckWritesNothing() throws IOException {
     assertThat(runExpectingRefusal(setupCommand("north"), "--party north").err())
         .contains("--address NAME");

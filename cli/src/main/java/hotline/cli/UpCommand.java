@@ -1,6 +1,7 @@
 package hotline.cli;
 
 import hotline.atlas.BaseMap;
+import hotline.cli.admin.FolderAdministration;
 import hotline.cli.client.FileException;
 import hotline.cli.command.ExitCode;
 import hotline.cli.command.ServerOptions;
@@ -11,6 +12,7 @@ import hotline.node.Node;
 import hotline.node.account.Accounts;
 import hotline.node.config.NodeConfig;
 import hotline.node.config.NodeConfigFile;
+import hotline.node.succession.LineSwitch;
 import hotline.text.Languages;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -18,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -55,6 +58,7 @@ public final class UpCommand implements Callable<Integer> {
   public Integer call() {
     PrintWriter out = spec.commandLine().getOut();
     try {
+      LineSwitch.finishIfInterrupted(dataFolder);
       NodeConfig config = settings.loadConfig(dataFolder);
       PartyFolder folder = PartyFolder.open(config);
       if (folder.genesis().isEmpty()) {
@@ -63,20 +67,42 @@ public final class UpCommand implements Callable<Integer> {
       }
       Languages languages = Languages.BUILT_IN.withLanguagesFrom(dataFolder.resolve("languages"));
       languages.problems().forEach(spec.commandLine().getErr()::println);
-      serverOptions.run(() -> {
-        Node node =
-            Node.startWithDiskReserve(
-                folder.settings(), api -> new Console(api, languages, openBaseMap()));
-        return new ServerOptions.RunningServer(
-            node::close,
-            () -> printReadyMessage(node, out),
-            () ->
-                node.reload(() -> PartyFolder.withPeerAddresses(settings.loadConfig(dataFolder))));
-      });
+      serverOptions.run(() -> startNode(folder.settings(), languages, out));
       return ExitCode.SUCCESS;
     } catch (IOException e) {
       throw new FileException(e);
     }
+  }
+
+  private ServerOptions.RunningServer startNode(
+      NodeConfig config, Languages languages, PrintWriter out) throws IOException {
+    FolderAdministration administration = new FolderAdministration(config, readAdminPageSetting());
+    Node node =
+        Node.startWithDiskReserve(
+            config,
+            api -> {
+              administration.attach(api);
+              return new Console(api, languages, openBaseMap(), administration);
+            });
+    return new ServerOptions.RunningServer(
+        node::close,
+        () -> printReadyMessage(node, config, out),
+        () -> reload(node, administration));
+  }
+
+  /** Reloads the settings. The administration page changes only if the node accepts all of them. */
+  private void reload(Node node, FolderAdministration administration) {
+    AtomicBoolean hasAdminPage = new AtomicBoolean();
+    node.reload(
+        () -> {
+          hasAdminPage.set(readAdminPageSetting());
+          return PartyFolder.withPeerAddresses(settings.loadConfig(dataFolder));
+        },
+        applied -> administration.applySettings(applied, hasAdminPage.get()));
+  }
+
+  private boolean readAdminPageSetting() throws IOException {
+    return NodeConfigFile.readFrom(dataFolder).hasAdminPage();
   }
 
   /** Opens the party's own base map. A faulty file is reported, but must not stop the node. */
@@ -105,28 +131,38 @@ public final class UpCommand implements Callable<Integer> {
     out.flush();
   }
 
-  private void printReadyMessage(Node node, PrintWriter out) {
+  private void printReadyMessage(Node node, NodeConfig config, PrintWriter out) {
     out.println(READY_LINE_PREFIX + node.address());
-    out.println(signInInstructions(dataFolder, node.address(), node::pageLink));
+    String pages = config.publicUrl().map(Object::toString).orElse(node.address());
+    out.println(signInInstructions(dataFolder, pages, node::pageLink));
     node.api().urgentOnly().ifPresent(out::println);
     out.flush();
   }
 
   /**
-   * Returns the instructions for opening the web page. They include a one-time link only if no
-   * officer has an account and the output is not a service log, because anyone who reads the link
-   * could act anonymously for the party.
+   * Returns the instructions for opening the web page. They include a one-time link only if users
+   * do not sign in and the output is not a service log, because anyone who reads the link could act
+   * anonymously for the party.
    */
   public static String signInInstructions(Path dataFolder, String address, Supplier<String> link) {
-    if (isOutputServiceLog() && !Accounts.inDataFolder(dataFolder).requiresSignIn()) {
+    if (isOutputServiceLog() && !requiresSignIn(dataFolder)) {
       return "For a one-time link to the page run: hotline page --data " + dataFolder;
     }
-    return Accounts.inDataFolder(dataFolder).requiresSignIn()
+    return requiresSignIn(dataFolder)
         ? "page  "
             + address
             + "/sign-in\nOfficers sign in there. For a one-time link run: hotline page --data "
             + dataFolder
         : "page  " + link.get();
+  }
+
+  private static boolean requiresSignIn(Path dataFolder) {
+    try {
+      return Accounts.inDataFolder(dataFolder).requiresSignIn()
+          || NodeConfigFile.readFrom(dataFolder).values().path("sso").has("issuer");
+    } catch (IOException e) {
+      return true;
+    }
   }
 
   /** Returns whether standard output goes to the log of a container or to systemd's journal. */

@@ -6,15 +6,65 @@ import static hotline.cli.Cli.singleArgument;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.cli.UpCommand;
+import hotline.node.account.Account;
+import hotline.node.account.Accounts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Follows the procedure in docs/operations/keys.md for setting up officers' accounts. */
 class OfficerCommandsTest {
   @TempDir private Path dataDirectory;
+
+  @Test
+  void guessablePasswordGetsAWarningAndAListedOneIsRefused() throws IOException {
+    Path password = Files.writeString(dataDirectory.resolve("anna.txt"), "anna12345678\n");
+    assertThat(
+            runSuccessfully(
+                    "officer add anna --role officer --password-file",
+                    password,
+                    "--data",
+                    dataDirectory)
+                .err())
+        .contains("Warning: This password is easy to guess.");
+    Files.copy(password, dataDirectory.resolve("blocked-passwords.txt"));
+    assertThat(
+            runExpectingRefusal(
+                    "officer password anna --password-file", password, "--data", dataDirectory)
+                .err())
+        .contains("forbidden passwords");
+  }
+
+  @Test
+  void signOutEndsTheSessionsOfOneAccountOrOfAll() throws IOException {
+    runSuccessfully("officer add anna --role officer --data", dataDirectory);
+    runSuccessfully("officer add boris --role officer --data", dataDirectory);
+    List<String> initial = sessionStamps();
+    runSuccessfully("officer sign-out anna --data", dataDirectory);
+    List<String> afterOne = sessionStamps();
+    assertThat(afterOne).endsWith(initial.getLast());
+    assertThat(afterOne.getFirst()).isNotEqualTo(initial.getFirst());
+    assertThat(runSuccessfully("officer sign-out --all --data", dataDirectory).out())
+        .doesNotContain("disabled");
+    assertThat(sessionStamps()).doesNotContainAnyElementsOf(afterOne);
+  }
+
+  private List<String> sessionStamps() throws IOException {
+    return Accounts.inDataFolder(dataDirectory).listAll().stream()
+        .map(Account::sessionInvalidationStamp)
+        .toList();
+  }
+
+  @Test
+  void startPrintsNoOneTimeLinkIfSingleSignOnIsConfigured() throws IOException {
+    Files.writeString(
+        dataDirectory.resolve("hotline.toml"), "[sso]\nissuer = 'https://id.example'");
+    assertThat(UpCommand.signInInstructions(dataDirectory, "http://here", () -> "LINK"))
+        .startsWith("page  http://here/sign-in\n");
+  }
 
   @Test
   void accountIsAddedChangedAndDisabled() throws IOException {

@@ -37,7 +37,7 @@ class DemoTest {
     ChildProgram.ProcessResult result =
         new ChildProgram.ProcessResult(demo.onExit().join().exitValue(), output);
     assertThat(result.exitCode()).as(result.output()).isZero();
-    assertThat(result.output()).doesNotContain("FAILED").contains("39 of 39 checks passed");
+    assertThat(result.output()).doesNotContain("FAILED").contains("41 of 41 checks passed");
     assertThat(result.output())
         .containsSubsequence(
             "Open both duty rooms:  http://127.0.0.1:",

@@ -2,8 +2,11 @@ package hotline.cli.backup;
 
 import hotline.cli.check.PublicCopy;
 import hotline.node.store.DiskReserve;
+import hotline.node.store.LastBackup;
 import hotline.node.store.NodeDatabase;
 import hotline.node.store.StoredFiles;
+import hotline.node.succession.CarryOverFolder;
+import hotline.node.succession.LineSwitch;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -17,6 +20,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Backs up a data folder, even while its node is running. The record's checkpoint is copied first
@@ -29,10 +33,18 @@ final class Backup {
    * docs/operations/operate.md#backup.
    */
   private static final Set<String> NEVER_RESTORED_NAMES =
-      Set.of("witness", "order", "outbox", "urgent", "sessions.json");
+      Set.of("witness", "order", "outbox", "urgent", "sessions.json", CarryOverFolder.FOLDER_NAME);
 
   private static final Set<String> REGENERATED_FILE_NAMES =
-      Set.of("cache", "lock", "api.url", "room", "sqlite", "lost+found", DiskReserve.FILE_NAME);
+      Set.of(
+          "cache",
+          "lock",
+          "api.url",
+          "room",
+          "sqlite",
+          "lost+found",
+          DiskReserve.FILE_NAME,
+          LastBackup.FILE_NAME);
 
   /** Matches hidden files, unfinished files and SQLite's auxiliary files. */
   private static final Pattern TEMPORARY_FILE_PATTERN =
@@ -50,31 +62,49 @@ final class Backup {
   /** The maximum folder depth, which stops the copy in a cycle of symbolic links. */
   private static final int FOLDER_DEPTH_MAX = 16;
 
-  /** Describes a backup file that has been written. It is also the JSON output of the command. */
+  /**
+   * Describes a backup file that has been written. It is also the JSON output of the command.
+   *
+   * @param recipients the fingerprints of the OpenPGP keys to which the file is encrypted
+   */
   record BackupSummary(
-      String file, String party, Instant time, long entries, long bytes, boolean hasRootKey) {}
+      String file,
+      String party,
+      Instant time,
+      long entries,
+      long bytes,
+      boolean hasRootKey,
+      boolean encrypted,
+      List<String> recipients) {}
 
   private Backup() {}
 
   /** Returns whether backups exclude the file with the given path, relative to the data folder. */
   static boolean isExcluded(String name) {
     String top = name.split("/", 2)[0];
+    // A node that displays a former line creates its own regenerated files there.
+    String inner = name.replaceFirst("^" + LineSwitch.FORMER_LINES_FOLDER + "/[^/]+/", "");
     return NEVER_RESTORED_NAMES.contains(top)
-        || REGENERATED_FILE_NAMES.contains(top)
+        || REGENERATED_FILE_NAMES.contains(inner.split("/", 2)[0])
         || TEMPORARY_FILE_PATTERN.matcher(name).matches();
   }
 
   /**
    * Writes a backup to the new file {@code out}, or to a new file in {@code out} if that is a
    * folder.
+   *
+   * <p>An encrypted backup is assembled inside the data folder, so that no plaintext ever reaches
+   * the destination.
    */
-  static BackupSummary create(Path data, Path out) throws IOException {
+  static BackupSummary create(Path data, Path out, @Nullable OpenPgpEncryption encryption)
+      throws IOException {
     FolderContents contents = FolderContents.read(data);
     String party = contents.config().party();
     Instant time = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+    String archiveName = party + "-" + FILE_NAME_TIME_FORMAT.format(time) + ".zip";
     Path file =
         Files.isDirectory(out)
-            ? out.resolve(party + "-" + FILE_NAME_TIME_FORMAT.format(time) + ".zip")
+            ? out.resolve(archiveName + (encryption == null ? "" : ".gpg"))
             : out;
     Path parent = file.toAbsolutePath().resolveSibling("").toRealPath();
     if (parent.startsWith(data.toRealPath())) {
@@ -84,16 +114,63 @@ final class Backup {
     if (StoredFiles.exists(file)) {
       throw new FileAlreadyExistsException(file.toString());
     }
-    try (WorkFolder work = WorkFolder.createIn(parent)) {
+    WorkFolder.deleteAbandoned(data);
+    if (encryption != null) {
+      requireSpaceForTwoCopies(data);
+    }
+    try (WorkFolder destination = WorkFolder.createIn(parent);
+        WorkFolder work = WorkFolder.createIn(encryption == null ? destination.path() : data)) {
       Path copy = work.path().resolve("copy");
       long entries = copyAndVerify(contents, copy);
       // A temporary file is readable only by its owner.
       Path draft = Files.createTempFile(work.path(), "backup", null);
       BackupFile.write(copy, draft);
+      if (encryption != null) {
+        Path archive = draft;
+        draft = Files.createTempFile(destination.path(), "backup", null);
+        encryption.encrypt(archive, archiveName, draft);
+      }
       Files.move(draft, file);
       WorkFolder.sync(parent);
-      boolean hasRootKey = StoredFiles.exists(copy.resolve("keys/root.key"));
-      return new BackupSummary(file.toString(), party, time, entries, Files.size(file), hasRootKey);
+      return new BackupSummary(
+          file.toString(),
+          party,
+          time,
+          entries,
+          Files.size(file),
+          StoredFiles.exists(copy.resolve("keys/root.key")),
+          encryption != null,
+          encryption == null ? List.of() : encryption.fingerprints());
+    }
+  }
+
+  /** Ensures that the plaintext copy and its archive do not fill the disk of the running node. */
+  private static void requireSpaceForTwoCopies(Path data) throws IOException {
+    long neededBytes = 2 * sizeOf(data, Path.of("")) + DiskReserve.LOW_SPACE_THRESHOLD_BYTES;
+    if (Files.getFileStore(data).getUsableSpace() < neededBytes) {
+      throw new IOException(
+          "An encrypted backup needs %d MiB of free space on the disk of %s. Free some space."
+              .formatted(neededBytes >> 20, data));
+    }
+  }
+
+  /** Returns the number of bytes that a backup copies from a file or folder in the data folder. */
+  private static long sizeOf(Path data, Path name) throws IOException {
+    Path path = data.resolve(name);
+    if (isExcluded(name.toString()) || name.getNameCount() > FOLDER_DEPTH_MAX) {
+      return 0;
+    }
+    try {
+      if (!Files.isDirectory(path)) {
+        return Files.size(path);
+      }
+      long bytes = 0;
+      for (Path each : listSorted(path)) {
+        bytes += sizeOf(data, data.relativize(each));
+      }
+      return bytes;
+    } catch (NoSuchFileException _) {
+      return 0;
     }
   }
 

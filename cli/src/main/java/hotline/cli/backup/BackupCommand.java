@@ -6,10 +6,14 @@ import hotline.cli.command.NodeOptions;
 import hotline.cli.print.Output;
 import hotline.cli.print.Output.Tone;
 import hotline.cli.print.QuantityText;
+import hotline.node.store.LastBackup;
 import hotline.node.store.StoredFiles;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -20,7 +24,7 @@ import picocli.CommandLine.Option;
     footer = "hotline backup --data north --out /var/backups/hotline",
     description = {
       "Writes a verified backup of a node. The node may continue to run.",
-      "The file contains the party's secret keys and is not encrypted."
+      "The file contains the party's secret keys. Encrypt it with --encrypt-to or --passphrase-file."
     })
 public final class BackupCommand implements Callable<Integer> {
   @Mixin private NodeOptions node;
@@ -34,13 +38,45 @@ public final class BackupCommand implements Callable<Integer> {
               + " time.")
   private Path outputPath = Path.of("");
 
+  @Option(
+      names = "--encrypt-to",
+      paramLabel = "FILE",
+      description = "Encrypt the backup to the OpenPGP public keys in this file. May be repeated.")
+  private List<Path> publicKeyFiles = new ArrayList<>();
+
+  @Option(
+      names = "--passphrase-file",
+      paramLabel = "FILE",
+      description = "Encrypt the backup as OpenPGP, with the passphrase in this file's first line.")
+  private @Nullable Path passphraseFile;
+
   @Override
   public Integer call() {
     try {
-      node.print(Backup.create(node.dataFolder(), outputPath), BackupCommand::printSummary);
+      Path data = node.dataFolder();
+      OpenPgpEncryption encryption =
+          publicKeyFiles.isEmpty() && passphraseFile == null
+              ? null
+              : OpenPgpEncryption.of(publicKeyFiles, passphraseFile);
+      Backup.BackupSummary summary = Backup.create(data, outputPath, encryption);
+      node.print(summary, BackupCommand::printSummary);
+      saveAsLastBackup(data, summary);
       return ExitCode.SUCCESS;
     } catch (IOException e) {
       return node.printRefusal(RefusalCodes.BACKUP, StoredFiles.describeFileError(e));
+    }
+  }
+
+  private void saveAsLastBackup(Path data, Backup.BackupSummary summary) {
+    String file = Path.of(summary.file()).toAbsolutePath().toString();
+    try {
+      new LastBackup(summary.time(), file, summary.encrypted()).writeTo(data);
+    } catch (IOException e) {
+      node.printUnlessJson(output ->
+          output.printLine(
+              "The backup is complete, but its time was not saved in the data folder: "
+                  + StoredFiles.describeFileError(e),
+              Tone.CARE));
     }
   }
 
@@ -49,6 +85,12 @@ public final class BackupCommand implements Callable<Integer> {
         "wrote " + summary.file() + ", " + QuantityText.formatCount(summary.bytes(), "byte"));
     output.printLine(
         QuantityText.formatCount(summary.entries(), "entries", "entry") + " verified.");
+    if (summary.encrypted()) {
+      summary.recipients().forEach(each -> output.printLine("encrypted to the key " + each));
+      output.printLine(
+          "The file is encrypted. It cannot be restored without its secret key or passphrase.");
+      return;
+    }
     output.printLine(
         "The file contains the secret keys of %s%s. Keep it in a safe place, away from this machine."
             .formatted(summary.party(), summary.hasRootKey() ? ", including the root key" : ""),

@@ -63,14 +63,17 @@ final class BackupFile {
       zip.setComment(formatZipComment(digest));
     }
     WorkFolder.sync(file);
-    extractAndVerify(file, Long.MAX_VALUE, _ -> OutputStream.nullOutputStream());
+    extractAndVerify(file, file, Long.MAX_VALUE, _ -> OutputStream.nullOutputStream());
   }
 
   /**
    * Unpacks an untrusted archive into an empty folder. Fails if the contents would fill the disk.
+   *
+   * @param file the file that errors name, which may be the encrypted form of the archive
    */
-  static void unpack(Path file, Path folder) throws IOException {
+  static void unpack(Path archive, Path file, Path folder) throws IOException {
     extractAndVerify(
+        archive,
         file,
         Files.getFileStore(folder).getUsableSpace() - DiskReserve.LOW_SPACE_THRESHOLD_BYTES,
         name -> {
@@ -80,9 +83,9 @@ final class BackupFile {
         });
   }
 
-  private static void extractAndVerify(Path file, long availableBytes, ExtractionTarget target)
-      throws IOException {
-    try (ZipFile zip = new ZipFile(file.toFile())) {
+  private static void extractAndVerify(
+      Path archive, Path file, long availableBytes, ExtractionTarget target) throws IOException {
+    try (ZipFile zip = new ZipFile(archive.toFile())) {
       String zipComment = zip.getComment();
       if (zipComment == null
           || !zipComment.startsWith(ZIP_COMMENT_PREFIX)
@@ -150,7 +153,7 @@ final class BackupFile {
     return ZIP_COMMENT_PREFIX + HexFormat.of().formatHex(digest.digest());
   }
 
-  private static MessageDigest newSha256Digest() {
+  static MessageDigest newSha256Digest() {
     try {
       return MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {

@@ -7,6 +7,7 @@ import hotline.node.keys.LineFolder;
 import hotline.node.store.DataLock;
 import hotline.node.store.StoredFiles;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -34,13 +35,19 @@ final class Restore {
   /**
    * Restores a backup into a new or empty folder.
    *
+   * @param encrypted the content of {@code backup} if it is encrypted, and otherwise null
    * @param newerRecord another party's copy of the record, to use instead of the one in the backup
    */
-  static RestoreSummary restoreInto(Path data, Path backup, @Nullable Path newerRecord)
+  static RestoreSummary restoreInto(
+      Path data, Path backup, @Nullable OpenPgpMessage encrypted, @Nullable Path newerRecord)
       throws IOException {
     if (!StoredFiles.exists(backup) || !Files.isRegularFile(backup)) {
       throw new IOException(
           "There is no file " + backup + ". Give a file written by hotline backup.");
+    }
+    if (encrypted != null) {
+      // The integrity check comes at the end, so nothing is written until a first pass succeeds.
+      encrypted.decryptTo(OutputStream.nullOutputStream(), usableSpace(data));
     }
     Files.createDirectories(data);
     requireEmpty(data);
@@ -52,7 +59,13 @@ final class Restore {
       }
       try (WorkFolder work = WorkFolder.createIn(data)) {
         Path copy = Files.createDirectory(work.path().resolve("backup"));
-        BackupFile.unpack(backup, copy);
+        Path archive = encrypted == null ? backup : work.path().resolve("backup.zip");
+        if (encrypted != null) {
+          try (OutputStream out = Files.newOutputStream(archive)) {
+            encrypted.decryptTo(out, usableSpace(data));
+          }
+        }
+        BackupFile.unpack(archive, backup, copy);
         restrictPermissions(copy);
         FolderContents contents = FolderContents.read(copy);
         long entries = contents.verifyRecord(copy);
@@ -73,6 +86,15 @@ final class Restore {
             nodeRole);
       }
     }
+  }
+
+  /** Returns the free space for a folder that need not exist yet. */
+  private static long usableSpace(Path folder) throws IOException {
+    Path existing = folder.toAbsolutePath();
+    while (!Files.exists(existing) && existing.getParent() != null) {
+      existing = existing.resolveSibling("");
+    }
+    return Files.getFileStore(existing).getUsableSpace();
   }
 
   private static void requireEmpty(Path data) throws IOException {

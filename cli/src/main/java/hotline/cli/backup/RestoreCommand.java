@@ -9,7 +9,10 @@ import hotline.cli.print.QuantityText;
 import hotline.cli.setup.ServiceCommands;
 import hotline.node.store.StoredFiles;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -36,16 +39,45 @@ public final class RestoreCommand implements Callable<Integer> {
               + " export.")
   private @Nullable Path newerRecordFolder;
 
+  @Option(
+      names = "--secret-key",
+      paramLabel = "FILE",
+      description = "The OpenPGP secret key to which the backup is encrypted.")
+  private @Nullable Path secretKeyFile;
+
+  @Option(
+      names = "--passphrase-file",
+      paramLabel = "FILE",
+      description =
+          "A file whose first line is the passphrase of the secret key or, without --secret-key, of"
+              + " the backup. On a terminal, omit it to be asked.")
+  private @Nullable Path passphraseFile;
+
   @Override
   public Integer call() {
     try {
+      Path data = node.dataFolder();
+      OpenPgpMessage encrypted =
+          Files.isRegularFile(backupFile) && OpenPgpMessage.isMessage(backupFile)
+              ? OpenPgpMessage.unlock(backupFile, secretKeyFile, this::readPassphrase)
+              : null;
       node.print(
-          Restore.restoreInto(node.dataFolder(), backupFile, newerRecordFolder),
-          this::printSummary);
+          Restore.restoreInto(data, backupFile, encrypted, newerRecordFolder), this::printSummary);
       return ExitCode.SUCCESS;
     } catch (IOException e) {
       return node.printRefusal(RefusalCodes.RESTORE, StoredFiles.describeFileError(e));
     }
+  }
+
+  private Optional<char[]> readPassphrase(Path protectedFile) throws IOException {
+    if (passphraseFile != null) {
+      return Optional.of(OpenPgpKeyFiles.readPassphrase(passphraseFile));
+    }
+    return Output.isOnTerminal()
+        ? Optional.ofNullable(
+            Objects.requireNonNull(System.console())
+                .readPassword("Passphrase of %s: ", protectedFile))
+        : Optional.empty();
   }
 
   private void printSummary(Output output, Restore.RestoreSummary restored) {

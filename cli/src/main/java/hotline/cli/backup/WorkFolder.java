@@ -8,6 +8,8 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -17,8 +19,23 @@ import java.util.stream.Stream;
 record WorkFolder(Path path) implements Closeable {
   static final String FOLDER_NAME_PREFIX = ".unfinished-";
 
+  /** Matches the name of a work folder, and captures the id of the process that uses it. */
+  private static final Pattern FOLDER_NAME_PATTERN =
+      Pattern.compile(Pattern.quote(FOLDER_NAME_PREFIX) + "(\\d{1,10})-\\d+");
+
   static WorkFolder createIn(Path parent) throws IOException {
-    return new WorkFolder(Files.createTempDirectory(parent, FOLDER_NAME_PREFIX));
+    String prefix = FOLDER_NAME_PREFIX + ProcessHandle.current().pid() + "-";
+    return new WorkFolder(Files.createTempDirectory(parent, prefix));
+  }
+
+  /** Deletes the work folders in {@code parent} whose processes were killed. */
+  static void deleteAbandoned(Path parent) throws IOException {
+    for (Path each : Backup.listSorted(parent)) {
+      Matcher name = FOLDER_NAME_PATTERN.matcher(String.valueOf(each.getFileName()));
+      if (name.matches() && ProcessHandle.of(Long.parseLong(name.group(1))).isEmpty()) {
+        deleteRecursively(each);
+      }
+    }
   }
 
   /** Returns a folder and everything below it, parents first. Symbolic links are not followed. */

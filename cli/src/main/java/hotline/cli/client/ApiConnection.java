@@ -3,6 +3,8 @@ package hotline.cli.client;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
+import hotline.cli.client.UnreachableException.ConnectionLostException;
+import hotline.node.account.ScopedToken;
 import hotline.node.tls.ClientTls;
 import hotline.node.web.auth.TokenProof;
 import java.io.IOException;
@@ -22,6 +24,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
@@ -53,11 +56,17 @@ final class ApiConnection implements AutoCloseable {
   private final URI nodeUri;
   private final Optional<String> token;
   private final HttpClient http;
+  private final BooleanSupplier isAddressTrusted;
 
   /** Whether the node has proved that it knows the token. The token is not sent until it has. */
   private volatile boolean isNodeVerified;
 
-  ApiConnection(URI nodeUri, Optional<String> token, Optional<SSLContext> tls) {
+  ApiConnection(
+      URI nodeUri,
+      Optional<String> token,
+      Optional<SSLContext> tls,
+      BooleanSupplier isAddressTrusted) {
+    this.isAddressTrusted = isAddressTrusted;
     this.nodeUri = nodeUri;
     this.token = token;
     HttpClient.Builder client =
@@ -125,7 +134,9 @@ final class ApiConnection implements AutoCloseable {
 
   /** Returns the RFC 9457 problem in a response, or a generic problem if it contains none. */
   static ProblemBody parseProblem(HttpResponse<byte[]> response) {
-    if (response.statusCode() == 401) {
+    if (response.statusCode() == 401
+        && !new String(response.body(), StandardCharsets.UTF_8)
+            .contains(RefusalCodes.TOKEN_EXPIRED)) {
       return new ProblemBody(
           "not-signed-in",
           "The node requires its API token: give --data DIR or --token-file DIR/api.token.",
@@ -213,27 +224,31 @@ final class ApiConnection implements AutoCloseable {
     new SecureRandom().nextBytes(nonce);
     String challenge = HexFormat.of().formatHex(nonce);
     HttpResponse<byte[]> response =
-        send(
-            newUnauthenticatedRequest(TokenProof.ENDPOINT_PATH + "?challenge=" + challenge)
-                .GET()
-                .build());
+        send(newUnauthenticatedRequest(TokenProof.requestPath(secret, challenge)).GET().build());
     String proof = new String(response.body(), StandardCharsets.US_ASCII).strip();
-    if (!proof.equals(TokenProof.computeProof(secret, challenge))
-        && !isFromFirstRelease(response)) {
-      throw new RefusedException(
-          RefusalCodes.TOKEN,
-          "The server at "
-              + nodeUri
-              + " is not the node of this token, so nothing was sent to it. Start the node"
-              + " (hotline up), or give its address with --node URL.");
+    if (proof.equals(TokenProof.expectedProof(secret, challenge))) {
+      return;
     }
+    String remedy = "Start the node (hotline up), or give its address with --node URL.";
+    if (ScopedToken.idOf(secret).isPresent()) {
+      remedy = "Check the address, and that the token has not been revoked (hotline token list).";
+    } else if (looksLikeFirstRelease(response)) {
+      if (isAddressTrusted.getAsBoolean()) {
+        return;
+      }
+      remedy += " A node of release 0.1.0 needs --data DIR on its own machine, or TLS.";
+    }
+    throw new RefusedException(
+        RefusalCodes.TOKEN,
+        "The server at %s is not the node of this token, so nothing was sent to it. %s"
+            .formatted(nodeUri, remedy));
   }
 
   /**
-   * Returns whether the response is from a node of release 0.1.0, which requires the token for
-   * every request.
+   * Returns whether the response is that of a node of release 0.1.0, which cannot give a proof. Any
+   * server can imitate this response, so it is no evidence of the server's identity.
    */
-  private static boolean isFromFirstRelease(HttpResponse<byte[]> response) {
+  private static boolean looksLikeFirstRelease(HttpResponse<byte[]> response) {
     return response.statusCode() == 401
         && new String(response.body(), StandardCharsets.UTF_8).contains("\"code\":\"token\"");
   }
@@ -265,8 +280,12 @@ final class ApiConnection implements AutoCloseable {
               + ". Give --data DIR, or --ca FILE with its party's CA certificate.",
           e);
     } catch (IOException e) {
-      throw new UnreachableException(
-          "The node at " + nodeUri + " closed the connection unexpectedly.", e);
+      String remedy =
+          request.method().equals("GET")
+              ? "Try again."
+              : "The request may have taken effect, so check that before you repeat it.";
+      throw new ConnectionLostException(
+          "The node at " + nodeUri + " closed the connection unexpectedly. " + remedy, e);
     }
   }
 

@@ -4,6 +4,7 @@ import hotline.api.RefusedException;
 import hotline.api.query.LineApi;
 import java.net.URI;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import javax.net.ssl.SSLContext;
 
 /**
@@ -13,18 +14,26 @@ import javax.net.ssl.SSLContext;
  */
 public interface LineClient extends LineApi, AutoCloseable {
   /**
-   * Creates a client for the node at {@code node}. The {@code token} is the content of {@code
-   * DATA/api.token}.
+   * Creates a client for the node at {@code node}. The {@code token} is a scoped token, or the
+   * content of {@code DATA/api.token}.
    */
   static LineClient create(URI node, Optional<String> token) {
-    return create(node, token, Optional.empty());
+    return create(node, token, Optional.empty(), () -> false);
   }
 
   /**
-   * Creates a client that connects over TLS, and trusts the certificates that {@code tls} trusts.
+   * Creates a client that may connect over TLS, and trusts the certificates that {@code tls}
+   * trusts.
+   *
+   * @param isAddressTrusted tests whether the address is known by other means to be the node's. It
+   *     is consulted only for a node of release 0.1.0, which cannot prove that it has the token.
    */
-  static LineClient create(URI node, Optional<String> token, Optional<SSLContext> tls) {
-    ApiConnection connection = new ApiConnection(node, token, tls);
+  static LineClient create(
+      URI node,
+      Optional<String> token,
+      Optional<SSLContext> tls,
+      BooleanSupplier isAddressTrusted) {
+    ApiConnection connection = new ApiConnection(node, token, tls, isAddressTrusted);
     return QueryClient.createProxy(
         LineClient.class, connection, Optional.empty(), new RequestClient(connection));
   }

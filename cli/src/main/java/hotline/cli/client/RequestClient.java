@@ -1,14 +1,17 @@
 package hotline.cli.client;
 
 import hotline.api.Reply;
+import hotline.api.auth.Visitor;
 import hotline.api.query.Past;
 import hotline.api.request.InQuery;
+import hotline.api.request.MessageRequest;
 import hotline.api.request.NoticeRequest;
 import hotline.api.request.Operation;
 import hotline.api.request.Operations;
 import hotline.api.request.Request;
 import hotline.api.view.BundleFile;
 import hotline.api.view.Views;
+import hotline.cli.client.UnreachableException.ConnectionLostException;
 import java.lang.reflect.RecordComponent;
 import java.net.URI;
 import java.net.http.HttpResponse;
@@ -25,14 +28,38 @@ import org.jspecify.annotations.Nullable;
  * finds them by name and parameter types.
  */
 public final class RequestClient {
+  private static final int URGENT_ATTEMPTS_MAX = 3;
+
   private final ApiConnection connection;
 
   RequestClient(ApiConnection connection) {
     this.connection = connection;
   }
 
-  /** Sends a request to the path that its {@link Operation} annotation specifies. */
+  /**
+   * Sends a request to the path that its {@link Operation} annotation specifies. A STOP or DISTRESS
+   * is sent again if the connection breaks, because a duplicate is safer than a lost alarm.
+   */
   public Reply submit(Request request) {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return submitOnce(request);
+      } catch (ConnectionLostException e) {
+        if (attempt == URGENT_ATTEMPTS_MAX || !isNewStopOrDistress(request)) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  private static boolean isNewStopOrDistress(Request request) {
+    return request instanceof MessageRequest.Stop
+        || (request instanceof MessageRequest.Send message
+            && message.kind().isInEffectUntilLifted()
+            && message.passed() == null);
+  }
+
+  private Reply submitOnce(Request request) {
     Operation operation = request.getClass().getAnnotation(Operation.class);
     List<String> query = new ArrayList<>();
     Map<String, Object> members = new LinkedHashMap<>();
@@ -93,6 +120,21 @@ public final class RequestClient {
             .orElse(List.of());
     return new BundleFile(
         parts.size() == 3 ? parts.get(1) : "incident.zip", ApiConnection.requireSuccess(response));
+  }
+
+  /** Downloads the audio of a call. The node identifies the listener by the token. */
+  public byte[] exportCallAudio(String id, @Nullable Integer channel, Visitor listener) {
+    return downloadOfCall(id, channel == null ? "audio" : "audio?channel=" + channel);
+  }
+
+  /** Downloads the proof file of a call. The node identifies the listener by the token. */
+  public byte[] exportCallProof(String id, Visitor listener) {
+    return downloadOfCall(id, "proof");
+  }
+
+  private byte[] downloadOfCall(String id, String resource) {
+    return ApiConnection.requireSuccess(
+        connection.getResponse("calls/" + ApiConnection.urlEncode(id) + "/" + resource));
   }
 
   public Past viewAsOf(Instant at) {

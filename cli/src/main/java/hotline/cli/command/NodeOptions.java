@@ -13,6 +13,7 @@ import hotline.cli.setup.NodeSettings;
 import hotline.cli.setup.PartyFolder;
 import hotline.node.base.TextFiles;
 import hotline.node.config.NodeConfig;
+import hotline.node.store.DataLock;
 import hotline.node.store.StoredFiles;
 import hotline.node.tls.ClientTls;
 import java.io.IOException;
@@ -44,7 +45,7 @@ public final class NodeOptions {
   static final String ADDRESS_FILE = "api.url";
 
   /** The file in a party's data folder that contains the API token. */
-  static final String TOKEN_FILE = "api.token";
+  public static final String TOKEN_FILE = "api.token";
 
   private static final long FILE_BYTES_MAX = 1 << 20;
 
@@ -135,13 +136,21 @@ public final class NodeOptions {
    * exit code.
    */
   public int submit(Function<LineClient, Request> request) {
+    return submit(request, (_, reply) -> printIdAndIndex(reply));
+  }
+
+  /**
+   * Submits a request like {@link #submit(Function)}, and prints the details of a successful reply
+   * with {@code printDetails}.
+   */
+  public int submit(Function<LineClient, Request> request, BiConsumer<Output, Reply> printDetails) {
     try (LineClient line = openClient()) {
       Reply reply = buildAndSubmit(line, request);
       if (jsonOutput) {
         writer().println(JSON.writeValueAsString(reply));
       } else if (reply.done()) {
         output().printLine(reply.sentence().toString());
-        printIdAndIndex(reply);
+        printDetails.accept(output(), reply);
       } else {
         return printRefusal(reply.code(), reply.sentence().toString());
       }
@@ -193,27 +202,41 @@ public final class NodeOptions {
 
   private LineClient openClient() {
     URI address = resolveNodeAddress();
-    return LineClient.create(address, readToken(), apiTlsContext(address));
+    return LineClient.create(
+        address, readToken(), apiTlsContext(address), () -> isKnownToBeTheNode(address));
   }
 
   /**
-   * Returns a context that trusts only the party's certificate authority, if the address uses
-   * HTTPS.
+   * Returns whether the server at an address is the token's node: either its certificate has been
+   * verified, or a node is running on the token's folder and has published that address.
    */
+  private boolean isKnownToBeTheNode(URI address) {
+    if ("https".equals(address.getScheme())) {
+      return true;
+    }
+    Path folder = tokenFile == null ? dataFolder() : tokenFile.toAbsolutePath().resolveSibling("");
+    Path addressFile = folder.resolve(ADDRESS_FILE);
+    return DataLock.isHeld(folder)
+        && Files.exists(addressFile)
+        && URI.create(readText(addressFile, "is the node of this folder running?"))
+            .resolve("/")
+            .equals(address.resolve("/"));
+  }
+
+  /** Returns a context that trusts only the party's own node, if the address uses HTTPS. */
   private Optional<SSLContext> apiTlsContext(URI address) {
     if (!"https".equals(address.getScheme())) {
       return Optional.empty();
     }
-    Path file = caCertificateFile;
-    if (file == null && data != null) {
-      file = ClientTls.authorityCertificatePath(data);
-    }
-    if (file == null) {
+    if (caCertificateFile == null && data == null) {
       throw usageError(
           "No CA certificate is known for " + address + ". Give --data DIR, or --ca FILE.");
     }
     try {
-      return Optional.of(ClientTls.contextTrustingAuthority(file));
+      return Optional.of(
+          caCertificateFile == null
+              ? ClientTls.contextTrustingOwnNode(dataFolder())
+              : ClientTls.contextTrustingAuthority(caCertificateFile));
     } catch (IOException e) {
       throw new FileException(e);
     }

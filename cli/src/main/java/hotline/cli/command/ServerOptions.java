@@ -69,6 +69,7 @@ public final class ServerOptions {
    * this loses no data.
    */
   private void handleSigterm() {
+    LoggerFactory.getLogger(ServerOptions.class).info("stopping, because SIGTERM was received");
     if (started) {
       stop();
     } else {

@@ -4,6 +4,7 @@ import hotline.api.RefusalCodes;
 import hotline.cli.command.ExitCode;
 import hotline.cli.command.NodeOptions;
 import hotline.cli.health.HealthFinding;
+import hotline.cli.print.Output;
 import hotline.cli.print.QuantityText;
 import hotline.cli.setup.NodeSettings;
 import hotline.cli.setup.PartyFolder;
@@ -86,6 +87,13 @@ public final class SetupCommand implements Callable<Integer> {
           "The number that other parties see next to \"Call now\". Give it in the first run.")
   private @Nullable String telephone;
 
+  @Option(
+      names = "--ask",
+      description =
+          "Ask the questions again, with the earlier answers as defaults. A repeated run on a"
+              + " terminal does this unless it is given settings.")
+  private boolean askAgain;
+
   @Override
   public Integer call() {
     Dialog dialog = new Dialog(System.in, spec.commandLine().getErr());
@@ -115,14 +123,7 @@ public final class SetupCommand implements Callable<Integer> {
       throw new IOException(
           data + " has a line already. To add another party, give its file: hotline setup FILE");
     }
-    NodeConfigFile givenSettings = settings.readWithOverrides(data);
-    NodeConfigFile allSettings =
-        givenSettings.values().has("party")
-            ? SetupQuestions.withDefaultPorts(givenSettings)
-            : SetupQuestions.askForSettings(dialog, data, givenSettings);
-    if (telephone == null && !givenSettings.values().has("party")) {
-      telephone = SetupQuestions.askForTelephone(dialog).orElse(null);
-    }
+    NodeConfigFile allSettings = obtainSettings(data, dialog);
     NodeConfig config = allSettings.toNodeConfig(data);
     config.requireTlsUnlessLoopback();
     if (config.tls().addresses().isEmpty()
@@ -150,6 +151,34 @@ public final class SetupCommand implements Callable<Integer> {
       }
       return exportPartyFile(config, checks);
     }
+  }
+
+  /** Returns the settings from the flags, an earlier run and the user's answers. */
+  private NodeConfigFile obtainSettings(Path data, Dialog dialog) throws IOException {
+    NodeConfigFile given = settings.readWithOverrides(data);
+    if (!given.values().has("party")) {
+      NodeConfigFile answers = SetupQuestions.askForSettings(dialog, data, given);
+      if (telephone == null) {
+        telephone = SetupQuestions.askForTelephone(dialog).orElse(null);
+      }
+      return answers;
+    }
+    NodeConfigFile stored = NodeConfigFile.readFrom(data);
+    NodeConfigFile current = SetupQuestions.withDefaultPorts(given);
+    if (askAgain || (given.equals(stored) && telephone == null && Output.isOnTerminal())) {
+      dialog.output().printLine("Press Enter to confirm an earlier answer, or type a new one.");
+      return SetupQuestions.askAgain(dialog, data, current);
+    }
+    if (given.equals(stored)) {
+      SetupQuestions.printAnswers(dialog.output(), current);
+    }
+    // A party that now hosts the record itself no longer follows the host of an earlier run.
+    var values = current.values().deepCopy();
+    if (values.path("host").equals(values.path("party"))
+        && values.path("follow").equals(stored.values().path("follow"))) {
+      values.remove(List.of("host", "follow"));
+    }
+    return new NodeConfigFile(values);
   }
 
   private SetupResult exportPartyFile(NodeConfig config, List<HealthFinding> checks)
@@ -290,7 +319,7 @@ public final class SetupCommand implements Callable<Integer> {
     nextSteps.add(formatCommandLine("page", config));
   }
 
-  private static String formatCommandLine(String subcommand, NodeConfig config) {
+  static String formatCommandLine(String subcommand, NodeConfig config) {
     boolean implied = config.data().toString().equals(System.getenv("HOTLINE_DATA"));
     return "  hotline " + subcommand + (implied ? "" : " --data " + config.data());
   }

@@ -1,6 +1,7 @@
 package hotline.cli.founding;
 
 import hotline.cli.health.HealthFinding;
+import hotline.cli.print.Output;
 import hotline.line.disclosure.PartyFile;
 import hotline.node.config.ListenAddress;
 import hotline.node.config.NodeConfig;
@@ -16,11 +17,19 @@ final class SetupQuestions {
   private static final String DEFAULT_PAGE_PORT = "8401";
   private static final String DEFAULT_PEER_PORT = "8501";
 
+  /** The settings that are asked for, apart from the party. */
+  private static final List<String> ASKED_KEYS =
+      List.of("addresses", "peer-listen", "listen", "host", "follow");
+
   private final Dialog dialog;
   private final Path data;
   private NodeConfigFile settings;
 
-  private SetupQuestions(Dialog dialog, Path data, NodeConfigFile flags) {
+  /** The answers of an earlier run, which are offered as defaults. */
+  private final NodeConfigFile earlier;
+
+  private SetupQuestions(Dialog dialog, Path data, NodeConfigFile flags, NodeConfigFile earlier) {
+    this.earlier = earlier;
     this.dialog = dialog;
     this.data = data;
     this.settings = flags;
@@ -28,7 +37,23 @@ final class SetupQuestions {
 
   static NodeConfigFile askForSettings(Dialog dialog, Path data, NodeConfigFile flags)
       throws IOException {
-    return new SetupQuestions(dialog, data, flags).askAll();
+    return new SetupQuestions(dialog, data, flags, NodeConfigFile.EMPTY).askAll();
+  }
+
+  /** Repeats all questions except that for the party's name, to which the folder's keys belong. */
+  static NodeConfigFile askAgain(Dialog dialog, Path data, NodeConfigFile earlier)
+      throws IOException {
+    var others = earlier.values().deepCopy();
+    others.remove(ASKED_KEYS);
+    return new SetupQuestions(dialog, data, new NodeConfigFile(others), earlier).askAll();
+  }
+
+  /** Shows the answers of an earlier run, and how to change them. */
+  static void printAnswers(Output output, NodeConfigFile settings) {
+    output.printLine("Using the earlier answers. To change them, repeat this command with --ask.");
+    ASKED_KEYS.stream()
+        .filter(settings.values()::has)
+        .forEach(key -> output.printLine("  " + key + " = " + settings.values().get(key)));
   }
 
   /** Asks for the number that the other parties see on their "Call now" buttons. */
@@ -63,34 +88,36 @@ final class SetupQuestions {
 
   private NodeConfigFile askAll() throws IOException {
     String party =
-        dialog.ask(
-            "Name of your party, such as north:",
-            "",
-            name -> NodeConfigFile.forParty(name).toNodeConfig(data).party());
+        settings.values().has("party")
+            ? settings.values().path("party").asString()
+            : dialog.ask(
+                "Name of your party, such as north:",
+                "",
+                name -> NodeConfigFile.forParty(name).toNodeConfig(data).party());
     settings = settings.withSetting("party", party);
     askIfMissing(
         "addresses",
         "Name or IP address at which the other parties reach this machine:",
-        "",
+        earlier.values().path("addresses").path(0).asString(""),
         List::of,
         config -> SetupChecks.checkNameResolves(config.tls().addresses().getFirst()));
     askIfMissing(
         "peer-listen",
         "Port for the other parties' nodes:",
-        DEFAULT_PEER_PORT,
+        earlierPort("peer-listen", DEFAULT_PEER_PORT),
         port -> peerListenAddress(settings, validatePort(port)),
         SetupChecks::checkPeerPort);
     askIfMissing(
         "listen",
         "Port for the web page, on this machine:",
-        DEFAULT_PAGE_PORT,
+        earlierPort("listen", DEFAULT_PAGE_PORT),
         port -> "127.0.0.1:" + validatePort(port),
         SetupChecks::checkPagePort);
     if (!settings.values().has("host")) {
       String host =
           dialog.ask(
               "Which party hosts the record? All parties must name the same one.",
-              "",
+              earlier.values().path("host").asString(earlier.values().path("party").asString("")),
               name -> NodeConfigFile.forParty(name).toNodeConfig(data).party());
       settings = host.equals(party) ? settings : settings.withSetting("host", host);
     }
@@ -99,12 +126,26 @@ final class SetupQuestions {
       askIfMissing(
           "follow",
           "Address of " + host + "'s node, as NAME or NAME:PORT:",
-          "",
+          earlier.values().path("follow").asString(""),
           SetupQuestions::parseHostUrl,
           config ->
               SetupChecks.checkNameResolves(SetupChecks.hostUrls(config).getFirst().getHost()));
     }
     return settings;
+  }
+
+  private String earlierPort(String key, String defaultPort) {
+    return earlier.values().path(key).asString(defaultPort).replaceFirst(".*:", "");
+  }
+
+  /**
+   * Returns whether a confirmed answer retains the whole earlier value, which may say more than the
+   * answer does. The interface of the peer port is chosen again if the address has changed.
+   */
+  private boolean stillApplies(String key) {
+    return earlier.values().has(key)
+        && (!key.equals("peer-listen")
+            || earlier.values().path("addresses").equals(settings.values().path("addresses")));
   }
 
   private void askIfMissing(
@@ -120,7 +161,11 @@ final class SetupQuestions {
               question,
               defaultAnswer,
               answer -> {
-                NodeConfigFile next = settings.withSetting(key, value.apply(answer));
+                Object chosen =
+                    answer.equals(defaultAnswer) && stillApplies(key)
+                        ? earlier.values().get(key)
+                        : value.apply(answer);
+                NodeConfigFile next = settings.withSetting(key, chosen);
                 HealthFinding finding =
                     check.apply(withoutIncompleteSettings(next).toNodeConfig(data));
                 if (finding.result() == HealthFinding.Result.FAIL) {

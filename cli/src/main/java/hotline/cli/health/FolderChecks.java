@@ -4,6 +4,7 @@ import hotline.cli.check.LineCheck;
 import hotline.cli.check.PartyFiles;
 import hotline.cli.check.RecordResult;
 import hotline.cli.print.QuantityText;
+import hotline.node.account.ScopedToken;
 import hotline.node.store.StoredFiles;
 import hotline.node.tls.CertificateExpiry;
 import hotline.node.tls.TlsIdentity;
@@ -24,7 +25,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The checks that need only a data folder. None of them modifies it. */
-final class FolderChecks {
+public final class FolderChecks {
   /**
    * How long before expiry to warn about a node's certificate. A running node renews it 30 days
    * before expiry.
@@ -36,6 +37,8 @@ final class FolderChecks {
    * person.
    */
   private static final Duration AUTHORITY_WARNING_PERIOD = Duration.ofDays(90);
+
+  private static final Duration TOKEN_WARNING_PERIOD = Duration.ofDays(14);
 
   private static final Pattern SECRET_FILE_PATTERN = Pattern.compile(".*\\.(token|key|pem|secret)");
 
@@ -96,22 +99,50 @@ final class FolderChecks {
         : HealthFinding.passed("terrain", detail);
   }
 
-  static HealthFinding checkCertificate(CertificateExpiry cert, Instant now) {
-    boolean isNodeCertificate = cert.kind().equals("node");
+  /** Checks that a certificate is valid, and is not about to expire. */
+  public static HealthFinding checkCertificate(CertificateExpiry cert, Instant now) {
+    boolean isAuthority = cert.kind().equals("authority");
     Instant expiry = cert.expiresAt();
     String detail =
         "The %s certificate of %s is valid until %s.".formatted(cert.kind(), cert.party(), expiry);
-    if (now.plus(isNodeCertificate ? NODE_WARNING_PERIOD : AUTHORITY_WARNING_PERIOD)
-        .isBefore(expiry)) {
+    if (now.plus(isAuthority ? AUTHORITY_WARNING_PERIOD : NODE_WARNING_PERIOD).isBefore(expiry)) {
       return HealthFinding.passed("certificates", detail);
     }
     return new HealthFinding(
         "certificates",
         now.isBefore(expiry) ? HealthFinding.Result.WARN : HealthFinding.Result.FAIL,
         detail,
-        isNodeCertificate
-            ? "A running node renews it. Check the clock and the log."
-            : "That party needs a new authority and party file: docs/operations/keys.md.");
+        switch (cert.kind()) {
+          case "node" -> "A running node renews it. Check the clock and the log.";
+          case "page" -> "Renew the files that certificate and certificate-key name.";
+          default -> "That party needs a new authority and party file: docs/operations/keys.md.";
+        });
+  }
+
+  /** Checks that no named token has expired or is about to. Returns empty if there are none. */
+  static Optional<HealthFinding> checkTokens(List<ScopedToken> tokens, Instant now) {
+    if (tokens.isEmpty()) {
+      return Optional.empty();
+    }
+    List<String> ending =
+        tokens.stream()
+            .filter(token -> token.isExpiredAt(now.plus(TOKEN_WARNING_PERIOD)))
+            .map(token ->
+                "The token %s %s at %s."
+                    .formatted(
+                        token.name(),
+                        token.isExpiredAt(now) ? "expired" : "expires",
+                        token.expires()))
+            .toList();
+    return Optional.of(
+        ending.isEmpty()
+            ? HealthFinding.passed(
+                "tokens",
+                "No named token expires within " + TOKEN_WARNING_PERIOD.toDays() + " days.")
+            : HealthFinding.warn(
+                "tokens",
+                String.join(" ", ending),
+                "Give the program a new token, and revoke the old one."));
   }
 
   static HealthFinding checkPeer(String party, List<URI> addresses) {

@@ -1,7 +1,12 @@
 package hotline.cli.health;
 
+import hotline.api.BuildInfo;
+import hotline.api.RefusalCodes;
+import hotline.api.RefusedException;
+import hotline.api.query.LineApi;
 import hotline.api.view.TermsViews;
 import hotline.api.view.Views;
+import java.util.Optional;
 
 /** The checks that read the views of a running node. */
 final class NodeChecks {
@@ -42,12 +47,34 @@ final class NodeChecks {
     };
   }
 
-  static HealthFinding checkRulesVersion(TermsViews.Rules versions) {
+  /**
+   * Returns the versions of the rules, or empty for a node of release 0.1.0, which has no query.
+   */
+  static Optional<TermsViews.Rules> readRules(LineApi api) {
+    try {
+      return Optional.of(api.rulesVersion().rules());
+    } catch (RefusedException e) {
+      if (e.code().equals(RefusalCodes.NOT_FOUND)) {
+        return Optional.empty();
+      }
+      throw e;
+    }
+  }
+
+  /** Reports the versions of this program, of Java and, if they are known, of the rules. */
+  static HealthFinding checkVersions(Optional<TermsViews.Rules> knownRules) {
+    String program =
+        "hotline %s (commit %s) on Java %s."
+            .formatted(BuildInfo.CURRENT.version(), BuildInfo.CURRENT.commit(), Runtime.version());
+    if (knownRules.isEmpty()) {
+      return HealthFinding.passed("versions", program);
+    }
+    TermsViews.Rules rules = knownRules.get();
     String detail =
-        "Version %d of the rules is in force; the node supports versions up to %d."
-            .formatted(versions.inForce(), versions.newest());
-    return versions.inForce() == versions.newest()
+        "%s Version %d of the rules is in force; the node supports versions up to %d."
+            .formatted(program, rules.inForce(), rules.newest());
+    return rules.inForce() == rules.newest()
         ? HealthFinding.passed("versions", detail)
-        : HealthFinding.warn("versions", detail, versions.next().toString());
+        : HealthFinding.warn("versions", detail, rules.next().toString());
   }
 }

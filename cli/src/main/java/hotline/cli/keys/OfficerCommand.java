@@ -15,9 +15,11 @@ import hotline.node.account.Accounts;
 import hotline.node.account.AuditLog;
 import hotline.node.account.OneTimeCode;
 import hotline.node.account.PasswordHash;
+import hotline.node.account.PasswordPolicy;
 import hotline.node.base.TextFiles;
 import hotline.node.store.StoredFiles;
 import hotline.text.BadInput;
+import hotline.text.Sentence;
 import java.io.Console;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,12 +29,15 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /**
  * The {@code hotline officer} commands, which manage a node's user accounts on the node's own
@@ -49,9 +54,17 @@ public final class OfficerCommand {
       "One of: officer, supervisor, interpreter, working-group, investigator, administrator or"
           + " viewer.";
 
+  @Spec private CommandSpec spec;
+
   /** The printed and JSON form of an account, which contains no secrets. */
   record AccountView(
-      String name, String officer, String role, boolean password, boolean code, boolean disabled) {
+      String name,
+      String officer,
+      String role,
+      boolean password,
+      boolean code,
+      boolean disabled,
+      boolean singleSignOn) {
     static AccountView of(Account account) {
       return new AccountView(
           account.name(),
@@ -59,7 +72,8 @@ public final class OfficerCommand {
           account.role().displayName(),
           account.password() != null,
           account.totp() != null,
-          account.disabled());
+          account.disabled(),
+          account.provider() != null);
     }
   }
 
@@ -88,14 +102,14 @@ public final class OfficerCommand {
         node,
         "added",
         name,
-        accounts ->
-            accounts.add(
-                new Account(
-                    name,
-                    officer == null ? name : officer,
-                    parseRole(role),
-                    passwordFile == null ? null : hashPassword(readFirstLine(passwordFile)),
-                    null)));
+        accounts -> {
+          Account account =
+              new Account(name, officer == null ? name : officer, parseRole(role), null, null);
+          accounts.add(
+              passwordFile == null
+                  ? account
+                  : withPassword(node, account, readFirstLine(passwordFile)));
+        });
   }
 
   @Command(
@@ -116,7 +130,9 @@ public final class OfficerCommand {
         .column("NAME", each -> each.name())
         .column("OFFICER", each -> QuantityText.textOrDash(each.officer()))
         .column("ROLE", each -> each.role())
-        .column("PASSWORD", each -> each.password() ? "set" : "none yet")
+        .column(
+            "PASSWORD",
+            each -> each.singleSignOn() ? "single sign-on" : each.password() ? "set" : "none yet")
         .column("CODE", each -> each.code() ? "required" : "no")
         .column("STATE", each -> each.disabled() ? "disabled" : "may sign in")
         .print(output, "No officers are set up: anybody who opens the page can act for the party.");
@@ -151,9 +167,60 @@ public final class OfficerCommand {
               paramLabel = "FILE",
               description = "A file whose first line is the password.")
           @Nullable Path file) {
-    PasswordHash hash = hashPassword(file == null ? promptForPassword(node) : readFirstLine(file));
+    String password = file == null ? promptForPassword(node) : readFirstLine(file);
     return applyAndAudit(
-        node, "password", name, all -> all.updateAccount(name, each -> each.withPassword(hash)));
+        node,
+        "password",
+        name,
+        all -> all.updateAccount(name, each -> withPassword(node, each, password)));
+  }
+
+  /**
+   * Returns the account with a new password. A guessable password gets only a warning, because
+   * released versions of these commands accepted it.
+   */
+  private Account withPassword(NodeOptions node, Account account, String password) {
+    Account changed = account.withPassword(hashPassword(password));
+    try {
+      if (PasswordPolicy.isBlocked(node.dataFolder(), password)) {
+        throw new RefusedException(
+            RefusalCodes.PASSWORD, Sentence.of("password.blocked").toString());
+      }
+      PasswordPolicy.findWeakness(node.dataFolder(), account, password)
+          .ifPresent(weakness -> spec.commandLine().getErr().println("Warning: " + weakness));
+    } catch (IOException e) {
+      throw new FileException(e);
+    }
+    return changed;
+  }
+
+  @Command(
+      name = "sign-out",
+      description = {
+        "Ends the sessions of one account, or of all accounts. The users can sign in again.",
+        "A browser that is signed out shows no alarms, so warn the duty room first."
+      },
+      footer = "hotline officer sign-out --data north anna")
+  int signOut(
+      @Mixin NodeOptions node,
+      @Parameters(paramLabel = "NAME", arity = "0..1") @Nullable String name,
+      @Option(names = "--all", description = "End the sessions of all accounts.") boolean all) {
+    if (all == (name != null)) {
+      throw node.usageError("Give either an account's name or --all.");
+    }
+    UnaryOperator<Account> endSessions = each -> each.withSessionsEndedAt(Instant.now());
+    if (name != null) {
+      return applyAndAudit(
+          node, "sessions-ended", name, accounts -> accounts.updateAccount(name, endSessions));
+    }
+    Accounts accounts = openAccounts(node);
+    try {
+      accounts.updateAll(endSessions);
+    } catch (IOException e) {
+      throw new RefusedException(RefusalCodes.FOLDER, StoredFiles.describeFileError(e));
+    }
+    AuditLog.of(accounts).append(Instant.now(), "all-sessions-ended", "?", "command-line");
+    return list(node);
   }
 
   /** The secret for one-time codes, and the URI from which an authenticator app can import it. */
@@ -217,7 +284,7 @@ public final class OfficerCommand {
 
   @Command(
       description =
-          "Shows the audit log of sign-ins, failed attempts and account changes, oldest first.",
+          "Shows the audit log of sign-ins, failed attempts, accounts and tokens, oldest first.",
       footer = "hotline officer audit --data north --limit 20")
   int audit(
       @Mixin NodeOptions node,
@@ -239,6 +306,7 @@ public final class OfficerCommand {
         .column("WHAT", each -> each.what())
         .column("NAME", each -> each.name())
         .column("FROM", each -> each.from())
+        .column("", each -> each.detail())
         .print(output, "The audit log is empty.");
   }
 

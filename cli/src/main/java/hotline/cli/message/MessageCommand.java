@@ -72,7 +72,7 @@ public final class MessageCommand {
       MessagingViews.Delivery delivery = message.delivery();
       table.addRow(
           QuantityText.shortId(message.id()),
-          message.understood().lifts() == null ? message.kind().word() : "LIFTING",
+          formatKind(message),
           message.from() + RecordCommand.formatOfficerSuffix(message.by()),
           QuantityText.formatTime(delivery.sent(), now),
           QuantityText.formatTime(delivery.recorded(), now),
@@ -84,6 +84,14 @@ public final class MessageCommand {
           formatText(message));
     }
     output.printTable(table, "No messages.");
+  }
+
+  /** Returns the name of a message's kind. Liftings and calls are not shown as WARNINGs. */
+  static String formatKind(MessagingViews.Message message) {
+    if (message.understood().isCallSignal()) {
+      return "CALL";
+    }
+    return message.understood().lifts() == null ? message.kind().word() : "LIFTING";
   }
 
   private static String formatAnswer(MessagingViews.Delivery delivery, Instant now) {

@@ -71,11 +71,7 @@ public final class WatchCommand {
             .formatted(
                 watch.officer(), QuantityText.formatCount(watch.open().size(), "open item")));
     for (String id : watch.open()) {
-      String kind =
-          line.messages()
-              .message(id)
-              .map(each -> each.understood().lifts() == null ? each.kind().word() : "LIFTING")
-              .orElse("statement");
+      String kind = line.messages().message(id).map(MessageCommand::formatKind).orElse("statement");
       output.printLine("  open  " + kind + " " + id);
     }
     if (watch.note() != null) {

@@ -3,7 +3,6 @@ package hotline.cli.notice;
 import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.api.Reply;
-import hotline.api.input.FieldReader;
 import hotline.api.request.NoticeRequest;
 import hotline.api.request.RequestEnumParser;
 import hotline.api.view.FlightViews;
@@ -13,7 +12,9 @@ import hotline.cli.command.ExitCode;
 import hotline.cli.command.NodeOptions;
 import hotline.cli.print.Output;
 import hotline.cli.print.Table;
+import hotline.node.succession.CarryOver.OpenFlight;
 import hotline.text.BadInput;
+import hotline.text.Sentence;
 import hotline.text.TextDecoder;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -110,6 +111,10 @@ abstract class NoticeTransferCommands {
     if (!Instant.parse(saved.end()).isAfter(Instant.now())) {
       return new LoadResult(saved.reference(), "-", "over");
     }
+    if (saved.notice().volumes().isEmpty() && saved.notice().route() == null) {
+      String reason = RefusalCodes.VOLUMES_MISSING + ": " + Sentence.of("notice.volumes-lost");
+      return new LoadResult(saved.reference(), "", reason);
+    }
     Optional<FlightViews.Notice> existing = findIdenticalNotice(line, saved.notice());
     if (existing.isEmpty()) {
       Reply reply = line.submit(saved.notice());
@@ -151,7 +156,7 @@ abstract class NoticeTransferCommands {
   private static Optional<FlightViews.Notice> findIdenticalNotice(
       LineClient line, NoticeRequest.Declare notice) {
     return line.notices().notices(false).stream()
-        .filter(each -> each.own() && toDeclaration(each).equals(notice))
+        .filter(each -> each.own() && OpenFlight.declarationOf(each).equals(notice))
         .findFirst();
   }
 
@@ -160,18 +165,10 @@ abstract class NoticeTransferCommands {
         .filter(FlightViews.Notice::own)
         .map(each ->
             new SavedNotice(
-                each.reference(), each.state().name(), each.end().toString(), toDeclaration(each)))
+                each.reference(),
+                each.state().name(),
+                each.end().toString(),
+                OpenFlight.declarationOf(each)))
         .toList();
-  }
-
-  /** Returns the request that would declare exactly this notice. */
-  private static NoticeRequest.Declare toDeclaration(FlightViews.Notice notice) {
-    return new NoticeRequest.Declare(
-        null,
-        notice.category(),
-        notice.label(),
-        notice.volumes().stream().map(FieldReader::toExactRequestVolume).toList(),
-        null,
-        notice.release());
   }
 }

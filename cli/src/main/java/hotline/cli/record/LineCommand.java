@@ -1,6 +1,8 @@
 package hotline.cli.record;
 
 import hotline.cli.command.NodeOptions;
+import hotline.cli.founding.ContinueCommand;
+import hotline.cli.founding.DismissCommand;
 import hotline.cli.print.Output;
 import hotline.cli.print.Output.Tone;
 import hotline.cli.print.QuantityText;
@@ -24,6 +26,7 @@ import picocli.CommandLine.TypeConversionException;
 /** The {@code hotline line} commands, which found, join, renew and show a line. */
 @Command(
     name = "line",
+    subcommands = {ContinueCommand.class, DismissCommand.class},
     description = {
       "Founds, joins or shows a line. One party founds it, and the others join it.",
       "These commands work on the data folder, so the node need not be running."

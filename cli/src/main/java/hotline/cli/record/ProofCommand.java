@@ -2,6 +2,7 @@ package hotline.cli.record;
 
 import hotline.cli.check.AccusationFileCheck;
 import hotline.cli.check.BundleFileCheck;
+import hotline.cli.check.CallFileCheck;
 import hotline.cli.check.PartyFiles;
 import hotline.cli.check.ProofCheck;
 import hotline.cli.check.ProofKeys;
@@ -15,6 +16,7 @@ import hotline.line.evidence.accusation.AccusationCheck;
 import hotline.line.evidence.bundle.BundleCheck;
 import hotline.node.bundle.Archive;
 import hotline.record.signature.PublicKey;
+import hotline.voice.recording.CallProofCheck;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -35,20 +37,21 @@ import picocli.CommandLine.Parameters;
 public final class ProofCommand {
   @Command(
       description = {
-        "Verifies a proof file, an accusation or an incident's bundle, without contacting any"
-            + " node.",
+        "Verifies a proof file, an accusation, a call or an incident's bundle, without contacting"
+            + " any node.",
         "For a proof, the keys come from --terms and the genesis, from --policy, or from the policy"
             + " file in --data.",
         "For a bundle, only the root keys are trusted. They come from --root, --genesis or the"
             + " genesis in --data.",
-        "For an accusation (evidence/.../accusation), the keys come from --terms and the genesis."
+        "For an accusation (evidence/.../accusation) or a call (from hotline call prove), the keys"
+            + " come from --terms and the genesis."
       },
       footer = "hotline proof verify --genesis line.genesis --terms terms.cbor it.proof")
   int verify(
       @Mixin NodeOptions node,
       @Parameters(
               paramLabel = "FILE",
-              description = "A proof, a bundle, or an accusation that a node has stored.")
+              description = "A proof, a bundle, a call, or an accusation that a node has stored.")
           Path file,
       @Option(
               names = "--policy",
@@ -80,8 +83,8 @@ public final class ProofCommand {
               paramLabel = "FILE",
               description =
                   "The proof of the entry that enrolled the signer's key, if those terms do not"
-                      + " name it.")
-          @Nullable Path enrolment,
+                      + " name it. For a call, give it once for each such key.")
+          @Nullable List<Path> enrolment,
       @Option(
               names = "--officer",
               paramLabel = "FILE",
@@ -106,6 +109,14 @@ public final class ProofCommand {
     if (Accusation.isAccusation(bytes)) {
       return verifyAccusation(node, bytes, genesis, terms, record);
     }
+    List<byte[]> enrolments =
+        enrolment == null ? List.of() : enrolment.stream().map(node::readFile).toList();
+    if (CallFileCheck.isCallProof(bytes)) {
+      return verifyCall(node, bytes, genesis, terms, enrolments);
+    }
+    if (enrolments.size() > 1) {
+      throw node.usageError("A statement has one signer: give --enrolment once.");
+    }
     byte[] statementBytes = statement == null ? null : node.readFile(statement);
     ProofCheck.Result result =
         terms == null
@@ -114,7 +125,7 @@ public final class ProofCommand {
                     bytes,
                     readProofKeys(node, genesis, terms),
                     statementBytes,
-                    enrolment == null ? null : node.readFile(enrolment),
+                    enrolments.isEmpty() ? null : enrolments.getFirst(),
                     officer == null ? null : node.readFile(officer))
                 .run();
     node.print(
@@ -189,6 +200,25 @@ public final class ProofCommand {
             genesis == null ? null : node.readFile(genesis),
             key)
         .run();
+  }
+
+  private static int verifyCall(
+      NodeOptions node,
+      byte[] bytes,
+      @Nullable Path genesis,
+      @Nullable Path terms,
+      List<byte[]> enrolments) {
+    if (terms == null) {
+      throw node.usageError(
+          "A call is checked with the terms that were in force: give --terms FILE.");
+    }
+    CallProofCheck.Result result =
+        CallFileCheck.check(bytes, readProofKeys(node, genesis, terms), enrolments);
+    node.print(
+        result,
+        (output, found) ->
+            printResult(output, found.held(), List.of(), found.fault(), found.open()));
+    return result.fault() == null ? ExitCode.SUCCESS : ExitCode.REFUSED;
   }
 
   private static int verifyAccusation(

@@ -75,7 +75,7 @@ public final class NodeSettings {
     try {
       config = all.toNodeConfig(data);
     } catch (IllegalArgumentException e) {
-      throw new IOException(e.getMessage(), e);
+      throw new IOException(withSettingsFile(data, all, String.valueOf(e.getMessage())), e);
     }
     try {
       Files.createDirectories(data);
@@ -86,5 +86,17 @@ public final class NodeSettings {
       throw new IOException(StoredFiles.describeFileError(data, e), e);
     }
     return config;
+  }
+
+  /**
+   * Prefixes an error with the path of the settings file if the invalid value comes from that file.
+   * Every error begins with the key of the setting.
+   */
+  private String withSettingsFile(Path data, NodeConfigFile settings, String error) {
+    String key = error.split(":", 2)[0];
+    OptionSpec flag = flags.get(key);
+    return settings.values().has(key) && (flag == null || flag.getValue() == null)
+        ? data.resolve(NodeConfigFile.FILE_NAME) + ": " + error
+        : error;
   }
 }

@@ -4,6 +4,7 @@ import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.api.query.LineApi;
 import hotline.api.query.Past;
+import hotline.api.request.RecordRequest;
 import hotline.api.request.StatusRequest;
 import hotline.api.view.PartyState;
 import hotline.api.view.TermsViews;
@@ -138,6 +139,20 @@ public final class StatusCommand {
                   new RefusedException(
                       RefusalCodes.NOT_FOUND, "The statement has just been recorded.")));
     });
+  }
+
+  @Command(
+      name = "close-warning",
+      description = {
+        "Closes a warning about past misconduct by another party, once it has been dealt with.",
+        "The evidence remains in the data folder."
+      },
+      footer = "hotline status close-warning --data north double-used")
+  int closeWarning(
+      @Mixin NodeOptions node,
+      @Parameters(paramLabel = "CODE", description = "double-used or broken-promise.")
+          String code) {
+    return node.submit(new RecordRequest.CloseWarning(code));
   }
 
   @Command(

@@ -1,0 +1,78 @@
+package hotline.cli;
+
+import static hotline.cli.Cli.runSuccessfully;
+import static hotline.cli.Cli.singleArgument;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Playwright;
+import hotline.testkit.DtedWriter;
+import hotline.testkit.InBrowser;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests importing cells that are pasted from a spreadsheet, against real nodes with terrain. */
+@InBrowser
+class SpreadsheetPageTest {
+  /** The times have no zone and the rows have no category, so the page must ask for both. */
+  private static final String CELLS =
+      """
+      call sign|date|start|end|where|radius|floor|ceiling|passengers
+      HELI1|2030-03-04|06:30|07:20|47.3 N 8.5 E|3 NM|GND|800 ft AGL|4
+      HELI2|2030-03-04|09:00|09:40|47.7 N 8.8 E|2 NM|GND|500 ft AGL|2
+      """
+          .replace('|', '\t');
+
+  @Test
+  void pastedCellsAreDeclaredAfterTheQuestionsAndAConflictShowsTheGround(@TempDir Path folder)
+      throws Exception {
+    try (TwoPartyLine line = new TwoPartyLine(folder);
+        Playwright playwright = OfficerBrowser.createPlaywright()) {
+      Path tiles = folder.resolve("dted");
+      DtedWriter.write(tiles, 47, 8, (column, _) -> 400 + column);
+      Files.writeString(
+          line.northData.resolve("hotline.toml"),
+          "\n[terrain]\nfolder = \"" + tiles + "\"\n",
+          StandardOpenOption.APPEND);
+      line.startBothNodes().agreeOnFirstTerms();
+      runSuccessfully(
+          "notice declare --category patrol --start 2030-03-04T06:50Z --end 2030-03-04T08:00Z",
+          "--radius 4NM --floor",
+          singleArgument("2500 ft AMSL"),
+          "--ceiling",
+          singleArgument("3500 ft AMSL"),
+          "--at",
+          singleArgument("47.3 N 8.55 E"),
+          "--data",
+          line.southData);
+      TwoPartyLine.awaitJson(line.northData, "notice list", all -> all.size() == 1);
+
+      try (OfficerBrowser desk =
+          OfficerBrowser.open(OfficerBrowser.launchChromium(playwright), line.northData)) {
+        desk.navigateTo("/notices/import").click(desk.locateAll("main summary"));
+        desk.fillField("pasted", CELLS).screenshot("sheet-pasted");
+        desk.pressButton("Read the text").awaitText("main", "Questions about this sheet");
+        desk.screenshot("sheet-questions");
+        assertThat(desk.textOf("main")).doesNotContain("Cannot be declared", "Declare the ticked");
+        desk.fillField("map-zone", "UTC");
+        desk.locateAll("main select[name=map-category-default]").selectOption("transit");
+        desk.pressButton("Apply to all items").awaitText("#row-counts", "New: 2");
+        desk.screenshot("sheet-rows");
+        assertThat(desk.textOf("main")).doesNotContain("Questions about this sheet");
+
+        desk.pressButton("Declare the ticked items").awaitText("#row-counts", "Unchanged: 2");
+        desk.screenshot("sheet-declared");
+        TwoPartyLine.awaitJson(
+            line.northData,
+            "conflict list",
+            all -> TwoPartyLine.hasElementWithField(all, "certainty", "EXACT"));
+        desk.navigateTo("/").click(desk.todoItem("Conflict: HELI1").locator("h3 a"));
+        desk.awaitText("#side-view .side-key", "Highest ground").screenshot("sheet-side-view");
+        assertThat(desk.locateAll("#side-view svg .ground polyline").count()).isOne();
+        assertThat(desk.takeErrors()).isEmpty();
+      }
+    }
+  }
+}

@@ -1,0 +1,152 @@
+package hotline.cli;
+
+import static hotline.cli.Cli.runSuccessfully;
+import static hotline.cli.TwoPartyLine.freeAddress;
+
+import hotline.api.query.LineApi;
+import hotline.api.view.TermsState;
+import hotline.api.view.Views;
+import hotline.cli.setup.PartyFolder;
+import hotline.node.Node;
+import hotline.node.config.NodeConfigFile;
+import hotline.testkit.Await;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
+
+/**
+ * A line of North, which hosts, South and East. It is founded with {@code hotline setup}, and its
+ * nodes run in the test's process and call each other over TLS.
+ */
+final class ThreePartyLine implements AutoCloseable {
+  private static final Await AWAIT =
+      Await.atMost(Duration.ofSeconds(60)).pollingEvery(Duration.ofMillis(50));
+
+  private final Path folder;
+  private final Map<String, Node> nodes = new HashMap<>();
+
+  ThreePartyLine(Path folder) {
+    this.folder = folder;
+  }
+
+  /** Founds the line, starts the three nodes and agrees on terms with one zone. */
+  void found() throws IOException {
+    String hostAddress = freeAddress();
+    for (String party : List.of("north", "south", "east")) {
+      run(
+          party,
+          "setup --party %s --address 127.0.0.1 --listen %s".formatted(party, freeAddress()),
+          party.equals("north")
+              ? "--peer-listen " + hostAddress
+              : "--peer-listen %s --host north --follow https://%s"
+                  .formatted(freeAddress(), hostAddress),
+          "--out",
+          path(party + ".party"));
+    }
+    run("north", "setup", file("south.party"), file("east.party"), "--out", path("north.line"));
+    run("south", "setup", file("north.line"));
+    run("east", "setup", file("north.line"));
+    start("north", "south", "east");
+    await("north", "the first entry", api -> api.line().record().size() > 0);
+    run(
+        "north",
+        "terms draft --category patrol --category transit --out",
+        path("terms"),
+        "--zone",
+        Cli.singleArgument("alps=Alps=47.7 N 9.0 E;47.7 N 10.6 E;46.1 N 10.6 E;46.1 N 9.0 E"));
+    run("north", "terms propose", path("terms"));
+    sign(sha256("terms"), "south", "east");
+  }
+
+  /** Signs proposed terms as each of the parties, and waits until all running nodes apply them. */
+  void sign(String hash, String... parties) {
+    for (String party : parties) {
+      await(party, "the proposal", api -> api.terms().termsBytes(hash).isPresent());
+      run(party, "terms sign", hash);
+    }
+    for (String party : nodes.keySet()) {
+      await(
+          party,
+          "the terms",
+          api ->
+              api.terms().currentTerms().stream()
+                  .anyMatch(each -> each.state() == TermsState.IN_FORCE));
+    }
+  }
+
+  Path path(String name) {
+    return folder.resolve(name);
+  }
+
+  /** Returns the arguments that give a file together with its phrase. */
+  Cli.ArgumentGroup file(String name) throws IOException {
+    return new Cli.ArgumentGroup(path(name), "--phrase", sha256(name));
+  }
+
+  private String sha256(String name) throws IOException {
+    try {
+      return HexFormat.of()
+          .formatHex(MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(path(name))));
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** Runs a command on a party's data folder, and asserts that it succeeds. */
+  Cli.CommandResult run(String party, Object... command) {
+    return runSuccessfully(new Cli.ArgumentGroup(command), "--data", path(party));
+  }
+
+  /** Runs a command on a party's data folder, and returns the text of its refusal. */
+  String refusal(String party, Object... command) {
+    return Cli.runExpectingRefusal(new Cli.ArgumentGroup(command), "--data", path(party)).err();
+  }
+
+  /** Starts the nodes of the named folders, as {@code hotline up} does. */
+  void start(String... folders) throws IOException {
+    for (String name : folders) {
+      Path data = path(name);
+      nodes.put(
+          name,
+          Node.start(
+              PartyFolder.open(NodeConfigFile.readFrom(data).toNodeConfig(data)).settings()));
+    }
+  }
+
+  void stop(String... folders) throws IOException {
+    for (String name : folders) {
+      Objects.requireNonNull(nodes.remove(name)).close();
+    }
+  }
+
+  LineApi api(String party) {
+    return Objects.requireNonNull(nodes.get(party)).api();
+  }
+
+  void await(String party, String description, Predicate<LineApi> condition) {
+    AWAIT.until(
+        () -> condition.test(api(party)),
+        () -> description + " at " + party + ", which shows " + api(party).line());
+  }
+
+  /** Returns the warnings of a node whose codes begin with the prefix. */
+  List<Views.Trouble> warnings(String party, String prefix) {
+    return api(party).line().troubles().stream()
+        .filter(each -> each.code().startsWith(prefix))
+        .toList();
+  }
+
+  @Override
+  public void close() throws IOException {
+    stop(nodes.keySet().toArray(String[]::new));
+  }
+}

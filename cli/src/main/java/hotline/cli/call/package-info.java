@@ -1,0 +1,5 @@
+/** The commands for voice calls and their recordings. */
+@NullMarked
+package hotline.cli.call;
+
+import org.jspecify.annotations.NullMarked;

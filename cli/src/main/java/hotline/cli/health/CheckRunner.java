@@ -1,0 +1,185 @@
+package hotline.cli.health;
+
+import hotline.api.query.LineApi;
+import hotline.api.view.TermsViews;
+import hotline.api.view.Views;
+import hotline.atlas.BaseMap;
+import hotline.cli.setup.PartyFolder;
+import hotline.node.account.ScopedTokens;
+import hotline.node.config.ListenAddress;
+import hotline.node.config.NodeConfig;
+import hotline.node.config.NodeConfigFile;
+import hotline.node.keys.LineFolder;
+import hotline.node.store.StoredFiles;
+import hotline.node.tls.CertificateExpiry;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * Runs the checks of {@code hotline check}, which the administration page also shows. A run can
+ * take several seconds for each peer that does not answer.
+ */
+public final class CheckRunner {
+  /** Provides the API of the node that runs on the data folder. */
+  public interface NodeAccess {
+    /** Runs queries on the node, and throws an exception if the node does not answer. */
+    void query(Consumer<LineApi> queries);
+  }
+
+  private final NodeAccess node;
+  private final boolean isRunning;
+  private final List<HealthFinding> findings = new ArrayList<>();
+
+  /**
+   * Tests whether a party is currently in the line, which is known only if the node is running. The
+   * file of a party that has left remains in the folder.
+   */
+  private Predicate<String> isCurrentParty = _ -> true;
+
+  /** The versions of the rules, which are known only if a running node reports them. */
+  private Optional<TermsViews.Rules> rules = Optional.empty();
+
+  private CheckRunner(NodeAccess node, boolean isRunning) {
+    this.node = node;
+    this.isRunning = isRunning;
+  }
+
+  /** Checks an existing data folder, its node and its machine, and returns all findings. */
+  public static List<HealthFinding> run(Path data, NodeAccess node) {
+    // A node removes this file when it shuts down cleanly.
+    return new CheckRunner(node, Files.exists(data.resolve("api.url"))).runAll(data);
+  }
+
+  /** Works like {@link #run} for a node that is running in this process. */
+  public static List<HealthFinding> runInsideNode(Path data, LineApi api) {
+    return new CheckRunner(queries -> queries.accept(api), true).runAll(data);
+  }
+
+  private List<HealthFinding> runAll(Path data) {
+    runCheck(
+        "settings",
+        "Correct this and run the check again, so that the node and its peers can be checked.",
+        () -> checkLine(checkSettings(data)));
+    runCheck(
+        "rights",
+        "Run this as the node's user. Restore missing files.",
+        () -> findings.add(FolderChecks.checkPermissions(data)));
+    runCheck(
+        "tokens",
+        "Until then, the node refuses all named tokens.",
+        () ->
+            FolderChecks.checkTokens(ScopedTokens.inDataFolder(data).listAll(), Instant.now())
+                .ifPresent(findings::add));
+    findings.add(Probes.checkClock());
+    runCheck(
+        "disk", "Check that the disk is mounted.", () -> findings.add(Probes.checkDiskSpace(data)));
+    runCheck(
+        "syncs",
+        "Check that this user can write there.",
+        () -> findings.add(Probes.checkSyncRate(data)));
+    findings.add(NodeChecks.checkVersions(rules));
+    return List.copyOf(findings);
+  }
+
+  private NodeConfig checkSettings(Path data) throws IOException {
+    NodeConfig config =
+        PartyFolder.withPeerAddresses(NodeConfigFile.readFrom(data).toNodeConfig(data));
+    config.requireTlsUnlessLoopback();
+    config.connectors().validate(data);
+    findings.add(
+        new LineFolder(data).readGenesis().isPresent()
+            ? HealthFinding.passed(
+                "settings", "Party " + config.party() + ", node " + config.node() + ".")
+            : HealthFinding.fail("settings", "There is no line yet.", "Run: hotline setup"));
+    NodeConfigFile.readFrom(data)
+        .baseMapFile(data)
+        .ifPresent(file ->
+            runCheck(
+                "base-map",
+                "Correct the setting base-map, and restart the node.",
+                () -> checkBaseMap(file)));
+    return config;
+  }
+
+  private void checkBaseMap(Path file) throws IOException {
+    BaseMap map = BaseMap.open(file);
+    findings.add(
+        HealthFinding.passed(
+            "base-map", file + " has zoom levels " + map.minZoom() + " to " + map.maxZoom() + "."));
+  }
+
+  private void checkLine(NodeConfig config) {
+    Optional.ofNullable(config.terrain().folder())
+        .map(FolderChecks::checkTerrain)
+        .ifPresent(findings::add);
+    if (isRunning) {
+      runCheck("node", "Read the node's log.", () -> node.query(this::checkRunningNode));
+    } else {
+      checkStoppedNode(config);
+    }
+    config
+        .peers()
+        .forEach((party, addresses) -> {
+          if (isCurrentParty.test(party)) {
+            findings.add(FolderChecks.checkPeer(party, addresses));
+          }
+        });
+    if (!config.usesTls()) {
+      findings.add(HealthFinding.passed("certificates", "Not needed: the node uses no TLS."));
+    }
+    runCheck(
+        "certificates",
+        "Restore the file from a backup.",
+        () ->
+            CertificateExpiry.listAll(config)
+                .forEach(each -> findings.add(FolderChecks.checkCertificate(each, Instant.now()))));
+  }
+
+  private void checkRunningNode(LineApi client) {
+    Views.Line line = client.line();
+    isCurrentParty = party -> line.parties().stream().anyMatch(each -> each.party().equals(party));
+    findings.add(HealthFinding.passed("node", "The node answers."));
+    line.troubles().forEach(each -> findings.add(NodeChecks.findingForWarning(each)));
+    findings.add(NodeChecks.checkRecord(line));
+    rules = NodeChecks.readRules(client);
+  }
+
+  private void checkStoppedNode(NodeConfig config) {
+    findings.add(
+        HealthFinding.warn(
+            "node", "The node is stopped.", "Start it: hotline up --data " + config.data()));
+    findings.add(Probes.checkPortFree(new ListenAddress(config.host(), config.port())));
+    Optional.ofNullable(config.tls().peers()).map(Probes::checkPortFree).ifPresent(findings::add);
+    Optional.ofNullable(config.tls().machines())
+        .ifPresent(machine -> findings.add(Probes.checkPortFree(machine.listen())));
+    runCheck(
+        "record",
+        "See docs/operations/operate.md.",
+        () -> findings.add(FolderChecks.checkRecord(config.data())));
+  }
+
+  /** Runs one check, and records an exception as its failure so that the other checks still run. */
+  private void runCheck(String check, String advice, CheckAction step) {
+    try {
+      step.run();
+    } catch (IOException e) {
+      findings.add(HealthFinding.fail(check, StoredFiles.describeFileError(e), advice));
+    } catch (RuntimeException e) {
+      findings.add(
+          HealthFinding.fail(
+              check, Objects.requireNonNullElse(e.getMessage(), e.toString()), advice));
+    }
+  }
+
+  private interface CheckAction {
+    void run() throws IOException;
+  }
+}
