@@ -118,7 +118,7 @@ final class AlarmLatencyMeasurement {
         drawnNs[i] = (long) ((times[times.length - 1] - pressedMs) * 1e6);
         soundingNs[i] = (long) ((observedTimeMs(south, "sounding") - pressedMs) * 1e6);
       }
-      acknowledgeAndLiftStops();
+      acknowledgeAndLiftStops(line);
     }
     System.out.printf(
         "STOP, pressed %s:%n",
@@ -137,7 +137,7 @@ final class AlarmLatencyMeasurement {
    * STAGE_LABELS}, in milliseconds since 1970.
    */
   private double[] stageTimesMs(Page north, Page south, double pressedMs) {
-    MessagingViews.Message stop = unacknowledgedAlarms().getLast();
+    MessagingViews.Message stop = unacknowledgedAlarms(line).getLast();
     Instant delivered = stop.delivery().delivered();
     return new double[] {
       pressedMs,
@@ -185,15 +185,15 @@ final class AlarmLatencyMeasurement {
         });
   }
 
-  private List<MessagingViews.Message> unacknowledgedAlarms() {
+  private static List<MessagingViews.Message> unacknowledgedAlarms(LoopbackLine line) {
     return line.node(LoopbackLine.SOUTH).api().messages().alarms().stream()
         .filter(each -> each.alarm() == MessageAlarm.UNACCEPTED)
         .toList();
   }
 
-  private void acknowledgeAndLiftStops() {
+  static void acknowledgeAndLiftStops(LoopbackLine line) {
     LineApi api = line.node(LoopbackLine.SOUTH).api();
-    for (MessagingViews.Message each : unacknowledgedAlarms()) {
+    for (MessagingViews.Message each : unacknowledgedAlarms(line)) {
       LoopbackLine.requireDone(api.submit(new MessageRequest.Accept(each.id(), "duty", "Officer")));
       LoopbackLine.requireDone(
           api.submit(new MessageRequest.Answer(each.id(), AnswerWord.WILCO, null)));

@@ -50,6 +50,7 @@ public final class Pictures {
     pages.put("group", "/group");
     pages.put("third", "/third");
     pages.put("record", "/record");
+    pages.put("connectors", "/connectors");
     pages.put("keys", "/keys");
     pages.put("posts", "/watch");
     pages.put("stick", "/stick");

@@ -69,7 +69,7 @@ public final class Screens {
     }
   }
 
-  private static int intOption(List<String> arguments, String flag, int defaultValue) {
+  static int intOption(List<String> arguments, String flag, int defaultValue) {
     int flagIndex = arguments.indexOf(flag);
     return flagIndex < 0 ? defaultValue : Integer.parseInt(arguments.get(flagIndex + 1));
   }
@@ -84,7 +84,7 @@ public final class Screens {
         ConformanceConfig.DEFAULT);
   }
 
-  private static void takeWatches(LoopbackLine line) {
+  static void takeWatches(LoopbackLine line) {
     for (String party : List.of(LoopbackLine.NORTH, LoopbackLine.SOUTH)) {
       LoopbackLine.requireDone(
           line.node(party).api().submit(new WatchRequest.Take("duty", "Officer")));
@@ -102,6 +102,10 @@ public final class Screens {
   }
 
   static Browser launchChromium(Playwright playwright) {
+    return playwright.chromium().launch(chromiumOptions());
+  }
+
+  static BrowserType.LaunchOptions chromiumOptions() {
     Path chromium =
         Stream.of(System.getenv("CHROMIUM"), "/usr/bin/chromium", "/usr/bin/google-chrome")
             .filter(Objects::nonNull)
@@ -110,17 +114,11 @@ public final class Screens {
             .findFirst()
             .orElseThrow(
                 () -> new IllegalStateException("no Chromium: install it or set CHROMIUM"));
-    return playwright
-        .chromium()
-        .launch(
-            new BrowserType.LaunchOptions()
-                .setExecutablePath(chromium)
-                .setArgs(
-                    List.of(
-                        "--no-sandbox",
-                        "--disable-gpu",
-                        "--disable-quic",
-                        "--enable-precise-memory-info")));
+    return new BrowserType.LaunchOptions()
+        .setExecutablePath(chromium)
+        .setArgs(
+            List.of(
+                "--no-sandbox", "--disable-gpu", "--disable-quic", "--enable-precise-memory-info"));
   }
 
   /** Opens a party's node in a new browser context with an empty cache, using a one-time link. */

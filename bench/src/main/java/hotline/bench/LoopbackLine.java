@@ -153,8 +153,20 @@ final class LoopbackLine implements AutoCloseable {
    * {@code link}.
    */
   static LoopbackLine open(Path folder, SimulatedLink link) throws IOException {
+    return openOverLink(folder, link, Optional.empty());
+  }
+
+  /** Works like {@link #open(Path, SimulatedLink)}, but both nodes also serve web pages. */
+  static LoopbackLine open(Path folder, SimulatedLink link, Function<LineApi, Pages> pagesFactory)
+      throws IOException {
+    return openOverLink(folder, link, Optional.of(pagesFactory));
+  }
+
+  private static LoopbackLine openOverLink(
+      Path folder, SimulatedLink link, Optional<Function<LineApi, Pages>> pagesFactory)
+      throws IOException {
     LoopbackLine line =
-        new LoopbackLine(folder, 1, true, Optional.empty(), TrafficConfig.WITHOUT_FEEDS);
+        new LoopbackLine(folder, 1, true, pagesFactory, TrafficConfig.WITHOUT_FEEDS);
     line.relays.put(NORTH, link.openRelay(SOUTH, NORTH, line.address(NORTH).getPort()));
     line.relays.put(SOUTH, link.openRelay(NORTH, SOUTH, line.address(SOUTH).getPort()));
     return agreeTerms(line);
@@ -253,13 +265,23 @@ final class LoopbackLine implements AutoCloseable {
     }
   }
 
+  /** Gives a running node the given tables below {@code [connectors]}. */
+  void reloadWithConnectors(String party, Map<String, Map<String, Object>> tables) {
+    node(party).reload(() -> nodeConfig(party, tables));
+  }
+
   private NodeConfig nodeConfig(String party) {
+    return nodeConfig(party, Map.of());
+  }
+
+  private NodeConfig nodeConfig(String party, Map<String, Map<String, Object>> connectors) {
     Map<String, List<URI>> peers = new TreeMap<>();
     otherParties(party).forEach(other -> peers.put(other, List.of(peerAddress(other))));
     int port = Optional.ofNullable(ports.get(party)).orElseThrow();
     return NodeConfigFile.forParty(party)
         .withSetting(useTls ? "peer-listen" : "listen", "127.0.0.1:" + port)
         .withSetting("host", NORTH)
+        .withSetting("connectors", connectors)
         .withPeers(peers)
         .toNodeConfig(folder.resolve(party))
         .withTraffic(party.equals(SOUTH) ? southTrafficConfig : TrafficConfig.WITHOUT_FEEDS);

@@ -2,6 +2,7 @@ package hotline.casebook;
 
 import hotline.api.Reply;
 import hotline.api.page.Pages;
+import hotline.api.query.CallConnection;
 import hotline.api.query.Features;
 import hotline.api.query.LineApi;
 import hotline.api.request.WatchRequest;
@@ -127,8 +128,8 @@ final class ConsoleServers implements AutoCloseable {
   }
 
   /**
-   * Returns a handler that makes each call under the lock. {@code awaitChange} blocks, so it runs
-   * without the lock.
+   * Returns a handler that makes each call under the lock. {@code awaitChange} and {@link
+   * CallConnection#receive} block, so they run without the lock.
    */
   private InvocationHandler lockingHandler(Supplier<Object> target) {
     return (_, method, args) -> {
@@ -136,11 +137,11 @@ final class ConsoleServers implements AutoCloseable {
       lock.lock();
       try {
         delegate = target.get();
-        if (Features.isFeatureAccessor(method)) {
+        if (Features.isFeatureAccessor(method) || method.getReturnType() == CallConnection.class) {
           Object feature = Objects.requireNonNull(invokeUnwrapped(delegate, method, args));
           return createProxy(method.getReturnType(), lockingHandler(() -> feature));
         }
-        if (!method.getName().equals("awaitChange")) {
+        if (!method.getName().equals("awaitChange") && !method.getName().equals("receive")) {
           return invokeUnwrapped(delegate, method, args);
         }
       } finally {

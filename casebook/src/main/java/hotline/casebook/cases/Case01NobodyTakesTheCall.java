@@ -1,16 +1,29 @@
 package hotline.casebook.cases;
 
+import hotline.api.auth.Visitor;
+import hotline.api.query.CallConnection;
+import hotline.api.request.CallRequest;
 import hotline.api.request.MessageRequest;
 import hotline.api.view.AnswerWord;
+import hotline.api.view.CallViews;
 import hotline.api.view.MessageAlarm;
 import hotline.casebook.play.CaseDescription;
 import hotline.casebook.play.DutyRoom;
 import hotline.casebook.play.Scenario;
 import hotline.casebook.play.ScenarioRun;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 
 final class Case01NobodyTakesTheCall implements Scenario {
+  /** The simulated officers have no voices, so each sends one second of encoded silence. */
+  private static final byte[] SILENT_OPUS_PACKET = {(byte) 0xf8, (byte) 0xff, (byte) 0xfe};
+
+  private static final Duration PACKET_DURATION = Duration.ofMillis(20);
+  private static final int SPOKEN_PACKETS = 50;
+
   @Override
   public CaseDescription description() {
     return CaseDescription.preventable(
@@ -24,7 +37,7 @@ final class Case01NobodyTakesTheCall implements Scenario {
             "globalsecurity.org, 2016-09-20"),
         """
         North sends STOP to South's named contact, who is away. Only South's duty officer is in
-        the room.
+        the room. North then makes a voice call.
         """,
         """
         The order still has to reach the crews. At Deir ez-Zor the strikes ended within five
@@ -79,7 +92,68 @@ final class Case01NobodyTakesTheCall implements Scenario {
     south.answer(stop, AnswerWord.WILCO);
     run.check("North has the answer WILCO.", north.awaitAnswer(stop).word() == AnswerWord.WILCO);
     run.waitUntil("31 s had passed", () -> run.elapsedSince(sent).toSeconds() > 31);
-    return "Alarm on every post after %s; acknowledged by the duty officer after %s."
+    talkOnACall(run);
+    return ("Alarm on every post after %s; acknowledged by the duty officer after %s. A call rings"
+            + " every post, and both parties hold the same recording.")
         .formatted(ScenarioRun.formatSeconds(toAlarm), ScenarioRun.formatSeconds(toPerson));
+  }
+
+  private static void talkOnACall(ScenarioRun run) {
+    DutyRoom north = run.north();
+    DutyRoom south = run.south();
+    run.narrate("North's officer calls South to explain. The liaison officer is still away.");
+    String call =
+        north.submit(new CallRequest.RingParty("south", DutyRoom.DUTY_POST, DutyRoom.OFFICER_NAME));
+    run.waitUntil("the call rang", () -> south.api().calls().call(call).isPresent());
+    run.check(
+        "The call is addressed to all of South's posts, not to a named contact.",
+        south.awaitMessage(call).to().equals(List.of("south")));
+    south.submit(new CallRequest.AnswerCall(call, DutyRoom.DUTY_POST, DutyRoom.OFFICER_NAME));
+    run.check(
+        "South's duty officer answers first, and so has the call.",
+        !south
+            .api()
+            .submit(new CallRequest.AnswerCall(call, DutyRoom.LIAISON_POST, "liaison officer"))
+            .done());
+    run.waitUntil("North saw the answer", () -> viewOf(north, call).answeredBy() != null);
+    try (CallConnection caller = join(north, call);
+        CallConnection called = join(south, call)) {
+      for (int packet = 0; packet < SPOKEN_PACKETS; packet++) {
+        caller.send(packet, SILENT_OPUS_PACKET);
+        called.send(packet, SILENT_OPUS_PACKET);
+        run.advanceTime(PACKET_DURATION);
+      }
+    }
+    boolean _ = north.api().submit(new CallRequest.HangUp(call)).done();
+    run.waitUntil(
+        "both recordings were finished",
+        () -> run.rooms().stream().allMatch(room -> viewOf(room, call).recording() != null));
+    // Each party's file is complete once the other party's end message has arrived.
+    run.advanceTime(Duration.ofSeconds(2));
+    run.check(
+        "Both parties hold the same signed recording, with both officers on it.",
+        Arrays.equals(proofOf(north, call), proofOf(south, call))
+            && viewOf(north, call).participants().size() == 2);
+  }
+
+  private static CallViews.VoiceCall viewOf(DutyRoom room, String call) {
+    return room.api().calls().call(call).orElseThrow();
+  }
+
+  private static CallConnection join(DutyRoom room, String call) {
+    return room.api()
+        .calls()
+        .joinCall(
+            call,
+            new CallConnection.Joiner(
+                Visitor.ANYBODY, "casebook", DutyRoom.DUTY_POST, DutyRoom.OFFICER_NAME, null));
+  }
+
+  private static byte[] proofOf(DutyRoom room, String call) {
+    try {
+      return room.api().calls().exportCallProof(call, Visitor.ANYBODY);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 }

@@ -1,6 +1,6 @@
 package hotline.casebook.cases;
 
-import hotline.api.auth.Rights;
+import hotline.api.access.Rights;
 import hotline.api.auth.Role;
 import hotline.api.auth.Visitor;
 import hotline.api.request.CaseRequest;

@@ -1,6 +1,6 @@
 package hotline.casebook.guide;
 
-import hotline.api.auth.Rights;
+import hotline.api.access.Rights;
 import hotline.api.page.Pages;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

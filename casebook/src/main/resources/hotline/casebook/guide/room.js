@@ -4,6 +4,7 @@
   // The console runs a page's scripts again after each navigation.
   if (window.parent === window || !window.hotline?.open || hotline.isGuided) return;
   hotline.isGuided = true;
+  hotline.answersMuted = true; // Both rooms share one microphone and loudspeaker, which would howl.
   const guide = document.currentScript.dataset.guide;
   const report = (message) => window.parent.postMessage(message, guide);
 
@@ -20,14 +21,16 @@
     const isWatchPage = (address) => address.pathname === "/" && !address.searchParams.has("at");
     if (isWatchPage(target) && isWatchPage(new URL(location.href)) && hotline.selection) {
       hotline.selection.set(target.searchParams.get("select"));
-      return;
+    } else {
+      opening += 1;
+      try {
+        await hotline.open(target.pathname + target.search + target.hash);
+      } finally {
+        opening -= 1;
+      }
     }
-    opening += 1;
-    try {
-      await hotline.open(target.pathname + target.search + target.hash);
-    } finally {
-      opening -= 1;
-    }
+    // An earlier selection may have moved the map.
+    if (isWatchPage(target) && !target.searchParams.has("select")) document.getElementById("chart")?.forDrawing?.resetView();
   }
 
   // Submits each item's Acknowledge form. Some acknowledgements exist only in the console, so the

@@ -98,7 +98,7 @@ public final class CheatingChapter implements Chapter {
         Caption.of(
                 "Both sides cheat with their own keys, and each is caught with a proof.",
                 "South rewrites its account of the incident, and North presents a different"
-                    + " history. Both forgeries are refused. The warning remains in North's list.")
+                    + " history. Both forgeries are refused, and North's list shows a warning.")
             .showing(DemoNames.NORTH, "/")
             .withTable(
                 List.of(
@@ -233,21 +233,27 @@ public final class CheatingChapter implements Chapter {
    */
   private static ChildProgram.ProcessResult verifyAccusation(
       Path data, String offence, Path terms) {
+    Path accusation =
+        findAccusation(data, offence)
+            .orElseThrow(
+                () -> new DemoException("The node has stored no evidence of " + offence + "."));
+    return ChildProgram.run(
+        "proof",
+        "verify",
+        "--genesis",
+        data.resolve("genesis.cbor").toString(),
+        "--terms",
+        terms.toString(),
+        accusation.toString());
+  }
+
+  /** Returns the file of an accusation that a node has stored. */
+  static Optional<Path> findAccusation(Path data, String offence) {
     try (Stream<Path> all = Files.list(data.resolve("evidence"))) {
-      Path accusation =
-          all.filter(each -> each.getFileName().toString().startsWith(offence))
-              .map(each -> each.resolve("accusation"))
-              .findFirst()
-              .orElseThrow(
-                  () -> new DemoException("The node has stored no evidence of " + offence + "."));
-      return ChildProgram.run(
-          "proof",
-          "verify",
-          "--genesis",
-          data.resolve("genesis.cbor").toString(),
-          "--terms",
-          terms.toString(),
-          accusation.toString());
+      return all.filter(each -> each.getFileName().toString().startsWith(offence))
+          .map(each -> each.resolve("accusation"))
+          .filter(Files::isRegularFile)
+          .findFirst();
     } catch (IOException e) {
       throw new DemoException("Cannot read the evidence in " + data + ".", e);
     }

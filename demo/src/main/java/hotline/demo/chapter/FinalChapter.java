@@ -2,12 +2,15 @@ package hotline.demo.chapter;
 
 import hotline.api.query.CaseworkApi;
 import hotline.api.request.NoticeRequest;
+import hotline.api.request.RecordRequest;
 import hotline.api.request.WaitingItemRequest;
 import hotline.api.view.FlightViews;
+import hotline.api.view.MessagingViews;
 import hotline.api.view.NoticeStatus;
 import hotline.api.view.PartyState;
 import hotline.api.view.Views;
 import hotline.casebook.guide.Caption;
+import hotline.cli.client.LineClient;
 import hotline.demo.stage.DemoChecks;
 import hotline.demo.stage.DemoContext;
 import hotline.demo.stage.DemoFlight;
@@ -16,6 +19,7 @@ import hotline.demo.stage.DemoParty;
 import hotline.demo.stage.DemoSky;
 import hotline.demo.stage.Polling;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The chapter that settles everything that is still open, and hands the rooms over to the visitor.
@@ -38,7 +42,11 @@ public final class FinalChapter implements Chapter {
     Polling.until("no conflict remains", () -> cancelOneConflictingFlight(demo));
     Polling.until(
         "all messages are closed",
-        () -> demo.parties().stream().allMatch(Housekeeping::closeMessages));
+        () ->
+            demo.parties().stream().allMatch(Housekeeping::closeMessages)
+                && demo.parties().stream().flatMap(FinalChapter::openMessages).findAny().isEmpty());
+    demo.north().submitOrFail("close the warning", new RecordRequest.CloseWarning("double-used"));
+    demo.narrate("North's supervisor closes the warning about South's forgery. The proof remains.");
     for (DemoParty side : demo.parties()) {
       Housekeeping.acknowledgeTraffic(side);
       markWaitingItemsAsSeen(side);
@@ -52,8 +60,9 @@ public final class FinalChapter implements Chapter {
     demo.announce(
         Caption.of(
                 "Both rooms are calm again, and the traffic flies on. Now it is your turn.",
-                "Declare a flight in one room with New flight, and watch it appear in the other. Then"
-                    + " press F8 to send a STOP, and acknowledge it on the other side with F2.")
+                "The officers have settled what was open, and North's supervisor has closed the"
+                    + " warning. Declare a flight in one room with New flight, and watch it appear in"
+                    + " the other. Then press F8 to send a STOP, and acknowledge it with F2.")
             .showing(DemoNames.NORTH, "/")
             .showing(DemoNames.SOUTH, "/")
             .acknowledging());
@@ -86,12 +95,39 @@ public final class FinalChapter implements Chapter {
     boolean calm = true;
     for (DemoParty side : demo.parties()) {
       Views.Line line = side.client().line();
-      line.troubles().forEach(each -> demo.narrate(side.displayName() + ": " + each.sentence()));
       calm &=
           line.parties().stream()
                   .allMatch(each -> each.state() == PartyState.IN_FORCE && each.condition() == null)
               && side.client().traffic().trafficSummary().live() > 0;
     }
     checks.recordCheck(calm, "the story ends with an open line and live traffic in both rooms");
+    List<String> open = demo.parties().stream().flatMap(FinalChapter::describeOpenItems).toList();
+    checks.recordCheck(
+        open.isEmpty(),
+        "neither room has a warning, a conflict, an unanswered message or an unseen item"
+            + (open.isEmpty() ? "" : ": " + String.join("; ", open)));
+    checks.recordCheck(
+        CheatingChapter.findAccusation(demo.north().dataFolder(), "double-used").isPresent(),
+        "the proof of South's forgery is still stored after its warning was closed");
+  }
+
+  /** Returns the messages that are in effect or unanswered. */
+  private static Stream<MessagingViews.Message> openMessages(DemoParty side) {
+    return side.client().messages().openMessages().stream()
+        .filter(each -> each.kind().isInEffectUntilLifted() || each.delivery().answered() == null);
+  }
+
+  /** Lists what still needs a person. Traffic alerts are left out, because the aircraft fly on. */
+  private static Stream<String> describeOpenItems(DemoParty side) {
+    LineClient node = side.client();
+    return Stream.of(
+            node.line().troubles().stream().map(each -> "warning " + each.code()),
+            node.conflicts().conflicts(false).stream().map(each -> "conflict " + each.reference()),
+            openMessages(side).map(each -> each.kind() + " from " + each.from()),
+            node.casework().waitingItems().stream()
+                .filter(each -> !each.seen())
+                .map(each -> "unseen " + each.kind()))
+        .flatMap(items -> items)
+        .map(item -> side.displayName() + ", " + item);
   }
 }

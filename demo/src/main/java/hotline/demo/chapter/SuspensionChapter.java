@@ -4,6 +4,7 @@ import hotline.api.Reply;
 import hotline.api.request.MessageRequest;
 import hotline.api.request.NoticeRequest;
 import hotline.api.request.StatusRequest;
+import hotline.api.view.AnswerWord;
 import hotline.api.view.DisputeGround;
 import hotline.api.view.FlightViews;
 import hotline.api.view.MessageKind;
@@ -124,10 +125,12 @@ public final class SuspensionChapter implements Chapter {
     replyToEndingNotice =
         north.client().submit(new NoticeRequest.ChangeState(one, NoticeStatus.ENDED));
     narrateReply(demo, "North ends a notice", replyToEndingNotice);
-    narrateReply(
-        demo,
-        "North asks for a line check",
-        north.client().submit(MessageRequest.Send.toAll(MessageKind.LINE_CHECK, null, null)));
+    Reply check =
+        north.client().submit(MessageRequest.Send.toAll(MessageKind.LINE_CHECK, null, null));
+    narrateReply(demo, "North asks for a line check", check);
+    String checkId = Optional.ofNullable(check.id()).orElseThrow();
+    demo.south().awaitMessage("the line check arrives", checkId, _ -> true);
+    demo.south().answer(checkId, AnswerWord.ROGER, "");
     TimedStop stop = TimedStop.sendAndAwaitAlarm(demo, demo.north(), null);
     stopDuringSuspension = stop;
     stop.acknowledgeAndAnswer("WILCO", "Stopped, suspended or not.");

@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 /** Polls, with a timeout, until another process has done something. */
 public final class Polling {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(15);
+  private static final int PAUSE_PER_POLL_TIME = 3;
   private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(60);
 
   private Polling() {}
@@ -43,12 +44,13 @@ public final class Polling {
   }
 
   /**
-   * Sleeps at least as long as the last poll took, so that the polled node has time for its own
-   * work.
+   * Sleeps several times as long as the last poll took, so that the polled node has time for its
+   * own work.
    */
   private static void sleep(Duration pollDuration) {
     try {
-      Thread.sleep(pollDuration.compareTo(POLL_INTERVAL) > 0 ? pollDuration : POLL_INTERVAL);
+      Duration pause = pollDuration.multipliedBy(PAUSE_PER_POLL_TIME);
+      Thread.sleep(pause.compareTo(POLL_INTERVAL) > 0 ? pause : POLL_INTERVAL);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new DemoException("The demo was interrupted.", e);
