@@ -20,10 +20,30 @@ require ssh-agent openssh-client
 require ip iproute2
 require gdal_translate gdal-bin
 require pgrep procps
+require opusinfo opus-tools
+require prometheus-alertmanager prometheus-alertmanager
+require /usr/sbin/nginx nginx
+require caddy caddy
+require gpg gpg
+require gpg-agent gpg-agent
 "${PYTHON:-/usr/bin/python3}" -c 'import openpyxl' 2>/dev/null || missing="$missing python3-openpyxl"
+"${PYTHON:-/usr/bin/python3}" -c 'import aiosmtpd' 2>/dev/null || missing="$missing python3-aiosmtpd"
 for tool in curl git jq unzip zip; do
   require $tool $tool
 done
+
+require openssl openssl
+"${PYTHON:-/usr/bin/python3}" -c 'import ensurepip' 2>/dev/null || missing="$missing python3-venv"
+
+# Installs the TAK server taky from PyPI into an environment of its own, for TakyTest.
+TAKY_BIN=${XDG_CACHE_HOME:-$HOME/.cache}/hotline-ci/taky-0.10/bin
+export TAKY_BIN
+install_taky() {
+  [ ! -x "$TAKY_BIN/taky" ] || return 0
+  echo "ci: installing taky"
+  "${PYTHON:-/usr/bin/python3}" -m venv "${TAKY_BIN%/bin}"
+  "$TAKY_BIN/pip" install -q taky==0.10 'setuptools<81'
+}
 
 install_missing() {
   [ -n "$missing" ] || return 0
@@ -35,6 +55,14 @@ install_missing() {
   apt-get update -qq
   # shellcheck disable=SC2086 # a list of words
   DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends $missing >/dev/null
+  # The tests start their own servers, so a service that was installed for them must not run.
+  for package in $missing; do
+    case $package in
+      prometheus-alertmanager | nginx | caddy)
+        systemctl disable --now "$package" >/dev/null 2>&1 || service "$package" stop >/dev/null 2>&1 || true
+        ;;
+    esac
+  done
 }
 
 # verify MAVEN-ARGUMENT...: builds everything with all static checks, and runs the tests.

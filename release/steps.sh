@@ -84,8 +84,10 @@ archive() {
 add_runtime() {
   "$JAVA_HOME/bin/jlink" -J-XX:TieredStopAtLevel=1 --add-modules $modules --compress zip-6 \
     --strip-java-debug-attributes --no-header-files --no-man-pages --output "$1/runtime" >/dev/null
-  # The symbol table takes 5 MB, and serves only to name the native frames in a crash report.
-  strip --strip-unneeded "$1/runtime/lib/server/libjvm.so"
+  # The symbol tables take over 5 MB, and serve only to name the native frames in a crash report.
+  find "$1/runtime" -type f \( -name '*.so' -o -path "$1/runtime/bin/*" -o -name jexec -o -name jspawnhelper \) \
+    -exec strip --strip-unneeded {} +
+  chmod -R u+w "$1/runtime/legal"
   # The JDK's trust store may hold private authorities of the build machine.
   rm "$1/runtime/lib/security/cacerts"
   "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 "$project/release/TrustStore.java" \
@@ -106,10 +108,17 @@ add_jars() {
   (cd "$2" && cat hotline.jar lib/* runtime/lib/modules | sha256sum | cut -c1-16 >build-id)
 }
 
-# Native libraries of other platforms, and the sources of the map.
+# Selects from a list of a jar's entries those that the program never loads:
+# - the native libraries of other platforms, and the sources of the map;
+# - the BoringSSL of Ratis, because the host's machines use the JDK's TLS (GroupMember);
+# - the packages of Bouncy Castle and of Ratis's Netty to which no class in use refers.
 unused_entries() {
   awk -v ours="(Linux/|linux[-_]|epoll_)$native_arch" '
     /^(META-INF|org\/sqlite)\/native\/.*\.(so|dll|dylib|jnilib)$/ && $0 !~ ours
+    /^META-INF\/native\/.*netty_tcnative_linux/ && $0 ~ ours
+    /^org\/bouncycastle\/(cades|cbor|dvcs|eac|est|its|mime|mozilla|oer|pkix|tsp|voms)\//
+    /^org\/apache\/ratis\/thirdparty\/io\/netty\/(resolver\/dns|channel\/(kqueue|pool))\//
+    /^org\/apache\/ratis\/thirdparty\/io\/netty\/handler\/(pcap|traffic|codec\/(dns|rtsp|serialization|spdy))\//
     /\/webjars\/ol\// && !/\/(dist\/ol\.js|ol\.css|LICENSE\.md)$/'
 }
 
@@ -140,6 +149,10 @@ make_deb() {
   install -Dm644 "$share/hotline.bash" "$root/usr/share/bash-completion/completions/hotline"
   install -m644 "$debian/copyright" "$root/usr/share/doc/hotline"
   gzip -9n <"$share/hotline.1" >"$root/usr/share/man/man1/hotline.1.gz"
+  install -Dm644 "$debian/lintian-overrides" "$root/usr/share/lintian/overrides/hotline"
+  printf 'hotline (%s) unstable; urgency=medium\n\n  * See CHANGELOG.md in this folder.\n\n -- %s  %s\n' \
+    "$3" "$(sed -n 's/^Maintainer: //p' "$debian/control")" "$(date -R -d "$timestamp")" |
+    gzip -9n >"$root/usr/share/doc/hotline/changelog.gz"
 
   local kib
   kib=$(find "$root" -type f -printf '%s\n' | awk '{ sum += $1 } END { print int(sum / 1024) }')
