@@ -62,6 +62,12 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The feed {{ $labels.feed }} is not working. Run hotline feed list."
+      - alert: HotlineConnectorDown
+        expr: hotline_connector_up == 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "The connector {{ $labels.connector }} is not working. Run hotline connector list."
       - alert: HotlineCertificateEnds
         expr: hotline_certificate_expiry_timestamp_seconds{kind="node"} - time() < 14 * 86400
         for: 1h
