@@ -307,7 +307,10 @@ class CallScenarioTest {
     line.stop(NORTH);
     line.advanceClockMinutes(MINUTES_PER_YEAR + 1);
     line.start(NORTH);
-    line.waitUntil(() -> view(line.north(), other).recording() == null, "the other call expires");
+    // Without its recording, the call is found only in the ledger, which opens in the background.
+    line.waitUntil(
+        () -> line.north().calls().call(other).filter(call -> call.recording() == null).isPresent(),
+        "the other call is still known, and its recording has expired");
     assertThat(line.north().calls().exportCallProof(attached, ANN)).isEqualTo(proof);
   }
 }
