@@ -25,7 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +39,6 @@ public final class Machine implements AutoCloseable {
    */
   private static final int SNAPSHOT_INTERVAL_ENTRIES = 16;
 
-  private static final AtomicLong CREATED_DATABASE_COUNT = new AtomicLong();
   private static final Duration SLOW_SYNC_DELAY = Duration.ofMillis(40);
 
   private final World world;
@@ -91,10 +90,10 @@ public final class Machine implements AutoCloseable {
       world.faultTally().recordFault(Fault.CLOCK_DRIFT);
     }
     this.random = new SeededSecureRandom(world.seed().stream(party + " random"));
+    // The name must be unique in the process. A static counter is not, because each mutant is
+    // loaded by its own class loader. The name has no effect on the simulation.
     this.databaseUrl =
-        "jdbc:sqlite:file:simulated-"
-            + CREATED_DATABASE_COUNT.incrementAndGet()
-            + "?mode=memory&cache=shared";
+        "jdbc:sqlite:file:simulated-" + UUID.randomUUID() + "?mode=memory&cache=shared";
     try {
       this.keepAliveConnection = DriverManager.getConnection(databaseUrl);
     } catch (SQLException e) {
