@@ -255,8 +255,7 @@ final class ServiceWiring implements Closeable {
     if (recorded.outcome().effects().stream().anyMatch(ServiceWiring::isKeyChangingEffect)) {
       keySaver.wake();
       updateMissingPeerAddressWarnings();
-      // Send the recent urgent messages to any party that has just joined.
-      baseWiring.urgent().retryDeliveriesNow();
+      baseWiring.urgent().onPartiesChanged();
     }
     directExchange.onRecorded(recorded.statement());
     noticeFollowUp.onRecorded(recorded);

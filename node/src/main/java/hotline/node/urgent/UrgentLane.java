@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -150,6 +151,9 @@ public final class UrgentLane implements Closeable {
   private final UrgentRecorder recorder;
   private volatile boolean writeFailed;
 
+  /** Whether the background loop must look for received messages that lack a DELIVERED receipt. */
+  private final AtomicBoolean receiptsMayBeMissing = new AtomicBoolean();
+
   /** The sequence number of this node's next urgent statement. Guarded by this object's lock. */
   private long nextSequence;
 
@@ -179,7 +183,7 @@ public final class UrgentLane implements Closeable {
       senders.add(new UrgentSender(peer, store, transport, clock, context, openAlarms));
     }
     this.recorder =
-        new UrgentRecorder(identity, store, submitter, context, this::retryFailedWrites);
+        new UrgentRecorder(identity, store, submitter, context, this::performMaintenance);
     for (Statement each : store.ownStatements()) {
       if (decodeUrgentBody(each).orElse(null)
           instanceof MessageBody.Delivered(StatementId message)) {
@@ -228,9 +232,12 @@ public final class UrgentLane implements Closeable {
    * the node last stopped.
    */
   public void start() {
+    if (store.hasLostWrites()) {
+      onWriteFailed();
+    }
     senders.forEach(UrgentSender::start);
     recorder.start();
-    store.receivedStatements().forEach(each -> sendDeliveredReceipt(each.statement()));
+    sendMissingReceipts();
   }
 
   /**
@@ -305,22 +312,29 @@ public final class UrgentLane implements Closeable {
     context.warnings().raise(WRITE_FAILED_WARNING_CODE, Sentence.of("warning.urgent-not-kept"));
   }
 
-  /**
-   * Retries writing the urgent statements that could not be written to disk. If all writes succeed,
-   * sends the DELIVERED receipts that were withheld.
-   */
-  private void retryFailedWrites() {
+  /** Compacts the file, retries failed writes, and sends the receipts that have become due. */
+  private void performMaintenance() {
     store.compactIfNeeded();
-    if (!writeFailed) {
-      return;
+    if (writeFailed) {
+      retryFailedWrites();
     }
+    if (receiptsMayBeMissing.getAndSet(false)) {
+      sendMissingReceipts();
+    }
+  }
+
+  private void retryFailedWrites() {
     writeFailed = false;
     if (store.retryFailedWrites()) {
       context.warnings().clear(WRITE_FAILED_WARNING_CODE);
-      store.receivedStatements().forEach(each -> sendDeliveredReceipt(each.statement()));
+      receiptsMayBeMissing.set(true);
     } else {
       writeFailed = true;
     }
+  }
+
+  private void sendMissingReceipts() {
+    store.durableReceivedStatements().forEach(this::sendDeliveredReceipt);
   }
 
   /** Handles an urgent statement from a peer, and replies with 204 once it is durable. */
@@ -447,6 +461,15 @@ public final class UrgentLane implements Closeable {
   public void retryDeliveriesNow() {
     senders.forEach(UrgentSender::wake);
     recorder.wake();
+  }
+
+  /**
+   * Sends the recent statements to any party that has just joined. If it is this party that has
+   * joined, sends the receipts for the messages that arrived before they were addressed to it.
+   */
+  public void onPartiesChanged() {
+    receiptsMayBeMissing.set(true);
+    retryDeliveriesNow();
   }
 
   /** Returns the measured round-trip time of the link to a party, or zero if it is not known. */

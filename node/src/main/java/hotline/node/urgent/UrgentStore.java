@@ -131,7 +131,16 @@ final class UrgentStore implements Closeable {
     if (dropped) {
       store.rewriteFile();
     }
+    if (!opened.file().areOpenedFramesDurable()) {
+      store.markReceivedStatementsAsUnwritten();
+    }
     return store;
+  }
+
+  /** Withholds the acknowledgement of the received statements until they are written again. */
+  private synchronized void markReceivedStatementsAsUnwritten() {
+    receivedById.forEach(
+        (id, each) -> pendingWrites.put(id, new PendingWrite(encodeReceivedFrame(each), null)));
   }
 
   /** Compacts the file if most of its frames are obsolete or duplicates. */
@@ -333,6 +342,11 @@ final class UrgentStore implements Closeable {
     return true;
   }
 
+  /** Returns whether any statement needs {@link #retryFailedWrites} to become durable. */
+  synchronized boolean hasLostWrites() {
+    return pendingWrites.values().stream().anyMatch(this::isWriteLost);
+  }
+
   /** Retries the failed writes, and returns whether all statements are now durable. */
   boolean retryFailedWrites() {
     List<StatementId> all;
@@ -355,6 +369,14 @@ final class UrgentStore implements Closeable {
   /** Returns all received statements that are still in memory, oldest first. */
   synchronized List<ReceivedStatement> receivedStatements() {
     return new ArrayList<>(receivedById.values());
+  }
+
+  /** Returns the received statements that are known to be on the disk, oldest first. */
+  synchronized List<Statement> durableReceivedStatements() {
+    return receivedById.values().stream()
+        .map(ReceivedStatement::statement)
+        .filter(each -> !pendingWrites.containsKey(each.id()))
+        .toList();
   }
 
   /** Returns this node's statements, oldest first. */

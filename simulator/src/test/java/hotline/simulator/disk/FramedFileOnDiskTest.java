@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class FramedFileOnDiskTest {
   private static final int SEED_COUNT = 300;
   private static final int STEPS_PER_SEED = 40;
-  private static final DiskListener NO_OP_DISK_LISTENER =
+  static final DiskListener NO_OP_DISK_LISTENER =
       new DiskListener() {
         @Override
         public void onFault(FaultKind fault) {}

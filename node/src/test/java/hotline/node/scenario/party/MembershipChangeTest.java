@@ -19,6 +19,7 @@ import hotline.line.terms.Membership;
 import hotline.line.terms.Terms;
 import hotline.node.bundle.Archive;
 import hotline.node.keys.LineFolder;
+import hotline.node.peer.PeerEndpoints;
 import hotline.node.scenario.TwoNodes;
 import hotline.node.scenario.casefile.BundleTest;
 import hotline.record.signature.PublicKey;
@@ -213,6 +214,36 @@ class MembershipChangeTest {
           "East sees that the STOP is lifted");
       assertThat(east.messages().openMessages()).noneMatch(each -> each.id().equals(stop));
       assertThat(findMessage(line.north(), stop).answers()).hasSize(2);
+    }
+  }
+
+  /** The STOP arrives while East is not yet a party, so East must send its receipt afterwards. */
+  @Test
+  void stopIsReportedAsDeliveredToAPartyThatReceivedItBeforeJoining() throws Exception {
+    try (TwoNodes line = new TwoNodes(folder)) {
+      line.extraPeerNames.add(EAST);
+      line.start().agreeOnTerms();
+      line.joinAsGuest(EAST);
+      LineApi east = line.start(EAST).api();
+      line.waitUntil(() -> !east.terms().currentTerms().isEmpty(), "East follows");
+      line.unreachableTargets.put(EAST + " " + PeerEndpoints.Call.URGENT, true);
+      String stop =
+          String.valueOf(assertSucceeded(line.north().submit(messageRequest("STOP", null))).id());
+      line.waitUntil(() -> east.messages().message(stop).isPresent(), "East has read the STOP");
+
+      agreeOnTerms(
+          line,
+          Membership.withParty(
+              termsInForce(line).draftSuccessor().build(),
+              LineFolder.toPartyTerms(line.partyFile(EAST))),
+          List.of(SOUTH, EAST));
+
+      line.waitUntil(
+          () -> {
+            MessagingViews.Message message = findMessage(line.north(), stop);
+            return message.to().contains(EAST) && message.delivery().delivered() != null;
+          },
+          "North has the receipts of South and East");
     }
   }
 
