@@ -2,6 +2,8 @@ package hotline.testkit;
 
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
+import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.junit.platform.engine.FilterResult;
@@ -38,8 +40,8 @@ public final class SuiteFilter implements PostDiscoveryFilter {
     return FilterResult.includedIf(
         isIncludedInSuite(Suite.current(), Suite.ciRunNumber(), testClass, method)
             && (parts.isEmpty()
-                || List.of(parts.split(",", -1))
-                    .contains(moduleOrBrowserNameOf(testClass, method))));
+                || !Collections.disjoint(
+                    List.of(parts.split(",", -1)), partsOf(currentModule(), testClass, method))));
   }
 
   /**
@@ -62,14 +64,21 @@ public final class SuiteFilter implements PostDiscoveryFilter {
     return true;
   }
 
+  /** Returns the name of the module under test, whose folder is Surefire's working directory. */
+  private static String currentModule() {
+    return String.valueOf(Path.of("").toAbsolutePath().getFileName());
+  }
+
   /**
-   * Returns the name by which {@code hotline.parts} selects the test method. It is {@code browser}
-   * for a browser test, and otherwise the name of the test's module.
+   * Returns the names by which {@code hotline.parts} selects a test method. A browser test is
+   * selected by {@code browser}. Any other test is selected by the module that contains it, and by
+   * the module whose package it tests. These differ for the tests of {@code cli} and {@code demo},
+   * which are in the module {@code app}.
    */
-  static String moduleOrBrowserNameOf(Class<?> testClass, Method method) {
+  static List<String> partsOf(String module, Class<?> testClass, Method method) {
     return findAnnotation(InBrowser.class, testClass, method).isPresent()
-        ? "browser"
-        : testClass.getPackageName().split("\\.", -1)[1];
+        ? List.of("browser")
+        : List.of(module, testClass.getPackageName().split("\\.", -1)[1]);
   }
 
   private static <A extends Annotation> Optional<A> findAnnotation(

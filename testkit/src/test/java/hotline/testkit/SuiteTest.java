@@ -130,10 +130,10 @@ class SuiteTest {
   @Test
   void testsAreGroupedByModuleExceptBrowserTests() throws NoSuchMethodException {
     Method unannotatedMethod = AnnotatedSamples.class.getMethod("unannotatedTest");
-    assertThat(SuiteFilter.moduleOrBrowserNameOf(AnnotatedSamples.class, unannotatedMethod))
-        .isEqualTo("testkit");
-    assertThat(SuiteFilter.moduleOrBrowserNameOf(SubclassOfBrowserBase.class, unannotatedMethod))
-        .isEqualTo("browser");
+    assertThat(SuiteFilter.partsOf("app", AnnotatedSamples.class, unannotatedMethod))
+        .containsExactlyInAnyOrder("app", "testkit");
+    assertThat(SuiteFilter.partsOf("app", SubclassOfBrowserBase.class, unannotatedMethod))
+        .containsExactly("browser");
   }
 
   @Test
