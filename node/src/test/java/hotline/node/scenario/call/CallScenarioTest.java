@@ -86,10 +86,11 @@ class CallScenarioTest {
     return id;
   }
 
-  /** Lets Bo answer, and both officers say something. */
+  /** Answers the call as Bo, and sends one packet of speech from each officer. */
   private void answerAndSpeak(String id) {
     submit(line.south(), new CallRequest.AnswerCall(id, "duty", "Bo"));
-    line.waitUntil(() -> view(line.north(), id).state() == CallState.CONNECTED, "it is answered");
+    line.waitUntil(
+        () -> view(line.north(), id).state() == CallState.CONNECTED, "the call is answered");
     join(line.north(), id, ANN).send(0, TestPage.speech(0));
     join(line.south(), id, BO).send(0, TestPage.speech(0));
   }
@@ -148,10 +149,12 @@ class CallScenarioTest {
   void timelineOfABundleNamesACallOnlyFromVersion2() throws IOException {
     String id = ring();
     line.waitUntil(
-        () -> line.north().messages().message(id).orElseThrow().index() != null, "it is recorded");
+        () -> line.north().messages().message(id).orElseThrow().index() != null,
+        "the ring is recorded");
     String incident = openIncident(List.of(id));
     long size = line.north().line().record().size();
-    line.waitUntil(() -> line.north().line().record().confirmedSize() >= size, "it is confirmed");
+    line.waitUntil(
+        () -> line.north().line().record().confirmedSize() >= size, "the incident is confirmed");
     assertThat(timelineOf(incident, 1)).contains(id + ",north,WARNING,").doesNotContain(",CALL,");
     assertThat(timelineOf(incident, 2)).contains(id + ",north,CALL,").doesNotContain("WARNING");
   }
@@ -168,14 +171,21 @@ class CallScenarioTest {
     throw new AssertionError("the bundle has no timeline");
   }
 
-  /** Opens an incident whose period lies two hours before the calls. */
+  /**
+   * Opens an incident whose period lies two hours before the calls, and waits until it is recorded.
+   * A request also succeeds if its statement is only queued.
+   */
   private String openIncident(List<String> refers) {
     Instant from = line.clock.instant().minusSeconds(7_200).truncatedTo(ChronoUnit.SECONDS);
     String to = from.plusSeconds(60).toString();
-    return submit(
-        line.north(),
-        new IncidentRequest.Open(
-            "Near pass", from.toString(), to, null, null, null, "They came close.", refers));
+    String id =
+        submit(
+            line.north(),
+            new IncidentRequest.Open(
+                "Near pass", from.toString(), to, null, null, null, "They came close.", refers));
+    line.waitUntil(
+        () -> line.north().incidents().incident(id).isPresent(), "the incident is recorded");
+    return id;
   }
 
   private void assertNoAlarmAnywhere() {
@@ -293,6 +303,12 @@ class CallScenarioTest {
     hangUp(other);
     String incident = openIncident(List.of());
     String exhibit = submit(line.north(), new CallRequest.AttachCall(attached, incident));
+    // A repeated request is recognised only once the first exhibit has been recorded.
+    line.waitUntil(
+        () ->
+            line.north().incidents().incident(incident).orElseThrow().exhibits().stream()
+                .anyMatch(each -> each.digest() != null),
+        "the exhibit is recorded");
     submit(line.north(), new CallRequest.AttachCall(attached, incident));
     byte[] proof = line.north().calls().exportCallProof(attached, ANN);
     assertThat(line.north().incidents().incident(incident).orElseThrow().exhibits())
@@ -307,7 +323,7 @@ class CallScenarioTest {
     line.stop(NORTH);
     line.advanceClockMinutes(MINUTES_PER_YEAR + 1);
     line.start(NORTH);
-    // Without its recording, the call is found only in the ledger, which opens in the background.
+    // Without its recording, the call is found only in the ledger, which a background loop fills.
     line.waitUntil(
         () -> line.north().calls().call(other).filter(call -> call.recording() == null).isPresent(),
         "the other call is still known, and its recording has expired");
