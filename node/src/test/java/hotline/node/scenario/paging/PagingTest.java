@@ -19,6 +19,7 @@ import hotline.api.view.OpenItems;
 import hotline.api.view.Views;
 import hotline.node.config.NodeConfigFile;
 import hotline.node.scenario.TwoNodes;
+import hotline.testkit.Await;
 import hotline.testkit.GateTest;
 import hotline.testkit.RecordingHttpServer;
 import hotline.testkit.RecordingHttpServer.Received;
@@ -29,6 +30,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -79,6 +81,20 @@ class PagingTest {
         new MessageRequest.Send(
             kind, List.of(), "SWR12AB", "en", "N 47 0 E 8 0", null, null, List.of(), null);
     return Objects.requireNonNull(assertSucceeded(line.south().submit(message)).id());
+  }
+
+  /**
+   * Sends a STOP, and waits until North has signed its receipt. The pager orders alarms by their
+   * receipts, and a later STOP overtakes one that is still being delivered.
+   */
+  private String sendStopAndAwaitDelivery() {
+    String id = send(MessageKind.STOP);
+    line.waitUntil(
+        () ->
+            line.north().messages().message(id).stream()
+                .anyMatch(each -> each.delivery().delivered() != null),
+        "the STOP is delivered");
+    return id;
   }
 
   private void acknowledge(String id) {
@@ -199,6 +215,12 @@ class PagingTest {
     List.of(open, missed, finished).forEach(id -> awaitEvent("alarm.raised", id));
     acknowledge(finished);
     awaitEvent("alarm.acknowledged", finished);
+    // The pager saves its state in the background, and a stopping node waits only briefly for it.
+    Path stateFile = line.dataFolder(NORTH).resolve("connectors/pager.json");
+    Await.atMost(Duration.ofSeconds(20))
+        .until(
+            () -> Files.exists(stateFile) && Files.readString(stateFile).contains(missed),
+            "the pager has saved the paged alarm");
     receiver.answerWith(503, Map.of());
     acknowledge(missed);
     line.stop(NORTH);
@@ -275,7 +297,7 @@ class PagingTest {
     line.start().agreeOnTerms();
     String newest = "";
     for (int i = 0; i < 30; i++) {
-      newest = send(MessageKind.STOP);
+      newest = sendStopAndAwaitDelivery();
     }
     assertThat(
             awaitEvent("alarm.raised", "\"count\":30,\"newest\":\"message-" + newest).get("title"))
