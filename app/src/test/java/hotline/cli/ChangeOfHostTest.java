@@ -107,17 +107,7 @@ class ChangeOfHostTest {
     line.run("south", "message accept --post duty --officer Boris", northern);
     stop("south", "ToNorth", "--to north");
     line.run("south", "message lift", stop("south", "Lifted"));
-    line.await(
-        "south",
-        "the confirmation of everything",
-        api -> {
-          Views.RecordState record = api.line().record();
-          return record.confirmedSize() == record.size()
-              && List.of("north", "south", "east").stream()
-                  .map(each -> line.api(each).line())
-                  .allMatch(each ->
-                      each.outbox().waiting() == 0 && each.record().size() == record.size());
-        });
+    awaitAllEntriesConfirmed();
     line.stop("north");
     String unrecorded =
         stop(
@@ -127,6 +117,26 @@ class ChangeOfHostTest {
     line.run("east", "message send text Queued");
     // South may have been copying a last receipt when the host stopped, so its view is read last.
     return line.api("south").line();
+  }
+
+  /**
+   * Waits until all outboxes are empty, and all three nodes have the same confirmed entries. Call
+   * this before stopping the host for good: a follower retains only the entries that it has
+   * cosigned, although its API may already have shown later ones.
+   */
+  private void awaitAllEntriesConfirmed() {
+    line.await(
+        "south",
+        "the confirmation of all entries",
+        api -> {
+          long size = api.line().record().size();
+          return List.of("north", "south", "east").stream()
+              .map(each -> line.api(each).line())
+              .allMatch(each ->
+                  each.outbox().waiting() == 0
+                      && each.record().size() == size
+                      && each.record().confirmedSize() == size);
+        });
   }
 
   /** Makes South the host, and returns the hash of the draft terms. */
@@ -240,6 +250,7 @@ class ChangeOfHostTest {
     line.await("east", "the activations", api -> countActivatedFlights(api) == 2);
     String northern = stop("north", "Northern");
     line.await("east", "the STOP", api -> api.messages().message(northern).isPresent());
+    awaitAllEntriesConfirmed();
     line.stop("north", "south", "east");
     assertThat(line.refusal("north", "line continue --host north")).contains("north is the host");
     assertThat(line.refusal("south", "line continue --host south --without east"))
