@@ -67,8 +67,8 @@ public sealed interface Admission {
     }
     OptionalLong recordedIndex = state.findRecentEntryIndex(statement.id());
     RulesVersion rules = state.agreement().rules();
-    // Under rules version 1, a duplicate that is no longer among the recent ids is detected only by
-    // its sequence number in its chain.
+    // Under rules version 1, only the ids of recent statements are checked here. An older duplicate
+    // is detected later, because its sequence number has already been used in its chain.
     if (recordedIndex.isPresent() || (isRecorded && rules.has(Correction.STARTS))) {
       return new Duplicate(recordedIndex);
     }

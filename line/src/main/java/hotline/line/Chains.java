@@ -70,9 +70,10 @@ final class Chains {
   }
 
   /**
-   * Returns whether a statement was refused only because the memory for chains is limited. For
-   * example, an urgent chain with many missing sequence numbers treats the oldest of them as used,
-   * although an alarm with such a number may still arrive.
+   * Returns whether a statement was refused only because of the limits on what is remembered about
+   * chains. This happens if the node has begun too many chains, or if the sequence number of an
+   * urgent statement counts as used. An urgent chain with many missing numbers treats the oldest as
+   * used, although a statement with such a number may still arrive.
    */
   private static boolean isRefusalDueToForgottenData(Claim claim, ChainVerdict verdict) {
     return verdict instanceof ChainVerdict.ChainsFull

@@ -23,7 +23,7 @@ import java.util.function.LongFunction;
  * @param verified the result of an earlier signature check; ignored unless that check used the
  *     currently valid key
  */
-@SuppressWarnings("ArrayRecordComponent") // Entries are never compared.
+@SuppressWarnings("ArrayRecordComponent") // Entries are never compared for equality.
 public record Entry(
     long index,
     byte[] bytes,
@@ -51,9 +51,10 @@ public record Entry(
   }
 
   /**
-   * Returns whether the basis of the statement at {@code index}, if it has one, is a prefix of this
-   * record.
+   * Returns whether a statement's basis (the part of the record that its signer had read) matches
+   * the beginning of this record. Returns true for a statement without a basis.
    *
+   * @param index the index of the statement's entry
    * @param rootHashAtSize returns this record's root hash at a size from 0 to {@code index}
    */
   public static boolean isBasisValid(

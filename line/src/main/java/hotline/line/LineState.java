@@ -82,8 +82,8 @@ public final class LineState {
   }
 
   /**
-   * Applies an entry that the caller has already parsed. This is equivalent to {@link
-   * #apply(Entry)}, but avoids parsing the entry again, which would take about a third of the time.
+   * Applies an entry whose statement the caller has already parsed. The result is the same as that
+   * of {@link #apply(Entry)}, which spends about a third of its time on parsing.
    */
   public Outcome apply(Entry entry, Parsed parsed) {
     if (entry.index() != appliedEntryCount) {

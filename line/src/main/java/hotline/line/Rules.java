@@ -200,8 +200,8 @@ final class Rules {
           Refusals.STALE_TERMS.refuse(
               describeTermsChangesSince(body.kind(), referencedTermsHash, inForce.terms())));
     }
-    // Statuses are declared in the line's own mode (live, exercise or test), so a suspension does
-    // not block statements of another mode.
+    // A suspension applies only to statements in the mode (live, exercise or test) in which the
+    // line was founded. For example, suspending a live line does not block an exercise.
     boolean isOtherMode = terms.mode().flatMap(ordered::checkModeIfRulesRequire).isPresent();
     return isOtherMode
             || body.isExemptFromSuspension()
@@ -227,8 +227,8 @@ final class Rules {
           .stream()
           .toList();
     }
-    // Apart from notices, only messages that refer to notices have a location to which a suspension
-    // can apply.
+    // A message takes its location from the notices that it refers to. The remaining kinds of
+    // statement have no location, so only a suspension of the whole line applies to them.
     return body instanceof MessageBody.Message message
         ? activitiesOfLiveNotices(message.notices().stream().map(NoticeRef::entity).toList())
         : List.of();
@@ -282,7 +282,8 @@ final class Rules {
           terms.genesis().isEmpty()
               ? decideGenesis(begin.genesis().get(), ordered)
               : Refusals.GENESIS_AGAIN.refuse();
-      // No further effect is needed: every recorded statement advances its chain.
+      // BEGIN and WITHDRAW only advance their chain, which happens for every recorded statement, so
+      // they need no effect of their own.
       case ChainBody.Begin _, ChainBody.Withdraw _ -> Ruling.grant();
     };
   }
@@ -311,9 +312,9 @@ final class Rules {
   }
 
   /**
-   * Extends a ruling that brings new terms into force with the resulting changes to statuses,
-   * watches and third parties. Returns a refusal instead if the proposed or signed terms list a
-   * revoked key.
+   * Adds to a ruling the side effects of new terms coming into force: open offers end, and the
+   * watches and reports for removed posts and third parties are discarded. Returns a refusal
+   * instead if the ruling would accept a proposal or signature of terms that list a revoked key.
    */
   private Ruling addEffectsOfNewTerms(OrderedStatement ordered, Ruling ruling) {
     if (!(ruling instanceof Ruling.Granted(List<Effect> effects))) {

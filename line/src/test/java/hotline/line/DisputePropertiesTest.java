@@ -134,8 +134,8 @@ public class DisputePropertiesTest {
                   .as("seed %d, %s", seed, id)
                   .isEqualTo(state));
         });
-    // A single history may contain no agreed motion. The check that every motion state occurs is
-    // therefore skipped when -Dseed selects one history.
+    // When -Dseed selects a single random history, that history may lack some motion states, such
+    // as AGREED. All states are therefore required only in a run with the full set of seeds.
     if (System.getProperty("seed") == null) {
       assertThat(seenStates).containsAll(EnumSet.allOf(Motion.State.class));
     }

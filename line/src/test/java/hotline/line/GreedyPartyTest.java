@@ -105,8 +105,8 @@ class GreedyPartyTest {
       floodSummaries.add(submitFlood(line, chance, floodBodies(line, chance).get(i)));
     }
     if (line.state.messages().message(query).isEmpty()) {
-      // South's flood has evicted its own QUERY message from memory, so North can no longer refer
-      // that message to the working group or relay it.
+      // The flood has evicted South's QUERY message from memory. North's HAND-OFF and RELAY samples
+      // refer to that message, so they are excluded from the comparison.
       before
           .keySet()
           .removeIf(sample -> sample.startsWith("HAND-OFF") || sample.startsWith("RELAY"));

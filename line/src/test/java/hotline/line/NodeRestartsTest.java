@@ -34,8 +34,8 @@ class NodeRestartsTest {
   @Test
   void numberOfRestartsIsLimitedUnderRulesOne() {
     TestLine line = TestLine.createWithRules(RulesVersion.ONE);
-    // South already began one routine chain when the line was founded, so the number of restarts
-    // that it has left is one below the limit.
+    // Founding the line used one of South's permitted chains, so South can restart one time fewer
+    // than the limit on chains.
     assertThat(countAcceptedRestarts(line)).isEqualTo(ChainHeads.INCARNATIONS_MAX - 1);
     assertThat(line.outcomes.getLast().code()).isEqualTo("chains-full");
   }

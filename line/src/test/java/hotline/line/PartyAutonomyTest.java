@@ -120,8 +120,8 @@ class PartyAutonomyTest {
   }
 
   /**
-   * Asserts that a statement by another party has changed a party's state only by completing an
-   * agreement that the party itself had signed, such as an offer.
+   * Asserts that a statement by one party has not changed the state of another party, except by
+   * completing an agreement (such as an offer) that the affected party had already signed.
    */
   private static void assertPartyStateChangedOnlyWithItsSignature(
       RawRecordModel recordModel, Outcome outcome, PartyState stateBefore, PartyState stateAfter) {
@@ -162,9 +162,9 @@ class PartyAutonomyTest {
   }
 
   /**
-   * Asserts that, if the submitting party has ended another party's offer, it did so in a permitted
-   * way. It may refuse or accept the offer as a required signer, or give the last signature to
-   * terms or to a different offer that both parties have signed.
+   * Asserts that the submitting party has ended other parties' offers only in permitted ways. These
+   * are refusing or accepting an offer as a required signer, completing new terms, and completing a
+   * different offer that the offering party has also signed.
    */
   private static void assertOffersEndedLegitimately(
       TestLine line, String submitter, List<Offer> offersBefore, Outcome outcome) {

@@ -170,9 +170,9 @@ class PerPartyLimitsTest {
   }
 
   /**
-   * Checks that an acknowledgement can still be recorded before its message after many receipts for
-   * messages that have been evicted from the state. Those receipts count towards the same limit as
-   * early acknowledgements.
+   * Checks that a flood of receipts for evicted line checks does not prevent a later
+   * acknowledgement from being retained. The acknowledgement is recorded before its STOP, so it
+   * counts towards the same limit as those receipts: the limit on replies to unknown messages.
    */
   @Test
   void acknowledgementBeforeItsMessageIsRetainedAfterFloodOfLineChecks() {

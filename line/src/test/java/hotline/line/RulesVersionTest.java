@@ -129,8 +129,8 @@ class RulesVersionTest {
   }
 
   /**
-   * Returns a proposal of terms with rules version 3, encoded as a newer release of Hotline would
-   * encode it. The rules version is the last byte of the encoded terms.
+   * Returns a proposal of terms that specify rules version 3, which this release does not support.
+   * It is made by overwriting the last byte of the encoded terms, which holds the rules version.
    */
   private TermsBody proposalOfUnknownRules() {
     byte[] terms = termsWithRulesTwo().encode();

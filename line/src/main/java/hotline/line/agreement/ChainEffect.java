@@ -13,8 +13,8 @@ import java.util.Optional;
 /** An effect that changes the statement chains of a line. */
 public sealed interface ChainEffect extends Effect {
   /**
-   * A recorded statement has been added to its chain. Statements that the rules refuse also have
-   * this effect.
+   * The effect of adding a recorded statement to its node's chain. A statement has this effect even
+   * if the rules refuse it.
    */
   record Advanced(Claim claim, long index) implements ChainEffect {
     @Override

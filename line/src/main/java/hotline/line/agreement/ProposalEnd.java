@@ -32,8 +32,8 @@ public record ProposalEnd(
      */
     REPLACED,
     /**
-     * The proposal expired: its deadline for signatures had passed when the same terms were
-     * proposed again.
+     * The deadline for signing the proposal passed. The expiry is recorded only when a party
+     * proposes the same terms again.
      */
     LAPSED,
     /** Other terms came into force while the proposal was pending. */

@@ -86,9 +86,10 @@ final class RulesVersionTracker {
   }
 
   /**
-   * Returns the effect that a RULES-KNOWN statement has under rules version 1. That version refuses
-   * the statement as an unknown kind, but the announced version must still be recorded. Returns
-   * empty in all other cases.
+   * If the statement announces which rules version its party supports (RULES-KNOWN) and rules
+   * version 1 is in force, returns the effect that stores the announcement. Version 1 refuses the
+   * statement as an unknown kind, but the line could never upgrade without the announcement.
+   * Returns empty in all other cases.
    */
   Optional<RulesKnown> versionAnnouncementOfRefusedStatement(OrderedStatement ordered) {
     return ordered.statement().header().kind() == Kind.RULES_KNOWN.code()

@@ -283,8 +283,9 @@ public final class TermsRules implements Agreement {
   }
 
   /**
-   * Returns the rules version that a refused RULES-KNOWN statement announces. Rules version 1
-   * refuses such a statement, but the announcement must still be recorded.
+   * Returns the effect that stores a party's announcement of the rules version that it supports
+   * (RULES-KNOWN), if rules version 1 has refused that statement as an unknown kind. Returns empty
+   * in all other cases.
    */
   public Optional<RulesKnown> versionAnnouncementOfRefusedStatement(OrderedStatement ordered) {
     return rulesVersions.versionAnnouncementOfRefusedStatement(ordered);

@@ -36,8 +36,8 @@ public final class EntityId implements Comparable<EntityId> {
   }
 
   /**
-   * Derives a new id from this one, such that only the given party can declare a notice with it.
-   * The last four bytes of the new id come from the hash of the party's name.
+   * Derives a new notice id from this one, which only the given party may use. The last four bytes
+   * of the new id come from the hash of the party's name, and mark the id as reserved.
    */
   public EntityId deriveIdReservedTo(String party) {
     byte[] digest = Merkle.plain((party + "/" + hex()).getBytes(StandardCharsets.UTF_8)).bytes();

@@ -89,8 +89,8 @@ public final class QuantityFormat {
   }
 
   /**
-   * Formats {@code value / unitSize} as a decimal number, in a notation that cannot be misread when
-   * the terms are parsed from text.
+   * Formats {@code value / unitSize} as a decimal number whose point cannot be mistaken for a
+   * thousands separator. For example, 1.234 is written as {@code 1.2340}.
    */
   private static String formatUnambiguousDecimal(long value, long unitSize) {
     return TypedNumber.write(new BigDecimal(formatDecimal(value, unitSize)));

@@ -51,7 +51,10 @@ public sealed interface Body
     return kind().suspensionPolicy() == Kind.Survival.ALWAYS;
   }
 
-  /** Returns the ids of the statements that must be in the record before this one. */
+  /**
+   * Returns the ids of the statements that this statement refers to. They must be recorded before
+   * it.
+   */
   default List<StatementId> refers() {
     return List.of();
   }

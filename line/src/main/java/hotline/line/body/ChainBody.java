@@ -45,8 +45,8 @@ public sealed interface ChainBody extends Body {
   }
 
   /**
-   * Withdraws a statement that has not been recorded yet. The withdrawal takes over that
-   * statement's sequence number, and is recorded instead of it.
+   * Withdraws a statement that has been signed but not yet recorded. The withdrawal has the same
+   * sequence number as the withdrawn statement, and replaces it in the chain.
    */
   record Withdraw(StatementId statement) implements ChainBody {
     public static final RecordCodec<Withdraw> CODEC =

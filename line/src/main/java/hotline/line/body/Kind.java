@@ -131,7 +131,8 @@ public enum Kind implements Coded {
   private final RulesVersion firstRulesVersion;
   private final Class<? extends Body> bodyType;
 
-  @SuppressWarnings("ImmutableEnumChecker") // A codec holds functions without state.
+  // The codec is effectively immutable, because it holds only stateless functions.
+  @SuppressWarnings("ImmutableEnumChecker")
   private final RecordCodec<? extends Body> codec;
 
   Kind(int code, KindSpec spec) {
@@ -224,7 +225,8 @@ public enum Kind implements Coded {
     return encode(body, codec);
   }
 
-  @SuppressWarnings("unchecked") // The codec of a kind always matches the type of its body.
+  // The cast is safe because each statement kind has the codec for its own type of body.
+  @SuppressWarnings("unchecked")
   private static <B extends Body> CborMap encode(Body body, RecordCodec<B> codec) {
     return codec.encode((B) body);
   }

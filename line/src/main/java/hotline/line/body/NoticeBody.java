@@ -140,8 +140,9 @@ public sealed interface NoticeBody extends Body {
     }
 
     /**
-     * Returns true only if this statement activates a flight. A deviation from a notice does not
-     * require the current terms, so that a node can report it even before it has received them.
+     * Returns true if this statement activates a flight, which requires the hash of the terms in
+     * force. Returns false if it reports a deviation from a notice, so that a node with outdated
+     * terms can still report one.
      */
     @Override
     public boolean requiresCurrentTerms() {
@@ -174,7 +175,7 @@ public sealed interface NoticeBody extends Body {
     }
   }
 
-  /** The aspect of a notice that a dispute objects to. */
+  /** The part of a notice to which another party objects in a dispute. */
   enum Ground implements Coded {
     CONDITION(0),
     POSITION(1),

@@ -52,8 +52,8 @@ public sealed interface StatusBody extends Body {
     }
 
     /**
-     * Returns false if this statement suspends the line, so that a party can do so even before it
-     * has received the current terms.
+     * Returns false for a suspension, so that a party can suspend the line even if its node has not
+     * yet received the terms in force.
      */
     @Override
     public boolean requiresCurrentTerms() {

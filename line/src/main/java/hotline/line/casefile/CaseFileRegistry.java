@@ -77,7 +77,10 @@ public final class CaseFileRegistry {
     private final Map<String, Integer> statementCountByParty = new TreeMap<>();
     private final List<Closing> closings = new ArrayList<>();
 
-    /** The index of the last entry that added to the incident or case, or reopened it. */
+    /**
+     * The record index of the last statement that added content to this incident or case, or
+     * reopened it.
+     */
     private long lastChangeIndex;
 
     private FileState(FileType type, Mode mode) {

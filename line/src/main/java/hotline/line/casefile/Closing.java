@@ -15,14 +15,20 @@ import org.jspecify.annotations.Nullable;
 public record Closing(
     Attribution said, StatementId file, Step step, String words, @Nullable String seat)
     implements Digested {
-  /** The effect that a closing or reopening statement has on the incident or case. */
+  /**
+   * Whether a statement closes an incident or case for one party, closes it for all parties, or
+   * reopens it.
+   */
   public enum Step implements Coded {
     /**
      * The party has nothing more to add to the incident or case, but not all parties have closed it
      * yet.
      */
     CLOSE(0),
-    /** The last party has closed the incident or case. */
+    /**
+     * Every party has now closed the incident or case, and this statement came from the last of
+     * them.
+     */
     CLOSED(1),
     REOPEN(2);
 

@@ -118,7 +118,8 @@ public final class MotionAndTaskRules implements MotionsAndTasks {
     if (refused.isPresent()) {
       return refused.get();
     }
-    // A party whose signature is not required may still sign a motion after it has been agreed.
+    // Only vetoed and retracted motions reject further signatures. An agreed motion can still be
+    // signed by a party whose signature was not required.
     if (motion.state() == State.VETOED || motion.state() == State.RETRACTED) {
       return refuseEndedMotion(motion);
     }

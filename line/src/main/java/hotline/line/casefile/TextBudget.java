@@ -34,8 +34,9 @@ public final class TextBudget {
   private final Map<String, Long> bytesUsedByParty = new TreeMap<>();
 
   /**
-   * The index of the last entry whose size was added to a party's memory use. It prevents an entry
-   * that both signs and ends a motion from being counted twice.
+   * The record index of the statement that was most recently charged to a party's memory budget. A
+   * statement with two effects, such as the final signature on a motion, is therefore charged only
+   * once.
    */
   private long lastChargedEntryIndex = -1;
 

@@ -235,8 +235,8 @@ public record DetailAnswer(
   }
 
   /**
-   * Returns a codec for a list with one value per notice. Each element is encoded as {@code
-   * [entity, version, value]}.
+   * Returns a codec for a list that holds one value for each notice. Each element is encoded as an
+   * array of the notice's id, its version and the value.
    */
   private static <T, V> Codec<List<T>> perNoticeListCodec(
       Function<T, NoticeRef> notice, Key<T, V> valueKey, BiFunction<NoticeRef, V, T> factory) {

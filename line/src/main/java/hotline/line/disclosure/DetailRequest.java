@@ -41,14 +41,14 @@ public record DetailRequest(OnBehalfOf onBehalfOf, List<NoticeRef> wanted) {
   /** The notice or enquiry that entitles a party to request another party's exact volumes. */
   public sealed interface OnBehalfOf {
     /**
-     * The request is based on one of the requester's own notices, which must be recorded and must
-     * not have ended or expired.
+     * The requester asks for exact volumes near one of its own notices. That notice must be in the
+     * record, and must not have ended or expired.
      */
     record Own(NoticeRef notice) implements OnBehalfOf {}
 
     /**
-     * A planning enquiry, made before any notice is declared. The terms limit the size of its
-     * extents.
+     * The requester asks for exact volumes in airspace that it plans to use, before it has declared
+     * a notice. The terms limit the size of that airspace.
      */
     record Enquiry(Extents extents) implements OnBehalfOf {}
 

@@ -108,7 +108,8 @@ public record Extents(List<Extent> list) {
   }
 
   /**
-   * Returns whether a volume inside these extents can overlap a volume inside the other extents.
+   * Returns whether any of these extents overlaps any of the other extents. If none does, the exact
+   * volumes inside them cannot overlap either.
    *
    * @param datumMarginFeet the terms' margin, used where the height datums differ
    */

@@ -82,9 +82,9 @@ public final class UnansweredExtents {
   }
 
   /**
-   * Returns whether earlier, answered requests together cover the whole of the given extent. The
-   * covered area can shrink only when an answered extent ends, so it is checked at those times and
-   * at the extent's start.
+   * Returns whether the extents of earlier, answered requests together cover the given extent for
+   * its whole duration. It is enough to check at the start of the extent and whenever one of the
+   * answered extents ends, because coverage cannot shrink at any other time.
    */
   private static boolean isCoveredByAnsweredRequests(Extent extent, List<Extent> answeredExtents) {
     List<Extent> relevant =

@@ -38,9 +38,9 @@ public interface KeyRegistry {
   OfficerCheck checkOfficerSignature(OrderedStatement ordered);
 
   /**
-   * Returns how many more enrolments or revocations a party can make before it reaches a quota. The
-   * result is the smallest of three remaining quotas: for enrolling node keys, for enrolling
-   * officer keys, and for revoking keys that the party never had.
+   * Returns how many more key enrolments or revocations a party can be sure to have accepted. This
+   * is the smallest of its three remaining quotas: for enrolling node keys, for enrolling officer
+   * keys, and for revoking keys that the record does not show as belonging to it.
    */
   int remainingKeyStatementQuota(String party);
 

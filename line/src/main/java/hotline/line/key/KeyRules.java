@@ -33,9 +33,10 @@ import java.util.stream.Stream;
  */
 public final class KeyRules implements KeyRegistry {
   /**
-   * The maximum number of times that one party may revoke a key that it never had. Under rules
-   * version 1, this limit instead applies separately to a party's node enrolments, its officer
-   * enrolments, and its revocations of keys other than officer keys.
+   * The maximum number of unknown keys that one party may revoke. A key is unknown if the record
+   * does not show that it belongs or belonged to the party. Under rules version 1, this limit
+   * instead applies separately to a party's node enrolments, its officer enrolments, and its
+   * revocations of keys other than officer keys.
    */
   public static final int KEY_STATEMENTS_PER_PARTY_MAX = 1_024;
 
@@ -54,7 +55,10 @@ public final class KeyRules implements KeyRegistry {
 
   private final Map<String, SequencedMap<KeyId, Revocation>> revocationsByParty = new TreeMap<>();
 
-  /** For each party, the number of its revocations that concern a key that it never had. */
+  /**
+   * For each party, the number of keys that it has revoked although they were not known to belong
+   * to it.
+   */
   private final Map<String, Integer> unknownKeyRevocationCounts = new TreeMap<>();
 
   private final OfficerRules officerRules = new OfficerRules(this);
@@ -300,7 +304,8 @@ public final class KeyRules implements KeyRegistry {
       return listedKey;
     }
     if (node.equals(PartyTerms.ROOT_NODE)) {
-      // Under rules version 1, terms can list a revoked key as a root key, and it is then valid.
+      // Rules version 1 treats a root key that the terms list as valid even if it was revoked
+      // earlier. Later versions do not.
       return listedKey.filter(
           key -> !agreement.rules().has(Correction.REVOKED_FOR_GOOD) || !isRevoked(party, key));
     }

@@ -72,8 +72,9 @@ final class OfficerRules {
   }
 
   /**
-   * Performs the checks of {@link #check}, and also rejects an officer's signature that is too old
-   * for a replay to be detected.
+   * Checks the officer's signature in a statement that is being recorded. In addition to the checks
+   * of {@link #check}, rejects a signature that is older than the remembered nonces, because it
+   * could be an undetectable replay.
    */
   OfficerCheck checkSignatureOfNewEntry(OrderedStatement ordered) {
     OfficerCheck check = check(ordered);

@@ -141,8 +141,8 @@ public record Delivery(
   }
 
   /**
-   * Returns a copy from which the given answer has been removed or shortened, to save memory. A
-   * final answer loses only its text, and a STANDBY answer is removed entirely.
+   * Returns a copy of this delivery status that uses less memory for the given answer. A final
+   * answer loses its text, and a STANDBY answer is removed entirely.
    */
   Delivery withAnswerCompacted(StatementId answer) {
     List<Answered> remaining = new ArrayList<>();

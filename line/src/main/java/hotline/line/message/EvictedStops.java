@@ -30,8 +30,8 @@ public final class EvictedStops {
   private final Map<StatementId, Long> liftTimesUsByStop = new LinkedHashMap<>();
 
   /**
-   * The messages that were evicted from memory before the STOP or DISTRESS that they lift was
-   * recorded.
+   * The evicted messages that lift a STOP or DISTRESS which has not been recorded yet. Each waits
+   * here until the message that it lifts is recorded.
    */
   private final Map<StatementId, LineMessage> liftMessagesAwaitingStop = new LinkedHashMap<>();
 

@@ -296,8 +296,9 @@ public final class MessageRules implements Messages {
   }
 
   /**
-   * Returns whether the party answered the message at the given time. Only answers in the message's
-   * own mode count, so that an exercise cannot confirm a live line check.
+   * Returns whether the party has given an answer to the message that was signed at exactly the
+   * given time. Only answers in the message's own mode count, so that an answer in an exercise
+   * cannot confirm a live line check.
    */
   private static boolean isAnsweredAt(LineMessage message, String party, long timeUs) {
     return message.deliveryTo(party).filterByMode(message.mode()).answers().stream()

@@ -13,9 +13,9 @@ public sealed interface NoticeEffect extends Effect {
   record Declared(Notice notice) implements NoticeEffect {}
 
   /**
-   * A notice's declaration or activation was refused as stale, because its signer had not yet read
-   * a relevant entry. The party's next attempt is not checked for staleness, provided that the
-   * party has read this refusal by then.
+   * The effect of refusing a notice's declaration or activation as stale, because its signer had
+   * not yet read a relevant entry. It exempts the party's next attempt from the staleness check,
+   * provided that the party has read this refusal by then.
    */
   @Tag("notice-next-counts")
   record NextCounts(String party, EntityId entity, long index) implements NoticeEffect {}

@@ -69,8 +69,8 @@ final class NoticeIds {
   }
 
   /**
-   * If the given notice id is reserved to a party other than the signer, returns that party. Only
-   * it may declare a notice with this id.
+   * Returns the party to which the given notice id is reserved, unless that party is the signer. No
+   * other party may declare a notice with a reserved id.
    */
   static Optional<String> findReservingParty(
       OrderedStatement ordered, EntityId statedId, Terms terms) {

@@ -12,13 +12,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the notices whose extents changed recently. This makes it cheap to find an overlapping
- * notice that was declared after a statement's basis, which {@link Staleness} needs to know.
+ * Tracks the notices whose extents changed recently. {@link Staleness} uses it to find quickly
+ * whether an overlapping notice was declared in the part of the record that a signer had not yet
+ * read.
  */
 final class RecentNoticeChanges {
   /**
-   * The maximum number of recent changes to notices' extents that are retained. If a statement's
-   * basis is older than all of them, the spatial index is searched instead.
+   * The maximum number of recent changes to notices' extents that are retained. If a signer has
+   * missed more changes than this, the spatial index of all notices is searched instead.
    */
   static final int RETAINED_CHANGES_MAX = 1_024;
 
@@ -35,8 +36,8 @@ final class RecentNoticeChanges {
   private long lastEvictedEntryIndex = -1;
 
   /**
-   * For each notice whose newest version did not change its extents, the index of the earlier entry
-   * that set them.
+   * The record index at which a notice's extents last changed, for each notice whose newest version
+   * left its extents unchanged.
    */
   private final Map<EntityId, Long> extentsEntryIndexByNotice = new HashMap<>();
 
@@ -76,8 +77,9 @@ final class RecentNoticeChanges {
   }
 
   /**
-   * Finds a notice of another party that overlaps the given one and that its signer cannot have
-   * known, because its extents were set at record index {@code basisSize} or later.
+   * Finds another party's notice that overlaps the given notice, and whose extents changed at
+   * record index {@code basisSize} or later. The signer of the given notice had not yet read that
+   * change.
    */
   Optional<Notice> findOverlapChangedAfterBasis(
       Notice notice, long basisSize, long datumMarginFeet) {

@@ -18,8 +18,8 @@ public record LineCrossing(AgreedLine line, boolean exact, long atUs, long leadT
   private static final long MINUTE_US = 60_000_000;
 
   /**
-   * Returns whether the notice was signed too shortly before the crossing, that is, with less lead
-   * time than the terms require.
+   * Returns whether the notice was declared less far in advance of the crossing than the terms
+   * require.
    */
   public boolean isDeclaredTooLate() {
     return leadTimeUs < line.crossingLeadUs();

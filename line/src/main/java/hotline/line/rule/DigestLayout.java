@@ -104,8 +104,8 @@ public final class DigestLayout {
   private void addComponent(RecordComponent component) {
     Class<?> type = component.getType();
     Method getter = component.getAccessor();
-    // The encoding of a statement body begins with its kind, unless the component's declared type
-    // already determines the kind.
+    // Write the statement's kind before its body if the declared type of the component is shared by
+    // several kinds.
     if (Body.class.isAssignableFrom(type)
         && (type.isInterface() || type == MessageBody.Message.class)) {
       itemWriters.add(

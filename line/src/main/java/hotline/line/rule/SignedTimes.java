@@ -32,27 +32,28 @@ public final class SignedTimes {
   private static final long PLAUSIBLE_CLOCK_LEAD_MAX_US = 24 * 3_600_000_000L;
 
   /**
-   * The latest signing time among a run of consecutive entries of one party. The run begins after
-   * the previous {@code TimeMaximum} and ends with the entry at {@code index}.
+   * A party's latest signing time within a range of the record. The range begins after the party's
+   * previous {@code TimeMaximum} and ends with the entry at {@code index}.
    */
   private record TimeMaximum(long index, long timeUs) {}
 
   /**
-   * For each party, the signing times that none of its later statements has reached, in record
-   * order. The times therefore decrease, and the first one at or after an index is the maximum
-   * since that index.
+   * For each party, the signing times that are later than those of all its subsequent statements,
+   * in record order. The times in each deque decrease, so the first element at or after a record
+   * index is the party's latest signing time since that index.
    */
   private final Map<String, Deque<TimeMaximum>> timeMaximaByParty = new TreeMap<>();
 
   private final Map<String, Long> lastSignedUsByParty = new TreeMap<>();
 
   /**
-   * Returns the time at which one party's statement takes effect for another party, guarding
-   * against a clock that is far ahead. This is normally the statement's signed time. If that is
-   * more than a day after the affected party's last signed time, the latter is returned instead.
+   * Returns the time at which one party's statement takes effect for another party. This is
+   * normally the time at which the statement was signed. If that time is more than a day after the
+   * affected party's last statement, the signer's clock is assumed to be wrong, and the time of
+   * that last statement is returned.
    *
-   * @param signedUs the signed time of the change
-   * @param affectedPartyLastSignedUs the affected party's last signed time
+   * @param signedUs the time at which the statement was signed
+   * @param affectedPartyLastSignedUs the time at which the affected party last signed a statement
    */
   public static long plausibleTimeUs(long signedUs, long affectedPartyLastSignedUs) {
     return signedUs - affectedPartyLastSignedUs <= PLAUSIBLE_CLOCK_LEAD_MAX_US
@@ -68,8 +69,8 @@ public final class SignedTimes {
     while (!timeMaxima.isEmpty() && timeMaxima.getLast().timeUs() <= timeUs) {
       timeMaxima.removeLast();
     }
-    // If the deque is full, merge the new entry into its last element, which takes the new index
-    // but retains its own, later time.
+    // If no more signing times can be retained for this party, extend the last element to the new
+    // record index instead of adding one. That element's time is later, so it remains the maximum.
     timeMaxima.addLast(
         new TimeMaximum(
             index,

@@ -145,8 +145,9 @@ public final class Sheet {
     }
 
     /**
-     * Looks for two fields that are valid only together, such as a step and a limit that must be a
-     * multiple of it. If it finds them, moves them to {@code validNames} and returns true.
+     * Looks for two fields of the terms that are valid only if both are changed together, such as a
+     * step size and a limit that must be a multiple of it. If there are two such fields, moves them
+     * to {@code validNames} and returns true.
      */
     private boolean acceptMutuallyDependentPair(Set<String> validNames, List<String> remaining) {
       for (String one : remaining) {

@@ -90,7 +90,8 @@ public final class StateLayout {
         type.isRecord() ? "record" : kind,
         fields.stream().map(each -> each.getGenericType().getTypeName() + " " + each.getName()));
     fields.forEach(each -> visit(each.getGenericType()));
-    // The type arguments of a superclass are the types of inherited fields.
+    // Visit the generic superclass too, because its type arguments determine the types of inherited
+    // fields.
     Type parent = type.getGenericSuperclass();
     if (parent != null) {
       visit(parent);

@@ -15,8 +15,8 @@ record TypeFormat(
    */
   enum Sharing {
     /**
-     * Every occurrence of an object is written in full, so the bytes do not depend on whether two
-     * equal values are the same instance.
+     * The object is always written in full, never as a reference to an earlier one. The snapshot
+     * therefore does not depend on whether two equal values are the same instance.
      */
     NONE,
     /**

@@ -80,8 +80,8 @@ final class LineCheckStatistics {
     while (nextIntervalNumber <= missed) {
       Week week =
           countedWeeks.countedWeekOf(scheduleStartUs + nextIntervalNumber * checkIntervalUs);
-      // Weeks outside the range of the statistics are merged, so one iteration handles all weeks
-      // before that range, and one handles all weeks after it.
+      // Each iteration counts the missed line checks of one week. All weeks before the range that
+      // the statistics cover take a single iteration, and so do all weeks after it.
       long endUs =
           week.equals(Week.OUT_OF_RANGE)
               ? endOfUncountedPeriodUs(scheduleStartUs, nextIntervalNumber, countedWeeks)

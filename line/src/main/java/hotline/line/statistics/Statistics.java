@@ -41,7 +41,8 @@ public final class Statistics {
   private @Nullable Mode lineMode;
   private @Nullable Terms terms;
 
-  // These two helpers are built from the terms on first use, and are not stored in snapshots.
+  // The gazetteer and the crossings are built from the terms on first use, and are not stored in
+  // snapshots.
   private transient @Nullable Gazetteer gazetteer;
   private transient @Nullable Crossings crossings;
 

@@ -48,9 +48,9 @@ public record ChannelStatus(
   }
 
   /**
-   * Returns the earliest time about which this status makes a claim. This is normally the declared
-   * start, which may be in the past. For a status that results from an accepted offer, it is the
-   * time at which the status took effect.
+   * Returns the start of the period that this status describes, which is used to detect
+   * contradictions. This is the start that the party declared, even if it is in the past. If the
+   * status took effect only after it was signed, it is the time at which it took effect.
    */
   long describedPeriodStartUs() {
     return effectiveUs > saidUs ? effectiveUs : claimedUs;

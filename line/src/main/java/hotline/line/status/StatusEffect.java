@@ -26,8 +26,8 @@ public sealed interface StatusEffect extends Effect {
   record OfferDecided(Offer offer) implements StatusEffect {}
 
   /**
-   * A party's status has changed. Notices that other parties signed before they had read this entry
-   * may be refused as stale.
+   * Marks the entry at which a party's status changed. Another party's notice is refused as stale
+   * if it lies in the affected scope and its signer had not yet read this entry.
    *
    * @param speaker the party that signed the statement, whose own notices are not affected
    * @param scope the scope of the affected notices; always the whole line under rules version 1

@@ -61,9 +61,9 @@ record StatusHistory(List<ChannelStatus> said) {
   }
 
   /**
-   * Returns whether a new status only repeats what already applies. It is compared with the last
-   * earlier status whose scope overlaps it. That status must include the new scope, have the same
-   * state and condition, and start no later.
+   * Returns whether a new status would change nothing, because an equivalent status already
+   * applies. That is the case if the party's latest status with an overlapping scope covers the
+   * whole new scope, has the same state and condition, and starts no later than the new one.
    *
    * @param overlaps tests whether two scopes overlap
    */
@@ -158,7 +158,8 @@ record StatusHistory(List<ChannelStatus> said) {
           || !overlaps.test(earlier.scope(), newStatus.scope())) {
         continue;
       }
-      // The two statuses can contradict each other only until a later status replaces one of them.
+      // The period in which the earlier and the new status can contradict each other ends when
+      // another status replaces either of them.
       long endUs =
           replacedAtUs(
               said,

@@ -46,8 +46,9 @@ public final class StatusRules implements Statuses {
   static final int CONTRADICTIONS_PER_PARTY_MAX = 32;
 
   /**
-   * The maximum number of scopes for which a party's most recent status change is tracked
-   * separately. If there are more, they are replaced by a single entry for the whole line.
+   * The maximum number of scopes (combinations of zone and category) for which a party's latest
+   * status change is remembered. Beyond this limit, all of the party's changes are treated as one
+   * change to the whole line.
    */
   private static final int TRACKED_SCOPES_PER_PARTY_MAX = 64;
 

@@ -46,9 +46,9 @@ public interface Statuses {
   List<ChannelStatus> statusesInEffectNow(String party, long nowUs);
 
   /**
-   * Returns whether a status that the party announced in advance is due at the given time, but is
-   * not yet confirmed. The party confirms it by signing any statement at or after the status's
-   * start time.
+   * Returns whether the party has scheduled a status whose start time has been reached, but has not
+   * signed any statement since that time. Until it does, the record does not show that the status
+   * has begun by the party's own clock.
    */
   boolean hasAnnouncedStatusAwaitingOwnStatement(String party, long timeUs);
 

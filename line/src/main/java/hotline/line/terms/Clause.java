@@ -85,8 +85,9 @@ public final class Clause<T> {
   }
 
   /**
-   * Causes the clause to be omitted from the encoded terms while it has its default value. Every
-   * new clause needs this, so that the encoding of terms that are already signed does not change.
+   * Omits this clause from the encoded terms while it has its default value. Every clause that is
+   * added in a new release must use this, so that the encoding of terms that are already signed
+   * does not change.
    */
   Clause<T> omittedByDefault() {
     isOmittedByDefault = true;

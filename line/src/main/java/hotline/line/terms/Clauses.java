@@ -44,8 +44,8 @@ public final class Clauses {
           .withText((host, _) -> Sentence.of("clause.text.host", host));
 
   /**
-   * The clause that holds the host epoch, a number that starts at 1 and counts the line's
-   * successive hosts.
+   * The clause that holds the host epoch. The epoch is 1 for a line's first host, and increases
+   * with each change of host.
    */
   public static final Clause<Long> EPOCH =
       new Clause<>(
@@ -100,8 +100,8 @@ public final class Clauses {
           .withText((languages, _) -> Sentence.of("clause.text.languages", languages));
 
   /**
-   * The clause that sets how many parties may be dishonest; at least 1. It determines how many
-   * parties must sign a checkpoint to confirm an entry.
+   * The clause that sets the number of dishonest parties that the line must tolerate, at least 1.
+   * It determines how many parties must sign a checkpoint to confirm an entry.
    */
   public static final Clause<Integer> MAX_FAULTY_PARTIES =
       new Clause<>(

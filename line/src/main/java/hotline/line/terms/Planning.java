@@ -24,8 +24,8 @@ public record Planning(
   private static final long HEIGHT_SHIFT_MAX_FT = 50_000;
 
   /**
-   * The maximum number of steps by which the planner may move a flight in height or in time. It
-   * bounds the planner's search, which tries every multiple of the step up to the limit.
+   * The maximum number of height steps or time steps by which the planner may move a flight. The
+   * planner tries every step, so this limit bounds its search.
    */
   private static final long SHIFT_STEPS_PER_LIMIT_MAX = 100;
 

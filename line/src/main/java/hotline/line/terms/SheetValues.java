@@ -44,7 +44,10 @@ public final class SheetValues {
     this.parsedValueCache = parsedValueCache;
   }
 
-  /** Returns a view in which only the named fields count as changed. */
+  /**
+   * Returns a view of the entered values that ignores the user's changes to all but the named
+   * fields.
+   */
   public SheetValues restrictedToFields(Set<String> names) {
     return new SheetValues(enteredValues, nowUs, names, parsedValueCache);
   }
@@ -88,7 +91,9 @@ public final class SheetValues {
     return listValues(fieldName, previousValue, word -> word, word -> word);
   }
 
-  @SuppressWarnings("unchecked") // Each field is always parsed by the same function.
+  // The cast is safe because the cache key contains the field's name, and each field always has the
+  // same parser.
+  @SuppressWarnings("unchecked")
   private <T> T parseCached(String fieldName, String enteredText, Function<String, T> parser) {
     return (T)
         parsedValueCache.computeIfAbsent(

@@ -121,7 +121,7 @@ public final class Terms {
    * Returns the value of a clause. Accessors such as {@link #host} and {@link #zones} are shortcuts
    * for this method.
    */
-  @SuppressWarnings("unchecked") // TermsDraft.set takes only a value of the clause's type.
+  @SuppressWarnings("unchecked") // TermsDraft.set ensures that each value has its clause's type.
   public <T> T get(Clause<T> clause) {
     return (T)
         Objects.requireNonNull(

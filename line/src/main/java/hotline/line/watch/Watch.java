@@ -58,7 +58,10 @@ public record Watch(
             mode);
   }
 
-  /** How an officer came to have the watch. */
+  /**
+   * Whether the officer who took the watch at a post had been named as successor by the previous
+   * officer.
+   */
   public enum Taken {
     /** No officer had the watch at this post before. */
     FRESH,

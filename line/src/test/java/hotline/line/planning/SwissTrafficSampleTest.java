@@ -159,8 +159,8 @@ class SwissTrafficSampleTest {
     assertThat(noticePairKeys(conflicts))
         .hasSameSizeAs(conflicts)
         .isEqualTo(findOverlappingPairKeysByBruteForce(sampledNotices, southNotices));
-    // South must have disclosed less than a tenth of the volumes that it would have disclosed by
-    // sending all of them for each of North's notices.
+    // South's selective disclosure must amount to less than a tenth of the volumes that it would
+    // send if it answered each of North's requests with all its volumes.
     int all = southVolumesByNotice.values().stream().mapToInt(List::size).sum();
     assertThat(disclosedVolumeCount).isLessThan(all * sampledNotices.size() / 10);
   }

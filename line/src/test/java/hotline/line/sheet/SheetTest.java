@@ -99,7 +99,7 @@ class SheetTest {
     all.put("seats-north", List.of("chair", "legal"));
     all.put("seats-south", List.of());
     all.put("languages", List.of("en", "fr"));
-    all.put("liars", List.of("1")); // No other value is valid on a line with two parties.
+    all.put("liars", List.of("1")); // With two parties, 1 is the only valid value.
     all.put("third-parties", List.of());
     all.put("observers", List.of("un = Observers = " + NEW_PUBLIC_KEY_TEXT));
     all.put(

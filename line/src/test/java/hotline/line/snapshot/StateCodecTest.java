@@ -33,8 +33,8 @@ class StateCodecTest {
       Set.of(long.class, int.class, boolean.class, byte[].class, Terms.class, VolumeIndex.class);
 
   /**
-   * The interfaces through which one part of the line's state refers to another. The test does not
-   * inspect their implementations through these references.
+   * The interfaces through which one part of the line's state refers to another. The search for
+   * fields that cannot be encoded skips fields of these types.
    */
   private static final Set<Class<?>> VIEW_INTERFACES =
       Set.of(Agreement.class, RulesSource.class, KeyRegistry.class, Breaches.class);

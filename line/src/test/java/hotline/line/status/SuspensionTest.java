@@ -206,8 +206,8 @@ public class SuspensionTest {
   private record SuspensionScenario(
       String name, RefusedStatements expectedRefusals, Consumer<TestLine> setUp) {
     /**
-     * Returns the names of North's sample statements that the rules refuse because of a suspension,
-     * given the statuses that this scenario sets up.
+     * Sets up this scenario's statuses on a new line, and returns the names of North's sample
+     * statements that are then refused because of a suspension.
      */
     private Set<String> refusedStatementNames(List<Kind> allowedWhileSuspended) {
       TestLine line = StatementSamples.createLineWithSamplePrerequisites(allowedWhileSuspended);

@@ -245,8 +245,8 @@ public final class IncidentRules implements Incidents {
   }
 
   /**
-   * Returns whether the given ID identifies a factual claim. Retractions of such claims are decided
-   * by this class, and all others by the rules for motions.
+   * Returns whether the given ID identifies a factual claim (a CLAIM statement). The caller uses
+   * this to distinguish the retraction of a claim from the retraction of a motion.
    */
   public boolean containsFactualClaim(StatementId id) {
     Exhibit exhibit = exhibits.get(id);

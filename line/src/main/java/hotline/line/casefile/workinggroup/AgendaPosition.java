@@ -4,6 +4,6 @@ import hotline.line.body.WorkingGroupBody;
 import hotline.line.casefile.Attribution;
 import hotline.line.rule.Digested;
 
-/** A party's position on an item of an agenda. */
+/** A party's stated position on one agenda item of a working group case. */
 public record AgendaPosition(Attribution said, WorkingGroupBody.Position content)
     implements Digested {}

@@ -49,7 +49,7 @@ public record CaseFile(
       positions = Collections.unmodifiableSortedMap(new TreeMap<>(positions));
     }
 
-    /** Returns a party's current position on this item. */
+    /** Returns the latest position that a party has stated on this agenda item. */
     public Optional<AgendaPosition> latestPositionOf(String party) {
       return Optional.ofNullable(positions.get(party)).map(List::getLast);
     }

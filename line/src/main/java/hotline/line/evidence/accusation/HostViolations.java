@@ -197,7 +197,8 @@ final class HostViolations {
     NotProvedException.throwUnless(
         first.sequence() + 1 == second.sequence(),
         "the two statements are not consecutive in their chain");
-    // A statement that follows a WITHDRAW refers to the withdrawn statement as its predecessor.
+    // If the earlier entry is a WITHDRAW statement, the next statement in the chain links to the id
+    // of the withdrawn statement, not to the id of the WITHDRAW.
     StatementId withdrawn = before.claim().withdraws();
     if (!(withdrawn == null ? before.id() : withdrawn).equals(second.previous())) {
       return "does not link to entry " + earlier.index() + ", its predecessor in the chain";

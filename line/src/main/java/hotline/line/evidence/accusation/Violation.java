@@ -36,8 +36,8 @@ public enum Violation {
   }
 
   /**
-   * Returns whether an accusation with parts of the given names, in sorted order, has everything
-   * that is needed to prove this violation.
+   * Returns whether the given part names, which must be sorted, are exactly those of a complete
+   * proof of this violation.
    */
   boolean isValidSetOfProofParts(List<String> partNames) {
     return switch (this) {

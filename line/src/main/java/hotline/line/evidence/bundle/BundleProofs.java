@@ -24,7 +24,7 @@ final class BundleProofs {
   private final SortedMap<Long, Proof> proofs;
 
   /** An inclusion proof, and the bytes of its leaf. */
-  @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
+  @SuppressWarnings("ArrayRecordComponent") // Proofs are never compared for equality.
   private record Proof(TlogProof path, byte[] leaf) {}
 
   private BundleProofs(LongFunction<String> fileNameForIndex, SortedMap<Long, Proof> proofs) {

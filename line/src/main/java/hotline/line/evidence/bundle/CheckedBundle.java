@@ -69,7 +69,7 @@ record CheckedBundle(
   /**
    * An evidence file in the bundle, together with the EVIDENCE statement that recorded its hash.
    */
-  @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
+  @SuppressWarnings("ArrayRecordComponent") // Evidence files are never compared for equality.
   record EvidenceFile(BundleEntry sealingEntry, IncidentBody.Evidence evidence, byte[] bytes) {}
 
   static CheckedBundle of(

@@ -65,7 +65,8 @@ final class IncidentClosingStatus {
   }
 
   /**
-   * Returns the ids of the incident, or of the items in an incident, to which a statement refers.
+   * Returns the ids that link a statement to an incident: either the id of the incident itself, or
+   * that of an item in it, such as a motion or a task.
    */
   private static List<StatementId> referencedIncidentItemIds(Body body) {
     return switch (body) {

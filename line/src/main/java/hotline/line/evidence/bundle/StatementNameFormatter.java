@@ -29,9 +29,9 @@ final class StatementNameFormatter implements Summary {
   }
 
   /**
-   * Returns the id of the STOP or DISTRESS that the entry lifts, if any. Always returns empty for
-   * bundle format 1. Also returns empty if the bundle shows that the referenced message is not a
-   * STOP or DISTRESS of the same party and mode.
+   * If the entry is a message that lifts a STOP or DISTRESS, returns the id of the lifted message.
+   * Returns empty if the bundle shows that this id is not a STOP or DISTRESS of the same party and
+   * mode, and always for bundle format 1.
    */
   Optional<StatementId> liftedMessageId(BundleEntry entry) {
     if (version == BundleVersion.ONE
@@ -50,8 +50,8 @@ final class StatementNameFormatter implements Summary {
   }
 
   /**
-   * If the entry is a message that starts or ends a voice call, returns its meaning. Always returns
-   * empty for bundle format 1, whose reports must not change.
+   * If the entry is a message that starts or ends a voice call, returns the parsed start or end of
+   * the call. Always returns empty for bundle format 1, whose reports must not change.
    */
   Optional<MessageMeaning> callSignal(BundleEntry entry) {
     return version != BundleVersion.ONE
