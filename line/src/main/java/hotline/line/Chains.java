@@ -64,7 +64,7 @@ final class Chains {
   /** Checks whether a statement that is not yet in the record fits into its chain. */
   ChainVerdict check(Claim claim, RulesVersion rules) {
     ChainVerdict verdict = ChainRules.check(chainHeads, claim);
-    return rules.has(Correction.STARTS) && isRefusalDueToForgottenData(claim, verdict)
+    return rules.has(Correction.STARTS) && isRefusalDueToChainMemoryLimit(claim, verdict)
         ? new ChainVerdict.Admitted()
         : verdict;
   }
@@ -75,7 +75,7 @@ final class Chains {
    * urgent statement counts as used. An urgent chain with many missing numbers treats the oldest as
    * used, although a statement with such a number may still arrive.
    */
-  private static boolean isRefusalDueToForgottenData(Claim claim, ChainVerdict verdict) {
+  private static boolean isRefusalDueToChainMemoryLimit(Claim claim, ChainVerdict verdict) {
     return verdict instanceof ChainVerdict.ChainsFull
         || (verdict instanceof ChainVerdict.Used && claim.header().chain().lane() == Lane.URGENT);
   }

@@ -303,7 +303,7 @@ final class Rules {
     return terms.mode().flatMap(ordered::checkMode);
   }
 
-  private Optional<Terms> findTermsSignedInEffect(Effect effect) {
+  private Optional<Terms> findProposedOrSignedTerms(Effect effect) {
     return switch (effect) {
       case TermsEffect.Proposed proposed -> Optional.of(proposed.terms());
       case TermsEffect.Signed signed -> terms.proposal(signed.hash()).map(Proposal::terms);
@@ -323,7 +323,7 @@ final class Rules {
     List<Effect> allEffects = new ArrayList<>(effects);
     for (Effect effect : effects) {
       Optional<Ruling.Refused> revokedKeyRefusal =
-          findTermsSignedInEffect(effect).flatMap(keys::checkNoRevokedKeys);
+          findProposedOrSignedTerms(effect).flatMap(keys::checkNoRevokedKeys);
       if (revokedKeyRefusal.isPresent()) {
         return revokedKeyRefusal.get();
       }

@@ -173,7 +173,7 @@ class FalseTimestampTest {
   }
 
   @Test
-  void termsWithEffectiveTimeNeedMoreThanOnePartyToConfirmItUnderRulesTwo() {
+  void onePartyAloneCannotStartScheduledTermsEarlyUnderRulesTwo() {
     for (TestLine line : List.of(lineWithRulesVersion1, lineWithRulesVersion2)) {
       Terms next =
           line.terms()
@@ -225,7 +225,7 @@ class FalseTimestampTest {
   }
 
   @Test
-  void proposingSameTermsAgainByAnotherPartyDoesNotDiscardSignatures() {
+  void signaturesAreRetainedIfAnotherPartyProposesSameTermsUnderRulesTwo() {
     for (RulesVersion rules : RulesVersion.values()) {
       TestLine line = TestLine.createWithRules(rules, "east", "north", "south");
       long weekLaterUs = line.nowUs + 7 * DAY_US;

@@ -53,7 +53,7 @@ class FormatDocTest {
   }
 
   @Test
-  void kindTableMatchesKindDefinitions() throws IOException {
+  void documentedStatementKindsMatchTheirDefinitions() throws IOException {
     assertTableMatches(
         "kind | content",
         Stream.of(Kind.values())
@@ -69,7 +69,7 @@ class FormatDocTest {
   }
 
   @Test
-  void documentTableMatchesCodecs() throws IOException {
+  void documentedPayloadFormatsMatchTheirCodecs() throws IOException {
     assertTableMatches(
         "type | payload",
         Stream.of(DocumentType.values())

@@ -268,18 +268,19 @@ class LineVectorsTest {
         DisputeSamples.statementId(line.submit(north, DisputeSamples.openIncidentBody()));
     line.submit(south, new IncidentBody.Account(incident, "as we saw it"));
     line.submit(south, new IncidentBody.Attach(incident, breach));
-    StatementId tape =
+    StatementId evidenceId =
         DisputeSamples.statementId(
             line.submit(north, DisputeSamples.evidenceBody(Optional.of(incident))));
-    line.submit(south, new IncidentBody.Assess(tape, IncidentBody.View.CANNOT_VERIFY, ""));
-    line.submit(north, new IncidentBody.Disclosure(incident, new IncidentBody.What.Sealed(tape)));
+    line.submit(south, new IncidentBody.Assess(evidenceId, IncidentBody.View.CANNOT_VERIFY, ""));
+    line.submit(
+        north, new IncidentBody.Disclosure(incident, new IncidentBody.What.Sealed(evidenceId)));
     StatementId claim =
         DisputeSamples.statementId(
             line.submit(south, DisputeSamples.incidentClaimBody(Optional.of(incident))));
     line.submit(south, new FileBody.Retract(claim, "we were wrong"));
     StatementId fact =
         DisputeSamples.statementId(
-            line.submit(north, new FileBody.Fact(incident, "at noon", List.of(tape))));
+            line.submit(north, new FileBody.Fact(incident, "at noon", List.of(evidenceId))));
     line.submit(south, new FileBody.Agree(fact, Optional.empty(), Optional.empty()));
     StatementId due =
         DisputeSamples.statementId(

@@ -54,7 +54,7 @@ class ModesTest {
   }
 
   @Test
-  void replyRecordedBeforeItsMessageCountsOnlyIfModesMatch() {
+  void replyRecordedBeforeItsMessageIsAttachedOnlyIfModesMatch() {
     for (TestLine line : List.of(lineWithRulesVersion1, lineWithRulesVersion2)) {
       TestSigner south = line.nodeSigner("south");
       var stop = line.draft(south, MessageBody.Message.withoutContent(Kind.STOP)).sign();

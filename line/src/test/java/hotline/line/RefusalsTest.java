@@ -39,7 +39,7 @@ class RefusalsTest {
           new ChainVerdict.ChainsFull());
 
   @Test
-  void codesAreDistinct() {
+  void refusalCodesAreDistinct() {
     assertThat(
             Stream.of(
                     Refusal.all().stream().map(Refusal::code),
@@ -65,7 +65,7 @@ class RefusalsTest {
   }
 
   @Test
-  void messagesAreCompleteAndSuggestAnAction() {
+  void refusalMessagesAreCompleteAndSuggestAnAction() {
     for (Refusal refusal : Refusal.all()) {
       String sentence = refusal.messageWithoutDetails().toString();
       assertThat(sentence).as(refusal.code()).doesNotContain("{", "?").endsWith(".");

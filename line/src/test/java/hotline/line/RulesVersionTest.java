@@ -50,12 +50,12 @@ class RulesVersionTest {
     Outcome terms = line.submit("north", proposalBody(termsWithRulesTwo()));
 
     assertThat(known.code()).isEqualTo("unknown-kind");
-    assertThat(known.effectsDigest()).isEqualTo(digestOfChainEffectOnly(known));
+    assertThat(known.effectsDigest()).isEqualTo(digestOfFirstEffect(known));
     assertThat(terms.code()).isEqualTo("terms-invalid");
-    assertThat(terms.effectsDigest()).isEqualTo(digestOfChainEffectOnly(terms));
+    assertThat(terms.effectsDigest()).isEqualTo(digestOfFirstEffect(terms));
   }
 
-  private static hotline.record.merkle.Hash digestOfChainEffectOnly(Outcome outcome) {
+  private static hotline.record.merkle.Hash digestOfFirstEffect(Outcome outcome) {
     return hotline.line.rule.Effect.digest(outcome.effects().subList(0, 1));
   }
 
@@ -118,7 +118,7 @@ class RulesVersionTest {
   }
 
   @Test
-  void genesisEncodesRulesVersionAsFirstNumber() {
+  void rulesVersionIsEncodedInGenesisAndAffectsLineId() {
     Genesis two = new Genesis(RulesVersion.TWO, "Line", line.genesis.founders(), new byte[16]);
     Genesis one = new Genesis(RulesVersion.ONE, "Line", line.genesis.founders(), new byte[16]);
 

@@ -97,7 +97,7 @@ final class ReflectiveFormats {
   private static TypeFormat objectFormat(Class<?> type) throws ReflectiveOperationException {
     Field[] fields = encodedFields(type).toArray(Field[]::new);
     boolean isValue = isValueClass(type);
-    Constructor<?> bareConstructor = bareInstanceConstructor(type);
+    Constructor<?> bareConstructor = serializationConstructor(type);
     TypeFormat.Sharing sharing = isValue ? NONE : IDENTITY;
     return new TypeFormat(
         type,
@@ -169,7 +169,7 @@ final class ReflectiveFormats {
    * The JDK exports the factory for serialisers (JEP 260); it is called by reflection because the
    * compiler warns about every direct use.
    */
-  private static Constructor<?> bareInstanceConstructor(Class<?> type)
+  private static Constructor<?> serializationConstructor(Class<?> type)
       throws ReflectiveOperationException {
     Class<?> factory = Class.forName("sun.reflect.ReflectionFactory");
     return (Constructor<?>)

@@ -84,7 +84,7 @@ final class LineCheckStatistics {
       // the statistics cover take a single iteration, and so do all weeks after it.
       long endUs =
           week.equals(Week.OUT_OF_RANGE)
-              ? endOfUncountedPeriodUs(scheduleStartUs, nextIntervalNumber, countedWeeks)
+              ? endOfOutOfRangeWeeksUs(scheduleStartUs, nextIntervalNumber, countedWeeks)
               : week.endUs();
       long lastIntervalNumber = Math.min(missed, (endUs - 1 - scheduleStartUs) / checkIntervalUs);
       countsFor(target, week, party).missedCount += lastIntervalNumber - nextIntervalNumber + 1;
@@ -92,7 +92,7 @@ final class LineCheckStatistics {
     }
   }
 
-  private long endOfUncountedPeriodUs(
+  private long endOfOutOfRangeWeeksUs(
       long scheduleStartUs, long nextIntervalNumber, CountedWeeks countedWeeks) {
     long firstUs = new Week(countedWeeks.first()).startUs();
     return scheduleStartUs + nextIntervalNumber * checkIntervalUs < firstUs

@@ -210,11 +210,12 @@ public final class StatusRules implements Statuses {
 
   private Optional<ChannelStatus> findSuspension(
       String party, OrderedStatement ordered, List<Activity> activity, Terms terms) {
-    return statusSeenBySigner(party, ordered.party(), ordered.signedAtUs(), activity, terms)
+    return findStatusThatAppliesToSigner(
+            party, ordered.party(), ordered.signedAtUs(), activity, terms)
         .filter(status -> status.state() == ChannelState.SUSPENDED);
   }
 
-  private Optional<ChannelStatus> statusSeenBySigner(
+  private Optional<ChannelStatus> findStatusThatAppliesToSigner(
       String party, String signer, long timeUs, List<Activity> activity, Terms terms) {
     return historyOf(party)
         .lastMatchingStatus(status ->
@@ -275,7 +276,7 @@ public final class StatusRules implements Statuses {
   @Override
   public Optional<ChannelStatus> currentStatus(
       String party, long nowUs, List<Activity> activity, Terms terms) {
-    return statusSeenBySigner(party, "", nowUs, activity, terms);
+    return findStatusThatAppliesToSigner(party, "", nowUs, activity, terms);
   }
 
   @Override

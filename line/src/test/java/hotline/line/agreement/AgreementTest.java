@@ -87,15 +87,15 @@ public class AgreementTest {
   @Test
   void proposalMustBeValidSuccessorOfCurrentTerms() {
     Terms current = line.terms();
-    Terms skipping =
+    Terms skippedNumber =
         modifiedTerms(
             current, 3, Optional.of(current.hash()), current.parties(), current.host(), 30);
-    assertThat(submitAndGetOutcomeCode("north", proposalBody(skipping)))
+    assertThat(submitAndGetOutcomeCode("north", proposalBody(skippedNumber)))
         .isEqualTo("terms-not-next");
     Hash other = Hash.of(new byte[32]);
-    Terms elsewhere =
+    Terms wrongPredecessor =
         modifiedTerms(current, 2, Optional.of(other), current.parties(), current.host(), 30);
-    assertThat(submitAndGetOutcomeCode("north", proposalBody(elsewhere)))
+    assertThat(submitAndGetOutcomeCode("north", proposalBody(wrongPredecessor)))
         .isEqualTo("terms-not-next");
     assertThat(
             submitAndGetOutcomeCode("north", new TermsBody.Propose(new CborBytes(new byte[] {1}))))
@@ -103,7 +103,7 @@ public class AgreementTest {
   }
 
   @Test
-  void ordinaryProposalCannotChangeHost() {
+  void proposalOfTermsWithDifferentHostIsRefused() {
     Terms current = line.terms();
     Terms moved =
         modifiedTerms(current, 2, Optional.of(current.hash()), current.parties(), "south", 30);
@@ -116,7 +116,7 @@ public class AgreementTest {
     Terms current = line.terms();
     List<PartyTerms> parties =
         current.parties().stream()
-            .map(each -> each.party().equals("south") ? withOnlyNode(each, "two") : each)
+            .map(each -> each.party().equals("south") ? withNodesReplacedBy(each, "two") : each)
             .toList();
     Terms nextTerms =
         modifiedTerms(current, 2, Optional.of(current.hash()), parties, current.host(), 30);
@@ -186,7 +186,7 @@ public class AgreementTest {
   }
 
   @Test
-  void messagesWatchStatementsAndSuspensionsNeedNoHashOfCurrentTerms() {
+  void messageWatchAndSuspensionAreAcceptedWithoutTermsHash() {
     TestSigner north = line.nodeSigner("north");
     line.submitAccepted(north, new WatchBody.Take("duty", "Anna"));
     for (Body body :
@@ -230,7 +230,7 @@ public class AgreementTest {
     return new TermsBody.Propose(new CborBytes(terms.encode()));
   }
 
-  private static PartyTerms withOnlyNode(PartyTerms party, String node) {
+  private static PartyTerms withNodesReplacedBy(PartyTerms party, String node) {
     return new PartyTerms(
         party.party(),
         party.rootKey(),

@@ -35,11 +35,12 @@ class FoundingTest {
     assertThat(line.submit(line.rootSigner("north"), TestLine.beginChainBody()).code())
         .isEqualTo("not-founded");
     Genesis other = new Genesis("Other", line.genesis.founders(), new byte[16]);
-    TestLine again = TestLine.createUnfounded(false, "north", "south");
+    TestLine secondLine = TestLine.createUnfounded(false, "north", "south");
     assertThat(
-            again
+            secondLine
                 .submit(
-                    again.rootSigner("north"), new ChainBody.Begin(List.of(), Optional.of(other)))
+                    secondLine.rootSigner("north"),
+                    new ChainBody.Begin(List.of(), Optional.of(other)))
                 .code())
         .isEqualTo("not-founded");
     TestLine byNode = TestLine.createUnfounded(false, "north", "south");

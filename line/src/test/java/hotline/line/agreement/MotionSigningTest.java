@@ -96,7 +96,7 @@ class MotionSigningTest {
     // The test uses version 1 of the rules, because under later versions so many proposals would
     // exceed a party's limit on stored text.
     TestLine line = TestLine.createWithRules(RulesVersion.ONE, "east", "north", "south");
-    checkAllHistories(line, Set.copyOf(PARTIES), 4);
+    assertAllActionSequencesMatchModel(line, Set.copyOf(PARTIES), 4);
   }
 
   @Test
@@ -114,14 +114,15 @@ class MotionSigningTest {
       line.nodeSigners
           .values()
           .forEach(signer -> line.submitAccepted(signer, TestLine.beginChainBody()));
-      checkAllHistories(line, Set.copyOf(requiredSigners), 3);
+      assertAllActionSequencesMatchModel(line, Set.copyOf(requiredSigners), 3);
     }
   }
 
-  private static void checkAllHistories(TestLine line, Set<String> requiredSigners, int stepCount) {
+  private static void assertAllActionSequencesMatchModel(
+      TestLine line, Set<String> requiredSigners, int stepCount) {
     StatementId file =
         DisputeSamples.statementId(line.submitAccepted("north", DisputeSamples.openCaseBody()));
-    List<List<PartyAction>> histories = allStepSequences(stepCount);
+    List<List<PartyAction>> histories = allActionSequences(stepCount);
     for (int i = 0; i < histories.size(); i++) {
       if (i % 400 == 399) {
         file =
@@ -148,7 +149,7 @@ class MotionSigningTest {
    * Returns every sequence of the given number of steps. Shorter sequences need no separate test,
    * because each is a prefix of one of these.
    */
-  private static List<List<PartyAction>> allStepSequences(int stepCount) {
+  private static List<List<PartyAction>> allActionSequences(int stepCount) {
     List<List<PartyAction>> all = List.of(List.of());
     for (int i = 0; i < stepCount; i++) {
       List<List<PartyAction>> longer = new ArrayList<>();

@@ -98,27 +98,27 @@ class ProposalTest {
 
   @Test
   void laterAgreementReplacesTermsNotYetInForce() {
-    Terms monday =
+    Terms earlierTerms =
         line.terms()
             .draftSuccessor()
             .set(Clauses.EFFECTIVE_US, Optional.of(line.nowUs + HOUR_US))
             .build();
-    Terms tuesday =
+    Terms laterTerms =
         line.terms()
             .draftSuccessor()
             .set(Clauses.EFFECTIVE_US, Optional.of(line.nowUs + 2 * HOUR_US))
             .build();
-    agreeOnTerms(monday);
+    agreeOnTerms(earlierTerms);
     line.submitAccepted("north", proposalBody(termsWithReplyDeadline(50)));
-    assertThat(line.state.agreement().proposal(monday.hash()))
+    assertThat(line.state.agreement().proposal(earlierTerms.hash()))
         .as("a new proposal by the same party does not replace agreed terms")
         .isPresent();
-    agreeOnTerms(tuesday);
-    assertThat(line.state.agreement().proposal(monday.hash())).isEmpty();
+    agreeOnTerms(laterTerms);
+    assertThat(line.state.agreement().proposal(earlierTerms.hash())).isEmpty();
     assertThat(lastEndedProposal().end().ending()).isEqualTo(ProposalEnd.Ending.REPLACED);
     agreeOnTerms(termsWithReplyDeadline(45));
     assertThat(line.state.agreement().proposals()).isEmpty();
-    assertThat(lastEndedProposal().proposal().terms()).isEqualTo(tuesday);
+    assertThat(lastEndedProposal().proposal().terms()).isEqualTo(laterTerms);
     assertThat(lastEndedProposal().end().ending()).isEqualTo(ProposalEnd.Ending.OVERTAKEN);
   }
 

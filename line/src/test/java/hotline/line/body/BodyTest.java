@@ -130,7 +130,7 @@ class BodyTest {
   }
 
   private static List<CborMap> corruptedCopiesOf(CborMap content) {
-    List<CborMap> mutants = new ArrayList<>();
+    List<CborMap> copies = new ArrayList<>();
     List<CborValue> invalidValues =
         List.of(
             CborNull.NULL,
@@ -144,19 +144,19 @@ class BodyTest {
             CborArray.of(),
             CborMap.empty());
     for (long key : content.keys()) {
-      invalidValues.forEach(value -> mutants.add(withEntry(content, key, value)));
-      mutants.add(withoutEntry(content, key));
+      invalidValues.forEach(value -> copies.add(withEntry(content, key, value)));
+      copies.add(withoutEntry(content, key));
       if (content.get(key).orElseThrow() instanceof CborArray array) {
         for (int i = 0; i < array.size(); i++) {
           for (CborValue value : invalidValues) {
             List<CborValue> items = new ArrayList<>(array.items());
             items.set(i, value);
-            mutants.add(withEntry(content, key, new CborArray(items)));
+            copies.add(withEntry(content, key, new CborArray(items)));
           }
         }
       }
     }
-    return mutants;
+    return copies;
   }
 
   private static CborMap withEntry(CborMap content, long key, CborValue value) {

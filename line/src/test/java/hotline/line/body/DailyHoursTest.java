@@ -63,7 +63,7 @@ class DailyHoursTest {
   }
 
   @Test
-  void boundsAreExactToTheMicrosecond() {
+  void startAndEndOfDailyHoursAreExactToTheMicrosecond() {
     DailyHours night = new DailyHours(22 * HOUR_S, 6 * HOUR_S);
     long fromUs = SAMPLE_MIDNIGHT_US - 2 * HOUR_US;
     long toUs = SAMPLE_MIDNIGHT_US + 6 * HOUR_US;

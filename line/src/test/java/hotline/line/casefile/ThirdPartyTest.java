@@ -133,7 +133,7 @@ class ThirdPartyTest {
   }
 
   @Test
-  void floodOfRelayReportsEvictsOnlySendersOlderReports() {
+  void floodOfRelayReportsDoesNotEvictReportsOfOtherParties() {
     What first =
         new What.Message(DisputeSamples.statementId(line.submitAccepted("south", stopMessage())));
     submitRelay("north", first, TOWER_RECIPIENT, Step.HANDED_ON);

@@ -51,7 +51,7 @@ class WorkingGroupTest {
   }
 
   @Test
-  void positionsOfAllPartiesAreRetained() {
+  void agendaPositionsOfAllPartiesAreRetained() {
     submitExpectingAcceptance("north", new WorkingGroupBody.Position(caseId, 0, "by day", "chair"));
     submitExpectingAcceptance("south", new WorkingGroupBody.Position(caseId, 0, "never", "chair"));
     submitExpectingAcceptance(
@@ -91,8 +91,9 @@ class WorkingGroupTest {
         .as("an agreed proposal cannot be narrowed")
         .isEqualTo("item-ended");
     StatementId other = submitExpectingAcceptance("north", DisputeSamples.openCaseBody());
-    StatementId elsewhere = submitExpectingAcceptance("north", DisputeSamples.proposalBody(other));
-    assertThat(submitAndGetOutcomeCode("south", narrowingProposal(elsewhere)))
+    StatementId otherProposal =
+        submitExpectingAcceptance("north", DisputeSamples.proposalBody(other));
+    assertThat(submitAndGetOutcomeCode("south", narrowingProposal(otherProposal)))
         .isEqualTo("other-file");
     assertThat(submitAndGetOutcomeCode("south", narrowingProposal(caseId)))
         .isEqualTo("item-unknown");

@@ -44,12 +44,12 @@ import org.junit.jupiter.api.Test;
 class DisclosureVectorsTest {
   private static final Path VECTORS_FILE =
       ProjectRoot.resolve("docs/vectors/disclosure-vectors.json");
-  private static final LineId LINE_ID = LineId.of(filledBytes(32, 0x11));
+  private static final LineId LINE_ID = LineId.of(repeatedByteArray(32, 0x11));
   private static final NoticeRef REQUESTED_NOTICE =
-      new NoticeRef(new EntityId(filledBytes(16, 0x22)), 3);
+      new NoticeRef(new EntityId(repeatedByteArray(16, 0x22)), 3);
   private static final NoticeRef REQUESTER_NOTICE =
-      new NoticeRef(new EntityId(filledBytes(16, 0x33)), 1);
-  private static final byte[] DISCLOSURE_SECRET_BYTES = filledBytes(32, 0x44);
+      new NoticeRef(new EntityId(repeatedByteArray(16, 0x33)), 1);
+  private static final byte[] DISCLOSURE_SECRET_BYTES = repeatedByteArray(32, 0x44);
   private static final long START_US = 1_767_225_600_000_000L;
 
   /**
@@ -180,7 +180,7 @@ class DisclosureVectorsTest {
             signingKey(6).publicKey(),
             List.of("duty"),
             List.of("https://192.0.2.1:8080"),
-            Optional.of(TlsAuthority.of(filledBytes(40, 0x30))));
+            Optional.of(TlsAuthority.of(repeatedByteArray(40, 0x30))));
     assertThat(subject.notice()).isEqualTo(REQUESTED_NOTICE);
     return """
     "documents": [
@@ -200,7 +200,10 @@ class DisclosureVectorsTest {
                 signDocument(4, "north", "south", DocumentType.PROMISE, promise.toPayload())
                     .bytes()),
             hex(signingKey(1).seed()),
-            hex(party.sign(signingKey(1), Nonce.of(filledBytes(16, 0x55)), START_US).bytes()));
+            hex(
+                party
+                    .sign(signingKey(1), Nonce.of(repeatedByteArray(16, 0x55)), START_US)
+                    .bytes()));
   }
 
   /**
@@ -234,7 +237,7 @@ class DisclosureVectorsTest {
             senderParty + "-1",
             recipientParty,
             type,
-            Nonce.of(filledBytes(16, 0x55)),
+            Nonce.of(repeatedByteArray(16, 0x55)),
             START_US),
         payload);
   }
@@ -272,10 +275,10 @@ class DisclosureVectorsTest {
   }
 
   private static SigningKey signingKey(int keyNumber) {
-    return SigningKey.fromSeed(filledBytes(32, keyNumber));
+    return SigningKey.fromSeed(repeatedByteArray(32, keyNumber));
   }
 
-  private static byte[] filledBytes(int length, int value) {
+  private static byte[] repeatedByteArray(int length, int value) {
     byte[] bytes = new byte[length];
     Arrays.fill(bytes, (byte) value);
     return bytes;

@@ -293,13 +293,13 @@ class AccusationTest {
     byte[] corrupted = draftTextMessage().sign().bytes();
     corrupted[corrupted.length - 1] ^= 1;
     assertProved(forgedEntryAccusation(corrupted), "not signed by south");
-    TestSigner.Draft elsewhere = draftTextMessage();
-    elsewhere.lineId = TestLine.createUnfounded(true, "east", "west").lineId();
-    assertProved(forgedEntryAccusation(elsewhere.sign().bytes()), "belongs to another line");
+    TestSigner.Draft otherLineDraft = draftTextMessage();
+    otherLineDraft.lineId = TestLine.createUnfounded(true, "east", "west").lineId();
+    assertProved(forgedEntryAccusation(otherLineDraft.sign().bytes()), "belongs to another line");
     assertNotProved(forgedEntryAccusation(draftTextMessage().sign().bytes()), "correctly signed");
-    TestSigner.Draft stranger = draftTextMessage();
-    stranger.signingKey = TestKeys.signingKey("stranger");
-    assertNotProved(forgedEntryAccusation(stranger.sign().bytes()), "no such key");
+    TestSigner.Draft wrongKeyDraft = draftTextMessage();
+    wrongKeyDraft.signingKey = TestKeys.signingKey("stranger");
+    assertNotProved(forgedEntryAccusation(wrongKeyDraft.sign().bytes()), "no such key");
   }
 
   @Test
@@ -308,11 +308,11 @@ class AccusationTest {
     assertThat(line.entries.get(last)).isNotEmpty();
     assertProved(
         brokenChainAccusation(last, line.entries.get(last)), "already recorded at index " + last);
-    TestSigner.Draft again = draftTextMessage();
-    again.sequence--;
-    again.predecessorId = StatementId.of(new byte[32]);
+    TestSigner.Draft reusedSequence = draftTextMessage();
+    reusedSequence.sequence--;
+    reusedSequence.predecessorId = StatementId.of(new byte[32]);
     assertProved(
-        brokenChainAccusation(last, again.sign().bytes()),
+        brokenChainAccusation(last, reusedSequence.sign().bytes()),
         "the same sequence number as entry " + last);
     TestSigner.Draft unlinked = draftTextMessage();
     unlinked.predecessorId = StatementId.of(new byte[32]);
@@ -344,12 +344,12 @@ class AccusationTest {
         createAccusation(
             Violation.DOUBLE_USED, Map.of("first", first.bytes(), "second", withdraw.bytes())),
         "there is no violation");
-    TestSigner.Draft stranger = draftTextMessage();
-    stranger.signingKey = TestKeys.signingKey("north/one");
+    TestSigner.Draft wrongKeyDraft = draftTextMessage();
+    wrongKeyDraft.signingKey = TestKeys.signingKey("north/one");
     assertNotProved(
         createAccusation(
             Violation.DOUBLE_USED,
-            Map.of("first", first.bytes(), "second", stranger.sign().bytes())),
+            Map.of("first", first.bytes(), "second", wrongKeyDraft.sign().bytes())),
         "not signed by a key");
   }
 
@@ -365,10 +365,10 @@ class AccusationTest {
     assertNotProved(
         createAccusation(Violation.WRONG_OUTCOMES, Map.of("shown", right.bytes())),
         "the outcomes match");
-    AccusationCheck.Judgement alone =
+    AccusationCheck.Judgement judgementWithoutRecord =
         new AccusationCheck(line.genesis, line.terms(), _ -> Optional.empty())
             .verify(createAccusation(Violation.WRONG_OUTCOMES, Map.of("shown", violation.bytes())));
-    assertThat(alone.fault()).get().asString().contains("--record");
+    assertThat(judgementWithoutRecord.fault()).get().asString().contains("--record");
   }
 
   @Test

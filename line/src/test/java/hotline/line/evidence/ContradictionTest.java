@@ -74,14 +74,14 @@ class ContradictionTest {
   }
 
   @Test
-  void cancellingAnnouncedStatusIsContradiction() {
+  void cancellingScheduledSuspensionIsRecordedAsContradiction() {
     long laterUs = line.nowUs + HOUR_US;
     ChannelStatus announced = submitStatus(ChannelState.SUSPENDED, laterUs, Scope.WHOLE_LINE);
-    ChannelStatus undone =
+    ChannelStatus reopened =
         submitStatus(ChannelState.IN_FORCE, line.nowUs + TestLine.SECOND_US, Scope.WHOLE_LINE);
     assertThat(statuses.contradictoryStatusesOf("south"))
-        .containsExactly(new Contradiction(announced, undone, laterUs, null));
-    assertThat(undone.contradicts()).containsExactly(announced.statement());
+        .containsExactly(new Contradiction(announced, reopened, laterUs, null));
+    assertThat(reopened.contradicts()).containsExactly(announced.statement());
   }
 
   @Test

@@ -367,7 +367,7 @@ class KeyAccusationTest {
   }
 
   @Test
-  void proofOfFalseDisclosureSignedByEnrolledKeyNeedsThatEnrolment() {
+  void falseDisclosureAccusationMustIncludeEnrolmentOfSigningKey() {
     int notice = entryIndexOf(line.submitAccepted("south", noticeCommittedTo(COMMITTED_VOLUME)));
     KeyBody enrol = new KeyBody.Enrol("one", TestLine.publicKey("south/next"));
     Statement enrolment = line.draft(line.rootSigner("south"), enrol).sign();

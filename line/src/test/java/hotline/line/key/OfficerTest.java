@@ -115,11 +115,12 @@ class OfficerTest {
     assertThat(submitWithOfficerSignature(signature).code()).isEqualTo("officer-replayed");
 
     // The rules refuse the next statement, because the post that it names does not exist.
-    Body nowhere = new WatchBody.Take("nowhere", "Anna");
+    Body unknownPost = new WatchBody.Take("nowhere", "Anna");
     TestSigner.Draft draft =
-        line.draft(line.nodeSigner("north"), nowhere).signAsOfficer(TestKeys.signingKey("anna"), 7);
+        line.draft(line.nodeSigner("north"), unknownPost)
+            .signAsOfficer(TestKeys.signingKey("anna"), 7);
     assertThat(line.submit(line.nodeSigner("north"), draft).code()).isEqualTo("post-unknown");
-    TestSigner.Draft again = line.draft(line.nodeSigner("north"), nowhere);
+    TestSigner.Draft again = line.draft(line.nodeSigner("north"), unknownPost);
     again.officerSignature = draft.officerSignature;
     assertThat(line.submit(line.nodeSigner("north"), again).code()).isEqualTo("officer-replayed");
   }

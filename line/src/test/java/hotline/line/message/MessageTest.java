@@ -191,7 +191,7 @@ class MessageTest {
   }
 
   @Test
-  void answeredLineCheckMarksLineAsVerified() {
+  void lineCheckCountsWhenAnsweredButNotWhenOnlyDelivered() {
     StatementId check = sendMessage("south", MessageBody.Message.withoutContent(Kind.LINE_CHECK));
     submitReply("north", Lane.URGENT, new MessageBody.Delivered(check));
     assertThat(line.state.messages().latestAnsweredLineCheck("north")).isEmpty();

@@ -31,7 +31,7 @@ class WatchTest {
   }
 
   @Test
-  void takingWatchWithoutMatchingHandoverIsMarkedAsSuch() {
+  void watchRecordsThatNewOfficerWasNotTheNamedSuccessor() {
     takeWatch("Anna");
     assertThat(takeWatch("Boris").taken()).isEqualTo(Watch.Taken.UNNAMED);
     submitHandover("Chen");

@@ -116,7 +116,7 @@ class BasisTest {
   }
 
   @Test
-  void activationRequiresCurrentBasis() {
+  void activationIsRefusedIfSignerHasNotReadOverlappingNotice() {
     line.submitAccepted(
         north, AirspaceSamples.noticeDeclaration(1, 1, AirspaceSamples.extent(46, 8, 10, 0)));
     Basis earlierBasis = line.currentBasis();

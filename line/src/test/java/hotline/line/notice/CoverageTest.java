@@ -176,7 +176,7 @@ class CoverageTest {
   }
 
   @Test
-  void heightLimitsInDifferentDatumAreNarrowedByMarginWithNote() {
+  void conditionAppliesMarginAndAddsNoteIfHeightDatumsDiffer() {
     Extent metres =
         new Extent(
             EAST_ZONE_EXTENT.cells(),

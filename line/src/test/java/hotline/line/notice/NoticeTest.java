@@ -266,11 +266,11 @@ class NoticeTest {
                 AirspaceSamples.noticeDeclaration(
                     1, 1, extentOf(fine, SAMPLE_EXTENT.heights(), SAMPLE_EXTENT.times()))))
         .isEqualTo("bad-extents");
-    HeightBand odd = new HeightBand(Datum.STANDARD_PRESSURE, 10_000, 10_500);
+    HeightBand unroundedBand = new HeightBand(Datum.STANDARD_PRESSURE, 10_000, 10_500);
     assertThat(
             submitAsNorth(
                 AirspaceSamples.noticeDeclaration(
-                    1, 1, extentOf(SAMPLE_EXTENT.cells(), odd, SAMPLE_EXTENT.times()))))
+                    1, 1, extentOf(SAMPLE_EXTENT.cells(), unroundedBand, SAMPLE_EXTENT.times()))))
         .isEqualTo("bad-extents");
     HeightBand oddMetres = new HeightBand(Datum.W84, 300_000, 600_001);
     assertThat(

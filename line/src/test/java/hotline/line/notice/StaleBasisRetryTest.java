@@ -219,7 +219,7 @@ class StaleBasisRetryTest {
   }
 
   @Test
-  void stalenessMatchesPairwiseComparisonForRandomBases() {
+  void staleNoticeRefusalsMatchBruteForceCheckForRandomHistories() {
     Seeds.scaledToSuite(4)
         .forEach(seed -> {
           Chance chance = Chance.of(seed);

@@ -78,7 +78,7 @@ class CrossingsTest {
   }
 
   @Test
-  void crossingTimeIsTakenFromPath() {
+  void boundaryCrossingTimeIsComputedFromFlightPath() {
     FlightPath path = tenMinutePath(positionAt(48, 7.8), positionAt(48, 8.2));
     LineCrossing river =
         requireSingleCrossing(
@@ -110,11 +110,11 @@ class CrossingsTest {
 
   @Test
   void corridorAppliesOnlyWithinItsHeightBand() {
-    LineCrossing gate =
+    LineCrossing corridorCrossing =
         requireSingleCrossing(
             exactCrossings(exactVolume(circle(47.05, 6, 2), 15_000, 16_000, null), 0));
-    assertThat(gate.line()).isEqualTo(EAST_WEST_CORRIDOR);
-    assertThat(gate.describe())
+    assertThat(corridorCrossing.line()).isEqualTo(EAST_WEST_CORRIDOR);
+    assertThat(corridorCrossing.describe())
         .as("the corridor requires no lead time")
         .hasToString("uses corridor the gate");
     assertThat(exactCrossings(exactVolume(circle(47.05, 6, 2), 20_000, 21_000, null), 0)).isEmpty();
@@ -177,9 +177,9 @@ class CrossingsTest {
                         positionAt(60, 5),
                         positionAt(61, 20))))
             .build();
-    Crossings drawn = new Crossings(wide);
+    Crossings wideCrossings = new Crossings(wide);
     ExactVolume middle = exactVolume(circle(60.7, 12, 1), 5_000, 9_000, null);
-    assertThat(drawn.findExactCrossings(List.of(middle), START_US)).hasSize(1);
+    assertThat(wideCrossings.findExactCrossings(List.of(middle), START_US)).hasSize(1);
     assertThat(
             new Crossings(
                     TermsSamples.TERMS_WITH_EVERY_CLAUSE

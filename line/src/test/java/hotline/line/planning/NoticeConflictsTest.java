@@ -40,7 +40,7 @@ class NoticeConflictsTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  void searchMatchesPairwiseComparison(long seed) {
+  void conflictSearchMatchesPairwiseComparison(long seed) {
     Chance chance = Chance.of(seed);
     List<NoticeVolumes> own = randomNotices(chance);
     List<NoticeVolumes> others = randomNotices(chance);
@@ -156,8 +156,10 @@ class NoticeConflictsTest {
     assertThat(isWithin100Metres(small, CommonPosition.find(small, east))).isTrue();
     // The next two corridors cross each other at longitude 180°.
     Outline west = Outline.around(List.of(positionAt(0, 179), positionAt(0, -179)), 2_000_000);
-    Outline up = Outline.around(List.of(positionAt(1, 180), positionAt(-1, 180)), 2_000_000);
-    assertThat(CommonPosition.find(west, up).distanceMm(positionAt(0, 180))).isLessThan(2_500_000);
+    Outline northSouth =
+        Outline.around(List.of(positionAt(1, 180), positionAt(-1, 180)), 2_000_000);
+    assertThat(CommonPosition.find(west, northSouth).distanceMm(positionAt(0, 180)))
+        .isLessThan(2_500_000);
   }
 
   /**
@@ -182,7 +184,7 @@ class NoticeConflictsTest {
   }
 
   @Test
-  void flightsThatOverlapOnlyInTimeBuffersConflictWithoutClosestApproach() {
+  void conflictHasNoClosestApproachIfOnlyTimeBuffersOverlap() {
     NoticeVolumes first = eastboundNotice(1, Datum.STANDARD_PRESSURE, 34_000, 0);
     NoticeVolumes second = eastboundNotice(2, Datum.STANDARD_PRESSURE, 34_000, 100);
     Conflict conflict =

@@ -200,7 +200,7 @@ class SheetTest {
   }
 
   @Test
-  void testDataCoversEveryClause() {
+  void validAndInvalidSampleValuesExistForEveryClause() {
     List<String> names = SAMPLE_SHEET.fields().stream().map(SheetClause::name).toList();
     assertThat(ALTERNATIVE_VALUES_BY_CLAUSE.keySet()).containsExactlyElementsOf(names);
     assertThat(INVALID_VALUE_AND_ERROR_BY_CLAUSE.keySet()).containsExactlyElementsOf(names);

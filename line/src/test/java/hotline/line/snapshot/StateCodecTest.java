@@ -99,7 +99,7 @@ class StateCodecTest {
   }
 
   @Test
-  void errorNamesFieldThatCannotBeEncoded() {
+  void encodingErrorNamesTheUnsupportedField() {
     Runnable lambda = () -> {};
     for (Object each :
         List.of(

@@ -25,7 +25,7 @@ class DurationHistogramTest {
   }
 
   @Test
-  void percentilesMatchSortedList() {
+  void histogramPercentilesMatchThoseOfSortedDurations() {
     Chance.seeds()
         .forEach(seed -> {
           Chance chance = Chance.of(seed);

@@ -155,7 +155,7 @@ class StatisticsTest {
   }
 
   @Test
-  void countsMatchThoseRecomputedFromTheState() {
+  void statisticsMatchCountsRecomputedFromLineState() {
     Seeds.scaledToSuite(8)
         .forEach(seed -> {
           TestLine history =
@@ -215,13 +215,13 @@ class StatisticsTest {
 
   private static void assertReportedAnswerTimesMatchState(
       TestLine line, Report report, Kind kind, String party) {
-    List<LineMessage> asked =
+    List<LineMessage> addressedMessages =
         line.state.messages().retainedMessages().stream()
             .filter(message -> message.kind() == kind && message.mode() == Mode.LIVE)
             .filter(message -> message.isAddressedTo(party))
             .toList();
     List<Long> times =
-        asked.stream()
+        addressedMessages.stream()
             .flatMap(message ->
                 message
                     .deliveryTo(party)
@@ -235,7 +235,7 @@ class StatisticsTest {
         report.answers().stream()
             .filter(each -> each.kind() == kind && each.party().equals(party))
             .findFirst();
-    assertThat(found.map(Report.Answers::asked).orElse(0L)).isEqualTo(asked.size());
+    assertThat(found.map(Report.Answers::asked).orElse(0L)).isEqualTo(addressedMessages.size());
     assertThat(found.map(Report.Answers::answered).orElse(0L)).isEqualTo(times.size());
     if (!times.isEmpty()) {
       long median = times.get((times.size() + 1) / 2 - 1);

@@ -28,10 +28,10 @@ class WeekTest {
 
   @Test
   void timesOutsideRangeOfStatisticsShareOnePlaceholderWeek() {
-    CountedWeeks horizon = CountedWeeks.of(1_800_000_000_000_000L);
-    assertThat(horizon.countedWeekOf(1_800_000_000_000_000L).toString()).isEqualTo("2027-W02");
-    assertThat(horizon.countedWeekOf(0)).isEqualTo(Week.OUT_OF_RANGE);
-    assertThat(horizon.countedWeekOf(253_402_300_799_999_999L)).isEqualTo(Week.OUT_OF_RANGE);
+    CountedWeeks countedWeeks = CountedWeeks.of(1_800_000_000_000_000L);
+    assertThat(countedWeeks.countedWeekOf(1_800_000_000_000_000L).toString()).isEqualTo("2027-W02");
+    assertThat(countedWeeks.countedWeekOf(0)).isEqualTo(Week.OUT_OF_RANGE);
+    assertThat(countedWeeks.countedWeekOf(253_402_300_799_999_999L)).isEqualTo(Week.OUT_OF_RANGE);
     assertThat(Week.OUT_OF_RANGE.toString()).isEqualTo("outside");
   }
 }

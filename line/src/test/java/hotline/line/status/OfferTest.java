@@ -201,16 +201,18 @@ class OfferTest {
 
   @Test
   void scopeMustNameZoneAndCategoryOfTerms() {
-    Scope moon = new Scope(Optional.of("moon"), Optional.empty());
-    Scope parade = new Scope(Optional.empty(), Optional.of("parade"));
+    Scope unknownZone = new Scope(Optional.of("moon"), Optional.empty());
+    Scope unknownCategory = new Scope(Optional.empty(), Optional.of("parade"));
     long lapsesUs = line.nowUs + 100 * TestLine.SECOND_US;
     assertThat(
             submitAndGetOutcomeCode(
                 "north",
-                new StatusBody.Offer(Optional.empty(), "", lapsesUs, Optional.empty(), moon)))
+                new StatusBody.Offer(
+                    Optional.empty(), "", lapsesUs, Optional.empty(), unknownZone)))
         .isEqualTo("unknown-zone");
-    assertThat(submitAndGetOutcomeCode("north", suspensionBody(moon))).isEqualTo("unknown-zone");
-    assertThat(submitAndGetOutcomeCode("north", suspensionBody(parade)))
+    assertThat(submitAndGetOutcomeCode("north", suspensionBody(unknownZone)))
+        .isEqualTo("unknown-zone");
+    assertThat(submitAndGetOutcomeCode("north", suspensionBody(unknownCategory)))
         .isEqualTo("unknown-category");
   }
 

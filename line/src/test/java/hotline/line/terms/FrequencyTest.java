@@ -18,7 +18,7 @@ class FrequencyTest {
         "121.500 kHz",
         "121,5 МГц"
       })
-  void ambiguousDecimalSeparatorIsResolvedByRadioFrequencyRange(String frequencyText) {
+  void frequencyIsParsedDespiteAmbiguousDecimalSeparator(String frequencyText) {
     assertThat(SheetText.parseFrequency("guard = " + frequencyText).kilohertz()).isEqualTo(121_500);
   }
 

@@ -34,14 +34,15 @@ class MembershipTest {
 
   @Test
   void allMustAgreeAfterOnlyRequiredSignerLeaves() {
-    Terms alone =
+    Terms southSigns =
         THREE_PARTY_TERMS
             .toDraft()
             .set(
                 RequiredSigners.CLAUSE,
                 List.of(new RequiredSigners(ConsentSubject.OFFER, List.of("south"))))
             .build();
-    assertThat(Membership.withoutParty(alone, "south").requiredSignersFor(ConsentSubject.OFFER))
+    assertThat(
+            Membership.withoutParty(southSigns, "south").requiredSignersFor(ConsentSubject.OFFER))
         .containsExactly("east", "north");
   }
 

@@ -183,7 +183,7 @@ class TermsTextTest {
   }
 
   @Test
-  void changeShowsOldAndNewValues() {
+  void termsDiffShowsOldAndNewValueOfChangedClause() {
     Terms changedTerms =
         SAMPLE_TERMS
             .toDraft()
@@ -302,7 +302,7 @@ class TermsTextTest {
   }
 
   @Test
-  void diffForStatementKindListsOnlyRelevantClauses() {
+  void termsDiffListsOnlyClausesThatAffectGivenStatementKind() {
     Terms changedTerms =
         SAMPLE_TERMS
             .toDraft()

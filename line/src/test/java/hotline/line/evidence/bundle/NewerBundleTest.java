@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
  */
 class NewerBundleTest {
   @Test
-  void verificationReportsThatNewerHotlineReleaseIsNeeded() {
+  void bundleWithUnknownRulesVersionIsReportedAsNeedingNewerRelease() {
     SecureRandom random = new SecureRandom();
     List<Genesis.Founder> founders =
         Stream.of("north", "south")
