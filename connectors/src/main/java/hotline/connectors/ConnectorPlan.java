@@ -12,10 +12,10 @@ import java.util.function.Function;
 
 /** A connector that the settings file configures, validated but not yet running. */
 public record ConnectorPlan(String name, String kind, ConnectorSettings settings) {
-  /** The maximum number of connectors, which also bounds the labels of their metrics. */
+  /** The maximum number of connectors. It also limits the number of label values in the metrics. */
   private static final int CONNECTORS_MAX = 16;
 
-  /** Returns the parser of each kind of connector, by the value of the setting {@code kind}. */
+  /** Returns the settings parser for each value of the setting {@code kind}. */
   private static Map<String, Function<SettingsTable, ConnectorSettings>> parsersByKind() {
     Map<String, Function<SettingsTable, ConnectorSettings>> parsers = new TreeMap<>();
     parsers.put(TakSettings.KIND, TakSettings::parse);
@@ -27,7 +27,8 @@ public record ConnectorPlan(String name, String kind, ConnectorSettings settings
   }
 
   /**
-   * Validates the tables below {@code [connectors]}, and reads the files that they name.
+   * Validates the {@code [connectors.NAME]} tables of the settings file, and reads the files that
+   * they name.
    *
    * @param tables the keys and values of each table, by the name of its connector
    * @throws IllegalArgumentException if a setting is invalid; the message names its key

@@ -21,21 +21,21 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * <p>This class is thread-safe. Reading the statuses never waits for a connector or a reload.
  */
 public final class Connectors implements ConnectorApi, Closeable {
-  private record Running(
+  private record RunningConnector(
       ConnectorPlan plan, Connector connector, ConnectorHealth health, AtomicBoolean testing) {}
 
-  private volatile List<Running> running = List.of();
+  private volatile List<RunningConnector> running = List.of();
 
   /**
-   * Runs exactly the given connectors from now on. A connector whose settings have not changed
-   * continues without interruption.
+   * Starts and stops connectors so that the running ones match the given plans. A connector whose
+   * settings have not changed continues without interruption.
    */
   public synchronized void apply(List<ConnectorPlan> plans, ConnectorHost host) {
-    List<Running> previous = running;
+    List<RunningConnector> previous = running;
     previous.stream()
         .filter(each -> !plans.contains(each.plan()))
         .forEach(each -> each.connector().close());
-    List<Running> next = new ArrayList<>();
+    List<RunningConnector> next = new ArrayList<>();
     for (ConnectorPlan plan : plans) {
       next.add(
           previous.stream()
@@ -46,11 +46,11 @@ public final class Connectors implements ConnectorApi, Closeable {
     running = List.copyOf(next);
   }
 
-  private static Running start(ConnectorPlan plan, ConnectorHost host) {
+  private static RunningConnector start(ConnectorPlan plan, ConnectorHost host) {
     ConnectorHealth health = new ConnectorHealth(plan.name(), host);
     Connector connector = plan.settings().create(new ConnectorContext(plan.name(), host, health));
     connector.start();
-    return new Running(plan, connector, health, new AtomicBoolean());
+    return new RunningConnector(plan, connector, health, new AtomicBoolean());
   }
 
   @Override
@@ -65,12 +65,12 @@ public final class Connectors implements ConnectorApi, Closeable {
    * one test at a time.
    */
   public Reply test(String name) {
-    Optional<Running> found =
+    Optional<RunningConnector> found =
         running.stream().filter(each -> each.plan().name().equals(name)).findAny();
     if (found.isEmpty()) {
       return Reply.refused(RefusalCodes.CONNECTOR_UNKNOWN, Sentence.of("connector.unknown"));
     }
-    Running tested = found.get();
+    RunningConnector tested = found.get();
     if (!tested.testing().compareAndSet(false, true)) {
       return Reply.refused(RefusalCodes.BUSY, Sentence.of("connector.test.busy", name));
     }

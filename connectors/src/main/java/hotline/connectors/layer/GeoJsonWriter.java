@@ -20,7 +20,7 @@ final class GeoJsonWriter {
     try (JsonGenerator json = JsonMapper.shared().createGenerator(bytes)) {
       json.writeStartObject();
       json.writeStringProperty("type", "FeatureCollection");
-      // A GIS finds the layer again by this name, so the name must not contain the time.
+      // A GIS identifies the layer by this name on reload, so the name must not include the time.
       json.writeStringProperty("name", "hotline");
       json.writeStringProperty("description", content.title());
       json.writeStringProperty("as_of", ExportText.toTheSecond(content.madeAt()));

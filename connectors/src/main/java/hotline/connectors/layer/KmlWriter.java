@@ -22,7 +22,7 @@ final class KmlWriter {
 
   private KmlWriter() {}
 
-  /** Returns the file that a user opens once, and that makes the viewer poll the given URL. */
+  /** Returns a KML network link, which makes a map viewer poll the given URL. */
   static byte[] networkLink(String name, String url) {
     return new XmlWriter()
         .begin("kml", "xmlns", NAMESPACE)
@@ -57,8 +57,9 @@ final class KmlWriter {
     xml.begin("PolyStyle")
         .element("color", (kind == MapFeature.Kind.ZONE ? "00" : "40") + bgr)
         .end();
-    // The default balloon would render the name and the data as HTML, although another party may
-    // have written them. The description has the same facts in escaped form.
+    // The default pop-up balloon would render the name and the data as HTML, which is unsafe
+    // because another party may have written them. This style shows the description instead, which
+    // contains the same information in escaped form.
     boolean hasTimes = kind != MapFeature.Kind.ZONE && kind != MapFeature.Kind.TIME;
     String times = hasTimes ? "<br>start: $[start]<br>end: $[end]" : "";
     xml.begin("BalloonStyle")
@@ -72,7 +73,8 @@ final class KmlWriter {
     xml.begin("Placemark", "id", feature.id()).element("name", feature.name());
     StringBuilder html = new StringBuilder(escapeHtml(feature.name()));
     properties.forEach((name, value) -> {
-      // An import would take times in a description for further periods, so the balloon adds them.
+      // Times are left out of the description, where a KML import would read them as additional
+      // periods of the flight. The balloon style displays them instead.
       if (!List.of("start", "end", "as_of").contains(name)) {
         html.append("<br>").append(name).append(": ").append(escapeHtml(value));
       }
@@ -117,7 +119,7 @@ final class KmlWriter {
         .collect(Collectors.joining(" "));
   }
 
-  /** Escapes HTML, and the dollar sign with which a balloon refers to other fields. */
+  /** Escapes HTML, and also the dollar sign, which starts a field reference in a KML balloon. */
   private static String escapeHtml(String text) {
     return text.replace("&", "&amp;")
         .replace("<", "&lt;")

@@ -17,17 +17,20 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a layer shows at one instant.
+ * The contents of a map layer at one instant.
  *
- * @param title the name of the picture, which includes the time at which it was made
+ * @param title the layer's title, which includes the time at which the contents were collected
  * @param features the features from the bottom to the top of the drawing order
  */
 record LayerContent(String title, Instant madeAt, LineMode mode, List<MapFeature> features) {
-  /** The maximum number of flights of each party, and of conflicts. The soonest are shown. */
+  /**
+   * The maximum number of flights for each party, and the maximum number of conflicts. If there are
+   * more, the earliest are shown.
+   */
   static final int LISTED_MAX = 2_000;
 
   /**
-   * Collects the current content from the node.
+   * Reads the current zones, flights and conflicts from the node.
    *
    * @throws hotline.api.RecordUnavailableException if the node's record is closed
    */

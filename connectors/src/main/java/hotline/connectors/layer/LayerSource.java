@@ -2,7 +2,7 @@ package hotline.connectors.layer;
 
 import java.util.Optional;
 
-/** What a web server needs in order to serve the map layers. Implementations are thread-safe. */
+/** Provides the files of the map layers to the web server. Implementations are thread-safe. */
 public interface LayerSource {
   /** The first segment of the path of every layer. */
   String PATH_SEGMENT = "layers";
@@ -10,16 +10,16 @@ public interface LayerSource {
   /** A source without layers. */
   LayerSource NONE = (_, _, _) -> Optional.empty();
 
-  /** One file of a layer. */
+  /** A KML or GeoJSON file of a map layer, ready to be served. */
   @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
   record LayerFile(String mediaType, byte[] bytes) {}
 
   /**
    * Returns a file of a layer, or empty if the secret or the file name is unknown.
    *
-   * @param origin the scheme, host and port at which the reader reaches the node
+   * @param origin the scheme, host and port at which the client reaches the node
    * @throws hotline.api.RecordUnavailableException if the node's record is closed
-   * @throws hotline.api.RefusedException if too many maps are reading at once
+   * @throws hotline.api.RefusedException if too many clients are reading layers at once
    */
   Optional<LayerFile> read(String secret, String fileName, String origin);
 }

@@ -53,10 +53,12 @@ public final class MapLayers implements LayerApi, LayerSource {
   private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9-]{0,30}");
   private static final int CREATOR_LENGTH_MAX = 80;
   private static final int SECRET_BYTES = 24;
-  private static final Duration RENDER_WAIT = Duration.ofSeconds(10);
+  private static final Duration RENDER_WAIT_TIMEOUT = Duration.ofSeconds(10);
   private static final String KML_MEDIA_TYPE = "application/vnd.google-earth.kml+xml";
 
-  /** A layer as it is stored. The secret is random, so a plain hash protects it. */
+  /**
+   * The stored form of a map layer. An unsalted hash is sufficient, because the secret is random.
+   */
   record StoredLayer(
       String name, String secretSha256, boolean exact, Instant created, String createdBy) {
     StoredLayer {
@@ -64,7 +66,7 @@ public final class MapLayers implements LayerApi, LayerSource {
     }
   }
 
-  /** The contents of the file. */
+  /** The JSON contents of the file in which the map layers are stored. */
   record Stored(List<StoredLayer> layers) {
     Stored {
       layers = List.copyOf(layers);
@@ -80,13 +82,15 @@ public final class MapLayers implements LayerApi, LayerSource {
   private final SecureRandom random = new SecureRandom();
   private final Map<String, Instant> lastReadByName = new ConcurrentHashMap<>();
 
-  /** Layers are rendered one at a time, so that their readers cannot slow the officers' pages. */
-  private final Semaphore rendering = new Semaphore(1, true);
+  /**
+   * Allows one layer to be rendered at a time, so that map clients cannot slow down the console.
+   */
+  private final Semaphore renderPermit = new Semaphore(1, true);
 
-  private volatile @Nullable List<StoredLayer> loaded;
+  private volatile @Nullable List<StoredLayer> cachedLayers;
 
   /**
-   * Creates the service. Neither the file nor the suppliers are used before the first request.
+   * Creates the service without reading the file or calling the suppliers.
    *
    * @param origin returns the scheme, host and port with which the URL of a new layer begins
    */
@@ -99,14 +103,14 @@ public final class MapLayers implements LayerApi, LayerSource {
   }
 
   private List<StoredLayer> layers() {
-    List<StoredLayer> known = loaded;
+    List<StoredLayer> known = cachedLayers;
     return known == null ? load() : known;
   }
 
   private synchronized List<StoredLayer> load() {
     try {
       List<StoredLayer> layers = file.read().map(Stored::layers).orElse(List.of());
-      loaded = layers;
+      cachedLayers = layers;
       return layers;
     } catch (IOException _) {
       throw new RefusedException(
@@ -127,7 +131,7 @@ public final class MapLayers implements LayerApi, LayerSource {
         .toList();
   }
 
-  /** Executes a request. */
+  /** Creates or revokes a map layer, and returns the result or the refusal. */
   public synchronized Reply submit(LayerRequest request) {
     try {
       return switch (request) {
@@ -187,7 +191,7 @@ public final class MapLayers implements LayerApi, LayerSource {
   private void store(List<StoredLayer> layers) throws IOException {
     Stored stored = new Stored(layers);
     file.write(stored);
-    loaded = stored.layers();
+    cachedLayers = stored.layers();
   }
 
   @Override
@@ -197,7 +201,7 @@ public final class MapLayers implements LayerApi, LayerSource {
     try {
       layers = layers();
     } catch (RefusedException _) {
-      return Optional.empty(); // The refusal names a file, which a stranger must not learn.
+      return Optional.empty(); // The refusal would reveal a path to an unauthenticated client.
     }
     return layers.stream()
         .filter(each -> each.secretSha256().equals(hash))
@@ -221,14 +225,14 @@ public final class MapLayers implements LayerApi, LayerSource {
 
   private byte[] render(StoredLayer layer, Function<LayerContent, byte[]> writer) {
     try {
-      if (rendering.tryAcquire(RENDER_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
+      if (renderPermit.tryAcquire(RENDER_WAIT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
         try {
           Precision precision = layer.exact() ? Precision.ALL : Precision.NONE;
           byte[] bytes = writer.apply(LayerContent.collect(api.get(), features, precision));
           lastReadByName.put(layer.name(), clock.instant());
           return bytes;
         } finally {
-          rendering.release();
+          renderPermit.release();
         }
       }
     } catch (InterruptedException _) {

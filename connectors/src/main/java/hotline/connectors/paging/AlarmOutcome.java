@@ -5,7 +5,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why an alarm no longer sounds.
+ * The reason why an alarm has stopped sounding.
  *
  * @param by the officer who acknowledged the alarm; null if nobody did, or the name is not known
  * @param at when the alarm was acknowledged or lifted, if that is known
@@ -21,7 +21,7 @@ record AlarmOutcome(Cause cause, @Nullable String by, @Nullable Instant at) {
     ACKNOWLEDGED,
     /** The sender lifted its STOP or DISTRESS before anybody acknowledged it. */
     LIFTED,
-    /** The alarm ended in some other way. */
+    /** The alarm ended without being acknowledged or lifted. */
     OVER
   }
 

@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Finds the alarms that sound in the duty room. Messages, calls and traffic are read from the API,
- * by the same conditions as on the officer's list. All other alarms come from a {@link
+ * using the same criteria as the officer's to-do list. All other alarms come from a {@link
  * ListAlarmReader}.
  *
  * <p>A query that fails hides only its own alarms, so a fault in the traffic monitor cannot prevent
@@ -45,13 +45,13 @@ final class AlarmReader {
   private static final Set<PagedKind> MESSAGE_KINDS =
       EnumSet.of(PagedKind.STOP, PagedKind.DISTRESS, PagedKind.WARNING, PagedKind.QUESTION);
 
-  private record Source(Set<PagedKind> kinds, Supplier<Stream<PagedAlarm>> query) {}
+  private record AlarmQuery(Set<PagedKind> kinds, Supplier<Stream<PagedAlarm>> query) {}
 
   private final LineApi api;
   private final ListAlarmReader list;
   private final LineMode mode;
   private final Set<PagedKind> pagedKinds;
-  private final List<Source> sources;
+  private final List<AlarmQuery> alarmQueries;
   private boolean failed;
   private boolean failureLogged;
 
@@ -60,13 +60,13 @@ final class AlarmReader {
     this.list = list;
     this.mode = mode;
     this.pagedKinds = pagedKinds;
-    sources =
+    alarmQueries =
         List.of(
-            new Source(MESSAGE_KINDS, this::messages),
-            new Source(Set.of(PagedKind.CALL), this::ringingCalls),
-            new Source(Set.of(PagedKind.TRAFFIC), this::trafficAlerts),
-            new Source(Set.of(PagedKind.PROXIMITY), this::proximityWarnings),
-            new Source(ListAlarmReader.KINDS, () -> list.soundingAlarms().stream()));
+            new AlarmQuery(MESSAGE_KINDS, this::messages),
+            new AlarmQuery(Set.of(PagedKind.CALL), this::ringingCalls),
+            new AlarmQuery(Set.of(PagedKind.TRAFFIC), this::trafficAlerts),
+            new AlarmQuery(Set.of(PagedKind.PROXIMITY), this::proximityWarnings),
+            new AlarmQuery(ListAlarmReader.KINDS, () -> list.soundingAlarms().stream()));
   }
 
   AlarmSnapshot read() {
@@ -74,10 +74,10 @@ final class AlarmReader {
     List<PagedAlarm> sounding = new ArrayList<>();
     Set<PagedKind> incomplete = EnumSet.noneOf(PagedKind.class);
     if (api.urgentOnly().isPresent()) {
-      // Without the record, the node may not know all messages and faults that it knew before.
+      // While the record is closed, messages and faults may be missing from the results.
       incomplete.addAll(pagedKinds);
     }
-    for (Source source : sources) {
+    for (AlarmQuery source : alarmQueries) {
       if (!Collections.disjoint(source.kinds(), pagedKinds)) {
         tryQuery(() ->
                 source.query().get().filter(each -> pagedKinds.contains(each.kind())).toList())
@@ -102,7 +102,7 @@ final class AlarmReader {
     } catch (RecordUnavailableException _) {
       return Optional.empty();
     } catch (RuntimeException e) {
-      // A query can also fail because the record is being closed.
+      // A failure is expected while the record is being closed, and is not reported then.
       if (api.urgentOnly().isEmpty()) {
         failed = true;
         if (!failureLogged) {
@@ -232,7 +232,10 @@ final class AlarmReader {
                 each.aircraft().stream().limit(3).map(one -> one.words().toString()).toList()));
   }
 
-  /** Returns a warning's id, which includes its time because its number restarts with the node. */
+  /**
+   * Returns the alarm id of a proximity warning. The id includes the time, because warning numbers
+   * are reused after a restart.
+   */
   private static String idOf(ProximityViews.Warning warning) {
     return "proximity-" + warning.raised().getEpochSecond() + "-" + warning.number();
   }

@@ -14,12 +14,16 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Sends alerts to one Prometheus Alertmanager, by version 2 of its API. An alert's labels are its
- * identity, so they are the same in every message about one alarm. They do not name the connector,
- * so that the members of a cluster recognise each other's copies.
+ * Sends alerts to one Prometheus Alertmanager, using version 2 of its API. Alertmanager identifies
+ * an alert by its labels, so all messages about one alarm have the same labels. The labels omit the
+ * connector's name, so that an Alertmanager cluster can deduplicate the alerts that its members
+ * receive.
  */
 final class AlertmanagerChannel extends JsonPostChannel {
-  /** How often a firing alert is sent again, because Alertmanager forgets it when it restarts. */
+  /**
+   * The interval at which a firing alert is resent, because Alertmanager loses its alerts on
+   * restart.
+   */
   static final Duration RESEND_INTERVAL = Duration.ofSeconds(30);
 
   /**
@@ -76,7 +80,7 @@ final class AlertmanagerChannel extends JsonPostChannel {
       annotations.put("acknowledged_by", outcome.by());
     }
     text.link(message).ifPresent(link -> alert.put("generatorURL", link));
-    // Without startsAt, Alertmanager would take an endsAt in the future for the start as well.
+    // If startsAt were omitted, Alertmanager would set it to endsAt, which is in the future.
     Instant now = text.clock().instant();
     alert.put("startsAt", startOf(message, now).toString());
     alert.put("endsAt", now.plus(validityOf(message)).toString());
@@ -84,7 +88,10 @@ final class AlertmanagerChannel extends JsonPostChannel {
     post(URI.create(server + API_PATH), toBytes(alerts), Map.of());
   }
 
-  /** Presents a repetition as the first page, because it only refreshes the same alert. */
+  /**
+   * Converts a repeated page into an initial one, because Alertmanager treats a repetition as a
+   * refresh of the same alert.
+   */
   private static PagerMessage asFirstPage(PagerMessage message) {
     return message.type() == PagerMessage.EventType.ALARM_REPEATED
         ? PagerMessage.of(PagerMessage.EventType.ALARM_RAISED, message.created(), message.alarm())

@@ -11,7 +11,7 @@ final class DeliveryFailure extends Exception {
   private static final long serialVersionUID = 1;
 
   enum Reason {
-    /** No connection could be made. A later connection shows that the problem has ended. */
+    /** No connection could be made. A successful probe clears this failure. */
     UNREACHABLE,
     /** The receiver refused the message or did not answer. */
     NOT_ACCEPTED,
@@ -29,7 +29,7 @@ final class DeliveryFailure extends Exception {
     this(reason, problem, Duration.ZERO);
   }
 
-  /** Creates a failure after which the receiver has asked for a pause. */
+  /** Creates a failure with the delay that the receiver has requested before the next attempt. */
   DeliveryFailure(Reason reason, Sentence problem, Duration pause) {
     super(problem.toString());
     this.reason = reason;

@@ -10,13 +10,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings that all receivers over HTTP share.
+ * The settings that are common to all HTTP receivers: webhook, ntfy and Alertmanager.
  *
  * @param url the URL, which is a secret because many services put a key into its path
  * @param authorization the value of the {@code Authorization} header, or null
  */
 record HttpReceiver(Secret url, ReceiverEndpoint endpoint, @Nullable Secret authorization) {
-  /** Reads the settings. The example of a URL appears in error messages. */
+  /** Parses the HTTP settings. {@code example} is a sample URL for use in error messages. */
   static HttpReceiver parse(SettingsTable table, String example) {
     String remedy = "give a URL like \"" + example + "\"";
     Secret url = table.secret("url").orElseThrow(() -> SettingsTable.invalid("url", remedy));

@@ -82,7 +82,7 @@ abstract class JsonPostChannel implements PagerChannel {
     }
     ResponseInfo response = exchange(request.build());
     if (response.statusCode() / 100 != 2) {
-      throw refusal(response);
+      throw toDeliveryFailure(response);
     }
   }
 
@@ -123,7 +123,7 @@ abstract class JsonPostChannel implements PagerChannel {
     }
   }
 
-  private DeliveryFailure refusal(ResponseInfo response) {
+  private DeliveryFailure toDeliveryFailure(ResponseInfo response) {
     String server = receiver.endpoint().hostAndPort();
     int status = response.statusCode();
     if (status == 410) {
@@ -146,8 +146,9 @@ abstract class JsonPostChannel implements PagerChannel {
   }
 
   /**
-   * Returns the pause that the header {@code Retry-After} asks for, up to a limit. A date is
-   * compared with the response's own date, because the receiver's clock may differ from this one.
+   * Returns the delay that the {@code Retry-After} header requests, up to a limit. If the header
+   * holds a date, the delay is measured from the response's {@code Date} header, because the
+   * receiver's clock may differ from this node's.
    */
   static Duration requestedPause(HttpHeaders headers) {
     String retryAfter = headers.firstValue("Retry-After").orElse("");
@@ -169,7 +170,7 @@ abstract class JsonPostChannel implements PagerChannel {
 
   @Override
   public final void probe() throws DeliveryFailure {
-    // Creating the client now spares the first page the time that this takes.
+    // Create the HTTP client in advance, so that its creation does not delay the first page.
     var _ = client();
     boolean tls = receiver.uri().getScheme().equals("https");
     ReceiverEndpoint.closeQuietly(receiver.endpoint().connect(new Socket(Proxy.NO_PROXY), tls));

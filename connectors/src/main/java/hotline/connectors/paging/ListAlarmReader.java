@@ -21,7 +21,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the alarms that exist only on the officer's list, such as conflicts and suspensions.
+ * Reads the alarms that exist only on the officer's to-do list, such as conflicts and suspensions.
  * Building that list is slow on a busy line and can wait for the record. It is therefore built in
  * the background, and {@link #soundingAlarms} answers from the latest result, so that the list
  * never delays the page for a STOP.
@@ -37,22 +37,23 @@ final class ListAlarmReader {
           PagedKind.FAULT,
           PagedKind.OTHER);
 
-  /** How long building the list may take before the reader reports a failure. */
+  /** How long building the to-do list may take before the reader reports a failure. */
   static final Duration READ_TIMEOUT = Duration.ofMinutes(1);
 
-  // The pause between two readings is a multiple of the time that a reading takes, within limits.
-  private static final int PAUSE_PER_READ_TIME = 20;
+  // The pause between two reads of the list is this multiple of the last read's duration, clamped
+  // to the following limits.
+  private static final int PAUSE_TO_READ_TIME_RATIO = 20;
   private static final long PAUSE_MIN_NS = Duration.ofMillis(500).toNanos();
   private static final long PAUSE_MAX_NS = Duration.ofSeconds(10).toNanos();
 
   private static final int REMEMBERED_KEYS_MAX = 10_000;
 
-  /** The node's list and clocks, and a test of whether its record is open. */
+  /** The node's to-do list, its clocks, and a check of whether its record is open. */
   record Source(
       AlarmList list, BooleanSupplier recordIsOpen, InstantSource clock, LongSupplier nanoTime) {}
 
   /**
-   * The result of building the list once.
+   * The alarms that one read of the to-do list has found.
    *
    * @param isComplete false if the record was closed, in which case items can be missing
    */
@@ -64,14 +65,20 @@ final class ListAlarmReader {
   private final String languageCode;
   private final boolean withDetails;
 
-  /** The keys of recent items by the ids of their alarms. An item can vanish once acknowledged. */
+  /**
+   * Maps recent alarm ids to the keys of their to-do items. The keys are retained so that an
+   * acknowledgement can still be found after its item has left the list.
+   */
   private final SequencedMap<String, String> keysByAlarmId = new LinkedHashMap<>();
 
   private Reading latest = new Reading(Map.of(), false, 0);
   private @Nullable Throwable failure;
   private @Nullable CompletableFuture<Reading> pending;
 
-  /** When the pending reading began or, if there is none, when the next one is due. */
+  /**
+   * The start time of the read in progress or, if none is in progress, the time at which the next
+   * read is due.
+   */
   private long startNs;
 
   ListAlarmReader(
@@ -85,10 +92,10 @@ final class ListAlarmReader {
   }
 
   /**
-   * Returns the alarms of the latest reading that have not been acknowledged since, and starts the
-   * next reading if it is due.
+   * Returns the alarms from the last read of the to-do list that are still unacknowledged, and
+   * starts the next read if it is due.
    *
-   * @throws IllegalStateException if the latest reading failed, or the pending one has timed out
+   * @throws IllegalStateException if the last read failed, or the read in progress has timed out
    */
   List<PagedAlarm> soundingAlarms() {
     long nowNs = source.nanoTime().getAsLong();
@@ -110,7 +117,10 @@ final class ListAlarmReader {
         .toList();
   }
 
-  /** Returns whether an alarm that {@link #soundingAlarms} did not return has stopped sounding. */
+  /**
+   * Returns whether the last read was complete, so that an alarm that is missing from {@link
+   * #soundingAlarms} has certainly ended.
+   */
   boolean isComplete() {
     return latest.isComplete();
   }
@@ -132,14 +142,16 @@ final class ListAlarmReader {
     latest = finished.resultNow();
     long elapsedNs = latest.endNs() - startNs;
     startNs =
-        latest.endNs() + Math.clamp(elapsedNs * PAUSE_PER_READ_TIME, PAUSE_MIN_NS, PAUSE_MAX_NS);
+        latest.endNs() + Math.clamp(elapsedNs * PAUSE_TO_READ_TIME_RATIO, PAUSE_MIN_NS, PAUSE_MAX_NS);
     latest.alarmsByKey().forEach((key, alarm) -> keysByAlarmId.putLast(alarm.id(), key));
     while (keysByAlarmId.size() > REMEMBERED_KEYS_MAX) {
       keysByAlarmId.pollFirstEntry();
     }
   }
 
-  /** Builds the list on a background thread. Known alarms retain the time at which they began. */
+  /**
+   * Reads the to-do list on a background thread. Alarms in {@code known} retain their start time.
+   */
   private Reading read(Map<String, PagedAlarm> known) {
     boolean recordWasOpen = source.recordIsOpen().getAsBoolean();
     List<AlarmList.Item> items = source.list().soundingItems(languageCode);
@@ -162,7 +174,7 @@ final class ListAlarmReader {
           case FAULT -> PagedKind.FAULT;
           case OTHER -> PagedKind.OTHER;
         };
-    // Receivers see the id, so it is a hash of the key, which can name flights and their times.
+    // The key can contain flight references and times, so receivers get only its hash as the id.
     String id =
         kind.word() + "-" + UUID.nameUUIDFromBytes(item.key().getBytes(StandardCharsets.UTF_8));
     List<String> details = withDetails ? List.of(item.description().get()) : List.of();

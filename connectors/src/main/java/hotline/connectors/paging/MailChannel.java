@@ -42,7 +42,7 @@ final class MailChannel implements PagerChannel {
   private final MailReceiver receiver;
   private final PagerText text;
 
-  /** The recipients who have yet to receive a message that others have received, by its id. */
+  /** For each partly delivered message, by id, the recipients who have not yet received it. */
   private final Map<String, List<Address>> remainingRecipientsById =
       Collections.synchronizedMap(
           new LinkedHashMap<>() {
@@ -59,16 +59,16 @@ final class MailChannel implements PagerChannel {
 
   @Override
   public void probe() throws DeliveryFailure {
-    converse(null);
+    runSmtpSession(null);
   }
 
   @Override
   public void send(PagerMessage message) throws DeliveryFailure {
-    converse(message);
+    runSmtpSession(message);
   }
 
-  /** Connects, signs in and, unless {@code message} is null, sends it. */
-  private void converse(@Nullable PagerMessage message) throws DeliveryFailure {
+  /** Connects to the SMTP server, authenticates, and sends the message unless it is null. */
+  private void runSmtpSession(@Nullable PagerMessage message) throws DeliveryFailure {
     Session session = createSession();
     SMTPTransport transport = createTransport(session);
     Socket socket =
@@ -80,7 +80,7 @@ final class MailChannel implements PagerChannel {
       }
       quit(transport);
     } catch (MessagingException e) {
-      throw describe(e, transport);
+      throw toDeliveryFailure(e, transport);
     } finally {
       ReceiverEndpoint.closeQuietly(socket);
     }
@@ -161,11 +161,11 @@ final class MailChannel implements PagerChannel {
     try {
       transport.close();
     } catch (MessagingException _) {
-      // The server has already accepted the mail.
+      // A failed QUIT is harmless, because the server has already accepted the mail.
     }
   }
 
-  private DeliveryFailure describe(MessagingException failure, SMTPTransport transport) {
+  private DeliveryFailure toDeliveryFailure(MessagingException failure, SMTPTransport transport) {
     ReceiverEndpoint endpoint = receiver.endpoint();
     String server = endpoint.hostAndPort();
     int code = transport.getLastReturnCode();
@@ -195,7 +195,7 @@ final class MailChannel implements PagerChannel {
     return Stream.ofNullable(failure.getValidSentAddresses()).anyMatch(each -> each.length > 0);
   }
 
-  /** Returns whether the server has answered the greeting without offering a required STARTTLS. */
+  /** Returns whether STARTTLS is required but the server's EHLO response did not offer it. */
   private boolean lacksStartTls(SMTPTransport transport) {
     return receiver.security() == Security.STARTTLS
         && transport.getLastReturnCode() == 250

@@ -73,7 +73,7 @@ record MailReceiver(
         return ReceiverEndpoint.of(uri.getHost(), uri.getPort(), table);
       }
     } catch (URISyntaxException _) {
-      // The remedy is the same as for a missing port.
+      // A malformed address is reported below, with the same message as a missing port.
     }
     throw SettingsTable.invalid("server", "give a host and a port, like " + example);
   }

@@ -15,9 +15,10 @@ final class NtfyChannel extends JsonPostChannel {
   private static final int PRIORITY_DEFAULT = 3;
 
   /**
-   * The settings of a topic.
+   * The settings for publishing to one ntfy topic.
    *
-   * @param topic the topic's name, which is all that protects a topic on an open server
+   * @param topic the topic's name; it is a secret, because anyone who knows it can use the topic on
+   *     a server without access control
    */
   record Settings(HttpReceiver http, Secret topic) implements Receiver {
     static Settings parse(SettingsTable table) {
@@ -70,7 +71,8 @@ final class NtfyChannel extends JsonPostChannel {
   }
 
   /**
-   * Returns a message's priority. A test has the highest, so that it shows how a STOP will ring.
+   * Returns a message's ntfy priority. A test message gets the highest priority, so that the phone
+   * rings as it would for a STOP.
    */
   private static int priorityOf(PagerMessage message) {
     PagedAlarm alarm = message.alarm();

@@ -16,11 +16,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what one receiver is sent, and when. An alarm is paged once it has sounded for its delay,
- * and again at each interval until it ends. Its end is then reported.
+ * Decides which messages are sent to one receiver, and when. An alarm is paged once it has sounded
+ * for its delay, and again at each interval until it ends. Its end is then reported.
  *
- * <p>Another party decides how many alarms there are, so two limits apply to each combination of
- * kind and party. More than {@link #SINGLE_ALARMS_MAX} alarms are collapsed into one flood, and new
+ * <p>Another party can cause any number of alarms, so two limits apply to each combination of kind
+ * and party. More than {@link #SINGLE_ALARMS_MAX} alarms are collapsed into one flood, and new
  * pages are rate-limited. A page that exceeds the rate is delayed rather than discarded, and the
  * newest alarm goes first. The limits of one kind or party never delay another.
  *
@@ -47,14 +47,17 @@ final class PageSchedule {
               (PagedAlarm each) -> Objects.requireNonNullElse(each.arrived(), Instant.MAX))
           .thenComparing(PagedAlarm::time);
 
-  /** An alarm whose end the receiver has yet to learn; {@code outcome} is null while it sounds. */
+  /**
+   * A paged alarm whose end has not yet been reported to the receiver. {@code outcome} is null
+   * while the alarm is still sounding.
+   */
   record Unfinished(PagedAlarm alarm, @Nullable AlarmOutcome outcome) {
     Unfinished {
       Objects.requireNonNull(alarm);
     }
   }
 
-  private static final class Tracked {
+  private static final class TrackedAlarm {
     PagedAlarm alarm;
     long sinceNs;
 
@@ -63,28 +66,36 @@ final class PageSchedule {
 
     long pagedNs;
 
-    /** Whether there is news that calls for a page before the next repetition. */
-    boolean hasNews = true;
+    /**
+     * Whether the alarm is new or has escalated, so that it is paged before its next repetition.
+     */
+    boolean needsNewPage = true;
 
     /** Whether the latest snapshot listed the alarm. */
     boolean listed;
 
-    /** When the alarm last could have been sounding. */
-    long possibleNs;
+    /**
+     * The last time at which the alarm was listed, or could have been hidden by a flood or an
+     * incomplete snapshot.
+     */
+    long lastPossiblySoundingNs;
 
-    Tracked(PagedAlarm alarm, long sinceNs, long nowNs) {
+    TrackedAlarm(PagedAlarm alarm, long sinceNs, long nowNs) {
       this.alarm = alarm;
       this.sinceNs = sinceNs;
-      possibleNs = nowNs;
+      lastPossiblySoundingNs = nowNs;
     }
   }
 
   private final PagingPolicy policy;
   private final PagerQueue queue;
   private final Runnable onDropped;
-  private final Map<String, Tracked> trackedById = new LinkedHashMap<>();
+  private final Map<String, TrackedAlarm> trackedById = new LinkedHashMap<>();
 
-  /** For each flood id, when its allowance of pages will be full again. Absent if it is full. */
+  /**
+   * For each flood id, the time at which its token bucket will be full again. Full buckets have no
+   * entry.
+   */
   private final Map<String, Long> refilledNsByFloodId = new HashMap<>();
 
   private long nextHeartbeatNs;
@@ -97,7 +108,10 @@ final class PageSchedule {
     nextHeartbeatNs = nowNs;
   }
 
-  /** Returns what {@link #resume} needs after a restart. It contains no details of any alarm. */
+  /**
+   * Returns the alarms that {@link #resume} needs after a restart, without their texts, positions
+   * or call signs.
+   */
   List<Unfinished> unfinished() {
     return Stream.concat(
             queue.reports().stream()
@@ -108,14 +122,17 @@ final class PageSchedule {
         .toList();
   }
 
-  /** Resumes after a restart. Alarms that are still sounding are paged again without delay. */
+  /**
+   * Restores the saved alarms after a restart. Alarms that are still sounding are paged again
+   * without delay.
+   */
   void resume(List<Unfinished> unfinished, long nowNs, Instant now) {
     for (Unfinished each : unfinished) {
       AlarmOutcome outcome = each.outcome();
       if (outcome != null) {
         queue.add(PagerMessage.reportOf(each.alarm(), outcome, now), nowNs);
       } else if (policy.kinds().contains(each.alarm().kind())) {
-        Tracked tracked = new Tracked(each.alarm(), nowNs, nowNs);
+        TrackedAlarm tracked = new TrackedAlarm(each.alarm(), nowNs, nowNs);
         tracked.paged = each.alarm();
         tracked.pagedNs = nowNs - FLOOD_PAGE_INTERVAL.toNanos();
         trackedById.put(each.alarm().id(), tracked);
@@ -129,17 +146,17 @@ final class PageSchedule {
         snapshot.sounding().stream().collect(Collectors.groupingBy(PagedAlarm::floodId));
     trackedById.values().forEach(each -> each.listed = false);
     groups.forEach((floodId, alarms) -> trackGroup(floodId, alarms, nowNs, now));
-    for (Tracked each : List.copyOf(trackedById.values())) {
-      boolean possible =
+    for (TrackedAlarm each : List.copyOf(trackedById.values())) {
+      boolean possiblySounding =
           each.listed
               || snapshot.incompleteKinds().contains(each.alarm.kind())
               || groups.getOrDefault(each.alarm.floodId(), List.of()).stream()
                   .anyMatch(PagedAlarm::isFlood);
-      if (possible) {
-        each.possibleNs = nowNs;
+      if (possiblySounding) {
+        each.lastPossiblySoundingNs = nowNs;
       }
       if (!each.listed) {
-        boolean timedOut = nowNs - each.possibleNs >= ABSENCE_TIMEOUT.toNanos();
+        boolean timedOut = nowNs - each.lastPossiblySoundingNs >= ABSENCE_TIMEOUT.toNanos();
         snapshot
             .outcomes()
             .apply(each.alarm)
@@ -160,7 +177,7 @@ final class PageSchedule {
     List<PagedAlarm> collapsed = new ArrayList<>();
     long floodSinceNs = nowNs;
     for (PagedAlarm alarm : alarms) {
-      Tracked known = alarm.isFlood() ? null : trackedById.get(alarm.id());
+      TrackedAlarm known = alarm.isFlood() ? null : trackedById.get(alarm.id());
       long sinceNs = known != null ? known.sinceNs : nowNs - ageOf(alarm, now).toNanos();
       if (!collapse || (known != null && known.paged != null)) {
         track(alarm, sinceNs, nowNs);
@@ -188,10 +205,10 @@ final class PageSchedule {
   }
 
   private void track(PagedAlarm alarm, long sinceNs, long nowNs) {
-    Tracked tracked =
-        trackedById.computeIfAbsent(alarm.id(), _ -> new Tracked(alarm, sinceNs, nowNs));
+    TrackedAlarm tracked =
+        trackedById.computeIfAbsent(alarm.id(), _ -> new TrackedAlarm(alarm, sinceNs, nowNs));
     PagedAlarm previous = tracked.alarm;
-    tracked.hasNews |=
+    tracked.needsNewPage |=
         alarm.count() > previous.count()
             || (alarm.count() == previous.count() && !alarm.source().equals(previous.source()))
             || (alarm.variant() == PagedAlarm.Variant.LOST
@@ -200,11 +217,12 @@ final class PageSchedule {
     tracked.listed = true;
   }
 
-  private void finish(Tracked tracked, AlarmOutcome outcome, long nowNs, Instant now) {
+  private void finish(TrackedAlarm tracked, AlarmOutcome outcome, long nowNs, Instant now) {
     trackedById.remove(tracked.alarm.id());
     boolean acknowledged = outcome.cause() == AlarmOutcome.Cause.ACKNOWLEDGED;
     if (acknowledged) {
-      // Only this party's officers can acknowledge, so another party cannot exploit this.
+      // An acknowledgement resets the rate limit. Another party cannot exploit this, because only
+      // this party's officers can acknowledge.
       refilledNsByFloodId.remove(tracked.alarm.floodId());
     }
     PagedAlarm paged = tracked.paged;
@@ -217,16 +235,16 @@ final class PageSchedule {
 
   /** Queues the pages that have become due. */
   void queueDuePages(long nowNs, Instant now) {
-    List<Tracked> newestFirst =
+    List<TrackedAlarm> newestFirst =
         trackedById.values().stream()
             .filter(each -> each.listed)
             .sorted(Comparator.comparing(each -> each.alarm, OLDEST_FIRST.reversed()))
             .toList();
-    for (Tracked each : newestFirst) {
-      if (each.hasNews && isReadyForNewPage(each, nowNs) && takeAllowance(each.alarm, nowNs)) {
+    for (TrackedAlarm each : newestFirst) {
+      if (each.needsNewPage && isReadyForNewPage(each, nowNs) && tryAcquirePageToken(each.alarm, nowNs)) {
         queuePage(each, EventType.ALARM_RAISED, nowNs, now);
       } else if (queue.hasUnsentMessage(each.alarm.id())) {
-        // The interval until the repetition begins when the receiver has accepted the page.
+        // The repeat interval starts only when the receiver has accepted the page.
         each.pagedNs = each.alarm.isFlood() ? each.pagedNs : nowNs;
       } else if (isRepetitionDue(each, nowNs)) {
         queuePage(each, EventType.ALARM_REPEATED, nowNs, now);
@@ -234,22 +252,25 @@ final class PageSchedule {
     }
   }
 
-  private boolean isReadyForNewPage(Tracked tracked, long nowNs) {
+  private boolean isReadyForNewPage(TrackedAlarm tracked, long nowNs) {
     return tracked.paged == null
         ? nowNs - tracked.sinceNs >= policy.delayOf(tracked.alarm.kind()).toNanos()
         : !tracked.alarm.isFlood() || nowNs - tracked.pagedNs >= FLOOD_PAGE_INTERVAL.toNanos();
   }
 
-  private boolean isRepetitionDue(Tracked tracked, long nowNs) {
-    Tracked flood = trackedById.get(tracked.alarm.floodId());
+  private boolean isRepetitionDue(TrackedAlarm tracked, long nowNs) {
+    TrackedAlarm flood = trackedById.get(tracked.alarm.floodId());
     boolean repeatedByFlood = !tracked.alarm.isFlood() && flood != null && flood.paged != null;
     return tracked.paged != null
         && !repeatedByFlood
         && nowNs - tracked.pagedNs >= policy.repeat().toNanos();
   }
 
-  /** Takes one page from the token bucket of the alarm's kind and party, unless it is empty. */
-  private boolean takeAllowance(PagedAlarm alarm, long nowNs) {
+  /**
+   * Takes one token from the rate limiter for the alarm's kind and party. Returns false if no token
+   * is available.
+   */
+  private boolean tryAcquirePageToken(PagedAlarm alarm, long nowNs) {
     long intervalNs = SUSTAINED_PAGE_INTERVAL.toNanos();
     long debtNs = Math.max(0, refilledNsByFloodId.getOrDefault(alarm.floodId(), nowNs) - nowNs);
     if (debtNs > (BURST_PAGES - 1) * intervalNs) {
@@ -259,14 +280,14 @@ final class PageSchedule {
     return true;
   }
 
-  private void queuePage(Tracked tracked, EventType type, long nowNs, Instant now) {
+  private void queuePage(TrackedAlarm tracked, EventType type, long nowNs, Instant now) {
     queue.add(PagerMessage.of(type, now, tracked.alarm), nowNs);
     tracked.paged = tracked.alarm;
     tracked.pagedNs = nowNs;
-    tracked.hasNews = false;
+    tracked.needsNewPage = false;
   }
 
-  /** Queues a heartbeat if one is due. It replaces one that the receiver has not accepted. */
+  /** Queues a heartbeat if one is due. It replaces any earlier heartbeat that is still unsent. */
   void queueDueHeartbeat(long nowNs, Instant now) {
     Duration interval = policy.heartbeat();
     if (interval != null && nowNs - nextHeartbeatNs >= 0) {

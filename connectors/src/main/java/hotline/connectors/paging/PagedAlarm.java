@@ -8,14 +8,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An alarm that sounds in the duty room, or a flood of similar ones.
+ * An alarm that sounds in the duty room, or a flood, which is a group of alarms of the same kind
+ * from the same party.
  *
  * @param id identifies the alarm or the flood to receivers
  * @param source the id of the single alarm that the other fields describe; for a flood, the newest
  * @param party the party that caused the alarm; null if this node raised it
  * @param time the time that is shown, which for a message is when its sender signed it
  * @param arrived when the alarm began by this node's clock; null if that is not known
- * @param path the path of the page that shows the alarm
+ * @param path the path of the console page that shows the alarm
  * @param count the number of alarms, which is 1 except for a flood
  * @param details the texts, positions and call signs, which are sent only if the settings allow it
  */
@@ -31,7 +32,7 @@ record PagedAlarm(
     String path,
     long count,
     List<String> details) {
-  /** Rejects the missing values of a damaged state file. */
+  /** Rejects null components, which can come from a damaged state file. */
   PagedAlarm {
     Stream.of(id, source, kind, variant, mode, time, path).forEach(Objects::requireNonNull);
     details = List.copyOf(details);
@@ -48,7 +49,7 @@ record PagedAlarm(
     LOST
   }
 
-  /** Returns the id of the flood to which this alarm would belong. */
+  /** Returns the id under which alarms of this kind and party are grouped as a flood. */
   String floodId() {
     return "flood-" + kind.word() + (party == null ? "" : "-" + party);
   }
@@ -57,7 +58,7 @@ record PagedAlarm(
     return id.equals(floodId());
   }
 
-  /** Returns a flood of the given size whose newest alarm is this one. */
+  /** Returns an alarm that represents a flood of the given size, with this alarm as the newest. */
   PagedAlarm asFloodOf(long size) {
     return new PagedAlarm(
         floodId(), source, kind, variant, party, mode, time, arrived, "/todo", size, details);

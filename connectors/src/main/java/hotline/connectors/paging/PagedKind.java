@@ -21,9 +21,9 @@ enum PagedKind {
   SUSPENSION,
   /** A message that asks for an answer by a deadline, such as a question or a line check. */
   QUESTION,
-  /** A warning of the node that sounds, for example because another party cannot be reached. */
+  /** A node warning that raises an alarm, for example because another party cannot be reached. */
   FAULT,
-  /** Any other item that sounds on the officer's list, such as an offer or a refusal. */
+  /** Any other audible item on the officer's to-do list, such as an offer or a refusal. */
   OTHER;
 
   /** Returns the name of this kind in the settings and in JSON. */
@@ -31,7 +31,9 @@ enum PagedKind {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /** Returns whether this kind is paged after the delay {@code stop-after}. */
+  /**
+   * Returns whether this kind uses the paging delay {@code stop-after} instead of {@code after}.
+   */
   boolean isStopOrDistress() {
     return this == STOP || this == DISTRESS;
   }

@@ -20,8 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Pages one receiver. One thread watches the node's alarms and keeps the schedule, and each attempt
- * to send runs on a further thread, so a slow receiver never delays the discovery of a STOP.
+ * Sends pages about alarms to one receiver. One thread watches the node's alarms and updates the
+ * schedule, and each delivery attempt runs on a separate thread, so a slow receiver never delays
+ * the discovery of a STOP.
  *
  * <p>The watching thread is never interrupted, because an interrupt during a query would close the
  * node's files for all other threads too.
@@ -34,9 +35,9 @@ final class Pager implements Connector {
   /** How often the alarms are read if the node reports no change. */
   private static final Duration IDLE_READ_INTERVAL = Duration.ofSeconds(1);
 
-  // The pause between two readings is a multiple of the time that a reading takes, within limits.
-  // This keeps a busy node's changes from occupying a core.
-  private static final int PAUSE_PER_READ_TIME = 4;
+  // The pause between two reads of the alarms is this multiple of the last read's duration, clamped
+  // to the following limits. This prevents the pager from occupying a core on a busy node.
+  private static final int PAUSE_TO_READ_TIME_RATIO = 4;
   private static final long PAUSE_MIN_NS = Duration.ofMillis(50).toNanos();
   private static final long PAUSE_MAX_NS = Duration.ofMillis(400).toNanos();
 
@@ -57,10 +58,11 @@ final class Pager implements Connector {
   private final Queue<Runnable> results = new ConcurrentLinkedQueue<>();
 
   /**
-   * Whether the receiver has failed to accept a message, and has accepted none since. A successful
-   * probe would not show that it works, so none is made.
+   * Whether the receiver was reachable but did not accept a message, and has accepted none since.
+   * Probes are suspended meanwhile, because a successful connection would wrongly clear the
+   * failure.
    */
-  private volatile boolean refusing;
+  private volatile boolean receiverRejectsMessages;
 
   // Only the watching thread uses the following fields, except that close() closes the file.
   private final AlarmReader reader;
@@ -69,7 +71,7 @@ final class Pager implements Connector {
   private final PagerStateFile stateFile;
   private long nextProbeNs;
   private boolean probing;
-  private boolean blind;
+  private boolean internalFailureReported;
 
   Pager(PagerSettings.Parsed settings, ConnectorContext context) {
     host = context.host();
@@ -127,13 +129,13 @@ final class Pager implements Connector {
         long changes = host.api().awaitChange(readChanges, waitMs);
         long startNs = nanoTime();
         boolean read = changes != readChanges || startNs - readNs >= IDLE_READ_INTERVAL.toNanos();
-        runRound(read);
+        runIteration(read);
         pauseNs = 0;
         if (read) {
           readChanges = changes;
           readNs = startNs;
           long elapsedNs = nanoTime() - startNs;
-          pauseNs = Math.clamp(elapsedNs * PAUSE_PER_READ_TIME, PAUSE_MIN_NS, PAUSE_MAX_NS);
+          pauseNs = Math.clamp(elapsedNs * PAUSE_TO_READ_TIME_RATIO, PAUSE_MIN_NS, PAUSE_MAX_NS);
         }
       }
       applyResults();
@@ -143,7 +145,7 @@ final class Pager implements Connector {
     }
   }
 
-  private void runRound(boolean readAlarms) {
+  private void runIteration(boolean readAlarms) {
     try {
       applyResults();
       Instant now = host.clock().instant();
@@ -158,24 +160,24 @@ final class Pager implements Connector {
       queue.takeDue(nanoTime()).forEach(this::startSending);
       stateFile.save(schedule.unfinished());
       if (reader.hasFailed()) {
-        reportBlindness();
+        reportInternalFailure();
       } else {
-        blind = false;
+        internalFailureReported = false;
         startProbeIfDue();
       }
     } catch (RuntimeException | Error e) {
-      if (!blind) {
+      if (!internalFailureReported) {
         LOG.atError().setCause(e).log("paging failed, and is being retried");
       }
-      reportBlindness();
+      reportInternalFailure();
     }
   }
 
-  private void reportBlindness() {
-    if (!blind) {
+  private void reportInternalFailure() {
+    if (!internalFailureReported) {
       health.recordFailure(Sentence.of("paging.problem.internal"));
     }
-    blind = true;
+    internalFailureReported = true;
     nextProbeNs = nanoTime();
   }
 
@@ -187,14 +189,15 @@ final class Pager implements Connector {
 
   private void startSending(PagerMessage message) {
     runInBackground(() -> {
-      DeliveryFailure failure = attempt(() -> channel.send(message));
+      DeliveryFailure failure = runAttempt(() -> channel.send(message));
       results.add(() -> {
         queue.complete(message, failure, nanoTime());
-        noteResult(failure);
+        updateRejectionState(failure);
         if (failure == null) {
           health.recordSent();
-          // Recording a success has cleared the problem, which must be reported again.
-          blind = false;
+          // recordSent() has cleared the reported problem, so a read failure must be reported
+          // again.
+          internalFailureReported = false;
         } else if (closed.getCount() > 0) {
           health.recordFailure(failure.problem());
         }
@@ -203,22 +206,22 @@ final class Pager implements Connector {
     });
   }
 
-  private void noteResult(@Nullable DeliveryFailure failure) {
-    refusing = failure != null && (refusing || failure.reason() != Reason.UNREACHABLE);
+  private void updateRejectionState(@Nullable DeliveryFailure failure) {
+    receiverRejectsMessages = failure != null && (receiverRejectsMessages || failure.reason() != Reason.UNREACHABLE);
   }
 
   private void startProbeIfDue() {
-    if (probing || refusing || queue.hasMessagesInFlight() || nanoTime() - nextProbeNs < 0) {
+    if (probing || receiverRejectsMessages || queue.hasMessagesInFlight() || nanoTime() - nextProbeNs < 0) {
       return;
     }
     probing = true;
     runInBackground(() -> {
-      DeliveryFailure failure = attempt(channel::probe);
+      DeliveryFailure failure = runAttempt(channel::probe);
       results.add(() -> {
         probing = false;
         if (failure != null) {
           health.recordFailure(failure.problem());
-        } else if (!refusing && !blind) {
+        } else if (!receiverRejectsMessages && !internalFailureReported) {
           health.recordContact();
         }
         scheduleProbe(failure);
@@ -227,7 +230,8 @@ final class Pager implements Connector {
   }
 
   /**
-   * Schedules the next probe. A refused sign-in is not repeated soon, lest the account be locked.
+   * Schedules the next connection probe. Only an unreachable receiver is probed again soon, because
+   * repeating a rejected login could lock the account.
    */
   private void scheduleProbe(@Nullable DeliveryFailure failure) {
     boolean unreachable = failure != null && failure.reason() == Reason.UNREACHABLE;
@@ -244,8 +248,8 @@ final class Pager implements Connector {
     void run() throws DeliveryFailure;
   }
 
-  /** Makes an attempt, and returns its failure or null. */
-  private static @Nullable DeliveryFailure attempt(Attempt attempt) {
+  /** Runs a delivery attempt or a probe. Returns the failure, or null if it succeeded. */
+  private static @Nullable DeliveryFailure runAttempt(Attempt attempt) {
     try {
       attempt.run();
       return null;
@@ -265,10 +269,10 @@ final class Pager implements Connector {
   public Sentence test() throws ConnectorException {
     PagerMessage message =
         PagerMessage.of(PagerMessage.EventType.TEST, host.clock().instant(), null);
-    DeliveryFailure failure = attempt(() -> channel.send(message));
-    noteResult(failure);
+    DeliveryFailure failure = runAttempt(() -> channel.send(message));
+    updateRejectionState(failure);
     results.add(() -> {
-      blind = false;
+      internalFailureReported = false;
       scheduleProbe(failure);
     });
     if (failure != null) {

@@ -1,12 +1,13 @@
 package hotline.connectors.paging;
 
 /**
- * The protocol of one kind of receiver. Each method returns or fails within a bounded time.
+ * Delivers messages in the protocol of one kind of receiver. Each method returns or fails within a
+ * bounded time.
  *
  * <p>Implementations are thread-safe.
  */
 interface PagerChannel extends AutoCloseable {
-  /** Makes one attempt to have the receiver accept a message. */
+  /** Makes one attempt to deliver a message to the receiver. */
   void send(PagerMessage message) throws DeliveryFailure;
 
   /** Checks that the receiver accepts a connection, without sending it a message. */

@@ -31,7 +31,7 @@ record PagerMessage(
     }
   }
 
-  /** Creates a message that reports no outcome. */
+  /** Creates a page, a heartbeat or a test message. */
   static PagerMessage of(EventType type, Instant now, @Nullable PagedAlarm alarm) {
     return new PagerMessage(newId(), type, now, alarm, null);
   }
@@ -51,12 +51,15 @@ record PagerMessage(
     return "msg_" + UUID.randomUUID().toString().replace("-", "");
   }
 
-  /** Returns the alarm's id, or the type if there is no alarm. */
+  /**
+   * Returns the key under which this message is queued: the alarm's id, or the message's type if
+   * there is no alarm.
+   */
   String topic() {
     return alarm == null ? type.word() : alarm.id();
   }
 
-  /** Returns whether this message pages for an alarm that is still sounding. */
+  /** Returns whether this message is a page about an alarm that is still sounding. */
   boolean isPage() {
     return alarm != null && outcome == null;
   }

@@ -15,13 +15,16 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The queue holds one message for each alarm, and a newer message replaces the older one. A page
  * is therefore never retried after its alarm has ended. Messages about one alarm are never in
- * flight together, so they arrive in order. Pages for a STOP or DISTRESS have attempts reserved for
- * them, so they do not wait for other messages to time out.
+ * flight together, so they arrive in order. Pages for a STOP or DISTRESS have their own limit on
+ * concurrent attempts, so they do not wait for other messages to time out.
  *
  * <p>This class is not thread-safe.
  */
 final class PagerQueue {
-  /** The limit on waiting reports of alarms that have ended. {@link PageSchedule} limits pages. */
+  /**
+   * The maximum number of queued reports that an alarm has ended. The number of pages is limited by
+   * {@link PageSchedule}.
+   */
   static final int REPORTS_MAX = 100;
 
   private static final Duration REPORT_LIFETIME = Duration.ofHours(1);
@@ -30,34 +33,34 @@ final class PagerQueue {
   private static final int STOPS_IN_FLIGHT_MAX = 4;
   private static final int OTHERS_IN_FLIGHT_MAX = 4;
 
-  private static final class Waiting {
+  private static final class QueuedMessage {
     final PagerMessage message;
     final long queuedNs;
     long dueNs;
     int failures;
     boolean partlyAccepted;
 
-    Waiting(PagerMessage message, long nowNs) {
+    QueuedMessage(PagerMessage message, long nowNs) {
       this.message = message;
       queuedNs = nowNs;
       dueNs = nowNs;
     }
   }
 
-  private final Map<String, Waiting> waitingByTopic = new LinkedHashMap<>();
+  private final Map<String, QueuedMessage> waitingByTopic = new LinkedHashMap<>();
   private final Map<String, PagerMessage> inFlightByTopic = new HashMap<>();
   private final Runnable onDropped;
   private long pausedUntilNs;
 
-  /** Creates a queue that runs {@code onDropped} for each message that it gives up. */
+  /** Creates a queue that runs {@code onDropped} for each message that it discards unsent. */
   PagerQueue(long nowNs, Runnable onDropped) {
     pausedUntilNs = nowNs;
     this.onDropped = onDropped;
   }
 
   void add(PagerMessage message, long nowNs) {
-    Waiting replaced = waitingByTopic.remove(message.topic());
-    waitingByTopic.put(message.topic(), new Waiting(message, nowNs));
+    QueuedMessage replaced = waitingByTopic.remove(message.topic());
+    waitingByTopic.put(message.topic(), new QueuedMessage(message, nowNs));
     if (replaced != null
         && replaced.message.type() == EventType.ALARM_RAISED
         && replaced.failures > 0
@@ -72,7 +75,7 @@ final class PagerQueue {
 
   /** Returns whether a message on this topic is waiting, and has not reached any recipient. */
   boolean hasUnsentMessage(String topic) {
-    Waiting waiting = waitingByTopic.get(topic);
+    QueuedMessage waiting = waitingByTopic.get(topic);
     return waiting != null && !waiting.partlyAccepted;
   }
 
@@ -80,7 +83,7 @@ final class PagerQueue {
     return !inFlightByTopic.isEmpty();
   }
 
-  /** Returns the waiting reports of alarms that have ended, oldest first. */
+  /** Returns the queued messages that report the end of an alarm, oldest first. */
   List<PagerMessage> reports() {
     return waitingByTopic.values().stream()
         .map(each -> each.message)
@@ -88,18 +91,21 @@ final class PagerQueue {
         .toList();
   }
 
-  /** Returns the messages to attempt now. Each one must later be passed to {@link #complete}. */
+  /**
+   * Returns the messages that are due to be sent. Each one must later be passed to {@link
+   * #complete}.
+   */
   List<PagerMessage> takeDue(long nowNs) {
-    List<Waiting> due =
+    List<QueuedMessage> due =
         waitingByTopic.values().stream()
             .filter(each -> nowNs - each.dueNs >= 0)
             .filter(each -> nowNs - pausedUntilNs >= 0 || isFirstAttemptOfStop(each))
             .sorted(
-                Comparator.comparingInt(PagerQueue::rank).thenComparingInt(each -> each.failures))
+                Comparator.comparingInt(PagerQueue::priorityOf).thenComparingInt(each -> each.failures))
             .toList();
     List<PagerMessage> taken = new ArrayList<>();
-    for (Waiting each : due) {
-      if (hasRoomFor(each.message)
+    for (QueuedMessage each : due) {
+      if (hasFreeSlotFor(each.message)
           && inFlightByTopic.putIfAbsent(each.message.topic(), each.message) == null) {
         taken.add(each.message);
       }
@@ -107,7 +113,7 @@ final class PagerQueue {
     return taken;
   }
 
-  private static boolean isFirstAttemptOfStop(Waiting waiting) {
+  private static boolean isFirstAttemptOfStop(QueuedMessage waiting) {
     return isStopPage(waiting.message)
         && waiting.message.type() == EventType.ALARM_RAISED
         && waiting.failures == 0;
@@ -118,11 +124,11 @@ final class PagerQueue {
     return alarm != null && message.isPage() && alarm.kind().isStopOrDistress();
   }
 
-  private static int rank(Waiting waiting) {
+  private static int priorityOf(QueuedMessage waiting) {
     return waiting.message.isPage() ? 0 : waiting.message.type() == EventType.HEARTBEAT ? 1 : 2;
   }
 
-  private boolean hasRoomFor(PagerMessage message) {
+  private boolean hasFreeSlotFor(PagerMessage message) {
     boolean stop = isStopPage(message);
     long similar =
         inFlightByTopic.values().stream().filter(each -> isStopPage(each) == stop).count();
@@ -135,7 +141,7 @@ final class PagerQueue {
     if (failure != null && nowNs + failure.pause().toNanos() - pausedUntilNs > 0) {
       pausedUntilNs = nowNs + failure.pause().toNanos();
     }
-    Waiting waiting = waitingByTopic.get(message.topic());
+    QueuedMessage waiting = waitingByTopic.get(message.topic());
     if (waiting == null || !waiting.message.equals(message)) {
       return;
     }

@@ -31,30 +31,30 @@ public final class PagerSettings {
   }
 
   public static ConnectorSettings webhook(SettingsTable table) {
-    return complete(
+    return withCommonSettings(
         table,
         WebhookChannel.Settings.parse(table),
         PagingPolicy.parse(table, null, PagingPolicy.parseHeartbeat(table)));
   }
 
   public static ConnectorSettings mail(SettingsTable table) {
-    return complete(table, MailReceiver.parse(table), PagingPolicy.parse(table, null, null));
+    return withCommonSettings(table, MailReceiver.parse(table), PagingPolicy.parse(table, null, null));
   }
 
   public static ConnectorSettings ntfy(SettingsTable table) {
-    return complete(
+    return withCommonSettings(
         table, NtfyChannel.Settings.parse(table), PagingPolicy.parse(table, null, null));
   }
 
   public static ConnectorSettings alertmanager(SettingsTable table) {
     var heartbeat = PagingPolicy.parseHeartbeat(table);
-    return complete(
+    return withCommonSettings(
         table,
         AlertmanagerChannel.Settings.parse(table, heartbeat),
         PagingPolicy.parse(table, AlertmanagerChannel.RESEND_INTERVAL, heartbeat));
   }
 
-  private static ConnectorSettings complete(
+  private static ConnectorSettings withCommonSettings(
       SettingsTable table, PagerChannel.Receiver receiver, PagingPolicy policy) {
     String language = table.string("language").orElse("en");
     List<String> codes = Languages.BUILT_IN.codes();

@@ -13,16 +13,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Persists the alarms whose end a receiver has yet to learn. Losing the file costs only those
- * reports, because sounding alarms are read from the node. Paging therefore never waits for the
- * file to be written, and continues if it cannot be.
+ * Persists the paged alarms whose end has not yet been reported to the receiver. If the file is
+ * lost, only those reports are lost, because sounding alarms are read from the node. Paging
+ * therefore never waits for the file to be written, and continues if it cannot be.
  *
  * <p>This class is not thread-safe.
  */
 final class PagerStateFile {
   private static final Logger LOG = LoggerFactory.getLogger(PagerStateFile.class);
 
-  /** The contents of the file. */
+  /** The JSON contents of a pager's state file. */
   record Stored(List<Unfinished> unfinished) {
     Stored {
       unfinished = List.copyOf(unfinished);
@@ -31,7 +31,9 @@ final class PagerStateFile {
 
   private final StateFile<Stored> file;
 
-  /** Writes in the background. A newer request replaces one that is still waiting. */
+  /**
+   * Writes the state file in the background. A new write replaces any write that is still queued.
+   */
   private final ThreadPoolExecutor writer =
       new ThreadPoolExecutor(
           1,
@@ -42,7 +44,7 @@ final class PagerStateFile {
           Thread.ofPlatform().daemon().name("pager state").factory(),
           new ThreadPoolExecutor.DiscardOldestPolicy());
 
-  private List<Unfinished> latest = List.of();
+  private List<Unfinished> lastSaved = List.of();
   private volatile boolean lastWriteFailed;
 
   PagerStateFile(Path path) {
@@ -52,17 +54,17 @@ final class PagerStateFile {
   /** Returns the file's contents, or an empty list if it is missing or damaged. */
   List<Unfinished> read() {
     try {
-      latest = file.read().map(Stored::unfinished).orElse(List.of());
+      lastSaved = file.read().map(Stored::unfinished).orElse(List.of());
     } catch (IOException e) {
       LOG.atWarn().setCause(e).log("the end of alarms that were paged earlier cannot be reported");
     }
-    return latest;
+    return lastSaved;
   }
 
   /** Writes the given contents in the background, unless they are unchanged. */
   void save(List<Unfinished> unfinished) {
-    if (!unfinished.equals(latest)) {
-      latest = unfinished;
+    if (!unfinished.equals(lastSaved)) {
+      lastSaved = unfinished;
       writer.execute(() -> write(unfinished));
     }
   }

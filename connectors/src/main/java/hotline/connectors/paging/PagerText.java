@@ -16,9 +16,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Composes the words of a message, for all kinds of receiver. A title consists only of fixed texts,
- * numbers and a party's name, so it can be used in a header. Free text appears only in the body,
- * where it is confined to one labelled line.
+ * Composes the title, body and link of a pager message, for all kinds of receiver. A title consists
+ * only of fixed texts, numbers and a party's name, so it can be used in a header. Free text appears
+ * only in the body, where it is confined to one labelled line.
  *
  * @param party this node's party
  * @param withDetails whether texts, positions and call signs may be sent
@@ -51,7 +51,7 @@ record PagerText(
     return modeOf(message).name().toLowerCase(Locale.ROOT);
   }
 
-  /** Returns one line that says what has happened. It begins with the mode unless that is live. */
+  /** Returns a one-line summary of the message, prefixed with the mode unless the mode is live. */
   String title(PagerMessage message) {
     PagedAlarm alarm = message.alarm();
     Sentence title =
@@ -63,10 +63,10 @@ record PagerText(
               case ALARM_ENDED -> Sentence.of("paging.ended", subjectOf(alarm));
               case ALARM_RAISED, HEARTBEAT, TEST -> subjectOf(alarm);
             };
-    return oneLine(modeMark(message) + language.format(title));
+    return toSingleLine(modePrefix(message) + language.format(title));
   }
 
-  private String modeMark(PagerMessage message) {
+  private String modePrefix(PagerMessage message) {
     LineMode mode = modeOf(message);
     return mode == LineMode.LIVE
         ? ""
@@ -88,7 +88,7 @@ record PagerText(
           case FAULT -> Sentence.of("paging.alarm.fault");
           case OTHER -> Sentence.of("paging.alarm.other");
         };
-    // A flood of warnings can be mixed, so it must not be announced as a lifting.
+    // A flood can mix ordinary WARNINGs with ones that lift a STOP, so its title stays generic.
     Sentence subject =
         switch (alarm.variant()) {
           case PLAIN -> plain;
@@ -100,7 +100,7 @@ record PagerText(
     return alarm.count() > 1 ? Sentence.of("paging.alarm.flood", subject, alarm.count()) : subject;
   }
 
-  /** Returns the text below the title, without the link. */
+  /** Returns the body of a message, without the link. */
   String body(PagerMessage message) {
     List<Sentence> lines = new ArrayList<>();
     PagedAlarm alarm = message.alarm();
@@ -114,7 +114,7 @@ record PagerText(
       lines.add(outcome == null ? Sentence.of("paging.body.sounding") : describe(outcome, message));
       details(message).forEach(each -> lines.add(Sentence.of("paging.body.detail", each)));
     }
-    return modeMark(message) + String.join("\n", lines.stream().map(language::format).toList());
+    return modePrefix(message) + String.join("\n", lines.stream().map(language::format).toList());
   }
 
   private static Sentence describe(AlarmOutcome outcome, PagerMessage message) {
@@ -125,7 +125,7 @@ record PagerText(
       case ACKNOWLEDGED ->
           by == null
               ? Sentence.of("paging.body.answered", time)
-              : Sentence.of("paging.body.acknowledged", oneLine(by), time);
+              : Sentence.of("paging.body.acknowledged", toSingleLine(by), time);
       case LIFTED -> Sentence.of("paging.body.lifted", time);
       case OVER -> Sentence.of("paging.body.over");
     };
@@ -138,17 +138,20 @@ record PagerText(
     PagedAlarm alarm = message.alarm();
     return alarm == null || !withDetails
         ? List.of()
-        : alarm.details().stream().map(each -> shorten(oneLine(each))).toList();
+        : alarm.details().stream().map(each -> shorten(toSingleLine(each))).toList();
   }
 
-  /** Returns the URL of the page that shows the alarm. Opening it acknowledges nothing. */
+  /**
+   * Returns the URL of the console page that shows the alarm. Opening the URL does not acknowledge
+   * the alarm.
+   */
   Optional<String> link(PagerMessage message) {
     PagedAlarm alarm = message.alarm();
     return Optional.ofNullable(publicUrl)
         .map(origin -> origin + (alarm == null ? "/connectors" : alarm.path()));
   }
 
-  private static String oneLine(String text) {
+  private static String toSingleLine(String text) {
     return UNSAFE_CHARACTERS.matcher(text).replaceAll(" ").strip();
   }
 

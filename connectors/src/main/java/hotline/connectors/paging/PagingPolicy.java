@@ -27,7 +27,8 @@ record PagingPolicy(
   /**
    * Reads the policy from a connector's settings.
    *
-   * @param fixedRepeat the interval that the protocol prescribes; null if it can be set
+   * @param fixedRepeat the repeat interval that the protocol requires; null if the user may
+   *     configure it
    */
   static PagingPolicy parse(
       SettingsTable table, @Nullable Duration fixedRepeat, @Nullable Duration heartbeat) {

@@ -24,7 +24,7 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * A receiver's host and port, and the means to connect to it.
+ * The network address of a paging receiver, with methods that open a TCP or TLS connection to it.
  *
  * @param host a host name or IP address, without brackets
  * @param authorities the only certificate authorities to trust; empty for those of the system
@@ -32,7 +32,7 @@ import javax.net.ssl.TrustManagerFactory;
 record ReceiverEndpoint(String host, int port, List<Certificate> authorities) {
   static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
-  /** The limit on a whole attempt, which also ends a response that only trickles. */
+  /** The time limit for a whole delivery attempt, which also cuts off a very slow response. */
   static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(10);
 
   /** Creates an endpoint that trusts the authorities in the setting {@code ca-file}, if any. */
@@ -102,7 +102,8 @@ record ReceiverEndpoint(String host, int port, List<Certificate> authorities) {
     CompletableFuture.delayedExecutor(ATTEMPT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
         .execute(() -> closeQuietly(socket));
     try {
-      // The address carries the configured name, so that nothing later looks up another name.
+      // Attach the configured host name to the address, so that no reverse DNS lookup can replace
+      // it.
       InetAddress address =
           InetAddress.getByAddress(host, InetAddress.getByName(host).getAddress());
       socket.connect(new InetSocketAddress(address, port), (int) CONNECT_TIMEOUT.toMillis());
@@ -126,7 +127,7 @@ record ReceiverEndpoint(String host, int port, List<Certificate> authorities) {
     try {
       socket.close();
     } catch (IOException _) {
-      // The attempt's result is already known.
+      // A failure to close the socket does not change the result of the attempt.
     }
   }
 

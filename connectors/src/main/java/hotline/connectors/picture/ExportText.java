@@ -37,7 +37,7 @@ public final class ExportText {
     return BigDecimal.valueOf(Math.round(value * 1e9), 9).stripTrailingZeros().toPlainString();
   }
 
-  /** Formats a height so that the import reads exactly the same value. */
+  /** Formats a height so that importing the exported file yields exactly the same value. */
   static String height(Datum datum, long value) {
     return datum == Datum.STANDARD_PRESSURE && value >= 0 && value % 100 == 0
         ? TypedHeight.flightLevel(value / 100)

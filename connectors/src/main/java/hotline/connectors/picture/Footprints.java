@@ -38,19 +38,23 @@ public final class Footprints {
   private static final double DEVIATION_MAX_DEGREES = 0.000_45;
 
   /**
-   * Longer edges are always divided, because one across the equator deviates least at its middle.
+   * The length above which an edge is always subdivided. The midpoint test is unreliable for such
+   * edges, because an edge that crosses the equator may not deviate at its midpoint.
    */
   private static final long UNDIVIDED_EDGE_MAX_MM = 200_000_000;
 
-  /** Edges that span less longitude than this never deviate by more than the maximum. */
+  /** Edges that span less longitude than this stay within {@link #DEVIATION_MAX_DEGREES}. */
   private static final double NEGLIGIBLE_SPAN_DEGREES = 0.1;
 
-  private static final int DIVISIONS_MAX = 7;
+  private static final int SUBDIVISION_DEPTH_MAX = 7;
 
-  /** The margin around cells, which closes the gaps between cells of different sizes. */
+  /**
+   * The margin that is added around S2 cells, which closes the gaps between cells of different
+   * sizes.
+   */
   private static final double CELL_MARGIN_DEGREES = 2 * DEVIATION_MAX_DEGREES;
 
-  private static final BufferParameters MITRED =
+  private static final BufferParameters MITRED_JOINS =
       new BufferParameters(1, BufferParameters.CAP_SQUARE, BufferParameters.JOIN_MITRE, 2);
 
   private Footprints() {}
@@ -82,7 +86,7 @@ public final class Footprints {
         tokens.stream()
             .map(token -> polygon(Cells.corners(S2CellId.fromToken(token).id())))
             .toList();
-    Geometry widened = BufferOp.bufferOp(FACTORY.buildGeometry(cells), CELL_MARGIN_DEGREES, MITRED);
+    Geometry widened = BufferOp.bufferOp(FACTORY.buildGeometry(cells), CELL_MARGIN_DEGREES, MITRED_JOINS);
     Geometry simplified = DouglasPeuckerSimplifier.simplify(widened, DEVIATION_MAX_DEGREES / 2);
     return intersection(simplified, FACTORY.toGeometry(WORLD));
   }
@@ -91,7 +95,7 @@ public final class Footprints {
     return FACTORY.createPoint(new Coordinate(lngDegrees, latDegrees));
   }
 
-  /** Returns the geometry of a feature that has no place. */
+  /** Returns an empty geometry, for a feature without a location. */
   public static Geometry nowhere() {
     return FACTORY.createGeometryCollection();
   }
@@ -114,7 +118,7 @@ public final class Footprints {
     Coordinate first = toCoordinate(corners.getFirst(), 0);
     ring.add(first);
     for (int i = 0; i < corners.size(); i++) {
-      addEdge(corners.get(i), corners.get((i + 1) % corners.size()), DIVISIONS_MAX, ring);
+      addEdge(corners.get(i), corners.get((i + 1) % corners.size()), SUBDIVISION_DEPTH_MAX, ring);
     }
     if (Math.abs(ring.getLast().x - first.x) > 180) {
       // The ring encircles a pole, so it is closed along the edge of the map.
@@ -136,7 +140,10 @@ public final class Footprints {
     return OverlayNGRobust.union(parts, FACTORY);
   }
 
-  /** Adds the end of an edge to the ring, preceded by as many points on the edge as it needs. */
+  /**
+   * Appends an edge's end point to the ring, after enough intermediate points to follow the
+   * geodesic.
+   */
   private static void addEdge(Position from, Position to, int divisions, List<Coordinate> ring) {
     Coordinate start = ring.getLast();
     Coordinate end = toCoordinate(to, start.x);
@@ -154,7 +161,10 @@ public final class Footprints {
     ring.add(end);
   }
 
-  /** Converts a position, adding whole turns to bring its longitude close to the given one. */
+  /**
+   * Converts a position to a coordinate, shifting its longitude by a multiple of 360° to bring it
+   * closest to {@code nearLng}.
+   */
   private static Coordinate toCoordinate(Position position, double nearLng) {
     double lng = position.lngNanodegrees() / 1e9;
     return new Coordinate(
@@ -165,7 +175,7 @@ public final class Footprints {
   private static Geometry normalise(Geometry area) {
     List<Polygon> parts = polygonsOf(area);
     if (parts.stream().anyMatch(part -> part.getNumInteriorRing() > 0)) {
-      // A filled hole may cover other parts.
+      // A filled hole may overlap other polygons, so the polygons are merged.
       List<Geometry> filled =
           parts.stream().<Geometry>map(p -> FACTORY.createPolygon(p.getExteriorRing())).toList();
       parts = polygonsOf(OverlayNGRobust.union(filled, FACTORY));

@@ -7,14 +7,15 @@ import org.jspecify.annotations.Nullable;
 import org.locationtech.jts.geom.Geometry;
 
 /**
- * One thing on an exported map. Its texts may come from another party, so every writer must escape
- * them.
+ * A flight, conflict, zone or time marker on an exported map. Its texts may come from another
+ * party, so every writer must escape them.
  *
  * @param id an identifier that is the same in every export; it is also a valid XML name
  * @param name the label, which begins with {@code EXERCISE} or {@code TEST} unless the mode is live
- * @param geometry polygons or a point, as {@link Footprints} makes them; empty if it has no place
+ * @param geometry polygons or a point, as {@link Footprints} makes them; empty if the feature has
+ *     no location
  * @param period when the feature applies, or null if it always does
- * @param properties further facts, in the order in which they are written
+ * @param properties additional attributes, in the order in which they are written
  */
 public record MapFeature(
     String id,
@@ -25,7 +26,7 @@ public record MapFeature(
     @Nullable Period period,
     Map<String, String> properties) {
 
-  /** What a feature shows, with its colour as 0xRRGGBB. */
+  /** The type of object that a map feature shows, with its colour as 0xRRGGBB. */
   public enum Kind {
     OWN_FLIGHT("flight", 0x2f81f7),
     OTHER_FLIGHT("flight", 0xffb000),
@@ -51,6 +52,6 @@ public record MapFeature(
     }
   }
 
-  /** The start and the end of a feature. */
+  /** The period during which a map feature applies. */
   public record Period(Instant start, Instant end) {}
 }

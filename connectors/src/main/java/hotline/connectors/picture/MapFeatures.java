@@ -17,8 +17,8 @@ import org.locationtech.jts.geom.Envelope;
 import org.locationtech.jts.geom.Geometry;
 
 /**
- * Creates the features of an export from the views of the API. Nothing that is derived from an
- * exact volume enters a feature unless the given {@link Precision} allows it.
+ * Creates the features of an export from the views of the API. A feature contains data derived from
+ * an exact volume only if the given {@link Precision} allows it.
  *
  * <p>This class is thread-safe.
  */
@@ -32,7 +32,8 @@ public final class MapFeatures {
    * Returns the features of one flight: its approximate area, its exact volumes, or both. Another
    * party may have disclosed only some volumes, so its approximate area is always included.
    *
-   * @param lineMode the node's mode, with which a live flight is marked during an exercise
+   * @param lineMode the node's mode; during an exercise, live flights are labelled with this mode
+   *     too
    */
   public List<MapFeature> ofFlight(
       FlightViews.Notice notice, Precision precision, LineMode lineMode) {
@@ -122,7 +123,8 @@ public final class MapFeatures {
     if (place == null) {
       Geometry overlap = Footprints.intersection(approximateArea(own), approximateArea(other));
       geometry = overlap.isEmpty() ? approximateArea(own) : overlap;
-      // Flights that are closer in time than the minima conflict without overlapping.
+      // The period lies between the two middle times. This also covers flights that do not overlap
+      // in time, but conflict because the gap between them is below the separation minimum.
       List<Instant> times =
           Stream.of(own.start(), own.end(), other.start(), other.end()).sorted().toList();
       period = new MapFeature.Period(times.get(1), times.get(2));
@@ -147,7 +149,7 @@ public final class MapFeatures {
         properties);
   }
 
-  /** Returns the feature of a zone of the terms. */
+  /** Returns the map feature for a zone that the terms define. */
   public static MapFeature ofZone(TermsViews.Terms.Zone zone, LineMode mode) {
     return new MapFeature(
         "zone-" + zone.zone(),
@@ -160,8 +162,9 @@ public final class MapFeatures {
   }
 
   /**
-   * Returns a marker with the given label at the north-west corner of the features. A viewer
-   * retains its last picture when the node is unreachable, so the picture must show its own age.
+   * Returns a marker with the given label at the north-west corner of the features. A map viewer
+   * continues to show old data while the node is unreachable, so the export must display its own
+   * time.
    */
   public static MapFeature timeMarker(String label, LineMode mode, List<MapFeature> features) {
     Envelope all = new Envelope();

@@ -3,15 +3,18 @@ package hotline.connectors.picture;
 import hotline.api.view.FlightViews;
 
 /**
- * Which flights an export shows with their exact volumes. All others appear only with the
+ * Selects which flights an export shows with their exact volumes. All others appear only with the
  * approximate area, heights and times that every party can read in the record.
  */
 public enum Precision {
   /** Omits exact volumes, labels and the positions of conflicts. */
   NONE,
-  /** The exact volumes and the labels of this party's flights. */
+  /** Includes the exact volumes and the labels of this party's flights. */
   OWN,
-  /** Also the volumes that other parties have disclosed, and the positions of conflicts. */
+  /**
+   * Includes the same as {@link #OWN}, plus the volumes that other parties have disclosed, and the
+   * positions of conflicts.
+   */
   ALL;
 
   boolean reveals(FlightViews.Notice notice) {

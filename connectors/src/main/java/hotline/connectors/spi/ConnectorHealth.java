@@ -11,12 +11,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Records the successes and failures of one connector. Its row on the page, its health check and
- * its metrics are all derived from this record.
+ * Records the successes and failures of one connector. The connector's status in the console, its
+ * health check and its metrics are all derived from this object.
  *
- * <p>A connector counts as working only while it has recent evidence, so one whose thread hangs is
- * reported as failing although it reports nothing. An idle connector must therefore call {@link
- * #recordContact} more often than {@link #EVIDENCE_AGE_MAX}.
+ * <p>A connector counts as working only if it has succeeded recently, so a connector whose thread
+ * hangs is shown as failing even though it has reported no failure. An idle connector must
+ * therefore call {@link #recordContact} more often than {@link #EVIDENCE_AGE_MAX}.
  *
  * <p>This class is thread-safe.
  */
@@ -90,12 +90,15 @@ public final class ConnectorHealth {
     }
   }
 
-  /** Records that a message was given up without having been accepted by the destination. */
+  /** Records that a message was discarded before the destination accepted it. */
   public synchronized void recordDropped() {
     dropped++;
   }
 
-  /** Sets the description of what the destination has at present. Null removes it. */
+  /**
+   * Sets the status text that describes the data sent so far, such as the number of shapes on a TAK
+   * server. Null removes the text.
+   */
   public void recordActivity(@Nullable Sentence newActivity) {
     boolean changed;
     synchronized (this) {

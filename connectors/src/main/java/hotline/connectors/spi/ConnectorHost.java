@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 /**
  * The services that a node provides to all of its connectors.
  *
- * @param alarmList the alarms that are defined by the officer's list rather than by the API
+ * @param alarmList the alarms that appear only on the officer's to-do list, and not in the API
  * @param clock the wall clock, for timestamps
  * @param nanoTime monotonic time, for delays and ages
  * @param stateFolder the folder in which the connectors store their state

@@ -53,7 +53,10 @@ public final class SettingsTable {
     return value(key, String.class, "give a string in quotes");
   }
 
-  /** Returns a string that must be set. The example appears in the error message. */
+  /**
+   * Returns a required string setting. {@code example} is shown in the error message if it is
+   * missing.
+   */
   public String requiredString(String key, String example) {
     return string(key)
         .orElseThrow(
@@ -73,7 +76,10 @@ public final class SettingsTable {
     return list.map(each -> each.stream().map(String.class::cast).toList());
   }
 
-  /** Returns a duration such as {@code "30s"}, which must lie within the given whole seconds. */
+  /**
+   * Returns a duration such as {@code "30s"}, which must lie between {@code min} and {@code max}.
+   * Both limits must be whole seconds.
+   */
   public Optional<Duration> duration(String key, Duration min, Duration max) {
     String remedy =
         "give a duration from %d s to %d s in quotes, like \"30s\" or \"5min\""
@@ -112,7 +118,7 @@ public final class SettingsTable {
     }
   }
 
-  /** Resolves a file name. Reading a pipe or a device could block the node's start. */
+  /** Resolves a file name, and rejects pipes and devices, which could block the node's startup. */
   private Path requireRegularFile(String name) throws IOException {
     Path file = dataFolder.resolve(name);
     if (!Files.isRegularFile(file)) {
@@ -137,7 +143,7 @@ public final class SettingsTable {
     return secret.map(Secret::new);
   }
 
-  /** Rejects any key that the parser has not asked for. */
+  /** Throws an exception if the table contains a key that the connector's parser has not read. */
   public void requireNoOtherKeys() {
     for (String key : values.keySet()) {
       if (!knownKeys.contains(key)) {

@@ -17,7 +17,10 @@ public enum SkipReason {
   /** The track belongs to an exercise or a simulation, and this node is live. */
   NO_AIRCRAFT;
 
-  /** Returns whether an aircraft may have been missed. The other reasons are normal. */
+  /**
+   * Returns whether this reason means that an aircraft may have been missed. All other reasons
+   * occur in normal operation.
+   */
   public boolean isFault() {
     return this == MALFORMED || this == TOO_LONG || this == NO_PLACE;
   }

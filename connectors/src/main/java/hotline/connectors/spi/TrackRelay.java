@@ -12,7 +12,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
  * <p>This class is thread-safe.
  */
 public final class TrackRelay {
-  /** Receives the input on the connector's threads. Its methods must return immediately. */
+  /**
+   * Receives tracks and connection events on the connector's threads. Its methods must return
+   * immediately.
+   */
   public interface Listener {
     void onConnected();
 
@@ -49,7 +52,7 @@ public final class TrackRelay {
     listeners.forEach(listener -> listener.onFailure(reason));
   }
 
-  /** Notes that the connector was closed on purpose, which is not a fault of the feed. */
+  /** Records that the connector was closed on purpose, which is not a fault of the feed. */
   public synchronized void reportClosed() {
     connected = false;
   }

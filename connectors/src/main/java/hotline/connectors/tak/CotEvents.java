@@ -14,24 +14,24 @@ import org.locationtech.jts.geom.Coordinate;
 import org.locationtech.jts.geom.Point;
 
 /**
- * Encodes the events that the node sends. Each is an XML declaration, a line feed and one element,
- * with nothing after it, because some servers misread a trailing line feed. No event marks anything
- * as hostile.
+ * Encodes the Cursor on Target (CoT) events that the node sends to a TAK server. Each is an XML
+ * declaration, a line feed and one element, with nothing after it, because some servers misread a
+ * trailing line feed. No event marks anything as hostile.
  *
  * <p>This class is immutable.
  */
 final class CotEvents {
-  /** The beginning of every uid that a node makes, by which it recognises its events again. */
+  /** The prefix of every uid that a node generates. It lets a node ignore Hotline's own events. */
   static final String UID_PREFIX = "hotline.";
 
   /** How long an event is valid unless it is renewed. */
   static final Duration LIFETIME = Duration.ofMinutes(5);
 
-  private static final String UNKNOWN = "9999999";
+  private static final String UNKNOWN_VALUE = "9999999";
   private static final String SHAPE_TYPE = "u-d-f";
   private static final String SENDER_TYPE = "a-f-G";
   private static final String ALL_ROOMS = "All Chat Rooms";
-  private static final DateTimeFormatter TIME =
+  private static final DateTimeFormatter TIME_FORMAT =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'", Locale.ROOT)
           .withZone(ZoneOffset.UTC);
 
@@ -40,9 +40,9 @@ final class CotEvents {
   private final Position station;
 
   /**
-   * Creates the encoder of one party.
+   * Creates an encoder for the events of the given party.
    *
-   * @param station where an event without a position of its own is shown
+   * @param station the default position, for events that have none
    */
   CotEvents(String party, Position station) {
     this.senderUid = UID_PREFIX + party;
@@ -50,7 +50,7 @@ final class CotEvents {
     this.station = station;
   }
 
-  /** Returns the uid of one of this party's items. */
+  /** Returns the CoT uid for this party's shape or emergency with the given name. */
   String uid(String name) {
     return senderUid + "." + name;
   }
@@ -130,7 +130,7 @@ final class CotEvents {
         .empty("chatgrp", "id", ALL_ROOMS, "uid0", senderUid, "uid1", ALL_ROOMS)
         .end()
         .empty("link", "uid", senderUid, "type", SENDER_TYPE, "relation", "p-p")
-        .element("remarks", text, "source", senderUid, "to", ALL_ROOMS, "time", TIME.format(now))
+        .element("remarks", text, "source", senderUid, "to", ALL_ROOMS, "time", TIME_FORMAT.format(now))
         .finish();
   }
 
@@ -143,7 +143,7 @@ final class CotEvents {
     return begin(uid, type, mode, position, now, now.plus(LIFETIME));
   }
 
-  /** Writes an event up to the start of its details. */
+  /** Starts an event, and returns the writer with the {@code detail} element open. */
   private static XmlWriter begin(
       String uid, String type, LineMode mode, Position position, Instant now, Instant stale) {
     String opex =
@@ -166,11 +166,11 @@ final class CotEvents {
             "opex",
             opex,
             "time",
-            TIME.format(now),
+            TIME_FORMAT.format(now),
             "start",
-            TIME.format(now),
+            TIME_FORMAT.format(now),
             "stale",
-            TIME.format(stale))
+            TIME_FORMAT.format(stale))
         .empty(
             "point",
             "lat",
@@ -178,11 +178,11 @@ final class CotEvents {
             "lon",
             ExportText.degrees(position.lngNanodegrees() / 1e9),
             "hae",
-            UNKNOWN,
+            UNKNOWN_VALUE,
             "ce",
-            UNKNOWN,
+            UNKNOWN_VALUE,
             "le",
-            UNKNOWN)
+            UNKNOWN_VALUE)
         .begin("detail");
   }
 }

@@ -7,16 +7,16 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
- * Cuts a stream of bytes into events. The stream is not an XML document, so it is cut at the tags
- * {@code <event} and {@code </event>}, and each piece is parsed alone.
+ * Splits the byte stream from a TAK server into events. The stream is not an XML document, so it is
+ * split at the tags {@code <event} and {@code </event>}, and each piece is parsed alone.
  *
  * <p>Every start tag begins a new piece, so broken input never hides a later event. The result does
  * not depend on how the stream is divided into chunks. This class is not thread-safe.
  */
 final class CotFramer {
   static final int EVENT_BYTES_MAX = 1 << 20;
-  private static final byte[] START = "<event".getBytes(StandardCharsets.US_ASCII);
-  private static final byte[] END = "</event".getBytes(StandardCharsets.US_ASCII);
+  private static final byte[] START_TAG = "<event".getBytes(StandardCharsets.US_ASCII);
+  private static final byte[] END_TAG = "</event".getBytes(StandardCharsets.US_ASCII);
 
   /**
    * Matches what may precede an event: white space, a byte order mark, an XML declaration, other
@@ -28,7 +28,7 @@ final class CotFramer {
   private enum State {
     BETWEEN_EVENTS,
     IN_EVENT,
-    /** The rest of an oversized piece is being discarded. */
+    /** The rest of an oversized event is being discarded. */
     DISCARDING
   }
 
@@ -50,22 +50,22 @@ final class CotFramer {
   }
 
   private void accept(byte next) {
-    if (isWhiteSpace(next) && endsWith(END)) {
+    if (isWhiteSpace(next) && endsWith(END_TAG)) {
       return; // XML allows white space between the name of an end tag and its bracket.
     }
-    boolean endsEvent = next == '>' && endsWith(END);
-    if ((next == '>' || isWhiteSpace(next)) && endsWith(START)) {
+    boolean endsEvent = next == '>' && endsWith(END_TAG);
+    if ((next == '>' || isWhiteSpace(next)) && endsWith(START_TAG)) {
       if (state == State.IN_EVENT
           || (state == State.BETWEEN_EVENTS
-              && !PREAMBLE.matcher(decode(length - START.length)).matches())) {
+              && !PREAMBLE.matcher(decode(length - START_TAG.length)).matches())) {
         skipped.accept(SkipReason.MALFORMED);
       }
-      retainLast(START.length);
+      retainLast(START_TAG.length);
       state = State.IN_EVENT;
     } else if (length == EVENT_BYTES_MAX) {
       skipped.accept(SkipReason.TOO_LONG);
-      // The last bytes may be the beginning of a tag.
-      retainLast(END.length);
+      // Retain the last few bytes, because they may be the beginning of a tag.
+      retainLast(END_TAG.length);
       state = State.DISCARDING;
     }
     if (length == buffer.length) {
@@ -87,7 +87,10 @@ final class CotFramer {
     return next >= 0 && next <= ' ';
   }
 
-  /** Decodes leniently, so that a call sign in another encoding does not hide its aircraft. */
+  /**
+   * Decodes the buffer as UTF-8, replacing invalid bytes, so that an aircraft is not lost because
+   * its call sign uses another encoding.
+   */
   private String decode(int count) {
     return new String(buffer, 0, count, StandardCharsets.UTF_8);
   }

@@ -20,22 +20,24 @@ import javax.xml.stream.XMLStreamReader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Interprets one event from the server. Unknown elements are ignored, and no DTD or entity is ever
- * resolved. This class is not thread-safe.
+ * Parses one Cursor on Target event from the TAK server. Unknown elements are ignored, and no DTD
+ * or entity is ever resolved. This class is not thread-safe.
  */
 final class CotParser {
   private static final Pattern AIR_TYPE = Pattern.compile("a-.-A(-.*)?");
   private static final Pattern EXCESS_DECIMALS = Pattern.compile("(\\.\\d{9})\\d+");
   private static final int VALUE_LENGTH_MAX = 256;
 
-  /** Senders write 9999999 or 999999 for a value that they do not know. */
-  private static final double UNKNOWN_FROM = 999_999;
+  /**
+   * The smallest magnitude that means "unknown". Senders write 9999999 or 999999 for such values.
+   */
+  private static final double UNKNOWN_VALUE_THRESHOLD = 999_999;
 
   /** The elements whose attributes are read, by their depth in the event. */
   private static final List<Set<String>> READ_ELEMENTS =
       List.of(Set.of("event"), Set.of("point"), Set.of("contact", "track", "__adsb"));
 
-  /** The meaning of an event. */
+  /** The result of parsing an event: an air track, a skipped event or a control event. */
   sealed interface Result {}
 
   record Track(AirTrack track) implements Result {}
@@ -65,7 +67,7 @@ final class CotParser {
     try {
       return interpret(readAttributes(event), now, mode);
     } catch (XMLStreamException | DateTimeException | MissingResourceException e) {
-      // The JDK's parser throws the last of these for errors for which it has no message.
+      // The JDK's XML parser throws MissingResourceException for errors that have no message text.
       return new Skipped(SkipReason.MALFORMED);
     }
   }
@@ -113,11 +115,11 @@ final class CotParser {
     if (mode == LineMode.LIVE && values.getOrDefault("event.opex", "").matches("(?is)[es].*")) {
       return new Skipped(SkipReason.NO_AIRCRAFT);
     }
-    if (time(values.getOrDefault("event.stale", "")).isBefore(now)) {
+    if (parseTime(values.getOrDefault("event.stale", "")).isBefore(now)) {
       return new Skipped(SkipReason.EXPIRED);
     }
-    Double lat = number(values.get("point.lat"));
-    Double lng = number(values.get("point.lon"));
+    Double lat = parseNumber(values.get("point.lat"));
+    Double lng = parseNumber(values.get("point.lon"));
     // Senders without a fix report 0°, 0°.
     if (lat == null
         || lng == null
@@ -126,36 +128,36 @@ final class CotParser {
         || (lat == 0 && lng == 0)) {
       return new Skipped(SkipReason.NO_PLACE);
     }
-    Double hae = number(values.get("point.hae"));
-    Double course = number(values.get("track.course"));
+    Double hae = parseNumber(values.get("point.hae"));
+    Double course = parseNumber(values.get("track.course"));
     return new Track(
         new AirTrack(
             uid,
-            time(values.getOrDefault("event.time", "")),
+            parseTime(values.getOrDefault("event.time", "")),
             values.get("contact.callsign"),
             lat,
             lng,
             // Some senders write zero for an unknown height. Taken literally, it would make the
             // aircraft appear clear of all others.
             hae == null || hae == 0 ? null : hae,
-            number(values.get("__adsb.alt_baro")),
+            parseNumber(values.get("__adsb.alt_baro")),
             course == null || course < 0 || course > 360 ? null : course,
-            number(values.get("track.speed")),
+            parseNumber(values.get("track.speed")),
             "ground".equals(values.get("__adsb.alt_baro"))));
   }
 
-  private static Instant time(String text) {
+  private static Instant parseTime(String text) {
     return OffsetDateTime.parse(EXCESS_DECIMALS.matcher(text).replaceFirst("$1")).toInstant();
   }
 
   /** Parses a number, or returns null if it is absent, unreadable or marked as unknown. */
-  private static @Nullable Double number(@Nullable String text) {
+  private static @Nullable Double parseNumber(@Nullable String text) {
     if (text == null) {
       return null;
     }
     try {
       double value = Double.parseDouble(text);
-      return Math.abs(value) < UNKNOWN_FROM ? value : null;
+      return Math.abs(value) < UNKNOWN_VALUE_THRESHOLD ? value : null;
     } catch (NumberFormatException e) {
       return null;
     }

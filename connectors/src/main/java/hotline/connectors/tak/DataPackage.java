@@ -27,7 +27,10 @@ final class DataPackage {
   private static final int FILES_MAX = 64;
   private static final int FILE_BYTES_MAX = 1 << 20;
 
-  /** The files by base name. Paths in the preferences refer to a device, not to this package. */
+  /**
+   * The package's files by base name. Directories are ignored, because the paths in the preferences
+   * refer to locations on a TAK device.
+   */
   private final Map<String, byte[]> filesByName = new TreeMap<>();
 
   /** The preferences by their keys, without the number that some packages append to them. */
@@ -45,7 +48,7 @@ final class DataPackage {
         return result;
       }
     } catch (IOException | XMLStreamException | IllegalArgumentException _) {
-      // A damaged package gets the same message as a file that is no package.
+      // A damaged package is reported below, with the same message as a file of the wrong type.
     }
     throw SettingsTable.invalid(
         "package",
@@ -62,7 +65,7 @@ final class DataPackage {
         }
         String name = fileName(entry.getName());
         if (name.startsWith("._")) {
-          continue; // macOS adds such a file of attributes for each real one.
+          continue; // macOS adds a "._" metadata file for each file in the archive.
         }
         filesByName.put(name, bytes);
         if (name.endsWith(".zip")) {
@@ -91,11 +94,11 @@ final class DataPackage {
   }
 
   Optional<byte[]> clientCertificate() {
-    return file("certificateLocation", false);
+    return findFile("certificateLocation", false);
   }
 
   Optional<byte[]> truststore() {
-    return file("caLocation", true);
+    return findFile("caLocation", true);
   }
 
   Optional<String> clientPassword() {
@@ -106,8 +109,11 @@ final class DataPackage {
     return Optional.ofNullable(preferences.get("caPassword"));
   }
 
-  /** Returns the file that a preference names or, without preferences, the only one of its kind. */
-  private Optional<byte[]> file(String preference, boolean isTruststore) {
+  /**
+   * Returns the file that the given preference names. If the package has no preferences, returns
+   * its only trust store or its only client certificate.
+   */
+  private Optional<byte[]> findFile(String preference, boolean isTruststore) {
     if (!preferences.isEmpty()) {
       return Optional.ofNullable(preferences.get(preference))
           .flatMap(path -> Optional.ofNullable(filesByName.get(fileName(path))));

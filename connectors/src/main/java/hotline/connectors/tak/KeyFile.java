@@ -42,10 +42,10 @@ import org.jspecify.annotations.Nullable;
  */
 record KeyFile(@Nullable PrivateKey key, List<X509Certificate> certificates) {
   /**
-   * Reads a file.
+   * Parses the private key and the certificates in a key file.
    *
    * @param setting the setting that names the file, for the error message
-   * @param passwordSetting the setting with which the password can be corrected
+   * @param passwordSetting the setting that supplies the password, for the error message
    */
   static KeyFile read(String setting, byte[] bytes, String password, String passwordSetting) {
     String text = new String(bytes, StandardCharsets.ISO_8859_1);

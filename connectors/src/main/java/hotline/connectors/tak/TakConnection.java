@@ -39,8 +39,9 @@ final class TakConnection {
   private static final int UNANSWERED_PINGS_MAX = 16;
 
   /**
-   * Answers do not name their ping, so they are matched in order. If the server has ignored a ping,
-   * only the answer to a further one confirms a test. These values limit such further pings.
+   * The maximum number of additional pings during a connection test. Responses do not identify
+   * their ping, so they are matched in order. If the server has ignored a ping, only the response
+   * to an additional one can confirm the test.
    */
   private static final int EXTRA_TEST_PINGS_MAX = 3;
 
@@ -52,8 +53,9 @@ final class TakConnection {
   /**
    * The time limits of a connection.
    *
-   * @param ping the silence after which the server is pinged
-   * @param silence the silence, or the duration of one write, after which the connection is closed
+   * @param ping the time without input after which the server is pinged
+   * @param silence the time without input, or the duration of one write, after which the connection
+   *     is closed
    * @param retry the first delay before a new connection; it doubles up to eight times this value
    */
   record Timeouts(Duration ping, Duration silence, Duration retry) {
@@ -61,12 +63,15 @@ final class TakConnection {
         new Timeouts(Duration.ofSeconds(10), Duration.ofSeconds(25), Duration.ofSeconds(2));
   }
 
-  /** Receives what happens on the connection. */
+  /** Receives notifications of activity on the connection to the TAK server. */
   interface Listener {
-    /** Reports an event from the server. It is called for the first one, and then once a second. */
+    /**
+     * Called when the first event arrives from the server, and then at most once a second while
+     * events continue to arrive.
+     */
     void onContact();
 
-    /** Reports that an item was written. */
+    /** Called after the events for one shape or emergency have been written to the socket. */
     void onSent();
   }
 
@@ -78,7 +83,7 @@ final class TakConnection {
   private final TakOutbox outbox;
   private final TrackRelay relay;
   private final Listener listener;
-  private final Socket plain = new Socket();
+  private final Socket tcpSocket = new Socket();
   private final CotParser parser = new CotParser();
   private final CompletableFuture<Sentence> failure = new CompletableFuture<>();
   private final AtomicReference<@Nullable Probe> pendingProbe = new AtomicReference<>();
@@ -87,7 +92,7 @@ final class TakConnection {
   private volatile @Nullable Thread writer;
   private volatile boolean established;
   private volatile long lastEventNs = System.nanoTime();
-  private volatile long lastWriterRoundNs = System.nanoTime();
+  private volatile long lastWriterActivityNs = System.nanoTime();
   private long lastContactReportNs;
 
   /** A test message, and the future that completes when the server has read it. */
@@ -112,14 +117,17 @@ final class TakConnection {
     this.listener = listener;
   }
 
-  /** Opens the connection, and returns the reason once it has failed and its threads have ended. */
+  /**
+   * Opens the connection, and blocks until it has failed and its threads have ended. Returns the
+   * reason for the failure.
+   */
   Sentence run() throws InterruptedException {
     Thread reader = startThread("tak-reader", this::connectAndRead);
     try {
       while (!reader.join(POLL_INTERVAL)) {
         long nowNs = System.nanoTime();
         long silenceNs = timeouts.silence().toNanos();
-        if (nowNs - lastEventNs > silenceNs || nowNs - lastWriterRoundNs > silenceNs) {
+        if (nowNs - lastEventNs > silenceNs || nowNs - lastWriterActivityNs > silenceNs) {
           fail(Sentence.of("tak.problem.silent"));
         }
       }
@@ -175,7 +183,7 @@ final class TakConnection {
   private void fail(Sentence reason) {
     failure.complete(reason);
     try {
-      plain.close();
+      tcpSocket.close();
     } catch (IOException e) {
       LOG.debug("the connection to the TAK server did not close cleanly", e);
     }
@@ -187,7 +195,9 @@ final class TakConnection {
     void run() throws IOException, ConnectorException;
   }
 
-  /** Starts a thread whose end, for whatever reason, ends the connection. */
+  /**
+   * Starts a thread that runs the task, and closes the connection when the task returns or fails.
+   */
   private Thread startThread(String name, Task task) {
     Runnable guarded =
         () -> {
@@ -209,7 +219,7 @@ final class TakConnection {
   }
 
   private void connectAndRead() throws IOException, ConnectorException {
-    SSLSocket socket = TakSocket.connect(plain, settings, clock.instant());
+    SSLSocket socket = TakSocket.connect(tcpSocket, settings, clock.instant());
     writer = startThread("tak-writer", () -> write(socket.getOutputStream()));
     InputStream in = socket.getInputStream();
     CotFramer framer = new CotFramer(this::onEvent, relay::reportSkipped);
@@ -230,7 +240,7 @@ final class TakConnection {
   private void onEvent(String event) {
     CotParser.Result result = parser.parse(event, clock.instant(), mode);
     if (!result.equals(new CotParser.Skipped(SkipReason.MALFORMED))) {
-      noteContact();
+      recordContact();
     }
     switch (result) {
       case CotParser.Track(AirTrack track) -> relay.reportTrack(track);
@@ -244,7 +254,7 @@ final class TakConnection {
     }
   }
 
-  private void noteContact() {
+  private void recordContact() {
     long nowNs = System.nanoTime();
     lastEventNs = nowNs;
     boolean first = !established;
@@ -265,7 +275,7 @@ final class TakConnection {
     int extraPingsLeft = 0;
     while (!failure.isDone()) {
       long nowNs = System.nanoTime();
-      lastWriterRoundNs = nowNs;
+      lastWriterActivityNs = nowNs;
       Probe probe = pendingProbe.getAndSet(null);
       if (probe != null) {
         out.write(events.chat(UUID.randomUUID().toString(), probe.text(), mode, clock.instant()));
@@ -295,7 +305,7 @@ final class TakConnection {
 
   /** Sends a ping, and returns the time at which it did so. */
   private long ping(OutputStream out, CompletableFuture<Boolean> answered) throws IOException {
-    // The queue is full only if the server does not answer pings, and then no test can succeed.
+    // Overflow can be ignored: it means that the server answers no pings, so no test can succeed.
     var _ = unansweredPings.offer(answered);
     out.write(events.ping(mode, clock.instant()));
     return System.nanoTime();

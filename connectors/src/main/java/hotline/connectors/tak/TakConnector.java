@@ -28,7 +28,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Maintains the connection to a TAK server, and the picture that is sent over it.
+ * Maintains the connection to a TAK server, and the shapes and emergencies that are sent to it.
  *
  * <p>Emergencies and shapes are watched on separate threads, so that computing many shapes never
  * delays an emergency. Before an item is sent, its identity is persisted, so that it can still be
@@ -42,14 +42,17 @@ final class TakConnector implements Connector {
   private static final Duration TEST_TIMEOUT = Duration.ofSeconds(8);
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
-  /** How often the node is queried if it reports no change, because volumes also end with time. */
+  /**
+   * The longest interval between two queries of the node. Polling is needed because a volume can
+   * expire without the node reporting a change.
+   */
   private static final Duration WATCH_INTERVAL_MAX = Duration.ofSeconds(2);
 
   private static final Duration EMERGENCY_INTERVAL_MIN = Duration.ofMillis(100);
   private static final Duration SHAPE_INTERVAL_MIN = Duration.ofMillis(500);
   private static final int RETRY_FACTOR_MAX = 8;
 
-  /** The contents of the state file. */
+  /** The contents of the state file: the items that TAK clients may still be showing. */
   record Stored(Set<TakItem.Identity> possiblyShown) {
     Stored {
       possiblyShown.forEach(Objects::requireNonNull);
@@ -69,11 +72,13 @@ final class TakConnector implements Connector {
   private final TakOutbox outbox;
   private final CountDownLatch closed = new CountDownLatch(1);
 
-  /** The problems that exist although the connection works, by their source. */
+  /**
+   * The current problems other than connection failures, keyed by the component that reported them.
+   */
   private final Map<String, Sentence> problems = new ConcurrentHashMap<>();
 
   /** The lock that makes persisting and publishing an item one step. It guards {@link #stored}. */
-  private final Lock publishing = new ReentrantLock();
+  private final Lock publishLock = new ReentrantLock();
 
   private Set<TakItem.Identity> stored;
 
@@ -173,7 +178,7 @@ final class TakConnector implements Connector {
         }
       }
       reportActivity();
-      // On a busy line, the shapes use at most a fifth of one processor core.
+      // The pause limits the computation of shapes to a fifth of one processor core.
       interval =
           emergencies
               ? EMERGENCY_INTERVAL_MIN
@@ -182,10 +187,10 @@ final class TakConnector implements Connector {
   }
 
   private void publish(boolean emergencies, TakPicture.Items items) {
-    publishing.lock();
+    publishLock.lock();
     try {
       if (isClosed()) {
-        return; // A successor may already be using the state file.
+        return; // After a reload, a new connector may already be using the state file.
       }
       Set<TakItem.Identity> possiblyShown = outbox.possiblyShown();
       items.current().forEach(item -> possiblyShown.add(item.identity()));
@@ -200,7 +205,7 @@ final class TakConnector implements Connector {
       }
       outbox.replace(emergencies, items.current(), items.hasEnded());
     } finally {
-      publishing.unlock();
+      publishLock.unlock();
     }
     connection.wake();
   }
@@ -225,10 +230,16 @@ final class TakConnector implements Connector {
     }
   }
 
-  /** Reports successes, unless a problem exists, which a success would otherwise clear. */
+  /**
+   * Reports successes to the connector's health. They are withheld while another problem exists,
+   * because recording a success would clear that problem.
+   */
   private final class HealthListener implements TakConnection.Listener {
-    /** The items that were written before the server had shown that it accepts the connection. */
-    private final AtomicLong uncounted = new AtomicLong();
+    /**
+     * The number of items that have been written but not yet counted as sent, for example because
+     * the server has not yet responded on this connection.
+     */
+    private final AtomicLong uncountedItems = new AtomicLong();
 
     @Override
     public void onContact() {
@@ -240,13 +251,13 @@ final class TakConnector implements Connector {
 
     @Override
     public void onSent() {
-      uncounted.incrementAndGet();
+      uncountedItems.incrementAndGet();
       countSent();
     }
 
     private void countSent() {
       if (problems.isEmpty() && isConnected()) {
-        for (long i = uncounted.getAndSet(0); i > 0; i--) {
+        for (long i = uncountedItems.getAndSet(0); i > 0; i--) {
           health.recordSent();
         }
       }
@@ -284,7 +295,8 @@ final class TakConnector implements Connector {
 
   /**
    * Stops the connector. It withdraws nothing, because flights and STOPs remain in effect while the
-   * node is down. The threads are not interrupted, which could close files of the node.
+   * node is down. The threads are not interrupted, because an interrupt during a query could close
+   * the node's files.
    */
   @Override
   public void close() {
@@ -292,9 +304,9 @@ final class TakConnector implements Connector {
     connection.close();
     relay.reportClosed();
     try {
-      // A successor must not use the state file while a write is in progress.
-      if (publishing.tryLock(CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
-        publishing.unlock();
+      // Wait for any write of the state file, so that a replacement connector can use the file.
+      if (publishLock.tryLock(CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+        publishLock.unlock();
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();

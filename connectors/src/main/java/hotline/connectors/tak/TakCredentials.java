@@ -25,7 +25,7 @@ record TakCredentials(PrivateKey key, List<X509Certificate> chain, Set<X509Certi
   /** The password that the tools of TAK Server and taky use unless they are given another. */
   private static final String DEFAULT_PASSWORD = "atakatak";
 
-  /** Reads the files that the settings name. */
+  /** Loads the client's key, its certificate and the trust store from the files in the settings. */
   static TakCredentials parse(SettingsTable table) {
     Optional<DataPackage> zip = table.fileContents("package").map(DataPackage::read);
     Optional<byte[]> certificate = table.fileContents("certificate");
@@ -79,7 +79,7 @@ record TakCredentials(PrivateKey key, List<X509Certificate> chain, Set<X509Certi
     return certificates.stream().filter(each -> each.getBasicConstraints() >= 0).toList();
   }
 
-  /** Orders the client's certificate and its issuers, and omits all others. */
+  /** Returns the client's certificate followed by its issuers, omitting unrelated certificates. */
   private static List<X509Certificate> chainOf(List<X509Certificate> certificates) {
     List<X509Certificate> chain = new ArrayList<>();
     Optional<X509Certificate> next =

@@ -7,18 +7,18 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.locationtech.jts.geom.Polygon;
 
-/** Something that the node shows on the TAK clients until it withdraws it. */
+/** A shape or an emergency that TAK clients display until the node withdraws it. */
 sealed interface TakItem {
   Identity identity();
 
   /**
-   * What the node must remember of an item in order to withdraw it, even after a restart.
+   * The data that the node needs to withdraw an item, even after a restart.
    *
    * @param message the id of the STOP or DISTRESS, or null for a shape
    * @param title the title of an emergency, or an empty string for a shape
    */
   record Identity(String uid, @Nullable String message, LineMode mode, String title) {
-    /** Rejects the missing values of a damaged file. */
+    /** Rejects null components, which can come from a damaged state file. */
     public Identity {
       Objects.requireNonNull(uid);
       Objects.requireNonNull(mode);

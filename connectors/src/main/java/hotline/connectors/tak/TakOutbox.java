@@ -16,10 +16,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which event to send next. It holds the state that the clients should show, not a queue of
- * changes, so it does not grow during an outage and never sends an outdated event.
+ * Decides which event to send to the TAK server next. It holds the state that the clients should
+ * show, not a queue of changes, so it does not grow during an outage and never sends an outdated
+ * event.
  *
- * <p>The protocol has no receipts, and a client that is away misses whatever is sent meanwhile.
+ * <p>The protocol has no receipts, and a disconnected client misses whatever is sent meanwhile.
  * Every item is therefore renewed, and sent again on each new connection. A withdrawal is repeated
  * until one connection has carried it for the whole {@link CotEvents#LIFETIME}, after which no
  * server still holds the item. Emergencies and their cancellations precede all shapes.
@@ -37,7 +38,7 @@ final class TakOutbox {
 
   private enum State {
     SHOWN,
-    /** The node cannot tell at present whether the item still applies, so it sends nothing. */
+    /** It is not known whether the item still applies, so it is neither renewed nor withdrawn. */
     UNKNOWN,
     WITHDRAWN
   }
@@ -47,9 +48,10 @@ final class TakOutbox {
     private final State state;
     private final @Nullable TakItem item;
 
-    /** Whether the entry was passed to the current connection, and whether that write succeeded. */
+    /** Whether {@link TakOutbox#takeNext} has returned this entry during the current connection. */
     private boolean taken;
 
+    /** Whether the entry's events have been written to the current connection. */
     private boolean written;
     private long firstTakenNs;
     private long lastTakenNs;
@@ -65,7 +67,10 @@ final class TakOutbox {
       return state != State.UNKNOWN && (!taken || nowNs - lastTakenNs >= renewal.toNanos());
     }
 
-    /** Returns whether this entry is sent before the other. Changes precede repetitions. */
+    /**
+     * Returns whether this entry has priority over {@code other}. Emergencies precede shapes, and
+     * changes precede renewals.
+     */
     boolean precedes(Entry other) {
       if (identity.forEmergency() != other.identity.forEmergency()) {
         return identity.forEmergency();
@@ -80,13 +85,15 @@ final class TakOutbox {
   }
 
   /**
-   * The events for one item.
+   * The encoded events that show, renew or withdraw one shape or emergency.
    *
    * @param onWritten to be called once the events have been written to the connection
    */
   record Batch(List<byte[]> events, Runnable onWritten) {}
 
-  /** The numbers of current items that were written to the present connection. */
+  /**
+   * The numbers of active shapes and emergencies that have been written to the current connection.
+   */
   record SentCounts(long shapes, long emergencies) {}
 
   private final CotEvents events;
@@ -103,7 +110,7 @@ final class TakOutbox {
   }
 
   /**
-   * Replaces all emergencies, or all shapes.
+   * Replaces all emergencies if {@code emergencies} is true, and otherwise all shapes.
    *
    * @param hasEnded returns whether an item that is no longer among {@code current} has certainly
    *     ended. If not, the item is neither renewed nor withdrawn.
@@ -155,7 +162,7 @@ final class TakOutbox {
         .toList();
   }
 
-  /** Makes everything due, because the previous connection may have lost any of it. */
+  /** Schedules all items to be sent again, because the previous connection may have lost events. */
   synchronized void resendAll() {
     for (Entry entry : entriesByUid.values()) {
       entry.taken = false;

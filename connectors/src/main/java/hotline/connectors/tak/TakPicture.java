@@ -28,25 +28,29 @@ import java.util.stream.Collectors;
 import org.locationtech.jts.geom.Polygon;
 
 /**
- * Works out from the node's API what the TAK clients should show.
+ * Computes the shapes and emergencies that TAK clients should show, from the node's API.
  *
  * <p>This class is thread-safe.
  */
 final class TakPicture {
-  /** The maximum number of shapes. This party's own come first, and then the soonest. */
+  /**
+   * The maximum number of shapes. This party's flights have priority, followed by the earliest
+   * flights.
+   */
   static final int SHAPES_MAX = 2_000;
 
   /**
    * The maximum number of emergencies for each party and kind of message. A flood from one party
-   * therefore neither hides another party's STOP nor covers the map. Further ones are sent when the
-   * older ones have been lifted.
+   * therefore neither hides another party's STOP nor covers the map. Additional emergencies are
+   * sent when older ones have been lifted.
    */
   static final int EMERGENCIES_PER_SENDER_MAX = 20;
 
   /**
-   * The current items of one kind.
+   * The current shapes, or the current emergencies.
    *
-   * @param hasEnded returns whether an item that is not among them has certainly ended
+   * @param hasEnded returns whether an item that is missing from {@code current} has certainly
+   *     ended
    * @param isComplete false if items were omitted because there were too many
    */
   record Items(List<TakItem> current, Predicate<TakItem.Identity> hasEnded, boolean isComplete) {}
@@ -63,7 +67,7 @@ final class TakPicture {
   }
 
   /**
-   * Returns each STOP and DISTRESS that is in effect. This works without the record.
+   * Returns each STOP and DISTRESS that is in effect. This also works while the record is closed.
    *
    * @param uncancelled the emergencies that the clients may be showing
    */
@@ -89,7 +93,8 @@ final class TakPicture {
 
   /**
    * Returns whether an emergency that is no longer open has certainly ended. A false cancellation
-   * would be dangerous, so its absence counts only if the record was open all the time.
+   * would be dangerous, so a missing message counts as ended only if the record was open throughout
+   * the query.
    */
   private boolean hasEnded(TakItem.Identity emergency, LineMode lineMode, boolean recordWasOpen) {
     Optional<MessagingViews.Message> message =
@@ -102,7 +107,8 @@ final class TakPicture {
     if (!recordWasOpen || api.urgentOnly().isPresent() || (hiddenByMode && message.isPresent())) {
       return false;
     }
-    // What remains is a message of an earlier line or exercise, or of a party that has left.
+    // Otherwise, the emergency has ended only if its message belongs to an earlier line or
+    // exercise, or its sender has left the line.
     return message.isEmpty()
         || emergency.mode() != lineMode
         || api.line().parties().stream().noneMatch(p -> p.party().equals(message.get().from()));
@@ -132,7 +138,7 @@ final class TakPicture {
     if (message.text() != null) {
       remarks.append(" Text: ").append(message.text());
     }
-    // Clients recognise an emergency by the end of its uid.
+    // TAK clients recognise an emergency by the suffix "-9-1-1" of its uid.
     String uid = events.uid(message.id() + "-9-1-1");
     return new TakItem.Emergency(
         new TakItem.Identity(uid, message.id(), message.mode(), title),
@@ -140,7 +146,10 @@ final class TakPicture {
         position);
   }
 
-  /** Returns the shapes of the active volumes. Without the record, none is known to have ended. */
+  /**
+   * Returns the shapes of the active volumes. While the record is closed, returns no shapes and
+   * reports none as ended.
+   */
   Items shapes(Instant now, LineMode lineMode) {
     List<FlightViews.Notice> notices;
     try {

@@ -16,7 +16,7 @@ import java.time.Duration;
  *
  * @param serverName the name that the server's certificate must have
  * @param position where an emergency without a position is shown
- * @param ahead how long before its start a volume appears
+ * @param ahead how long before its start time a volume appears on the TAK clients
  */
 public record TakSettings(
     String host,
@@ -63,7 +63,7 @@ public record TakSettings(
         return server;
       }
     } catch (URISyntaxException _) {
-      // All invalid addresses get the same message.
+      // A syntax error is reported below, like any other invalid address.
     }
     throw SettingsTable.invalid(
         "server", "give only the host and the TLS port, as in \"tak.example.org:8089\"");
@@ -76,7 +76,7 @@ public record TakSettings(
         return position;
       }
     } catch (IllegalArgumentException _) {
-      // A missing position gets the same message as an invalid one.
+      // A missing or malformed position is reported below.
     }
     throw SettingsTable.invalid(
         "position",

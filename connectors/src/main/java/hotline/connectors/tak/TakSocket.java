@@ -19,11 +19,14 @@ import javax.net.ssl.SSLSocket;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x500.style.BCStyle;
 
-/** Opens the TLS connection to a TAK server, and explains why that failed. */
+/** Opens a TLS connection to a TAK server, and converts failures into messages for the user. */
 final class TakSocket {
   private static final int CONNECT_TIMEOUT_MS = 5_000;
 
-  /** A small buffer, so that an emergency does not wait behind many shapes on a slow link. */
+  /**
+   * The size of the socket's send buffer. It is small, so that an emergency does not wait behind
+   * many shapes on a slow link.
+   */
   private static final int SEND_BUFFER_BYTES = 16_384;
 
   // The types of subject alternative name, from RFC 5280.
@@ -69,8 +72,9 @@ final class TakSocket {
   }
 
   /**
-   * Checks the server's name. The JDK's check is not used, because TAK servers are often given
-   * names that are not valid host names, and because the message should show the name to expect.
+   * Checks that the server's certificate has the expected name. The JDK's check is not used,
+   * because TAK servers are often given names that are not valid host names, and because the
+   * message should show the name to expect.
    */
   private static void requireName(X509Certificate certificate, TakSettings settings)
       throws ConnectorException, CertificateException {
