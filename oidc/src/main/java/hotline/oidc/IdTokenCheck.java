@@ -33,7 +33,10 @@ final class IdTokenCheck {
 
   private static final int RSA_KEY_BITS_MIN = 2_048;
 
-  /** Only public-key algorithms, so that nobody can use a published key as an HMAC secret. */
+  /**
+   * The accepted signature algorithms. All are asymmetric, so that an attacker cannot use a public
+   * key as an HMAC secret.
+   */
   private static final Set<JWSAlgorithm> ALGORITHMS =
       Set.of(
           JWSAlgorithm.RS256,
@@ -54,7 +57,10 @@ final class IdTokenCheck {
     this.clock = clock;
   }
 
-  /** Returns the claims of a token that one of the keys has signed for this attempt. */
+  /**
+   * Verifies an ID token against the provider's published keys and the sign-in attempt, and returns
+   * the token's claims.
+   */
   Map<String, Object> verify(JWT token, JWKSet published, Attempt attempt) throws SsoException {
     JWKSet strongKeys =
         new JWKSet(

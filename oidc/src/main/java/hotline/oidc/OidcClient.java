@@ -41,8 +41,8 @@ import org.jspecify.annotations.Nullable;
  * Authenticates users at one OpenID Connect provider.
  *
  * <p>The provider's metadata and keys are fetched for each sign-in. Sign-ins are rare and need the
- * provider anyway, and without a cache a new key works, and a withdrawn key fails, at once. This
- * class is thread-safe.
+ * provider anyway. Because nothing is cached, a key rotation at the provider takes effect
+ * immediately. This class is thread-safe.
  */
 public final class OidcClient implements AutoCloseable {
   /** The path of the redirect URI that is registered at the provider. */
@@ -84,11 +84,11 @@ public final class OidcClient implements AutoCloseable {
 
   /** Throws an exception unless the provider answers with usable metadata. */
   public void checkProvider() throws SsoException {
-    var _ = discover();
+    var _ = fetchMetadata();
   }
 
   /** Fetches and checks the provider's metadata. */
-  private OIDCProviderMetadata discover() throws SsoException {
+  private OIDCProviderMetadata fetchMetadata() throws SsoException {
     String issuer = config.issuer().toString();
     URI url = URI.create(issuer.replaceFirst("/$", "") + "/.well-known/openid-configuration");
     OIDCProviderMetadata metadata;
@@ -114,7 +114,11 @@ public final class OidcClient implements AutoCloseable {
     return metadata;
   }
 
-  /** A remote provider must not direct the node to an unencrypted port of its own machine. */
+  /**
+   * Returns whether an endpoint from the provider's metadata is safe to use. HTTP is allowed only
+   * if the issuer itself is local and uses HTTP, so that a remote provider cannot direct the node
+   * to an unencrypted port on the node's machine.
+   */
   private boolean isUsable(@Nullable URI endpoint) {
     return endpoint != null
         && SsoConfig.isProtected(endpoint)
@@ -124,7 +128,7 @@ public final class OidcClient implements AutoCloseable {
 
   /** Fetches the provider's metadata, and returns the URL at which the user authenticates. */
   public URI fetchAuthorizationUrl(Attempt attempt) throws SsoException {
-    OIDCProviderMetadata metadata = discover();
+    OIDCProviderMetadata metadata = fetchMetadata();
     AuthenticationRequest.Builder request =
         new AuthenticationRequest.Builder(
                 ResponseType.CODE, Scope.parse(config.scopes()), clientId, redirectUri)
@@ -133,7 +137,7 @@ public final class OidcClient implements AutoCloseable {
             .nonce(new Nonce(attempt.nonce()))
             .codeChallenge(new CodeVerifier(attempt.verifier()), CodeChallengeMethod.S256);
     if (config.reauthenticate()) {
-      // A maximum age obliges the provider to state when it authenticated the user.
+      // Sending max_age obliges the provider to include the auth_time claim in the ID token.
       request.prompt(new Prompt(Prompt.Type.LOGIN)).maxAge(IdTokenCheck.CLOCK_SKEW_S);
     }
     if (config.acr() != null) {
@@ -149,7 +153,7 @@ public final class OidcClient implements AutoCloseable {
    */
   public ProviderUser redeem(Attempt attempt, String code, String statedIssuer)
       throws SsoException {
-    OIDCProviderMetadata metadata = discover();
+    OIDCProviderMetadata metadata = fetchMetadata();
     if ((metadata.supportsAuthorizationResponseIssuerParam() || !statedIssuer.isEmpty())
         && !statedIssuer.equals(config.issuer().toString())) {
       throw new SsoException(Reason.INVALID, "the response does not name the configured issuer");
@@ -169,7 +173,7 @@ public final class OidcClient implements AutoCloseable {
         new AuthorizationCodeGrant(
             new AuthorizationCode(code), redirectUri, new CodeVerifier(attempt.verifier()));
     TokenRequest request =
-        new TokenRequest.Builder(metadata.getTokenEndpointURI(), authentication(metadata), grant)
+        new TokenRequest.Builder(metadata.getTokenEndpointURI(), clientAuthentication(metadata), grant)
             .build();
     TokenResponse response;
     try {
@@ -192,14 +196,14 @@ public final class OidcClient implements AutoCloseable {
     return idToken;
   }
 
-  private ClientAuthentication authentication(OIDCProviderMetadata metadata) {
+  private ClientAuthentication clientAuthentication(OIDCProviderMetadata metadata) {
     List<ClientAuthenticationMethod> methods = metadata.getTokenEndpointAuthMethods();
     return methods == null || methods.contains(ClientAuthenticationMethod.CLIENT_SECRET_BASIC)
         ? new ClientSecretBasic(clientId, secret)
         : new ClientSecretPost(clientId, secret);
   }
 
-  /** Returns the page at which a user can end the provider's session, without contacting it. */
+  /** Returns the URL of the provider's sign-out page, if known. The provider is not contacted. */
   public Optional<String> signOutUrl() {
     return Optional.ofNullable(signOutEndpoint)
         .map(endpoint ->

@@ -17,22 +17,22 @@ public final class ProviderCalls {
   /** The client address of each call in progress. Guarded by this. */
   private final List<String> callers = new ArrayList<>();
 
-  /** An action that waits for the provider. */
+  /** An operation that blocks on a request to the identity provider. */
   public interface ProviderCall<T> {
     T run() throws SsoException;
   }
 
   /** Runs a call for a client, or fails with {@link Reason#BUSY} if a limit has been reached. */
   public <T> T run(String clientAddress, ProviderCall<T> call) throws SsoException {
-    enter(clientAddress);
+    acquireSlot(clientAddress);
     try {
       return call.run();
     } finally {
-      leave(clientAddress);
+      releaseSlot(clientAddress);
     }
   }
 
-  private synchronized void enter(String clientAddress) throws SsoException {
+  private synchronized void acquireSlot(String clientAddress) throws SsoException {
     if (callers.size() >= CALLS_MAX
         || Collections.frequency(callers, clientAddress) >= CALLS_PER_ADDRESS_MAX) {
       throw new SsoException(Reason.BUSY, "too many sign-ins are waiting for the provider");
@@ -40,7 +40,7 @@ public final class ProviderCalls {
     callers.add(clientAddress);
   }
 
-  private synchronized void leave(String clientAddress) {
+  private synchronized void releaseSlot(String clientAddress) {
     callers.remove(clientAddress);
   }
 }

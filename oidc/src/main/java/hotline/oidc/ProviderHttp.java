@@ -38,7 +38,9 @@ final class ProviderHttp implements AutoCloseable {
     this.timeout = timeout;
   }
 
-  /** Returns the body of a document, which must be served with status 200. */
+  /**
+   * Sends a GET request and returns the response's body. Any status other than 200 is a failure.
+   */
   String get(URI url) throws SsoException {
     HttpResponse<String> response = exchange(HttpRequest.newBuilder(url));
     if (response.statusCode() != 200) {
@@ -47,7 +49,10 @@ final class ProviderHttp implements AutoCloseable {
     return response.body();
   }
 
-  /** Sends a POST that the library has prepared. A server error counts as an outage. */
+  /**
+   * Sends a POST request that the OpenID Connect library has built. Any status other than 200 or
+   * 4xx is reported as an outage of the provider.
+   */
   HTTPResponse post(HTTPRequest request) throws SsoException {
     HttpRequest.Builder builder =
         HttpRequest.newBuilder(request.getURI())

@@ -8,7 +8,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A user as the provider's verified claims describe them.
+ * A user's identity and role, taken from the claims of a verified ID token.
  *
  * @param subject the provider's permanent identifier for the user
  * @param name the value of the name claim without invisible characters, or an empty string
@@ -44,11 +44,14 @@ public record ProviderUser(String issuer, String subject, String name, @Nullable
     return new ProviderUser(
         config.issuer().toString(),
         Objects.toString(claims.get("sub")),
-        findClaim(claims, config.nameClaim()) instanceof String name ? visiblePart(name) : "",
+        findClaim(claims, config.nameClaim()) instanceof String name ? removeInvisibleCharacters(name) : "",
         ROLE_PRECEDENCE.stream().filter(granted::contains).findFirst().orElse(null));
   }
 
-  /** Returns the claim with this name. If there is none, the name is read as a dotted path. */
+  /**
+   * Returns the claim with this name. If there is none, the name is treated as a path to a nested
+   * claim, such as {@code realm_access.roles}.
+   */
   private static @Nullable Object findClaim(Map<?, ?> claims, String name) {
     int dot = name.indexOf('.');
     if (dot < 0 || claims.containsKey(name)) {
@@ -59,7 +62,7 @@ public record ProviderUser(String issuer, String subject, String name, @Nullable
         : null;
   }
 
-  private static String visiblePart(String name) {
+  private static String removeInvisibleCharacters(String name) {
     String visible = name.replaceAll("\\p{C}", "").replaceAll("\\p{Z}+", " ").strip();
     return Normalizer.normalize(visible, Normalizer.Form.NFC);
   }

@@ -21,8 +21,8 @@ import javax.crypto.spec.SecretKeySpec;
  *
  * <p>The browser receives a cookie that consists of the time and a random value. The state, the
  * nonce and the PKCE verifier are derived from that cookie with a key that exists only in this
- * process. The node therefore stores nothing for an unfinished sign-in, and a flood of them cannot
- * displace an officer's. This class is thread-safe.
+ * process. The node therefore stores nothing for an unfinished sign-in, and an attacker who starts
+ * many sign-ins cannot evict an officer's attempt. This class is thread-safe.
  */
 public final class SignInAttempts {
   /** The time that a user has to authenticate at the provider. */
@@ -39,7 +39,7 @@ public final class SignInAttempts {
   /** The state values of the latest completed attempts, oldest first. Guarded by this. */
   private final SequencedSet<String> completedStates = new LinkedHashSet<>();
 
-  /** The secrets of one sign-in. */
+  /** The cookie, start time, state, nonce and PKCE verifier of one sign-in attempt. */
   public record Attempt(
       String cookie, Instant startedAt, String state, String nonce, String verifier) {}
 
@@ -47,13 +47,16 @@ public final class SignInAttempts {
     this.clock = clock;
   }
 
-  /** Starts an attempt, whose cookie the caller sends to the browser. */
+  /** Starts a sign-in attempt. The caller must send the attempt's cookie to the browser. */
   public Attempt start() {
     long nowS = clock.instant().getEpochSecond();
     return derive(nowS + "." + BASE64_URL.encodeToString(randomBytes()), nowS);
   }
 
-  /** Returns the current, unfinished attempt to which both the cookie and the state belong. */
+  /**
+   * Returns the attempt that matches the browser's cookie and the {@code state} parameter. Fails if
+   * they do not match, or if the attempt has expired or was already completed.
+   */
   public Attempt resume(String cookie, String state) throws SsoException {
     Matcher parts = COOKIE_PATTERN.matcher(cookie);
     if (!parts.matches()) {

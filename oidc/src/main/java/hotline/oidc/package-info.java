@@ -5,7 +5,7 @@
  *
  * <p>This module establishes who a user is, and which role the provider grants. It knows nothing of
  * a node's accounts and sessions. The provider's tokens, and the types of the underlying library,
- * do not leave it.
+ * are not exposed to other modules.
  */
 @NullMarked
 package hotline.oidc;
