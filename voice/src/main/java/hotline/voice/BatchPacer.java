@@ -5,7 +5,8 @@ import hotline.voice.stream.VoiceBatch;
 import java.time.Duration;
 
 /**
- * Chooses the size of a call's batches, and detects a link that is too slow for speech.
+ * Chooses the size of the batches in which a call's audio is sent, and detects a link that is too
+ * slow for speech.
  *
  * <p>All connections share the link's queue, so a STOP waits behind the batch that is in flight.
  * Only one batch is in flight at a time. Its size limit grows while exchanges take less than 50 ms
@@ -14,13 +15,16 @@ import java.time.Duration;
  * <p>This class is not thread-safe.
  */
 final class BatchPacer {
-  /** The smallest limit on the items of a batch: about 350 ms of one speaker. */
+  /** The lower bound of the batch size limit, which holds about 350 ms of one person's speech. */
   static final int BATCH_BYTES_MIN = 1_200;
 
   private static final Duration GROWTH_DELAY_MAX = Duration.ofMillis(50);
   private static final Duration QUEUE_DELAY_MAX = Duration.ofMillis(100);
 
-  /** The delay of unsent speech, and the time of observation, after which a link is too slow. */
+  /**
+   * The age of unsent speech above which a link counts as too slow. It is also the minimum time for
+   * which the link is observed before that decision.
+   */
   private static final Duration BACKLOG_MAX = Duration.ofSeconds(5);
 
   private static final int OBSERVED_BATCHES_MIN = 4;
@@ -33,14 +37,15 @@ final class BatchPacer {
   private Duration fullBatchTime = Duration.ZERO;
   private Duration initialBacklog = Duration.ZERO;
 
-  /** Returns the limit on the items of the next batch, in bytes. */
+  /** Returns the maximum total size of the items in the next batch, in bytes. */
   int batchBytes() {
     return batchBytes;
   }
 
   /**
-   * Records a successful exchange, and returns whether the link is too slow. It is too slow if the
-   * backlog is long and has grown although every batch was full. After an outage, it shrinks.
+   * Records that a batch was delivered, and returns whether the link is too slow for speech. The
+   * link is too slow if the backlog is long and has grown even though every batch was full. A
+   * backlog from an outage does not count, because that backlog shrinks.
    *
    * @param backlog the age of the oldest speech that is still unsent
    */
@@ -71,7 +76,9 @@ final class BatchPacer {
         && backlog.compareTo(initialBacklog) > 0;
   }
 
-  /** Records a failed exchange, after which the link may have a different rate. */
+  /**
+   * Resets the batch size after a failed request, because the link's bandwidth may have changed.
+   */
   void recordFailure() {
     batchBytes = BATCH_BYTES_MIN;
     fullBatchCount = 0;

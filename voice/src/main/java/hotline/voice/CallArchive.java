@@ -25,8 +25,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds a party's calls of any age, and exports their recordings. It does not check who is asking.
- * This class is thread-safe.
+ * Finds this party's current and past calls, and exports their recordings. The caller must check
+ * the user's rights. This class is thread-safe.
  */
 public final class CallArchive {
   /** How many of the newest recordings are examined at startup for an interrupted call. */
@@ -62,7 +62,10 @@ public final class CallArchive {
     return !store.folders().isEmpty();
   }
 
-  /** Reads a description. A damaged one is reported, and the call is shown without a recording. */
+  /**
+   * Reads a call's stored metadata. If the file is damaged, raises a warning and returns empty, so
+   * that the call is shown without a recording.
+   */
   private Optional<StoredCall> readIfIntact(StatementId id) {
     try {
       return store.read(id);
@@ -114,7 +117,7 @@ public final class CallArchive {
    */
   public byte[] exportProof(StatementId id) throws IOException {
     StoredCall stored = requireFinished(id);
-    // With a fixed order, both parties export the same bytes.
+    // Sort the streams by party, so that both parties export the same bytes.
     List<SealedStream> streams =
         store.readStreams(id, stored).stream()
             .sorted(Comparator.comparing(each -> each.signer().party()))
@@ -155,7 +158,7 @@ public final class CallArchive {
   }
 
   /**
-   * Attaches a call to an incident, and returns false if it was attached already. While a call is
+   * Attaches a call to an incident, and returns false if it was already attached. While a call is
    * attached to any incident, its proof file does not change.
    *
    * @throws RefusedException if the call has no finished recording

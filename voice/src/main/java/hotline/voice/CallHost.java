@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 
 /** The services that calls need from the rest of the node. Implementations are thread-safe. */
 public interface CallHost {
-  /** The node that makes and takes the calls. */
+  /** The local node's line, party, name, mode and signing key. */
   record Identity(LineId line, String party, String node, Mode mode, Signer signer) {}
 
   /** The status and the body of a response to {@code POST /peer/v1/voice}. */
@@ -48,17 +48,19 @@ public interface CallHost {
   /** Signs and sends an urgent statement, which also reaches {@link Switchboard#onStatement}. */
   Reply submitUrgent(Body body);
 
-  /** Posts a batch to the node of another party. */
+  /** Posts a batch of audio to the node of another party. */
   Response post(String party, byte[] batch) throws IOException;
 
-  /** Returns the key with which a node may currently sign. */
+  /** Returns the signer's public key, or empty if that key is not currently valid for its node. */
   Optional<PublicKey> findKey(StreamSigner signer);
 
   boolean isParty(String name);
 
   Optional<String> telephone(String party);
 
-  /** Returns a message of any age followed by its replies, or nothing if it is unknown. */
+  /**
+   * Returns the message with this id followed by its replies, or an empty list if it is unknown.
+   */
   List<Statement> findMessageWithReplies(StatementId id);
 
   /**

@@ -25,7 +25,7 @@ import java.util.Set;
 final class CallRecorder {
   private final CallHost host;
   private final RecordingStore store;
-  private final Set<StatementId> begunCalls = new HashSet<>();
+  private final Set<StatementId> callsWithFolder = new HashSet<>();
 
   /** For each finished recording, the number of statements that have been written. */
   private final Map<StatementId, Integer> statementCounts = new HashMap<>();
@@ -35,7 +35,7 @@ final class CallRecorder {
     this.store = store;
   }
 
-  /** Writes what has changed in the given calls, which must be all that the node tracks. */
+  /** Writes the new audio and metadata of each call. The list must contain all tracked calls. */
   void write(List<TrackedCall> calls) {
     for (TrackedCall call : calls) {
       try {
@@ -46,12 +46,13 @@ final class CallRecorder {
       }
     }
     Set<StatementId> ids = new HashSet<>(calls.stream().map(each -> each.id).toList());
-    begunCalls.retainAll(ids);
+    callsWithFolder.retainAll(ids);
     statementCounts.keySet().retainAll(ids);
   }
 
   private void write(TrackedCall call) throws IOException {
-    // Read this first, so that a settled call has nothing left to drain afterwards.
+    // Check this before draining the buffers, so that no audio can be added to a settled call after
+    // the drain.
     boolean settled = call.isSettled();
     Optional<Conversation> conversation = call.conversation();
     if (conversation.isPresent() && !statementCounts.containsKey(call.id)) {
@@ -68,20 +69,20 @@ final class CallRecorder {
     }
   }
 
-  private void writeStreams(TrackedCall call, List<Conversation.Unwritten> unwritten)
+  private void writeStreams(TrackedCall call, List<Conversation.UnwrittenBytes> unwritten)
       throws IOException {
-    if (!unwritten.isEmpty() && begunCalls.add(call.id)) {
+    if (!unwritten.isEmpty() && callsWithFolder.add(call.id)) {
       store.create(new RecordingStore.Folder(call.id, call.otherParty, host.now()));
       host.setStorageWarning(Optional.empty());
     }
-    for (Conversation.Unwritten each : unwritten) {
+    for (Conversation.UnwrittenBytes each : unwritten) {
       store.append(call.id, each.stream().party(), each.bytes());
     }
     // Once recording has stopped, the streams remain as they were last written.
     List<StoredStream> streams =
         unwritten.isEmpty()
             ? call.stored().map(StoredCall::streams).orElse(List.of())
-            : unwritten.stream().map(Conversation.Unwritten::stream).toList();
+            : unwritten.stream().map(Conversation.UnwrittenBytes::stream).toList();
     StoredCall description = call.describe(streams);
     if (!streams.isEmpty() && !call.stored().equals(Optional.of(description))) {
       store.write(call.id, description);
@@ -94,7 +95,7 @@ final class CallRecorder {
     for (RecordingStore.Folder folder : store.folders().reversed()) {
       Instant began = folder.began();
       if (began.isAfter(host.now().minus(Duration.ofDays(1)))) {
-        // The terms cannot set a shorter retention than this.
+        // The minimum retention period is one day, and all remaining recordings are newer.
         return;
       }
       try {

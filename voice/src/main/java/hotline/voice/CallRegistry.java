@@ -12,14 +12,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Holds the latest calls with each party in memory, and the statements that have arrived before the
- * ring to which they refer. The urgent lane sends its newest message first, so after an outage the
- * end of a call overtakes its ring.
+ * Holds the latest calls with each party in memory, and any statements that arrive before the ring
+ * message of their call. The urgent lane sends its newest message first, so after an outage a
+ * call's end message can arrive before its ring message.
  *
  * <p>This class is thread-safe.
  */
 final class CallRegistry {
-  /** The limit applies to each party, so that one party's rings cannot evict another's calls. */
+  /**
+   * The number of calls retained for each party. Separate limits prevent one party's calls from
+   * evicting those of another.
+   */
   private static final int CALLS_PER_PARTY_MAX = 50;
 
   private static final int DEFERRED_STATEMENTS_PER_PARTY_MAX = 100;

@@ -43,23 +43,32 @@ final class Conversation {
   private static final Duration RECEIPT_INTERVAL = Duration.ofSeconds(1);
   private static final Duration RECEIPT_WARNING_AGE = Duration.ofSeconds(3);
 
-  /** How long a call survives without receipts, or without any page of this party. */
+  /**
+   * How long a call continues without receipts from the other party, or without any connected
+   * browser page of this party.
+   */
   private static final Duration OUTAGE_TIMEOUT = Duration.ofSeconds(60);
 
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(15);
 
-  /** How long the end message waits for the other party's last items, to include their seal. */
+  /**
+   * The longest time for which the end message is delayed, so that it can include the seal over the
+   * other party's final items.
+   */
   private static final Duration END_MESSAGE_DELAY_MAX = Duration.ofSeconds(3);
 
   /**
    * The length of the outgoing stream at which this node ends the call. It is below the maximum
    * length of a stream, so that the closing items still fit.
    */
-  private static final int STREAM_BYTES_AT_END = StreamContents.STREAM_BYTES_MAX - 4_096;
+  private static final int HANG_UP_STREAM_BYTES = StreamContents.STREAM_BYTES_MAX - 4_096;
 
-  /** The bytes that one stream has gained, and its description up to the end of those bytes. */
+  /**
+   * The bytes of a stream that are not yet on disk, and the stream's metadata including those
+   * bytes.
+   */
   @SuppressWarnings("ArrayRecordComponent") // Instances are never compared or hashed.
-  record Unwritten(StoredStream stream, byte[] bytes) {}
+  record UnwrittenBytes(StoredStream stream, byte[] bytes) {}
 
   private final CallHost host;
   private final String otherParty;
@@ -72,7 +81,7 @@ final class Conversation {
   private final RecordingBuffer incomingBuffer = new RecordingBuffer();
   private final PlaybackBuffer playback = new PlaybackBuffer();
   private final List<Seat> seats = new ArrayList<>();
-  private long lastAttendedNs;
+  private long lastPageConnectedNs;
   private long lastReceiptNs;
   private long roundTripNs;
   private boolean recording = true;
@@ -82,7 +91,7 @@ final class Conversation {
   private boolean closed;
 
   /**
-   * Begins this party's stream.
+   * Creates the conversation, and starts this party's outgoing stream.
    *
    * @param rangNs when the call began to ring at this node, which is before either stream began
    * @param onItemAppended is run whenever there is something to send; it must not block
@@ -98,7 +107,7 @@ final class Conversation {
         new OutgoingStream(new StreamId(own.line(), call, own.party()), own.node(), own.signer());
     incoming = new IncomingStream(new StreamId(own.line(), call, otherParty));
     startNs = host.nanoTime();
-    lastAttendedNs = startNs;
+    lastPageConnectedNs = startNs;
     lastReceiptNs = startNs;
     append(StreamItem.recording(0, true));
   }
@@ -115,7 +124,10 @@ final class Conversation {
     onItemAppended.run();
   }
 
-  /** Connects a page. It gets its previous track, or that of the same person's lost page. */
+  /**
+   * Connects a browser page to the call. A page that reconnects gets its previous track. A new page
+   * reuses a disconnected track of the same person if there is one, and otherwise gets a new track.
+   */
   synchronized CallConnection join(Seat.Person person, String page, @Nullable Long from) {
     if (endReason != null) {
       throw new RefusedException(RefusalCodes.CALL_OVER, Sentence.of("voice.refused.over"));
@@ -177,7 +189,7 @@ final class Conversation {
   private boolean acceptsItemFrom(SeatConnection connection) {
     return endReason == null
         && connection.seat.isUsedBy(connection)
-        && outgoing.contents().length() <= STREAM_BYTES_AT_END;
+        && outgoing.contents().length() <= HANG_UP_STREAM_BYTES;
   }
 
   synchronized CallConnection.Status statusOf(SeatConnection connection) {
@@ -190,7 +202,8 @@ final class Conversation {
   }
 
   /**
-   * Returns whether a batch comes from the node that began the other party's stream, if any has.
+   * Returns whether the conversation is open and the batch has the same signer as any earlier
+   * batches from the other party.
    */
   synchronized boolean acceptsSignerOf(VoiceBatch batch) {
     return !closed && incoming.signer().map(batch.signer()::equals).orElse(true);
@@ -267,7 +280,7 @@ final class Conversation {
     }
     for (Seat seat : List.copyOf(seats)) {
       if (seat.isConnected()) {
-        lastAttendedNs = nowNs;
+        lastPageConnectedNs = nowNs;
       } else if (seat.hasTimedOut(nowNs)) {
         seats.remove(seat);
         append(StreamItem.left(seat.track, elapsedMs()));
@@ -284,10 +297,10 @@ final class Conversation {
     }
     if (Math.max(unconfirmedNs, outgoing.unacknowledgedAgeNs(nowNs)) > OUTAGE_TIMEOUT.toNanos()) {
       end(EndReason.CONNECTION_LOST);
-    } else if (nowNs - lastAttendedNs > OUTAGE_TIMEOUT.toNanos()) {
+    } else if (nowNs - lastPageConnectedNs > OUTAGE_TIMEOUT.toNanos()) {
       end(EndReason.ABANDONED);
     } else if (nowNs - startNs > DURATION_MAX.toNanos()
-        || outgoing.contents().length() > STREAM_BYTES_AT_END) {
+        || outgoing.contents().length() > HANG_UP_STREAM_BYTES) {
       end(EndReason.LIMIT);
     }
   }
@@ -345,7 +358,7 @@ final class Conversation {
         || (endReason != null && host.nanoTime() - endedNs > END_MESSAGE_DELAY_MAX.toNanos());
   }
 
-  /** Returns the latest seal of each stream, as text. */
+  /** Returns the latest seal of each party's audio stream, encoded as text. */
   synchronized Map<String, String> sealsByParty() {
     Map<String, String> seals = new TreeMap<>();
     seals.put(host.identity().party(), outgoing.seal().toText());
@@ -370,21 +383,24 @@ final class Conversation {
     return parties;
   }
 
-  /** Returns what the streams have gained since the last call, or nothing if recording stopped. */
-  synchronized List<Unwritten> drainUnwritten() {
+  /**
+   * Removes and returns the buffered bytes of each stream. The list is empty if recording has
+   * stopped.
+   */
+  synchronized List<UnwrittenBytes> drainUnwritten() {
     if (closed) {
       playback.clear();
     }
-    List<Unwritten> all = new ArrayList<>();
+    List<UnwrittenBytes> all = new ArrayList<>();
     if (recording) {
       all.add(
-          new Unwritten(
+          new UnwrittenBytes(
               StoredStream.of(outgoing.signer(), outgoing.seal(), outgoing.contents()),
               outgoingBuffer.drain()));
       incoming
           .seal()
           .map(seal -> StoredStream.of(incoming.signer().orElseThrow(), seal, incoming.contents()))
-          .ifPresent(stream -> all.add(new Unwritten(stream, incomingBuffer.drain())));
+          .ifPresent(stream -> all.add(new UnwrittenBytes(stream, incomingBuffer.drain())));
     }
     return all;
   }

@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 final class PlaybackBuffer {
   private static final long RETENTION_NS = TimeUnit.SECONDS.toNanos(10);
 
-  /** Ten seconds of eight tracks. */
+  /** The buffer's capacity, which is enough for ten seconds of audio on eight tracks. */
   private static final int PACKETS_MAX = 4_000;
 
   private record Entry(Packet packet, long arrivedNs) {}
@@ -41,7 +41,10 @@ final class PlaybackBuffer {
     return nextSequence;
   }
 
-  /** Returns the packets from a sequence number on, and waits for one if there is none. */
+  /**
+   * Returns the packets starting at the given sequence number. If there are none yet, waits up to
+   * the timeout for the next packet.
+   */
   synchronized List<Packet> readFrom(long sequence, Duration timeout) throws InterruptedException {
     long deadlineNs = System.nanoTime() + timeout.toNanos();
     long remainingNs = timeout.toNanos();
@@ -59,13 +62,13 @@ final class PlaybackBuffer {
     return newestFirst.reversed();
   }
 
-  /** Releases the waiting readers, and ignores further packets. */
+  /** Wakes all waiting readers, and ignores further packets. */
   synchronized void close() {
     closed = true;
     notifyAll();
   }
 
-  /** Releases the packets. */
+  /** Discards the buffered packets to free their memory. */
   synchronized void clear() {
     entries.clear();
   }

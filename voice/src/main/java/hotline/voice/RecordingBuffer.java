@@ -7,7 +7,10 @@ import java.io.ByteArrayOutputStream;
  * Holds the items of one stream until they are written, so that speech never waits for the disk.
  */
 final class RecordingBuffer {
-  /** The size at which the disk counts as failed: about five minutes of one speaker. */
+  /**
+   * The buffer size above which the disk is assumed to have failed. It holds about five minutes of
+   * one person's speech.
+   */
   private static final int BYTES_MAX = 1 << 20;
 
   private ByteArrayOutputStream bytes = new ByteArrayOutputStream();

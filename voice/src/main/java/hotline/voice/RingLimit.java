@@ -23,7 +23,7 @@ final class RingLimit {
     return times.size() < RINGS_MAX && times.add(nowNs);
   }
 
-  /** Forgets the earlier rings, because a call has been answered. */
+  /** Resets the party's count of unanswered rings. It is called when a call is answered. */
   synchronized void reset(String party) {
     ringTimesNsByParty.remove(party);
   }

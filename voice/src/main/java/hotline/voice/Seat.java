@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One person's track in a call, which outlasts a lost connection. The lock of its {@link
- * Conversation} guards it.
+ * One participant's audio track in a call. The participant retains the track while reconnecting.
+ * Instances are guarded by the lock of their {@link Conversation}.
  */
 final class Seat {
   /** How far speech may be ahead of the node's clock, as after a burst of buffered packets. */
@@ -18,12 +18,15 @@ final class Seat {
   /** How far speech may lag before its times are aligned with the node's clock again. */
   private static final long BEHIND_MS_MAX = 10_000;
 
-  /** Slightly less than a second, so that a report every second is never dropped. */
+  /**
+   * The minimum interval between playback reports. It is slightly less than a second, so that
+   * reports sent once a second are never dropped.
+   */
   private static final long REPORT_INTERVAL_MS_MIN = 800;
 
   private static final long RECONNECT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
 
-  /** Who a participant is. */
+  /** The post, role and name of a participant in a call. */
   record Person(String post, String role, String name) {}
 
   final int track;
@@ -32,7 +35,7 @@ final class Seat {
   private String page = "";
   private @Nullable SeatConnection connection;
   private long disconnectedNs;
-  private long lastNumber = -1;
+  private long lastPacketNumber = -1;
 
   /** The time in the stream that corresponds to the page's packet number 0. */
   private long originMs;
@@ -55,12 +58,15 @@ final class Seat {
     return page.equals(candidate);
   }
 
-  /** Gives the seat to a connection. A different page numbers its packets afresh. */
+  /**
+   * Assigns this seat to a connection. If the connection comes from a different browser page,
+   * packet numbering restarts.
+   */
   void connect(SeatConnection newConnection, String newPage) {
     connection = newConnection;
     if (!belongsToPage(newPage)) {
       page = newPage;
-      lastNumber = -1;
+      lastPacketNumber = -1;
     }
   }
 
@@ -74,29 +80,33 @@ final class Seat {
   }
 
   /**
-   * Returns the time in the stream for a packet, or empty if the packet is a repetition or too far
-   * ahead. Times follow the page's numbering, so network delay does not distort the recording.
+   * Returns a packet's timestamp in the stream, or empty if the packet is a duplicate or too far
+   * ahead of the clock. Timestamps are derived from the browser's packet numbers, so network delay
+   * does not distort the recording.
    *
    * @param earliestMs the end of the track's previous packet
    */
   OptionalLong assignTime(long number, long nowMs, long earliestMs) {
-    if (number <= lastNumber) {
+    if (number <= lastPacketNumber) {
       return OptionalLong.empty();
     }
     long offsetMs = number * OpusPacket.DURATION_MS;
     long timeMs = originMs + offsetMs;
-    if (lastNumber < 0 || timeMs < nowMs - BEHIND_MS_MAX || timeMs > nowMs + AHEAD_MS_MAX) {
+    if (lastPacketNumber < 0 || timeMs < nowMs - BEHIND_MS_MAX || timeMs > nowMs + AHEAD_MS_MAX) {
       timeMs = Math.max(nowMs, earliestMs);
     }
     if (timeMs > nowMs + AHEAD_MS_MAX) {
       return OptionalLong.empty();
     }
     originMs = timeMs - offsetMs;
-    lastNumber = number;
+    lastPacketNumber = number;
     return OptionalLong.of(timeMs);
   }
 
-  /** Returns whether a report about one of the other party's tracks may be signed now. */
+  /**
+   * Applies the rate limit to a playback report about one of the other party's tracks, and returns
+   * whether the report may be added to the stream.
+   */
   boolean admitReport(int otherTrack, long nowMs) {
     if (otherTrack < 0
         || otherTrack >= reportedAtMsByTrack.length

@@ -8,7 +8,9 @@ import hotline.voice.stream.OpusPacket;
 import java.time.Duration;
 import java.util.List;
 
-/** Connects one page to its {@link Seat}. This class is thread-safe. */
+/**
+ * Connects one browser page to a participant's {@link Seat} in a call. This class is thread-safe.
+ */
 final class SeatConnection implements CallConnection {
   private static final long PACKET_NUMBER_MAX = 0xffff_ffffL;
 

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * an exchange forms the next batch, so a fast link adds no delay and a slow link is never flooded.
  *
  * <p>While this party's call rings, the sender probes whether the other node supports calls. A call
- * that has ended may still have speech to send. It is served whenever a newer call has none.
+ * that has ended may still have speech to send. That speech is sent whenever no newer call has
+ * speech waiting.
  *
  * <p>This class is thread-safe.
  */
@@ -32,8 +33,9 @@ final class StreamSender {
   private static final Duration BATCH_INTERVAL_MIN = Duration.ofMillis(15);
 
   /**
-   * How far the sender may run ahead of that average. Without this allowance, each receipt and each
-   * report would delay the next packet, and the listener would need a larger jitter buffer.
+   * How far the sender may run ahead of the rate that {@link #BATCH_INTERVAL_MIN} sets. Without
+   * this allowance, each receipt and each report would delay the next packet, and the listener
+   * would need a larger jitter buffer.
    */
   private static final Duration BURST_ALLOWANCE = BATCH_INTERVAL_MIN.multipliedBy(4);
 
@@ -44,10 +46,10 @@ final class StreamSender {
   private final String party;
   private final CallHost.Task task;
 
-  /** The calls that may still need the sender, newest first. */
+  /** The calls that may still need a probe or have speech to send, newest first. */
   private final Deque<ServedCall> servedCalls = new ConcurrentLinkedDeque<>();
 
-  // Only the task uses these fields.
+  // Only the sending task's thread accesses the following fields.
   private long nextBatchNs;
   private @Nullable TrackedCall probedCall;
   private long nextProbeNs;
@@ -61,7 +63,7 @@ final class StreamSender {
     task = host.startTask("voice to " + party, this::run);
   }
 
-  /** Begins to probe for a call or to send its speech, ahead of all earlier calls. */
+  /** Starts sending a call's probes or speech, with priority over all earlier calls. */
   void serve(TrackedCall call) {
     servedCalls.removeIf(each -> each.call().equals(call));
     servedCalls.addFirst(new ServedCall(call, new BatchPacer()));
@@ -99,8 +101,9 @@ final class StreamSender {
   }
 
   /**
-   * Posts an empty body, which a node with calls refuses as invalid and an older node does not
-   * find. Any other status, such as that of a busy node, leaves the question open.
+   * Tests whether the other node supports calls, by posting an empty batch. A node that supports
+   * calls responds with 422, and an older node with 404. Any other status, such as that of a busy
+   * node, is inconclusive.
    */
   private void probeIfDue(TrackedCall call) {
     if (call.equals(probedCall) && nextProbeNs - host.nanoTime() > 0) {

@@ -36,9 +36,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Places, answers and ends the calls of one node.
  *
- * <p>The state of a call follows from urgent statements, this party's as well as the other's, which
- * the node passes to {@link #onStatement}. A party has at most one conversation with each other
- * party. No thread is started until there is a call or a recording.
+ * <p>The state of a call is derived from both parties' urgent statements, which the node passes to
+ * {@link #onStatement}. A party has at most one conversation with each other party. No thread is
+ * started until there is a call or a recording.
  *
  * <p>This class is thread-safe. It never holds a lock while it uses the disk or the network, so it
  * cannot delay the urgent lane.
@@ -59,7 +59,9 @@ public final class Switchboard {
   private final RingLimit incomingRingLimit = new RingLimit();
   private final RingLimit outgoingRingLimit = new RingLimit();
 
-  /** The parties for which a request to ring is being executed. */
+  /**
+   * The parties for which {@link #ring} is in progress, so that concurrent requests ring only once.
+   */
   private final Set<String> partiesBeingRung = ConcurrentHashMap.newKeySet();
 
   // This object's lock guards the following fields.
@@ -108,7 +110,7 @@ public final class Switchboard {
     }
   }
 
-  /** Returns the calls that are over, and their recordings. */
+  /** Returns the archive, which finds past calls and exports their recordings. */
   public CallArchive archive() {
     return archive;
   }
@@ -179,7 +181,8 @@ public final class Switchboard {
     if (call.add(statement, () -> senderTo(call.otherParty).ifPresent(StreamSender::wake))) {
       incomingRingLimit.reset(call.otherParty);
       outgoingRingLimit.reset(call.otherParty);
-      // Both parties may have rung at the same moment, or the other party may have lost its call.
+      // End any other call with this party. One can exist if both parties rang at the same moment,
+      // or if the other node has lost the state of an earlier call.
       registry.callsWith(call.otherParty).stream()
           .filter(each -> !each.equals(call))
           .forEach(each -> each.end(EndReason.HUNG_UP));
@@ -319,7 +322,8 @@ public final class Switchboard {
             .find(batch.call())
             .filter(each -> each.otherParty.equals(batch.signer().party()))
             .orElse(null);
-    // The answer may still be on its way, or another machine of this party may have the call.
+    // The statement that answers the call may not have arrived yet, or another machine of this
+    // party may have answered.
     if (call == null || call.isRinging() || call.mayBeAnsweredElsewhere()) {
       return emptyResponse(StreamSender.STATUS_NOT_YET);
     }
@@ -397,7 +401,7 @@ public final class Switchboard {
       }
       call.tick()
           .ifPresent(end -> {
-            // If the node may not sign, the call ends without the message.
+            // If the node is not allowed to sign, the call ends without an end message.
             Reply _ = host.submitUrgent(CallText.end(call.otherParty, end));
             call.onEndMessageSubmitted();
           });

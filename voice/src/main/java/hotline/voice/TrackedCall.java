@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What this node knows about one of its party's calls, from the first ring until the recording is
+ * The state of one of this party's calls on this node, from the first ring until the recording is
  * finished.
  *
  * <p>A conversation begins only while the call is ringing, and a call that was read from the disk
@@ -84,9 +84,9 @@ final class TrackedCall {
   }
 
   /**
-   * Adds a statement, and returns whether it has begun the conversation.
+   * Applies a statement to the call, and returns whether the statement has connected the call.
    *
-   * @param onItemAppended is passed to the conversation
+   * @param onItemAppended is run whenever the new conversation has something to send
    */
   synchronized boolean add(Statement statement, Runnable onItemAppended) {
     if (!signals.add(statement)) {
@@ -97,7 +97,7 @@ final class TrackedCall {
     if (end.isPresent()) {
       stopRinging(false);
       if (conversation != null && CallSignals.partyOf(statement).equals(otherParty)) {
-        endAsOtherPartyDid(conversation, StreamContents.parseEndReason(end.get().reason()));
+        applyRemoteEnd(conversation, StreamContents.parseEndReason(end.get().reason()));
       }
     } else if (ringing && signals.answer().isPresent()) {
       begins = signals.isTaken() && probe != Probe.OLDER_NODE;
@@ -113,7 +113,7 @@ final class TrackedCall {
     return begins;
   }
 
-  private static void endAsOtherPartyDid(Conversation current, EndReason reason) {
+  private static void applyRemoteEnd(Conversation current, EndReason reason) {
     switch (reason) {
       case SLOW_LINK, INVALID_STREAM, RESTARTED -> current.abort(reason);
       default -> current.end(reason);
@@ -172,7 +172,7 @@ final class TrackedCall {
     return !ringing && !endMessagePending && (conversation == null || conversation.isClosed());
   }
 
-  /** Returns whether the timers have seen that the call is settled, and so no longer visit it. */
+  /** Returns whether the timer task has finished with this call, and now skips it. */
   synchronized boolean isDone() {
     return done;
   }
@@ -237,7 +237,7 @@ final class TrackedCall {
         host.onCallChanged();
       }
     }
-    // An older node would sound the end message as a second WARNING.
+    // A node without support for calls would raise an alarm for the end message, as for a WARNING.
     if (isOtherNodeOlder() || localEndReason() == EndReason.OLDER_NODE) {
       endMessagePending = false;
     }
@@ -263,7 +263,7 @@ final class TrackedCall {
     endMessagePending = false;
   }
 
-  /** Adds what the disk holds about a call from before this node started. */
+  /** Restores the stored state of a call that began before this node was started. */
   synchronized void restore(StoredCall fromDisk) {
     fromDisk.decodeStatements().forEach(signals::add);
     stored = fromDisk;
@@ -283,7 +283,10 @@ final class TrackedCall {
     return signals.statements();
   }
 
-  /** Describes the unfinished recording, given the durable part of each stream. */
+  /**
+   * Returns the metadata to store for a recording in progress, given the durable part of each
+   * stream.
+   */
   synchronized StoredCall describe(List<StoredStream> streams) {
     return new StoredCall(
         StoredCall.encodeStatements(signals.statements()),
@@ -306,7 +309,10 @@ final class TrackedCall {
     return signals.isTaken() && probe == Probe.OLDER_NODE ? EndReason.OLDER_NODE : null;
   }
 
-  /** Returns why the call ended. The other party may know why its node stopped responding. */
+  /**
+   * Returns why the call ended. If this node saw only a lost connection, the reason in the other
+   * party's end message takes precedence.
+   */
   synchronized @Nullable EndReason endReason() {
     EndReason local = localEndReason();
     if (!signals.isTaken() || (local != null && local != EndReason.CONNECTION_LOST) || isOpen()) {

@@ -17,7 +17,8 @@ import java.util.List;
 /**
  * The proof file of a call (docs/reference/calls.md). {@link CallProofCheck} verifies it.
  *
- * @param statements the message that rang, followed by the replies to it and the end messages
+ * @param statements the ring message that began the call, followed by the replies to it and the end
+ *     messages
  */
 public record CallProof(List<Statement> statements, List<SealedStream> streams) {
   /** An upper bound on the size of a proof file, in bytes. */

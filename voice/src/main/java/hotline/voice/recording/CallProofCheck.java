@@ -29,9 +29,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Verifies the proof file of a call offline.
  *
- * <p>A changed bit invalidates a signature. A cut ending cannot, because every prefix of a stream
- * once had a seal. It is detected from the missing last item, and from the longer seals that the
- * other stream's receipts and the end messages contain.
+ * <p>Any modification of a stream invalidates its signature. Truncation need not, because earlier
+ * prefixes of a stream were sealed too. Truncation is detected from the missing end item, and from
+ * seals over a longer stream in the other party's receipts or in the end messages.
  */
 public final class CallProofCheck {
   /**
@@ -58,7 +58,7 @@ public final class CallProofCheck {
   }
 
   /**
-   * Verifies a file.
+   * Verifies the proof file of a call on the given line.
    *
    * @param keys returns the key that the verifier trusts for a node
    */
@@ -166,7 +166,7 @@ public final class CallProofCheck {
   }
 
   /**
-   * Checks that nothing is missing at the end of a stream.
+   * Checks that a stream has not been truncated.
    *
    * @param receipts the seals of this stream that the other party claims to have received
    */
@@ -225,7 +225,9 @@ public final class CallProofCheck {
         party + " has signed two different versions of its stream");
   }
 
-  /** Returns the seal of the speaker's stream that the sender's end message contains. */
+  /**
+   * Returns the seal of {@code speaker}'s stream, as quoted in the end message of {@code sender}.
+   */
   private static Optional<StreamSeal> sealInEndMessage(
       CallSignals call, String sender, String speaker) {
     return call.endBy(sender)

@@ -37,7 +37,7 @@ public final class CallSignals {
     this.calledParty = calledParty;
   }
 
-  /** Returns the call that a statement begins, or empty if the statement does not ring. */
+  /** Returns the call that a statement begins, or empty if the statement is not a ring message. */
   public static Optional<CallSignals> ofRing(Statement statement) {
     return meaningOf(statement).orElse(null) instanceof MessageMeaning.CallRing(String party)
             && !party.equals(partyOf(statement))
@@ -130,7 +130,9 @@ public final class CallSignals {
     return true;
   }
 
-  /** Returns the message that rang, followed by the other statements that count. */
+  /**
+   * Returns the ring message, followed by the replies and end messages that {@link #add} accepted.
+   */
   public List<Statement> statements() {
     List<Statement> all = new ArrayList<>(List.of(ring));
     Stream.of(delivered(), Optional.ofNullable(accepted), answer())
@@ -163,7 +165,9 @@ public final class CallSignals {
     return party.equals(caller()) || party.equals(calledParty);
   }
 
-  /** Returns the party at the other end from the given one. */
+  /**
+   * Returns the called party if the caller is given, and the caller if the called party is given.
+   */
   public String otherThan(String party) {
     return party.equals(calledParty) ? caller() : calledParty;
   }

@@ -22,7 +22,10 @@ public final class OggOpusWriter {
   /** The number of samples that a player discards at the start: the usual delay of an encoder. */
   private static final int PRE_SKIP_SAMPLES = 312;
 
-  /** With more channels, the surround layouts would treat one speaker as a subwoofer. */
+  /**
+   * The maximum number of channels for a surround layout. Larger layouts would assign one person's
+   * voice to the subwoofer channel.
+   */
   private static final int SURROUND_CHANNELS_MAX = 5;
 
   private static final int PACKETS_PER_PAGE = 25;
@@ -57,7 +60,7 @@ public final class OggOpusWriter {
   }
 
   /**
-   * Returns the file.
+   * Encodes the given channels as an Ogg Opus file.
    *
    * @param channels one to eight results of {@link #readTrack}, of which at least one is not empty
    * @param comments the file's metadata, each of the form {@code NAME=value}

@@ -143,7 +143,7 @@ public final class RecordingStore {
     }
   }
 
-  /** Replaces the description of a call atomically. It is durable when this method returns. */
+  /** Replaces a call's metadata file atomically. The file is durable when this method returns. */
   public synchronized void write(StatementId call, StoredCall stored) throws IOException {
     Path folder = folderOf(call);
     Path draft = folder.resolve("." + CALL_FILE_NAME);
@@ -153,7 +153,7 @@ public final class RecordingStore {
     sync(folder);
   }
 
-  /** Changes the description of a stored call, and returns the result. */
+  /** Updates the metadata of a stored call, and returns the result. */
   public synchronized StoredCall update(StatementId call, UnaryOperator<StoredCall> change)
       throws IOException {
     StoredCall before = read(call).orElseThrow(() -> new NoSuchFileException(CALL_FILE_NAME));
@@ -164,7 +164,7 @@ public final class RecordingStore {
     return after;
   }
 
-  /** Returns the description of a call, or empty if the call is not stored. */
+  /** Returns the metadata of a call, or empty if the call is not stored. */
   public Optional<StoredCall> read(StatementId call) throws IOException {
     try {
       byte[] bytes = Files.readAllBytes(folderOf(call).resolve(CALL_FILE_NAME));
@@ -181,7 +181,7 @@ public final class RecordingStore {
   }
 
   /**
-   * Returns the streams of a call up to their seals.
+   * Reads a call's audio streams, omitting any bytes that their stored seals do not cover.
    *
    * @throws IOException if a file cannot be read, or no longer matches its seal
    */
@@ -201,7 +201,10 @@ public final class RecordingStore {
     return streams;
   }
 
-  /** Deletes a recording. Its description goes first, so that a partial deletion is harmless. */
+  /**
+   * Deletes a recording. Its metadata file is deleted first, so that a partial deletion is
+   * harmless.
+   */
   public synchronized void delete(StatementId call) throws IOException {
     Path folder = folderOf(call);
     for (Path file : list(folder)) {

@@ -33,7 +33,7 @@ public record StoredCall(
     @Nullable EndReason endReason,
     boolean finished,
     List<String> incidents) {
-  /** Rejects a file in which a list is missing. */
+  /** Copies the lists, and rejects null ones, which can come from a damaged file. */
   public StoredCall {
     statements = List.copyOf(statements);
     streams = List.copyOf(streams);
@@ -58,7 +58,7 @@ public record StoredCall(
       List<Integer> tracks,
       long durationMs,
       boolean ended) {
-    /** Rejects a damaged seal. */
+    /** Rejects a malformed seal or key id. */
     public StoredStream {
       tracks = List.copyOf(tracks);
       if (StreamSeal.fromText(seal).isEmpty() || !key.matches("[0-9a-f]{16}")) {

@@ -8,14 +8,17 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The other party's stream in a call. It releases an item only after it has verified a seal that
- * covers the item.
+ * The audio stream that the other party sends in a call. This class returns an item only after it
+ * has verified a seal that covers the item.
  */
 public final class IncomingStream {
   /** How far the times in a stream may be ahead of this node's clock. */
   private static final long TIME_ALLOWANCE_MS = 15_000;
 
-  /** The highest average rate of a stream: four tracks of the largest packets, and other items. */
+  /**
+   * The maximum average data rate of a stream. It allows for four tracks of maximum-size packets,
+   * plus receipts and other control items.
+   */
   private static final long BYTES_PER_MS_MAX = 36;
 
   private final StreamId id;
@@ -80,7 +83,9 @@ public final class IncomingStream {
     return contents;
   }
 
-  /** Returns the latest seal, or empty if nothing has arrived. */
+  /**
+   * Returns the latest verified seal of the other party's stream, or empty if nothing has arrived.
+   */
   public Optional<StreamSeal> seal() {
     return Optional.ofNullable(seal);
   }

@@ -11,7 +11,9 @@ import java.util.Set;
 public final class OpusPacket {
   public static final int DURATION_MS = 20;
 
-  /** The configuration numbers whose frames last 20 ms: three SILK, two hybrid and four CELT. */
+  /**
+   * The Opus configuration numbers whose frames last 20 ms: three SILK, two hybrid and four CELT.
+   */
   private static final Set<Integer> CONFIGURATIONS = Set.of(1, 5, 9, 13, 15, 19, 23, 27, 31);
 
   private static final int STEREO_FLAG = 0x04;
@@ -49,7 +51,8 @@ public final class OpusPacket {
     if (code != CODE_WITH_FRAME_COUNT || packet.length < 2 || (packet[1] & FRAME_COUNT_MASK) != 1) {
       return Optional.empty();
     }
-    // Padding of 255 bytes or more would have a longer length field, but cannot fit into an item.
+    // The padding length is always one byte here. A longer length field implies at least 255 bytes
+    // of padding, which exceeds the size limit of an item.
     boolean padded = (packet[1] & PADDING_FLAG) != 0;
     int start = padded ? 3 : 2;
     if (packet.length < start) {

@@ -7,26 +7,26 @@ import java.util.Deque;
 import java.util.Optional;
 
 /**
- * This party's stream in a call. It retains each item until the other node has acknowledged it, so
- * that a lost batch can be sent again.
+ * The audio stream that this party sends in a call. It retains each item until the other node has
+ * acknowledged it, so that a lost batch can be sent again.
  */
 public final class OutgoingStream {
   /** An item, the length of the stream up to its end, and the time at which it was appended. */
-  private record Appended(StreamItem item, long end, long timeNs) {}
+  private record AppendedItem(StreamItem item, long end, long timeNs) {}
 
   private final StreamId id;
   private final Signer signer;
   private final StreamSigner signerName;
   private final StreamContents contents;
-  private final StreamDigest whole = new StreamDigest();
-  private final StreamDigest acknowledged = new StreamDigest();
-  private final Deque<Appended> unacknowledged = new ArrayDeque<>();
+  private final StreamDigest fullDigest = new StreamDigest();
+  private final StreamDigest acknowledgedDigest = new StreamDigest();
+  private final Deque<AppendedItem> unacknowledged = new ArrayDeque<>();
 
   /**
    * The items that no signed receipt covers yet. They include items that the other node has only
    * acknowledged in an unsigned HTTP response.
    */
-  private final Deque<Appended> unconfirmed = new ArrayDeque<>();
+  private final Deque<AppendedItem> unconfirmed = new ArrayDeque<>();
 
   private long sentLength;
 
@@ -46,7 +46,7 @@ public final class OutgoingStream {
   }
 
   /**
-   * Appends an item.
+   * Appends an item to the stream, and queues it for sending.
    *
    * @throws IllegalArgumentException if the item violates the rules of {@link StreamContents}
    */
@@ -56,15 +56,15 @@ public final class OutgoingStream {
     } catch (InvalidStreamException e) {
       throw new IllegalArgumentException(e);
     }
-    whole.update(item.encode());
-    Appended appended = new Appended(item, whole.length(), nowNs);
+    fullDigest.update(item.encode());
+    AppendedItem appended = new AppendedItem(item, fullDigest.length(), nowNs);
     unacknowledged.addLast(appended);
     unconfirmed.addLast(appended);
   }
 
-  /** Signs the whole stream. */
+  /** Returns a seal over all items that have been appended so far. */
   public StreamSeal seal() {
-    return id.seal(signer, whole.length(), whole.hash());
+    return id.seal(signer, fullDigest.length(), fullDigest.hash());
   }
 
   /**
@@ -76,33 +76,35 @@ public final class OutgoingStream {
       return Optional.empty();
     }
     ByteArrayOutputStream items = new ByteArrayOutputStream();
-    for (Appended each : unacknowledged) {
+    for (AppendedItem each : unacknowledged) {
       if (items.size() + each.item().size() > bytesMax) {
         break;
       }
       items.writeBytes(each.item().encode());
     }
     byte[] bytes = items.toByteArray();
-    StreamDigest end = acknowledged.copy();
+    StreamDigest end = acknowledgedDigest.copy();
     end.update(bytes);
     sentLength = Math.max(sentLength, end.length());
     byte[] signature = id.seal(signer, end.length(), end.hash()).signature();
     return Optional.of(
-        new VoiceBatch(id.call(), signerName, acknowledged.length(), signature, bytes));
+        new VoiceBatch(id.call(), signerName, acknowledgedDigest.length(), signature, bytes));
   }
 
   /**
-   * Notes how many bytes the other node claims to have. Bytes that were never sent are retained.
+   * Discards the items that the other node has acknowledged, given the stream length that it
+   * reports. Items that were never sent are retained, whatever length it reports.
    */
   public void acknowledge(long length) {
     long end = Math.min(length, sentLength);
     while (!unacknowledged.isEmpty() && unacknowledged.getFirst().end() <= end) {
-      acknowledged.update(unacknowledged.removeFirst().item().encode());
+      acknowledgedDigest.update(unacknowledged.removeFirst().item().encode());
     }
   }
 
   /**
-   * Applies a receipt from the other party. It is ignored unless it holds a seal of this stream.
+   * Marks the items that the other party's receipt covers as confirmed. The receipt is ignored
+   * unless it is a valid seal of this stream.
    */
   public void confirm(StreamSeal receipt) {
     if (id.isSealedBy(receipt, signer.publicKey())) {

@@ -11,8 +11,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the items of one stream in order, and accumulates what they state. The sender, the
- * receiver and the offline verifier all apply these same rules.
+ * Checks the items of one stream in order, and tracks the resulting participants, duration and end
+ * reason. The sender, the receiver and the offline verifier all apply these same rules.
  */
 public final class StreamContents {
   /** The maximum number of people of one party who are on a call at the same time. */
@@ -41,7 +41,7 @@ public final class StreamContents {
     Arrays.fill(participantIndexByTrack, -1);
   }
 
-  /** Returns an independent copy, to which a batch can be added on trial. */
+  /** Returns an independent copy, so that a batch can be validated without changing this object. */
   StreamContents copy() {
     StreamContents copy = new StreamContents(party);
     copy.participants.addAll(participants);
@@ -55,8 +55,9 @@ public final class StreamContents {
   }
 
   /**
-   * Returns the reason with the given name. A reason of a later release counts as hanging up. So
-   * does {@link EndReason#OLDER_NODE}, because a node that can state a reason supports calls.
+   * Parses the name of an end reason. An unknown name, such as one from a later release, is treated
+   * as a hang-up. So is {@link EndReason#OLDER_NODE}, because a node that sends an end reason
+   * evidently supports calls.
    */
   public static EndReason parseEndReason(String word) {
     return Arrays.stream(EndReason.values())

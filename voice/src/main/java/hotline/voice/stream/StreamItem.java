@@ -5,8 +5,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /**
- * One item of a party's stream. An item of an unknown type is stored and otherwise ignored, so that
- * later releases can add types.
+ * One entry in a party's signed stream, such as an audio packet or a receipt. An item of an unknown
+ * type is stored and otherwise ignored, so that later releases can add types.
  *
  * @param timeMs the time since the stream began, according to its party
  */
@@ -15,22 +15,28 @@ public record StreamItem(int type, int track, long timeMs, byte[] body) {
   public static final int HEADER_BYTES = 8;
   public static final int BODY_BYTES_MAX = 160;
 
-  /** One Opus packet of a track. */
+  /** The type of an item that holds one Opus packet of a track. */
   public static final int AUDIO = 1;
 
-  /** The latest seal of the other party's stream. */
+  /** The type of an item that confirms reception by quoting the other party's latest seal. */
   public static final int RECEIPT = 2;
 
-  /** A person has joined on a track or, if the body is empty, has left it. */
+  /**
+   * The type of an item that records that a person has joined a track or, if the body is empty, has
+   * left it.
+   */
   public static final int PRESENCE = 3;
 
-  /** How many packets of one of the other party's tracks a page has played and skipped. */
+  /**
+   * The type of an item that reports how many packets of one of the other party's tracks a browser
+   * has played and skipped.
+   */
   public static final int PLAYED = 4;
 
-  /** The last item, with the reason why the call ended. */
+  /** The type of a stream's last item, which gives the reason why the call ended. */
   public static final int END = 5;
 
-  /** Whether the party's node is recording the call. */
+  /** The type of an item that states whether the party's node is recording the call. */
   public static final int RECORDING = 6;
 
   public static StreamItem receipt(long timeMs, StreamSeal seal) {
