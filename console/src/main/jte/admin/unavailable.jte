@@ -1,4 +1,7 @@
-<%-- Why an administration page cannot be shown. It also replaces the data of a page that is open. --%>
+<%--
+  Explains why an administration page cannot be shown. A live update also uses this template to
+  replace the contents of an open page.
+--%>
 @param hotline.console.page.PageContext page
 @param hotline.text.Sentence reason
 <main class="page" id="main">

@@ -1,4 +1,7 @@
-<%-- What the called party wrote in reply to a ring, as the officers of an older node can. --%>
+<%--
+  The called party's written replies to a ring. Officers at a node without voice calls can reply in
+  this way.
+--%>
 @import hotline.console.page.Format
 @param hotline.console.page.PageContext page
 @param hotline.console.call.CallDescription text

@@ -1,5 +1,8 @@
-<%-- The body of a call's item in the to-do list. call.js follows the attributes of the outer element.
-     Its children are the same at every update, so that the controls are never replaced during a press. --%>
+<%--
+  The body of a call's item in the to-do list. call.js reads the call's state from the outer
+  element's attributes. That element's children have the same structure in every update, so that a
+  button is never replaced while it is being pressed.
+--%>
 @import hotline.api.access.Rights
 @import hotline.api.request.CallRequest
 @import hotline.api.request.Right

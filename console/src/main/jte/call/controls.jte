@@ -1,4 +1,7 @@
-<%-- The controls of a connected call. Their state belongs to call.js, so updates leave them alone. --%>
+<%--
+  The controls of a connected call. call.js manages their state, so live updates do not replace
+  them.
+--%>
 @import hotline.console.page.Format
 @param hotline.console.page.PageContext page
 @param hotline.api.view.CallViews.VoiceCall call

@@ -1,4 +1,7 @@
-<%-- The choice of devices, which call-audio.js fills in. It applies to this browser. --%>
+<%--
+  The microphone and loudspeaker selectors, which call-audio.js fills in. The selection applies only
+  to this browser.
+--%>
 @import java.util.List
 @param hotline.console.page.PageContext page
 @param gg.jte.Content more = null

@@ -1,4 +1,6 @@
-<%-- One call: its course, its participants, its recording and its written summaries. --%>
+<%--
+  The page of one call: its progress, its participants, its recording and its written summaries.
+--%>
 @import hotline.api.request.CallRequest
 @import hotline.api.request.Right
 @import hotline.api.view.CallViews.CallState

@@ -1,4 +1,4 @@
-<%-- Rings one party. --%>
+<%-- The button that starts a call to one party. --%>
 @import hotline.api.request.CallRequest
 @import hotline.api.request.Right
 @param hotline.console.page.PageContext page

@@ -30,7 +30,10 @@
     @if(account.usesSingleSignOn())
       <p>${page.text("account.password.sso")}</p>
     @else
-      <%-- The target makes the browser load a new document, which the new session needs. --%>
+      <%--
+        The target attribute forces a full page load, because the password change opens a new
+        session.
+      --%>
       <form class="stack password-change" method="post" action="/account" target="_self">
         <input type="hidden" name="csrf" value="${page.request().csrf()}">
         <input type="hidden" name="form" value="password">

@@ -1,4 +1,6 @@
-<%-- A call among the messages. A call between other parties shows only who rang whom. --%>
+<%--
+  A call's entry in the list of messages. A call between other parties shows only who rang whom.
+--%>
 @import hotline.api.view.LineMode
 @import hotline.console.call.CallDescription
 @import hotline.console.message.MessageText

@@ -1,4 +1,7 @@
-<%-- The present traffic in four figures. Without a running feed they are unknown, and not zero. --%>
+<%--
+  Four counts that summarise the current traffic. Without a running feed, they are shown as unknown
+  instead of zero.
+--%>
 @import hotline.api.view.traffic.AlertState
 @import hotline.api.view.traffic.FeedState
 @import hotline.console.traffic.TrafficText

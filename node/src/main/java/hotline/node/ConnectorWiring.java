@@ -32,7 +32,8 @@ final class ConnectorWiring {
    * Validates the connectors' settings without starting anything. The constructor calls none of the
    * suppliers.
    *
-   * @param baseUrl returns the URL of the page port, which map layers use without a public URL
+   * @param baseUrl returns the URL of the page port, which map layers use if no public URL is
+   *     configured
    */
   ConnectorWiring(
       NodeConfig config,
@@ -64,14 +65,14 @@ final class ConnectorWiring {
     return trackRelaysByConnector.computeIfAbsent(connector, _ -> new TrackRelay());
   }
 
-  /** Starts the connectors, whose pagers read the given list of the node's pages. */
+  /** Starts the connectors. Pagers read the console's alarms from the given list. */
   void start(AlarmList pagesAlarmList) {
     alarmList = pagesAlarmList;
     apply(initialPlans);
     baseWiring.get().warnings().heartbeats().registerConnectors(connectors);
   }
 
-  /** Runs exactly the given connectors from now on. */
+  /** Starts and stops connectors so that the running ones match the given plans. */
   void apply(List<ConnectorPlan> plans) {
     BaseWiring base = baseWiring.get();
     connectors.apply(

@@ -40,9 +40,9 @@ public final class AdminViews {
       boolean expired) {}
 
   /**
-   * The facts about a node that its API does not publish.
+   * Information about a node's installation that is not available through the public API.
    *
-   * @param peerAddresses the addresses in use for each other party
+   * @param peerAddresses the addresses at which this node contacts each of the other parties
    * @param lastBackup the latest backup, or null if none is known
    * @param problems a message for each part that could not be read
    */
@@ -70,7 +70,7 @@ public final class AdminViews {
    */
   public record CheckRun(@Nullable Instant finished, boolean running, List<Finding> findings) {}
 
-  /** One line of {@code hotline check}. Its texts are in English. */
+  /** The result of one check of {@code hotline check}. Its texts are in English. */
   public record Finding(String check, Grade grade, String detail, String advice) {}
 
   /** The result of a check, from best to worst. */

@@ -10,12 +10,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Administers a node on behalf of its administration page. It cannot change a setting, and so
- * cannot make the node connect to another address.
+ * The operations behind a node's administration page. None of them changes a setting, so the page
+ * cannot be used to make the node connect to another address.
  *
- * <p>Each change is durable and in the audit log when its method returns. It throws {@link
- * RefusedException} if its input is invalid, if the visitor is not {@linkplain #isPermitted
- * permitted}, or if it concerns the visitor's own account. Implementations are thread-safe.
+ * <p>Each change is durable and in the audit log when its method returns. The method throws {@link
+ * RefusedException} if the input is invalid, if the visitor is not {@linkplain #isPermitted
+ * permitted}, or if the change concerns the visitor's own account. Implementations are thread-safe.
  */
 public interface Administration {
   /** Returns whether the setting {@code admin-page} is on. */
@@ -32,11 +32,12 @@ public interface Administration {
   AdminViews.Installation installation();
 
   /**
-   * Returns the latest results without waiting, and starts a new run if they are missing or old.
+   * Returns the latest results of the health checks without waiting. Starts a new run of the checks
+   * if the results are missing or outdated.
    */
   AdminViews.CheckRun checks();
 
-  /** Starts a run of the checks in the background, unless one is in progress. */
+  /** Starts a run of the health checks in the background, unless one is in progress. */
   void startChecks();
 
   List<AdminViews.User> users() throws IOException;
@@ -54,7 +55,7 @@ public interface Administration {
 
   void endSessions(Visitor visitor, String name) throws IOException;
 
-  /** Requires one-time codes for an account, and returns their new secret in base32. */
+  /** Makes an account require one-time codes, and returns the new TOTP secret in base32. */
   String requireCode(Visitor visitor, String name) throws IOException;
 
   void removeCode(Visitor visitor, String name) throws IOException;

@@ -1,6 +1,6 @@
 /**
- * What the administration page shows and changes. None of it is published under {@code /line/v1},
- * so that no API token can create an account or another token.
+ * The operations and views of the administration page. They are not published under {@code
+ * /line/v1}, so that no API token can create an account or another token.
  */
 @NullMarked
 package hotline.api.admin;

@@ -6,13 +6,16 @@ import java.util.Optional;
 
 /** A group of API operations that a named token may use. No scope includes another. */
 public enum TokenScope {
-  /** Reads what a viewer can read, including the event stream. */
+  /** Permits reading everything that a viewer can read, including the event stream. */
   READ,
-  /** Checks, declares and amends the party's flights. */
+  /** Permits checking, declaring and amending the party's flights. */
   DECLARE,
-  /** Sends STOP, DISTRESS and WARNING. */
+  /** Permits sending STOP, DISTRESS and WARNING messages. */
   URGENT,
-  /** Operates feeds, connectors and the sequencer, and submits statements signed by a root key. */
+  /**
+   * Permits operating feeds, connectors and the sequencer, and submitting statements signed by a
+   * root key.
+   */
   ADMINISTER;
 
   /** Returns the name of this scope as users type it, such as {@code read}. */

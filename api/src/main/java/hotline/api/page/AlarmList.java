@@ -7,14 +7,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The items that sound on the officer's list and have no alarm state in the node's API. The pages
- * decide when such an item sounds and record its acknowledgement, so a pager must ask them.
+ * Gives pagers access to the audible items on the officer's to-do list that have no alarm state in
+ * the node's API. Only the console knows when such an item sounds and whether it was acknowledged.
  * Incoming messages, calls, traffic alerts and proximity warnings are not included.
  *
  * <p>Implementations are thread-safe.
  */
 public interface AlarmList {
-  /** The list of a node without pages, on which nothing sounds. */
+  /** An empty list, for a node that runs without the console. */
   AlarmList EMPTY =
       new AlarmList() {
         @Override
@@ -28,13 +28,13 @@ public interface AlarmList {
         }
       };
 
-  /** Returns the items that are sounding. This can take as long as rendering a page. */
+  /** Returns the to-do items whose alarm is sounding. This can take as long as rendering a page. */
   List<Item> soundingItems(String languageCode);
 
   /** Returns the acknowledgement of the item with this key, if any. This method does not block. */
   Optional<Acknowledgement> findAcknowledgement(String key);
 
-  /** What an item is about. */
+  /** The category of a to-do item. */
   enum Topic {
     /** A conflict between declared flights. */
     CONFLICT,
@@ -48,7 +48,7 @@ public interface AlarmList {
   }
 
   /**
-   * An item that is sounding.
+   * A to-do item whose alarm is sounding.
    *
    * @param key identifies the item; it can contain references and times of flights
    * @param party the party whose flight or suspension it is; null for the other topics

@@ -23,7 +23,7 @@ public record OwnAccount(
   /**
    * The session of one browser.
    *
-   * @param lastActivity when a form was last submitted before the sign-in lapsed
+   * @param lastActivity when a form was last submitted while the sign-in was still valid
    * @param current whether this is the session that requested the page
    */
   public record BrowserSession(Instant openedAt, Instant lastActivity, boolean current) {}

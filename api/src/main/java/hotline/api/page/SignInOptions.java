@@ -1,7 +1,7 @@
 package hotline.api.page;
 
 /**
- * What the sign-in page offers on a node with single sign-on.
+ * The options that the sign-in page shows on a node with single sign-on.
  *
  * @param preferLocal whether the form for local accounts is open, because the provider is failing
  *     or the user has just used that form

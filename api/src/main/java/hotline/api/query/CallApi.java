@@ -17,7 +17,7 @@ public interface CallApi {
   /**
    * Returns the calls that are ringing or connected, oldest first. For a party with no such call,
    * the list contains the latest call if it ended in the last 15 minutes. This method reads only
-   * memory, and every change of its result ends {@link LineApi#awaitChange}.
+   * memory, and any change to its result wakes the callers of {@link LineApi#awaitChange}.
    */
   @Query(
       value = "/current-calls",
@@ -32,7 +32,7 @@ public interface CallApi {
   List<VoiceCall> latestCalls(
       @QueryParameter("Maximum number of results, from 1 to 1,000 (default 100)") int limit);
 
-  /** Returns a call of this party, of any age. Calls between other parties are not returned. */
+  /** Returns a current or past call of this party. Calls between other parties are not returned. */
   @Query(value = "/calls/{id}", summary = "One call of this party", urgent = true)
   Optional<VoiceCall> call(String id);
 

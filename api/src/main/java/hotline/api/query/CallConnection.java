@@ -62,8 +62,9 @@ public interface CallConnection extends AutoCloseable {
   void send(long number, byte[] opus);
 
   /**
-   * Signs how many packets of one of the other party's tracks the page has played and skipped so
-   * far. At most one report a second is signed for each track.
+   * Adds a report to this party's signed stream, stating how many packets of one of the other
+   * party's tracks the page has played and skipped so far. At most one report a second is added for
+   * each track.
    */
   void reportPlayed(int track, long played, long skipped);
 
@@ -75,7 +76,10 @@ public interface CallConnection extends AutoCloseable {
 
   Status status();
 
-  /** Disconnects. The person leaves the call unless the page reconnects within ten seconds. */
+  /**
+   * Closes this connection. The person leaves the call unless the page reconnects within ten
+   * seconds.
+   */
   @Override
   void close();
 }

@@ -15,7 +15,7 @@ public interface ConnectorApi {
   enum ConnectorState {
     /** The connector has not finished its first attempt. */
     STARTING,
-    /** The latest attempt succeeded, and is recent. */
+    /** The connector's latest attempt succeeded, and was made recently. */
     WORKING,
     /** The latest attempt failed, or no attempt has succeeded recently. */
     FAILING
@@ -29,8 +29,9 @@ public interface ConnectorApi {
    * @param contactAgeMs the time since the last successful contact; null if there has been none
    * @param lastSent when a message was last sent; null if none has been
    * @param failed the number of failed attempts
-   * @param dropped the number of messages that were given up
-   * @param activity what a connector that maintains a picture has currently sent; otherwise null
+   * @param dropped the number of messages that were discarded without being delivered
+   * @param activity a summary of the shapes and emergencies that a TAK connector has sent; null for
+   *     other connectors
    */
   record ConnectorStatus(
       String name,

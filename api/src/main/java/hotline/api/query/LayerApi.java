@@ -7,14 +7,15 @@ import org.jspecify.annotations.Nullable;
 /** Queries for the map layers, through which other maps read the flights, conflicts and zones. */
 public interface LayerApi {
   /**
-   * The name, below a layer's URL, of the KML file that a viewer opens once and that then polls.
+   * The file name, relative to a layer's URL, of the KML network link that makes a map viewer poll
+   * the layer.
    */
   String LINK_FILE = "link.kml";
 
-  /** The name, below a layer's URL, of its contents in KML. */
+  /** The file name, relative to a layer's URL, of the layer's contents in KML. */
   String KML_FILE = "notices.kml";
 
-  /** The name, below a layer's URL, of its contents in GeoJSON. */
+  /** The file name, relative to a layer's URL, of the layer's contents in GeoJSON. */
   String GEOJSON_FILE = "notices.geojson";
 
   /** Returns the layers in the order of their creation. Their secrets cannot be retrieved. */

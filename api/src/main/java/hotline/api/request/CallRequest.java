@@ -1,9 +1,9 @@
 package hotline.api.request;
 
 /**
- * Requests that begin, answer and end voice calls, and that follow up on them. Ringing, answering,
- * declining and hanging up work during a suspension, without the host, and while the node's record
- * is unavailable.
+ * Requests that begin, answer and end voice calls, and that summarise them or attach them to
+ * incidents. Ringing, answering, declining and hanging up work during a suspension, without the
+ * host, and while the node's record is unavailable.
  */
 public sealed interface CallRequest extends Request {
   /** The maximum length of the summary of a call, in characters. */

@@ -15,7 +15,7 @@ public final class CallViews {
 
   private CallViews() {}
 
-  /** Returns the text of the QUERY that summarises a call in the given words. */
+  /** Returns the text of the QUERY message that carries an officer's written summary of a call. */
   public static String summaryText(String call, String words) {
     return "CALL SUMMARY: " + words + " [" + call + "]";
   }
@@ -26,7 +26,10 @@ public final class CallViews {
     return summary.matches() ? Optional.of(summary.group(2)) : Optional.empty();
   }
 
-  /** Returns the officer's words in the text of a summary. Any other text is returned unchanged. */
+  /**
+   * Extracts the officer's own text from a call summary message. Any other text is returned
+   * unchanged.
+   */
   public static String summaryWords(String text) {
     Matcher summary = SUMMARY_PATTERN.matcher(text);
     return summary.matches() ? summary.group(1) : text;
@@ -35,7 +38,7 @@ public final class CallViews {
   /**
    * A call between this party and one other party.
    *
-   * @param id the id of the message that rang
+   * @param id the id of the ring message that began the call
    * @param own whether this party is the caller
    * @param delivered when the called party's node confirmed that it had received the ring
    * @param answeredBy the officer and the post that answered, as in {@code Ann (duty)}
@@ -87,13 +90,13 @@ public final class CallViews {
   /** Why a call ended. */
   public enum EndReason {
     HUNG_UP,
-    /** One party had no page connected to the call for a minute. */
+    /** One party had no browser connected to the call for a minute. */
     ABANDONED,
     /** One party's speech was not confirmed by a receipt for a minute. */
     CONNECTION_LOST,
     /** The link cannot carry speech as fast as it is spoken. */
     SLOW_LINK,
-    /** The called party's node is of a release that has no voice calls. */
+    /** The called party's node runs an older release that does not support voice calls. */
     OLDER_NODE,
     /** A stream had an invalid signature or content. */
     INVALID_STREAM,
@@ -110,7 +113,9 @@ public final class CallViews {
 
   /** Why the officers should use the telephone instead of a call. */
   public enum Fallback {
-    /** The other node has no voice calls. Its officers see the ring as a WARNING. */
+    /**
+     * The other node does not support voice calls. Its officers see the ring message as a WARNING.
+     */
     OLDER_NODE,
     SLOW_LINK,
     /** The other node cannot be reached directly. */
@@ -163,7 +168,7 @@ public final class CallViews {
 
   /** The function of a message in a call. */
   public enum CallPart {
-    /** The message rings. It is sent as a WARNING, but must not be shown as one. */
+    /** The message begins a call. It is sent as a WARNING, but must not be shown as one. */
     RING,
     /** The message ends the call. It is sent as a WARNING, but must not be shown as one. */
     END,

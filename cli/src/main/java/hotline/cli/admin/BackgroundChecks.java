@@ -11,8 +11,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the checks in the background, one run at a time, and retains the latest results. A page is
- * refreshed every few seconds, whereas a run loads the disk and waits for unreachable peers.
+ * Runs the health checks in the background, one run at a time, and caches the latest results. The
+ * administration page refreshes every few seconds, but a run is too expensive for that: it puts
+ * load on the disk and waits for unreachable peers.
  *
  * <p>This class is thread-safe.
  */
@@ -35,7 +36,7 @@ final class BackgroundChecks {
     this.clock = clock;
   }
 
-  /** Returns the latest results, and starts a run if they are missing or old. */
+  /** Returns the latest check results, and starts a new run if they are missing or outdated. */
   synchronized AdminViews.CheckRun latest() {
     if (finished == null
         || Duration.between(finished, clock.instant()).abs().compareTo(RESULT_LIFETIME) >= 0) {

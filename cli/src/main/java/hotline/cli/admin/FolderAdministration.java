@@ -54,7 +54,7 @@ public final class FolderAdministration implements Administration {
   private volatile boolean enabled;
   private volatile @Nullable LineApi api;
 
-  /** Creates the administration of a node that is about to start with the given settings. */
+  /** Creates an instance for a node that is about to start with the given settings. */
   public FolderAdministration(NodeConfig config, boolean enabled) {
     this.config = config;
     this.enabled = enabled;
@@ -223,8 +223,8 @@ public final class FolderAdministration implements Administration {
   }
 
   /**
-   * Returns an account that the visitor may change. An administrator cannot change their own, so
-   * they can neither widen their role nor lock the last administrator out.
+   * Returns an account that the visitor may change. An administrator cannot change their own
+   * account, so they can neither widen their role nor lock the last administrator out.
    */
   private Account findOtherAccount(Visitor visitor, String name) throws IOException {
     requirePermitted(visitor);
@@ -234,7 +234,7 @@ public final class FolderAdministration implements Administration {
             .findFirst()
             .orElseThrow(() ->
                 new RefusedException(RefusalCodes.ACCOUNT, Sentence.of("admin.user.unknown")));
-    // Officer names are unique among a node's accounts.
+    // Officer names are unique, so an equal name identifies the visitor's own account.
     if (account.officer().equals(visitor.officer())) {
       throw new RefusedException(RefusalCodes.OWN_ACCOUNT, Sentence.of("admin.user.own"));
     }

@@ -1,6 +1,6 @@
 /**
- * Supplies the administration page of {@code hotline up} from the node's data folder. It belongs to
- * this module because it shares the checks of {@code hotline check}.
+ * Implements the administration page's operations on the node's data folder. This package belongs
+ * to this module because it shares the checks of {@code hotline check}.
  */
 @NullMarked
 package hotline.cli.admin;

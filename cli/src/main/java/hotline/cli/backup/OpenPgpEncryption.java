@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Encrypts a backup as an OpenPGP message, to public keys, to a passphrase, or to both. It uses
  * AES-256 in the integrity-protected packet of RFC 4880, which every OpenPGP program can read. The
- * newer AEAD packets exist in two incompatible variants.
+ * newer AEAD packets are not used, because they exist in two incompatible variants.
  */
 final class OpenPgpEncryption {
   private static final int PASSPHRASE_LENGTH_MIN = 12;
@@ -42,7 +42,10 @@ final class OpenPgpEncryption {
   private static final Pattern UNTYPABLE_CHARACTER_PATTERN =
       Pattern.compile("[\\p{Cc}\\x{feff}\\x{fffd}]");
 
-  /** The encoded count that makes the key derivation hash 65 MB, the most that OpenPGP allows. */
+  /**
+   * The encoded iteration count for deriving a key from the passphrase. This value hashes 65 MB,
+   * which is the most that OpenPGP allows.
+   */
   private static final int S2K_COUNT_CODE = 0xff;
 
   private final List<PGPKeyEncryptionMethodGenerator> methods;
@@ -54,7 +57,10 @@ final class OpenPgpEncryption {
     this.fingerprints = fingerprints;
   }
 
-  /** Reads and checks the recipients' keys and the passphrase. At least one must be given. */
+  /**
+   * Reads and checks the recipients' keys and the passphrase. At least one key or the passphrase
+   * must be given.
+   */
   static OpenPgpEncryption of(List<Path> publicKeyFiles, @Nullable Path passphraseFile)
       throws IOException {
     List<PGPKeyEncryptionMethodGenerator> methods = new ArrayList<>();
@@ -130,7 +136,7 @@ final class OpenPgpEncryption {
                 .setWithIntegrityPacket(true));
     methods.forEach(generator::addMethod);
     List<PGPSessionKey> sessionKey = new ArrayList<>();
-    // The generator overwrites its own copy of the key after use.
+    // Copy the session key, because the generator overwrites the original after use.
     generator.setSessionKeyExtractionCallback(
         key -> sessionKey.add(new PGPSessionKey(key.getAlgorithm(), key.getKey().clone())));
     MessageDigest written = BackupFile.newSha256Digest();

@@ -16,7 +16,9 @@ final class OpenPgpKeyFiles {
 
   private OpenPgpKeyFiles() {}
 
-  /** Returns the public or secret keys in a binary or ASCII-armoured file; at least one. */
+  /**
+   * Returns the public or secret keys in a binary or ASCII-armoured file. Fails if there are none.
+   */
   static List<OpenPGPCertificate> readKeys(Path file) throws IOException {
     byte[] bytes = read(file);
     String error = file + " is not an OpenPGP key. Give a file that gpg has exported.";

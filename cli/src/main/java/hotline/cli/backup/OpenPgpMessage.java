@@ -109,7 +109,7 @@ final class OpenPgpMessage {
     Optional<char[]> passphrase =
         candidates.isEmpty() ? Optional.empty() : source.passphraseOf(file);
     if (passphrase.isEmpty()) {
-      throw new IOException(file + " is encrypted. " + describeWhatOpens(packets));
+      throw new IOException(file + " is encrypted. " + describeDecryptionOptions(packets));
     }
     var decryptor =
         new BcPBEDataDecryptorFactory(passphrase.get(), new BcPGPDigestCalculatorProvider());
@@ -117,7 +117,7 @@ final class OpenPgpMessage {
     for (PGPPBEEncryptedData each : candidates) {
       try (InputStream in = open(file)) {
         OpenPgpMessage message = new OpenPgpMessage(file, each.getSessionKey(decryptor));
-        // OpenPGP detects a wrong passphrase only by the nonsense that it decrypts.
+        // A wrong passphrase can be detected only by failing to parse the decrypted data.
         InputStream _ =
             findContent(
                 message.decryptingStream(readEncryptedData(in).extractSessionKeyEncryptedData()));
@@ -157,7 +157,7 @@ final class OpenPgpMessage {
       }
     }
     throw new IOException(
-        "The key in " + keyFile + " does not open " + file + ". " + describeWhatOpens(packets));
+        "The key in " + keyFile + " does not open " + file + ". " + describeDecryptionOptions(packets));
   }
 
   private static PGPPrivateKey unlockKey(PGPSecretKey key, Path keyFile, PassphraseSource source)
@@ -181,7 +181,7 @@ final class OpenPgpMessage {
     }
   }
 
-  private static String describeWhatOpens(List<PGPEncryptedData> packets) {
+  private static String describeDecryptionOptions(List<PGPEncryptedData> packets) {
     List<String> options = new ArrayList<>();
     for (PGPEncryptedData each : packets) {
       options.add(
@@ -213,7 +213,10 @@ final class OpenPgpMessage {
     }
   }
 
-  /** Copies the content. A failure that is not caused by the message is thrown unchecked. */
+  /**
+   * Copies the decrypted content. Write errors and a lack of space are thrown as {@link
+   * UncheckedIOException}, so that they are not mistaken for a damaged message.
+   */
   private void copy(InputStream content, OutputStream out, long bytesMax) throws IOException {
     byte[] buffer = new byte[1 << 16];
     long remainingBytes = bytesMax;

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Verifies the proof file of a call with the keys of the terms. */
+/** Verifies the proof file of a call against the public keys in the line's terms. */
 public final class CallFileCheck {
   private CallFileCheck() {}
 
@@ -19,9 +19,9 @@ public final class CallFileCheck {
   }
 
   /**
-   * Verifies a file.
+   * Verifies a call's proof file, and returns what it does and does not prove.
    *
-   * @param enrolments the proofs of the entries that enrolled node keys which the terms do not name
+   * @param enrolments proofs of enrolment for any node keys that are not listed in the terms
    */
   public static CallProofCheck.Result check(byte[] file, ProofKeys keys, List<byte[]> enrolments) {
     List<EnrolledKey> enrolled = new ArrayList<>();

@@ -274,8 +274,9 @@ public final class ContinueCommand implements Callable<Integer> {
   }
 
   /**
-   * Returns the terms in force. They may be absent only on a line that was itself founded by this
-   * command, so that a change of host can be corrected until the terms are signed.
+   * Returns the terms in force. The result is empty only on a line that this command founded and
+   * whose terms are not yet signed. This allows the parties to correct their choice of host until
+   * they sign.
    */
   private Optional<Terms> readTermsInForce(NodeConfig config, boolean running) throws IOException {
     boolean continued = new CarryOverFolder(config.data()).exists();
@@ -347,7 +348,7 @@ public final class ContinueCommand implements Callable<Integer> {
     return remaining;
   }
 
-  /** Checks now for the key without which the new line could not begin after the switch. */
+  /** Checks before the switch that the root key is available to sign the new line's first terms. */
   private void requireRootKey(Path data) throws IOException {
     var root = PartyKeys.openOrGenerate(data.resolve("keys"), new SecureRandom()).root();
     if (!root.isPrivateKeyPresent()) {

@@ -41,7 +41,9 @@ import java.util.Set;
  * STOPs that the lost host never recorded.
  */
 final class FormerLine {
-  /** The kinds of statement whose loss an officer must know about. */
+  /**
+   * The kinds of statement that are reported to the officer if the former line never recorded them.
+   */
   private static final Set<String> REPORTED_UNRECORDED_KINDS =
       Set.of("NOTICE", "NOTICE-STATE", "NOTICE-END", "STATUS", "OFFER-ACCEPT", "QUERY", "TEXT");
 
@@ -76,7 +78,10 @@ final class FormerLine {
         .flatMap(bytes -> Terms.decode(bytes).toOptional());
   }
 
-  /** Lists what is open on the line, given the parties that will not be on the next one. */
+  /**
+   * Collects the open STOPs, flights and statuses to carry over to the next line. {@code departing}
+   * lists the parties that will not be on that line.
+   */
   static CarryOver openItems(LineApi api, Path data, Genesis genesis, List<String> departing)
       throws IOException {
     Views.Line line = api.line();
@@ -107,7 +112,10 @@ final class FormerLine {
             .toList());
   }
 
-  /** Returns the text of the link to the former line; see docs/operations/change-of-host.md. */
+  /**
+   * Returns the message that identifies the former line and its last confirmed checkpoint; see
+   * docs/operations/change-of-host.md.
+   */
   private static String linkText(
       Views.Line line, Optional<Checkpoint> confirmed, List<String> departing) {
     return CarryOver.LINK_PREFIX
@@ -181,8 +189,9 @@ final class FormerLine {
   }
 
   /**
-   * Returns this party's statuses. If a later status was never recorded, it may have been a
-   * suspension, so nothing that opens the line is repeated.
+   * Returns the statuses that this party must declare again on the next line. If one of its status
+   * changes was never recorded, only suspensions are returned, because the lost change may have
+   * been a suspension too.
    */
   private static List<CarryOver.OwnStatus> ownStatuses(
       LineApi api, List<Views.Outbox.Waiting> unrecorded) {

@@ -35,12 +35,13 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Founds, checks and enters the line that continues the line of a data folder.
+ * Creates or validates the line that succeeds a data folder's current line, and switches the folder
+ * to it.
  *
  * <p>The parties retain their keys, which is safe because every signature covers the id of its
  * line. They therefore exchange no party files: the new host distributes those that it has. Nobody
- * has to trust it, because each party checks the root keys against its own copy of the old terms,
- * checks its own file against its own keys, and derives the new terms by itself.
+ * has to trust the new host, because each party checks the root keys against its own copy of the
+ * old terms, checks its own file against its own keys, and derives the new terms by itself.
  */
 final class Succession {
   private final NodeConfig config;
@@ -50,7 +51,7 @@ final class Succession {
   private final SavedKeys savedKeys;
 
   /**
-   * Prepares to leave the folder's line.
+   * Creates an instance for the data folder's current line.
    *
    * @param terms the terms in force or, if the line never had any, their draft
    */
@@ -131,7 +132,7 @@ final class Succession {
     return files;
   }
 
-  /** Returns this party's saved file, or exports a new one if its keys have changed since. */
+  /** Returns this party's saved party file, or exports a new one if its keys have changed since. */
   private byte[] currentOwnFile() throws IOException {
     Optional<byte[]> saved = folder.savedOwnFile();
     PartyFile previous =
@@ -226,7 +227,7 @@ final class Succession {
   }
 
   /**
-   * Returns the current terms as first terms of the next line. The result is the same at every
+   * Derives the next line's first terms from the current terms. The result is the same at every
    * party that has the same terms. Observers and witnesses are omitted, because their nodes remain
    * on the old line.
    */

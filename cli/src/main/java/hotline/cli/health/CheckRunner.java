@@ -39,8 +39,9 @@ public final class CheckRunner {
   private final List<HealthFinding> findings = new ArrayList<>();
 
   /**
-   * Tests whether a party is currently in the line, which is known only if the node is running. The
-   * file of a party that has left remains in the folder.
+   * Tests whether a party is still a member of the line. The party files cannot show this, because
+   * a departed party's file remains in the folder. If the node is stopped, every party counts as a
+   * member.
    */
   private Predicate<String> isCurrentParty = _ -> true;
 

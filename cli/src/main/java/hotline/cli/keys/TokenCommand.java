@@ -239,8 +239,8 @@ public final class TokenCommand {
   }
 
   /**
-   * Refuses to write files that the node could not read, as would happen under {@code sudo}. After
-   * such a rotation, the node would continue to accept the old token.
+   * Refuses to write files that the node could not read, as would happen under {@code sudo}. If a
+   * rotated token file were unreadable, the node would continue to accept the old token.
    */
   private static void requireRunningAsOwner(Path folder) throws IOException {
     UserPrincipal owner = Files.getOwner(folder);

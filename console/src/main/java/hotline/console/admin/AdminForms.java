@@ -21,8 +21,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Handles the forms of the administration pages. Each is posted to its own page, with its action in
- * the field {@code do}. They are not under {@code /act}, because the page's scripts send the fields
- * of those forms to the node while the user types, and store them in the browser.
+ * the field {@code do}. These forms contain passwords, so they are not posted under {@code /act}:
+ * the console's scripts send the fields of {@code /act} forms to the node while the user types, and
+ * store them in the browser.
  */
 public final class AdminForms {
   /** The lifetimes that the form offers for a token, in days. */

@@ -23,14 +23,17 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Describes a call, for its card, its own page and the list of messages. In a replay, it describes
- * the call as it was at the replayed instant.
+ * Describes a call, for its card in the to-do list, its detail page and the list of messages. In a
+ * replay, it describes the call as it was at the replayed instant.
  */
 public record CallDescription(PageContext page, VoiceCall call) {
-  /** Only the latest answers are shown, so that the other party cannot fill the to-do list. */
+  /**
+   * The number of written answers that are shown for a call. It is limited so that the other party
+   * cannot fill the to-do list.
+   */
   private static final int WRITTEN_ANSWERS_MAX = 2;
 
-  /** Returns the call with this id, unless it had not yet begun at the page's instant. */
+  /** Returns the call with this id, unless the page replays a time before the call began. */
   public static Optional<CallDescription> find(PageContext page, String id) {
     return page.api()
         .calls()
@@ -39,7 +42,7 @@ public record CallDescription(PageContext page, VoiceCall call) {
         .map(call -> new CallDescription(page, call));
   }
 
-  /** Returns the call of this party that a message rings or ends, if there is one. */
+  /** Returns this party's call that the given message begins or ends, if there is one. */
   public static Optional<CallDescription> forSignal(
       PageContext page, MessagingViews.Message message) {
     CallLink link = message.understood().call();
@@ -48,15 +51,15 @@ public record CallDescription(PageContext page, VoiceCall call) {
         : find(page, link.call());
   }
 
-  /** Returns the state of the call at the page's instant. */
+  /** Returns the call's current state or, in a replay, its state at the replayed time. */
   public CallState state() {
-    if (!page.isReplay() || hasPassed(call.ended())) {
+    if (!page.isReplay() || isAtOrBeforePageTime(call.ended())) {
       return call.state();
     }
-    return hasPassed(call.answered()) ? CallState.CONNECTED : CallState.RINGING;
+    return isAtOrBeforePageTime(call.answered()) ? CallState.CONNECTED : CallState.RINGING;
   }
 
-  private boolean hasPassed(@Nullable Instant time) {
+  private boolean isAtOrBeforePageTime(@Nullable Instant time) {
     return time != null && !time.isAfter(page.now());
   }
 
@@ -73,7 +76,7 @@ public record CallDescription(PageContext page, VoiceCall call) {
     return call.answered() != null && state() != CallState.RINGING;
   }
 
-  /** Returns who called whom. */
+  /** Returns a heading that names the other party and the direction of the call. */
   public Html headline() {
     return withMode(page.text(call.own() ? "call.to" : "call.from", otherPartyName()));
   }
@@ -91,7 +94,7 @@ public record CallDescription(PageContext page, VoiceCall call) {
     return withMode(page.text(key, otherPartyName()));
   }
 
-  /** Marks every call that is not a live call on a live node. */
+  /** Prefixes a title with the call's mode, unless both the call and the node are live. */
   private Html withMode(Html title) {
     return call.mode() == LineMode.LIVE && page.line().mode() == LineMode.LIVE
         ? title
@@ -102,7 +105,7 @@ public record CallDescription(PageContext page, VoiceCall call) {
     return Format.party(call.otherParty());
   }
 
-  /** Describes how far the call has come, or how it ended. */
+  /** Describes the call's progress, such as who answered it and how it ended. */
   public Html progress() {
     String called = Format.party(call.to());
     Html answerer = Format.userText(Objects.requireNonNullElse(call.answeredBy(), called));
@@ -115,11 +118,11 @@ public record CallDescription(PageContext page, VoiceCall call) {
       case DECLINED -> page.text("call.progress.declined", called);
       case UNANSWERED -> page.text("call.progress.unanswered", called);
       case ENDED ->
-          Html.concat(page.text("call.progress.answered", answerer), Html.text(" "), ending());
+          Html.concat(page.text("call.progress.answered", answerer), Html.text(" "), describeEnding());
     };
   }
 
-  private Html ending() {
+  private Html describeEnding() {
     Instant start = Objects.requireNonNullElse(call.answered(), call.rang());
     Duration length = Duration.between(start, Objects.requireNonNullElse(call.ended(), start));
     // An answer can arrive after the ringing has ended, as it often does from an older node.
@@ -166,9 +169,7 @@ public record CallDescription(PageContext page, VoiceCall call) {
     return call.participants().stream().filter(person -> person.leftMs() == null).toList();
   }
 
-  /**
-   * Returns a participant's name, role and post, which are all as that person's party gave them.
-   */
+  /** Returns a participant's name, role and post, as stated by that participant's party. */
   public Html describe(CallParticipant person) {
     Html role =
         Role.of(person.role())
@@ -183,14 +184,14 @@ public record CallDescription(PageContext page, VoiceCall call) {
 
   /** Returns when a participant joined and left, as positions in the recording. */
   public Html describePresence(CallParticipant person) {
-    Html joined = position(person.joinedMs());
+    Html joined = formatPosition(person.joinedMs());
     Long leftMs = person.leftMs();
     return leftMs == null
         ? page.text("call.participant.from", joined)
-        : page.text("call.participant.during", joined, position(leftMs));
+        : page.text("call.participant.during", joined, formatPosition(leftMs));
   }
 
-  private static Html position(long ms) {
+  private static Html formatPosition(long ms) {
     return Format.isolateValue(Format.duration(Duration.ofMillis(ms)));
   }
 
@@ -199,7 +200,10 @@ public record CallDescription(PageContext page, VoiceCall call) {
     return call.recording() != null && Rights.mayListen(page.visitor(), call);
   }
 
-  /** Returns where the player starts: at the replayed instant, if that is during the call. */
+  /**
+   * Returns the initial playback position in seconds. It is zero unless the page replays a time
+   * during the call.
+   */
   public long playbackStartS() {
     Instant answered = call.answered();
     return page.isReplay() && answered != null && state() == CallState.CONNECTED
@@ -211,7 +215,7 @@ public record CallDescription(PageContext page, VoiceCall call) {
     return "call-" + call.id().substring(0, 12) + "." + extension;
   }
 
-  /** Returns the written summaries with their answers, as they were at the page's instant. */
+  /** Returns the written summaries with their answers, as of the time that the page shows. */
   public List<MessagingViews.Message> summaries() {
     return page.api().calls().callSummaries(call.id()).stream()
         .flatMap(summary -> page.view().messages().message(summary.id()).stream())

@@ -10,7 +10,7 @@ import hotline.console.page.Template;
 import hotline.text.Sentence;
 import java.io.IOException;
 
-/** Serves a call's page, and the two files in which its recording can be downloaded. */
+/** Serves a call's page, and the downloads of its recording as audio or as a proof file. */
 public final class CallPages {
   private CallPages() {}
 

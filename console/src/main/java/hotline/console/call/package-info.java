@@ -1,5 +1,5 @@
 /**
- * Voice calls on the pages: their descriptions, their own page and their downloads. The audio is
+ * Displays voice calls in the console, and serves their detail pages and downloads. The audio is
  * handled in the browser, by the scripts {@code call*.js}.
  */
 @NullMarked

@@ -9,19 +9,25 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The contents of the page of the map layers.
+ * The data for the page that lists and creates map layers.
  *
  * @param problem why the layers cannot be listed, or null
- * @param newUrl the secret URL of the layer that this very request has created, or null
+ * @param newUrl the secret URL of the layer that the current request has created, or null
  */
 public record LayerPage(
     List<LayerApi.Layer> all, @Nullable Sentence problem, @Nullable String newUrl) {
   public static final String PATH = "/layers";
 
-  /** The action of the form that creates a layer. Its result must not be stored. */
+  /**
+   * The action of the form that creates a layer. The form's result contains the secret URL, and
+   * must not be stored.
+   */
   public static final String CREATE_ACTION = "/act/layers";
 
-  /** Returns the path of the new layer, because pages may link only to paths of their own node. */
+  /**
+   * Returns the new layer's URL without its origin, because pages may link only to paths of their
+   * own node.
+   */
   public String newPath() {
     return newUrl == null ? PATH : newUrl.substring(newUrl.lastIndexOf(PATH + "/"));
   }

@@ -1,4 +1,4 @@
-/** The page of the map layers. */
+/** The console page that lists, creates and revokes map layers. */
 @NullMarked
 package hotline.console.layer;
 

@@ -6,9 +6,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the results of the most expensive queries for the duration of one request. The list, the
- * map and the side view all need them, and in a busy sky each query builds hundreds of views.
- * Sharing the results also makes all parts of a page show the same conflicts.
+ * Holds the results of the most expensive queries for the duration of one request. The to-do list,
+ * the map and the side view all need these results, and with heavy traffic each query builds
+ * hundreds of views. Sharing the results also makes all parts of a page show the same conflicts.
  *
  * <p>This class is not thread-safe.
  */

@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Creates the card of each call that is ringing, is connected or has just ended. A card ranks below
- * every STOP and every unanswered alarm. Acknowledging a ring only silences it: the other party
- * learns nothing, and the call can still be answered.
+ * Creates a card in the to-do list for each call that is ringing, is connected or has just ended. A
+ * card ranks below every STOP and every unanswered alarm. Acknowledging a ring only silences it:
+ * the other party learns nothing, and the call can still be answered.
  */
 final class CallItems {
   static final String KEY_PREFIX = "call-";
@@ -36,7 +36,8 @@ final class CallItems {
     boolean incoming = call.state() == CallState.RINGING && !call.own();
     boolean missed = call.state() == CallState.UNANSWERED;
     String priority = incoming || missed || call.fallback() != null ? "p2" : "p3";
-    // Each party has its own group, so that the sidebar never omits a call.
+    // The party in the key gives each party's calls a separate group, so that the sidebar never
+    // omits a call.
     String suffix = call.otherParty() + ":" + call.id();
     if (!text.isActive()) {
       return new TodoItem(

@@ -64,7 +64,10 @@ public final class TodoAlarms implements AlarmList {
     return acknowledgedItems.find(key);
   }
 
-  /** Returns whether the node's API reports the item's alarm, which a pager then reads there. */
+  /**
+   * Returns whether the item's alarm is also available from the node's API. Pagers read such alarms
+   * from the API, so this list omits them.
+   */
   private static boolean hasStateInApi(TodoItem item) {
     OpenItems.Flood flood = item.flood();
     return item.incomingMessage() != null
@@ -102,9 +105,13 @@ public final class TodoAlarms implements AlarmList {
         key, topic, party, () -> Texts.withLanguage(languages, languageCode, chosen::toPlainText));
   }
 
-  /** Returns the party that signed the statement whose id begins the given part of a key. */
+  /**
+   * Returns the party that signed a suspension, or null if it is unknown. {@code keyPart} is the
+   * part of a to-do item's key that begins with the id of the suspending statement.
+   */
   private static @Nullable String findSuspendingParty(PageContext page, String keyPart) {
-    // In this order, a statement that is recorded between the two queries is found by the second.
+    // Query the unrecorded statements first, so that one that is recorded between the two queries
+    // is not missed.
     Stream<String> unrecorded =
         IfRecordOpen.queryOrEmptyList(() -> page.api().unrecordedStatements().unrecorded()).stream()
             .filter(each -> keyPart.startsWith(each.id()))

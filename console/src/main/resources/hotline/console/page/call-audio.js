@@ -35,8 +35,8 @@
 
   const stopTracks = (stream) => stream?.getTracks().forEach((track) => track.stop());
 
-  // Create an instance only in response to a press. It calls onChange whenever one of its fields
-  // has changed.
+  // Create an instance only in response to a click or key press. It calls onChange whenever one of
+  // its fields has changed.
   class CallAudio {
     microphone = "opening"; // Then "open", "replaced", "denied", "missing" or "lost".
     loudspeakerLost = false;
@@ -53,7 +53,7 @@
       this.#node = this.#createNode();
       this.ready = Promise.all([this.#node, this.openMicrophone(), this.selectLoudspeaker()]);
       navigator.mediaDevices.addEventListener("devicechange", () => this.#recoverDevices(), { signal: this.#closed.signal });
-      this.#context.addEventListener("statechange", () => { // A phone suspends audio for an incoming call of its own.
+      this.#context.addEventListener("statechange", () => { // An incoming telephone call suspends audio.
         if (!this.#closed.signal.aborted && this.#context.state !== "running") this.#context.resume().catch(() => {});
       });
     }
@@ -97,7 +97,7 @@
         if (isCurrent()) this.microphone = afterLoss ? "lost" : error.name === "NotAllowedError" ? "denied" : "missing";
       }
       this.#onChange();
-      document.dispatchEvent(new Event("hotline:devices")); // Their names are known only now.
+      document.dispatchEvent(new Event("hotline:devices")); // Device names need the microphone permission.
     }
 
     async selectLoudspeaker() {

@@ -1,5 +1,6 @@
 // Plays a call's recording. Each access is audited, so the file is fetched once, and only after a
-// press. Playing it from memory also lets the listener seek. Without scripts, the link downloads it.
+// click. Playing it from memory also lets the listener seek. Without scripts, the link downloads
+// it.
 (() => {
   "use strict";
   hotline.on("click", async (event) => {

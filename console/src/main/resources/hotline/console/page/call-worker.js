@@ -1,5 +1,6 @@
-// The codec and the WebSocket of a call. They run in a worker, so that neither a busy page delays
-// speech, nor a flood of packets delays the STOP key. docs/reference/calls.md describes the frames.
+// The codec and the WebSocket of a call. They run in a worker, so that a busy page cannot delay
+// speech, and a flood of packets cannot delay the STOP key. docs/reference/calls.md describes the
+// frames.
 "use strict";
 const SAMPLE_RATE = 48000;
 const FRAME_US = 20000;
@@ -8,7 +9,7 @@ const OPUS = { codec: "opus", sampleRate: SAMPLE_RATE, numberOfChannels: 1 };
 const TRACKS_PER_PARTY = 4;
 const HEADER_BYTES = 10;
 const PACKET_BYTES_MAX = 160;
-const RESENT_PACKETS_MAX = 250; // Five seconds.
+const RESENT_PACKETS_MAX = 250; // Five seconds of speech.
 const UNSENT_BYTES_MAX = 32768;
 const DECODE_QUEUE_MAX = 600; // The node replays up to ten seconds after an outage.
 const SILENT_SOCKET_MS = 4000; // The node sends its status every second.
@@ -64,7 +65,7 @@ function encode(samples) {
   frame.close();
 }
 
-// ---- Listening. The other party chooses these bytes.
+// ---- Listening. The packets come from the other party, and are untrusted.
 class TrackDecoder {
   #decoder = null;
   #pending = 0;
@@ -117,7 +118,7 @@ function receivePacket(bytes) {
   tracks.get(track).decode(new Uint8Array(bytes, HEADER_BYTES));
 }
 
-// The shortest recent round trip describes the link; a longer one was a stall.
+// Handles a control message. The shortest recent round trip is reported, to ignore brief stalls.
 function receiveText({ type, code, roundTripMs }) {
   if (type === "ended") return finish("ended");
   if (type === "refused") return finish(code);
@@ -139,7 +140,7 @@ function connect() {
   lastActivity = performance.now();
   socket = new WebSocket(nextSequence === null ? address : `${address}&from=${nextSequence}`);
   socket.binaryType = "arraybuffer";
-  socket.onopen = () => recentPackets.forEach(send); // The node ignores those that it already has.
+  socket.onopen = () => recentPackets.forEach(send); // The node ignores duplicate packets.
   socket.onclose = reconnect;
   socket.onmessage = ({ data }) => {
     lastContact = lastActivity = performance.now();

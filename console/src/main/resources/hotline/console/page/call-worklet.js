@@ -13,7 +13,7 @@ const PAUSE_FRAMES_MIN = 4; // The start of a pause is always played, so that wo
 const SILENCE_RMS_MIN = 0.001;
 const SILENCE_RMS_MAX = 0.02; // Anything louder counts as speech, however steady it is.
 const NOISE_RISE_PER_FRAME = 1.01;
-const OUTPUT_RMS_MAX = 0.15; // An alarm's tone has 0.23, so no caller can drown it.
+const OUTPUT_RMS_MAX = 0.15; // Below the alarm tone's RMS of 0.23, so speech cannot mask an alarm.
 const REPORT_FRAMES = 5;
 const RINGBACK = { hertz: 425, gain: 0.06, onS: 1, everyS: 4 };
 
@@ -24,7 +24,7 @@ function rootMeanSquare(samples) {
 }
 
 // The jitter buffer of one speaker. After a stall it plays the backlog, and catches up by omitting
-// silence. It omits speech only when it jumps, and counts those frames as skipped.
+// silence. It drops speech only when the backlog overflows, and counts those frames as skipped.
 class TrackBuffer {
   queue = [];
   margin = MARGIN_FRAMES_MIN;

@@ -1,11 +1,11 @@
 // Ringing (F7), answering and joining, and the controls on a call's card. The node renders the card
-// as an item of the to-do list. This script runs once, so a call continues from page to page.
-// Only a press opens the microphone, and it is closed as soon as the call has no card.
+// as an item of the to-do list. This script runs once, so a call continues from page to page. The
+// microphone opens only on a user's action, and closes when the call's card disappears.
 (() => {
   "use strict";
   const TALK_KEY = "F4";
   const CARD_MISSING_MS = 5000; // An outdated list can lack the card for a moment.
-  const RING_MS_MAX = 90000; // The node ends a ring sooner, so the page must have lost its node.
+  const RING_MS_MAX = 90000; // Longer than the node's ring timeout, to detect a lost node.
   const DEVICE_DELAY_MS = 100; // An estimate for the microphone, the codec and the loudspeaker.
   const DELAY_SHOWN_MS = 400; // ITU-T G.114 gives this as the limit for conversation.
   const { CallAudio, isSupported, showLevel, preference, setPreference, paths } = hotline.callAudio;
@@ -18,9 +18,10 @@
   let permission = null;
   navigator.permissions?.query({ name: "microphone" }).then((status) => { permission = status; }, () => {});
 
-  // This page's part in a call, from the press until the call ends or the officer leaves it.
+  // This page's participation in a call, from the button press until the call ends or the officer
+  // leaves it.
   class Session {
-    call = null; // The id, once the node has accepted the press.
+    call = null; // The call's id, once the node has accepted the request.
     connection = "waiting"; // Then "connecting", "open" or "lost".
     roundTripMs = 0;
     lostMs = 0;
@@ -45,7 +46,7 @@
       };
     }
 
-    // Each session numbers its packets from zero, so it needs a name of its own.
+    // Each session numbers its packets from zero, so it needs a unique page id.
     connect({ post = "", officer = "" }) {
       const address = new URL(`/voice/${this.call}?${new URLSearchParams({ page: hotline.newName(), post, officer })}`, location.href);
       this.connection = "connecting";
@@ -191,7 +192,8 @@
     render();
   }
 
-  // Answers a ringing call, shows the current one, or rings. Among several parties, it asks first.
+  // Handles F7: answers a ringing call, shows the current call, or starts a new one. If several
+  // parties can be called, the officer chooses one first.
   function pressCallKey() {
     if (hotline.slips("call")) return;
     const answer = document.querySelector("#todo [data-call-action=answer]");
@@ -219,7 +221,7 @@
     const button = event.target.closest("[data-call-action]");
     if (!button || event.defaultPrevented) return;
     const action = button.dataset.callAction;
-    if (action === "hang-up") { // The form is submitted as usual, but the microphone does not wait for the node.
+    if (action === "hang-up") { // Submit the form, and close the microphone without waiting.
       const own = button.closest("[data-call]").dataset.call === session?.call ? session : null;
       setTimeout(end, 0, own);
       return;

@@ -12,7 +12,7 @@ import java.nio.file.StandardOpenOption;
 final class AccountFolderLock {
   private AccountFolderLock() {}
 
-  /** A change to files in the folder. */
+  /** An operation that modifies files in the accounts folder. */
   interface Change {
     void apply() throws IOException;
   }

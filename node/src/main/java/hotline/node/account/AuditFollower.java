@@ -136,7 +136,7 @@ public final class AuditFollower implements AutoCloseable {
         .log("security event");
   }
 
-  /** Reports the remaining events, and stops. */
+  /** Stops polling the audit log, and reports any events that have not been read yet. */
   @Override
   public void close() {
     closed.countDown();

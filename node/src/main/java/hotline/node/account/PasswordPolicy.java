@@ -18,12 +18,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Recognises new passwords that are easy to guess. It imposes no rules of composition, and is never
- * applied to an existing password.
+ * Recognises new passwords that are easy to guess. It does not require particular classes of
+ * character, and is never applied to an existing password.
  *
  * <p>A password is weak if it is listed in the file {@value #BLOCKLIST_FILE_NAME} of the data
- * folder, or if little remains of it after removing the user's names, the words of this product,
- * and runs such as {@code 123456}, {@code qwerty} or {@code aaaa}.
+ * folder, or if little remains of it after removing the user's names, common words such as {@code
+ * hotline} and {@code admin}, and runs such as {@code 123456}, {@code qwerty} or {@code aaaa}.
  */
 public final class PasswordPolicy {
   /** The optional file in the data folder that lists forbidden passwords, one on each line. */
@@ -58,14 +58,14 @@ public final class PasswordPolicy {
     if (isBlocked(dataFolder, password)) {
       return Optional.of(Sentence.of("password.blocked"));
     }
-    return isGuessable(account, fold(password))
+    return isGuessable(account, normalise(password))
         ? Optional.of(Sentence.of("password.guessable"))
         : Optional.empty();
   }
 
   /** Returns whether the password is on the node's list of forbidden ones, ignoring case. */
   public static boolean isBlocked(Path dataFolder, String password) throws IOException {
-    String folded = fold(password);
+    String folded = normalise(password);
     // Published lists contain malformed UTF-8, which this reader replaces instead of failing.
     try (BufferedReader lines =
         new BufferedReader(
@@ -73,7 +73,7 @@ public final class PasswordPolicy {
                 Files.newInputStream(dataFolder.resolve(BLOCKLIST_FILE_NAME)),
                 StandardCharsets.UTF_8))) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-        if (fold(line).equals(folded)) {
+        if (normalise(line).equals(folded)) {
           return true;
         }
       }
@@ -90,7 +90,7 @@ public final class PasswordPolicy {
     }
     long punctuation =
         password.chars().filter(c -> !Character.isLetterOrDigit(c)).distinct().count();
-    // The first kind of punctuation is not counted, because it usually just separates words.
+    // One distinct punctuation character is not counted, because it usually just separates words.
     return withoutRuns(remainder).codePoints().distinct().count() + Math.max(0, punctuation - 1)
         < DISTINCT_CHARACTERS_MIN;
   }
@@ -102,7 +102,7 @@ public final class PasswordPolicy {
             Arrays.stream(Role.values()).map(Role::displayName),
             Stream.of(account.name(), account.officer()))
         .flatMap(words -> words)
-        .flatMap(text -> Arrays.stream(fold(text).split("[^\\p{L}\\p{N}]+", -1)))
+        .flatMap(text -> Arrays.stream(normalise(text).split("[^\\p{L}\\p{N}]+", -1)))
         .filter(word -> word.length() >= CONTEXT_WORD_LENGTH_MIN)
         .sorted(Comparator.comparingInt(String::length).reversed())
         .toList();
@@ -119,7 +119,7 @@ public final class PasswordPolicy {
     return new String(remainder).replace(" ", "");
   }
 
-  private static String fold(String text) {
+  private static String normalise(String text) {
     return Normalizer.normalize(text, Normalizer.Form.NFC).toLowerCase(Locale.ROOT);
   }
 }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Stores the hashes of a node's named API tokens beside its accounts. Every lookup checks whether
- * the file has changed, so a token that another process revokes is refused from its next request.
+ * the file has changed, so a token that another process revokes is refused on its next use.
  *
  * <p>This class is thread-safe.
  */
@@ -48,7 +48,10 @@ public final class ScopedTokens {
     }
   }
 
-  /** A new token. The secret exists only here, and must be shown to its creator at once. */
+  /**
+   * A newly created token with its secret. The secret is not stored, so it must be shown to the
+   * user immediately.
+   */
   public record Created(ScopedToken token, String secret) {
     @Override
     public String toString() {

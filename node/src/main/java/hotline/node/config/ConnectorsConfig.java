@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The unparsed tables below {@code [connectors]}. They are validated only when a node starts or
- * reloads, because they name files that other readers of the settings do not need.
+ * The unparsed {@code [connectors.NAME]} tables of the settings file. They are validated only when
+ * a node starts or reloads, because they name files that other readers of the settings do not need.
  *
  * @param tables the keys and values of each table, by the name of its connector
  */

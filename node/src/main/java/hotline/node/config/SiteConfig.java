@@ -10,7 +10,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings with which the pages fit into an organisation's network.
+ * The settings for serving the console in an organisation's network: its public URL, reverse
+ * proxies and TLS certificate.
  *
  * @param publicUrl the origin at which users reach the pages, or null if they connect directly. It
  *     is written as browsers write it: in lower case, and without a default port or a final slash
@@ -29,7 +30,10 @@ public record SiteConfig(
   /** The PEM files of a certificate with its chain, and of its private key. */
   public record CertificateFiles(Path chain, Path key) {}
 
-  /** Returns the given files, or null if neither is set. Relative paths start in the folder. */
+  /**
+   * Resolves the paths of the certificate and its key against the data folder. Returns null if
+   * neither is set.
+   */
   static @Nullable CertificateFiles certificateFiles(
       Path dataFolder, @Nullable String chain, @Nullable String key) {
     require(

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The reverse proxies whose {@code X-Forwarded-For} header is believed. Any client can send this
+ * The reverse proxies whose {@code X-Forwarded-For} header is trusted. Any client can send this
  * header, so it is ignored in a request from any other address. No method performs a DNS lookup.
  */
 public record TrustedProxies(List<Network> networks) {

@@ -32,7 +32,7 @@ final class TakSource implements FeedSource {
   private static final Pattern ICAO_UID = Pattern.compile("(?i)ICAO-(~?[0-9a-f]{6})");
   private static final double METRES_PER_FOOT = 0.3048;
   private static final int CALLSIGN_LENGTH_MAX = 16;
-  private static final int TRACK_NUMBERS = 100_000_000;
+  private static final int TRACK_NUMBER_RANGE = 100_000_000;
   private static final int NUMBERED_TRACKS_MAX = 20_000;
 
   /** Adapts a connector's reason for skipping input to the counters of a feed. */
@@ -50,7 +50,10 @@ final class TakSource implements FeedSource {
 
   private final TrackRelay relay;
 
-  /** Yields the reason when the connection fails, or nothing when this source is closed. */
+  /**
+   * Completes with the reason when the connection fails, or with an empty value when this source is
+   * closed.
+   */
   private final CompletableFuture<Optional<Sentence>> end = new CompletableFuture<>();
 
   /** The uid that uses each track number, least recently reported first. Guarded by this. */
@@ -77,8 +80,8 @@ final class TakSource implements FeedSource {
           @Override
           public void onTrack(AirTrack track) {
             TargetReport report = toReport(track);
-            // Servers replay old events, so a time in the past is never replaced by the time of
-            // arrival. That would turn an old position into a fresh one.
+            // TAK servers replay old events, so a past timestamp is preserved. Replacing it with
+            // the arrival time would make an old position look current.
             if (report.timeUs() <= queue.nowUs()) {
               queue.addWithTrustedTime(report);
             } else {
@@ -112,7 +115,7 @@ final class TakSource implements FeedSource {
     Integer course = round(track.courseDegrees(), 1_000);
     return new TargetReport(
         Math.clamp(timeUs, 0, Long.MAX_VALUE / 2),
-        hasAddress ? null : numberOf(track.uid()),
+        hasAddress ? null : trackNumberOf(track.uid()),
         hasAddress ? icao.group(1).toLowerCase(Locale.ROOT) : null,
         callsign.isEmpty()
             ? null
@@ -140,10 +143,10 @@ final class TakSource implements FeedSource {
    * Returns the track number of a uid. It is derived from the uid, so that an aircraft retains its
    * track after a reconnection, and differs from the numbers of all other recent uids.
    */
-  private synchronized int numberOf(String uid) {
+  private synchronized int trackNumberOf(String uid) {
     String digest = Merkle.plain(uid.getBytes(StandardCharsets.UTF_8)).hex();
     long hash = HexFormat.fromHexDigitsToLong(digest, 0, 16);
-    int number = Math.floorMod(hash, TRACK_NUMBERS);
+    int number = Math.floorMod(hash, TRACK_NUMBER_RANGE);
     while (!uidsByNumber.getOrDefault(number, uid).equals(uid)) {
       number++;
     }

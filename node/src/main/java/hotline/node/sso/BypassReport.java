@@ -16,8 +16,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Reports the use of a local account or a one-time link while single sign-on is configured, in the
- * audit log and as a warning, both of which reach the node's log. The warning lasts for a shift,
- * and neither signing out nor restarting the node removes it. This class is thread-safe.
+ * audit log and as a warning, both of which reach the node's log. The warning lasts for {@link
+ * #WARNING_LIFETIME}, and neither signing out nor restarting the node removes it. This class is
+ * thread-safe.
  */
 final class BypassReport {
   static final Duration WARNING_LIFETIME = Duration.ofHours(12);
@@ -44,7 +45,7 @@ final class BypassReport {
     this.clock = clock;
   }
 
-  /** Starts accepting reports, and restores those of the last shift from the audit log. */
+  /** Starts accepting reports, and restores the unexpired ones from the audit log. */
   synchronized void start() {
     active = true;
     try {
@@ -57,7 +58,10 @@ final class BypassReport {
     updateWarning();
   }
 
-  /** Reports a new session. A report that arrives after {@link #stop} is ignored. */
+  /**
+   * Reports a session that was opened without single sign-on. A report that arrives after {@link
+   * #stop} is ignored.
+   */
   synchronized void report(String name, String clientAddress) {
     if (!active) {
       return;

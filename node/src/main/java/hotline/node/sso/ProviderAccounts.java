@@ -19,12 +19,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Maintains the accounts of the provider's users.
+ * Creates and updates the node's accounts for users who sign in through the identity provider.
  *
  * <p>An account is found only by issuer and subject, never by name. Its names are chosen at the
  * first sign-in so that they differ from those of every other account, and do not change
- * afterwards. This matters because watches and officers' keys are held by name: a user who can
- * choose a name at the provider must not acquire those of a colleague.
+ * afterwards. This matters because watches and officers' keys are assigned by name: a user who can
+ * choose a name at the provider must not acquire a colleague's watch or keys.
  *
  * <p>This class is thread-safe.
  */
@@ -112,16 +112,16 @@ final class ProviderAccounts {
   }
 
   private static String firstUnused(Stream<String> names, IntFunction<String> candidates) {
-    Set<String> used = names.map(ProviderAccounts::fold).collect(Collectors.toSet());
+    Set<String> used = names.map(ProviderAccounts::normaliseForComparison).collect(Collectors.toSet());
     int number = 1;
-    while (used.contains(fold(candidates.apply(number)))) {
+    while (used.contains(normaliseForComparison(candidates.apply(number)))) {
       number++;
     }
     return candidates.apply(number);
   }
 
   /** Reduces a name to its letters and digits, so that “Anna K.” and “anna k” count as equal. */
-  private static String fold(String name) {
+  private static String normaliseForComparison(String name) {
     return Normalizer.normalize(name, Normalizer.Form.NFKD)
         .toLowerCase(Locale.ROOT)
         .replaceAll("[^\\p{L}\\p{N}]", "");

@@ -35,8 +35,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A node's single sign-on. It is inactive until settings are applied, and they can be replaced
- * while the node runs.
+ * Signs users in through an OpenID Connect provider. This service is inactive until settings are
+ * applied, and the settings can be replaced while the node runs.
  *
  * <p>Only {@link #begin} and {@link #complete} wait for the provider, and they hold no lock while
  * they do. A background thread checks the provider regularly, and raises the warning {@code
@@ -72,7 +72,10 @@ public final class SingleSignOn implements AutoCloseable {
   /** A client, and the signal that stops the thread that checks its provider. */
   private record ActiveProvider(OidcClient client, CountDownLatch stopped) {}
 
-  /** The provider's page to which a browser is sent, and the cookie that it must bring back. */
+  /**
+   * The provider's URL to which a browser is redirected, and the cookie that the browser must
+   * present on its return.
+   */
   public record Departure(URI url, String cookie) {}
 
   /** Creates an inactive single sign-on for the node with this data folder. */
@@ -93,7 +96,9 @@ public final class SingleSignOn implements AutoCloseable {
     this.attempts = new SignInAttempts(clock);
   }
 
-  /** Returns an instance for a server that has no settings, such as that of a drill. */
+  /**
+   * Returns an inactive instance, for a server without a settings file, such as a drill's server.
+   */
   public static SingleSignOn none(Path dataFolder) {
     InstantSource clock = InstantSource.system();
     return new SingleSignOn(dataFolder, new Warnings(clock, () -> {}), clock);
@@ -181,7 +186,10 @@ public final class SingleSignOn implements AutoCloseable {
     }
   }
 
-  /** Asks the provider for its sign-in page, and updates the warning according to the result. */
+  /**
+   * Fetches the URL of the provider's sign-in page, and raises or clears the warning that the
+   * provider is unavailable.
+   */
   private URI fetchAuthorizationUrl(OidcClient client, Attempt attempt) throws SsoException {
     try {
       URI url = client.fetchAuthorizationUrl(attempt);
@@ -280,7 +288,10 @@ public final class SingleSignOn implements AutoCloseable {
     }
   }
 
-  /** Limits the reports that anybody can cause, so that they cannot displace other events. */
+  /**
+   * Applies a rate limit to reports of failures that unauthenticated clients can cause, so that
+   * they cannot push other events out of the audit log.
+   */
   private synchronized boolean mayReportAnonymousFailure() {
     Instant now = clock.instant();
     if (Duration.between(failureWindowStart, now).abs().compareTo(FAILURE_REPORT_WINDOW) >= 0) {
@@ -303,7 +314,8 @@ public final class SingleSignOn implements AutoCloseable {
 
   /**
    * Reports that a session which was opened without the provider is still in use, if single sign-on
-   * is configured. The report is written in the background, because the action may be a STOP.
+   * is configured. The report is written in the background, so that it cannot delay a request that
+   * sends a STOP.
    *
    * @param account the local account, or null if a one-time link was used
    */

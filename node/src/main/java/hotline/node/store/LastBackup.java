@@ -12,8 +12,8 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Describes the latest successful backup of a data folder. It is only displayed, so it is not
- * synced to disk.
+ * Describes the latest successful backup of a data folder. This information is only for display, so
+ * its file is not synced to disk.
  *
  * @param file the path of the backup at the time when it was written
  */
@@ -38,7 +38,10 @@ public record LastBackup(Instant time, String file, boolean encrypted) {
     }
   }
 
-  /** Replaces the file atomically. It belongs to the folder's owner even if root writes it. */
+  /**
+   * Replaces the file atomically. The file gets the same owner as the data folder, even if root
+   * writes it.
+   */
   public void writeTo(Path dataFolder) throws IOException {
     Path draft = Files.createTempFile(dataFolder, ".last-backup", null);
     try {

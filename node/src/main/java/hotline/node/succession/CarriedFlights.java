@@ -21,12 +21,13 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 
 /**
- * Declares this party's open flights again, each with its exact volumes, label, state and aircraft
- * identifiers. A flight counts as done only once it is in the record, and a flight that is already
- * there is not declared twice. A warning lists the others. This class is not thread-safe.
+ * Declares this party's open flights from the former line again on the new line, each with its
+ * exact volumes, label, state and aircraft identifiers. A flight counts as done only once it is in
+ * the record, and a flight that is already there is not declared twice. A warning lists the flights
+ * that are not done yet. This class is not thread-safe.
  */
 final class CarriedFlights {
-  private static final int FLIGHTS_PER_ROUND_MAX = 200;
+  private static final int FLIGHTS_PER_BATCH_MAX = 200;
   private static final int NAMES_IN_WARNING_MAX = 10;
 
   /** The maximum number of times that a flight is declared without appearing in the record. */
@@ -55,7 +56,10 @@ final class CarriedFlights {
         .toList();
   }
 
-  /** An aircraft that has left its volumes may still be in the air after their end. */
+  /**
+   * Returns whether a flight may still be airborne. An aircraft that has left its declared volumes
+   * may be airborne after their end time.
+   */
   private static boolean mayStillFly(OpenFlight flight, Instant now) {
     return flight.end().isAfter(now)
         || flight.state() == NoticeStatus.NONCONFORMING
@@ -102,14 +106,15 @@ final class CarriedFlights {
   }
 
   /**
-   * Takes the next flights one step further. No notice of this party may be waiting in the outbox.
-   * Returns false if there was nothing to do.
+   * Declares the next batch of pending flights, or restores their states if they are already
+   * recorded. Returns false if there was nothing to do. This method must not be called while any of
+   * this party's notices is waiting in the outbox.
    */
   boolean advance(Instant now) {
     List<OpenFlight> batch =
         pendingFlights(now).stream()
             .filter(each -> !refusalsByEntity.containsKey(each.entity()))
-            .limit(FLIGHTS_PER_ROUND_MAX)
+            .limit(FLIGHTS_PER_BATCH_MAX)
             .toList();
     if (batch.isEmpty()) {
       return false;

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 /**
  * Ensures that each STOP and DISTRESS of the former line remains visible.
  *
- * <p>This party's own messages are sent again to the addressees that remain. Every other one is
+ * <p>This party's own messages are sent again to the addressees that remain. Every other message is
  * shown as a warning, until its sender has repeated it on this line or an administrator dismisses
  * it. The warning depends on no other node, so it also covers a party that has left or has not
  * switched yet. This class is not thread-safe.
@@ -49,7 +49,10 @@ final class CarriedStops {
         stops.stream().sorted(Comparator.comparing(StopInEffect::signed).reversed()).toList();
   }
 
-  /** Repeats this party's messages, and updates the warnings. Returns whether all are done. */
+  /**
+   * Resends this party's STOP and DISTRESS messages, and updates the warnings. Returns whether
+   * every message has been repeated or dismissed.
+   */
   boolean advance(Views.Line line) {
     List<String> parties = line.parties().stream().map(Views.PartyStatus::party).toList();
     List<StopInEffect> repeatable =
@@ -60,7 +63,7 @@ final class CarriedStops {
     List<MessagingViews.Message> messages =
         repeatable.isEmpty() ? List.of() : api.messages().messages(SEARCHED_MESSAGES_MAX);
     for (StopInEffect stop : repeatable) {
-      if (messages.stream().anyMatch(each -> repeats(each, stop))
+      if (messages.stream().anyMatch(each -> isRepetitionOf(each, stop))
           || (stop.from().equals(line.party()) && sendAgain(stop, parties).done())) {
         progress.markDone(stop.code());
       }
@@ -68,14 +71,17 @@ final class CarriedStops {
     return updateWarnings(line.party(), parties);
   }
 
-  private static boolean repeats(MessagingViews.Message message, StopInEffect stop) {
+  private static boolean isRepetitionOf(MessagingViews.Message message, StopInEffect stop) {
     return message.kind() == stop.kind()
         && message.from().equals(stop.from())
         && !message.by().equals(SignedBy.UNVERIFIED)
         && Objects.toString(message.text(), "").contains(stop.id());
   }
 
-  /** Returns the addresses that still exist. An unknown address would reach every party. */
+  /**
+   * Returns the message's addressees that belong to the new line. The others must be removed,
+   * because a message to an unknown addressee would reach every party.
+   */
   private static List<String> remainingAddressees(StopInEffect stop, List<String> parties) {
     return stop.to().stream().filter(each -> parties.contains(each.split("/", -1)[0])).toList();
   }

@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists what was still open on a line when this party left it for its successor.
+ * Lists the STOPs, flights and statuses that were still open on a line when this party left it for
+ * its successor.
  *
  * @param links the texts that name the former line and its last confirmed checkpoint
  * @param statuses this party's statuses, in the order in which they must be declared

@@ -15,9 +15,9 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Manages the folder {@code carry-over}, which a line has if it continues another. It holds the
- * {@link CarryOver}, the draft of the first terms, the host's line file and the list of steps that
- * are done. Only that list changes. Both the node and the command line append to it.
+ * Manages the folder {@code carry-over}, which exists if the current line continues a former one.
+ * It holds the {@link CarryOver}, the draft of the first terms, the host's line file and the list
+ * of steps that are done. Only that list changes. Both the node and the command line append to it.
  */
 public final class CarryOverFolder {
   /** The folder's name in the data folder. */
@@ -60,7 +60,10 @@ public final class CarryOverFolder {
     }
   }
 
-  /** Returns the former line's terms without the departed parties, as first terms of this line. */
+  /**
+   * Returns the draft of this line's first terms: the former line's terms without the departed
+   * parties.
+   */
   public Terms readDraftTerms() throws IOException {
     Path file = folder.resolve(TERMS_FILE);
     return Terms.decode(Files.readAllBytes(file))

@@ -21,7 +21,9 @@ final class CarryOverProgress {
     this.folder = folder;
   }
 
-  /** Reads the list again, to learn which warnings an administrator has dismissed. */
+  /**
+   * Reloads the completed steps from disk, to learn which warnings an administrator has dismissed.
+   */
   void refresh() throws IOException {
     doneCodes.addAll(folder.readDone());
   }

@@ -50,7 +50,10 @@ public final class CarryOverService implements Closeable {
   private static final Duration IDLE_POLL_INTERVAL = Duration.ofSeconds(1);
   private static final Duration FINISHED_POLL_INTERVAL = Duration.ofMinutes(1);
 
-  /** How long a suspension waits for the other parties' flights, which it would block. */
+  /**
+   * The longest time for which a carried-over suspension is delayed so that the other parties can
+   * declare their flights, which the suspension would block.
+   */
   private static final Duration SUSPENSION_DELAY_MAX = Duration.ofSeconds(30);
 
   private static final int UNRECORDED_IN_WARNING_MAX = 10;
@@ -81,7 +84,7 @@ public final class CarryOverService implements Closeable {
     progress.refresh();
     stops = new CarriedStops(api, warnings, progress, items.stops());
     flights = new CarriedFlights(api, warnings, progress, items.flights());
-    loop = threads.newLoop("change of line", this::runRound);
+    loop = threads.newLoop("change of line", this::runIteration);
   }
 
   /**
@@ -110,7 +113,7 @@ public final class CarryOverService implements Closeable {
     return new Views.Trouble(now, UNREADABLE_WARNING_CODE, text, true);
   }
 
-  private Duration runRound() {
+  private Duration runIteration() {
     Views.Line line = api.line();
     try {
       progress.refresh();
@@ -124,7 +127,7 @@ public final class CarryOverService implements Closeable {
     try {
       busy = advanceRecordedSteps(line);
     } catch (RecordUnavailableException _) {
-      // The node shows its own warning, and the next round tries again.
+      // The node already warns that the record is unavailable, and the next iteration retries.
     }
     finished &= flights.updateWarning(line.now());
     for (String step :
@@ -141,7 +144,10 @@ public final class CarryOverService implements Closeable {
     return finished ? FINISHED_POLL_INTERVAL : IDLE_POLL_INTERVAL;
   }
 
-  /** Updates the warnings about what cannot be carried over. Returns whether none is shown. */
+  /**
+   * Updates the warnings about what cannot be carried over. Returns true if no such warning
+   * remains.
+   */
   private boolean updateReminders(Instant now) {
     List<Sentence> departed =
         items.departedFlights().stream()
@@ -172,7 +178,10 @@ public final class CarryOverService implements Closeable {
     return false;
   }
 
-  /** Takes the next step that needs the record, and returns whether another may follow at once. */
+  /**
+   * Performs the next carry-over step that requires the record, such as declaring flights. Returns
+   * whether another step may follow immediately.
+   */
   private boolean advanceRecordedSteps(Views.Line line) {
     Optional<TermsViews.Terms> inForce =
         api.terms().currentTerms().stream()
@@ -180,7 +189,7 @@ public final class CarryOverService implements Closeable {
             .findFirst();
     if (inForce.isEmpty()) {
       warnings.raise(CarryOver.TERMS_CODE, Sentence.of("warning.former-terms", draft.hash().hex()));
-      if (line.party().equals(line.host()) && isReady(line)) {
+      if (line.party().equals(line.host()) && isReadyToSubmit(line)) {
         submitStep(CarryOver.PROPOSAL_CODE, List.of(new TermsRequest.Propose(draft.encode())));
       }
       return false;
@@ -189,7 +198,7 @@ public final class CarryOverService implements Closeable {
     progress.markDone(CarryOver.PROPOSAL_CODE);
     List<TermsViews.ChannelWord> statuses = api.partyStatus().statusDeclarations();
     forgetRefusalsAfterChange(inForce.get(), statuses);
-    if (!isReady(line)) {
+    if (!isReadyToSubmit(line)) {
       return false;
     }
     if (flights.advance(line.now())) {
@@ -205,7 +214,7 @@ public final class CarryOverService implements Closeable {
   }
 
   /** Returns whether the host is recording, and has recorded this party's notices and statuses. */
-  private static boolean isReady(Views.Line line) {
+  private static boolean isReadyToSubmit(Views.Line line) {
     SequencerState sequencer = line.record().sequencer();
     return (sequencer == SequencerState.RUNNING || sequencer == SequencerState.REACHED)
         && line.record().size() > 0
@@ -230,14 +239,14 @@ public final class CarryOverService implements Closeable {
     if (progress.isDone(CarryOver.STATUS_CODE)) {
       return;
     }
-    if (declared.stream().anyMatch(word -> former.stream().noneMatch(each -> isSame(each, word)))) {
+    if (declared.stream().anyMatch(word -> former.stream().noneMatch(each -> isSameStatus(each, word)))) {
       progress.markDone(CarryOver.STATUS_CODE);
     } else if (former.stream().noneMatch(each -> each.state() == PartyState.SUSPENDED)
         || haveOthersDeclaredTheirFlights(line)) {
       submitStep(
           CarryOver.STATUS_CODE,
           former.stream()
-              .filter(each -> declared.stream().noneMatch(word -> isSame(each, word)))
+              .filter(each -> declared.stream().noneMatch(word -> isSameStatus(each, word)))
               .<Request>map(each ->
                   new StatusRequest.State(
                       each.state(),
@@ -249,15 +258,15 @@ public final class CarryOverService implements Closeable {
     }
   }
 
-  private static boolean isSame(OwnStatus former, TermsViews.ChannelWord declared) {
+  private static boolean isSameStatus(OwnStatus former, TermsViews.ChannelWord declared) {
     return former.state() == declared.state()
         && former.scope().equals(declared.scope())
         && former.words().equals(declared.words());
   }
 
   /**
-   * Returns whether every other party has sent the text that follows its flights, or the time to
-   * wait for that has passed.
+   * Returns whether every other party has declared its flights, or the wait for that has timed out.
+   * A party signals that it has finished by sending the message that identifies the former line.
    */
   private boolean haveOthersDeclaredTheirFlights(Views.Line line) {
     long deadlineNs =

@@ -36,12 +36,17 @@ public final class LineSwitch {
   /** The folder, within a data folder, that has a subfolder for each earlier line. */
   public static final String FORMER_LINES_FOLDER = "former";
 
-  /** The file in which the next host stores its line file until it switches. */
+  /**
+   * The name under which the future host saves the new line file until it switches to that line.
+   */
   public static final String PREPARED_LINE_FILE = "next.line";
 
   private static final String INCOMING_FOLDER = "incoming";
 
-  /** Matches the names in a data folder that belong to one line, and not to the party. */
+  /**
+   * Matches the files and folders in a data folder that are specific to one line, and are therefore
+   * moved when the line is replaced.
+   */
   private static final Pattern LINE_FILE_PATTERN =
       Pattern.compile(
           "genesis\\.cbor|(record|outcomes)(\\.vkey)?|policy|confirmed\\.checkpoint|order|witness"
@@ -50,13 +55,17 @@ public final class LineSwitch {
               + "|.*\\.db(-wal|-shm|-journal)?");
 
   /**
-   * The folders that are renamed when they move, so that a node that is started on the former line
-   * neither calls the other parties nor submits anything.
+   * The folders that get the suffix {@code .old} when they move to the former line's folder, so
+   * that a node that is started on the former line neither calls the other parties nor submits
+   * anything.
    */
   private static final Set<String> DISABLED_FOLDER_NAMES =
       Set.of("parties", CarryOverFolder.FOLDER_NAME);
 
-  /** The address of the host in settings that must never reach it. Nothing listens on port 1. */
+  /**
+   * A placeholder for the host's address, for a node that must stay offline. Nothing listens on
+   * port 1.
+   */
   private static final String UNREACHABLE_ADDRESS = "http://127.0.0.1:1";
 
   private LineSwitch() {}
@@ -67,7 +76,10 @@ public final class LineSwitch {
     void writeTo(Path folder) throws IOException;
   }
 
-  /** Is called after each step that changes the data folder. Tests use it to interrupt a switch. */
+  /**
+   * Receives a call after each step that changes the data folder. Tests use it to interrupt a
+   * switch.
+   */
   interface StepListener {
     void onStep() throws IOException;
   }
@@ -109,7 +121,7 @@ public final class LineSwitch {
       deleteRecursively(draft);
       writer.writeTo(Files.createDirectories(draft.resolve(INCOMING_FOLDER)));
       prepareFormerLineFolder(config, draft);
-      // The snapshots are signed with a key that the former line's folder does not get.
+      // Delete the cached snapshots, because the former line's folder will lack their signing key.
       deleteRecursively(data.resolve("cache"));
       for (Path each : listRecursively(draft)) {
         sync(each);
@@ -121,8 +133,9 @@ public final class LineSwitch {
   }
 
   /**
-   * Creates the keys and settings with which a node can display the former line. It gets the
-   * disclosure secret, which opens the old notices, but no key that any party accepts.
+   * Creates the keys and settings with which a node can display the former line. The former line's
+   * folder gets the disclosure secret, which is needed to read the old notices, but no key that any
+   * party accepts.
    */
   private static void prepareFormerLineFolder(NodeConfig config, Path draft) throws IOException {
     Path data = config.data();
@@ -164,7 +177,8 @@ public final class LineSwitch {
 
   private static void finish(Path data, StepListener listener) throws IOException {
     Path work = data.resolve(LineFolder.SWITCH_FOLDER);
-    // As long as the former line's folder is here, no file of the new line has been moved in.
+    // While the former line's folder is still in the work folder, no file of the new line has been
+    // moved into the data folder, so every matching file belongs to the former line.
     for (Path former : list(work.resolve(FORMER_LINES_FOLDER))) {
       for (Path each : list(data)) {
         String name = String.valueOf(each.getFileName());

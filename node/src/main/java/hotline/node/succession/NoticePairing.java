@@ -43,7 +43,7 @@ final class NoticePairing {
         newSteps.add(stepCode(flight, notice));
       }
     }
-    // A flight with a unique declaration cannot be confused, which saves a write to disk.
+    // A flight with a unique declaration is unambiguous, so its pairing need not be saved.
     if (flights.size() > 1) {
       progress.markDone(newSteps);
     }

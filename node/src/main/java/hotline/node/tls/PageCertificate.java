@@ -38,8 +38,8 @@ public final class PageCertificate {
   private static final Duration EXPIRY_NOTICE_MAX = Duration.ofDays(14);
 
   /**
-   * A short-lived certificate raises the warning only in this fraction of its lifetime. ACME
-   * clients renew a certificate when a third is left.
+   * For a short-lived certificate, the expiry warning begins when its remaining validity is its
+   * lifetime divided by this number. ACME clients renew earlier, when a third remains.
    */
   private static final int EXPIRY_NOTICE_LIFETIME_DIVISOR = 6;
 
@@ -76,7 +76,9 @@ public final class PageCertificate {
     return current;
   }
 
-  /** Reads and checks the files, without using their contents yet. */
+  /**
+   * Reads and validates the certificate and key files, without replacing the certificate in use.
+   */
   PageCredential read() throws IOException {
     try {
       PageCredential credential = PageCredential.read(files);

@@ -208,7 +208,7 @@ record PageCredential(PrivateKey key, List<X509Certificate> chain) {
         : names.contains(name) || names.contains(name.replaceFirst("^[^.]+", "*"));
   }
 
-  /** Omits the private key. */
+  /** Returns a description that omits the private key. */
   @Override
   public String toString() {
     return "certificate for " + names();

@@ -57,7 +57,7 @@ record PemBlock(String label, String body) {
     return "-----BEGIN " + label + "-----" + body + "-----END " + label + "-----\n";
   }
 
-  /** Omits the body, which may be a private key. */
+  /** Returns only the label, because the body may be a private key. */
   @Override
   public String toString() {
     return label;

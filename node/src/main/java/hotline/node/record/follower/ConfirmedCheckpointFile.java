@@ -11,10 +11,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Saves the record's last confirmed checkpoint, with its cosignatures, for the case that the host
- * never returns. Only the host distributes the other parties' cosignatures, and the checkpoint in
- * {@code record/} may be a later one that lacks them. To spare the disk, the file is written only
- * when the host stops answering and when the node stops. This class is thread-safe.
+ * Saves the record's last confirmed checkpoint, with its cosignatures, in case the host never
+ * returns. Only the host distributes the other parties' cosignatures, and the checkpoint in {@code
+ * record/} may be a later one that lacks them. To reduce disk writes, the file is written only when
+ * the host stops answering and when the node stops. This class is thread-safe.
  */
 public final class ConfirmedCheckpointFile {
   /** The file's name in the data folder. */

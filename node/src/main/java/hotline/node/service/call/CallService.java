@@ -55,8 +55,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Implements the API of calls with the {@link Switchboard}. It checks the user's input and rights,
- * and audits every access to a recording. One instance serves for the life of the node.
+ * Implements {@link CallApi} on top of the {@link Switchboard}. It checks the user's input and
+ * rights, and audits every access to a recording. One instance serves for the life of the node.
  *
  * <p>This class is thread-safe.
  */
@@ -73,7 +73,8 @@ public final class CallService implements CallApi {
   private final Object attachmentLock = new Object();
 
   /**
-   * Creates the service, and restores the calls that the urgent lane and the disk remember.
+   * Creates the service, and restores earlier calls from the stored urgent statements and
+   * recordings.
    *
    * @param context supplies the current context, which is replaced when the record opens or closes
    */
@@ -103,7 +104,10 @@ public final class CallService implements CallApi {
     return switchboard;
   }
 
-  /** Handles a statement of the urgent lane. A failure here must not disturb that lane. */
+  /**
+   * Passes an urgent statement to the switchboard. Exceptions are logged instead of thrown, so that
+   * they cannot disrupt the delivery of urgent messages.
+   */
   public void onUrgentStatement(Statement statement) {
     try {
       switchboard.onStatement(
@@ -207,8 +211,8 @@ public final class CallService implements CallApi {
   }
 
   /**
-   * Seals the hash of a call's proof file. The file is not copied to the sealed files, because
-   * every user may download those.
+   * Attaches a call to an incident, and records the hash of its proof file as evidence. The file
+   * itself is not added to the sealed files, because every user may download those.
    */
   private Reply attach(VoiceCall call, String incidentName) throws IOException {
     Optional<Sentence> recordClosed = api.get().urgentOnly();
@@ -220,7 +224,7 @@ public final class CallService implements CallApi {
     synchronized (attachmentLock) {
       CaseViews.Incident incident = requireIncident(incidentName);
       String reference = incident.reference();
-      // This comes first, because it stops the proof file from changing.
+      // Attach the call before exporting its proof file, because attaching freezes the file.
       boolean added = archive.addIncident(id, reference);
       boolean sealed = false;
       try {

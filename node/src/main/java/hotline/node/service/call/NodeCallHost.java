@@ -26,7 +26,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Provides calls with the node's services, whether or not its record is open. */
+/**
+ * Gives the {@code voice} module access to the node's services, even while the record is closed.
+ */
 final class NodeCallHost implements CallHost {
   private static final String STORAGE_WARNING_CODE = "call-recording";
 
@@ -70,7 +72,7 @@ final class NodeCallHost implements CallHost {
 
   @Override
   public Task startTask(String name, Supplier<Duration> iteration) {
-    // A loop waits for whole milliseconds, so a shorter delay would make it spin.
+    // Loop delays are truncated to milliseconds, so one is added to prevent busy-waiting.
     Loop loop = context.get().threads().newUrgentLoop(name, () -> iteration.get().plusMillis(1));
     loop.start();
     return new Task() {
@@ -133,7 +135,8 @@ final class NodeCallHost implements CallHost {
         || Micros.fromInstant(to) + retentionUs.get() > Micros.fromInstant(now())) {
       return false;
     }
-    // An incident of any party needs the calls of its period, even if nobody has attached them yet.
+    // A recording is retained if it overlaps the period of any open incident, even if nobody has
+    // attached it to that incident yet.
     return IfRecordOpen.queryOrEmpty(() -> Optional.of(api.get().incidents().allIncidents()))
         .filter(all ->
             all.stream()

@@ -17,7 +17,10 @@ import java.util.stream.Stream;
 public final class CallMessages {
   private CallMessages() {}
 
-  /** Returns whether a message rings or ends a call. Such a message is not a WARNING. */
+  /**
+   * Returns whether a message begins or ends a call. Such a message is sent as a WARNING, but must
+   * not be treated as one.
+   */
   static boolean isSignal(MessageStatus message) {
     return MessageMeaning.of(message.body()).isCallSignal();
   }

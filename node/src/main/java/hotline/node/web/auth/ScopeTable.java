@@ -104,7 +104,8 @@ final class ScopeTable {
    */
   private static boolean isControlText(String text) {
     try {
-      // The other fields are those that a call requires. A lifting does not depend on them.
+      // The remaining fields have the values that a call signal requires. They do not affect
+      // whether the text lifts a STOP.
       var warning =
           new MessageBody.Message(
               Kind.WARNING,
@@ -117,7 +118,7 @@ final class ScopeTable {
               List.of());
       return !(MessageMeaning.of(warning) instanceof MessageMeaning.Plain);
     } catch (IllegalArgumentException e) {
-      // No message can carry this text.
+      // The text is invalid in any message, so it cannot be a control message.
       return false;
     }
   }

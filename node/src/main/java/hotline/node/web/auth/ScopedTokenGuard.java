@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Authenticates named API tokens, limits them to their scopes, and audits their use. No other class
- * accepts such a token, so a route that does not consult this guard is closed to them.
+ * accepts such a token, so a route that does not consult this guard rejects them.
  *
  * <p>This class is thread-safe.
  */
@@ -35,7 +35,9 @@ public final class ScopedTokenGuard {
   private final AuditLog auditLog;
   private final InstantSource clock;
 
-  /** Limits repeated events, so that a busy program cannot push others out of the audit log. */
+  /**
+   * Limits repeated events, so that a busy program cannot push other events out of the audit log.
+   */
   private final RateLimit auditLimit = new RateLimit(1, Duration.ofMinutes(10), System::nanoTime);
 
   private final RateLimit logLimit = new RateLimit(1, Duration.ofMinutes(1), System::nanoTime);
@@ -152,7 +154,8 @@ public final class ScopedTokenGuard {
   }
 
   private void audit(String event, ScopedToken token, WebRequest request, String operation) {
-    // All refusals of a token share one limit, because they could name any number of operations.
+    // All refusals of a token share one rate limit, because a client could otherwise evade the
+    // limit by varying the operation.
     String key = event.equals("by-token") ? operation + " " + request.clientAddress() : event;
     if (auditLimit.tryAcquire(token.id() + " " + key)) {
       auditLog.append(clock.instant(), event, token.name(), request.clientAddress(), operation);
@@ -160,8 +163,8 @@ public final class ScopedTokenGuard {
   }
 
   /**
-   * Answers a client's challenge; see {@link TokenProof}. An unknown id gets the proof for {@code
-   * api.token}, which the client then rejects.
+   * Proves to a client that this node knows the client's token; see {@link TokenProof}. An unknown
+   * id gets the proof for {@code api.token}, which the client then rejects.
    */
   public String answerTokenChallenge(WebRequest request) {
     String machineProof = accessGuard.answerTokenChallenge(request);

@@ -4,18 +4,18 @@ import hotline.api.query.LineApi;
 import java.time.Duration;
 
 /**
- * Spaces the renderings of the alarms for one subscriber. While hundreds of flights are declared or
- * moved, the line changes continuously, and rendering every change would occupy a whole processor
- * in the node and another in the browser. The pause therefore grows with the time that the last
- * rendering took, up to half a second. It ends as soon as the number of unacknowledged urgent
- * messages changes, so a STOP does not wait for it.
+ * Limits how often the alarms are rendered for one subscriber of the event stream. While hundreds
+ * of flights are declared or moved, the line changes continuously, and rendering every change would
+ * occupy a whole processor in the node and another in the browser. The pause therefore grows with
+ * the time that the last rendering took, up to half a second. It ends as soon as the number of
+ * unacknowledged urgent messages changes, so a STOP does not wait for it.
  *
  * <p>An instance belongs to one stream, and is not thread-safe.
  */
 final class AlarmPacer {
   private static final Duration PAUSE_MIN = Duration.ofMillis(20);
   private static final long PAUSE_MAX_NS = Duration.ofMillis(500).toNanos();
-  private static final int PAUSE_PER_RENDERING_TIME = 8;
+  private static final int PAUSE_TO_RENDER_TIME_RATIO = 8;
 
   private final LineApi line;
   private int renderedAlarmCount;
@@ -25,7 +25,9 @@ final class AlarmPacer {
     this.line = line;
   }
 
-  /** Records that a rendering begins. */
+  /**
+   * Records the start time of a rendering, and the number of unacknowledged alarms that it shows.
+   */
   void beginRendering() {
     renderedAlarmCount = line.line().unacceptedAlarms();
     renderingStartNs = System.nanoTime();
@@ -35,7 +37,7 @@ final class AlarmPacer {
   void pause() throws InterruptedException {
     long nowNs = System.nanoTime();
     long endNs =
-        nowNs + Math.min(PAUSE_MAX_NS, PAUSE_PER_RENDERING_TIME * (nowNs - renderingStartNs));
+        nowNs + Math.min(PAUSE_MAX_NS, PAUSE_TO_RENDER_TIME_RATIO * (nowNs - renderingStartNs));
     do {
       Thread.sleep(PAUSE_MIN);
     } while (System.nanoTime() - endNs < 0 && line.line().unacceptedAlarms() == renderedAlarmCount);

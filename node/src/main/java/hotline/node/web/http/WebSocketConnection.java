@@ -290,7 +290,7 @@ public final class WebSocketConnection {
     try {
       while (!closedByClient) {
         if (protocolViolated) {
-          // The start of the next frame is unknown.
+          // Frame boundaries are unknown after a protocol violation, so discard the raw bytes.
           input.ensureAvailable();
           input.skip(input.available());
         } else {
@@ -298,7 +298,7 @@ public final class WebSocketConnection {
         }
       }
     } catch (IOException | RuntimeException _) {
-      // The client has disconnected or sent a malformed frame, or its time has run out.
+      // The client has disconnected or sent a malformed frame, or the close timeout has expired.
     }
   }
 }

@@ -25,8 +25,8 @@ public final class LayerRoutes {
   }
 
   /**
-   * Answers a request for a layer, or returns empty if the path is another. The caller must have
-   * checked the {@code Host} header.
+   * Answers a request for a layer, or returns empty if the path is not that of a layer. The caller
+   * must have checked the {@code Host} header.
    */
   public Optional<WebResponse> handle(WebRequest request) {
     List<String> path = request.segments();

@@ -27,8 +27,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Serves the page on which users change their own password, and see and end their own sessions.
- * Both changes need more than a session, because a duty desk may be left unattended: the first
- * needs the current credentials, and the second a recent sign-in.
+ * Both changes need more than a session, because a duty desk may be left unattended: changing the
+ * password requires the current credentials, and ending sessions requires a recent sign-in.
  */
 public final class OwnAccountRoutes {
   static final String PATH = "/account";

@@ -59,7 +59,7 @@ public final class SignInRoutes {
     this.singleSignOn = singleSignOn;
   }
 
-  /** Handles the request if its path is one at which a session is opened. */
+  /** Handles a request for one of the sign-in paths, or returns empty for any other path. */
   Optional<WebResponse> handle(WebRequest request) {
     // A change of language on an error page must not repeat the step that failed.
     boolean sso =
@@ -68,10 +68,10 @@ public final class SignInRoutes {
         switch (request.path()) {
           case "/open" -> redeemOneTimeLink(request);
           case "/sign-in" -> signInWithPassword(request);
-          case SignInOptions.START_PATH -> sso ? departForProvider(request) : null;
-          case OidcClient.CALLBACK_PATH -> sso ? returnFromProvider(request) : null;
+          case SignInOptions.START_PATH -> sso ? redirectToProvider(request) : null;
+          case OidcClient.CALLBACK_PATH -> sso ? handleProviderCallback(request) : null;
           case COMPLETE_PATH -> sso ? completeSingleSignOn(request) : null;
-          case SignInOptions.PROVIDER_SIGN_OUT_PATH -> sso ? departForSignOut(request) : null;
+          case SignInOptions.PROVIDER_SIGN_OUT_PATH -> sso ? redirectToSignOut(request) : null;
           default -> null;
         });
   }
@@ -105,7 +105,7 @@ public final class SignInRoutes {
    * content policy's {@code form-action} to redirects too. A link on another site leads only to the
    * sign-in page, so that no session is opened without the user's own action.
    */
-  private WebResponse departForProvider(WebRequest request) {
+  private WebResponse redirectToProvider(WebRequest request) {
     PageRoutes.requireMethod(request, "GET");
     if (AccessGuard.isFromAnotherSite(request)) {
       return redirect("/sign-in");
@@ -121,7 +121,7 @@ public final class SignInRoutes {
     }
   }
 
-  private WebResponse departForSignOut(WebRequest request) {
+  private WebResponse redirectToSignOut(WebRequest request) {
     PageRoutes.requireMethod(request, "GET");
     return redirect(singleSignOn.providerSignOutUrl().orElse("/sign-in"));
   }
@@ -129,9 +129,10 @@ public final class SignInRoutes {
   /**
    * Receives the provider's response, and has the browser repeat it from a page of this node. A
    * navigation that comes from the provider's site carries no {@code SameSite=Strict} cookies, not
-   * even after a redirect, so it could neither be checked nor end the browser's previous session.
+   * even after a redirect, so the node could neither verify the sign-in attempt nor end the
+   * browser's previous session.
    */
-  private WebResponse returnFromProvider(WebRequest request) {
+  private WebResponse handleProviderCallback(WebRequest request) {
     PageRoutes.requireMethod(request, "GET");
     StringJoiner address = new StringJoiner("&", COMPLETE_PATH + "?", "");
     for (String name : PROVIDER_PARAMETERS) {
@@ -253,7 +254,7 @@ public final class SignInRoutes {
                 .orElseGet(() -> pages.renderSignInPage(message)));
   }
 
-  /** Adds to a message that the provider is unavailable, if it is. */
+  /** Appends an outage notice to the message if the identity provider is unavailable. */
   private static CharSequence withOutage(CharSequence message, SignInOptions options) {
     Sentence outage = SsoException.Reason.UNAVAILABLE.sentence();
     Sentence sentence = Sentence.from(message);

@@ -27,8 +27,9 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Serves {@code /voice/CALL}, the WebSocket on which a page speaks and listens during a call
- * (docs/reference/calls.md). It requires what a form requires: a session, and the node's own
- * origin. The socket is closed within a second when its session ends or its user's role changes.
+ * (docs/reference/calls.md). Like a form submission, the request must have a session and come from
+ * the node's own origin. The socket is closed within a second when its session ends or its user's
+ * role changes.
  */
 public final class VoiceSockets {
   private static final Logger LOG = LoggerFactory.getLogger(VoiceSockets.class);
@@ -74,7 +75,7 @@ public final class VoiceSockets {
     try {
       WebSocketConnection socket = WebSocketConnection.accept(request);
       try {
-        converse(request, socket, joiner);
+        joinAndRelayAudio(request, socket, joiner);
       } finally {
         socket.closeAndAwaitClient();
       }
@@ -95,7 +96,7 @@ public final class VoiceSockets {
     return from.map(Long::valueOf).orElse(null);
   }
 
-  private void converse(
+  private void joinAndRelayAudio(
       WebRequest request, WebSocketConnection socket, CallConnection.Joiner joiner)
       throws IOException {
     try (CallConnection call = line.calls().joinCall(request.segments().get(1), joiner)) {
@@ -129,7 +130,8 @@ public final class VoiceSockets {
         }
       }
     } catch (RefusedException e) {
-      // This must precede leaving the call, which makes the sending thread close the socket.
+      // Send the refusal before leaving the call, because leaving makes the sending thread close
+      // the socket.
       sendRefusal(socket, e);
     }
   }
