@@ -173,7 +173,8 @@ public final class OidcClient implements AutoCloseable {
         new AuthorizationCodeGrant(
             new AuthorizationCode(code), redirectUri, new CodeVerifier(attempt.verifier()));
     TokenRequest request =
-        new TokenRequest.Builder(metadata.getTokenEndpointURI(), clientAuthentication(metadata), grant)
+        new TokenRequest.Builder(
+                metadata.getTokenEndpointURI(), clientAuthentication(metadata), grant)
             .build();
     TokenResponse response;
     try {

@@ -44,7 +44,9 @@ public record ProviderUser(String issuer, String subject, String name, @Nullable
     return new ProviderUser(
         config.issuer().toString(),
         Objects.toString(claims.get("sub")),
-        findClaim(claims, config.nameClaim()) instanceof String name ? removeInvisibleCharacters(name) : "",
+        findClaim(claims, config.nameClaim()) instanceof String name
+            ? removeInvisibleCharacters(name)
+            : "",
         ROLE_PRECEDENCE.stream().filter(granted::contains).findFirst().orElse(null));
   }
 

@@ -157,7 +157,8 @@ final class OpenPgpMessage {
       }
     }
     throw new IOException(
-        "The key in " + keyFile + " does not open " + file + ". " + describeDecryptionOptions(packets));
+        "The key in " + keyFile + " does not open " + file + ". "
+            + describeDecryptionOptions(packets));
   }
 
   private static PGPPrivateKey unlockKey(PGPSecretKey key, Path keyFile, PassphraseSource source)

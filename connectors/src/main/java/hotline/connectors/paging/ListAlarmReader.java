@@ -142,7 +142,8 @@ final class ListAlarmReader {
     latest = finished.resultNow();
     long elapsedNs = latest.endNs() - startNs;
     startNs =
-        latest.endNs() + Math.clamp(elapsedNs * PAUSE_TO_READ_TIME_RATIO, PAUSE_MIN_NS, PAUSE_MAX_NS);
+        latest.endNs()
+            + Math.clamp(elapsedNs * PAUSE_TO_READ_TIME_RATIO, PAUSE_MIN_NS, PAUSE_MAX_NS);
     latest.alarmsByKey().forEach((key, alarm) -> keysByAlarmId.putLast(alarm.id(), key));
     while (keysByAlarmId.size() > REMEMBERED_KEYS_MAX) {
       keysByAlarmId.pollFirstEntry();

@@ -241,7 +241,9 @@ final class PageSchedule {
             .sorted(Comparator.comparing(each -> each.alarm, OLDEST_FIRST.reversed()))
             .toList();
     for (TrackedAlarm each : newestFirst) {
-      if (each.needsNewPage && isReadyForNewPage(each, nowNs) && tryAcquirePageToken(each.alarm, nowNs)) {
+      if (each.needsNewPage
+          && isReadyForNewPage(each, nowNs)
+          && tryAcquirePageToken(each.alarm, nowNs)) {
         queuePage(each, EventType.ALARM_RAISED, nowNs, now);
       } else if (queue.hasUnsentMessage(each.alarm.id())) {
         // The repeat interval starts only when the receiver has accepted the page.

@@ -207,11 +207,15 @@ final class Pager implements Connector {
   }
 
   private void updateRejectionState(@Nullable DeliveryFailure failure) {
-    receiverRejectsMessages = failure != null && (receiverRejectsMessages || failure.reason() != Reason.UNREACHABLE);
+    receiverRejectsMessages =
+        failure != null && (receiverRejectsMessages || failure.reason() != Reason.UNREACHABLE);
   }
 
   private void startProbeIfDue() {
-    if (probing || receiverRejectsMessages || queue.hasMessagesInFlight() || nanoTime() - nextProbeNs < 0) {
+    if (probing
+        || receiverRejectsMessages
+        || queue.hasMessagesInFlight()
+        || nanoTime() - nextProbeNs < 0) {
       return;
     }
     probing = true;

@@ -101,7 +101,8 @@ final class PagerQueue {
             .filter(each -> nowNs - each.dueNs >= 0)
             .filter(each -> nowNs - pausedUntilNs >= 0 || isFirstAttemptOfStop(each))
             .sorted(
-                Comparator.comparingInt(PagerQueue::priorityOf).thenComparingInt(each -> each.failures))
+                Comparator.comparingInt(PagerQueue::priorityOf)
+                    .thenComparingInt(each -> each.failures))
             .toList();
     List<PagerMessage> taken = new ArrayList<>();
     for (QueuedMessage each : due) {

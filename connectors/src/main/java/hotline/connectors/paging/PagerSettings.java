@@ -38,7 +38,8 @@ public final class PagerSettings {
   }
 
   public static ConnectorSettings mail(SettingsTable table) {
-    return withCommonSettings(table, MailReceiver.parse(table), PagingPolicy.parse(table, null, null));
+    return withCommonSettings(
+        table, MailReceiver.parse(table), PagingPolicy.parse(table, null, null));
   }
 
   public static ConnectorSettings ntfy(SettingsTable table) {

@@ -86,7 +86,8 @@ public final class Footprints {
         tokens.stream()
             .map(token -> polygon(Cells.corners(S2CellId.fromToken(token).id())))
             .toList();
-    Geometry widened = BufferOp.bufferOp(FACTORY.buildGeometry(cells), CELL_MARGIN_DEGREES, MITRED_JOINS);
+    Geometry widened =
+        BufferOp.bufferOp(FACTORY.buildGeometry(cells), CELL_MARGIN_DEGREES, MITRED_JOINS);
     Geometry simplified = DouglasPeuckerSimplifier.simplify(widened, DEVIATION_MAX_DEGREES / 2);
     return intersection(simplified, FACTORY.toGeometry(WORLD));
   }

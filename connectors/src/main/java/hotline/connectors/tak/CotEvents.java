@@ -130,7 +130,8 @@ final class CotEvents {
         .empty("chatgrp", "id", ALL_ROOMS, "uid0", senderUid, "uid1", ALL_ROOMS)
         .end()
         .empty("link", "uid", senderUid, "type", SENDER_TYPE, "relation", "p-p")
-        .element("remarks", text, "source", senderUid, "to", ALL_ROOMS, "time", TIME_FORMAT.format(now))
+        .element(
+            "remarks", text, "source", senderUid, "to", ALL_ROOMS, "time", TIME_FORMAT.format(now))
         .finish();
   }
 

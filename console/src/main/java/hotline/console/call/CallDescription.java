@@ -118,7 +118,8 @@ public record CallDescription(PageContext page, VoiceCall call) {
       case DECLINED -> page.text("call.progress.declined", called);
       case UNANSWERED -> page.text("call.progress.unanswered", called);
       case ENDED ->
-          Html.concat(page.text("call.progress.answered", answerer), Html.text(" "), describeEnding());
+          Html.concat(
+              page.text("call.progress.answered", answerer), Html.text(" "), describeEnding());
     };
   }
 

@@ -112,7 +112,8 @@ final class ProviderAccounts {
   }
 
   private static String firstUnused(Stream<String> names, IntFunction<String> candidates) {
-    Set<String> used = names.map(ProviderAccounts::normaliseForComparison).collect(Collectors.toSet());
+    Set<String> used =
+        names.map(ProviderAccounts::normaliseForComparison).collect(Collectors.toSet());
     int number = 1;
     while (used.contains(normaliseForComparison(candidates.apply(number)))) {
       number++;

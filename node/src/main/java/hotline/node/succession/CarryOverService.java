@@ -239,7 +239,8 @@ public final class CarryOverService implements Closeable {
     if (progress.isDone(CarryOver.STATUS_CODE)) {
       return;
     }
-    if (declared.stream().anyMatch(word -> former.stream().noneMatch(each -> isSameStatus(each, word)))) {
+    if (declared.stream()
+        .anyMatch(word -> former.stream().noneMatch(each -> isSameStatus(each, word)))) {
       progress.markDone(CarryOver.STATUS_CODE);
     } else if (former.stream().noneMatch(each -> each.state() == PartyState.SUSPENDED)
         || haveOthersDeclaredTheirFlights(line)) {
