@@ -14,9 +14,9 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
 /**
- * The items of one imported airspace file, before any mapping is applied. It is populated once by
- * {@link #read}, and is read-only afterwards. An error in one item affects only that item, whereas
- * an error in the file's structure rejects the whole file.
+ * The items of one imported airspace file, before the node maps their properties to the fields of a
+ * flight. An instance is populated by {@link #read}, and is read-only afterwards. An error in one
+ * item affects only that item, whereas an error in the file's structure rejects the whole file.
  */
 public final class AirspaceFile {
   static final int ITEMS_MAX = 250_000;

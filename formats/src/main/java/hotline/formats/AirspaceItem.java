@@ -23,11 +23,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** One feature, placemark, NOTAM or airspace of an imported file, populated by its parser. */
+/**
+ * One GeoJSON feature, KML placemark, NOTAM or OpenAir airspace of an imported file.
+ *
+ * <p>The parser fills in the geometry and the properties, from which the node builds a flight. The
+ * item also collects the heights, sizes and times that its names and descriptions mention. The
+ * {@code check} methods compare these with the flight, and warn if it may be too small.
+ */
 public final class AirspaceItem {
   /**
-   * The length at which values are truncated. It exceeds any valid input, so a truncated value is
-   * never accepted as one.
+   * The length at which property names and values are truncated. No valid height, time or distance
+   * is this long, so a truncated value cannot be mistaken for a valid one.
    */
   private static final int VALUE_LENGTH_MAX = 240;
 
@@ -37,10 +43,11 @@ public final class AirspaceItem {
   private static final Pattern MARKUP_PATTERN =
       Pattern.compile("(?:<[^<>]{0,200}>|&nbsp;|[\\s\\h])++");
 
-  /** Matches what any text with a height, a size or a time contains. */
+  /** A quick filter: text that does not match contains no height, size or time. */
   private static final Pattern QUANTITY_HINT_PATTERN =
       Pattern.compile("(?i)\\d|UNL|DAY|SUN|SAT|FRI|SR|HJ|HN|NIGHT|UFN|FURTHER");
 
+  /** Matches words and coordinates that suggest that a text describes a horizontal area. */
   private static final Pattern EXTENT_HINT_PATTERN =
       Pattern.compile(
           "\\b(?:WI|WITHIN|AROUND|CORRIDOR|EXTEND\\w*|UMKREIS|RADIO|RAIO|RAGGIO)\\b|РАДИУС|YARIÇAP"
@@ -50,6 +57,8 @@ public final class AirspaceItem {
           "\\d{1,4}[-./]\\d\\d?[-./]\\d{1,4}(?:[T ][\\d:.]+ ?(?:Z|UTC|[-+][\\d:]+)?)?|[\\d:]+ ?(?:Z|UTC)?");
   private static final Pattern METADATA_NAME_PATTERN =
       Pattern.compile("(?i)creat|updat|modif|edit|issue|publi|stamp|revis|airac|version|source");
+
+  /** Matches the names of properties that give an additional period, such as {@code start_2}. */
   private static final Pattern SECOND_PERIOD_NAME_PATTERN =
       Pattern.compile(
           "(?i)(?:start|begin|from|end|until|to|date|time)[_ ]?[2-9]$|backup|reserve|extend");
@@ -59,13 +68,16 @@ public final class AirspaceItem {
   public final List<Shape> shapes = new ArrayList<>();
   public final Set<Sentence> notes = new LinkedHashSet<>();
 
-  /** Warnings that prevent the item from being preselected. */
+  /** Warnings for the officer. An item that has any is not preselected for declaration. */
   public final Set<Sentence> warnings = new LinkedHashSet<>();
 
-  /** The reason why the item cannot be declared under any mapping, or null. */
+  /** The reason why the item cannot be declared however its properties are mapped, or null. */
   public @Nullable Sentence error;
 
-  /** The reason why the item reserves no airspace, or null if it does or may. */
+  /**
+   * The reason why the item is set aside as reserving no airspace, such as a NOTAM that deactivates
+   * an area. It is null if the item may reserve airspace.
+   */
   public @Nullable Sentence setAsideReason;
 
   /** The number of the NOTAM that this item replaces or cancels. */
@@ -73,10 +85,10 @@ public final class AirspaceItem {
 
   public boolean isCancellation;
 
-  /** Whether the item is a NOTAM, a format that has no field for a category. */
+  /** Whether the item is a NOTAM. A NOTAM states no flight category, so it needs a default one. */
   public boolean isNotam;
 
-  /** The hours within the validity during which the item is active, or null for all of them. */
+  /** The item's recurring active hours, or null if it is active from its start to its end. */
   public @Nullable Schedule schedule;
 
   /** Whether the file states that the item has no end. */
@@ -86,14 +98,21 @@ public final class AirspaceItem {
   final List<StatedHeight> statedHeights = new ArrayList<>();
 
   /**
-   * The quantities in the item's free text that may be heights. They matter only above its ceiling.
+   * The quantities in the item's free text that may or may not be heights. They cause a warning
+   * only if they may exceed the flight's ceiling.
    */
   final List<StatedHeight> possibleHeights = new ArrayList<>();
 
-  /** The heights that enclosing folders mention. They matter only if the item states no ceiling. */
+  /**
+   * The highest height in the names and descriptions of the enclosing KML folders, if any. It is
+   * checked only if the flight's ceiling is taken from the altitudes of the item's coordinates.
+   */
   List<StatedHeight> folderHeights = List.of();
 
-  /** The named heights and sizes that are not properties, such as the rows of a table. */
+  /**
+   * Name-value pairs that may be heights or sizes but cannot be mapped to a field of the flight,
+   * such as the rows of an HTML table in a description.
+   */
   private final List<Map.Entry<String, String>> otherQuantities = new ArrayList<>();
 
   /** The values that consist of a date or a timestamp, including the item's own start and end. */
@@ -102,7 +121,7 @@ public final class AirspaceItem {
   /** The dates and times that the item's free text mentions. */
   final List<StatedTime> statedTimes = new ArrayList<>();
 
-  /** The figures that a name or description gives in addition to the item's geometry. */
+  /** The areas that the item's names and descriptions describe in words. */
   private final List<DescribedArea> remarkedAreas = new ArrayList<>();
 
   public AirspaceItem(int lineNumber) {
@@ -117,7 +136,7 @@ public final class AirspaceItem {
     return text.substring(0, Math.min(text.length(), VALUE_LENGTH_MAX));
   }
 
-  /** Returns a copy, to which a parser adds the times of one period. */
+  /** Returns a copy of this item. A parser makes one copy for each period of activity. */
   AirspaceItem copy() {
     AirspaceItem copy = new AirspaceItem(lineNumber);
     copy.properties.putAll(properties);
@@ -134,27 +153,36 @@ public final class AirspaceItem {
     return copy;
   }
 
-  /** Retains the heights, sizes and times in the value of a property, unless it is metadata. */
+  /**
+   * Collects the heights, sizes and times in a property's value, for comparison with the flight.
+   * Timestamps that are metadata, such as a creation date, are ignored.
+   */
   void readProperty(String name, String value) {
     if (!TIMESTAMP_PATTERN.matcher(value).matches()
         || SECOND_PERIOD_NAME_PATTERN.matcher(name).find()) {
       readRemark(value);
     } else if (value.matches("\\d+[-./].*")
         && !METADATA_NAME_PATTERN.matcher(name).find()
-        && hasRoomFor(value)) {
+        && checkCapacityFor(value)) {
       timestamps.add(truncate(value));
     }
   }
 
-  /** Retains a value that is not a property, if its name suggests a height or a size. */
+  /**
+   * Collects a name-value pair for comparison with the flight, if the name suggests a height or a
+   * size. The pair does not become a property of the item.
+   */
   void readOtherQuantity(String name, String value) {
-    if (NamedQuantities.suggestsQuantity(name) && hasRoomFor(value)) {
+    if (NamedQuantities.suggestsQuantity(name) && checkCapacityFor(value)) {
       otherQuantities.add(Map.entry(truncate(name), truncate(value.strip())));
     }
   }
 
-  /** Returns whether the values of a further text can be retained, and adds a warning if not. */
-  private boolean hasRoomFor(String text) {
+  /**
+   * Returns whether a text is short enough to be analysed, and the item can store further values.
+   * If not, it ensures that the item has a warning.
+   */
+  private boolean checkCapacityFor(String text) {
     int count =
         Stream.of(
                 statedHeights,
@@ -176,13 +204,13 @@ public final class AirspaceItem {
     return Stream.concat(properties.entrySet().stream(), otherQuantities.stream()).toList();
   }
 
-  /** Retains the heights, sizes and times in a free text, to compare them with the result. */
+  /** Collects the heights, sizes and times in free text, for comparison with the flight. */
   void readRemark(String text) {
     if (!QUANTITY_HINT_PATTERN.matcher(text).find()) {
       return;
     }
     String plain = MARKUP_PATTERN.matcher(text).replaceAll(" ").toUpperCase(Locale.ROOT);
-    if (!hasRoomFor(plain)) {
+    if (!checkCapacityFor(plain)) {
       return;
     }
     statedHeights.addAll(StatedHeight.findAll(plain));
@@ -193,23 +221,25 @@ public final class AirspaceItem {
     }
   }
 
-  /** Returns a warning for a height in the item's text that may lie outside the given limits. */
+  /** Returns a warning if the item mentions a height that may lie outside the floor and ceiling. */
   public Optional<Sentence> checkStatedHeights(String floor, String ceiling) {
     StatedHeight low = StatedHeight.ofLimit(floor).orElse(null);
     StatedHeight high = StatedHeight.ofLimit(ceiling).orElse(null);
-    // A property that has the floor or the ceiling among its readings is taken to repeat it.
-    Stream<StatedHeight> ofOtherProperties =
+    // A number without a unit has several interpretations. If one of them equals the floor or the
+    // ceiling, the property is assumed to restate that limit.
+    Stream<StatedHeight> propertyHeights =
         NamedQuantities.heights(namedValues()).stream()
             .filter(readings ->
-                readings.stream().noneMatch(each -> repeats(each, low) || repeats(each, high)))
+                readings.stream()
+                    .noneMatch(each -> restatesLimit(each, low) || restatesLimit(each, high)))
             .flatMap(List::stream);
     boolean isDrawnCeiling = ceiling.equals(properties.get("altitude.top"));
     Stream<StatedHeight> possibleCeilings =
         Stream.concat(
             possibleHeights.stream(), isDrawnCeiling ? folderHeights.stream() : Stream.empty());
-    return Stream.concat(statedHeights.stream(), ofOtherProperties)
+    return Stream.concat(statedHeights.stream(), propertyHeights)
         .filter(stated ->
-            (low != null && mayLieBelow(stated, low) && !repeats(stated, high))
+            (low != null && mayLieBelow(stated, low) && !restatesLimit(stated, high))
                 || (high != null && mayExceed(stated, low, high)))
         .findFirst()
         .or(() ->
@@ -217,12 +247,15 @@ public final class AirspaceItem {
         .map(stated -> Sentence.of("import.other-height", stated.text(), floor, ceiling));
   }
 
-  /** Returns the difference up to which a height is the limit itself, rounded in another unit. */
+  /**
+   * Returns the difference within which a height counts as equal to a floor or ceiling. It allows
+   * for rounding in conversions between feet and metres.
+   */
   private static double toleranceFeet(StatedHeight limit) {
     return Math.clamp(limit.feet() / 50, 10, 100);
   }
 
-  private static boolean repeats(StatedHeight stated, @Nullable StatedHeight limit) {
+  private static boolean restatesLimit(StatedHeight stated, @Nullable StatedHeight limit) {
     return limit != null
         && (limit.aboveGround() || !stated.aboveGround())
         && Math.min(stated.feet(), limit.feet()) + toleranceFeet(limit)
@@ -230,12 +263,12 @@ public final class AirspaceItem {
   }
 
   private static boolean mayLieBelow(StatedHeight stated, StatedHeight floor) {
-    // Without terrain, an altitude cannot be shown to lie above a height above ground.
+    // The ground elevation is unknown here, so any altitude may lie below an AGL floor.
     return stated.feet() <= floor.feet() - toleranceFeet(floor)
         || (floor.aboveGround() && floor.feet() > 0 && !stated.aboveGround());
   }
 
-  /** Returns a warning for a time in the item's text that may lie outside its validity. */
+  /** Returns a warning if the item's text mentions a time that may lie outside its validity. */
   public Optional<Sentence> checkStatedTimes(TimeInterval validity, long nowUs) {
     return statedTimes.stream()
         .filter(stated -> !stated.coverage().isCoveredBy(validity, nowUs))
@@ -244,8 +277,8 @@ public final class AirspaceItem {
   }
 
   /**
-   * Returns a warning for a future date or timestamp among the item's values that lies outside its
-   * validity, such as an end under a name that the mapping does not know.
+   * Returns a warning if a property holds a future date or timestamp outside the item's validity
+   * period. This detects, for example, an end time in a property that is not mapped.
    *
    * @param startAndEnd the texts from which the validity was read
    */
@@ -270,7 +303,8 @@ public final class AirspaceItem {
     if (Double.isInfinite(ceiling.feet())) {
       return false;
     }
-    // Without terrain, a height above ground cannot be shown to lie below an altitude.
+    // The ground elevation is unknown here, so any AGL height may exceed a ceiling that is an
+    // altitude or a flight level.
     boolean isFloor = floor != null && floor.aboveGround() && stated.feet() <= floor.feet();
     return stated.feet() >= ceiling.feet() + toleranceFeet(ceiling)
         || (stated.aboveGround() && !ceiling.aboveGround() && stated.feet() > 0 && !isFloor);
@@ -289,7 +323,8 @@ public final class AirspaceItem {
     }
     List<Position> points = shapes.stream().flatMap(each -> each.positions().stream()).toList();
     long spanMm = points.stream().mapToLong(points.getFirst()::distanceMm).max().orElse(0);
-    // A circle that is drawn as a polygon spans twice its radius, less the error of its chords.
+    // A polygon may approximate a circle. Its radius is then half its span, plus a small allowance
+    // because the corners need not lie exactly opposite each other.
     boolean isPolygon = shapes.getFirst().kind() == Shape.Kind.RING;
     long sizeMm = REMARK_TOLERANCE_MM + (isPolygon ? spanMm * 51 / 100 : radiusMm);
     return remarkedAreas.stream()
@@ -304,7 +339,7 @@ public final class AirspaceItem {
         .map(text -> Sentence.of("import.other-size", truncate(text)));
   }
 
-  /** Returns the corners of a box around the item's shapes. */
+  /** Returns the four corners of the bounding box of the item's shapes. */
   public List<Position> extremePoints() {
     double firstLng = shapes.getFirst().lngLat()[0];
     var lats = new DoubleSummaryStatistics();
@@ -329,7 +364,10 @@ public final class AirspaceItem {
         Position.ofDegrees(lats.getMax(), lngs.getMax()));
   }
 
-  /** Runs one parsing step, and records its error if it is the item's first. */
+  /**
+   * Runs one parsing step. If the step throws {@link BadInput}, the message becomes the item's
+   * error, unless the item already has one.
+   */
   public void runParsingStep(Runnable step) {
     try {
       step.run();

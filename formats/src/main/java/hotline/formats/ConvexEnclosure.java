@@ -14,8 +14,8 @@ final class ConvexEnclosure {
   private static final int SIDES = 48;
   private static final double EARTH_RADIUS_M = 6_350_000;
 
-  /** The margin, as a fraction of the area's size, for the flattening of the ellipsoid. */
-  private static final double MARGIN = 0.01;
+  /** The safety margin for treating the Earth as a sphere, as a fraction of the area's radius. */
+  private static final double FLATTENING_MARGIN_FRACTION = 0.01;
 
   private ConvexEnclosure() {}
 
@@ -29,6 +29,7 @@ final class ConvexEnclosure {
     double[] north = toVector(lat + Math.PI / 2, lng);
     double[] east = toVector(0, lng + Math.PI / 2);
     double step = 2 * Math.PI / SIDES;
+    // For each side's direction, this holds the farthest distance of any point in that direction.
     double[] support = new double[SIDES];
     for (double[] point : points) {
       if (dot(point, up) < 0.7) {
@@ -40,7 +41,8 @@ final class ConvexEnclosure {
           support, k -> Math.max(support[k], x * Math.cos(k * step) + y * Math.sin(k * step)));
     }
     double margin =
-        MARGIN * Arrays.stream(support).max().orElse(0) + 2 * (marginM + 10) / EARTH_RADIUS_M;
+        FLATTENING_MARGIN_FRACTION * Arrays.stream(support).max().orElse(0)
+            + 2 * (marginM + 10) / EARTH_RADIUS_M;
     List<Position> corners = new ArrayList<>();
     for (int k = 0; k < SIDES; k++) {
       double a = support[k] + margin;

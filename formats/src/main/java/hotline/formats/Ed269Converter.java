@@ -24,8 +24,8 @@ final class Ed269Converter {
   }
 
   /**
-   * Converts one volume. A radius is read as metres even if the heights are in feet, because that
-   * is the larger of the two interpretations.
+   * Converts an ED-269 volume to an ED-318 geometry. A radius is read as metres even if the heights
+   * are in feet, because that gives the larger area.
    */
   private static void addVolume(JsonNode volume, ObjectNode part) {
     if (volume.path("horizontalProjection") instanceof ObjectNode projection) {

@@ -46,7 +46,8 @@ final class GeoJsonParser {
   private static final int PERIODS_PER_ZONE_MAX = 400;
 
   /**
-   * The numeric codes in openAIP exports, which are recognised by the property {@code icaoClass}.
+   * The units and height references that openAIP exports encode as numbers, keyed by member name
+   * and code. Such an export is recognised by its property {@code icaoClass}.
    */
   private static final Map<String, String> OPENAIP_CODES =
       Map.of(
@@ -159,7 +160,7 @@ final class GeoJsonParser {
             : null;
     AirspaceItem base = new AirspaceItem(line);
     addFlattenedProperties("", propertiesOf(feature), base);
-    // JSON-FG and GeoJSON-T give times beside the properties.
+    // JSON-FG and GeoJSON-T store times in members of the feature, outside its properties.
     List.of("time", "when").forEach(name -> readRemarks(name, feature.path(name), false, base));
     // The FAA marks an unlimited ceiling with a code, and gives a placeholder as its value.
     if (base.properties.getOrDefault("UPPER_CODE", "").startsWith("UNL")) {
@@ -178,7 +179,8 @@ final class GeoJsonParser {
     }
     for (JsonNode period : periods.isArray() ? periods : List.of(periods)) {
       AirspaceItem item = base.copy();
-      // Times in the zone's text may lie outside its schedule.
+      // The schedule is ignored if the zone's text mentions times, which may lie outside the
+      // scheduled hours. The whole period is then declared.
       item.schedule =
           readSchedule(period.path("schedule"))
               .filter(_ -> base.statedTimes.isEmpty())
@@ -193,7 +195,10 @@ final class GeoJsonParser {
     }
   }
 
-  /** Returns a feature's properties. In openAIP's plain JSON they lie beside the geometry. */
+  /**
+   * Returns a feature's properties. In openAIP's plain JSON, they are the members of the object
+   * other than {@code geometry}.
+   */
   private static JsonNode propertiesOf(JsonNode feature) {
     return feature instanceof ObjectNode object
             && object.has("geometry")
@@ -203,7 +208,10 @@ final class GeoJsonParser {
         : feature.path("properties");
   }
 
-  /** Reads the daily periods of ED-318 and ED-269, if all of them give days and UTC times. */
+  /**
+   * Converts the daily periods of an ED-318 or ED-269 zone to a schedule. Returns empty unless the
+   * days and times of every period are understood.
+   */
   private static Optional<Schedule> readSchedule(JsonNode dailyPeriods) {
     return Schedule.parse(
         dailyPeriods
@@ -247,8 +255,9 @@ final class GeoJsonParser {
   }
 
   /**
-   * Reads every string in a value, including lists of remarks and their translations. A value
-   * inside a list cannot be mapped, so it is also retained for comparison under its name.
+   * Passes every string in a JSON value to the item as free text, including lists of remarks and
+   * their translations. A value inside an array cannot be mapped to a field of the flight, so it is
+   * also collected as a possible height or size.
    */
   private static void readRemarks(String name, JsonNode node, boolean isInList, AirspaceItem item) {
     if (node.isString()) {
@@ -267,8 +276,8 @@ final class GeoJsonParser {
   }
 
   /**
-   * Formats an object that holds a value, a unit and a reference. An unknown numeric code is marked
-   * with {@code #} rather than guessed.
+   * Formats an object with a value, a unit and a height reference, as in {@code 500 ft AGL}. An
+   * unknown numeric code is written with a leading {@code #}, so that the height is refused.
    */
   private static String formatQuantity(JsonNode node, Map<String, String> codes) {
     return Stream.of("unit", "uom", "units", "referenceDatum", "reference")
@@ -281,14 +290,14 @@ final class GeoJsonParser {
   }
 
   /**
-   * Returns a value as text. A JSON number is formatted so that it cannot be misread when parsed
-   * again.
+   * Returns a JSON value as text. A decimal number is written so that its point cannot later be
+   * mistaken for a thousands separator.
    */
   private static String toText(JsonNode node) {
     if (node.isDouble() && Double.isFinite(node.doubleValue())) {
       return AirspaceItem.truncate(TypedNumber.write(BigDecimal.valueOf(node.doubleValue())));
     }
-    // ED-318 gives a name in several languages.
+    // ED-318 gives a name as an array of translations, of which the first is used.
     JsonNode single = node.isArray() ? node.path(0).path("text") : node;
     return single.isValueNode() && !single.isNull() ? AirspaceItem.truncate(single.asString()) : "";
   }
@@ -325,7 +334,10 @@ final class GeoJsonParser {
     }
   }
 
-  /** Collects the third numbers of positions. A GIS writes zero where it has no altitude. */
+  /**
+   * Collects the positive altitudes of a geometry's coordinates. Zero is ignored, because GIS
+   * programs write it when the altitude is unknown.
+   */
   private static void collectAltitudes(JsonNode coordinates, DoubleSummaryStatistics altitudes) {
     if (coordinates.path(0).isArray()) {
       coordinates.forEach(each -> collectAltitudes(each, altitudes));
@@ -335,8 +347,8 @@ final class GeoJsonParser {
   }
 
   /**
-   * Adds the ED-318 heights and radius to the properties. They are in metres unless a unit is
-   * given.
+   * Returns the inherited properties, plus the ED-318 vertical limits and radius of a geometry.
+   * Values without a unit are in metres.
    */
   private static Map<String, String> withLayerProperties(
       JsonNode geometry, Map<String, String> inheritedProperties) {

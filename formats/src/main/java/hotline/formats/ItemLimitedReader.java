@@ -9,9 +9,9 @@ import java.nio.CharBuffer;
 import java.util.List;
 
 /**
- * A reader over a file's text that limits the size of each item. A parser calls {@link #beginItem}
- * between items, and can read only a limited number of characters between two calls. This bounds
- * the memory that it can use for one item.
+ * A reader that limits the length of each item in a file, and thereby the memory that a parser can
+ * use for one item. The parser calls {@link #beginItem} at the start of each item. Reading throws
+ * {@link BadInput} if too many characters are read between two such calls.
  */
 final class ItemLimitedReader extends Reader {
   private static final int ITEM_CHARS_MAX = 2_000_000;

@@ -38,7 +38,7 @@ final class KmlParser {
           "(?im)(?:^|>) {0,40}((?:upper|lower)[ _]?limit|(?:min|max)_?alt|floor|ceiling)"
               + "(?::?</t[dh]>\\s{0,40}<td[^<>]{0,200}>|:(?:</b>)?)([^<\\n]++)");
 
-  /** Matches a name and a number in a description, as a row of a table or as a line. */
+  /** Matches a labelled number in a description: an HTML table row, or {@code name: 123}. */
   private static final Pattern NAMED_NUMBER_PATTERN =
       Pattern.compile(
           "(?im)(?:^|>)([^<>\\n:=]{1,40}+)(?::?</t[dh]>\\s{0,40}<td[^<>]{0,200}>|[:=](?:</b>)?)"
@@ -49,7 +49,11 @@ final class KmlParser {
   private final Consumer<AirspaceItem> itemConsumer;
   private final Set<String> seenXmlNames = new HashSet<>();
 
-  /** An element inside a placemark, with its attribute {@code name}. */
+  /**
+   * An XML element inside a placemark.
+   *
+   * @param name the value of the element's {@code name} attribute, or null if it has none
+   */
   private record Element(String tag, @Nullable String name, String text, List<Element> children) {
     List<Element> findDescendants(String wantedTag) {
       List<Element> found = new ArrayList<>();
@@ -67,7 +71,10 @@ final class KmlParser {
           .orElse("");
     }
 
-    /** Returns the text, followed by that of any markup which the file has not escaped. */
+    /**
+     * Returns the element's text, followed by the text of its descendants. Descendants occur if a
+     * description contains unescaped HTML.
+     */
     String fullText() {
       return children.isEmpty()
           ? text
@@ -112,7 +119,8 @@ final class KmlParser {
   }
 
   /**
-   * Reads a container element. Its placemarks inherit its time span, and the heights in its text.
+   * Reads a container element, such as a folder. The placemarks in it inherit the container's time
+   * span, and the highest height in the container's name or description.
    */
   private void readContainer(
       @Nullable Element inheritedTimeSpan, List<StatedHeight> inheritedHeights)
@@ -125,7 +133,8 @@ final class KmlParser {
       if (xml.isStartElement()) {
         switch (currentTagName()) {
           case "TimeSpan" -> span = readElement();
-          case "name", "description" -> heights = highestOf(heights, readElement().fullText());
+          case "name", "description" ->
+              heights = highestHeightOf(heights, readElement().fullText());
           case "Placemark" -> {
             AirspaceItem item = placemarkToItem(readElement(), span, line);
             item.folderHeights = heights;
@@ -142,8 +151,11 @@ final class KmlParser {
     }
   }
 
-  /** Returns the highest of the given heights and those in a text, or nothing if there are none. */
-  private static List<StatedHeight> highestOf(List<StatedHeight> heights, String text) {
+  /**
+   * Returns a list that holds only the highest of the given heights and those in a text. The list
+   * is empty if there are no heights.
+   */
+  private static List<StatedHeight> highestHeightOf(List<StatedHeight> heights, String text) {
     return Stream.concat(heights.stream(), StatedHeight.findAll(text).stream())
         .max(Comparator.comparingDouble(StatedHeight::feet))
         .stream()
@@ -151,8 +163,8 @@ final class KmlParser {
   }
 
   /**
-   * Advances to the next XML event. The JDK's parser retains every name that it sees, so the number
-   * of names is limited here.
+   * Advances to the next XML event. The JDK's parser keeps every distinct element and attribute
+   * name in memory, so this method limits their number.
    */
   private int nextEvent() throws XMLStreamException {
     int event = xml.next();
@@ -243,7 +255,10 @@ final class KmlParser {
     item.readProperty(name, value);
   }
 
-  /** Reads extended data in a publisher's own namespace, which is only compared with the result. */
+  /**
+   * Reads {@code ExtendedData} in a publisher's own XML namespace. Its values do not become
+   * properties, and are only compared with the flight.
+   */
   private static void readCustomData(Element data, AirspaceItem item) {
     item.readProperty(data.tag(), data.text());
     item.readOtherQuantity(data.tag(), data.text());
@@ -294,7 +309,7 @@ final class KmlParser {
           .forEach(point -> item.shapes.add(parseShape(Shape.Kind.POINT, point, altitudes)));
     } else if (!placemarkElement.findDescendants("Point").isEmpty()) {
       item.notes.add(Sentence.of("import.note.label-point"));
-      warnIfPointIsRemote(placemarkElement.findDescendants("Point"), item);
+      warnIfPointIsNotALabel(placemarkElement.findDescendants("Point"), item);
     }
     addHeights(placemarkElement, altitudes, item);
   }
@@ -306,8 +321,8 @@ final class KmlParser {
             child.tag().equals("LinearRing") ? Stream.of(child) : ringsOutsidePolygons(child));
   }
 
-  /** Warns about a point that lies too far from the item's shapes to be the place of a label. */
-  private static void warnIfPointIsRemote(List<Element> points, AirspaceItem item) {
+  /** Adds a warning if a point is too far from the item's shapes to be the position of a label. */
+  private static void warnIfPointIsNotALabel(List<Element> points, AirspaceItem item) {
     List<Position> box = item.extremePoints();
     long diagonalMm = box.getFirst().distanceMm(box.getLast());
     for (Element point : points) {
@@ -322,8 +337,8 @@ final class KmlParser {
   }
 
   /**
-   * Derives the floor and ceiling from the altitudes, provided that all parts use the same
-   * reference.
+   * Derives a floor and a ceiling from the altitudes of a placemark's coordinates, provided that
+   * all its geometries have the same {@code altitudeMode}.
    */
   private static void addHeights(
       Element placemarkElement, DoubleSummaryStatistics altitudes, AirspaceItem item) {
@@ -339,13 +354,14 @@ final class KmlParser {
         modes.size() == 1
             ? Map.of("absolute", " m AMSL", "relativeToGround", " m AGL").get(modes.getFirst())
             : null;
-    // A GIS writes zeros where it has no altitude.
+    // GIS programs write zero when the altitude is unknown.
     boolean zeros = altitudes.getMin() == 0 && altitudes.getMax() == 0;
     if (altitudes.getCount() == 0 || zeros) {
       return;
     }
     if (reference == null) {
-      // The parts use different references, so the highest altitude can only be compared.
+      // Without a common height reference, the highest altitude cannot serve as the ceiling. It is
+      // only compared with the flight's limits.
       if (modes.contains("absolute") || modes.contains("relativeToGround")) {
         item.statedHeights.add(StatedHeight.ofMetres(altitudes.getMax()));
       }

@@ -10,8 +10,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Finds the properties whose names suggest a height or a size, so that one that the mapping does
- * not use can be compared with the result. A number without a unit has one reading for each unit.
+ * Finds the properties whose names suggest a height or a size, so that unmapped ones can be
+ * compared with the flight. A number without a unit is interpreted in every plausible unit.
  */
 final class NamedQuantities {
   private static final Pattern WORD_BREAK_PATTERN =
@@ -26,7 +26,10 @@ final class NamedQuantities {
   private static final Pattern SIZE_NAME_PATTERN =
       Pattern.compile("radius|buffer|width|rayon|радиус");
 
-  /** Matches codes, styles, and the limits that the parsers derive and compare themselves. */
+  /**
+   * Matches the names of properties that need no comparison: units, codes, drawing styles, and
+   * limits that the parsers derive themselves.
+   */
   private static final Pattern IGNORED_NAME_PATTERN =
       Pattern.compile(
           "unit|uom|code|ref|datum|mode|type|stroke|marker|icon|style|\\b(?:id|line)\\b"
@@ -41,8 +44,11 @@ final class NamedQuantities {
   private static final double MM_PER_FOOT = 304.8;
   private static final int FLIGHT_LEVEL_MAX = 660;
 
-  /** A size without a unit is taken as metres from this number on, and may be miles below it. */
-  private static final int METRES_MIN = 100;
+  /**
+   * A size without a unit is read as metres or feet if it is at least this number. A smaller one is
+   * read as metres, kilometres or nautical miles.
+   */
+  private static final int SHORT_UNIT_THRESHOLD = 100;
 
   private NamedQuantities() {}
 
@@ -52,7 +58,7 @@ final class NamedQuantities {
     return HEIGHT_NAME_PATTERN.matcher(words).find() || SIZE_NAME_PATTERN.matcher(words).find();
   }
 
-  /** Returns the readings of each property that may be a height. */
+  /** Returns, for each property that may be a height, the heights that its value can mean. */
   static List<List<StatedHeight>> heights(List<Map.Entry<String, String>> properties) {
     List<List<StatedHeight>> found = new ArrayList<>();
     for (var property : properties) {
@@ -73,7 +79,7 @@ final class NamedQuantities {
         List<String> units =
             numberOf(quantity) <= FLIGHT_LEVEL_MAX ? List.of("ft", "m", "fl") : List.of("ft", "m");
         found.add(
-            readingsMm(words, quantity, units).stream()
+            interpretationsMm(words, quantity, units).stream()
                 .map(mm -> new StatedHeight(quote, mm / MM_PER_FOOT, words.endsWith("agl")))
                 .toList());
       }
@@ -82,10 +88,11 @@ final class NamedQuantities {
   }
 
   /**
-   * Returns a property that may give a larger size than the item has.
+   * Finds a property that suggests a larger area than the item's geometry, and returns it as
+   * {@code name = value}.
    *
-   * @param radiusMm the radius that is applied, or 0 for a polygon
-   * @param sizeMm the largest radius that the geometry accounts for
+   * @param radiusMm the radius that is applied to the item's points and lines, or 0 for a polygon
+   * @param sizeMm the largest radius that is consistent with the geometry
    */
   static Optional<String> findLargerSize(
       List<Map.Entry<String, String>> properties, long radiusMm, long sizeMm) {
@@ -96,11 +103,13 @@ final class NamedQuantities {
           && !IGNORED_NAME_PATTERN.matcher(words).find()
           && quantity.matches()) {
         List<Double> readings =
-            readingsMm(
+            interpretationsMm(
                 words,
                 quantity,
-                numberOf(quantity) < METRES_MIN ? List.of("m", "km", "nm") : List.of("m", "ft"));
-        // A buffer lies outside the geometry, however large that is.
+                numberOf(quantity) < SHORT_UNIT_THRESHOLD
+                    ? List.of("m", "km", "nm")
+                    : List.of("m", "ft"));
+        // A buffer extends beyond the geometry, so only the applied radius can cover it.
         long allowedMm = words.contains("buffer") ? radiusMm : sizeMm;
         if (readings.stream().noneMatch(mm -> Math.abs(mm - (double) radiusMm) < 1)
             && readings.stream().anyMatch(mm -> mm > (double) allowedMm)) {
@@ -119,7 +128,8 @@ final class NamedQuantities {
     return Double.parseDouble(quantity.group(1).replace(',', '.'));
   }
 
-  private static List<Double> readingsMm(String words, Matcher quantity, List<String> usualUnits) {
+  private static List<Double> interpretationsMm(
+      String words, Matcher quantity, List<String> usualUnits) {
     Matcher named = UNIT_IN_NAME_PATTERN.matcher(words);
     List<String> units =
         !quantity.group(2).isEmpty()

@@ -9,8 +9,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Determines the area of a NOTAM. The figures of item E) are used if all of its text was
- * interpreted. Otherwise the circle of item Q) is enlarged to contain whatever the text can mean.
+ * Determines the area of a NOTAM. If the free text in field E) is fully understood, the circles and
+ * polygons that it describes are used. Otherwise, the circle of the Q line is used, enlarged to
+ * contain every position and distance in the text.
  */
 final class NotamArea {
   /**
@@ -20,7 +21,10 @@ final class NotamArea {
    */
   record QCircle(Position centre, long radiusMm, boolean atAerodrome) {}
 
-  /** Allows for a centre that is truncated to minutes, and a radius that is rounded to miles. */
+  /**
+   * The tolerance of the Q line's circle, whose centre is truncated to minutes of arc and whose
+   * radius is rounded to nautical miles.
+   */
   private static final long Q_ROUNDING_MM = 2 * TypedDistance.NAUTICAL_MILE_MM;
 
   /** The radius that NOTAM offices use by default for anything at an aerodrome. */
@@ -31,7 +35,8 @@ final class NotamArea {
   static void addShapes(String text, @Nullable QCircle circle, AirspaceItem item) {
     DescribedArea area = DescribedArea.of(text);
     Optional<String> uninterpreted = area.uninterpretedPart();
-    // A circle that is larger than the figures need may include an area that the text only names.
+    // If the Q line's circle is larger than the described shapes, the NOTAM may also cover a
+    // published area that the text names without giving its coordinates.
     boolean mayOmitNamedArea =
         circle != null
             && area.namesPublishedArea()
@@ -44,7 +49,7 @@ final class NotamArea {
     } else if (circle != null) {
       addEnclosingCircle(area, circle, item);
     } else if (!area.positions().isEmpty()) {
-      // Without Q), nothing confirms that the text names the extremes of the area.
+      // Without a Q line circle, the area may extend beyond the positions in the text.
       Position centre = area.positions().getFirst();
       if (area.reachMm(centre) == 0) {
         throw new BadInput("import.notam-area");
@@ -83,11 +88,12 @@ final class NotamArea {
   private static void addEnclosingCircle(DescribedArea area, QCircle circle, AirspaceItem item) {
     long allowedMm = circle.radiusMm() + Q_ROUNDING_MM;
     long reachMm = area.reachMm(circle.centre());
-    // A distance from a named place is measured from a centre that Q) gives only roughly.
+    // If the text has no coordinates, its distances are measured from the Q line's centre, which is
+    // rounded.
     long neededMm = reachMm + (area.positions().isEmpty() ? Q_ROUNDING_MM : 0);
     item.shapes.add(circleOfWholeMiles(circle.centre(), Math.max(allowedMm, neededMm)));
     item.notes.add(Sentence.of("import.note.q-circle"));
-    // These radii do not depend on the size of an area that the text only names.
+    // A default or zero radius in the Q line does not indicate the real size of the area.
     boolean isDefaultRadius =
         circle.radiusMm() == AERODROME_DEFAULT_RADIUS_MM
             ? circle.atAerodrome() || area.namesControlledAirspace()

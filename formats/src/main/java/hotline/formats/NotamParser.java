@@ -53,8 +53,8 @@ final class NotamParser {
   private static final Pattern ABOVE_SEA_PATTERN = Pattern.compile("MSL\\b");
 
   /**
-   * Matches a flight level or an altitude. Heights above ground cannot be compared with Q), because
-   * the ground elevation is unknown.
+   * Matches a flight level or an altitude. Heights above ground are excluded, because they cannot
+   * be compared with the levels of the Q line without the ground elevation.
    */
   private static final Pattern LEVEL_OR_ALTITUDE_PATTERN =
       Pattern.compile("FL ?(\\d{1,3})|\\d{1,5} ?(?:FT|M) ?A?MSL");
@@ -64,12 +64,12 @@ final class NotamParser {
       Pattern.compile("(?:\\bTO|-) ?FL ?(\\d{3})\\b");
 
   /**
-   * The smallest difference that counts as a contradiction, one cruising level. Anything less is
-   * treated as rounding.
+   * The smallest difference at which two values for the same vertical limit contradict each other.
+   * It equals one cruising level; a smaller difference is treated as rounding.
    */
   private static final int CONTRADICTION_THRESHOLD_FEET = 1_000;
 
-  /** Matches the words of a schedule, which may contradict D) even within the validity. */
+  /** Matches words in field E) that may denote active hours outside the schedule in field D). */
   private static final Pattern SCHEDULE_WORD_PATTERN =
       Pattern.compile(
           "\\b(?:MON|TUE|WED|THU|FRI|SAT|SUN|SR|SS|HJ|HN|H24|WEEKENDS?|NIGHTS?|NGT|OTHER TIMES"
@@ -79,8 +79,8 @@ final class NotamParser {
   private static final Pattern CREATION_TIME_PATTERN =
       Pattern.compile("\\bCREATED: ?\\d\\d? [A-Z]{3} \\d{4}(?: [\\d:]{5,8})?");
 
-  /** The key, among the fields, of the text that follows the value of G). */
-  private static final String TRAILER = "trailer";
+  /** The key under which the map of fields holds any text that follows the value of field G). */
+  private static final String TRAILING_TEXT_KEY = "trailer";
 
   /** Matches the layout of French briefings, which give the validity and A) before Q). */
   private static final Pattern VALIDITY_FIRST_PATTERN =
@@ -88,8 +88,11 @@ final class NotamParser {
           "\nDU: ?(\\d\\d) (\\d\\d) (\\d{4}) (\\S+) AU: ?(?:(\\d\\d) (\\d\\d) (\\d{4}) )?(.+)\n"
               + "(A\\).+)\n(Q\\).+)");
 
-  /** Up to this level, a limit of Q) without a reference may be a height above ground. */
-  private static final int LOW_LEVEL_MAX = 20;
+  /**
+   * The highest upper limit in the Q line, in hundreds of feet, that is read as a height above
+   * ground if the text names no height reference.
+   */
+  private static final int ASSUMED_AGL_LEVEL_MAX = 20;
 
   private final Consumer<AirspaceItem> itemConsumer;
 
@@ -108,8 +111,8 @@ final class NotamParser {
     StringBuilder notam = new StringBuilder();
     int firstLineNumber = 0;
     boolean hasFields = true;
-    // A number starts a NOTAM only if the first field follows it, because E) may refer to other
-    // NOTAMs.
+    // A line with a NOTAM number starts a new NOTAM only if the next line begins with a field,
+    // because the text in field E) may cite other NOTAMs by number.
     String pendingHeader = "";
     int pendingHeaderLine = 0;
     for (String line = lines.readLine(); line != null; line = lines.readLine()) {
@@ -231,7 +234,7 @@ final class NotamParser {
               : new String[] {value};
       fields.put(letter, WHITESPACE_PATTERN.matcher(parts[0]).replaceAll(" "));
       if (parts.length == 2) {
-        fields.put(TRAILER, WHITESPACE_PATTERN.matcher(parts[1]).replaceAll(" ").strip());
+        fields.put(TRAILING_TEXT_KEY, WHITESPACE_PATTERN.matcher(parts[1]).replaceAll(" ").strip());
       }
     }
     return fields;
@@ -246,7 +249,7 @@ final class NotamParser {
       item.notes.add(Sentence.of("import.note.open-end", AirspaceItem.truncate(end)));
     }
     String text = fields.getOrDefault("E", "");
-    String trailer = fields.getOrDefault(TRAILER, "");
+    String trailer = fields.getOrDefault(TRAILING_TEXT_KEY, "");
     item.statedTimes.addAll(StatedTime.findAll(text));
     readUnstructuredText(trailer, item);
     if (!fields.getOrDefault("D", "").isEmpty()) {
@@ -291,7 +294,10 @@ final class NotamParser {
     }
   }
 
-  /** Retains the heights and times of a text outside item E), and warns if it gives a place. */
+  /**
+   * Collects the heights and times in free text outside field E), and adds a warning if the text
+   * may describe an area.
+   */
   private static void readUnstructuredText(String text, AirspaceItem item) {
     item.statedHeights.addAll(StatedHeight.findAll(text));
     item.possibleHeights.addAll(StatedHeight.findPossible(text));
@@ -302,7 +308,10 @@ final class NotamParser {
     }
   }
 
-  /** Sets the schedule, unless it is not understood or item E) mentions further times. */
+  /**
+   * Sets the item's schedule from field D). If that field is not understood, or the free text
+   * mentions other times, no schedule is set and the whole validity period is declared.
+   */
   private static void addSchedule(String schedule, String text, AirspaceItem item) {
     boolean hasOtherTimes =
         !Stream.concat(
@@ -321,8 +330,9 @@ final class NotamParser {
   }
 
   /**
-   * Retains the heights of item E). An office that gives G) as an altitude has added the terrain to
-   * the heights above ground in its text, so those that lie below G) need no further check.
+   * Collects the heights in field E), for comparison with the flight. If the floor is the surface,
+   * AGL heights that are lower than the ceiling in field G) are skipped, because the NOTAM office
+   * has already added the ground elevation to that ceiling.
    */
   private static void addStatedHeights(String text, AirspaceItem item) {
     double ceilingFeet =
@@ -358,8 +368,9 @@ final class NotamParser {
   }
 
   /**
-   * Interprets the lower level of the Q line. NOTAM offices copy heights above sea level or ground
-   * into it as if they were flight levels, so the lowest meaning that the text allows is taken.
+   * Converts the lower limit of the Q line to a floor. NOTAM offices also enter AMSL and AGL
+   * heights there as if they were flight levels, so the lowest interpretation that is consistent
+   * with field E) is used.
    */
   private static String interpretQLineFloor(String hundreds, String text) {
     if (hundreds.equals("000")) {
@@ -370,14 +381,18 @@ final class NotamParser {
         : "FL" + hundreds;
   }
 
-  /** Interprets the upper level of the Q line, taking the highest meaning that the text allows. */
+  /**
+   * Converts the upper limit of the Q line to a ceiling, using the highest interpretation that is
+   * consistent with field E).
+   */
   private static String interpretQLineCeiling(String hundreds, String text) {
     int level = Integer.parseInt(hundreds);
     if (level == 999) {
       return "UNL";
     }
     boolean aboveSea = ABOVE_SEA_PATTERN.matcher(text).find();
-    if (ABOVE_GROUND_PATTERN.matcher(text).find() || (!aboveSea && level <= LOW_LEVEL_MAX)) {
+    if (ABOVE_GROUND_PATTERN.matcher(text).find()
+        || (!aboveSea && level <= ASSUMED_AGL_LEVEL_MAX)) {
       return 100 * level + " ft AGL";
     }
     return aboveSea ? 100 * level + " ft AMSL" : "FL" + hundreds;

@@ -4,14 +4,15 @@ import hotline.text.Sentence;
 import java.util.regex.Pattern;
 
 /**
- * Decides whether a NOTAM reserves airspace. It is set aside only if its code and its text agree
- * that it does not. If they disagree, it is listed with a warning.
+ * Decides whether a NOTAM reserves airspace. A NOTAM is set aside as irrelevant only if both its Q
+ * code and its text indicate that it reserves none. If they disagree, the NOTAM is offered for
+ * import with a warning.
  */
 final class NotamRelevance {
-  /** Matches the codes for deactivated, cancelled, withdrawn and completed. */
+  /** Matches the Q codes that mean deactivated, cancelled, withdrawn or completed. */
   private static final Pattern ENDED_CODE_PATTERN = Pattern.compile("Q..(CD|CN|AW|CC)");
 
-  /** Matches the codes for restrictions, warnings and closed controlled airspace. */
+  /** Matches the Q codes for restrictions, navigation warnings and closed controlled airspace. */
   private static final Pattern RESERVING_CODE_PATTERN = Pattern.compile("Q[RW]...|QA[CEFTZ]L[CP]");
 
   private static final Pattern DOUBTFUL_CODE_PATTERN = Pattern.compile("QXX..|QA[CDETZ]C[AS]");
@@ -32,14 +33,14 @@ final class NotamRelevance {
 
   private NotamRelevance() {}
 
-  /** Warns about a NOTAM that has no code, and whose text deactivates airspace. */
+  /** Adds a warning to a NOTAM without a Q code if its text may deactivate airspace. */
   static void classifyWithoutCode(String text, AirspaceItem item) {
     if (ENDED_TEXT_PATTERN.matcher(text).find()) {
       item.warnings.add(Sentence.of("import.not-understood", AirspaceItem.truncate(text)));
     }
   }
 
-  /** Classifies a NOTAM by its code, such as {@code QRTCA}, its scope and its item E). */
+  /** Classifies a NOTAM by its Q code, such as {@code QRTCA}, its scope and its field E). */
   static void classify(String code, String scope, String text, AirspaceItem item) {
     boolean endedByCode = ENDED_CODE_PATTERN.matcher(code).matches();
     boolean active = ACTIVE_TEXT_PATTERN.matcher(text).find();

@@ -37,10 +37,10 @@ final class OpenAirParser {
       Pattern.compile("(?i)(?<=\\d ?[EW])\\s+(?![NSEW])[A-Z]\\w*$");
   private static final Pattern WHITESPACE_PATTERN = Pattern.compile("[\\s\\h]+");
 
-  /** Matches {@code 2150mSL}, whose small m may mean metres or belong to MSL. */
+  /** Matches a height such as {@code 2150mSL}, which may mean metres or feet above sea level. */
   private static final Pattern METRES_OR_MSL_PATTERN = Pattern.compile("([\\d.,]+) ?mSL");
 
-  /** Matches a comment that only disables a line of geometry, or places a label. */
+  /** Matches a commented-out command for geometry, a variable or the position of a label. */
   private static final Pattern DISABLED_GEOMETRY_PATTERN =
       Pattern.compile("[*# ]+(?:D[PABCY]|V|AT) .*");
 
@@ -52,7 +52,8 @@ final class OpenAirParser {
   private final List<Position> airwayPoints = new ArrayList<>();
 
   /**
-   * The comment lines since the last command. Those after the last one may introduce the next item.
+   * The comment lines since the previous command. They are analysed only if another command of this
+   * airspace follows, because trailing comments may describe the next airspace.
    */
   private final List<String> pendingComments = new ArrayList<>();
 
@@ -104,7 +105,7 @@ final class OpenAirParser {
     }
   }
 
-  /** Reads the comments within an airspace, which may give a second limit or further times. */
+  /** Collects the comments within an airspace, which may mention other heights or times. */
   private void readComment(String command, String comment) {
     if (command.isEmpty() && !comment.matches("\\*A[HLA]2? .*")) {
       if (!comment.isEmpty() && !DISABLED_GEOMETRY_PATTERN.matcher(comment).matches()) {
@@ -155,7 +156,7 @@ final class OpenAirParser {
     item.putProperty(command, value);
   }
 
-  /** Normalises a ceiling, taking the higher of two possible meanings. */
+  /** Normalises a ceiling. If it may be in metres or feet, assumes metres and adds a warning. */
   private String normaliseCeiling(String value) {
     Matcher metres = METRES_OR_MSL_PATTERN.matcher(value);
     if (metres.matches()) {
@@ -183,7 +184,10 @@ final class OpenAirParser {
     activationPeriods.add(value);
   }
 
-  /** Returns the airspace for one period. NONE means that it has no start or no end. */
+  /**
+   * Returns a copy of the airspace for one activation period, given as {@code START/END}. Either
+   * part may be {@code NONE}, which leaves that side of the period open.
+   */
   private AirspaceItem itemForPeriod(String period) {
     String[] ends = period.replace("NONE", "").split("/", 2);
     String start = ends[0].strip();
@@ -274,8 +278,9 @@ final class OpenAirParser {
   }
 
   /**
-   * Returns the current centre. The format carries a centre over to later airspaces, but a missing
-   * line looks the same, so an inherited centre adds a warning.
+   * Returns the centre for arcs and circles. OpenAir lets an airspace inherit the centre of the
+   * previous one, but that cannot be distinguished from a forgotten {@code V X=} line, so using an
+   * inherited centre adds a warning.
    */
   private Position requireCentre() {
     if (centre == null) {

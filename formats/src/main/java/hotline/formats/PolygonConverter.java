@@ -26,20 +26,25 @@ import org.locationtech.jts.operation.buffer.BufferParameters;
 import org.locationtech.jts.simplify.DouglasPeuckerSimplifier;
 
 /**
- * Converts a polygon ring from an imported file into the corners of a notice. Apart from artefacts
- * smaller than {@link #ARTEFACT_TOLERANCE_M}, an area is only ever enlarged. The computation uses a
- * plane in metres that is linear in longitude and latitude.
+ * Converts an imported polygon to a valid outline for a flight notice. Apart from artefacts smaller
+ * than {@link #ARTEFACT_TOLERANCE_M}, the outline always contains the whole polygon. The
+ * computation uses an equirectangular projection, in metres.
  */
 public final class PolygonConverter {
   /** Corners closer together than this are merged, and spikes narrower than this are removed. */
   private static final int ARTEFACT_TOLERANCE_M = 1;
 
   /**
-   * An outline is enlarged if a geodesic edge lies farther than this from the line that is straight
-   * in longitude and latitude, because a file may mean either.
+   * The largest tolerated distance between an edge drawn as a geodesic and the same edge drawn
+   * straight in longitude and latitude. A file may mean either, so beyond this distance the outline
+   * is enlarged to contain both.
    */
   private static final int GEODESIC_DEVIATION_MAX_M = 100;
 
+  /**
+   * If a ring crosses itself, a loop with at most this fraction of the other loop's area is treated
+   * as a drawing error.
+   */
   private static final double MINOR_LOOP_FRACTION = 0.02;
   private static final double METRES_PER_DEGREE_LAT = 111_195;
 
@@ -49,7 +54,10 @@ public final class PolygonConverter {
    */
   private static final int CORNERS_PER_SIMPLIFIED_SEGMENT = 500;
 
-  /** The end of each segment remains a corner, so their number is limited as well. */
+  /**
+   * The approximate maximum number of segments into which a ring is split for simplification. It is
+   * limited because the end of every segment remains a corner of the result.
+   */
   private static final int SIMPLIFIED_SEGMENTS_MAX = 40;
 
   private static final GeometryFactory GEOMETRY_FACTORY = new GeometryFactory();
@@ -92,8 +100,8 @@ public final class PolygonConverter {
   }
 
   /**
-   * Returns the corners of a valid outline that contains a ring. It adds a note for each
-   * adjustment, and a warning if the corners seem to be in the wrong order.
+   * Returns the corners of a valid outline that contains a ring. Adds a note for each adjustment,
+   * and a warning if the ring's corners seem to be in the wrong order.
    */
   public static List<Position> toOutlineCorners(
       Shape ring, Set<Sentence> notes, Set<Sentence> warnings) {

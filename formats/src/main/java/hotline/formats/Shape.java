@@ -34,7 +34,7 @@ public record Shape(
     }
     requireCornerCountWithinLimit(lngLat.length / 2);
     for (int i = 0; i < lngLat.length; i += 2) {
-      // Web maps continue longitudes beyond the antimeridian.
+      // Web maps write longitudes beyond ±180° for shapes that cross the antimeridian.
       if (!(Math.abs(lngLat[i]) <= 360 && Math.abs(lngLat[i + 1]) <= 90)) {
         throw new BadInput("import.not-degrees", i / 2 + 1);
       }

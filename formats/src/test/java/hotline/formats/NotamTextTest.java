@@ -33,7 +33,7 @@ class NotamTextTest {
           "%02d %02d %02dN %03d %02d %02dE",
           "%02d°%02d'%02d\"N %03d°%02d'%02d\"E");
 
-  /** In these phrases, $a to $c are positions, and $r is the distance that the area extends. */
+  /** Templates of area descriptions, in which $a, $b and $c are positions and $r is a distance. */
   private static final List<String> PHRASES =
       List.of(
           "WI $r RADIUS OF $a.",
@@ -56,7 +56,7 @@ class NotamTextTest {
   }
 
   @Test
-  void areaContainsItsTextOrHasAWarning() {
+  void importedAreaContainsTheDescribedAreaOrHasAWarning() {
     Chance.seeds()
         .limit(600)
         .forEach(seed -> {
@@ -123,7 +123,7 @@ class NotamTextTest {
     "MAX 400FT AGL, false",
     "SFC-FL095, false"
   })
-  void heightAboveTheCeilingHasAWarning(String text, boolean warns) {
+  void heightInTheTextCausesAWarningOnlyIfAboveTheCeiling(String text, boolean warns) {
     assertThat(parse(text).checkStatedHeights("SFC", "FL095").isPresent()).isEqualTo(warns);
   }
 
@@ -152,7 +152,7 @@ class NotamTextTest {
           SEE AIP SUP OF 12 DEC 2030, SEASON 2030-2031, REF 2031-04-0105 | ''
           AT SUN VALLEY FM 1000-2000FT AMSL, FREQ 124.600MHZ. AREA 2 MAY BE USED | ''
           """)
-  void timeOutsideTheValidityIsQuoted(String text, String quoted) {
+  void warningQuotesATimeOutsideTheValidityPeriod(String text, String quoted) {
     long startUs = MONDAY_US + DAY_US + 7 * DAY_US / 24;
     String warning =
         parse(text)
@@ -190,7 +190,7 @@ class NotamTextTest {
           DAILY 0800-1000 EXC TUE-SAT | 030800-031000 090800-091000
           MAR 04-05 0000-2359 | 040000-060000
           """)
-  void scheduleYieldsItsPeriods(String schedule, String expected) {
+  void scheduleExpandsToTheExpectedPeriods(String schedule, String expected) {
     assertThat(periods(schedule, MONDAY_US, 7, 47)).isEqualTo(expected);
   }
 
@@ -201,7 +201,7 @@ class NotamTextTest {
   }
 
   @Test
-  void daylightIsRoundedOutwardAndPolarDayIsContinuous() {
+  void sunriseToSunsetIsRoundedOutwardAndContinuousInPolarDay() {
     // At the equinox, on the equator at Greenwich's longitude, the sun is up from 06:04 to 18:11.
     assertThat(periods("SR-SS", MONDAY_US + 17 * DAY_US, 1, 0))
         .matches("200(559|60[0-3])-20181[2-6]");
@@ -212,7 +212,7 @@ class NotamTextTest {
   }
 
   @Test
-  void outlineOfAnySizeIsSimplifiedOutward() {
+  void simplifiedOutlineContainsEveryCornerOfAVeryLargeRing() {
     for (Position centre : List.of(Position.ofDegrees(47, 8), Position.ofDegrees(85, 170))) {
       List<Position> ring =
           IntStream.range(0, 3_000)

@@ -11,48 +11,54 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The area that a free text describes, such as item E) of a NOTAM.
+ * The area that a free text describes, such as field E) of a NOTAM.
  *
- * <p>Each recognised phrase yields figures and is removed from the text. The figures are the whole
- * area only if nothing remains that could describe a place: no position, no length and no word of
- * geometry. Sectors, ellipses and arcs are enclosed by their full circles.
+ * <p>Each recognised phrase is converted to circles, corridors or polygons (see {@link Figure}),
+ * and is replaced in the text by {@code §}. The figures describe the whole area only if the
+ * remaining text contains no position, length or geometric term. Sectors, ellipses and arcs are
+ * replaced by the full circles that enclose them. The patterns use the notation of
+ * {@link MaskedText}.
  */
 public final class DescribedArea {
-  /** A polygon if the radius is 0, and otherwise everything within it of a point or polyline. */
+  /**
+   * One part of the area. If the radius is 0, the points are the corners of a polygon. Otherwise,
+   * the figure covers everything within that radius of a single point or a polyline.
+   */
   public record Figure(List<Position> points, long radiusMm) {}
 
-  private static final String GAP = "[-:=,() ]{0,4}+";
-  private static final String LINK =
-      GAP
+  private static final String PUNCTUATION = "[-:=,() ]{0,4}+";
+  private static final String LINK_WORDS =
+      PUNCTUATION
           + "(?:(?:OF|ON|AT|A|THE|FROM|FM|AROUND|CENT(?:RE|ER)(?:E?D)?|PSN|POSITION|POINT|COORDS?"
           + "|WITH|IN|WI|WITHIN|FLW|CIRCLE|SECTOR|BTN|AZM|AZMAG|\\d{3}-\\d{3} ?DEG|DANS|UN|SUR)\\b"
-          + GAP
+          + PUNCTUATION
           + "){0,8}+";
   private static final String RADIUS_WORD = "\\b(?:RADIUS|RAD|RAYON|RADIO)\\b";
   private static final String RADIUS =
       "(?:# ?(?:OF )?RW(?:[:= ]{1,3}(?:OF )?#)?|RW[:= ]{0,3}(?:OF |DE )?#)"
           .replace("RW", RADIUS_WORD);
 
-  /** A remark in brackets, such as a place name. */
-  private static final String REMARK = "(?: ?\\([A-Z\\d .,'/-]{1,60}\\))?+";
+  /** Matches an optional remark in brackets, such as a place name. */
+  private static final String BRACKETED_REMARK = "(?: ?\\([A-Z\\d .,'/-]{1,60}\\))?+";
 
   private static final String SEPARATOR =
-      REMARK + "(?:[-,;./() ]|\\b(?:TO|THEN)\\b|\\b\\d\\d?[.)]){0,12}+";
-  private static final String CHAIN = "@(?:" + SEPARATOR + "@)++";
+      BRACKETED_REMARK + "(?:[-,;./() ]|\\b(?:TO|THEN)\\b|\\b\\d\\d?[.)]){0,12}+";
+  private static final String POSITION_CHAIN = "@(?:" + SEPARATOR + "@)++";
   private static final String ARC_WORDS =
       "(?:(?:THEN|THENCE|BY|ALONG|FOLLOWING|AN?|THE|ARC|OF|CIRCLE|RADIUS|WITH|UP|TO|ON|AT|ANTI"
           + "|BTN|COUNTER|\\w{0,7}CLOCKWISE|FROM THIS POINT)\\b|[-,:() ]|#){0,40}+";
   private static final Pattern ARC_PATTERN =
       MaskedText.compile(
-          "(?<=@)" + ARC_WORDS + "CENT(?:RE|ER)(?:E?D)?" + LINK + "@" + ARC_WORDS + "(?=@)");
+          "(?<=@)" + ARC_WORDS + "CENT(?:RE|ER)(?:E?D)?" + LINK_WORDS + "@" + ARC_WORDS + "(?=@)");
   private static final Pattern ELLIPSE_PATTERN =
-      MaskedText.compile("\\bELLIPSE" + LINK + "@" + LINK + "AXES(?: DIMENSIONS)? # ?X ?#");
-  private static final String SIDE = "# (?:ON |TO )?(?:EITHER|EACH|BOTH) SIDES?";
+      MaskedText.compile(
+          "\\bELLIPSE" + LINK_WORDS + "@" + LINK_WORDS + "AXES(?: DIMENSIONS)? # ?X ?#");
+  private static final String EITHER_SIDE = "# (?:ON |TO )?(?:EITHER|EACH|BOTH) SIDES?";
   private static final String WIDTH = "(?:(?:WIDTH|WID)[: ]{1,3}(?:OF )?#|# WIDE)";
   private static final Pattern CORRIDOR_PATTERN =
       MaskedText.compile(
           "(?:"
-              + SIDE
+              + EITHER_SIDE
               + "|"
               + WIDTH
               + "|"
@@ -60,42 +66,46 @@ public final class DescribedArea {
               + "|\\bWI(?:THIN)? #(?= OF))"
               + "(?:(?:OF|A|THE|STRAIGHT|CENTRE|CENTER|\\w{0,6}LINE|TRACK|ROUTE|RTE|JOINING|POINTS"
               + "|FLW|FM|FROM|PSN|COORDS?)\\b|[:, ]){0,24}+"
-              + CHAIN
+              + POSITION_CHAIN
               + "|"
-              + CHAIN
+              + POSITION_CHAIN
               + "[,. ]{0,3}(?:"
-              + SIDE
+              + EITHER_SIDE
               + "(?! OF)|"
               + WIDTH
               + ")");
   private static final Pattern RADIUS_FIRST_PATTERN =
       MaskedText.compile(
-          "(?:" + RADIUS + "|\\b(?:WI|WITHIN|BTN # AND) #(?= (?:OF|FM|FROM|AROUND)))" + LINK + "@");
+          "(?:" + RADIUS + "|\\b(?:WI|WITHIN|BTN # AND) #(?= (?:OF|FM|FROM|AROUND)))"
+              + LINK_WORDS + "@");
   private static final Pattern CENTRE_FIRST_PATTERN =
-      MaskedText.compile("(?<!@[-, ]{0,3})@" + REMARK + LINK + RADIUS);
-  private static final Pattern CHAIN_PATTERN = MaskedText.compile(CHAIN);
+      MaskedText.compile("(?<!@[-, ]{0,3})@" + BRACKETED_REMARK + LINK_WORDS + RADIUS);
+  private static final Pattern CHAIN_PATTERN = MaskedText.compile(POSITION_CHAIN);
 
   /** Matches a remark that locates the area relative to a named place: (3NM N OF BERN). */
-  private static final Pattern LOCATOR_PATTERN =
+  private static final Pattern RELATIVE_LOCATION_PATTERN =
       MaskedText.compile(
           "\\((?:[A-Z]+, )?# (?:[NSEW]{1,3}|NORTH|SOUTH|EAST|WEST)(?: OF)?"
               + " (?:[A-Z][A-Z ,'-]{1,40}|[A-Z\\d]{3,4})\\)");
 
-  private static final Pattern CLOSING_PATTERN =
+  /** Matches the text after a list of positions if it indicates that no further corner follows. */
+  private static final Pattern OUTLINE_END_PATTERN =
       Pattern.compile(
-          REMARK
+          BRACKETED_REMARK
               + "(?:[-, ]*+(?:BACK )?TO (?:THE )?(?:POINT OF|START|BEGINNING|ORIGIN)"
               + "| ?(?:\\.(?! ?THEN)|\\)?$|\\^|(?:SFC|GND)\\b))");
 
   /**
-   * Matches the text before positions that continue an outline, or list a route or several sites.
+   * Matches the text before a list of positions if it indicates that the list is not a complete
+   * outline, but the continuation of one, a route or a set of separate sites.
    */
-  private static final Pattern OPEN_START_PATTERN =
+  private static final Pattern NON_OUTLINE_PREFIX_PATTERN =
       Pattern.compile(
           "(?:- ?|\\b(?:TO|THEN) |\\b(?:ROUTE|RTE|TRACK|CORRIDOR|LINE)\\b[^.]*"
               + "|(?<!AREA |AS |BOUNDED )\\b(?:AT|FM|FROM|VIA|SITES|LOCATIONS|ROUTING|PATH)"
               + "(?: (?:THE|FLW|FOLLOWING|PSNS?|POSITIONS?|POINTS|COORDS?)){0,4}[: ]*)$");
 
+  /** Matches fragments that resemble a position or a length, but could not be parsed as one. */
   private static final Pattern UNREADABLE_PATTERN =
       MaskedText.compile(
           // The first clause exempts the designators of areas, such as D098E.
@@ -108,7 +118,9 @@ public final class DescribedArea {
       Pattern.compile(
           "\\b(?:RADIUS|RAYON|DIAMETER|ARC|\\w*CLOCKWISE|ELLIPSE|SIDES?|BUFFER|WID|WIDE|WIDTH)\\b");
   private static final String NAMED_AREA = "(?:CTR|TMA|ATZ|[A-Z-]{1,5}\\d{1,4}[A-Z]?)\\b";
-  private static final Pattern REMAINDER_PATTERN =
+
+  /** Matches leftover text that suggests that the recognised figures are not the whole area. */
+  private static final Pattern LEFTOVER_GEOMETRY_PATTERN =
       MaskedText.compile(
           "@|#|"
               + SIZE_WORD_PATTERN.pattern()
@@ -134,14 +146,17 @@ public final class DescribedArea {
   private static final Pattern CONTROLLED_AIRSPACE_PATTERN =
       Pattern.compile("\\b(?:CTR|TMA|CTA)\\b");
 
-  /** Matches a boundary that follows a feature whose course the text does not give. */
+  /** Matches a boundary that follows a border, coast, river or road, and so has no coordinates. */
   private static final Pattern FEATURE_BOUNDARY_PATTERN =
       MaskedText.compile(
           "\\bALONG\\b|\\b(?:BORDER|BDRY|BOUNDARY|FRONTI\\w*|COASTLINE|SHORELINE)\\b"
               + "(?! (?:FORCE|GUARD|POLICE|PATROL))"
               + "|@[^.(]{0,40}\\b(?:RIVER|COAST|SHORE|ROAD|HIGHWAY|MOTORWAY|RAILWAY)\\b");
 
-  /** Matches words that introduce an outline, although they otherwise refer to a border. */
+  /**
+   * Matches a phrase such as {@code WITHIN THE BOUNDARY OF} before a position. There it introduces
+   * a list of corners, and does not refer to a national border.
+   */
   private static final Pattern OUTLINE_HEADING_PATTERN =
       MaskedText.compile("\\b(?:WI|WITHIN) (?:THE )?(?:BOUNDARY|BDRY)(?: OF)?(?=[: ]{1,2}@)");
 
@@ -153,7 +168,7 @@ public final class DescribedArea {
   private String remainder;
   private boolean enlarged;
 
-  /** Interprets a text that is in upper case and has single spaces. */
+  /** Parses the area in a text, which must be in upper case with single spaces between words. */
   public static DescribedArea of(String text) {
     MaskedText masked = new MaskedText(text);
     DescribedArea area = new DescribedArea(masked, RADIUS_FIRST_PATTERN, CENTRE_FIRST_PATTERN);
@@ -166,7 +181,7 @@ public final class DescribedArea {
 
   private DescribedArea(MaskedText masked, Pattern firstCircle, Pattern secondCircle) {
     this.masked = masked;
-    remainder = LOCATOR_PATTERN.matcher(masked.text).replaceAll("");
+    remainder = RELATIVE_LOCATION_PATTERN.matcher(masked.text).replaceAll("");
     remainder = OUTLINE_HEADING_PATTERN.matcher(remainder).replaceAll("WI");
     remainder = ARC_PATTERN.matcher(remainder).replaceAll(this::replaceArcByChord);
     consume(ELLIPSE_PATTERN, this::addEllipse);
@@ -187,14 +202,21 @@ public final class DescribedArea {
             });
   }
 
-  /** Marks a phrase as consumed, but retains any geometry that its bracketed remarks mention. */
+  /**
+   * Returns the marker that replaces a recognised phrase. If a remark in the phrase mentions a
+   * border, a coast or an arc, the marker contains {@code ALONG}, so that the text still counts as
+   * not fully understood.
+   */
   private static String replacementOf(String phrase) {
     return phrase.matches(".*\\([A-Z ]*\\b(ALONG|BORDER|BDRY|BOUNDARY|COAST|ARC|VIA)\\b.*")
         ? "§ ALONG §"
         : "§";
   }
 
-  /** Adds the arc's full circle, which together with the chord encloses either direction. */
+  /**
+   * Replaces an arc by a straight edge, and adds the arc's full circle as a separate figure. The
+   * area then contains the arc, whether it runs clockwise or anticlockwise.
+   */
   private String replaceArcByChord(MatchResult arc) {
     if (!arc.group().matches(".*(\\bARC|CLOCKWISE)\\b.*")) {
       return Matcher.quoteReplacement(arc.group());
@@ -220,7 +242,8 @@ public final class DescribedArea {
   }
 
   /**
-   * Adds a corridor. A width is applied to each side, because texts use the word in both senses.
+   * Adds a corridor. A stated width is applied in full to each side of the centre line, because
+   * NOTAMs use "width" for both the total width and the half-width.
    */
   private void addCorridor(String phrase) {
     List<Position> points = masked.positionsIn(phrase);
@@ -237,8 +260,9 @@ public final class DescribedArea {
   }
 
   /**
-   * Adds the polygons of a chain of positions. Each must return to its first corner, unless it is
-   * the text's only chain and nothing suggests a further corner.
+   * Adds the polygons that a list of positions describes, and returns the list's replacement text.
+   * Each polygon must end at its first corner, unless the text has only one such list and nothing
+   * suggests a further corner.
    */
   private String addPolygons(MatchResult chain, boolean isOnlyChain) {
     List<Position> points = masked.positionsIn(chain.group());
@@ -247,7 +271,7 @@ public final class DescribedArea {
       int repeat = points.subList(from + 1, points.size()).indexOf(points.get(from));
       List<Position> corners = points.subList(from, repeat < 0 ? points.size() : from + repeat + 2);
       if (corners.stream().distinct().count() < 3
-          || (repeat < 0 && !(from == 0 && isOnlyChain && isSelfContained(chain)))) {
+          || (repeat < 0 && !(from == 0 && isOnlyChain && isCompleteOutline(chain)))) {
         return Matcher.quoteReplacement(chain.group());
       }
       polygons.add(new Figure(corners, 0));
@@ -257,15 +281,15 @@ public final class DescribedArea {
     return replacementOf(chain.group());
   }
 
-  private boolean isSelfContained(MatchResult chain) {
-    // Full stops between only some of the positions separate several areas.
+  private boolean isCompleteOutline(MatchResult chain) {
+    // If only some positions are followed by a full stop, the list may describe several areas.
     long stops = chain.group().chars().filter(c -> c == '.' || c == ';' || c == ')').count();
     return (stops == 0 || stops == masked.positionsIn(chain.group()).size() - 1)
-        && CLOSING_PATTERN.matcher(remainder.substring(chain.end())).lookingAt()
-        && !OPEN_START_PATTERN.matcher(remainder.substring(0, chain.start())).find();
+        && OUTLINE_END_PATTERN.matcher(remainder.substring(chain.end())).lookingAt()
+        && !NON_OUTLINE_PREFIX_PATTERN.matcher(remainder.substring(0, chain.start())).find();
   }
 
-  /** Returns whether an upper-case text has a word that gives the size of an area. */
+  /** Returns whether an upper-case text contains a word such as RADIUS, WIDTH or BUFFER. */
   public static boolean mentionsSize(String text) {
     return SIZE_WORD_PATTERN.matcher(text).find();
   }
@@ -292,12 +316,17 @@ public final class DescribedArea {
     return enlarged;
   }
 
-  /** Returns a part that may describe a place and belongs to no figure. */
+  /**
+   * Returns an excerpt of the text that may describe part of the area but was not converted to a
+   * figure, or empty if the text was fully understood.
+   */
   public Optional<String> uninterpretedPart() {
-    return quote(REMAINDER_PATTERN)
+    return findExcerpt(LEFTOVER_GEOMETRY_PATTERN)
         .or(this::unreadablePart)
         .or(() ->
-            countDesignators() > figures.size() ? quote(DESIGNATOR_PATTERN) : Optional.empty());
+            countDesignators() > figures.size()
+                ? findExcerpt(DESIGNATOR_PATTERN)
+                : Optional.empty());
   }
 
   private long countDesignators() {
@@ -309,7 +338,7 @@ public final class DescribedArea {
         .count();
   }
 
-  /** Returns whether the text names a published area, whose limits it need not repeat. */
+  /** Returns whether the text refers to a published area by name, such as LS-D12 or a CTR. */
   public boolean namesPublishedArea() {
     return countDesignators() > 0 || namesControlledAirspace();
   }
@@ -319,19 +348,24 @@ public final class DescribedArea {
     return CONTROLLED_AIRSPACE_PATTERN.matcher(remainder).find();
   }
 
-  /** Returns a part in which the boundary follows a border, a coast or a similar feature. */
+  /** Returns an excerpt in which the boundary follows a border, a coast or a similar feature. */
   public Optional<String> featureBoundaryPart() {
-    return quote(FEATURE_BOUNDARY_PATTERN);
+    return findExcerpt(FEATURE_BOUNDARY_PATTERN);
   }
 
-  /** Returns a mistyped position or size. Nothing in the text bounds what it may mean. */
+  /**
+   * Returns an excerpt that contains a malformed position or size, if there is one. The extent of
+   * the area cannot be estimated from such a text.
+   */
   public Optional<String> unreadablePart() {
-    return quote(UNREADABLE_PATTERN)
+    return findExcerpt(UNREADABLE_PATTERN)
         .or(() ->
-            masked.lengthsMmIn(remainder).isEmpty() ? quote(SIZE_WORD_PATTERN) : Optional.empty());
+            masked.lengthsMmIn(remainder).isEmpty()
+                ? findExcerpt(SIZE_WORD_PATTERN)
+                : Optional.empty());
   }
 
-  private Optional<String> quote(Pattern pattern) {
+  private Optional<String> findExcerpt(Pattern pattern) {
     Matcher part = pattern.matcher(remainder);
     if (!part.find()) {
       return Optional.empty();
@@ -343,8 +377,9 @@ public final class DescribedArea {
   }
 
   /**
-   * Returns how far from {@code centre} the text can reach, if each uninterpreted length extends
-   * the area outward, and each stray position is the centre of the largest circle.
+   * Returns a conservative estimate of how far the described area extends from {@code centre}. A
+   * position that belongs to no figure is treated as the centre of a circle with the largest radius
+   * of any figure. Every length that belongs to no figure is added to the result.
    */
   public long reachMm(Position centre) {
     long largestRadiusMm = figures.stream().mapToLong(Figure::radiusMm).max().orElse(0);

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 final class MaskedText {
   private static final char FIRST_POSITION = 0xE000;
   private static final char FIRST_LENGTH = 0xF000;
-  private static final int TOKENS_OF_ONE_KIND_MAX = 0x900;
+  private static final int TOKENS_PER_KIND_MAX = 0x900;
   private static final String ANGLE =
       "(?:(?:[°º:-] ?| )\\d\\d(?:(?:['′’:-] ?| )\\d\\d)?|\\d\\d(?:\\d\\d)?|(?=[.,]\\d))"
           + "(?:[.,]\\d{1,8})?['\"′″’”°]{0,2}";
@@ -38,7 +38,10 @@ final class MaskedText {
               + "(?: ?(UNIT)\\b|(?= ?X ?[\\d.,]{1,8} ?(UNIT)\\b))".replace("UNIT", UNIT));
   private static final Pattern RESERVED_PATTERN = Pattern.compile("[\\p{Co}^§]");
 
-  /** Matches the bearing of a radial, whose distance locates a place but does not size it. */
+  /**
+   * Matches a radial and distance, such as {@code RDL 090/5NM}. The distance locates a point, and
+   * must not be mistaken for the size of the area.
+   */
   private static final Pattern RADIAL_PATTERN =
       Pattern.compile("\\bRDL ?\\d{3} ?/ ?[\\d.,]{1,6} ?NM\\b");
 
@@ -57,21 +60,24 @@ final class MaskedText {
     text = LENGTH_PATTERN.matcher(masked).replaceAll(this::maskLength);
   }
 
-  /** Compiles a pattern in which {@code @} is a position and {@code #} is a length. */
+  /** Compiles a pattern in which {@code @} matches a masked position, and {@code #} a length. */
   static Pattern compile(String regex) {
     return Pattern.compile(
         regex.replace("@", "[\\x{E000}-\\x{EFFF}]").replace("#", "[\\x{F000}-\\x{F8FF}]"));
   }
 
-  /** Masks a position. A mistyped one remains in the text, where it is reported as unreadable. */
+  /**
+   * Returns the placeholder for a position. A malformed position is returned unchanged, so that it
+   * is later reported as unreadable.
+   */
   private String maskPosition(MatchResult match) {
     Matcher compact = COMPACT_PATTERN.matcher(match.group());
-    if (positions.size() == TOKENS_OF_ONE_KIND_MAX
+    if (positions.size() == TOKENS_PER_KIND_MAX
         || (compact.matches() && compact.group(1).length() + 1 != compact.group(2).length())) {
       return match.group();
     }
     try {
-      // Some offices round seconds up to 60 without carrying the minute.
+      // Some NOTAM offices round seconds up to 60 without incrementing the minutes.
       positions.add(
           TypedPosition.position(
               SIXTY_SECONDS_PATTERN.matcher(match.group()).replaceAll("59.9999999")));
@@ -82,7 +88,10 @@ final class MaskedText {
     return Character.toString(FIRST_POSITION + positions.size() - 1);
   }
 
-  /** Masks a length. Of the two readings of {@code 1,500M}, the larger is taken. */
+  /**
+   * Returns the placeholder for a length. An ambiguous length such as {@code 1,500M} is read as the
+   * larger value: 1500 m rather than 1.5 m.
+   */
   private String maskLength(MatchResult match) {
     String unit = match.group(match.group(2) == null ? 3 : 2);
     double unitMm =
@@ -95,7 +104,7 @@ final class MaskedText {
     String digits = match.group(1).replace(" ", "").replace(',', '.');
     boolean thousands = unitMm <= 1_000 && digits.matches("[1-9]\\d?\\.\\d{3}");
     long mm = Math.round(Double.parseDouble(digits) * unitMm * (thousands ? 1_000 : 1));
-    if (mm == 0 || lengthsMm.size() == TOKENS_OF_ONE_KIND_MAX) {
+    if (mm == 0 || lengthsMm.size() == TOKENS_PER_KIND_MAX) {
       return match.group();
     }
     lengthsMm.add(mm);
@@ -122,7 +131,7 @@ final class MaskedText {
   }
 
   private static boolean isLength(int c) {
-    return c >= FIRST_LENGTH && c < FIRST_LENGTH + TOKENS_OF_ONE_KIND_MAX;
+    return c >= FIRST_LENGTH && c < FIRST_LENGTH + TOKENS_PER_KIND_MAX;
   }
 
   /** Restores the positions and lengths in a part of the text, so that it can be quoted. */

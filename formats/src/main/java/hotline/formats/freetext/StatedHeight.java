@@ -8,9 +8,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A height that a text mentions. It is only compared with an item's limits, and never declared.
+ * A height that is mentioned in an imported item's text. It is used only to warn if it lies outside
+ * the flight's floor and ceiling, and never becomes one of these limits.
  *
- * @param feet the height above its own reference, which is infinite for UNL
+ * @param feet the height above the ground or above sea level, or infinity for UNL (unlimited)
  */
 public record StatedHeight(String text, double feet, boolean aboveGround) {
   private static final String NUMBER =
@@ -21,7 +22,10 @@ public record StatedHeight(String text, double feet, boolean aboveGround) {
   private static final String NOT_HORIZONTAL =
       "(?! ?(?:OF|FM|FROM|AROUND|RAD\\w*|EITHER|EACH|WID\\w*)\\b)";
 
-  /** Matches a height. Metres count as one only if a reference or a leading word marks them. */
+  /**
+   * Matches a height. A value in metres could also be a horizontal distance, so it matches only
+   * with a reference such as AGL, or after a word such as HEIGHT.
+   */
   static final Pattern PATTERN =
       Pattern.compile(
           ("(?<![A-Z])(?:FL|FLIGHT LEVELS?)[ .]{0,2}\\d{2,3}(?!\\d)|\\bUNL(?:TD|IMITED)?\\b"
@@ -75,7 +79,7 @@ public record StatedHeight(String text, double feet, boolean aboveGround) {
   private static final Pattern LIMIT_PATTERN = Pattern.compile("(?:" + NUMBER + ") ?[FM].*");
   private static final double METRES_PER_FOOT = 0.3048;
 
-  /** Returns the heights in a text. The surface is included if a range begins there. */
+  /** Returns the heights in a text. A range such as SFC-FL095 also yields a height of zero. */
   public static List<StatedHeight> findAll(String text) {
     String upper = SECOND_LEVEL_PATTERN.matcher(normalise(text)).replaceAll("$1 FL$2");
     return Stream.concat(
@@ -123,7 +127,7 @@ public record StatedHeight(String text, double feet, boolean aboveGround) {
                     .map(StatedHeight::parse));
   }
 
-  /** Returns the altitude of a coordinate. */
+  /** Returns a height for the altitude of a GeoJSON or KML coordinate, which is in metres. */
   public static StatedHeight ofMetres(double metres) {
     return new StatedHeight(Math.round(metres) + " m", metres / METRES_PER_FOOT, false);
   }

@@ -14,11 +14,11 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * A date, a weekday or a time of day that a text mentions. It is only compared with an item's
- * validity, and never declared.
+ * A date, weekday or time of day that is mentioned in an imported item's text. It is used only to
+ * warn if it lies outside the item's validity period, and never changes that period.
  */
 public record StatedTime(String text, ValidityCheck coverage) {
-  /** Decides whether a validity includes a stated time. */
+  /** Decides whether a validity period includes the time that the text mentions. */
   public interface ValidityCheck {
     boolean isCoveredBy(TimeInterval validity, long nowUs);
   }
@@ -69,16 +69,23 @@ public record StatedTime(String text, ValidityCheck coverage) {
               .replace("~", UTC)
               .replace("%", LOCAL));
 
-  /** Matches hours and further days that cannot be converted to UTC from the text alone. */
+  /**
+   * Matches times that cannot be converted to UTC from the text alone, such as {@code SUNSET},
+   * {@code 6 PM} or {@code BACKUP DAY}.
+   */
   private static final Pattern VAGUE_HOURS_PATTERN =
       Pattern.compile(
           "\\b(?:SR ?-|(?:-|TO|TILL?|UNTIL) ?SS\\b|(?:HJ|HN|SUNRISE|SUNSET|MIDNIGHT|OVERNIGHT)\\b"
               + "|\\d\\d?(?::\\d\\d)? ?[AP]M\\b|[0-2]?\\dH? ?- ?[0-2]?\\d ?(?:H|UHR|UTC|LT|Z)\\b"
               + "|(?:NEXT|FOLLOWING|FLW|BACK-?UP|RESERVE|ALTERNATE|ALTN|RAIN) (?:DAY|DATE)S?\\b"
-              // A date that follows has been replaced by AT, and is checked by itself.
+              // Skip phrases that precede an explicit date. findAll has already extracted that
+              // date, and has replaced it with AT.
               + "(?![: ]*AT ))");
 
-  /** Matches a weekday. An abbreviation needs a context, because it may be a word of a name. */
+  /**
+   * Matches a weekday. An abbreviation matches only in a context such as {@code ON SUN} or
+   * {@code MON-FRI}, because it may also be part of a name, as in SUN VALLEY.
+   */
   private static final Pattern WEEKDAY_PATTERN =
       Pattern.compile(
           ("\\b(?:(?=\\w{3,6}DAYS?\\b|WD(?: ?- ?WD\\b|:? \\d))|(?<=\\b(?:ON|ALSO|AND|EVERY|UNTIL|TIL) )"
@@ -89,7 +96,7 @@ public record StatedTime(String text, ValidityCheck coverage) {
       Pattern.compile("\\b(?:UFN|(?:UNTIL|TILL?) FURTHER (?:NOTICE|ADVICE))\\b");
   private static final Pattern NUMBER_PATTERN = Pattern.compile("\\d+");
 
-  /** Returns the times in a text that is in upper case and has single spaces. */
+  /** Returns the dates and times in a text, which must be in upper case with single spaces. */
   public static List<StatedTime> findAll(String text) {
     List<StatedTime> found = new ArrayList<>();
     String rest = text;
@@ -107,7 +114,9 @@ public record StatedTime(String text, ValidityCheck coverage) {
         .matcher(rest)
         .results()
         .forEach(
-            each -> found.add(new StatedTime(each.group(), (validity, _) -> lastsADay(validity))));
+            each ->
+                found.add(
+                    new StatedTime(each.group(), (validity, _) -> lastsAtLeastOneDay(validity))));
     WEEKDAY_PATTERN.matcher(text).results().map(StatedTime::weekday).forEach(found::add);
     NO_END_PATTERN
         .matcher(rest)
@@ -153,7 +162,10 @@ public record StatedTime(String text, ValidityCheck coverage) {
             .toList());
   }
 
-  /** Returns a date whose day may precede or follow its month, unless it is written with dots. */
+  /**
+   * Parses a numeric date that ends with the year. With dots, the day comes first. With slashes,
+   * the day and the month may be in either order.
+   */
   private static StatedTime yearLastDate(MatchResult match) {
     int first = Integer.parseInt(match.group(1));
     int second = Integer.parseInt(match.group(2));
@@ -183,7 +195,10 @@ public record StatedTime(String text, ValidityCheck coverage) {
     return new StatedTime(text, (validity, nowUs) -> coversDate(validity, nowUs, readingsUs));
   }
 
-  /** A date that has passed, such as that of a publication, cannot extend a flight. */
+  /**
+   * Returns whether any interpretation of a date overlaps the validity period. A date in the past,
+   * such as a publication date, counts as covered because it cannot extend the flight.
+   */
   private static boolean coversDate(TimeInterval validity, long nowUs, List<Long> readingsUs) {
     return readingsUs.stream().allMatch(us -> us + DAY_US <= nowUs)
         || readingsUs.stream()
@@ -213,17 +228,21 @@ public record StatedTime(String text, ValidityCheck coverage) {
                 .anyMatch(day -> LocalDate.ofEpochDay(day).getDayOfWeek().getValue() == index + 1));
   }
 
-  /** Adds a range of hours, or a single time if its end is the first group. */
+  /**
+   * Adds a range of hours, or a single time of day.
+   *
+   * @param endGroup the capturing group that holds the end: 2 for a range, or 1 for a single time
+   */
   private static void addHours(MatchResult match, int endGroup, List<StatedTime> found) {
     long fromUs = clockUs(match.group(1));
     long lengthUs = Math.floorMod(clockUs(match.group(endGroup)) - fromUs, DAY_US);
-    // 2030-2031 is a span of years.
+    // A one-minute range, such as 2030-2031, is assumed to be a span of years.
     if (lengthUs != MINUTE_US) {
       found.add(
           new StatedTime(
               match.group().strip(),
               match.group(endGroup + 1) != null || (endGroup == 2 && lengthUs == 0)
-                  ? (validity, _) -> lastsADay(validity)
+                  ? (validity, _) -> lastsAtLeastOneDay(validity)
                   : (validity, nowUs) -> coversHours(validity, nowUs, fromUs, lengthUs)));
     }
   }
@@ -233,13 +252,14 @@ public record StatedTime(String text, ValidityCheck coverage) {
     return (number / 100 * 60L + number % 100) * MINUTE_US;
   }
 
-  private static boolean lastsADay(TimeInterval validity) {
+  private static boolean lastsAtLeastOneDay(TimeInterval validity) {
     return validity.startUs() + DAY_US <= validity.endUs() + MINUTE_US;
   }
 
   /**
-   * Returns whether daily hours occur within a validity, and neither of its ends cuts them short. A
-   * minute is tolerated, because 2359 is the customary spelling of midnight.
+   * Returns whether a daily range of hours occurs within the validity period, and is not cut short
+   * by the start or the end of that period. A difference of one minute is tolerated, because NOTAMs
+   * customarily write midnight as 2359.
    */
   private static boolean coversHours(
       TimeInterval validity, long nowUs, long fromUs, long lengthUs) {

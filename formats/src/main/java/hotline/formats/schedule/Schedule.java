@@ -9,12 +9,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** The recurring hours of an item, in UTC. Its periods enclose every reading of the text. */
+/**
+ * The recurring hours during which an imported item is active, in UTC. If the schedule's text is
+ * ambiguous, the resulting periods cover every interpretation.
+ */
 public final class Schedule {
   static final int DAY_MINUTES = 1_440;
   private static final long MINUTE_US = 60_000_000;
 
-  /** Covers the rounding of sunrise and sunset, and differences between almanacs. */
+  /** The margin around sunrise and sunset, for rounding and differences between almanacs. */
   private static final int SUN_MARGIN_MINUTES = 3;
 
   enum Origin {
@@ -23,6 +26,7 @@ public final class Schedule {
     SUNSET
   }
 
+  /** A time of day, as an offset in minutes from midnight UTC, sunrise or sunset. */
   record TimeOfDay(Origin origin, int minutes) {}
 
   /** A period that begins on each of the given days. It may end on the next day. */
@@ -34,7 +38,7 @@ public final class Schedule {
     this.rules = List.copyOf(rules);
   }
 
-  /** Parses item D) of a NOTAM, or returns empty unless every word of it is understood. */
+  /** Parses field D) of a NOTAM. Returns empty if any part of the text is not understood. */
   public static Optional<Schedule> parse(String text) {
     return ScheduleParser.parse(text);
   }
@@ -74,7 +78,8 @@ public final class Schedule {
 
   private static Optional<TimeInterval> periodOn(Rule rule, long day, List<Position> extremes) {
     long start = minuteOf(rule.start(), day, false, extremes);
-    // Far from Greenwich, a sunrise has one date locally and another in UTC. Either may be meant.
+    // Far from Greenwich, the local date and the UTC date of a sunrise can differ. The schedule may
+    // mean either, so the rule applies if it includes either date.
     if (!rule.days().test(LocalDate.ofEpochDay(day))
         && !rule.days().test(LocalDate.ofEpochDay(Math.floorDiv(start, DAY_MINUTES)))) {
       return Optional.empty();

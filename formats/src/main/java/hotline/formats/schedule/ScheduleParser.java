@@ -13,8 +13,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Parses item D) of a NOTAM as a sequence of groups, each with days, hours and exceptions. Where a
- * text has two readings, days are included generously and excepted sparingly.
+ * Parses the schedule in field D) of a NOTAM, as a sequence of groups that each have days, hours
+ * and exceptions. An ambiguous text is resolved towards more active time: a doubtful day is
+ * included, and a doubtful exception is ignored.
  */
 final class ScheduleParser {
   private static final int TEXT_LENGTH_MAX = 1_000;
@@ -57,7 +58,9 @@ final class ScheduleParser {
   private static final Pattern DATES_BEFORE_MONTH_PATTERN =
       Pattern.compile("\\b(\\d\\d?(?:[- ,]{1,2}\\d\\d?){0,30}) ?(" + MONTHS + ")\\b");
 
-  /** The month that was named last, or 0 if a date may lie in any month. */
+  /**
+   * The most recently parsed month, from 1 to 12, or 0 if the month of the next date is unknown.
+   */
   private int month;
 
   private int previousDate;
@@ -74,7 +77,8 @@ final class ScheduleParser {
     Matcher group = GROUP_PATTERN.matcher(text);
     for (int from = 0; from < text.length(); from = group.end()) {
       if (!group.region(from, text.length()).lookingAt()
-          // Hours after an exception may or may not apply to the excepted days.
+          // Reject hours that follow an exception, because they may or may not apply to the
+          // excepted days.
           || text.startsWith("EXC", from)) {
         return Optional.empty();
       }
@@ -110,7 +114,8 @@ final class ScheduleParser {
             .replaceAll("\\b(\\d\\d):(\\d\\d)\\b", "$1$2")
             .replaceAll("\\bBTN (" + RANGE_START + ") AND ", "$1-")
             .replaceAll("\\b(AND|EVERY|UTC|HR|BTN)\\b|(?<=\\d)(Z|UTC)\\b|[:()]", " ")
-            // Any other slash may denote either a list or a range of days.
+            // Only these slashes clearly separate list entries. Any other slash could also denote a
+            // range of days, so it remains and the schedule is rejected.
             .replaceAll("(?<=\\d{4} ?)/|(?<=SAT)/(?=SUN)", " ")
             .replaceAll("[.;]", ",")
             .replaceAll(" +", " ")
@@ -126,13 +131,14 @@ final class ScheduleParser {
     List<Predicate<LocalDate>> terms = new ArrayList<>();
     for (MatchResult term : DAYS_PATTERN.matcher(list).results().toList()) {
       if (term.group(1) != null) {
-        int first = numberIn(WEEKDAYS, term.group(1));
-        int last = term.group(2) == null ? first : numberIn(WEEKDAYS, term.group(2));
+        int first = ordinalOf(WEEKDAYS, term.group(1));
+        int last = term.group(2) == null ? first : ordinalOf(WEEKDAYS, term.group(2));
         terms.add(day -> isInCyclicRange(day.getDayOfWeek().getValue(), first, last));
       } else if (term.group(4) != null) {
         terms.add(readDates(term, isException));
       } else {
-        // Any day may be a holiday.
+        // Holidays are unknown, so HOL includes every day, and EXC HOL excludes none. DAILY is
+        // treated in the same way.
         terms.add(_ -> !isException);
       }
     }
@@ -143,13 +149,13 @@ final class ScheduleParser {
     int first = Integer.parseInt(term.group(4));
     int last = term.group(6) == null ? first : Integer.parseInt(term.group(6));
     if (term.group(3) != null) {
-      month = numberIn(MONTHS, term.group(3));
+      month = ordinalOf(MONTHS, term.group(3));
     } else if (first < previousDate) {
       month = 0;
     }
     int firstMonth = month;
     if (term.group(5) != null) {
-      month = numberIn(MONTHS, term.group(5));
+      month = ordinalOf(MONTHS, term.group(5));
     } else if (last < first) {
       month = 0;
     }
@@ -168,7 +174,7 @@ final class ScheduleParser {
             100 * lastMonth + last);
   }
 
-  private static int numberIn(String names, String name) {
+  private static int ordinalOf(String names, String name) {
     return names.indexOf(name) / 4 + 1;
   }
 

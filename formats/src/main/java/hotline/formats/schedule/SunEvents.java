@@ -10,32 +10,36 @@ import org.shredzone.commons.suncalc.SunPosition;
 import org.shredzone.commons.suncalc.SunTimes;
 
 /**
- * Computes the range of times at which the sun rises or sets within an area. In a polar day it
- * rises and sets at solar midnight, and in a polar night at solar noon.
+ * Computes the earliest and latest times of sunrise or sunset within an area. During polar day,
+ * both events are placed at solar midnight; during polar night, both are placed at solar noon.
  */
 final class SunEvents {
   private static final long HALF_DAY_MINUTES = 720;
 
-  /** Altitudes of the sun's centre that bracket the standard -0.83°, since refraction varies. */
+  /**
+   * The altitudes of the sun's centre at which sunrise and sunset are computed. They lie on either
+   * side of the standard -0.83°, because atmospheric refraction varies.
+   */
   private static final double[] ALTITUDES_DEGREES = {-1.1, -0.5};
 
   private SunEvents() {}
 
-  /** Returns the times of the event on a local date, in minutes since 1970. */
+  /** Returns the range of sunrise or sunset times on a local date, in minutes since the epoch. */
   static LongSummaryStatistics minutes(boolean rise, long epochDay, List<Position> extremes) {
     var times = new LongSummaryStatistics();
     double firstLng = extremes.getFirst().lngNanodegrees() / 1e9;
     for (Position at : extremes) {
       double lat = at.latNanodegrees() / 1e9;
       double lng = at.lngNanodegrees() / 1e9;
-      // An area across the antimeridian uses one date throughout.
+      // Unwrap the longitude, so that all points of an area that crosses the antimeridian use the
+      // same local date.
       double unwrappedLng = firstLng + Math.IEEEremainder(lng - firstLng, 360);
       long midnight = epochDay * 2 * HALF_DAY_MINUTES - Math.round(4 * unwrappedLng);
-      ZonedDateTime transit = from(midnight, lat, lng).execute().getNoon();
+      ZonedDateTime transit = sunTimesStartingAt(midnight, lat, lng).execute().getNoon();
       long noon = transit == null ? midnight + HALF_DAY_MINUTES : transit.toEpochSecond() / 60;
       for (double altitude : ALTITUDES_DEGREES) {
         SunTimes half =
-            from(rise ? noon - HALF_DAY_MINUTES : noon, lat, lng)
+            sunTimesStartingAt(rise ? noon - HALF_DAY_MINUTES : noon, lat, lng)
                 .twilight(altitude)
                 .limit(Duration.ofMinutes(HALF_DAY_MINUTES))
                 .execute();
@@ -55,7 +59,7 @@ final class SunEvents {
     return times;
   }
 
-  private static SunTimes.Parameters from(long minute, double lat, double lng) {
+  private static SunTimes.Parameters sunTimesStartingAt(long minute, double lat, double lng) {
     return SunTimes.compute().utc().on(Instant.ofEpochSecond(60 * minute)).at(lat, lng);
   }
 }
