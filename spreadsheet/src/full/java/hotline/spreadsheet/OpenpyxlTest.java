@@ -19,11 +19,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Reads workbooks that openpyxl has written, with typed cells as a spreadsheet program has them.
+ * Tests the import of workbooks written by the Python library openpyxl. Like a spreadsheet program,
+ * it stores dates, times and numbers as typed cells.
  */
 @LongTest(slice = 5)
 class OpenpyxlTest {
-  /** Debian installs openpyxl for this interpreter, which need not be the first on the path. */
+  /**
+   * The Python interpreter. The default is Debian's, for which its openpyxl package is installed.
+   */
   private static final String PYTHON = System.getenv().getOrDefault("PYTHON", "/usr/bin/python3");
 
   private static final String SCRIPT =
@@ -44,7 +47,7 @@ class OpenpyxlTest {
       book.save(sys.argv[1])
       """;
 
-  /** Returns the plan as a workbook, after a Python statement has changed it. */
+  /** Returns a sample day plan as an XLSX file, after applying a Python statement to it. */
   private static byte[] write(Path folder, String change) throws Exception {
     Path file = folder.resolve("plan.xlsx");
     Path log = folder.resolve("python.log");
@@ -91,7 +94,7 @@ class OpenpyxlTest {
           sheet.merge_cells('C3:C4')         | Plan!C4 | merged
           sheet['D4'].number_format = 'h:mm' | Plan!D4 | format
           """)
-  void doubtfulCellIsRefusedByAddress(
+  void errorForAnUnreadableCellGivesItsAddress(
       String change, String cell, String cause, @TempDir Path folder) throws Exception {
     List<RowDecision> rows = Reviews.decide(write(folder, change), Map.of());
     assertThat(rows).extracting(RowDecision::isPreselected).containsExactly(true, false);
@@ -99,7 +102,7 @@ class OpenpyxlTest {
   }
 
   @Test
-  void datesOfStrictOpenXmlAreRefusedByName(@TempDir Path folder) throws Exception {
+  void workbookWithIsoDatesIsRefusedAsStrictOpenXml(@TempDir Path folder) throws Exception {
     byte[] file = write(folder, "book.iso_dates = True");
     assertThatThrownBy(() -> Reviews.decide(file, Map.of()))
         .hasMessageContaining("Strict Open XML");

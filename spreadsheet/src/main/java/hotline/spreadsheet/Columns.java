@@ -18,10 +18,10 @@ final class Columns {
   private static final int TITLE_ROWS_MAX = 50;
 
   /**
-   * The usual headings, in lower case and without spaces or units. "Name" is deliberately absent,
-   * because such a column often lists passengers.
+   * The headings that are recognised automatically for each field, in lower case and without spaces
+   * or units. "Name" is deliberately absent, because such a column often lists passengers.
    */
-  private static final Map<String, String> USUAL_HEADINGS =
+  private static final Map<String, String> KNOWN_HEADING_REGEXES =
       Map.ofEntries(
           Map.entry("ref", "ref|reference|id|no|nr|serial|mission(no|number|id)|flightid|номер"),
           Map.entry("label", "callsign|cs|label|flight(no|number)?|позывной|çağrıadı"),
@@ -48,26 +48,35 @@ final class Columns {
           Map.entry("action", "action|status|статус|durum"));
 
   private static final Map<String, Pattern> HEADING_PATTERNS = new LinkedHashMap<>();
+
+  /** Matches the words of a heading that give a unit, height reference, time zone or format. */
   private static final Pattern QUALIFIER_PATTERN =
       Pattern.compile("ft|feet|m|fl|nm|km|a?msl|agl|std|utc|gmt|z|zulu|local|lt|l|deg|[dmyh]{2,4}");
 
-  /** Matches the headings of columns that give a further time or limit, or repeat a flight. */
+  /**
+   * Matches headings such as "End 2" or "Repeat", whose columns may extend a flight in time or
+   * space.
+   */
   private static final Pattern EXTENDING_HEADING_PATTERN =
       Pattern.compile(
           "(start|end|etd|eta|date|floor|ceiling|level|radius|area)(time)?[2-9]"
               + "|(return|backup|reserve)(date|day|time|etd|eta)|repeats?|recurrence|(week)?days");
 
   static {
-    USUAL_HEADINGS.forEach((field, regex) -> HEADING_PATTERNS.put(field, Pattern.compile(regex)));
+    KNOWN_HEADING_REGEXES.forEach(
+        (field, regex) -> HEADING_PATTERNS.put(field, Pattern.compile(regex)));
   }
 
   final Grid table;
   final Grid.Row headingRow;
 
-  /** The columns by heading. A repeated heading is followed by its column's letters. */
+  /**
+   * The column index of each heading. A duplicate heading is made unique by appending its column
+   * letters, as in "Date (F)".
+   */
   final Map<String, Integer> byHeading = new LinkedHashMap<>();
 
-  private final Map<String, List<String>> usualByField = new LinkedHashMap<>();
+  private final Map<String, List<String>> knownHeadingsByField = new LinkedHashMap<>();
 
   private Columns(Grid table, Grid.Row headingRow) {
     this.table = table;
@@ -80,30 +89,36 @@ final class Columns {
           String heading =
               byHeading.containsKey(name) ? name + " (" + Grid.columnLetters(column) + ")" : name;
           byHeading.put(heading, column);
-          usualField(cell.text())
+          fieldForHeading(cell.text())
               .map(field -> correctByContent(field, column))
               .ifPresent(field ->
-                  usualByField.computeIfAbsent(field, _ -> new ArrayList<>()).add(heading));
+                  knownHeadingsByField.computeIfAbsent(field, _ -> new ArrayList<>()).add(heading));
         });
   }
 
-  /** Finds the row with the most usual headings, if it has at least three. */
+  /**
+   * Finds the heading row by its recognised headings. Returns the columns of the row that has the
+   * most, or empty if no row has at least three.
+   */
   static Optional<Columns> findUsual(Grid table) {
     return table.rows().stream()
         .limit(TITLE_ROWS_MAX)
-        .max(Comparator.comparingLong(Columns::countUsualHeadings))
-        .filter(row -> countUsualHeadings(row) >= 3)
+        .max(Comparator.comparingLong(Columns::countKnownHeadings))
+        .filter(row -> countKnownHeadings(row) >= 3)
         .map(row -> new Columns(table, row));
   }
 
-  private static long countUsualHeadings(Grid.Row row) {
+  private static long countKnownHeadings(Grid.Row row) {
     return row.cells().values().stream()
-        .flatMap(cell -> usualField(cell.text()).stream())
+        .flatMap(cell -> fieldForHeading(cell.text()).stream())
         .distinct()
         .count();
   }
 
-  /** Finds a row of unknown headings: the first wide row, unless it contains values. */
+  /**
+   * Guesses the heading row of a sheet whose headings are not recognised. It is the first row with
+   * at least five cells, provided that they are all short and contain no digits.
+   */
   static Optional<Columns> findUnusual(Grid table) {
     return table.rows().stream()
         .limit(TITLE_ROWS_MAX)
@@ -124,7 +139,7 @@ final class Columns {
         .toList();
   }
 
-  private static Optional<String> usualField(String heading) {
+  private static Optional<String> fieldForHeading(String heading) {
     List<String> words = heading.length() > 60 ? List.of() : words(heading);
     String stem = stemOf(words);
     return words.equals(List.of("fl"))
@@ -140,7 +155,10 @@ final class Columns {
         "", words.stream().filter(w -> !QUALIFIER_PATTERN.matcher(w).matches()).toList());
   }
 
-  /** Treats a heading such as "From" or "Arrival" as a time if the column begins with one. */
+  /**
+   * Maps a heading such as "From" or "Arrival" to the start or end time, instead of a place, if the
+   * first value in its column is a time.
+   */
   private String correctByContent(String field, int column) {
     if (!field.equals("from") && !field.equals("to")) {
       return field;
@@ -161,7 +179,7 @@ final class Columns {
   }
 
   List<String> usualHeadings(String field) {
-    return usualByField.getOrDefault(field, List.of());
+    return knownHeadingsByField.getOrDefault(field, List.of());
   }
 
   /** Returns the heading of the column that supplies a field, or the empty string. */
@@ -173,7 +191,10 @@ final class Columns {
     return usualHeadings(field).stream().findFirst().orElse("");
   }
 
-  /** Returns the columns that supply no field, although their headings suggest a larger flight. */
+  /**
+   * Returns the indexes of the unmapped columns whose headings suggest that they extend a flight,
+   * such as "End 2".
+   */
   List<Integer> unmappedExtendingColumns(Map<String, String> settings) {
     return unmappedHeadings(settings).stream()
         .filter(heading -> EXTENDING_HEADING_PATTERN.matcher(stemOf(words(heading))).matches())
@@ -181,7 +202,7 @@ final class Columns {
         .toList();
   }
 
-  /** Returns the headings of the columns that supply no field. */
+  /** Returns the headings of the columns that are not mapped to any field of a flight. */
   List<String> unmappedHeadings(Map<String, String> settings) {
     List<String> unmapped = new ArrayList<>(byHeading.keySet());
     SpreadsheetViews.COLUMN_SETTING_NAMES.forEach(

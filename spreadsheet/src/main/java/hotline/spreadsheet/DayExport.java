@@ -16,7 +16,10 @@ import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the template and the export. Every cell is a string, so no text can become a formula. */
+/**
+ * Writes XLSX workbooks: the empty template of a day plan, and the export of a party's flights.
+ * Every cell is written as a string, so that no text can be evaluated as a formula.
+ */
 public final class DayExport {
   private static final String FLIGHT_HEADINGS =
       "ref,call sign,category,date,start (UTC),end (UTC),from,via,to,where,radius,floor,ceiling,"
@@ -31,7 +34,12 @@ public final class DayExport {
 
   private record Sheet(String name, String headings, List<List<String>> rows) {}
 
-  /** Returns the flights of a day, or all if it is null, with their moves and open conflicts. */
+  /**
+   * Returns a workbook that lists flights, their changes of level or time, and their open
+   * conflicts.
+   *
+   * @param day the date whose flights are exported, or null to export all flights
+   */
   public static byte[] export(
       List<DeclaredFlight> flights,
       List<FlightViews.Conflict> conflicts,

@@ -14,12 +14,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * One of this party's flights, with which the rows of a sheet are compared.
  *
- * @param notice the recorded notice; null if it has ended or is not recorded yet
+ * @param notice the recorded notice, or null if the flight has ended or is not recorded yet
  * @param queued whether a version of the notice is waiting to be recorded
- * @param imported the row from which the flight was last declared or amended; null if none
- * @param amendedByHand whether an officer has entered other volumes since that import
- * @param movedFeet the change of level since the volumes were last entered
- * @param movedSeconds the change of time since then
+ * @param imported the row from which the flight was last declared or amended, or null if the flight
+ *     was never imported
+ * @param amendedByHand whether an officer has entered other volumes since the last import
+ * @param movedFeet the total change of level since the volumes were last entered or imported
+ * @param movedSeconds the total shift in time since the volumes were last entered or imported
  */
 public record DeclaredFlight(
     String entity,
@@ -64,7 +65,8 @@ public record DeclaredFlight(
   }
 
   /**
-   * Returns whether {@link #current} only encloses the flight, instead of describing it exactly.
+   * Returns whether the flight was entered or amended by hand in a form that no spreadsheet row can
+   * describe exactly. The row from {@link #current} is then only an enclosing approximation.
    */
   boolean isEnclosedByItsRow(InputReader input) {
     return notice != null
@@ -74,7 +76,10 @@ public record DeclaredFlight(
             .isEmpty();
   }
 
-  /** Returns the flight as it is declared now, or empty if no row can contain it. */
+  /**
+   * Returns the flight's current declaration as a spreadsheet row, or empty if the flight has no
+   * recorded volumes or they cannot be expressed as one row.
+   */
   Optional<FlightRow> current(InputReader input) {
     if (notice == null || notice.volumes().isEmpty()) {
       return Optional.empty();

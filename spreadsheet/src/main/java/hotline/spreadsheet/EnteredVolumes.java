@@ -23,9 +23,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Describes volumes that were entered by hand in the terms of one spreadsheet row. A single area,
- * and a path at a constant level and speed, are described exactly. Any other volumes are enclosed,
- * so that the row never declares less than the flight if it is imported as a new one.
+ * The volumes of a manually entered flight, expressed as the values of one spreadsheet row. A
+ * single area, or a path at a constant level and speed, is described exactly. Other volumes are
+ * replaced by an enclosing corridor or circle, so that importing the row never declares less
+ * airspace than the original flight.
  *
  * @param isExact whether the description equals the volumes, instead of enclosing them
  */
@@ -42,12 +43,12 @@ record EnteredVolumes(
   private static final long LEG_MIN_MM = 1_000_000;
   private static final long CORRIDOR_RADIUS_MAX_MM = 50 * TypedDistance.NAUTICAL_MILE_MM;
 
-  /** A point that lengthens a route by no more than this lies on a straight leg. */
-  private static final long DETOUR_MAX_MM = 3;
+  /** A point counts as lying on a straight leg if it lengthens the route by at most this much. */
+  private static final long COLLINEAR_TOLERANCE_MM = 3;
 
   private static final long SCHEDULE_TOLERANCE_US = 1_000_000;
 
-  /** Returns the description, or empty if the volumes have different height references. */
+  /** Converts volumes to the values of a row. Returns empty if their height references differ. */
   static Optional<EnteredVolumes> describe(List<FlightViews.Volume> volumes, InputReader input) {
     if (volumes.stream().map(each -> each.band().datum()).distinct().count() != 1) {
       return Optional.empty();
@@ -55,7 +56,8 @@ record EnteredVolumes(
     if (volumes.size() == 1 && volumes.getFirst().path() == null) {
       NoticeRequest.Volume area = FieldReader.toExactRequestVolume(volumes.getFirst());
       return Optional.of(
-          spanning(volumes, area.outline(), Objects.requireNonNullElse(area.radius(), ""), true));
+          withHeightsAndTimesOf(
+              volumes, area.outline(), Objects.requireNonNullElse(area.radius(), ""), true));
     }
     return describePath(volumes, input).or(() -> Optional.of(enclose(volumes, input)));
   }
@@ -93,7 +95,7 @@ record EnteredVolumes(
             true));
   }
 
-  /** Returns the positions of a path, without those at which it was cut into volumes. */
+  /** Returns the ends and turning points of a path, omitting the points along straight legs. */
   private static List<Position> turningPoints(List<PathPoint> path) {
     List<Position> turns = new ArrayList<>();
     for (PathPoint point : path) {
@@ -101,7 +103,7 @@ record EnteredVolumes(
       if (turns.size() > 1) {
         Position before = turns.get(turns.size() - 2);
         long viaLastMm = before.distanceMm(turns.getLast()) + turns.getLast().distanceMm(next);
-        if (viaLastMm - before.distanceMm(next) <= DETOUR_MAX_MM) {
+        if (viaLastMm - before.distanceMm(next) <= COLLINEAR_TOLERANCE_MM) {
           turns.removeLast();
         }
       }
@@ -145,12 +147,12 @@ record EnteredVolumes(
       radiusMm = Math.max(radiusMm, reachMm(centres.getLast(), circle));
     }
     if (radiusMm > CORRIDOR_RADIUS_MAX_MM || centres.size() > ROUTE_POINTS_MAX) {
-      Position middle = middleOf(centres);
+      Position middle = approximateCentreOf(centres);
       centres = List.of(middle);
       radiusMm = circles.stream().mapToLong(each -> reachMm(middle, each)).max().orElseThrow();
     }
     long tenthsOfMiles = Math.ceilDiv(radiusMm, TypedDistance.NAUTICAL_MILE_MM / 10);
-    return spanning(
+    return withHeightsAndTimesOf(
         volumes,
         centres.stream().map(TypedPosition::write).toList(),
         BigDecimal.valueOf(tenthsOfMiles, 1) + " NM",
@@ -165,15 +167,15 @@ record EnteredVolumes(
     return switch (footprint) {
       case Circle circle -> circle;
       case Outline outline -> {
-        Position middle = middleOf(outline.vertices());
+        Position middle = approximateCentreOf(outline.vertices());
         long radiusMm = middle.distanceMm(farthestFrom(middle, outline.vertices()));
         yield new Circle(middle, Math.min(radiusMm, Circle.RADIUS_MAX_MM));
       }
     };
   }
 
-  /** Returns the point halfway between two of the positions that are far apart. */
-  private static Position middleOf(List<Position> positions) {
+  /** Approximates the centre of some positions as the midpoint of two that are far apart. */
+  private static Position approximateCentreOf(List<Position> positions) {
     Position first = farthestFrom(positions.getFirst(), positions);
     Position second = farthestFrom(first, positions);
     return first.toward(first.initialBearingMillidegrees(second), first.distanceMm(second) / 2);
@@ -183,8 +185,11 @@ record EnteredVolumes(
     return positions.stream().max(Comparator.comparingLong(from::distanceMm)).orElseThrow();
   }
 
-  /** Returns a description of the given place that spans all heights and times of the volumes. */
-  private static EnteredVolumes spanning(
+  /**
+   * Returns row values that have the given points and radius, and whose heights and times cover all
+   * the volumes.
+   */
+  private static EnteredVolumes withHeightsAndTimesOf(
       List<FlightViews.Volume> volumes, List<String> points, String radius, boolean isExact) {
     Datum datum = volumes.getFirst().band().datum();
     long floor = volumes.stream().mapToLong(each -> each.band().floor()).min().orElseThrow();

@@ -19,9 +19,12 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Pairs the rows of a sheet with declared flights, each at most once. Rows are paired first by
- * content, so that renumbering a sheet changes nothing; then by ref and date; and, if they have no
- * ref, by call sign and date. An instance compares one sheet.
+ * Matches the rows of a sheet to declared flights, and decides what importing each row would do.
+ * Each row and each flight is matched at most once.
+ *
+ * <p>Rows are matched first by content, so that renumbering a sheet changes nothing. The remaining
+ * rows are matched by date and ref (the sheet's own identifier of a flight) or, if they have no
+ * ref, by date and call sign. An instance compares one sheet.
  */
 final class FlightMatcher {
   private final List<DeclaredFlight> flights;
@@ -36,32 +39,32 @@ final class FlightMatcher {
     this.input = input;
     now = Instant.ofEpochMilli(input.nowUs() / 1_000);
     for (DeclaredFlight each : this.flights) {
-      add("ref " + each.date() + each.ref(), each);
-      add("ref " + each.date() + each.reference(), each);
-      add("label " + each.date() + each.label(), each);
+      addToIndex("ref " + each.date() + each.ref(), each);
+      addToIndex("ref " + each.date() + each.reference(), each);
+      addToIndex("label " + each.date() + each.label(), each);
       if (each.imported() != null) {
-        add("content " + each.imported().content(), each);
+        addToIndex("content " + each.imported().content(), each);
       }
     }
   }
 
-  private void add(String key, DeclaredFlight flight) {
+  private void addToIndex(String key, DeclaredFlight flight) {
     index.computeIfAbsent(key, _ -> new ArrayList<>()).add(flight);
   }
 
-  private List<DeclaredFlight> unpaired(String key) {
+  private List<DeclaredFlight> findUnpairedFlights(String key) {
     return index.getOrDefault(key, List.of()).stream()
         .filter(each -> !pairedEntities.contains(each.entity()))
         .toList();
   }
 
-  private void pair(
+  private void pairRows(
       List<RowReader> rows,
       Function<RowReader, String> key,
       Function<RowReader, Predicate<DeclaredFlight>> condition) {
     for (RowReader row : rows) {
       if (!flightByRow.containsKey(row.row.number())) {
-        unpaired(key.apply(row)).stream()
+        findUnpairedFlights(key.apply(row)).stream()
             .filter(condition.apply(row))
             .findFirst()
             .ifPresent(flight -> {
@@ -77,22 +80,22 @@ final class FlightMatcher {
     Function<RowReader, String> byContent =
         row -> row.flight == null ? "" : "content " + row.flight.content();
     Function<RowReader, String> byRef = row -> "ref " + row.date + row.ref;
-    pair(rows, byContent, row -> flight -> !flight.hasEnded() && flight.ref().equals(row.ref));
-    pair(rows, byContent, _ -> flight -> !flight.hasEnded());
-    pair(rows, byRef, row -> flight -> !flight.hasEnded() && flight.label().equals(row.label));
-    pair(rows, byContent, _ -> _ -> true);
-    pair(rows, byRef, row -> flight -> !isAnotherFlight(row, flight));
-    pair(rows, row -> "label " + row.date + row.label, row -> flight -> isSameLeg(row, flight));
+    pairRows(rows, byContent, row -> flight -> !flight.hasEnded() && flight.ref().equals(row.ref));
+    pairRows(rows, byContent, _ -> flight -> !flight.hasEnded());
+    pairRows(rows, byRef, row -> flight -> !flight.hasEnded() && flight.label().equals(row.label));
+    pairRows(rows, byContent, _ -> _ -> true);
+    pairRows(rows, byRef, row -> flight -> !sharesOnlyItsRef(row, flight));
+    pairRows(rows, row -> "label " + row.date + row.label, row -> flight -> isSameLeg(row, flight));
     List<RowDecision> decisions = new ArrayList<>();
     Set<LocalDate> dates = new HashSet<>();
-    Set<String> faultyRefs = new HashSet<>();
+    Set<String> refsOfInvalidRows = new HashSet<>();
     for (RowReader row : rows) {
       decisions.add(decide(row, flightByRow.get(row.row.number())));
       if (row.date != null) {
         dates.add(row.date);
       }
       if (!row.faults.isEmpty()) {
-        faultyRefs.add(row.ref);
+        refsOfInvalidRows.add(row.ref);
       }
     }
     for (DeclaredFlight each : flights) {
@@ -100,7 +103,7 @@ final class FlightMatcher {
           && each.notice() != null
           && each.notice().end().isAfter(now)
           && dates.contains(each.date())
-          && !faultyRefs.contains(each.imported().ref())
+          && !refsOfInvalidRows.contains(each.imported().ref())
           && !pairedEntities.contains(each.entity())) {
         decisions.add(new RowDecision(each));
       }
@@ -109,10 +112,10 @@ final class FlightMatcher {
   }
 
   /**
-   * Returns whether a row shares only its ref with a flight. Two sheets can use the same refs, and
-   * a row of one must not replace a flight of the other.
+   * Returns whether a row differs in both call sign and location from a flight with the same ref.
+   * Two sheets can use the same refs, and a row of one must not replace a flight of the other.
    */
-  private static boolean isAnotherFlight(RowReader row, DeclaredFlight flight) {
+  private static boolean sharesOnlyItsRef(RowReader row, DeclaredFlight flight) {
     FlightRow before = flight.imported();
     return row.flight != null
         && before != null
@@ -120,7 +123,10 @@ final class FlightMatcher {
         && !row.flight.points().equals(before.points());
   }
 
-  /** Returns whether a row without a ref describes a flight that has the same call sign. */
+  /**
+   * Returns whether a row without a ref describes an imported flight that has the same call sign.
+   * This is assumed if the flight has not ended and their times overlap.
+   */
   private static boolean isSameLeg(RowReader row, DeclaredFlight flight) {
     FlightRow before = flight.imported();
     return row.ref.isEmpty()
@@ -149,9 +155,9 @@ final class FlightMatcher {
           first.faults.add(fault);
         }
       } else if (row.flight != null && !row.ref.isEmpty()) {
-        RowReader twin = seen.putIfAbsent(content, row);
-        if (twin != null) {
-          row.warnings.add(Sentence.of("import.declared-already", twin.address("ref")));
+        RowReader identicalRow = seen.putIfAbsent(content, row);
+        if (identicalRow != null) {
+          row.warnings.add(Sentence.of("import.declared-already", identicalRow.address("ref")));
         }
       }
     }
@@ -179,7 +185,7 @@ final class FlightMatcher {
           Sentence.join(
               ": ", List.of(source.address("end"), Sentence.of("notice.over", row.end()))));
     } else if (row != null && flight == null) {
-      unpaired("label " + row.date() + row.label()).stream()
+      findUnpairedFlights("label " + row.date() + row.label()).stream()
           .filter(each -> !row.label().isEmpty() && !each.hasEnded())
           .filter(each ->
               row.ref().isEmpty()
@@ -192,7 +198,8 @@ final class FlightMatcher {
       decision.warnings.add(Sentence.of("spreadsheet.ended", flight.reference()));
     } else if (flight != null) {
       decision.outcome = RowChange.CHANGED;
-      // Another call sign suggests that two sheets use the same ref.
+      // The amendment needs a warning if it overwrites manually entered volumes, or changes the
+      // call sign, which suggests that two sheets use the same ref.
       (flight.label().equals(source.label)
                   && !flight.amendedByHand()
                   && !flight.isEnclosedByItsRow(input)

@@ -16,8 +16,8 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The mapped values of one row. The node stores this record as JSON, so its components must not be
- * renamed.
+ * The flight that one spreadsheet row describes. The node stores this record as JSON, so its
+ * components must not be renamed.
  *
  * @param ref identifies the flight within {@code date}; empty if the sheet has no such column
  * @param points the centre or corners of an area, or the points of a route
@@ -38,7 +38,9 @@ public record FlightRow(
     Instant end) {
   private static final long CORRIDOR_LEG_MAX_MM = 400_000_000;
 
-  /** Returns a text that is equal for rows that describe the same flight, whatever their ref. */
+  /**
+   * Returns a comparison key, which is equal for rows that differ only in their ref or plan date.
+   */
   String content() {
     return List.of(label, category, points, route, radius, floor, ceiling, start, end)
         .toString()
@@ -68,7 +70,10 @@ public record FlightRow(
             : null);
   }
 
-  /** Returns the area, or one volume for each leg of the corridor, each for the whole time. */
+  /**
+   * Returns one volume for an area, or one for each leg of a corridor. Every volume lasts from the
+   * start of the flight to its end.
+   */
   private List<NoticeRequest.Volume> volumes(InputReader input) {
     if (!route) {
       return List.of(volume(points, radius.isEmpty() ? null : radius));

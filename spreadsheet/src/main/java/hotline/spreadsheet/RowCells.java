@@ -24,12 +24,18 @@ final class RowCells {
     this.faults = faults;
   }
 
-  /** Returns the address of a field's cell, or of the row's first cell if it has no column. */
+  /**
+   * Returns the address of a field's cell, such as {@code Plan!D7}. If no column is mapped to the
+   * field, returns the address of the row's first cell.
+   */
   String address(String field) {
     return sheet.columns().table.address(Math.max(0, column(field)), row.number());
   }
 
-  /** Returns a setting. If it has no value, asks for it once for the whole sheet. */
+  /**
+   * Returns the value of an import setting. If it has no valid value, adds a question for the
+   * officer, once for the whole sheet, and throws {@link BadInput}.
+   */
   String answer(String setting, List<String> choices) {
     String value = sheet.settings().getOrDefault(setting, "");
     Optional<String> chosen = choices.stream().filter(value::equalsIgnoreCase).findFirst();
@@ -41,6 +47,7 @@ final class RowCells {
     return chosen.orElse(value);
   }
 
+  /** Runs a parsing step. If it fails, records the error for the field's cell and returns empty. */
   <T> Optional<T> attempt(String field, Supplier<T> step) {
     try {
       return Optional.of(step.get());
@@ -50,6 +57,7 @@ final class RowCells {
     }
   }
 
+  /** Prefixes a message with the address and the content of a field's cell. */
   Sentence at(String field, Sentence message) {
     Grid.Cell cell = cell(field);
     if (cell == null) {
@@ -58,6 +66,7 @@ final class RowCells {
     return Sentence.of("import.bad-value", address(field), shorten(cell.text()), message);
   }
 
+  /** Returns a field's text as a label: shortened, and without control characters. */
   String name(String field) {
     return shorten(text(field).replaceAll("\\p{Cc}", " "));
   }

@@ -12,7 +12,10 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** What an import would do for one row, or for one flight that is missing from the sheet. */
+/**
+ * The action that an import proposes for one row, or for a declared flight that is missing from the
+ * sheet, together with its errors, warnings and notes.
+ */
 public final class RowDecision {
   final int line;
   final String cell;
@@ -66,8 +69,9 @@ public final class RowDecision {
   }
 
   /**
-   * Returns the key with which the officer selects this decision. Its part before the dot
-   * identifies the row and its content; the rest identifies the version of the flight it replaces.
+   * Returns the key by which the officer selects this decision. The part before the dot identifies
+   * the row and its content. The part after it identifies the version of the flight that the row
+   * would replace.
    */
   public String key() {
     String target = flight == null ? "" : flight.entity() + flight.version();

@@ -30,7 +30,11 @@ final class RowReader {
   private static final Pattern HEADING_ZONE_PATTERN =
       Pattern.compile("(?i)(?<!\\p{L})(?:(?:UTC|GMT)(?: ?[-+][\\d:]+)?|Z(?=ULU|\\P{L}|$))");
 
-  /** What all rows of a sheet share. {@code questions} collects the settings that rows need. */
+  /**
+   * The context that is shared by all rows of a sheet.
+   *
+   * @param questions collects a question for each setting that a row needs but that has no value
+   */
   record Sheet(
       Columns columns,
       Map<String, String> settings,
@@ -57,7 +61,7 @@ final class RowReader {
     cells = new RowCells(sheet, row, faults);
   }
 
-  /** Returns false for a title, a total or a row that has only its number. */
+  /** Returns whether the row describes a flight, rather than a title, a total or only a number. */
   boolean isFlight() {
     return Stream.of("start", "end", "from", "to", "via", "where", "latitude", "ceiling", "action")
             .anyMatch(field -> cells.cell(field) != null)
@@ -88,7 +92,10 @@ final class RowReader {
     }
   }
 
-  /** Warns if the row has a value in a column that is not read. The value is not quoted. */
+  /**
+   * Adds a warning if the row has a value in the given unmapped column. The warning does not quote
+   * the value, because unmapped columns may contain personal data.
+   */
   void warnIfFilled(int column) {
     Grid.Cell cell = row.cells().get(column);
     if (cell != null && !cell.text().matches("(?i)[-–]|n/a|no|none")) {
@@ -105,21 +112,21 @@ final class RowReader {
     Optional<Instant> start = cells.attempt("start", () -> readStart(day));
     Optional<Instant> end = start.flatMap(from -> cells.attempt("end", () -> readEnd(from)));
     Optional<String> category = cells.attempt("category", this::readCategory);
-    boolean hasLevel =
+    boolean hasOnlyLevel =
         cells.cell("floor") == null && cells.cell("ceiling") == null && cells.cell("level") != null;
-    Optional<String> floor = readHeight(hasLevel ? "level" : "floor");
-    Optional<String> ceiling = hasLevel ? floor : readHeight("ceiling");
+    Optional<String> floor = readHeight(hasOnlyLevel ? "level" : "floor");
+    Optional<String> ceiling = hasOnlyLevel ? floor : readHeight("ceiling");
     String radius = cells.attempt("radius", this::readRadius).orElse("");
     boolean hasLegs = Stream.of("from", "via", "to").anyMatch(field -> cells.cell(field) != null);
-    List<String> points = hasLegs ? readLegs() : readArea();
+    List<String> points = hasLegs ? readRoutePoints() : readArea();
     if (!faults.isEmpty()) {
       return;
     }
     boolean route = hasLegs || TypedRoute.looksLikeRoute(points, sheet.input());
-    if (hasLevel && !(route && radius.isEmpty())) {
+    if (hasOnlyLevel && !(route && radius.isEmpty())) {
       faults.add(cells.at("level", Sentence.of("spreadsheet.needs-band")));
     }
-    if (!hasLevel && cells.cell("level") != null) {
+    if (!hasOnlyLevel && cells.cell("level") != null) {
       checkLevelWithin(floor.orElseThrow(), ceiling.orElseThrow());
     }
     cells.attempt(
@@ -145,7 +152,7 @@ final class RowReader {
     }
   }
 
-  /** Warns if a row has a level as well as a band, and the band may not contain the level. */
+  /** Adds a warning if the row's cruising level may lie outside its floor and ceiling. */
   private void checkLevelWithin(String floor, String ceiling) {
     readHeight("level")
         .ifPresent(level -> {
@@ -220,7 +227,8 @@ final class RowReader {
     Instant end = RowTimes.toInstant(day, clock.secondOfDay(), zone);
     if (end.isBefore(start) && stated.isEmpty()) {
       end = RowTimes.toInstant(day.plusDays(1), clock.secondOfDay(), zone);
-      // A flight of almost a whole day is more likely a mistake.
+      // An end before the start is taken to be on the next day. If the flight would then last 20
+      // hours or more, a typing error is likely, so the note becomes a warning.
       (Duration.between(start, end).toHours() >= 20 ? warnings : notes)
           .add(Sentence.of("spreadsheet.next-day"));
     }
@@ -239,11 +247,12 @@ final class RowReader {
     }
     String heading = cells.heading(field).replaceAll(" ?[-−–] ?", "-").replaceAll(" ?\\+ ?", "+");
     Matcher stated = HEADING_ZONE_PATTERN.matcher(heading);
-    // A digit outside the zone, as in "UTC+5.5", may be part of an offset.
-    boolean isClear = stated.replaceFirst("").matches("\\D*") && stated.reset().find();
+    // The heading's zone is not used if other digits remain, as in "UTC+5.5", because they may be
+    // part of the offset.
+    boolean headingHasZone = stated.replaceFirst("").matches("\\D*") && stated.reset().find();
     boolean isMarkedLocal = cells.text(field).matches("(?i).*LT?");
     return RowTimes.parseZone(
-        isClear && !isMarkedLocal ? stated.group() : cells.answer("zone", List.of()));
+        headingHasZone && !isMarkedLocal ? stated.group() : cells.answer("zone", List.of()));
   }
 
   private String readCategory() {
@@ -265,7 +274,8 @@ final class RowReader {
           String height =
               withUnit(field, cells.required(field), "height-unit", List.of("ft", "m", "FL"));
           if (height.matches("(?i)[-+\\d.,' ]+(ft|feet|m|metres|meters)")) {
-            height += " " + qualifier(field, "height-reference", List.of("AMSL", "AGL", "STD"));
+            height +=
+                " " + unitOrReference(field, "height-reference", List.of("AMSL", "AGL", "STD"));
           }
           var _ = sheet.input().height(height);
           return height;
@@ -293,13 +303,16 @@ final class RowReader {
     if (!number.matches("[-+\\d.,' ]+")) {
       return number;
     }
-    String unit = qualifier(field, setting, units);
+    String unit = unitOrReference(field, setting, units);
     return unit.equals("FL") ? unit + number : number + " " + unit;
   }
 
-  /** Returns the choice that the column's heading names, or else the officer's answer. */
-  private String qualifier(String field, String setting, List<String> choices) {
-    // A heading with a number, such as "x100 ft", scales its unit.
+  /**
+   * Returns the unit or height reference that a column's heading names, such as "ft" in "Ceiling
+   * (ft)". If the heading does not name exactly one, returns the value of the import setting.
+   */
+  private String unitOrReference(String field, String setting, List<String> choices) {
+    // Ignore a heading that contains a number, such as "x100 ft", because it may scale the unit.
     List<String> words =
         cells.heading(field).matches("\\D*") ? Columns.words(cells.heading(field)) : List.of();
     List<String> named =
@@ -307,7 +320,7 @@ final class RowReader {
     return named.size() == 1 ? named.getFirst() : cells.answer(setting, choices);
   }
 
-  private List<String> readLegs() {
+  private List<String> readRoutePoints() {
     if (cells.cell("where") != null || cells.cell("latitude") != null) {
       faults.add(cells.at("from", Sentence.of("spreadsheet.area-and-route")));
     }

@@ -30,12 +30,12 @@ final class RowTimes {
 
   private RowTimes() {}
 
-  /** The parts of a cell with a time. The date and the zone are null if the cell has none. */
+  /** A parsed time cell. The date and the time zone are null if the cell does not give them. */
   record Clock(@Nullable String date, int secondOfDay, @Nullable String zone) {}
 
   static Clock parseClock(String text) {
     Matcher clock = TIME_PATTERN.matcher(normalise(text));
-    // The year of "4 Mar 2027" is not a time.
+    // Reject a plain date such as "4 Mar 2027", whose year would otherwise be read as 20:27.
     if (!clock.matches() || text.matches("\\d+\\W*\\p{L}{3,}\\W+\\d{4}")) {
       throw new BadInput("spreadsheet.time");
     }
@@ -66,7 +66,7 @@ final class RowTimes {
       }
     }
     date = date.replaceFirst("^(\\d\\d?[- ]?[A-Z]{3}[- ]?)(\\d\\d)$", "$120$2");
-    // A word such as "tomorrow" would denote another flight at the next import.
+    // Reject relative dates such as "tomorrow", which would change meaning at a later import.
     Long us = TypedTime.read(date + " 00:00", nowUs).asOptional().orElse(null);
     if (us == null || !date.matches(".*\\d.*") || us % DAY_US != 0) {
       throw new BadInput("spreadsheet.date");
@@ -74,7 +74,10 @@ final class RowTimes {
     return LocalDate.ofEpochDay(us / DAY_US);
   }
 
-  /** Parses an offset or the name of a region. Abbreviations such as CST are ambiguous. */
+  /**
+   * Parses a UTC offset or a region such as {@code Africa/Juba}. Abbreviations such as CST are
+   * rejected, because they are ambiguous.
+   */
   static ZoneId parseZone(String text) {
     String zone = text.replace(" ", "").replaceFirst("([-+])(\\d:)", "$10$2");
     try {

@@ -16,7 +16,10 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The sheets of a file that have a heading row. This class is immutable. */
+/**
+ * An imported XLSX or CSV file, reduced to the sheets that have a heading row. This class is
+ * immutable.
+ */
 public final class Spreadsheet {
   private static final int SNIFFED_BYTES = 16_384;
 
@@ -25,16 +28,17 @@ public final class Spreadsheet {
 
   final List<Columns> sheets;
   final String format;
-  final boolean ansi;
+  final boolean decodedAsWindows1252;
 
-  private Spreadsheet(List<Columns> sheets, String format, boolean ansi) {
+  private Spreadsheet(List<Columns> sheets, String format, boolean decodedAsWindows1252) {
     this.sheets = sheets;
     this.format = format;
-    this.ansi = ansi;
+    this.decodedAsWindows1252 = decodedAsWindows1252;
   }
 
   /**
-   * Reads a workbook, or text with usual headings. Returns empty for any other file.
+   * Reads an XLSX workbook, or delimited text whose headings are recognised. Returns empty for any
+   * other file.
    *
    * @throws BadInput if the file is a spreadsheet, but cannot be read
    */
@@ -44,7 +48,10 @@ public final class Spreadsheet {
         .or(() -> readText(bytes, heapBytesMax, Columns::findUsual));
   }
 
-  /** Reads text with unknown headings, for a file that no other parser has recognised. */
+  /**
+   * Reads delimited text whose headings are not recognised. This is the last resort for a file that
+   * no other parser has accepted.
+   */
   public static Optional<Spreadsheet> readUnusual(byte[] bytes, long heapBytesMax) {
     return readText(bytes, heapBytesMax, Columns::findUnusual);
   }
@@ -96,7 +103,7 @@ public final class Spreadsheet {
     return sheets.stream().mapToLong(each -> each.table.estimatedHeapBytes()).sum();
   }
 
-  /** Returns the headings of all sheets, by which a remembered mapping is found. */
+  /** Returns the headings of all sheets. The node uses them to look up a saved column mapping. */
   public List<String> headings() {
     return sheets.stream().flatMap(each -> each.byHeading.keySet().stream()).distinct().toList();
   }

@@ -31,9 +31,12 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Reviews a spreadsheet against the party's flights. An instance serves one call. */
+/**
+ * Compares a spreadsheet with the party's declared flights, and reports what importing it would
+ * change. A new instance is created for each request.
+ */
 public final class SpreadsheetReview {
-  /** The state of the line that a review needs. */
+  /** The data and functions of the node that a review needs. */
   public record Environment(
       InputReader input,
       List<String> categories,
@@ -115,12 +118,18 @@ public final class SpreadsheetReview {
     }
   }
 
-  /** Returns what would happen to each row, followed by the flights that the sheet lacks. */
+  /**
+   * Returns a decision for each row, followed by one for each previously imported flight that is
+   * missing from the sheet.
+   */
   public List<RowDecision> decisions() {
     return decisions;
   }
 
-  /** Returns one page. Only its rows are checked by the node and compared with other flights. */
+  /**
+   * Returns one page of the review. The node validates only the rows on this page, and checks only
+   * these for conflicts.
+   */
   public ImportReview page(ImportQuery query) {
     String find = Objects.requireNonNullElse(query.find(), "").strip().toLowerCase(Locale.ROOT);
     Map<String, List<FlightViews.Conflict>> conflicts =
@@ -143,7 +152,7 @@ public final class SpreadsheetReview {
     return new ImportReview(
         query.file(),
         file.format,
-        file.ansi,
+        file.decodedAsWindows1252,
         decisions.size(),
         0,
         List.copyOf(columns.byHeading.keySet()),
@@ -225,7 +234,10 @@ public final class SpreadsheetReview {
         + (row.radius().isEmpty() ? "" : " (" + row.radius() + ")");
   }
 
-  /** Returns the outline of an area, or the centre line of a route traced out and back. */
+  /**
+   * Returns the polygon to draw on the map, as alternating latitudes and longitudes in nanodegrees.
+   * For a route, the polygon follows the centre line to its end and back.
+   */
   private List<Long> outline(FlightRow row) {
     Stream<Position> corners;
     if (row.route()) {

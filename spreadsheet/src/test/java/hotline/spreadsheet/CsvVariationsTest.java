@@ -15,9 +15,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Each variation of a CSV file gives the clean file's flights, or a message with the cause. */
+/**
+ * Tests that each variation of a valid CSV file either yields the same flights, or is reported
+ * with a message that gives the cause.
+ */
 class CsvVariationsTest {
-  private static final String CLEAN =
+  private static final String VALID =
       """
       Ref,Call sign,Date,Start (UTC),End (UTC),Where,Radius,Floor,Ceiling,Remark
       1,MÉD21,2027-03-04,06:30,07:20,6.2N 31.55E,3 NM,GND,8500 ft AMSL,none
@@ -62,23 +65,23 @@ class CsvVariationsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {",", ";", "\t", "|", " , "})
-  void separatorsAndLineEndsChangeNothing(String separator) {
+  void allSeparatorsAndLineEndingsYieldTheSameFlights(String separator) {
     for (String lineEnd : List.of("\n", "\r\n", "\r", "\r\n\r\n", ",,\n")) {
-      assertThat(flights(CLEAN.replace("\n", lineEnd).replace(",", separator))).isEqualTo(FLIGHTS);
+      assertThat(flights(VALID.replace("\n", lineEnd).replace(",", separator))).isEqualTo(FLIGHTS);
     }
   }
 
   @ParameterizedTest
   @CsvSource({"UTF-8, true", "UTF-16LE, true", "UTF-16BE, true", "windows-1252, false"})
-  void encodingsChangeNothing(String charset, boolean hasByteOrderMark) {
-    byte[] file = ((hasByteOrderMark ? "\uFEFF" : "") + CLEAN).getBytes(Charset.forName(charset));
+  void allEncodingsYieldTheSameFlights(String charset, boolean hasByteOrderMark) {
+    byte[] file = ((hasByteOrderMark ? "\uFEFF" : "") + VALID).getBytes(Charset.forName(charset));
     assertThat(Reviews.flights(file, Map.of())).isEqualTo(FLIGHTS);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"sep=,\n", "Day plan\n\n", "Date,2027-03-03,Status,final,Ref,12\n"})
-  void titleRowsChangeNothing(String title) {
-    assertThat(flights(title + CLEAN + "Total: 2\n")).isEqualTo(FLIGHTS);
+  void titleAndTotalRowsAreIgnored(String title) {
+    assertThat(flights(title + VALID + "Total: 2\n")).isEqualTo(FLIGHTS);
   }
 
   @ParameterizedTest
@@ -98,25 +101,25 @@ class CsvVariationsTest {
           23:30        | 11:30 PM
           none         | "two, ""quoted"" words"
           """)
-  void spellingsChangeNothing(String clean, String variant) {
-    assertThat(flights(CLEAN.replace(clean, variant))).isEqualTo(FLIGHTS);
+  void alternativeSpellingsYieldTheSameFlights(String clean, String variant) {
+    assertThat(flights(VALID.replace(clean, variant))).isEqualTo(FLIGHTS);
   }
 
   @Test
-  void quotedLineBreakChangesNothing() {
-    assertThat(flights(CLEAN.replace("none", "\"two\nlines\""))).isEqualTo(FLIGHTS);
+  void lineBreakInAQuotedCellDoesNotEndTheRow() {
+    assertThat(flights(VALID.replace("none", "\"two\nlines\""))).isEqualTo(FLIGHTS);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"UTC-5", "UTC - 5", "UTC−5", "GMT-05:00"})
-  void offsetInAHeadingIsApplied(String zone) {
-    assertThat(flights(CLEAN.replace("UTC", zone)).getFirst().start())
+  void utcOffsetInAHeadingAppliesToItsTimes(String zone) {
+    assertThat(flights(VALID.replace("UTC", zone)).getFirst().start())
         .hasToString("2027-03-04T11:30:00Z");
   }
 
   @Test
-  void answersResolveAmbiguousDatesAndZones() {
-    byte[] file = CLEAN.replace("2027-03-04", "03/04/2027").replace(" (UTC)", "").getBytes(UTF_8);
+  void settingsResolveAmbiguousDatesAndTimeZones() {
+    byte[] file = VALID.replace("2027-03-04", "03/04/2027").replace(" (UTC)", "").getBytes(UTF_8);
     assertThat(Reviews.flights(file, Map.of("date-order", "MDY", "zone", "UTC")))
         .isEqualTo(FLIGHTS);
   }
@@ -147,48 +150,49 @@ class CsvVariationsTest {
           Remark       | Latitude   | F2 | both a place and coordinates
           2,RLF22      | 1,RLF22    | A3 | same flight
           """)
-  void ambiguityIsRefusedWithItsCell(String clean, String variant, String cell, String cause) {
-    assertThat(decide(CLEAN.replace(clean, variant)).getFirst().faults.toString())
+  void errorForAnAmbiguousValueGivesItsCellAndCause(
+      String clean, String variant, String cell, String cause) {
+    assertThat(decide(VALID.replace(clean, variant)).getFirst().faults.toString())
         .contains(cell, cause);
   }
 
   @Test
   void rowWithOnlyACallSignAndADateIsNotSkipped() {
-    assertThat(decide(CLEAN + "3,RLF23,2027-03-04\n").getLast().faults.toString()).contains("D4");
+    assertThat(decide(VALID + "3,RLF23,2027-03-04\n").getLast().faults.toString()).contains("D4");
   }
 
   @Test
-  void levelAboveTheCeilingIsNotPreselected() {
-    assertThat(decide(CLEAN.replace("Remark", "Level").replace("none", "FL090")))
+  void rowWithALevelAboveItsCeilingIsNotPreselected() {
+    assertThat(decide(VALID.replace("Remark", "Level").replace("none", "FL090")))
         .extracting(RowDecision::isPreselected)
         .containsExactly(false, true);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"End date", "Date to", "To date", "Until date", "Last day", "Valid to"})
-  void endDateUnderAnyUsualHeadingExtendsTheFlight(String heading) {
-    String text = CLEAN.replace("Remark", heading).replace("none", "2027-03-05");
+  void endDateIsReadUnderEveryRecognisedHeading(String heading) {
+    String text = VALID.replace("Remark", heading).replace("none", "2027-03-05");
     assertThat(flights(text).getFirst().end()).hasToString("2027-03-05T07:20:00Z");
   }
 
   @ParameterizedTest
   @CsvSource({"End 2, 18:00", "Ceiling 2 (ft), 9500", "Repeat, daily", "Return time, 16:00"})
-  void rowWithAnUnreadCellThatMayExtendItIsNotPreselected(String heading, String value) {
-    String text = CLEAN.replace("Remark", heading).replaceFirst("none", value).replace("none", "");
+  void rowIsNotPreselectedIfAnUnmappedCellMayExtendTheFlight(String heading, String value) {
+    String text = VALID.replace("Remark", heading).replaceFirst("none", value).replace("none", "");
     assertThat(decide(text)).extracting(RowDecision::isPreselected).containsExactly(false, true);
     assertThat(decide(text).getFirst().warnings.toString()).contains("J2").doesNotContain(value);
   }
 
   @Test
   void rowRepeatedUnderAnotherRefIsNotPreselected() {
-    assertThat(decide(CLEAN + "3" + CLEAN.lines().toList().getLast().substring(1)))
+    assertThat(decide(VALID + "3" + VALID.lines().toList().getLast().substring(1)))
         .extracting(RowDecision::isPreselected)
         .containsExactly(true, true, false);
   }
 
   @Test
   void unclosedQuoteIsRefusedInsteadOfHidingLaterRows() {
-    assertThatThrownBy(() -> decide(CLEAN.replaceFirst("none", "\"none")))
+    assertThatThrownBy(() -> decide(VALID.replaceFirst("none", "\"none")))
         .isInstanceOf(BadInput.class)
         .hasMessageContaining("Row 2");
   }

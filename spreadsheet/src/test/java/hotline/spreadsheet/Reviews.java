@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Reviews files on 1 March 2027, for a party that has declared nothing. */
+/** A test helper that reviews files as of 1 March 2027, for a party with no declared flights. */
 final class Reviews {
   private static final InputReader INPUT =
       new InputReader(

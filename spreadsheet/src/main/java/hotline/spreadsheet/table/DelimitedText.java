@@ -25,7 +25,7 @@ public final class DelimitedText {
     return read(text, separator, heapBytesMax, false);
   }
 
-  private static Grid read(String text, char separator, long heapBytesMax, boolean isStart) {
+  private static Grid read(String text, char separator, long heapBytesMax, boolean mayBeTruncated) {
     CSVFormat format =
         CSVFormat.DEFAULT
             .builder()
@@ -33,7 +33,7 @@ public final class DelimitedText {
             .setIgnoreEmptyLines(false)
             .setIgnoreSurroundingSpaces(true)
             .setTrailingData(true)
-            .setLenientEof(isStart)
+            .setLenientEof(mayBeTruncated)
             .get();
     Grid.Budget budget = new Grid.Budget(heapBytesMax);
     List<Grid.Row> rows = new ArrayList<>();

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.SortedMap;
 
 /**
- * The rows of one sheet that are not empty.
+ * The non-empty rows of one sheet.
  *
  * @param name the name of the sheet; empty for delimited text
  */
@@ -13,7 +13,12 @@ public record Grid(String name, boolean hidden, List<Row> rows) {
   /** The maximum number of rows in all sheets of a file. */
   public static final int ROWS_MAX = 10_000;
 
-  /** A row, with its number counted from 1, and its cells by column counted from 0. */
+  /**
+   * A row of a sheet.
+   *
+   * @param number the row number, starting at 1
+   * @param cells the non-empty cells, keyed by zero-based column index
+   */
   public record Row(int number, boolean hidden, SortedMap<Integer, Cell> cells) {}
 
   /** How a cell stores its content. */

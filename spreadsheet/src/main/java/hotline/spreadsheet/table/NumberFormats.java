@@ -11,18 +11,19 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * Converts a number and its format (ECMA-376, 18.8.31) to unambiguous text. The format determines
- * whether the number is a date or a time, and may supply a unit. Other numbers are not rounded.
+ * Converts a numeric cell and its number format (ECMA-376, 18.8.31) to unambiguous text. The format
+ * determines whether the number is a date or a time, and may supply a unit. Numbers keep their
+ * stored precision, even if the format displays fewer digits.
  */
 final class NumberFormats {
   private static final Pattern LITERAL_PATTERN =
       Pattern.compile("\"([^\"]*)\"|\\\\(.)|[_*].|\\[(?![hH]+\\])[^\\]]*\\]");
   private static final int DAY_SECONDS = 86_400;
-  private static final int SERIAL_MAX = 2_900_000;
+  private static final int SERIAL_DATE_MAX = 2_900_000;
 
   private NumberFormats() {}
 
-  static Cell render(BigDecimal stored, String format, boolean countsFrom1904) {
+  static Cell render(BigDecimal stored, String format, boolean uses1904Epoch) {
     BigDecimal number = stored.round(new MathContext(15)).stripTrailingZeros();
     if (Math.abs(number.scale()) > 40 || format.length() > 255 || format.matches(".*\\[[<>=].*")) {
       return new Cell("…", Content.UNREADABLE);
@@ -34,7 +35,7 @@ final class NumberFormats {
     String literals =
         LITERAL_PATTERN.matcher(section).replaceAll(each -> each.group(1) != null ? "$1" : "$2");
     if (codes.matches("[^0#]*[ydhs][^#]*")) {
-      return renderMoment(number, codes, literals, countsFrom1904);
+      return renderDateTime(number, codes, literals, uses1904Epoch);
     }
     // A negative number keeps its sign unless the format shows a hemisphere instead.
     boolean showsHemisphere = hasNegativeSection && literals.matches(".*[SW].*");
@@ -66,18 +67,19 @@ final class NumberFormats {
         .strip();
   }
 
-  private static Cell renderMoment(
-      BigDecimal number, String codes, String literals, boolean countsFrom1904) {
+  private static Cell renderDateTime(
+      BigDecimal number, String codes, String literals, boolean uses1904Epoch) {
     double days = number.doubleValue();
     boolean showsDate = codes.matches(".*[yd].*");
     boolean showsTime = codes.contains("h");
-    // A number such as 630 in a cell with a time format is displayed as 00:00.
+    // If 630 is typed into a cell with a time format, it means 630 days and is displayed as 00:00,
+    // although the author probably meant 06:30.
     boolean isMistypedTime = !showsDate && number.scale() <= 0 && days > 1 && days <= 2_400;
-    if (days < 0 || days > SERIAL_MAX || isMistypedTime || !(showsDate || showsTime)) {
+    if (days < 0 || days > SERIAL_DATE_MAX || isMistypedTime || !(showsDate || showsTime)) {
       return new Cell(number.toPlainString(), Content.UNREADABLE);
     }
     long seconds = Math.round(days * DAY_SECONDS);
-    LocalDate origin = countsFrom1904 ? LocalDate.of(1904, 1, 1) : LocalDate.of(1899, 12, 30);
+    LocalDate origin = uses1904Epoch ? LocalDate.of(1904, 1, 1) : LocalDate.of(1899, 12, 30);
     String date = showsDate ? origin.plusDays(seconds / DAY_SECONDS).toString() : "";
     String time = LocalTime.ofSecondOfDay(seconds % DAY_SECONDS).toString();
     if (codes.contains("[h") && seconds >= DAY_SECONDS) {

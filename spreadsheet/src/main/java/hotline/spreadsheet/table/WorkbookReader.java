@@ -23,11 +23,11 @@ import org.dhatim.fastexcel.reader.SheetVisibility;
 
 /** Reads the sheets of an Office Open XML workbook (.xlsx). */
 public final class WorkbookReader {
-  private final boolean countsFrom1904;
+  private final boolean uses1904Epoch;
   private final boolean hasUncomputedFormula;
 
-  private WorkbookReader(boolean countsFrom1904, boolean hasUncomputedFormula) {
-    this.countsFrom1904 = countsFrom1904;
+  private WorkbookReader(boolean uses1904Epoch, boolean hasUncomputedFormula) {
+    this.uses1904Epoch = uses1904Epoch;
     this.hasUncomputedFormula = hasUncomputedFormula;
   }
 
@@ -54,7 +54,7 @@ public final class WorkbookReader {
     } catch (BadInput e) {
       throw e;
     } catch (IOException | RuntimeException e) {
-      // The library reports malformed content with many kinds of unchecked exception.
+      // fastexcel reports malformed content with many kinds of unchecked exception.
       if (isWorkbook) {
         throw new BadInput("spreadsheet.damaged");
       }
@@ -97,7 +97,7 @@ public final class WorkbookReader {
   private Grid.Cell readCell(Cell cell) {
     if (cell.getValue() instanceof BigDecimal number) {
       String format = Objects.requireNonNullElse(cell.getDataFormatString(), "General");
-      return NumberFormats.render(number, format, countsFrom1904);
+      return NumberFormats.render(number, format, uses1904Epoch);
     }
     String text = cell.getText().replace("_x000D_", "");
     if (cell.getType() == CellType.FORMULA && text.isEmpty() && hasUncomputedFormula) {

@@ -14,20 +14,21 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 
 /**
- * Checks a workbook before the library reads it. The library does not limit the unpacked size, and
- * allocates memory in proportion to the column letters and string indexes in the file. This class
- * uses the same ZIP and XML parsers, so that both see the same content.
+ * Checks that a workbook is safe to read with the fastexcel library. That library does not limit
+ * the uncompressed size, and allocates memory in proportion to the highest column and the highest
+ * shared-string index in the file. This class uses the same ZIP and XML parsers as the library, so
+ * that both see the same content.
  */
 final class WorkbookScan {
   private static final int COMPRESSION_RATIO_MAX = 300;
   private static final long CELL_VISITS_MAX = 500_000_000;
 
-  private long strings;
+  private long sharedStringCount;
   private long highestStringIndex = -1;
   private long rows;
   private long cells;
   private long arrayFormulas;
-  private long columnsBound;
+  private long columnCountUpperBound;
   private boolean hasUncomputedFormula;
 
   private WorkbookScan() {}
@@ -46,12 +47,14 @@ final class WorkbookScan {
       try (InputStream in = zip.getInputStream(entry)) {
         scan.scanPart(in);
       } catch (XMLStreamException e) {
-        // Pictures are not XML. If the library needs this part, it fails at the same position.
+        // Ignore entries that are not valid XML, such as pictures. If fastexcel needs the entry, it
+        // fails at the same position, and so never reads unchecked content.
       }
     }
     requireWithinLimit(
-        scan.rows * scan.columnsBound + scan.arrayFormulas * scan.cells <= CELL_VISITS_MAX);
-    if (scan.highestStringIndex >= scan.strings) {
+        scan.rows * scan.columnCountUpperBound + scan.arrayFormulas * scan.cells
+            <= CELL_VISITS_MAX);
+    if (scan.highestStringIndex >= scan.sharedStringCount) {
       throw new BadInput("spreadsheet.damaged");
     }
     return scan;
@@ -63,7 +66,7 @@ final class WorkbookScan {
     }
   }
 
-  /** Returns whether a formula has no stored result, which the library reports as empty text. */
+  /** Returns whether any formula has no stored result. fastexcel reads such a cell as empty. */
   boolean hasUncomputedFormula() {
     return hasUncomputedFormula;
   }
@@ -81,7 +84,7 @@ final class WorkbookScan {
         awaitsResult = false;
       } else if (event == XMLStreamConstants.START_ELEMENT) {
         switch (xml.getLocalName()) {
-          case "si" -> strings++;
+          case "si" -> sharedStringCount++;
           case "row" -> rows++;
           case "c" -> {
             type = attribute(xml, "t");
@@ -116,7 +119,7 @@ final class WorkbookScan {
     cells++;
     long letters = address.chars().filter(Character::isLetter).count();
     requireWithinLimit(letters <= 3);
-    columnsBound = Math.max(columnsBound, (long) Math.pow(26, (double) letters));
+    columnCountUpperBound = Math.max(columnCountUpperBound, (long) Math.pow(26, (double) letters));
   }
 
   private static String attribute(XMLStreamReader xml, String name) {
