@@ -22,7 +22,7 @@ class GdalTerrainTest {
   /** From 50° of latitude, DTED has fewer columns than SRTM, so GDAL resamples the tile. */
   @ParameterizedTest
   @CsvSource({"N46E007, 46, 7, 1201", "S34W071, -34, -71, 1201", "N61E008, 61, 8, 601"})
-  void hillAndHollowAreFoundWhereTheyWereWritten(
+  void elevationsKeepTheirPositionsAfterConversionByGdal(
       String name, int south, int west, int columns, @TempDir Path folder) throws Exception {
     ByteBuffer srtm = ByteBuffer.allocate(2 * POSTS * POSTS);
     for (int rowFromNorth = 0; rowFromNorth < POSTS; rowFromNorth++) {

@@ -13,14 +13,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A DTED file (MIL-PRF-89020B) whose header has been validated. It holds the elevations of one cell
- * of one degree, as columns of posts from west to east. Adjacent files share their edges. Invalid
- * content is reported as {@link BadInput} with the file's name.
+ * A DTED terrain file (MIL-PRF-89020B) whose header has been validated. It covers one degree of
+ * latitude and longitude with a grid of elevation samples, called posts, which are stored in
+ * columns from west to east. Adjacent files share the posts on their common edge. Invalid content
+ * is reported as {@link BadInput} with the file's name.
  *
- * @param name the cell according to the header, which takes precedence over the file's name
+ * @param name the tile's position according to the header; the file name is ignored
  */
 record DtedFile(Path path, TileName name, int columns, int rows) {
-  /** The elevation of a post for which the producer had no data. */
+  /** The value that marks an elevation sample as missing. */
   static final int VOID = -32_767;
 
   private static final int HEADER_BYTES = 3_428;
@@ -29,7 +30,10 @@ record DtedFile(Path path, TileName name, int columns, int rows) {
   private static final byte RECORD_SENTINEL = (byte) 0xAA;
   private static final int TENTHS_OF_SECOND_PER_DEGREE = 36_000;
 
-  /** Below this, a value is a negative elevation that was wrongly written in two's complement. */
+  /**
+   * DTED stores elevations as sign and magnitude, but some files use two's complement. A value that
+   * decodes to less than this threshold is assumed to come from such a file.
+   */
   private static final int TWOS_COMPLEMENT_THRESHOLD = -16_000;
 
   private static final int LOWEST_PLAUSIBLE_METRES = -500;
@@ -94,7 +98,10 @@ record DtedFile(Path path, TileName name, int columns, int rows) {
     return HEADER_BYTES + (long) column * recordBytes();
   }
 
-  /** Reads one column, verifies its checksum, and returns its posts in metres from the south. */
+  /**
+   * Reads one column and verifies its checksum. Returns its elevations in metres, ordered from
+   * south to north.
+   */
   int[] readColumn(RandomAccessFile file, int column) throws IOException {
     byte[] bytes = new byte[recordBytes()];
     file.seek(offsetOf(column));
@@ -114,7 +121,7 @@ record DtedFile(Path path, TileName name, int columns, int rows) {
     return posts;
   }
 
-  /** Decodes a post from sign and magnitude. An elevation that no land has is treated as a void. */
+  /** Decodes a sign-and-magnitude elevation. Returns {@link #VOID} if it is implausible. */
   private static int decodePost(short stored) {
     int metres = stored >= 0 ? stored : -(stored & Short.MAX_VALUE);
     if (metres != VOID && metres < TWOS_COMPLEMENT_THRESHOLD) {

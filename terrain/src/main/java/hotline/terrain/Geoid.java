@@ -46,8 +46,9 @@ final class Geoid {
     double x = (lng + 180) * NODES_PER_DEGREE;
     int row = Math.clamp((long) Math.floor(y), 0, ROWS - 2);
     int column = (int) Math.floor(x);
-    double south = interpolate(node(row, column), node(row, column + 1), x - column);
-    double north = interpolate(node(row + 1, column), node(row + 1, column + 1), x - column);
+    double south = interpolate(gridValue(row, column), gridValue(row, column + 1), x - column);
+    double north =
+        interpolate(gridValue(row + 1, column), gridValue(row + 1, column + 1), x - column);
     return interpolate(south, north, y - row) / 10;
   }
 
@@ -55,13 +56,14 @@ final class Geoid {
     return from + (to - from) * fraction;
   }
 
-  private static short node(int row, int column) {
+  private static short gridValue(int row, int column) {
     return DECIMETRES[row * COLUMNS + Math.floorMod(column, COLUMNS)];
   }
 
   /**
-   * Returns the range of the geoid within the bounding box of a region. A bilinear surface has its
-   * extremes where the lines of the grid and the edges of the box meet.
+   * Returns the lowest and highest geoid heights within the bounding box of a region. The surface
+   * is bilinear, so it is sufficient to sample the points at which grid lines and box edges
+   * intersect.
    */
   static SeaLevel range(Region region) {
     DoubleSummaryStatistics heights = new DoubleSummaryStatistics();

@@ -9,19 +9,19 @@ import java.io.RandomAccessFile;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the lowest and the highest post of a region, tile by tile. It includes all four corners
- * of every grid cell that the region touches, and so reaches one post beyond the border. An
- * instance is used by one thread for one region.
+ * Finds the lowest and highest ground elevations in a region, one DTED tile at a time. It reads the
+ * elevation samples (posts) at all four corners of every grid cell that the region touches,
+ * including those just outside the region. An instance is used by one thread for one region.
  */
 final class GroundSurvey {
-  /** The error that is allowed for in every post: 9 m, or about 30 ft. */
+  /** The assumed vertical error of each elevation sample: 9 m, or about 30 ft. */
   private static final long POST_ERROR_MM = 9_000;
 
   private final Region region;
   private int lowestMetres = Integer.MAX_VALUE;
   private int highestMetres = Integer.MIN_VALUE;
 
-  /** The largest difference between two adjacent posts. */
+  /** The largest difference in elevation between two adjacent samples. */
   private int largestStepMetres;
 
   GroundSurvey(Region region) {
@@ -29,7 +29,7 @@ final class GroundSurvey {
   }
 
   /**
-   * Adds the posts of one tile.
+   * Includes the elevation samples of one tile that lie in or next to the region.
    *
    * @param west the tile's western edge in the region's longitudes, which may lie beyond ±180°
    */
@@ -78,9 +78,9 @@ final class GroundSurvey {
   }
 
   /**
-   * Returns the range of the posts. A summit can lie halfway between two posts, so the margin
-   * includes half of the largest step. It is thus small on a plain, and large where the grid is too
-   * coarse for the relief.
+   * Returns the range of elevations, with a safety margin. A summit can lie between two samples, so
+   * the margin includes half of the largest difference between adjacent samples. The margin is
+   * therefore small on a plain, and large in steep terrain.
    */
   Ground result() {
     return new Ground(

@@ -10,27 +10,30 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * A footprint as a polygon in the plane of latitudes and longitudes, in which grids are laid out.
- * Longitudes continue beyond ±180°, so that the date line needs no special treatment. Instances are
- * immutable.
+ * A footprint approximated as a polygon in latitude and longitude, which are the axes of the geoid
+ * and terrain grids. Longitudes continue beyond ±180°, so that the date line needs no special
+ * treatment. Instances are immutable.
  */
 final class Region {
   private static final int CIRCLE_CORNERS = 120;
   private static final long FULL_TURN_MILLIDEGREES = 360_000;
 
   /**
-   * The length of the straight pieces that replace a geodesic. Below 85° of latitude, such a piece
-   * deviates from the geodesic by less than a metre.
+   * The length of the straight segments that approximate a geodesic edge. Below 85° of latitude,
+   * such a segment deviates from the geodesic by less than a metre.
    */
-  private static final long PIECE_LENGTH_MM = 2_000_000;
+  private static final long SEGMENT_LENGTH_MM = 2_000_000;
 
-  /** Limits the work for very long edges, over which no terrain is read. */
-  private static final int PIECES_PER_EDGE_MAX = 500;
+  /**
+   * The maximum number of segments for one edge. It bounds the work for edges over 1,000 km long,
+   * which are approximated more coarsely.
+   */
+  private static final int SEGMENTS_PER_EDGE_MAX = 500;
 
   private static final Position NORTH_POLE = Position.ofDegrees(90, 0);
   private static final Position SOUTH_POLE = Position.ofDegrees(-90, 0);
 
-  /** The corners; the last one repeats the first. */
+  /** The latitudes of the polygon's corners. The last corner repeats the first. */
   private final double[] lats;
 
   private final double[] lngs;
@@ -43,7 +46,7 @@ final class Region {
     this.lngs = lngs;
   }
 
-  /** Returns the region of a footprint. One that contains a pole becomes the whole polar cap. */
+  /** Converts a footprint to a region. A footprint that contains a pole becomes a polar cap. */
   static Region of(Footprint footprint) {
     List<Position> border = borderOf(footprint);
     double[] lats = border.stream().mapToDouble(each -> each.latNanodegrees() / 1e9).toArray();
@@ -53,12 +56,14 @@ final class Region {
     }
     Region region = new Region(lats, lngs);
     if (region.north() > 0 && footprint.contains(NORTH_POLE)) {
-      return cap(region.south(), 90);
+      return polarCap(region.south(), 90);
     }
-    return region.south() < 0 && footprint.contains(SOUTH_POLE) ? cap(-90, region.north()) : region;
+    return region.south() < 0 && footprint.contains(SOUTH_POLE)
+        ? polarCap(-90, region.north())
+        : region;
   }
 
-  private static Region cap(double south, double north) {
+  private static Region polarCap(double south, double north) {
     return new Region(
         new double[] {south, south, north, north, south},
         new double[] {-180, 180, 180, -180, -180});
@@ -75,7 +80,7 @@ final class Region {
       Position from = corners.get(i);
       Position to = corners.get((i + 1) % corners.size());
       long lengthMm = from.distanceMm(to);
-      int pieces = Math.clamp(Math.ceilDiv(lengthMm, PIECE_LENGTH_MM), 1, PIECES_PER_EDGE_MAX);
+      int pieces = Math.clamp(Math.ceilDiv(lengthMm, SEGMENT_LENGTH_MM), 1, SEGMENTS_PER_EDGE_MAX);
       long bearing = pieces == 1 ? 0 : from.initialBearingMillidegrees(to);
       border.add(from);
       for (int piece = 1; piece < pieces; piece++) {
@@ -111,10 +116,11 @@ final class Region {
   }
 
   /**
-   * Returns the latitudes that the region reaches between two meridians. The spans may overlap.
+   * Returns the latitude ranges that the region covers between two meridians. They may overlap.
    *
-   * <p>A line that runs west from a point of the region either meets the border between the
-   * meridians, or arrives at the western meridian inside the region. Both cases yield spans.
+   * <p>The result consists of the range of each edge between the meridians, and the ranges in which
+   * the western meridian lies inside the region. This is complete, because a line that runs west
+   * from any point of the region reaches either an edge or that meridian.
    */
   List<Span> spansBetween(double west, double east) {
     List<Span> spans = new ArrayList<>();

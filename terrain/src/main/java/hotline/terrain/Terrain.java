@@ -17,22 +17,24 @@ import org.jspecify.annotations.Nullable;
  * scanned once, when a ground elevation is first needed. This class is thread-safe.
  */
 public final class Terrain implements EarthSurface {
-  /** Bounds the work for one footprint to about 2 GB of the finest tiles. */
+  /** The maximum number of tiles under one footprint: about 2 GB at the highest resolution. */
   private static final int TILES_PER_FOOTPRINT_MAX = 64;
 
   /**
-   * How far a footprint may reach into a tile without needing it, about a metre. An outline along
-   * the edge of a tile would otherwise need the adjacent one.
+   * How far a footprint may overlap a tile before that tile is required: about one metre. Without
+   * this tolerance, an outline along the edge of a tile would also require the adjacent tile.
    */
   private static final double EDGE_TOLERANCE_DEGREES = 1e-5;
 
-  private static final int NAMED_TILES_MAX = 6;
+  private static final int REPORTED_MISSING_TILES_MAX = 6;
   private static final int CACHED_FOOTPRINTS_MAX = 4_096;
 
   private final @Nullable Path folder;
   private @Nullable TerrainFolder files;
 
-  /** Recent results, because a flight is parsed again for each preview, check and declaration. */
+  /**
+   * Caches recent elevations, because each preview, check and declaration of a flight needs them.
+   */
   private final Map<Footprint, Ground> groundCache =
       Collections.synchronizedMap(
           new LinkedHashMap<>() {
@@ -42,7 +44,7 @@ public final class Terrain implements EarthSurface {
             }
           });
 
-  /** A cell of one degree, whose western edge is given in the longitudes of a {@link Region}. */
+  /** A one-degree cell. As in {@link Region}, its western longitude may lie beyond ±180°. */
   private record DegreeCell(int south, int west) {
     TileName tileName() {
       return new TileName(south, west);
@@ -50,7 +52,7 @@ public final class Terrain implements EarthSurface {
   }
 
   /**
-   * Creates the surface.
+   * Creates a terrain model without reading any files yet.
    *
    * @param folder the folder of DTED files; if null, only sea level is known
    */
@@ -90,7 +92,7 @@ public final class Terrain implements EarthSurface {
             .map(DegreeCell::tileName)
             .filter(name -> files.find(name).isEmpty())
             .map(TileName::toString)
-            .limit(NAMED_TILES_MAX)
+            .limit(REPORTED_MISSING_TILES_MAX)
             .toList();
     if (!missing.isEmpty()) {
       Sentence error = Sentence.of("terrain.missing", missing);

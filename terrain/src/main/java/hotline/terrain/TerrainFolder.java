@@ -23,7 +23,10 @@ public final class TerrainFolder {
   private static final Pattern FILE_NAME_PATTERN = Pattern.compile("(?i).*\\.dt[0-2]");
   private static final int DEPTH_MAX = 5;
 
-  /** Bounds the scan of a wrong folder. The Earth has 64,800 cells. */
+  /**
+   * The maximum number of directory entries to scan, in case the wrong folder is configured. The
+   * whole Earth needs only 64,800 tiles.
+   */
   private static final int ENTRIES_MAX = 250_000;
 
   private final Map<TileName, DtedFile> tiles = new HashMap<>();

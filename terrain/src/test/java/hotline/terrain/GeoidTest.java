@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class GeoidTest {
-  /** The expected heights are those of PROJ's unrounded grid. */
+  /** The expected heights come from the EGM96 grid of the PROJ library, before rounding. */
   @ParameterizedTest
   @CsvSource({"0, 0, 17.16", "46.5, 7.25, 49.74", "35, 38, 24.78", "5, 78, -104.68"})
   void heightMatchesThePublishedGrid(double lat, double lng, double metres) {

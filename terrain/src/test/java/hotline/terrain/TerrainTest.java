@@ -35,12 +35,12 @@ class TerrainTest {
   }
 
   /**
-   * Puts one peak on a plain that straddles the date line and the equator. The oracle is the
-   * geodesic distance from the footprint to the peak: a peak inside or within half a post must be
-   * found, and one that is more than a cell's diagonal away must not.
+   * Places one peak on a plain that straddles the date line and the equator. The expected result
+   * follows from the geodesic distance between the footprint and the peak. A peak within half the
+   * grid spacing must be included, and one that is farther than a grid cell's diagonal must not.
    */
   @Test
-  void peakIsFoundExactlyIfItIsUnderOrNextToTheFootprint() throws IOException {
+  void peakIsIncludedOnlyIfItIsUnderOrNextToTheFootprint() throws IOException {
     Chance chance = Chance.of(7);
     int found = 0;
     int missed = 0;
@@ -70,7 +70,7 @@ class TerrainTest {
     assertThat(List.of(found, missed)).allMatch(count -> count > 20);
   }
 
-  /** Returns a circle, or a star that is concave. */
+  /** Returns a random circle or a random star-shaped polygon. */
   private static Footprint randomFootprint(Chance chance) {
     Position centre =
         Position.ofDegrees(0.1 * chance.fraction() - 0.05, 179.95 + 0.1 * chance.fraction());
@@ -99,7 +99,7 @@ class TerrainTest {
   }
 
   @Test
-  void missingTilesAreNamed() throws IOException {
+  void errorListsTheMissingTiles() throws IOException {
     DtedWriter.write(folder, -1, -1, (_, _) -> 5);
     assertThatThrownBy(() -> groundUnder(circle(-0.5, -0.01, 3_000)))
         .isInstanceOf(BadInput.class)
@@ -117,7 +117,7 @@ class TerrainTest {
   }
 
   @Test
-  void voidIsRefusedOnlyUnderTheFootprint() throws IOException {
+  void missingElevationIsAnErrorOnlyUnderTheFootprint() throws IOException {
     DtedWriter.write(folder, 46, 7, (column, row) -> column == 60 && row == 60 ? -32_767 : 5);
     assertThatThrownBy(() -> groundUnder(CENTRE_OF_TILE))
         .hasMessageContaining("e007/n46 has no valid elevation at 46°30");
@@ -125,7 +125,7 @@ class TerrainTest {
   }
 
   @Test
-  void changedTruncatedAndForeignFilesAreNamed() throws IOException {
+  void errorNamesACorruptTruncatedOrUnsupportedFile() throws IOException {
     Path file = DtedWriter.write(folder, 46, 7, (_, _) -> 5);
     byte[] good = Files.readAllBytes(file);
     byte[] changed = good.clone();
