@@ -15,7 +15,7 @@ import unicodedata
 ZOOM_MAX = 13
 # The smallest population that is labelled at each zoom level. From level 9 on, any town may be.
 POPULATION_MIN = {2: 5e6, 3: 2e6, 4: 7e5, 5: 3e5, 6: 1e5, 7: 5e4, 8: 15e3}
-# Other spellings in Latin letters are numerous and often obscure, so only larger towns have them.
+# Alternative Latin spellings are numerous and often obscure, so only larger towns have them.
 LATIN_NAMES_POPULATION_MIN = 50_000
 RUSSIAN = re.compile(r"[А-ЯЁ][А-яЁё -]+")
 ARABIC = re.compile(r"[\u0621-\u0652 ]+")
@@ -78,7 +78,7 @@ def read_airports(folder, towns):
 
 
 def thin_labels(places, width, height):
-    """Raises the zoom level of each place until no weightier label is within the given pixels."""
+    """Raises the zoom level of each place until its label does not overlap a more important one."""
     waiting = sorted(places, key=lambda place: place["weight"], reverse=True)
     for place in waiting:
         place["x"] = place["lng"] / 360

@@ -22,15 +22,18 @@ public final class BackdropTiles {
 
   private BackdropTiles() {}
 
-  private static final class Shapes {
+  private static final class LazyShapes {
     static final TilePack PACK = new TilePack("shapes.bin", "application/vnd.mapbox-vector-tile");
   }
 
-  private static final class Relief {
+  private static final class LazyRelief {
     static final TilePack PACK = new TilePack("relief.bin", "image/webp");
   }
 
-  /** Returns a digest of the data. Tiles can be cached indefinitely under a path containing it. */
+  /**
+   * Returns a hash of the bundled map data. Tiles can be cached indefinitely under a URL that
+   * contains this hash.
+   */
   public static String version() {
     return new String(AtlasFiles.read("version.txt"), StandardCharsets.US_ASCII).strip();
   }
@@ -41,8 +44,8 @@ public final class BackdropTiles {
     return TileAddress.parse(path.substring(slash + 1))
         .flatMap(address ->
             switch (path.substring(0, slash)) {
-              case "shapes" -> Shapes.PACK.find(address);
-              case "relief" -> Relief.PACK.find(address);
+              case "shapes" -> LazyShapes.PACK.find(address);
+              case "relief" -> LazyRelief.PACK.find(address);
               case "places" -> Optional.of(labels(address));
               default -> Optional.empty();
             });

@@ -21,13 +21,13 @@ import org.sqlite.SQLiteConfig;
  */
 public record BaseMap(Path file, int minZoom, int maxZoom, String attribution, String version) {
   private static final int TILE_BYTES_MAX = 4 << 20;
-  private static final String TILES_OF_ZOOM =
+  private static final String SELECT_TILES_AT_ZOOM =
       "SELECT tile_data FROM tiles WHERE length(tile_data) <= "
           + TILE_BYTES_MAX
           + " AND zoom_level = ?";
 
   /**
-   * Reads the file's description, and checks one tile of each zoom level.
+   * Reads the metadata of an MBTiles file, and checks one tile of each zoom level.
    *
    * @throws IOException if the file is unusable; the message names it and gives the reason
    */
@@ -42,7 +42,7 @@ public record BaseMap(Path file, int minZoom, int maxZoom, String attribution, S
       }
       IntSummaryStatistics zooms = new IntSummaryStatistics();
       for (int zoom = 0; zoom <= TileAddress.ZOOM_MAX; zoom++) {
-        if (readTile(database, TILES_OF_ZOOM + " LIMIT 1", zoom).isPresent()) {
+        if (readTile(database, SELECT_TILES_AT_ZOOM + " LIMIT 1", zoom).isPresent()) {
           zooms.accept(zoom);
         }
       }
@@ -68,7 +68,7 @@ public record BaseMap(Path file, int minZoom, int maxZoom, String attribution, S
     }
     int row = (1 << address.zoom()) - 1 - address.y();
     try (Connection database = connect(file)) {
-      String query = TILES_OF_ZOOM + " AND tile_column = ? AND tile_row = ?";
+      String query = SELECT_TILES_AT_ZOOM + " AND tile_column = ? AND tile_row = ?";
       return readTile(database, query, address.zoom(), address.x(), row);
     } catch (SQLException e) {
       throw new IOException(file + " cannot be read: " + e.getMessage(), e);
@@ -105,7 +105,7 @@ public record BaseMap(Path file, int minZoom, int maxZoom, String attribution, S
     }
   }
 
-  /** Recognises the format by its signature, because one file may mix several formats. */
+  /** Detects a tile's image format from its first bytes, because one file may mix formats. */
   private static Optional<Tile> asImage(byte[] bytes) {
     String start = new String(bytes, 0, Math.min(12, bytes.length), StandardCharsets.ISO_8859_1);
     if (start.startsWith("PNG", 1)) {

@@ -12,22 +12,28 @@ import java.util.stream.LongStream;
  */
 final class NameIndex {
   private static final String SEPARATORS = " -–/,|";
-  private static final String IGNORED = ".'‘’`ʻʼʾʿـ";
+  private static final String IGNORED_CHARACTERS = ".'‘’`ʻʼʾʿـ";
   private static final String VARIANT_LETTERS = "ØŁĐÐĦƏةىیک";
   private static final String PLAIN_LETTERS = "OLDDHAهييك";
 
-  /** The folded form of each character of the Latin, Cyrillic and Arabic alphabets. */
-  private static final String[] FOLDED =
+  /**
+   * The precomputed search form (see {@link #fold}) of each character of the Latin, Cyrillic and
+   * Arabic alphabets, indexed by character code.
+   */
+  private static final String[] FOLDED_CHARACTERS =
       IntStream.range(0, 0x2020).mapToObj(c -> foldCharacter((char) c)).toArray(String[]::new);
 
   static final NameIndex WORLD = new NameIndex(PlaceTable.WORLD);
 
-  /** All folded names, row after row, each enclosed in vertical bars. */
+  /** The search forms of all names, concatenated in row order and delimited by vertical bars. */
   private final String names;
 
   private final int[] rowOffsets;
 
-  /** The sorted hash codes of the names, each with the name's offset in its lower half. */
+  /**
+   * One entry for each name, sorted for binary search. The upper 32 bits hold the name's hash code,
+   * and the lower 32 bits hold its offset in {@link #names}.
+   */
   private final long[] hashes;
 
   private NameIndex(PlaceTable table) {
@@ -76,11 +82,15 @@ final class NameIndex {
     return found < 0 ? -found - 2 : found;
   }
 
+  /**
+   * Returns the search form of a name: in upper case, without accents, full stops or apostrophes,
+   * and with single spaces between words.
+   */
   static String fold(String name) {
     StringBuilder folded = new StringBuilder();
     for (int i = 0; i < name.length(); i++) {
       char c = name.charAt(i);
-      String plain = c < FOLDED.length ? FOLDED[c] : String.valueOf(c);
+      String plain = c < FOLDED_CHARACTERS.length ? FOLDED_CHARACTERS[c] : String.valueOf(c);
       if (!plain.equals(" ") || (!folded.isEmpty() && folded.charAt(folded.length() - 1) != ' ')) {
         folded.append(plain);
       }
@@ -97,7 +107,7 @@ final class NameIndex {
     Normalizer.normalize(upper, Normalizer.Form.NFD)
         .chars()
         .filter(part -> Character.getType(part) != Character.NON_SPACING_MARK)
-        .filter(part -> IGNORED.indexOf(part) < 0)
+        .filter(part -> IGNORED_CHARACTERS.indexOf(part) < 0)
         .forEach(part -> {
           int variant = VARIANT_LETTERS.indexOf(part);
           plain.append(variant < 0 ? (char) part : PLAIN_LETTERS.charAt(variant));

@@ -27,7 +27,7 @@ final class PlaceTable {
   private final int zoomsOffset;
   private final int[] lineOffsets;
 
-  /** The texts of one row. Codes that do not apply are empty. */
+  /** The names and codes of one town or airport. A code that does not apply is empty. */
   record Names(
       String name, String country, String region, String icao, String iata, List<String> others) {
     boolean isAirport() {
@@ -38,7 +38,7 @@ final class PlaceTable {
       return icao.isEmpty() ? iata : icao;
     }
 
-    /** Returns everything by which the place can be typed. */
+    /** Returns every name and code by which a user can refer to the place. */
     List<String> all() {
       List<String> all = new ArrayList<>(List.of(name, icao, iata));
       all.addAll(others);
@@ -69,7 +69,7 @@ final class PlaceTable {
     return latitudes.length;
   }
 
-  /** Returns the rows from the southern latitude up to, but excluding, the northern one. */
+  /** Returns the indexes of the places in a range of latitudes, excluding its northern limit. */
   IntStream rowsBetween(double southDegrees, double northDegrees) {
     return IntStream.range(firstRowFrom(southDegrees), firstRowFrom(northDegrees));
   }

@@ -5,10 +5,10 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * A complete pyramid of tiles in one file. The file holds the number of tiles, an index, and the
- * tiles' bytes. The index has a key, an offset and a length for each tile, and is sorted by zoom
- * level, column and row. All numbers are big-endian integers of four bytes. Instances are
- * immutable.
+ * A bundled file that contains every map tile up to a maximum zoom level. The file holds the number
+ * of tiles, an index, and the tiles' bytes. The index has a key, an offset and a length for each
+ * tile, and is sorted by zoom level, column and row. All numbers are big-endian 32-bit integers.
+ * Instances are immutable.
  */
 final class TilePack {
   private static final int ENTRY_BYTES = 12;
@@ -21,15 +21,15 @@ final class TilePack {
     this.mediaType = mediaType;
   }
 
-  /** Returns a tile, or empty if the pyramid does not reach its zoom level. */
+  /** Returns a tile, or empty if its zoom level is higher than any in the file. */
   Optional<Tile> find(TileAddress address) {
     ByteBuffer numbers = ByteBuffer.wrap(file);
     int count = numbers.getInt(0);
-    long tilesAbove = ((1L << (2 * address.zoom())) - 1) / 3;
-    if (tilesAbove >= count) {
+    long tilesAtLowerZooms = ((1L << (2 * address.zoom())) - 1) / 3;
+    if (tilesAtLowerZooms >= count) {
       return Optional.empty();
     }
-    int number = (int) tilesAbove + (address.x() << address.zoom()) + address.y();
+    int number = (int) tilesAtLowerZooms + (address.x() << address.zoom()) + address.y();
     int entry = Integer.BYTES + number * ENTRY_BYTES;
     int start = Integer.BYTES + count * ENTRY_BYTES + numbers.getInt(entry + 4);
     int end = start + numbers.getInt(entry + 8);

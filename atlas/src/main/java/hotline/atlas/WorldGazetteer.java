@@ -21,7 +21,10 @@ public final class WorldGazetteer implements PlaceDirectory {
   private static final double NM_PER_DEGREE = 60;
   private static final double TOWN_RANGE_NM = 100;
 
-  /** The zoom level of a typical view. A town that is labelled there is a good reference. */
+  /**
+   * The zoom level of a typical map view. Towns that are labelled at this level are preferred as
+   * landmarks for describing a position.
+   */
   private static final int TYPICAL_ZOOM = 8;
 
   private WorldGazetteer() {}
@@ -36,7 +39,10 @@ public final class WorldGazetteer implements PlaceDirectory {
         .toList();
   }
 
-  /** Tries every reading of the text, because a comma may also be part of a name. */
+  /**
+   * Returns the rows that match a name with optional qualifiers, as in "Paris, TX, US". The text
+   * after a comma is tried both as part of the name and as a region or country.
+   */
   private static IntStream rowsMatching(String text, int qualifiersMax) {
     IntStream whole = NameIndex.WORLD.rowsNamed(text);
     int comma = text.lastIndexOf(',');
@@ -71,7 +77,10 @@ public final class WorldGazetteer implements PlaceDirectory {
         .toList();
   }
 
-  /** Sorts by prominence. Each doubling of the distance counts as two zoom levels. */
+  /**
+   * Sorts places by the zoom level at which they are first labelled, most prominent first. If a
+   * position is given, each doubling of the distance from it adds about two zoom levels.
+   */
   private static Stream<Integer> ranked(IntStream rows, @Nullable Position near) {
     return rows.boxed()
         .sorted(
@@ -116,10 +125,11 @@ public final class WorldGazetteer implements PlaceDirectory {
   private static double distanceNm(int row, Position position) {
     double lat = Math.toRadians(position.latNanodegrees() / 1e9);
     double rowLat = Math.toRadians(PlaceTable.WORLD.latDegrees(row));
-    double apart =
+    double lngDifference =
         Math.toRadians(PlaceTable.WORLD.lngDegrees(row) - position.lngNanodegrees() / 1e9);
     double cosine =
-        Math.sin(lat) * Math.sin(rowLat) + Math.cos(lat) * Math.cos(rowLat) * Math.cos(apart);
+        Math.sin(lat) * Math.sin(rowLat)
+            + Math.cos(lat) * Math.cos(rowLat) * Math.cos(lngDifference);
     return Math.toDegrees(Math.acos(Math.clamp(cosine, -1, 1))) * NM_PER_DEGREE;
   }
 }

@@ -37,7 +37,7 @@ class TilesTest {
   }
 
   @Test
-  void tilesContainWhatLiesThere() {
+  void tilesContainTheExpectedLayersAndPlaceLabels() {
     assertThat(tileText("shapes/6/33/22")).as("the Alps").contains("water", "river", "border");
     assertThat(tileText("shapes/6/10/39")).as("Pacific").contains("water").doesNotContain("river");
     assertThat(tileText("places/6/33/22")).contains("\tBern\n", "\tLSZH\n");
@@ -69,7 +69,7 @@ class TilesTest {
   }
 
   @Test
-  void baseMapCountsRowsFromTheSouth() throws Exception {
+  void baseMapFlipsTileRowsAndReadsItsMetadata() throws Exception {
     BaseMap map = BaseMap.open(writeMbtiles("png", "89504e470d0a1a0a"));
     assertThat(map.findTile("3/4/2").map(Tile::mediaType)).contains("image/png");
     assertThat(map.findTile("3/4/5")).isEmpty();

@@ -50,7 +50,7 @@ class WorldGazetteerTest {
   }
 
   @Test
-  void placeThatIsNotLocalNeedsItsCountryInEveryNotation() {
+  void distantPlaceRequiresItsCountryInPositionsCirclesAndRoutes() {
     InputReader input = InputReader.at(0).withGazetteer(WORLD, place -> place.latNanodegrees() < 0);
 
     for (String text : List.of("Tromso", "JFK", "180 60 NM from LSZH")) {
@@ -64,7 +64,7 @@ class WorldGazetteerTest {
   }
 
   @Test
-  void unambiguousTextOfAPlaceDenotesThatPlace() {
+  void unambiguousNameResolvesToTheOriginalPlace() {
     for (int row = 0; row < PlaceTable.WORLD.size(); row += 97) {
       Landmark place = PlaceTable.WORLD.landmark(row);
       assertThat(WORLD.find(place.name())).contains(place);
@@ -73,7 +73,7 @@ class WorldGazetteerTest {
   }
 
   @Test
-  void namedPointsTakePrecedence() {
+  void agreedNamedPointsTakePrecedenceOverTownsAndAirports() {
     Position agreed = Position.ofDegrees(45, 2);
     InputReader input =
         new InputReader(0, List.of(Map.entry("Paris", agreed), Map.entry("LSZH", agreed)), 0)
