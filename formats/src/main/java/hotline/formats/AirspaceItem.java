@@ -52,6 +52,7 @@ public final class AirspaceItem {
       Pattern.compile(
           "\\b(?:WI|WITHIN|AROUND|CORRIDOR|EXTEND\\w*|UMKREIS|RADIO|RAIO|RAGGIO)\\b|РАДИУС|YARIÇAP"
               + "|\\bR ?=|\\d ?NMR|\\d{4} ?[NS]|[NS]\\d{4}|°");
+
   private static final Pattern TIMESTAMP_PATTERN =
       Pattern.compile(
           "\\d{1,4}[-./]\\d\\d?[-./]\\d{1,4}(?:[T ][\\d:.]+ ?(?:Z|UTC|[-+][\\d:]+)?)?|[\\d:]+ ?(?:Z|UTC)?");

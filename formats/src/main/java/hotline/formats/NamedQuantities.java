@@ -88,8 +88,8 @@ final class NamedQuantities {
   }
 
   /**
-   * Finds a property that suggests a larger area than the item's geometry, and returns it as
-   * {@code name = value}.
+   * Finds a property that suggests a larger area than the item's geometry, and returns it as {@code
+   * name = value}.
    *
    * @param radiusMm the radius that is applied to the item's points and lines, or 0 for a polygon
    * @param sizeMm the largest radius that is consistent with the geometry

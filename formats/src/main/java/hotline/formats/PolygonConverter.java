@@ -46,6 +46,7 @@ public final class PolygonConverter {
    * as a drawing error.
    */
   private static final double MINOR_LOOP_FRACTION = 0.02;
+
   private static final double METRES_PER_DEGREE_LAT = 111_195;
 
   /**

@@ -16,8 +16,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests that each variation of a valid CSV file either yields the same flights, or is reported
- * with a message that gives the cause.
+ * Tests that each variation of a valid CSV file either yields the same flights, or is reported with
+ * a message that gives the cause.
  */
 class CsvVariationsTest {
   private static final String VALID =

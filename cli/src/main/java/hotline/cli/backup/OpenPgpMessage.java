@@ -157,7 +157,11 @@ final class OpenPgpMessage {
       }
     }
     throw new IOException(
-        "The key in " + keyFile + " does not open " + file + ". "
+        "The key in "
+            + keyFile
+            + " does not open "
+            + file
+            + ". "
             + describeDecryptionOptions(packets));
   }
 

@@ -53,6 +53,7 @@ final class TakOutbox {
 
     /** Whether the entry's events have been written to the current connection. */
     private boolean written;
+
     private long firstTakenNs;
     private long lastTakenNs;
 

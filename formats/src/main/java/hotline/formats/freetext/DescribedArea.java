@@ -16,8 +16,8 @@ import java.util.regex.Pattern;
  * <p>Each recognised phrase is converted to circles, corridors or polygons (see {@link Figure}),
  * and is replaced in the text by {@code §}. The figures describe the whole area only if the
  * remaining text contains no position, length or geometric term. Sectors, ellipses and arcs are
- * replaced by the full circles that enclose them. The patterns use the notation of
- * {@link MaskedText}.
+ * replaced by the full circles that enclose them. The patterns use the notation of {@link
+ * MaskedText}.
  */
 public final class DescribedArea {
   /**
@@ -76,8 +76,11 @@ public final class DescribedArea {
               + ")");
   private static final Pattern RADIUS_FIRST_PATTERN =
       MaskedText.compile(
-          "(?:" + RADIUS + "|\\b(?:WI|WITHIN|BTN # AND) #(?= (?:OF|FM|FROM|AROUND)))"
-              + LINK_WORDS + "@");
+          "(?:"
+              + RADIUS
+              + "|\\b(?:WI|WITHIN|BTN # AND) #(?= (?:OF|FM|FROM|AROUND)))"
+              + LINK_WORDS
+              + "@");
   private static final Pattern CENTRE_FIRST_PATTERN =
       MaskedText.compile("(?<!@[-, ]{0,3})@" + BRACKETED_REMARK + LINK_WORDS + RADIUS);
   private static final Pattern CHAIN_PATTERN = MaskedText.compile(POSITION_CHAIN);
@@ -114,6 +117,7 @@ public final class DescribedArea {
               + "|§[-,/ ]{0,3}[\\dO]{5}|[\\dO]{5}[A-Z]?[-,/ ]{0,3}§|\\b\\d{6} \\d{7}\\b"
               + "|\\b\\d\\d\\.\\d{3,}[ ,;/]{1,3}-?\\d{1,3}\\.\\d{3}|\\b\\d\\d[C-X] ?[A-Z]{2} ?\\d{4}"
               + "|(?<![A-Z])(?:NM|KM|MILES?|SM|MN|YARDS?)\\b|\\d[OIL] ?(?:NM|KM|M)\\b|\\d\\.? \\d?#");
+
   private static final Pattern SIZE_WORD_PATTERN =
       Pattern.compile(
           "\\b(?:RADIUS|RAYON|DIAMETER|ARC|\\w*CLOCKWISE|ELLIPSE|SIDES?|BUFFER|WID|WIDE|WIDTH)\\b");

@@ -83,8 +83,8 @@ public record StatedTime(String text, ValidityCheck coverage) {
               + "(?![: ]*AT ))");
 
   /**
-   * Matches a weekday. An abbreviation matches only in a context such as {@code ON SUN} or
-   * {@code MON-FRI}, because it may also be part of a name, as in SUN VALLEY.
+   * Matches a weekday. An abbreviation matches only in a context such as {@code ON SUN} or {@code
+   * MON-FRI}, because it may also be part of a name, as in SUN VALLEY.
    */
   private static final Pattern WEEKDAY_PATTERN =
       Pattern.compile(
@@ -113,10 +113,8 @@ public record StatedTime(String text, ValidityCheck coverage) {
     VAGUE_HOURS_PATTERN
         .matcher(rest)
         .results()
-        .forEach(
-            each ->
-                found.add(
-                    new StatedTime(each.group(), (validity, _) -> lastsAtLeastOneDay(validity))));
+        .forEach(each ->
+            found.add(new StatedTime(each.group(), (validity, _) -> lastsAtLeastOneDay(validity))));
     WEEKDAY_PATTERN.matcher(text).results().map(StatedTime::weekday).forEach(found::add);
     NO_END_PATTERN
         .matcher(rest)
