@@ -82,8 +82,8 @@ public final class FramedFile implements Closeable {
   private volatile byte @Nullable [] unconfirmedLastBatch;
 
   /**
-   * Whether the directory still needs syncing, without which a power cut could undo a {@link
-   * #rewrite}.
+   * Whether the directory still needs syncing, without which a power cut could undo the creation of
+   * the file or a {@link #rewrite}.
    */
   private boolean directoryUnsynced;
 
@@ -112,29 +112,21 @@ public final class FramedFile implements Closeable {
   public record OpenedFile(FramedFile file, List<byte[]> contents) {}
 
   /**
-   * Opens or creates the file, and truncates an incomplete batch that a crash left at its end.
+   * Opens or creates the file, and truncates an incomplete batch that a crash left at its end. If
+   * the disk cannot be written, the frames are still returned, and the next write retries the
+   * truncation.
    *
    * @throws DamagedFileException if data before the last synced batch is corrupt
    */
   public static OpenedFile open(Path path) throws IOException {
-    boolean isNew = !Files.exists(path);
     FileChannel channel =
         FileChannel.open(
             path, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
     try {
-      if (isNew) {
-        syncParentFolder(path);
-      }
       byte[] bytes = Files.readAllBytes(path);
       Frames.ScanResult scan = Frames.scan(path, bytes);
-      if (scan.end() < channel.size()) {
-        channel.truncate(scan.end());
-        channel.force(true);
-      }
       FramedFile file = new FramedFile(path, channel, scan);
-      if (!isNew) {
-        file.confirmLastBatch(Arrays.copyOfRange(bytes, scan.lastBatchStart(), scan.end()));
-      }
+      file.recoverAfterOpen(bytes, scan);
       return new OpenedFile(file, scan.contents());
     } catch (IOException | RuntimeException e) {
       channel.close();
@@ -143,12 +135,19 @@ public final class FramedFile implements Closeable {
   }
 
   /**
-   * Writes and syncs the last batch again. If its first sync failed, Linux still returns it from
-   * the page cache, but will never write it to the disk. A later batch could then survive a power
-   * cut without it, and the file would be refused as damaged.
+   * Completes the syncs that an earlier process may have left undone, and removes an incomplete
+   * batch.
+   *
+   * <p>The last batch is written again. If its first sync failed, Linux still returns it from the
+   * page cache, but will never write it to the disk. A later batch could then survive a power cut
+   * without it, and the file would be refused as damaged.
    */
-  private void confirmLastBatch(byte[] batch) {
-    unconfirmedLastBatch = batch;
+  private void recoverAfterOpen(byte[] bytes, Frames.ScanResult scan) {
+    directoryUnsynced = true;
+    mayHaveTornTail = scan.end() < bytes.length;
+    if (scan.end() > 0) {
+      unconfirmedLastBatch = Arrays.copyOfRange(bytes, scan.lastBatchStart(), scan.end());
+    }
     try {
       recoverBeforeWrite();
     } catch (IOException e) {
@@ -423,10 +422,11 @@ public final class FramedFile implements Closeable {
       // After a failed write or sync, the bytes after the known end are undefined.
       channel.truncate(durableLength);
       channel.force(true);
+      mayHaveTornTail = false;
     }
   }
 
-  /** Writes one batch. Only the thread that has set {@code writing} calls this. */
+  /** Writes one batch. Only the thread that has set {@link #writeInProgress} calls this. */
   private void writeBatch(List<byte[]> contents) throws IOException {
     if (!contents.isEmpty()) {
       durableLength = writeAndSyncBatch(channel, contents, nextBatchNumber, durableLength);

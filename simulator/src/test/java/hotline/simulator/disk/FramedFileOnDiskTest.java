@@ -6,6 +6,8 @@ import hotline.node.store.FramedFile;
 import hotline.simulator.world.Seed;
 import java.io.IOException;
 import java.nio.file.FileSystem;
+import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -64,8 +66,7 @@ class FramedFileOnDiskTest {
           }
           FramedFile.OpenedFile opened = openFramedFile(disk.fileSystem());
           file = opened.file();
-          List<String> recovered =
-              opened.contents().stream().map(HexFormat.of()::formatHex).toList();
+          List<String> recovered = framesOf(opened);
           List<List<String>> allowed = new ArrayList<>(List.of(List.copyOf(durable)));
           for (List<String> each : failed) {
             allowed.add(Stream.concat(durable.stream(), each.stream()).toList());
@@ -103,6 +104,58 @@ class FramedFileOnDiskTest {
   }
 
   /**
+   * A disk that cannot sync can still be read. The incomplete batch at the end of the file must
+   * neither hide the durable frames nor remain in front of a later batch.
+   */
+  @Test
+  void fileWithAnIncompleteBatchOpensWhileSyncsFail() throws IOException {
+    for (long seed = 0; seed < SEED_COUNT; seed++) {
+      Seed.RandomStream random = new Seed(seed).stream("frames");
+      SimDisk disk = new SimDisk("machine", random::nextIntBelow, NO_OP_DISK_LISTENER);
+      List<String> durable = randomBatch(random);
+      try (FramedFile file = openFramedFile(disk.fileSystem()).file()) {
+        assertThat(writeBatch(file, durable)).isTrue();
+      }
+      Files.write(disk.fileSystem().getPath("/frames"), new byte[3], StandardOpenOption.APPEND);
+      disk.syncAll();
+
+      disk.setFailing(true);
+      FramedFile.OpenedFile opened = openFramedFile(disk.fileSystem());
+      assertThat(framesOf(opened)).as("seed %d", seed).isEqualTo(durable);
+
+      disk.setFailing(false);
+      List<String> later = randomBatch(random);
+      assertThat(writeBatch(opened.file(), later)).isTrue();
+      disk.recoverFromPowerCut();
+      assertThat(framesOf(openFramedFile(disk.fileSystem())))
+          .as("seed %d", seed)
+          .isEqualTo(Stream.concat(durable.stream(), later.stream()).toList());
+    }
+  }
+
+  /**
+   * If the folder could not be synced when the file was created or replaced, a power cut can undo
+   * that change, even after the file has been opened again and appended to.
+   */
+  @Test
+  void fileThatWasCreatedWhileSyncsFailedKeepsLaterFrames() throws IOException {
+    for (long seed = 0; seed < SEED_COUNT; seed++) {
+      Seed.RandomStream random = new Seed(seed).stream("frames");
+      SimDisk disk = new SimDisk("machine", random::nextIntBelow, NO_OP_DISK_LISTENER);
+      disk.setFailing(true);
+      openFramedFile(disk.fileSystem()).file().close();
+
+      disk.setFailing(false);
+      List<String> durable = randomBatch(random);
+      assertThat(writeBatch(openFramedFile(disk.fileSystem()).file(), durable)).isTrue();
+      disk.recoverFromPowerCut();
+      assertThat(framesOf(openFramedFile(disk.fileSystem())))
+          .as("seed %d", seed)
+          .isEqualTo(durable);
+    }
+  }
+
+  /**
    * Even if a rewrite of the file fails, the file must contain either all the original durable
    * frames or their complete replacement.
    */
@@ -136,7 +189,7 @@ class FramedFileOnDiskTest {
         disk.recoverFromPowerCut();
         FramedFile.OpenedFile opened = openFramedFile(disk.fileSystem());
         opened.file().close();
-        durable = opened.contents().stream().map(HexFormat.of()::formatHex).toList();
+        durable = framesOf(opened);
         assertThat(durable).as("seed %d, step %d", seed, step).isIn(allowed);
         rewrittenCount += durable.equals(replacementFrames) ? 1 : 0;
         keptOriginalCount += durable.equals(replacementFrames) ? 0 : 1;
@@ -148,6 +201,10 @@ class FramedFileOnDiskTest {
 
   private static FramedFile.OpenedFile openFramedFile(FileSystem fileSystem) throws IOException {
     return FramedFile.open(fileSystem.getPath("/frames"));
+  }
+
+  private static List<String> framesOf(FramedFile.OpenedFile opened) {
+    return opened.contents().stream().map(HexFormat.of()::formatHex).toList();
   }
 
   /**
