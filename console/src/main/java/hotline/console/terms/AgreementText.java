@@ -23,6 +23,8 @@ public record AgreementText(TermsViews.Terms terms) {
   /** The clauses whose first value is the name of a party. */
   private static final Set<String> PARTY_CLAUSES = Set.of("host", "posts", "seats");
 
+  private static final Sentence ZERO_SECONDS = Sentence.of("clause.unit.s", BigDecimal.ZERO);
+
   private static final Set<String> TEXT_KEYS = Set.copyOf(Language.ENGLISH.keys());
 
   /** The sections in the order of reading, each with the numbers of its clauses. */
@@ -112,7 +114,8 @@ public record AgreementText(TermsViews.Terms terms) {
         + (nanodegrees < 0 ? negative : positive);
   }
 
-  private static Sentence reword(Sentence clause) {
+  /** Returns the plain sentence for one numbered clause. */
+  static Sentence reword(Sentence clause) {
     String name = nameOf(clause);
     Object heading = clause.values().get(1);
     Object text = textOf(clause);
@@ -130,6 +133,9 @@ public record AgreementText(TermsViews.Terms terms) {
       key += ".none";
     } else {
       values.add(text);
+    }
+    if (name.equals("notice-lead") && values.contains(ZERO_SECONDS)) {
+      return Sentence.of("agreement.notice-lead.none");
     }
     if (PARTY_CLAUSES.contains(name)) {
       values.set(0, Format.party(values.getFirst().toString()));
