@@ -19,7 +19,7 @@ import java.util.zip.ZipInputStream;
  * item affects only that item, whereas an error in the file's structure rejects the whole file.
  */
 public final class AirspaceFile {
-  static final int ITEMS_MAX = 250_000;
+  static final int ITEMS_PER_FILE_MAX = 250_000;
   private static final int DISTINCT_PROPERTY_NAMES_MAX = 500;
   private static final int ZIP_ENTRIES_MAX = 10_000;
 
@@ -29,16 +29,16 @@ public final class AirspaceFile {
    */
   private static final int COMPRESSION_RATIO_MAX = 300;
 
-  private static final long UNPACKED_BYTES_MAX = 256L << 20;
-  private static final Pattern NOTAM_MARKER_PATTERN =
+  private static final long UNZIPPED_BYTES_MAX = 256L << 20;
+  private static final Pattern NOTAM_DETECTION_PATTERN =
       Pattern.compile("\\bNOTAM[NRC]\\b|(?<!\\S)Q\\)");
-  private static final Pattern OPENAIR_MARKER_PATTERN = Pattern.compile("(?mi)^\\h*AC\\h");
+  private static final Pattern OPENAIR_DETECTION_PATTERN = Pattern.compile("(?mi)^\\h*AC\\h");
 
   private final List<AirspaceItem> items = new ArrayList<>();
   private final Set<String> propertyNames = new TreeSet<>();
   private final long heapBytesMax;
   private long estimatedHeapBytes;
-  private String format = "";
+  private String formatName = "";
   private boolean decodedAsWindows1252;
 
   private AirspaceFile(long heapBytesMax) {
@@ -52,13 +52,14 @@ public final class AirspaceFile {
    * @throws BadInput if the file is malformed, too large or contains no items
    */
   public static AirspaceFile read(byte[] bytes, long heapBytesMax) {
-    UnsupportedFormats.rejectBySignature(bytes);
+    UnsupportedFormats.rejectByMagicNumber(bytes);
     AirspaceFile file = new AirspaceFile(heapBytesMax);
     try {
       if (bytes.length > 2 && bytes[0] == 'P' && bytes[1] == 'K' && bytes[2] < '\t') {
         file.readZip(bytes);
       } else {
-        file.readText(new ItemLimitedReader(new ByteArrayInputStream(bytes), bytes.length));
+        file.detectFormatAndParse(
+            new ItemLimitedReader(new ByteArrayInputStream(bytes), bytes.length));
       }
     } catch (IOException e) {
       throw new BadInput("import.zip-damaged");
@@ -69,27 +70,28 @@ public final class AirspaceFile {
     return file;
   }
 
-  private void readText(ItemLimitedReader text) throws IOException {
-    String head = text.peekStart().stripLeading();
-    if (head.startsWith("{") || head.startsWith("[") || head.matches("(?s)//[^{]*+\\{.*")) {
-      format = "GeoJSON";
-      GeoJsonParser.read(text, this::addItem);
-    } else if (head.startsWith("<")) {
-      UnsupportedFormats.rejectByXmlElements(head);
-      format = "KML";
-      KmlParser.read(text, this::addItem);
-    } else if (OPENAIR_MARKER_PATTERN.matcher(head).find()
-        && (head.contains("\nAL ") || !NOTAM_MARKER_PATTERN.matcher(head).find())) {
-      format = "OpenAir";
-      OpenAirParser.read(text, this::addItem);
-    } else if (NOTAM_MARKER_PATTERN.matcher(head).find()
-        || NotamParser.US_DOMESTIC_NOTAM_PATTERN.matcher(head).find()) {
-      format = "NOTAM";
-      NotamParser.read(text, this::addItem);
+  private void detectFormatAndParse(ItemLimitedReader reader) throws IOException {
+    String textStart = reader.peekFirstChunk().stripLeading();
+    if (textStart.startsWith("{") || textStart.startsWith("[")
+        || textStart.matches("(?s)//[^{]*+\\{.*")) {
+      formatName = "GeoJSON";
+      GeoJsonParser.read(reader, this::addItem);
+    } else if (textStart.startsWith("<")) {
+      UnsupportedFormats.rejectByXmlElements(textStart);
+      formatName = "KML";
+      KmlParser.read(reader, this::addItem);
+    } else if (OPENAIR_DETECTION_PATTERN.matcher(textStart).find()
+        && (textStart.contains("\nAL ") || !NOTAM_DETECTION_PATTERN.matcher(textStart).find())) {
+      formatName = "OpenAir";
+      OpenAirParser.read(reader, this::addItem);
+    } else if (NOTAM_DETECTION_PATTERN.matcher(textStart).find()
+        || NotamParser.US_DOMESTIC_NOTAM_PATTERN.matcher(textStart).find()) {
+      formatName = "NOTAM";
+      NotamParser.read(reader, this::addItem);
     } else {
       throw new BadInput("import.no-items");
     }
-    decodedAsWindows1252 |= text.isEncodingGuessed();
+    decodedAsWindows1252 |= reader.isEncodingGuessed();
   }
 
   /**
@@ -97,21 +99,21 @@ public final class AirspaceFile {
    * validation.
    */
   private void readZip(byte[] bytes) throws IOException {
-    long remainingBytes = Math.min(UNPACKED_BYTES_MAX, (long) bytes.length * COMPRESSION_RATIO_MAX);
+    long remainingBytes = Math.min(UNZIPPED_BYTES_MAX, (long) bytes.length * COMPRESSION_RATIO_MAX);
     try (var zip =
         new ZipInputStream(new ByteArrayInputStream(bytes), StandardCharsets.ISO_8859_1)) {
-      int count = 0;
+      int entryCount = 0;
       boolean hasShapefile = false;
       for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
         String name = entry.getName().toLowerCase(Locale.ROOT);
         hasShapefile |= name.endsWith(".shp");
         if (name.endsWith(".kml") && !name.startsWith("__macosx/")) {
-          ItemLimitedReader text = new ItemLimitedReader(zip, remainingBytes);
-          readText(text);
-          remainingBytes = text.bytesLeft();
+          ItemLimitedReader reader = new ItemLimitedReader(zip, remainingBytes);
+          detectFormatAndParse(reader);
+          remainingBytes = reader.remainingByteAllowance();
         }
         remainingBytes -= zip.skip(remainingBytes + 1);
-        if (remainingBytes < 0 || ++count > ZIP_ENTRIES_MAX) {
+        if (remainingBytes < 0 || ++entryCount > ZIP_ENTRIES_MAX) {
           throw new BadInput("import.zip-too-large");
         }
       }
@@ -125,8 +127,8 @@ public final class AirspaceFile {
   }
 
   private void addItem(AirspaceItem item) {
-    if (items.size() == ITEMS_MAX) {
-      throw new BadInput("import.too-many-items", ITEMS_MAX);
+    if (items.size() == ITEMS_PER_FILE_MAX) {
+      throw new BadInput("import.too-many-items", ITEMS_PER_FILE_MAX);
     }
     estimatedHeapBytes += item.estimateHeapBytes();
     if (estimatedHeapBytes > heapBytesMax) {
@@ -150,7 +152,7 @@ public final class AirspaceFile {
   }
 
   public String formatName() {
-    return format;
+    return formatName;
   }
 
   /** Returns whether the text was decoded as Windows-1252. */

@@ -35,20 +35,20 @@ public final class AirspaceItem {
    * The length at which property names and values are truncated. No valid height, time or distance
    * is this long, so a truncated value cannot be mistaken for a valid one.
    */
-  private static final int VALUE_LENGTH_MAX = 240;
+  private static final int PROPERTY_CHARS_MAX = 240;
 
-  private static final int REMARK_LENGTH_MAX = 20_000;
-  private static final int STATED_VALUES_MAX = 200;
-  private static final long REMARK_TOLERANCE_MM = 100_000;
-  private static final Pattern MARKUP_PATTERN =
+  private static final int FREE_TEXT_CHARS_MAX = 20_000;
+  private static final int VALUES_FROM_FREE_TEXT_MAX = 200;
+  private static final long SIZE_COMPARISON_TOLERANCE_MM = 100_000;
+  private static final Pattern HTML_OR_WHITESPACE_PATTERN =
       Pattern.compile("(?:<[^<>]{0,200}>|&nbsp;|[\\s\\h])++");
 
   /** A quick filter: text that does not match contains no height, size or time. */
-  private static final Pattern QUANTITY_HINT_PATTERN =
+  private static final Pattern HEIGHT_SIZE_OR_TIME_HINT_PATTERN =
       Pattern.compile("(?i)\\d|UNL|DAY|SUN|SAT|FRI|SR|HJ|HN|NIGHT|UFN|FURTHER");
 
   /** Matches words and coordinates that suggest that a text describes a horizontal area. */
-  private static final Pattern EXTENT_HINT_PATTERN =
+  private static final Pattern AREA_DESCRIPTION_HINT_PATTERN =
       Pattern.compile(
           "\\b(?:WI|WITHIN|AROUND|CORRIDOR|EXTEND\\w*|UMKREIS|RADIO|RAIO|RAGGIO)\\b|РАДИУС|YARIÇAP"
               + "|\\bR ?=|\\d ?NMR|\\d{4} ?[NS]|[NS]\\d{4}|°");
@@ -56,11 +56,11 @@ public final class AirspaceItem {
   private static final Pattern TIMESTAMP_PATTERN =
       Pattern.compile(
           "\\d{1,4}[-./]\\d\\d?[-./]\\d{1,4}(?:[T ][\\d:.]+ ?(?:Z|UTC|[-+][\\d:]+)?)?|[\\d:]+ ?(?:Z|UTC)?");
-  private static final Pattern METADATA_NAME_PATTERN =
+  private static final Pattern METADATA_PROPERTY_NAME_PATTERN =
       Pattern.compile("(?i)creat|updat|modif|edit|issue|publi|stamp|revis|airac|version|source");
 
   /** Matches the names of properties that give an additional period, such as {@code start_2}. */
-  private static final Pattern SECOND_PERIOD_NAME_PATTERN =
+  private static final Pattern EXTRA_PERIOD_PROPERTY_NAME_PATTERN =
       Pattern.compile(
           "(?i)(?:start|begin|from|end|until|to|date|time)[_ ]?[2-9]$|backup|reserve|extend");
 
@@ -108,22 +108,22 @@ public final class AirspaceItem {
    * The highest height in the names and descriptions of the enclosing KML folders, if any. It is
    * checked only if the flight's ceiling is taken from the altitudes of the item's coordinates.
    */
-  List<StatedHeight> folderHeights = List.of();
+  List<StatedHeight> kmlFolderHeights = List.of();
 
   /**
    * Name-value pairs that may be heights or sizes but cannot be mapped to a field of the flight,
    * such as the rows of an HTML table in a description.
    */
-  private final List<Map.Entry<String, String>> otherQuantities = new ArrayList<>();
+  private final List<Map.Entry<String, String>> unmappedHeightsAndSizes = new ArrayList<>();
 
   /** The values that consist of a date or a timestamp, including the item's own start and end. */
-  private final List<String> timestamps = new ArrayList<>();
+  private final List<String> timestampValues = new ArrayList<>();
 
   /** The dates and times that the item's free text mentions. */
   final List<StatedTime> statedTimes = new ArrayList<>();
 
   /** The areas that the item's names and descriptions describe in words. */
-  private final List<DescribedArea> remarkedAreas = new ArrayList<>();
+  private final List<DescribedArea> areasInFreeText = new ArrayList<>();
 
   public AirspaceItem(int lineNumber) {
     this.lineNumber = lineNumber;
@@ -134,7 +134,7 @@ public final class AirspaceItem {
   }
 
   public static String truncate(String text) {
-    return text.substring(0, Math.min(text.length(), VALUE_LENGTH_MAX));
+    return text.substring(0, Math.min(text.length(), PROPERTY_CHARS_MAX));
   }
 
   /** Returns a copy of this item. A parser makes one copy for each period of activity. */
@@ -146,10 +146,10 @@ public final class AirspaceItem {
     copy.warnings.addAll(warnings);
     copy.statedHeights.addAll(statedHeights);
     copy.possibleHeights.addAll(possibleHeights);
-    copy.otherQuantities.addAll(otherQuantities);
-    copy.timestamps.addAll(timestamps);
+    copy.unmappedHeightsAndSizes.addAll(unmappedHeightsAndSizes);
+    copy.timestampValues.addAll(timestampValues);
     copy.statedTimes.addAll(statedTimes);
-    copy.remarkedAreas.addAll(remarkedAreas);
+    copy.areasInFreeText.addAll(areasInFreeText);
     copy.error = error;
     return copy;
   }
@@ -158,14 +158,14 @@ public final class AirspaceItem {
    * Collects the heights, sizes and times in a property's value, for comparison with the flight.
    * Timestamps that are metadata, such as a creation date, are ignored.
    */
-  void readProperty(String name, String value) {
+  void scanPropertyValue(String name, String value) {
     if (!TIMESTAMP_PATTERN.matcher(value).matches()
-        || SECOND_PERIOD_NAME_PATTERN.matcher(name).find()) {
-      readRemark(value);
+        || EXTRA_PERIOD_PROPERTY_NAME_PATTERN.matcher(name).find()) {
+      scanFreeText(value);
     } else if (value.matches("\\d+[-./].*")
-        && !METADATA_NAME_PATTERN.matcher(name).find()
-        && checkCapacityFor(value)) {
-      timestamps.add(truncate(value));
+        && !METADATA_PROPERTY_NAME_PATTERN.matcher(name).find()
+        && checkScanLimits(value)) {
+      timestampValues.add(truncate(value));
     }
   }
 
@@ -173,9 +173,9 @@ public final class AirspaceItem {
    * Collects a name-value pair for comparison with the flight, if the name suggests a height or a
    * size. The pair does not become a property of the item.
    */
-  void readOtherQuantity(String name, String value) {
-    if (NamedQuantities.suggestsQuantity(name) && checkCapacityFor(value)) {
-      otherQuantities.add(Map.entry(truncate(name), truncate(value.strip())));
+  void collectIfHeightOrSize(String name, String value) {
+    if (HeightAndSizeProperties.suggestsHeightOrSize(name) && checkScanLimits(value)) {
+      unmappedHeightsAndSizes.add(Map.entry(truncate(name), truncate(value.strip())));
     }
   }
 
@@ -183,68 +183,75 @@ public final class AirspaceItem {
    * Returns whether a text is short enough to be analysed, and the item can store further values.
    * If not, it ensures that the item has a warning.
    */
-  private boolean checkCapacityFor(String text) {
+  private boolean checkScanLimits(String text) {
     int count =
         Stream.of(
                 statedHeights,
                 possibleHeights,
-                otherQuantities,
+                unmappedHeightsAndSizes,
                 statedTimes,
-                timestamps,
-                remarkedAreas)
+                timestampValues,
+                areasInFreeText)
             .mapToInt(List::size)
             .sum();
-    boolean hasRoom = text.length() <= REMARK_LENGTH_MAX && count <= STATED_VALUES_MAX;
+    boolean hasRoom = text.length() <= FREE_TEXT_CHARS_MAX && count <= VALUES_FROM_FREE_TEXT_MAX;
     if (!hasRoom && warnings.isEmpty()) {
       warnings.add(Sentence.of("import.not-understood", truncate(text)));
     }
     return hasRoom;
   }
 
-  private List<Map.Entry<String, String>> namedValues() {
-    return Stream.concat(properties.entrySet().stream(), otherQuantities.stream()).toList();
+  private List<Map.Entry<String, String>> allNameValuePairs() {
+    return Stream.concat(properties.entrySet().stream(), unmappedHeightsAndSizes.stream()).toList();
   }
 
   /** Collects the heights, sizes and times in free text, for comparison with the flight. */
-  void readRemark(String text) {
-    if (!QUANTITY_HINT_PATTERN.matcher(text).find()) {
+  void scanFreeText(String text) {
+    if (!HEIGHT_SIZE_OR_TIME_HINT_PATTERN.matcher(text).find()) {
       return;
     }
-    String plain = MARKUP_PATTERN.matcher(text).replaceAll(" ").toUpperCase(Locale.ROOT);
-    if (!checkCapacityFor(plain)) {
+    String plain =
+        HTML_OR_WHITESPACE_PATTERN.matcher(text).replaceAll(" ").toUpperCase(Locale.ROOT);
+    if (!checkScanLimits(plain)) {
       return;
     }
     statedHeights.addAll(StatedHeight.findAll(plain));
     possibleHeights.addAll(StatedHeight.findPossible(plain));
     statedTimes.addAll(StatedTime.findAll(plain));
-    if (DescribedArea.mentionsSize(plain) || EXTENT_HINT_PATTERN.matcher(plain).find()) {
-      remarkedAreas.add(DescribedArea.of(plain));
+    if (DescribedArea.mentionsSize(plain) || AREA_DESCRIPTION_HINT_PATTERN.matcher(plain).find()) {
+      areasInFreeText.add(DescribedArea.of(plain));
     }
   }
 
   /** Returns a warning if the item mentions a height that may lie outside the floor and ceiling. */
   public Optional<Sentence> checkStatedHeights(String floor, String ceiling) {
-    StatedHeight low = StatedHeight.ofLimit(floor).orElse(null);
-    StatedHeight high = StatedHeight.ofLimit(ceiling).orElse(null);
+    StatedHeight floorHeight = StatedHeight.ofLimit(floor).orElse(null);
+    StatedHeight ceilingHeight = StatedHeight.ofLimit(ceiling).orElse(null);
     // A number without a unit has several interpretations. If one of them equals the floor or the
     // ceiling, the property is assumed to restate that limit.
     Stream<StatedHeight> propertyHeights =
-        NamedQuantities.heights(namedValues()).stream()
-            .filter(readings ->
-                readings.stream()
-                    .noneMatch(each -> restatesLimit(each, low) || restatesLimit(each, high)))
+        HeightAndSizeProperties.findHeightInterpretations(allNameValuePairs()).stream()
+            .filter(interpretations ->
+                interpretations.stream()
+                    .noneMatch(
+                        each -> equalsVerticalLimit(each, floorHeight)
+                            || equalsVerticalLimit(each, ceilingHeight)))
             .flatMap(List::stream);
-    boolean isDrawnCeiling = ceiling.equals(properties.get("altitude.top"));
+    boolean isCeilingFromCoordinates = ceiling.equals(properties.get("altitude.top"));
     Stream<StatedHeight> possibleCeilings =
         Stream.concat(
-            possibleHeights.stream(), isDrawnCeiling ? folderHeights.stream() : Stream.empty());
+            possibleHeights.stream(),
+            isCeilingFromCoordinates ? kmlFolderHeights.stream() : Stream.empty());
     return Stream.concat(statedHeights.stream(), propertyHeights)
         .filter(stated ->
-            (low != null && mayLieBelow(stated, low) && !restatesLimit(stated, high))
-                || (high != null && mayExceed(stated, low, high)))
+            (floorHeight != null && mayLieBelowFloor(stated, floorHeight)
+                && !equalsVerticalLimit(stated, ceilingHeight))
+                || (ceilingHeight != null && mayExceedCeiling(stated, floorHeight, ceilingHeight)))
         .findFirst()
         .or(() ->
-            possibleCeilings.filter(each -> high != null && mayExceed(each, low, high)).findFirst())
+            possibleCeilings.filter(
+                each -> ceilingHeight != null && mayExceedCeiling(each, floorHeight, ceilingHeight))
+                    .findFirst())
         .map(stated -> Sentence.of("import.other-height", stated.text(), floor, ceiling));
   }
 
@@ -252,20 +259,20 @@ public final class AirspaceItem {
    * Returns the difference within which a height counts as equal to a floor or ceiling. It allows
    * for rounding in conversions between feet and metres.
    */
-  private static double toleranceFeet(StatedHeight limit) {
+  private static double heightToleranceFeet(StatedHeight limit) {
     return Math.clamp(limit.feet() / 50, 10, 100);
   }
 
-  private static boolean restatesLimit(StatedHeight stated, @Nullable StatedHeight limit) {
+  private static boolean equalsVerticalLimit(StatedHeight stated, @Nullable StatedHeight limit) {
     return limit != null
         && (limit.aboveGround() || !stated.aboveGround())
-        && Math.min(stated.feet(), limit.feet()) + toleranceFeet(limit)
+        && Math.min(stated.feet(), limit.feet()) + heightToleranceFeet(limit)
             >= Math.max(stated.feet(), limit.feet());
   }
 
-  private static boolean mayLieBelow(StatedHeight stated, StatedHeight floor) {
+  private static boolean mayLieBelowFloor(StatedHeight stated, StatedHeight floor) {
     // The ground elevation is unknown here, so any altitude may lie below an AGL floor.
-    return stated.feet() <= floor.feet() - toleranceFeet(floor)
+    return stated.feet() <= floor.feet() - heightToleranceFeet(floor)
         || (floor.aboveGround() && floor.feet() > 0 && !stated.aboveGround());
   }
 
@@ -284,13 +291,15 @@ public final class AirspaceItem {
    * @param startAndEnd the texts from which the validity was read
    */
   public Optional<Sentence> checkTimestamps(TimeInterval validity, long nowUs, String startAndEnd) {
-    return timestamps.stream()
-        .filter(value -> !startAndEnd.contains(value) && !isCovered(value, validity, nowUs))
+    return timestampValues.stream()
+        .filter(value ->
+            !startAndEnd.contains(value) && !isPastOrWithinValidity(value, validity, nowUs))
         .findFirst()
         .map(value -> Sentence.of("import.other-time", value));
   }
 
-  private static boolean isCovered(String timestamp, TimeInterval validity, long nowUs) {
+  private static boolean isPastOrWithinValidity(
+      String timestamp, TimeInterval validity, long nowUs) {
     return TypedTime.read(timestamp, nowUs)
         .asOptional()
         .map(us -> us <= nowUs || (validity.startUs() <= us && us <= validity.endUs()))
@@ -299,7 +308,7 @@ public final class AirspaceItem {
                 .allMatch(date -> date.coverage().isCoveredBy(validity, nowUs)));
   }
 
-  private static boolean mayExceed(
+  private static boolean mayExceedCeiling(
       StatedHeight stated, @Nullable StatedHeight floor, StatedHeight ceiling) {
     if (Double.isInfinite(ceiling.feet())) {
       return false;
@@ -307,7 +316,7 @@ public final class AirspaceItem {
     // The ground elevation is unknown here, so any AGL height may exceed a ceiling that is an
     // altitude or a flight level.
     boolean isFloor = floor != null && floor.aboveGround() && stated.feet() <= floor.feet();
-    return stated.feet() >= ceiling.feet() + toleranceFeet(ceiling)
+    return stated.feet() >= ceiling.feet() + heightToleranceFeet(ceiling)
         || (stated.aboveGround() && !ceiling.aboveGround() && stated.feet() > 0 && !isFloor);
   }
 
@@ -318,8 +327,8 @@ public final class AirspaceItem {
    * @param radiusMm the radius that is applied to the item's points and lines
    */
   public Optional<Sentence> checkRemarkedSize(long radiusMm) {
-    if (remarkedAreas.isEmpty()
-        && NamedQuantities.findLargerSize(namedValues(), radiusMm, 0).isEmpty()) {
+    if (areasInFreeText.isEmpty()
+        && HeightAndSizeProperties.findLargerSize(allNameValuePairs(), radiusMm, 0).isEmpty()) {
       return Optional.empty();
     }
     List<Position> points = shapes.stream().flatMap(each -> each.positions().stream()).toList();
@@ -327,8 +336,8 @@ public final class AirspaceItem {
     // A polygon may approximate a circle. Its radius is then half its span, plus a small allowance
     // because the corners need not lie exactly opposite each other.
     boolean isPolygon = shapes.getFirst().kind() == Shape.Kind.RING;
-    long sizeMm = REMARK_TOLERANCE_MM + (isPolygon ? spanMm * 51 / 100 : radiusMm);
-    return remarkedAreas.stream()
+    long sizeMm = SIZE_COMPARISON_TOLERANCE_MM + (isPolygon ? spanMm * 51 / 100 : radiusMm);
+    return areasInFreeText.stream()
         .filter(area ->
             area.longestLengthMm() > sizeMm
                 || (isPolygon && area.longestLengthMm() > 0 && area.text().contains("BUFFER"))
@@ -336,7 +345,7 @@ public final class AirspaceItem {
                     .anyMatch(at -> points.getFirst().distanceMm(at) > spanMm + sizeMm))
         .findFirst()
         .map(DescribedArea::text)
-        .or(() -> NamedQuantities.findLargerSize(namedValues(), radiusMm, sizeMm))
+        .or(() -> HeightAndSizeProperties.findLargerSize(allNameValuePairs(), radiusMm, sizeMm))
         .map(text -> Sentence.of("import.other-size", truncate(text)));
   }
 
@@ -380,11 +389,11 @@ public final class AirspaceItem {
   /** Returns the estimated heap usage, in bytes. */
   public long estimateHeapBytes() {
     return 670
-        + 100L * (statedHeights.size() + possibleHeights.size() + timestamps.size())
-        + 300L * otherQuantities.size()
+        + 100L * (statedHeights.size() + possibleHeights.size() + timestampValues.size())
+        + 300L * unmappedHeightsAndSizes.size()
         + statedTimes.stream().mapToLong(time -> 160 + time.text().length()).sum()
         + (schedule == null ? 0 : schedule.estimateHeapBytes())
-        + remarkedAreas.stream().mapToLong(area -> 400 + 16L * area.text().length()).sum()
+        + areasInFreeText.stream().mapToLong(area -> 400 + 16L * area.text().length()).sum()
         + estimateHeapBytes(properties)
         + shapes.stream()
             .mapToLong(

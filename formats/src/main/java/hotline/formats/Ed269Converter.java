@@ -16,10 +16,11 @@ final class Ed269Converter {
       return node;
     }
     ObjectNode feature = zone.objectNode();
-    ArrayNode parts =
+    ArrayNode geometries =
         feature.putObject("geometry").put("type", "GeometryCollection").putArray("geometries");
-    zone.remove("geometry").forEach(volume -> addVolume(volume, parts.addObject()));
-    zone.set(GeoJsonParser.PERIODS_PROPERTY_NAME, zone.remove("applicability"));
+    zone.remove("geometry")
+        .forEach(volume -> convertVolumeToGeometry(volume, geometries.addObject()));
+    zone.set(GeoJsonParser.ED318_PERIODS_PROPERTY_NAME, zone.remove("applicability"));
     return feature.set("properties", zone);
   }
 
@@ -27,18 +28,18 @@ final class Ed269Converter {
    * Converts an ED-269 volume to an ED-318 geometry. A radius is read as metres even if the heights
    * are in feet, because that gives the larger area.
    */
-  private static void addVolume(JsonNode volume, ObjectNode part) {
+  private static void convertVolumeToGeometry(JsonNode volume, ObjectNode geometry) {
     if (volume.path("horizontalProjection") instanceof ObjectNode projection) {
-      part.setAll(projection);
+      geometry.setAll(projection);
     }
-    if (part.has("center")) {
-      part.put("type", "Point").set("coordinates", part.get("center"));
-      part.putObject("extent").set("radius", part.get("radius"));
+    if (geometry.has("center")) {
+      geometry.put("type", "Point").set("coordinates", geometry.get("center"));
+      geometry.putObject("extent").set("radius", geometry.get("radius"));
     }
-    ObjectNode layer = part.putObject("layer").set("uom", volume.get("uomDimensions"));
-    for (String end : List.of("lower", "upper")) {
-      layer.set(end, volume.get(end + "Limit"));
-      layer.set(end + "Reference", volume.get(end + "VerticalReference"));
+    ObjectNode layer = geometry.putObject("layer").set("uom", volume.get("uomDimensions"));
+    for (String lowerOrUpper : List.of("lower", "upper")) {
+      layer.set(lowerOrUpper, volume.get(lowerOrUpper + "Limit"));
+      layer.set(lowerOrUpper + "Reference", volume.get(lowerOrUpper + "VerticalReference"));
     }
   }
 }

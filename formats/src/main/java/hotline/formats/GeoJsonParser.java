@@ -40,16 +40,16 @@ final class GeoJsonParser {
               JsonReadFeature.ALLOW_JAVA_COMMENTS)
           .disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
           .build();
-  private static final Pattern W84_CRS_NAME_PATTERN =
+  private static final Pattern WGS84_CRS_NAME_PATTERN =
       Pattern.compile("(?i)(.*[:/])?(CRS:?84H?|EPSG[:/]([\\d.]*[:/])?(4326|4979))");
-  static final String PERIODS_PROPERTY_NAME = "limitedApplicability";
+  static final String ED318_PERIODS_PROPERTY_NAME = "limitedApplicability";
   private static final int PERIODS_PER_ZONE_MAX = 400;
 
   /**
    * The units and height references that openAIP exports encode as numbers, keyed by member name
    * and code. Such an export is recognised by its property {@code icaoClass}.
    */
-  private static final Map<String, String> OPENAIP_CODES =
+  private static final Map<String, String> OPENAIP_UNITS_AND_DATUMS_BY_CODE =
       Map.of(
           "unit0",
           "m",
@@ -64,27 +64,27 @@ final class GeoJsonParser {
           "referenceDatum2",
           "STD");
 
-  private final ItemLimitedReader text;
-  private final JsonParser parser;
+  private final ItemLimitedReader reader;
+  private final JsonParser jsonParser;
   private final Consumer<AirspaceItem> itemConsumer;
 
   private GeoJsonParser(
-      ItemLimitedReader text, JsonParser parser, Consumer<AirspaceItem> itemConsumer) {
-    this.text = text;
-    this.parser = parser;
+      ItemLimitedReader reader, JsonParser jsonParser, Consumer<AirspaceItem> itemConsumer) {
+    this.reader = reader;
+    this.jsonParser = jsonParser;
     this.itemConsumer = itemConsumer;
   }
 
-  static void read(ItemLimitedReader text, Consumer<AirspaceItem> itemConsumer) {
-    try (JsonParser parser = JSON_MAPPER.createParser(text)) {
-      new GeoJsonParser(text, parser, itemConsumer).readTopLevelValues();
+  static void read(ItemLimitedReader reader, Consumer<AirspaceItem> itemConsumer) {
+    try (JsonParser jsonParser = JSON_MAPPER.createParser(reader)) {
+      new GeoJsonParser(reader, jsonParser, itemConsumer).readTopLevelValues();
     }
   }
 
   private void readTopLevelValues() {
     try {
-      while (parser.nextToken() != null) {
-        if (parser.hasToken(JsonToken.START_ARRAY)) {
+      while (jsonParser.nextToken() != null) {
+        if (jsonParser.hasToken(JsonToken.START_ARRAY)) {
           readFeatures();
         } else {
           readTopLevelObject();
@@ -93,7 +93,7 @@ final class GeoJsonParser {
     } catch (JacksonException e) {
       var at =
           e.getLocation() == null || e.getLocation().getLineNr() < 1
-              ? parser.currentLocation()
+              ? jsonParser.currentLocation()
               : e.getLocation();
       throw new BadInput("import.malformed", at.getLineNr(), at.getColumnNr(), "JSON");
     }
@@ -101,43 +101,43 @@ final class GeoJsonParser {
 
   /** Reads a top-level object: a collection, a feature or a bare geometry. */
   private void readTopLevelObject() {
-    int line = beginObject();
+    int lineNumber = beginObject();
     ObjectNode members = JSON_MAPPER.createObjectNode();
-    boolean collection = false;
-    while (parser.nextToken() != JsonToken.END_OBJECT) {
-      String name = parser.currentName();
-      if (parser.nextToken() == JsonToken.START_ARRAY
+    boolean isCollection = false;
+    while (jsonParser.nextToken() != JsonToken.END_OBJECT) {
+      String name = jsonParser.currentName();
+      if (jsonParser.nextToken() == JsonToken.START_ARRAY
           && (name.equals("features") || name.equals("items") || name.equals("UASZoneList"))) {
         readFeatures();
-        collection = true;
+        isCollection = true;
       } else {
-        members.set(name, parser.<JsonNode>readValueAsTree());
+        members.set(name, jsonParser.<JsonNode>readValueAsTree());
       }
     }
-    requireW84(members);
-    if (!collection) {
-      readFeature(Ed269Converter.toEd318Feature(members), line);
+    requireWgs84(members);
+    if (!isCollection) {
+      readFeature(Ed269Converter.toEd318Feature(members), lineNumber);
     }
   }
 
   private void readFeatures() {
-    while (parser.nextToken() != JsonToken.END_ARRAY) {
-      int line = beginObject();
-      JsonNode next = parser.readValueAsTree();
-      readFeature(Ed269Converter.toEd318Feature(next), line);
+    while (jsonParser.nextToken() != JsonToken.END_ARRAY) {
+      int lineNumber = beginObject();
+      JsonNode next = jsonParser.readValueAsTree();
+      readFeature(Ed269Converter.toEd318Feature(next), lineNumber);
     }
   }
 
   private int beginObject() {
-    var at = parser.currentTokenLocation();
-    if (!parser.hasToken(JsonToken.START_OBJECT)) {
+    var at = jsonParser.currentTokenLocation();
+    if (!jsonParser.hasToken(JsonToken.START_OBJECT)) {
       throw new BadInput("import.malformed", at.getLineNr(), at.getColumnNr(), "GeoJSON");
     }
-    text.beginItem(at.getLineNr());
+    reader.beginItem(at.getLineNr());
     return at.getLineNr();
   }
 
-  private static void requireW84(JsonNode object) {
+  private static void requireWgs84(JsonNode object) {
     if (object.hasNonNull("crs")) {
       JsonNode crs = object.path("crs");
       JsonNode code = crs.at("/properties/code");
@@ -145,7 +145,7 @@ final class GeoJsonParser {
           code.isMissingNode()
               ? toText(crs.isObject() ? crs.at("/properties/name") : crs)
               : toText(crs.path("type")) + ":" + toText(code);
-      if (!W84_CRS_NAME_PATTERN.matcher(name).matches()) {
+      if (!WGS84_CRS_NAME_PATTERN.matcher(name).matches()) {
         throw new BadInput(
             "import.crs", name.isEmpty() ? AirspaceItem.truncate(crs.toString()) : name);
       }
@@ -153,21 +153,22 @@ final class GeoJsonParser {
   }
 
   /** Reads a feature. A zone with several periods produces one item for each. */
-  private void readFeature(JsonNode feature, int line) {
+  private void readFeature(JsonNode feature, int lineNumber) {
     JsonNode periods =
         feature.path("properties") instanceof ObjectNode featureProperties
-            ? featureProperties.remove(PERIODS_PROPERTY_NAME)
+            ? featureProperties.remove(ED318_PERIODS_PROPERTY_NAME)
             : null;
-    AirspaceItem base = new AirspaceItem(line);
+    AirspaceItem base = new AirspaceItem(lineNumber);
     addFlattenedProperties("", propertiesOf(feature), base);
     // JSON-FG and GeoJSON-T store times in members of the feature, outside its properties.
-    List.of("time", "when").forEach(name -> readRemarks(name, feature.path(name), false, base));
+    List.of("time", "when")
+        .forEach(name -> scanNestedValues(name, feature.path(name), false, base));
     // The FAA marks an unlimited ceiling with a code, and gives a placeholder as its value.
     if (base.properties.getOrDefault("UPPER_CODE", "").startsWith("UNL")) {
       base.putProperty("UPPER_VAL", "UNL");
     }
     base.runParsingStep(() -> {
-      requireW84(feature);
+      requireWgs84(feature);
       readGeometry(feature.has("geometry") ? feature.path("geometry") : feature, Map.of(), base);
     });
     if (periods == null || periods.isEmpty()) {
@@ -175,7 +176,7 @@ final class GeoJsonParser {
       return;
     }
     if (periods.size() > PERIODS_PER_ZONE_MAX) {
-      throw new BadInput("import.item-too-large", line);
+      throw new BadInput("import.item-too-large", lineNumber);
     }
     for (JsonNode period : periods.isArray() ? periods : List.of(periods)) {
       AirspaceItem item = base.copy();
@@ -216,21 +217,24 @@ final class GeoJsonParser {
     return Schedule.parse(
         dailyPeriods
             .valueStream()
-            .map(daily ->
-                daily
+            .map(dailyPeriod ->
+                dailyPeriod
                         .path("day")
                         .valueStream()
                         .map(day -> toText(day).replace("ANY", "DAILY"))
                         .collect(
-                            Collectors.joining(" ", "DAILY ".repeat(daily.has("day") ? 0 : 1), " "))
-                    + toScheduleTime(daily, "start")
+                            Collectors.joining(
+                                " ", "DAILY ".repeat(dailyPeriod.has("day") ? 0 : 1), " "))
+                    + toScheduleTime(dailyPeriod, "start")
                     + "-"
-                    + toScheduleTime(daily, "end"))
+                    + toScheduleTime(dailyPeriod, "end"))
             .collect(Collectors.joining(", ")));
   }
 
-  private static String toScheduleTime(JsonNode daily, String end) {
-    String time = toText(daily.path(end + "Time")) + toText(daily.path(end + "Event"));
+  private static String toScheduleTime(JsonNode dailyPeriod, String startOrEnd) {
+    String time =
+        toText(dailyPeriod.path(startOrEnd + "Time"))
+            + toText(dailyPeriod.path(startOrEnd + "Event"));
     return time.matches("S[RS]|(\\d\\d:\\d\\d(:00)?|23:59:59)(\\.0+)?Z")
         ? time.replaceFirst("^(\\d\\d):(\\d\\d).*", "$1$2")
         : "?";
@@ -238,18 +242,19 @@ final class GeoJsonParser {
 
   /** Adds an object's properties to the item, joining nested names with dots. */
   private static void addFlattenedProperties(String prefix, JsonNode object, AirspaceItem item) {
-    Map<String, String> codes = object.has("icaoClass") ? OPENAIP_CODES : Map.of();
+    Map<String, String> unitsAndDatumsByCode =
+        object.has("icaoClass") ? OPENAIP_UNITS_AND_DATUMS_BY_CODE : Map.of();
     for (var property : object.properties()) {
       JsonNode node = property.getValue();
       if (node.isObject() && !node.has("value")) {
         addFlattenedProperties(AirspaceItem.truncate(prefix + property.getKey() + "."), node, item);
       } else {
         if (!property.getKey().equals("schedule") || node.isString()) {
-          readRemarks(property.getKey(), node, false, item);
+          scanNestedValues(property.getKey(), node, false, item);
         }
         item.putProperty(
             prefix + property.getKey(),
-            node.isObject() ? formatQuantity(node, codes) : toText(node));
+            node.isObject() ? formatValueWithUnit(node, unitsAndDatumsByCode) : toText(node));
       }
     }
   }
@@ -259,19 +264,20 @@ final class GeoJsonParser {
    * their translations. A value inside an array cannot be mapped to a field of the flight, so it is
    * also collected as a possible height or size.
    */
-  private static void readRemarks(String name, JsonNode node, boolean isInList, AirspaceItem item) {
+  private static void scanNestedValues(
+      String name, JsonNode node, boolean isInArray, AirspaceItem item) {
     if (node.isString()) {
-      item.readProperty(name, node.asString());
+      item.scanPropertyValue(name, node.asString());
     }
-    if (isInList && node.isValueNode()) {
-      item.readOtherQuantity(name, toText(node));
+    if (isInArray && node.isValueNode()) {
+      item.collectIfHeightOrSize(name, toText(node));
     }
     if (node.isArray()) {
-      node.forEach(child -> readRemarks(name, child, true, item));
+      node.forEach(child -> scanNestedValues(name, child, true, item));
     }
     for (var member : node.properties()) {
       String path = AirspaceItem.truncate(name + "." + member.getKey());
-      readRemarks(path, member.getValue(), isInList, item);
+      scanNestedValues(path, member.getValue(), isInArray, item);
     }
   }
 
@@ -279,11 +285,12 @@ final class GeoJsonParser {
    * Formats an object with a value, a unit and a height reference, as in {@code 500 ft AGL}. An
    * unknown numeric code is written with a leading {@code #}, so that the height is refused.
    */
-  private static String formatQuantity(JsonNode node, Map<String, String> codes) {
+  private static String formatValueWithUnit(
+      JsonNode node, Map<String, String> unitsAndDatumsByCode) {
     return Stream.of("unit", "uom", "units", "referenceDatum", "reference")
         .map(name ->
             node.path(name).isNumber()
-                ? codes.getOrDefault(name + node.path(name), "#" + node.path(name))
+                ? unitsAndDatumsByCode.getOrDefault(name + node.path(name), "#" + node.path(name))
                 : toText(node.path(name)))
         .filter(word -> !word.isEmpty())
         .collect(Collectors.joining(" ", toText(node.path("value")) + " ", ""));
@@ -304,8 +311,8 @@ final class GeoJsonParser {
 
   private static void readGeometry(
       JsonNode geometry, Map<String, String> inheritedProperties, AirspaceItem item) {
-    requireW84(geometry);
-    Map<String, String> properties = withLayerProperties(geometry, inheritedProperties);
+    requireWgs84(geometry);
+    Map<String, String> properties = withVerticalLimitsAndRadius(geometry, inheritedProperties);
     String type = toText(geometry.path("type"));
     JsonNode coordinates = geometry.path("coordinates");
     var altitudes = new DoubleSummaryStatistics();
@@ -350,16 +357,18 @@ final class GeoJsonParser {
    * Returns the inherited properties, plus the ED-318 vertical limits and radius of a geometry.
    * Values without a unit are in metres.
    */
-  private static Map<String, String> withLayerProperties(
+  private static Map<String, String> withVerticalLimitsAndRadius(
       JsonNode geometry, Map<String, String> inheritedProperties) {
     Map<String, String> properties = new HashMap<>(inheritedProperties);
     JsonNode layer = geometry.path("layer");
     String unit = layer.hasNonNull("uom") ? toText(layer.path("uom")) : "m";
-    for (String end : List.of("lower", "upper")) {
-      if (layer.hasNonNull(end)) {
+    for (String lowerOrUpper : List.of("lower", "upper")) {
+      if (layer.hasNonNull(lowerOrUpper)) {
         properties.put(
-            "layer." + end,
-            String.join(" ", toText(layer.path(end)), unit, toText(layer.path(end + "Reference"))));
+            "layer." + lowerOrUpper,
+            String.join(
+                " ", toText(layer.path(lowerOrUpper)), unit,
+                toText(layer.path(lowerOrUpper + "Reference"))));
       }
     }
     if (geometry.path("extent").hasNonNull("radius")) {

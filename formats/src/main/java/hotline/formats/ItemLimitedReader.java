@@ -14,31 +14,31 @@ import java.util.List;
  * {@link BadInput} if too many characters are read between two such calls.
  */
 final class ItemLimitedReader extends Reader {
-  private static final int ITEM_CHARS_MAX = 2_000_000;
-  private static final int CHUNK_BYTES = 128 << 10;
+  private static final int CHARS_PER_ITEM_MAX = 2_000_000;
+  private static final int READ_CHUNK_BYTES = 128 << 10;
 
-  private final InputStream in;
+  private final InputStream input;
   private final TextDecoder decoder = TextDecoder.lenient("");
   private CharBuffer decodedChunk = CharBuffer.allocate(0);
-  private long bytesLeft;
+  private long remainingByteAllowance;
   private int currentItemCharCount;
   private int currentItemLineNumber = 1;
   private boolean endOfInput;
 
-  ItemLimitedReader(InputStream in, long bytesMax) {
-    this.in = in;
-    this.bytesLeft = bytesMax;
+  ItemLimitedReader(InputStream input, long bytesMax) {
+    this.input = input;
+    this.remainingByteAllowance = bytesMax;
   }
 
   /** Returns the beginning of the text without consuming it. */
-  String peekStart() throws IOException {
+  String peekFirstChunk() throws IOException {
     refillChunk();
     return decodedChunk.toString();
   }
 
-  void beginItem(int line) {
+  void beginItem(int lineNumber) {
     currentItemCharCount = 0;
-    currentItemLineNumber = line;
+    currentItemLineNumber = lineNumber;
   }
 
   @Override
@@ -47,7 +47,7 @@ final class ItemLimitedReader extends Reader {
     int count = Math.min(length, decodedChunk.remaining());
     decodedChunk.get(buffer, offset, count);
     currentItemCharCount += count;
-    if (currentItemCharCount > ITEM_CHARS_MAX) {
+    if (currentItemCharCount > CHARS_PER_ITEM_MAX) {
       throw new BadInput("import.item-too-large", currentItemLineNumber);
     }
     return count == 0 && length > 0 ? -1 : count;
@@ -55,9 +55,9 @@ final class ItemLimitedReader extends Reader {
 
   private void refillChunk() throws IOException {
     while (!decodedChunk.hasRemaining() && !endOfInput) {
-      byte[] bytes = in.readNBytes(CHUNK_BYTES);
-      bytesLeft -= bytes.length;
-      if (bytesLeft < 0) {
+      byte[] bytes = input.readNBytes(READ_CHUNK_BYTES);
+      remainingByteAllowance -= bytes.length;
+      if (remainingByteAllowance < 0) {
         throw new BadInput("import.zip-too-large");
       }
       endOfInput = bytes.length == 0;
@@ -72,8 +72,8 @@ final class ItemLimitedReader extends Reader {
     }
   }
 
-  long bytesLeft() {
-    return bytesLeft;
+  long remainingByteAllowance() {
+    return remainingByteAllowance;
   }
 
   boolean isEncodingGuessed() {

@@ -29,23 +29,23 @@ import org.jspecify.annotations.Nullable;
 final class KmlParser {
   private static final int ELEMENT_DEPTH_MAX = 64;
   private static final int DISTINCT_XML_NAMES_MAX = 2_000;
-  private static final Pattern COMMA_PATTERN = Pattern.compile(" ?, ?");
+  private static final Pattern COMMA_WITH_SPACES_PATTERN = Pattern.compile(" ?, ?");
   private static final Pattern WHITESPACE_PATTERN = Pattern.compile("\\s+");
-  private static final Pattern NUMBER_PATTERN =
+  private static final Pattern COORDINATE_NUMBER_PATTERN =
       Pattern.compile("[-+]?\\d{1,9}(\\.\\d{0,40})?([eE][-+]?\\d{1,3})?");
-  private static final Pattern LIMIT_IN_DESCRIPTION_PATTERN =
+  private static final Pattern VERTICAL_LIMIT_IN_DESCRIPTION_PATTERN =
       Pattern.compile(
           "(?im)(?:^|>) {0,40}((?:upper|lower)[ _]?limit|(?:min|max)_?alt|floor|ceiling)"
               + "(?::?</t[dh]>\\s{0,40}<td[^<>]{0,200}>|:(?:</b>)?)([^<\\n]++)");
 
   /** Matches a labelled number in a description: an HTML table row, or {@code name: 123}. */
-  private static final Pattern NAMED_NUMBER_PATTERN =
+  private static final Pattern LABEL_AND_NUMBER_IN_DESCRIPTION_PATTERN =
       Pattern.compile(
           "(?im)(?:^|>)([^<>\\n:=]{1,40}+)(?::?</t[dh]>\\s{0,40}<td[^<>]{0,200}>|[:=](?:</b>)?)"
               + " {0,9}(\\d[\\d.,]{0,12}) {0,9}(?=<|$)");
 
-  private final ItemLimitedReader text;
-  private final XMLStreamReader xml;
+  private final ItemLimitedReader reader;
+  private final XMLStreamReader xmlReader;
   private final Consumer<AirspaceItem> itemConsumer;
   private final Set<String> seenXmlNames = new HashSet<>();
 
@@ -63,9 +63,9 @@ final class KmlParser {
       return found;
     }
 
-    String childText(String child) {
+    String childText(String childTag) {
       return children.stream()
-          .filter(each -> each.tag.equals(child))
+          .filter(each -> each.tag.equals(childTag))
           .map(Element::fullText)
           .findFirst()
           .orElse("");
@@ -85,13 +85,13 @@ final class KmlParser {
   }
 
   private KmlParser(
-      ItemLimitedReader text, XMLStreamReader xml, Consumer<AirspaceItem> itemConsumer) {
-    this.text = text;
-    this.xml = xml;
+      ItemLimitedReader reader, XMLStreamReader xmlReader, Consumer<AirspaceItem> itemConsumer) {
+    this.reader = reader;
+    this.xmlReader = xmlReader;
     this.itemConsumer = itemConsumer;
   }
 
-  static void read(ItemLimitedReader text, Consumer<AirspaceItem> itemConsumer) {
+  static void read(ItemLimitedReader reader, Consumer<AirspaceItem> itemConsumer) {
     XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
     factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
     factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
@@ -103,7 +103,7 @@ final class KmlParser {
     factory.setProperty("jdk.xml.maxGeneralEntitySizeLimit", 0);
     factory.setProperty("jdk.xml.totalEntitySizeLimit", 0);
     try {
-      new KmlParser(text, factory.createXMLStreamReader(text), itemConsumer)
+      new KmlParser(reader, factory.createXMLStreamReader(reader), itemConsumer)
           .readContainer(null, List.of());
     } catch (XMLStreamException e) {
       var at = e.getLocation();
@@ -127,17 +127,17 @@ final class KmlParser {
       throws XMLStreamException {
     Element span = inheritedTimeSpan;
     List<StatedHeight> heights = inheritedHeights;
-    while (xml.hasNext() && nextEvent() != XMLStreamConstants.END_ELEMENT) {
-      int line = xml.getLocation().getLineNumber();
-      text.beginItem(line);
-      if (xml.isStartElement()) {
+    while (xmlReader.hasNext() && nextEvent() != XMLStreamConstants.END_ELEMENT) {
+      int line = xmlReader.getLocation().getLineNumber();
+      reader.beginItem(line);
+      if (xmlReader.isStartElement()) {
         switch (currentTagName()) {
           case "TimeSpan" -> span = readElement();
           case "name", "description" ->
               heights = highestHeightOf(heights, readElement().fullText());
           case "Placemark" -> {
             AirspaceItem item = placemarkToItem(readElement(), span, line);
-            item.folderHeights = heights;
+            item.kmlFolderHeights = heights;
             itemConsumer.accept(item);
           }
           case "NetworkLink" -> {
@@ -167,47 +167,48 @@ final class KmlParser {
    * name in memory, so this method limits their number.
    */
   private int nextEvent() throws XMLStreamException {
-    int event = xml.next();
+    int event = xmlReader.next();
     switch (event) {
       case XMLStreamConstants.DTD -> throw new BadInput("import.doctype");
-      case XMLStreamConstants.PROCESSING_INSTRUCTION -> seenXmlNames.add(xml.getPITarget());
+      case XMLStreamConstants.PROCESSING_INSTRUCTION -> seenXmlNames.add(xmlReader.getPITarget());
       case XMLStreamConstants.START_ELEMENT -> {
-        seenXmlNames.add(xml.getLocalName());
-        for (int i = 0; i < xml.getAttributeCount(); i++) {
-          seenXmlNames.add(xml.getAttributePrefix(i) + ":" + xml.getAttributeLocalName(i));
+        seenXmlNames.add(xmlReader.getLocalName());
+        for (int i = 0; i < xmlReader.getAttributeCount(); i++) {
+          seenXmlNames.add(
+              xmlReader.getAttributePrefix(i) + ":" + xmlReader.getAttributeLocalName(i));
         }
       }
       default -> {}
     }
     if (seenXmlNames.size() > DISTINCT_XML_NAMES_MAX) {
       throw new BadInput(
-          "import.too-many-names", xml.getLocation().getLineNumber(), DISTINCT_XML_NAMES_MAX);
+          "import.too-many-names", xmlReader.getLocation().getLineNumber(), DISTINCT_XML_NAMES_MAX);
     }
     return event;
   }
 
   private String currentTagName() {
-    return xml.getLocalName().substring(xml.getLocalName().indexOf(':') + 1);
+    return xmlReader.getLocalName().substring(xmlReader.getLocalName().indexOf(':') + 1);
   }
 
   private Element readElement() throws XMLStreamException {
     String tag = currentTagName();
-    String name = xml.getAttributeValue(null, "name");
+    String name = xmlReader.getAttributeValue(null, "name");
     StringBuilder content = new StringBuilder();
     List<Element> children = new ArrayList<>();
     while (nextEvent() != XMLStreamConstants.END_ELEMENT) {
-      if (xml.isStartElement()) {
+      if (xmlReader.isStartElement()) {
         children.add(readElement());
-      } else if (xml.isCharacters()) {
-        content.append(xml.getText());
+      } else if (xmlReader.isCharacters()) {
+        content.append(xmlReader.getText());
       }
     }
     return new Element(tag, name, content.toString().strip(), List.copyOf(children));
   }
 
   private static AirspaceItem placemarkToItem(
-      Element placemarkElement, @Nullable Element inheritedTimeSpan, int line) {
-    AirspaceItem item = new AirspaceItem(line);
+      Element placemarkElement, @Nullable Element inheritedTimeSpan, int lineNumber) {
+    AirspaceItem item = new AirspaceItem(lineNumber);
     addProperty("name", placemarkElement.childText("name"), item);
     Element span =
         placemarkElement.children().stream()
@@ -227,16 +228,16 @@ final class KmlParser {
     placemarkElement.findDescendants("ExtendedData").stream()
         .flatMap(data -> data.children().stream())
         .filter(child -> !child.tag().matches("Data|SchemaData"))
-        .forEach(child -> readCustomData(child, item));
+        .forEach(child -> scanCustomExtendedData(child, item));
     String description = placemarkElement.childText("description");
-    addLimitsFromDescription(description, item);
-    NAMED_NUMBER_PATTERN
+    addVerticalLimitsFromDescription(description, item);
+    LABEL_AND_NUMBER_IN_DESCRIPTION_PATTERN
         .matcher(description)
         .results()
-        .forEach(row -> item.readOtherQuantity(row.group(1), row.group(2)));
-    item.readRemark(description);
-    item.readRemark(placemarkElement.childText("Snippet"));
-    item.readRemark(placemarkElement.childText("snippet"));
+        .forEach(row -> item.collectIfHeightOrSize(row.group(1), row.group(2)));
+    item.scanFreeText(description);
+    item.scanFreeText(placemarkElement.childText("Snippet"));
+    item.scanFreeText(placemarkElement.childText("snippet"));
     for (String tag : List.of("Track", "Model", "TimeStamp")) {
       if (!placemarkElement.findDescendants(tag).isEmpty()) {
         item.warnings.add(Sentence.of("import.not-understood", "<" + tag + ">"));
@@ -249,20 +250,20 @@ final class KmlParser {
   /** Adds a property. If its name is repeated, the earlier value is retained for comparison. */
   private static void addProperty(String name, String value, AirspaceItem item) {
     if (item.properties.containsKey(name)) {
-      item.readOtherQuantity(name, item.properties.getOrDefault(name, ""));
+      item.collectIfHeightOrSize(name, item.properties.getOrDefault(name, ""));
     }
     item.putProperty(name, value);
-    item.readProperty(name, value);
+    item.scanPropertyValue(name, value);
   }
 
   /**
    * Reads {@code ExtendedData} in a publisher's own XML namespace. Its values do not become
    * properties, and are only compared with the flight.
    */
-  private static void readCustomData(Element data, AirspaceItem item) {
-    item.readProperty(data.tag(), data.text());
-    item.readOtherQuantity(data.tag(), data.text());
-    data.children().forEach(child -> readCustomData(child, item));
+  private static void scanCustomExtendedData(Element data, AirspaceItem item) {
+    item.scanPropertyValue(data.tag(), data.text());
+    item.collectIfHeightOrSize(data.tag(), data.text());
+    data.children().forEach(child -> scanCustomExtendedData(child, item));
   }
 
   /**
@@ -270,8 +271,8 @@ final class KmlParser {
    * table. Conflicting limits are concatenated, so that no single one is mistaken for the limit of
    * the whole item.
    */
-  private static void addLimitsFromDescription(String html, AirspaceItem item) {
-    LIMIT_IN_DESCRIPTION_PATTERN
+  private static void addVerticalLimitsFromDescription(String html, AirspaceItem item) {
+    VERTICAL_LIMIT_IN_DESCRIPTION_PATTERN
         .matcher(html)
         .results()
         .forEach(limit -> {
@@ -309,9 +310,9 @@ final class KmlParser {
           .forEach(point -> item.shapes.add(parseShape(Shape.Kind.POINT, point, altitudes)));
     } else if (!placemarkElement.findDescendants("Point").isEmpty()) {
       item.notes.add(Sentence.of("import.note.label-point"));
-      warnIfPointIsNotALabel(placemarkElement.findDescendants("Point"), item);
+      warnIfPointIsFarFromShapes(placemarkElement.findDescendants("Point"), item);
     }
-    addHeights(placemarkElement, altitudes, item);
+    addVerticalLimitsFromAltitudes(placemarkElement, altitudes, item);
   }
 
   private static Stream<Element> ringsOutsidePolygons(Element parent) {
@@ -322,7 +323,7 @@ final class KmlParser {
   }
 
   /** Adds a warning if a point is too far from the item's shapes to be the position of a label. */
-  private static void warnIfPointIsNotALabel(List<Element> points, AirspaceItem item) {
+  private static void warnIfPointIsFarFromShapes(List<Element> points, AirspaceItem item) {
     List<Position> box = item.extremePoints();
     long diagonalMm = box.getFirst().distanceMm(box.getLast());
     for (Element point : points) {
@@ -340,7 +341,7 @@ final class KmlParser {
    * Derives a floor and a ceiling from the altitudes of a placemark's coordinates, provided that
    * all its geometries have the same {@code altitudeMode}.
    */
-  private static void addHeights(
+  private static void addVerticalLimitsFromAltitudes(
       Element placemarkElement, DoubleSummaryStatistics altitudes, AirspaceItem item) {
     List<String> modes =
         Stream.of("Polygon", "LineString", "Point")
@@ -355,8 +356,8 @@ final class KmlParser {
             ? Map.of("absolute", " m AMSL", "relativeToGround", " m AGL").get(modes.getFirst())
             : null;
     // GIS programs write zero when the altitude is unknown.
-    boolean zeros = altitudes.getMin() == 0 && altitudes.getMax() == 0;
-    if (altitudes.getCount() == 0 || zeros) {
+    boolean allAltitudesZero = altitudes.getMin() == 0 && altitudes.getMax() == 0;
+    if (altitudes.getCount() == 0 || allAltitudesZero) {
       return;
     }
     if (reference == null) {
@@ -384,15 +385,17 @@ final class KmlParser {
   }
 
   private static Shape parseShape(
-      Shape.Kind kind, Element part, DoubleSummaryStatistics altitudes) {
-    String spaced = WHITESPACE_PATTERN.matcher(part.childText("coordinates")).replaceAll(" ");
+      Shape.Kind kind, Element geometry, DoubleSummaryStatistics altitudes) {
+    String spaced = WHITESPACE_PATTERN.matcher(geometry.childText("coordinates")).replaceAll(" ");
     String[] tuples =
-        COMMA_PATTERN.matcher(spaced).replaceAll(",").split(" ", Shape.CORNERS_MAX + 1);
+        COMMA_WITH_SPACES_PATTERN.matcher(spaced).replaceAll(",")
+            .split(" ", Shape.CORNERS_PER_SHAPE_MAX + 1);
     Shape.requireCornerCountWithinLimit(tuples.length);
     double[] lngLat = new double[2 * tuples.length];
     for (int i = 0; i < tuples.length; i++) {
       String[] numbers = tuples[i].split(",", 3);
-      if (numbers.length < 2 || !Stream.of(numbers).allMatch(NUMBER_PATTERN.asMatchPredicate())) {
+      if (numbers.length < 2
+          || !Stream.of(numbers).allMatch(COORDINATE_NUMBER_PATTERN.asMatchPredicate())) {
         throw new BadInput("import.coordinates");
       }
       lngLat[2 * i] = Double.parseDouble(numbers[0]);

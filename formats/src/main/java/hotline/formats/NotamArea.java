@@ -19,20 +19,20 @@ final class NotamArea {
    *
    * @param atAerodrome whether the NOTAM's scope includes an aerodrome
    */
-  record QCircle(Position centre, long radiusMm, boolean atAerodrome) {}
+  record QLineCircle(Position centre, long radiusMm, boolean atAerodrome) {}
 
   /**
    * The tolerance of the Q line's circle, whose centre is truncated to minutes of arc and whose
    * radius is rounded to nautical miles.
    */
-  private static final long Q_ROUNDING_MM = 2 * TypedDistance.NAUTICAL_MILE_MM;
+  private static final long Q_LINE_ROUNDING_TOLERANCE_MM = 2 * TypedDistance.NAUTICAL_MILE_MM;
 
   /** The radius that NOTAM offices use by default for anything at an aerodrome. */
   private static final long AERODROME_DEFAULT_RADIUS_MM = 5 * TypedDistance.NAUTICAL_MILE_MM;
 
   private NotamArea() {}
 
-  static void addShapes(String text, @Nullable QCircle circle, AirspaceItem item) {
+  static void addShapes(String text, @Nullable QLineCircle circle, AirspaceItem item) {
     DescribedArea area = DescribedArea.of(text);
     Optional<String> uninterpreted = area.uninterpretedPart();
     // If the Q line's circle is larger than the described shapes, the NOTAM may also cover a
@@ -40,28 +40,28 @@ final class NotamArea {
     boolean mayOmitNamedArea =
         circle != null
             && area.namesPublishedArea()
-            && circle.radiusMm() > area.reachMm(circle.centre()) + Q_ROUNDING_MM;
+            && circle.radiusMm() > area.reachMm(circle.centre()) + Q_LINE_ROUNDING_TOLERANCE_MM;
     if (!area.figures().isEmpty() && uninterpreted.isEmpty() && !mayOmitNamedArea) {
-      addFigures(area, item);
+      addDescribedShapes(area, item);
       if (circle != null) {
-        warnIfCircleDisagrees(area, circle, item);
+        warnIfQLineContradictsText(area, circle, item);
       }
     } else if (circle != null) {
-      addEnclosingCircle(area, circle, item);
+      addEnlargedQLineCircle(area, circle, item);
     } else if (!area.positions().isEmpty()) {
       // Without a Q line circle, the area may extend beyond the positions in the text.
       Position centre = area.positions().getFirst();
       if (area.reachMm(centre) == 0) {
         throw new BadInput("import.notam-area");
       }
-      item.shapes.add(circleOfWholeMiles(centre, area.reachMm(centre)));
+      item.shapes.add(circleRoundedUpToNauticalMiles(centre, area.reachMm(centre)));
       item.warnings.add(Sentence.of("import.not-understood", uninterpreted.orElse("")));
     } else {
       throw new BadInput("import.notam-area");
     }
   }
 
-  private static void addFigures(DescribedArea area, AirspaceItem item) {
+  private static void addDescribedShapes(DescribedArea area, AirspaceItem item) {
     for (DescribedArea.Figure figure : area.figures()) {
       item.shapes.add(
           figure.radiusMm() == 0
@@ -73,25 +73,29 @@ final class NotamArea {
     }
   }
 
-  private static void warnIfCircleDisagrees(DescribedArea area, QCircle circle, AirspaceItem item) {
+  private static void warnIfQLineContradictsText(
+      DescribedArea area, QLineCircle circle, AirspaceItem item) {
     long extentMm = area.reachMm(area.positions().getFirst());
     if (circle.radiusMm() > 2 * extentMm + AERODROME_DEFAULT_RADIUS_MM) {
       item.warnings.add(Sentence.of("import.notam-partial"));
     }
     // A position outside the circle may be mistyped.
     if (area.positions().stream()
-        .anyMatch(at -> circle.centre().distanceMm(at) > circle.radiusMm() + Q_ROUNDING_MM)) {
+        .anyMatch(
+            at -> circle.centre().distanceMm(at) > circle.radiusMm()
+                + Q_LINE_ROUNDING_TOLERANCE_MM)) {
       item.warnings.add(Sentence.of("import.notam-outside"));
     }
   }
 
-  private static void addEnclosingCircle(DescribedArea area, QCircle circle, AirspaceItem item) {
-    long allowedMm = circle.radiusMm() + Q_ROUNDING_MM;
+  private static void addEnlargedQLineCircle(
+      DescribedArea area, QLineCircle circle, AirspaceItem item) {
+    long allowedMm = circle.radiusMm() + Q_LINE_ROUNDING_TOLERANCE_MM;
     long reachMm = area.reachMm(circle.centre());
     // If the text has no coordinates, its distances are measured from the Q line's centre, which is
     // rounded.
-    long neededMm = reachMm + (area.positions().isEmpty() ? Q_ROUNDING_MM : 0);
-    item.shapes.add(circleOfWholeMiles(circle.centre(), Math.max(allowedMm, neededMm)));
+    long neededMm = reachMm + (area.positions().isEmpty() ? Q_LINE_ROUNDING_TOLERANCE_MM : 0);
+    item.shapes.add(circleRoundedUpToNauticalMiles(circle.centre(), Math.max(allowedMm, neededMm)));
     item.notes.add(Sentence.of("import.note.q-circle"));
     // A default or zero radius in the Q line does not indicate the real size of the area.
     boolean isDefaultRadius =
@@ -110,7 +114,7 @@ final class NotamArea {
         .ifPresent(part -> item.warnings.add(Sentence.of("import.not-understood", part)));
   }
 
-  private static Shape circleOfWholeMiles(Position centre, long radiusMm) {
+  private static Shape circleRoundedUpToNauticalMiles(Position centre, long radiusMm) {
     long mile = TypedDistance.NAUTICAL_MILE_MM;
     return Shape.circle(centre, Math.ceilDiv(radiusMm, mile) * mile);
   }

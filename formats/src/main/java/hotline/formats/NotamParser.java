@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  */
 final class NotamParser {
   private static final String NOTAM_NUMBER_REGEX = "([A-Z]\\d{1,4}/\\d{2,4})";
-  private static final Pattern HEADER_PATTERN =
+  private static final Pattern NOTAM_HEADER_PATTERN =
       Pattern.compile(
           "(?:"
               + NOTAM_NUMBER_REGEX
@@ -39,24 +39,24 @@ final class NotamParser {
               + "(?:$| Q\\))");
   static final Pattern US_DOMESTIC_NOTAM_PATTERN =
       Pattern.compile("![A-Z0-9]{3,4} \\d{1,2}/\\d{3,4}\\b");
-  private static final Pattern FIRST_FIELD_PATTERN =
+  private static final Pattern FIRST_FIELD_START_PATTERN =
       Pattern.compile("Q\\)|DU: ?\\d|A\\) ?[A-Z]{4}(?: [A-Z]{4})*+(?:$| B\\))");
   private static final Pattern FIELD_MARKER_PATTERN = Pattern.compile("(?<![^\\s.])([QA-G])\\)");
   private static final String FIELD_LETTER_ORDER = "QABCDEFG";
-  private static final int NOTAM_LENGTH_MAX = 20_000;
+  private static final int NOTAM_CHARS_MAX = 20_000;
   private static final Pattern WHITESPACE_PATTERN = Pattern.compile("[\\s\\h]+");
   private static final Pattern Q_LINE_PATTERN =
       Pattern.compile(
           "[A-Z]{4}/(Q[A-Z]{4})/\\w*/\\w*/\\w*/(\\d{3})/(\\d{3})/?(?:(\\d{4}[NS]\\d{5}[EW])(\\d{3})?)?");
-  private static final Pattern ABOVE_GROUND_PATTERN =
+  private static final Pattern ABOVE_GROUND_HEIGHT_PATTERN =
       Pattern.compile("(?:\\d|FT|M) ?(?:AGL|ASFC)\\b");
-  private static final Pattern ABOVE_SEA_PATTERN = Pattern.compile("MSL\\b");
+  private static final Pattern MEAN_SEA_LEVEL_PATTERN = Pattern.compile("MSL\\b");
 
   /**
    * Matches a flight level or an altitude. Heights above ground are excluded, because they cannot
    * be compared with the levels of the Q line without the ground elevation.
    */
-  private static final Pattern LEVEL_OR_ALTITUDE_PATTERN =
+  private static final Pattern FLIGHT_LEVEL_OR_ALTITUDE_PATTERN =
       Pattern.compile("FL ?(\\d{1,3})|\\d{1,5} ?(?:FT|M) ?A?MSL");
 
   /** Matches a ceiling in field E), such as {@code FM FL100 TO FL320} or {@code SFC-FL320}. */
@@ -67,10 +67,10 @@ final class NotamParser {
    * The smallest difference at which two values for the same vertical limit contradict each other.
    * It equals one cruising level; a smaller difference is treated as rounding.
    */
-  private static final int CONTRADICTION_THRESHOLD_FEET = 1_000;
+  private static final int HEIGHT_MISMATCH_THRESHOLD_FEET = 1_000;
 
   /** Matches words in field E) that may denote active hours outside the schedule in field D). */
-  private static final Pattern SCHEDULE_WORD_PATTERN =
+  private static final Pattern SCHEDULE_KEYWORD_PATTERN =
       Pattern.compile(
           "\\b(?:MON|TUE|WED|THU|FRI|SAT|SUN|SR|SS|HJ|HN|H24|WEEKENDS?|NIGHTS?|NGT|OTHER TIMES"
               + "|OUTSIDE (?:OF )?(?:THESE|THE|THIS) (?:HR|HOURS|TIMES?))\\b");
@@ -80,10 +80,10 @@ final class NotamParser {
       Pattern.compile("\\bCREATED: ?\\d\\d? [A-Z]{3} \\d{4}(?: [\\d:]{5,8})?");
 
   /** The key under which the map of fields holds any text that follows the value of field G). */
-  private static final String TRAILING_TEXT_KEY = "trailer";
+  private static final String TEXT_AFTER_LAST_FIELD_KEY = "trailer";
 
   /** Matches the layout of French briefings, which give the validity and A) before Q). */
-  private static final Pattern VALIDITY_FIRST_PATTERN =
+  private static final Pattern FRENCH_BRIEFING_LAYOUT_PATTERN =
       Pattern.compile(
           "\nDU: ?(\\d\\d) (\\d\\d) (\\d{4}) (\\S+) AU: ?(?:(\\d\\d) (\\d\\d) (\\d{4}) )?(.+)\n"
               + "(A\\).+)\n(Q\\).+)");
@@ -92,22 +92,23 @@ final class NotamParser {
    * The highest upper limit in the Q line, in hundreds of feet, that is read as a height above
    * ground if the text names no height reference.
    */
-  private static final int ASSUMED_AGL_LEVEL_MAX = 20;
+  private static final int ASSUMED_AGL_HUNDREDS_OF_FEET_MAX = 20;
 
   private final Consumer<AirspaceItem> itemConsumer;
 
   /** The NOTAMs by country and number, since each country has its own numbering. */
-  private final Map<String, AirspaceItem> itemsByNotamNumber = new HashMap<>();
+  private final Map<String, AirspaceItem> itemsByCountryAndNotamNumber = new HashMap<>();
 
-  private final Map<String, Integer> supersedingLineByNotamNumber = new HashMap<>();
+  private final Map<String, Integer> supersedingLineNumberByNotam = new HashMap<>();
 
   private NotamParser(Consumer<AirspaceItem> itemConsumer) {
     this.itemConsumer = itemConsumer;
   }
 
-  static void read(ItemLimitedReader text, Consumer<AirspaceItem> itemConsumer) throws IOException {
+  static void read(ItemLimitedReader reader, Consumer<AirspaceItem> itemConsumer)
+      throws IOException {
     NotamParser parser = new NotamParser(itemConsumer);
-    LineNumberReader lines = new LineNumberReader(text);
+    LineNumberReader lines = new LineNumberReader(reader);
     StringBuilder notam = new StringBuilder();
     int firstLineNumber = 0;
     boolean hasFields = true;
@@ -116,80 +117,84 @@ final class NotamParser {
     String pendingHeader = "";
     int pendingHeaderLine = 0;
     for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-      String plain =
+      String normalisedLine =
           WHITESPACE_PATTERN.matcher(line).replaceAll(" ").strip().toUpperCase(Locale.ROOT);
-      if (plain.isEmpty()) {
+      if (normalisedLine.isEmpty()) {
         continue;
       }
-      Matcher header = HEADER_PATTERN.matcher(plain);
+      Matcher header = NOTAM_HEADER_PATTERN.matcher(normalisedLine);
       boolean hasHeader = header.find();
-      boolean begins =
-          hasHeader && ((header.group(2) != null && header.start() < 3) || plain.contains(" Q)"));
+      boolean startsNotam =
+          hasHeader
+              && ((header.group(2) != null && header.start() < 3)
+                  || normalisedLine.contains(" Q)"));
       boolean followsPendingHeader =
-          !pendingHeader.isEmpty() && FIRST_FIELD_PATTERN.matcher(plain).lookingAt();
-      if (begins
-          || US_DOMESTIC_NOTAM_PATTERN.matcher(plain).lookingAt()
+          !pendingHeader.isEmpty() && FIRST_FIELD_START_PATTERN.matcher(normalisedLine).lookingAt();
+      if (startsNotam
+          || US_DOMESTIC_NOTAM_PATTERN.matcher(normalisedLine).lookingAt()
           || (hasFields
-              && (followsPendingHeader || (plain.startsWith("Q)") && !awaitsQLine(notam))))) {
+              && (followsPendingHeader
+                  || (normalisedLine.startsWith("Q)") && !isFrenchLayoutBeforeQLine(notam))))) {
         parser.parseNotam(notam.toString(), firstLineNumber);
         notam.setLength(0);
         firstLineNumber = followsPendingHeader ? pendingHeaderLine : lines.getLineNumber();
         notam.append(followsPendingHeader ? pendingHeader : "");
         hasFields = false;
-        text.beginItem(firstLineNumber);
+        reader.beginItem(firstLineNumber);
       }
-      pendingHeader = hasHeader && !begins ? plain + "\n" : "";
+      pendingHeader = hasHeader && !startsNotam ? normalisedLine + "\n" : "";
       pendingHeaderLine = lines.getLineNumber();
       hasFields |=
-          FIELD_MARKER_PATTERN.matcher(plain).find()
-              || US_DOMESTIC_NOTAM_PATTERN.matcher(plain).lookingAt();
-      notam.append(plain).append('\n');
+          FIELD_MARKER_PATTERN.matcher(normalisedLine).find()
+              || US_DOMESTIC_NOTAM_PATTERN.matcher(normalisedLine).lookingAt();
+      notam.append(normalisedLine).append('\n');
     }
     parser.parseNotam(notam.toString(), firstLineNumber);
-    parser.supersedingLineByNotamNumber.forEach((number, line) -> {
-      AirspaceItem old = parser.itemsByNotamNumber.get(number);
+    parser.supersedingLineNumberByNotam.forEach((number, line) -> {
+      AirspaceItem old = parser.itemsByCountryAndNotamNumber.get(number);
       if (old != null) {
         old.error = Sentence.of("import.superseded", line);
       }
     });
   }
 
-  private static boolean awaitsQLine(StringBuilder notam) {
+  private static boolean isFrenchLayoutBeforeQLine(StringBuilder notam) {
     return notam.indexOf("\nDU:") >= 0 && notam.indexOf("Q)") < 0 && notam.indexOf("E)") < 0;
   }
 
-  private static String toIcaoLayout(String text) {
-    return VALIDITY_FIRST_PATTERN
+  private static String convertFrenchLayoutToIcao(String text) {
+    return FRENCH_BRIEFING_LAYOUT_PATTERN
         .matcher(text)
         .replaceFirst(match ->
             "\n$10\n$9 B) $3-$2-$1 $4 C) " + (match.group(5) == null ? "$8" : "$7-$6-$5 $8"));
   }
 
   /** Parses one NOTAM. A line number of 0 denotes the text before the first NOTAM. */
-  private void parseNotam(String text, int line) {
+  private void parseNotam(String text, int lineNumber) {
     Map<String, String> fields =
-        splitIntoFields(toIcaoLayout(CREATION_TIME_PATTERN.matcher(text).replaceAll("")));
-    if (line == 0 && fields.isEmpty()) {
+        splitIntoFields(
+            convertFrenchLayoutToIcao(CREATION_TIME_PATTERN.matcher(text).replaceAll("")));
+    if (lineNumber == 0 && fields.isEmpty()) {
       return;
     }
-    AirspaceItem item = new AirspaceItem(Math.max(1, line));
+    AirspaceItem item = new AirspaceItem(Math.max(1, lineNumber));
     item.isNotam = true;
     String country =
         (fields.getOrDefault("Q", fields.getOrDefault("A", "")) + "  ").substring(0, 2);
-    Matcher header = HEADER_PATTERN.matcher(text.lines().findFirst().orElse(""));
+    Matcher header = NOTAM_HEADER_PATTERN.matcher(text.lines().findFirst().orElse(""));
     if (header.find()) {
       String number = Objects.requireNonNullElse(header.group(header.group(4) == null ? 1 : 4), "");
       item.putProperty("number", number);
-      itemsByNotamNumber.put(country + number, item);
+      itemsByCountryAndNotamNumber.put(country + number, item);
       item.isCancellation = "C".equals(header.group(2));
       if (item.isCancellation || "R".equals(header.group(2))) {
         item.supersededNotamNumber = Objects.requireNonNullElse(header.group(3), "?");
-        supersedingLineByNotamNumber.put(country + item.supersededNotamNumber, item.lineNumber);
+        supersedingLineNumberByNotam.put(country + item.supersededNotamNumber, item.lineNumber);
       }
     }
     if (US_DOMESTIC_NOTAM_PATTERN.matcher(text).lookingAt()) {
       item.error = Sentence.of("import.notam-domestic");
-    } else if (text.length() > NOTAM_LENGTH_MAX
+    } else if (text.length() > NOTAM_CHARS_MAX
         || FIELD_MARKER_PATTERN
                 .matcher(text)
                 .results()
@@ -208,24 +213,24 @@ final class NotamParser {
    * E) often contains a list with A) and B).
    */
   private static Map<String, String> splitIntoFields(String text) {
-    List<MatchResult> marks = new ArrayList<>();
+    List<MatchResult> markers = new ArrayList<>();
     FIELD_MARKER_PATTERN
         .matcher(text)
         .results()
-        .forEach(mark -> {
-          if (marks.isEmpty()
-              || FIELD_LETTER_ORDER.indexOf(mark.group(1))
-                  > FIELD_LETTER_ORDER.indexOf(marks.getLast().group(1))) {
-            marks.add(mark);
+        .forEach(marker -> {
+          if (markers.isEmpty()
+              || FIELD_LETTER_ORDER.indexOf(marker.group(1))
+                  > FIELD_LETTER_ORDER.indexOf(markers.getLast().group(1))) {
+            markers.add(marker);
           }
         });
     Map<String, String> fields = new HashMap<>();
-    for (int i = 0; i < marks.size(); i++) {
-      String letter = marks.get(i).group(1);
+    for (int i = 0; i < markers.size(); i++) {
+      String letter = markers.get(i).group(1);
       String value =
           text.substring(
-                  marks.get(i).end(),
-                  i + 1 < marks.size() ? marks.get(i + 1).start() : text.length())
+                  markers.get(i).end(),
+                  i + 1 < markers.size() ? markers.get(i + 1).start() : text.length())
               .strip();
       // Field G) may be followed by a closing bracket and by lines that the briefing service adds.
       String[] parts =
@@ -234,7 +239,9 @@ final class NotamParser {
               : new String[] {value};
       fields.put(letter, WHITESPACE_PATTERN.matcher(parts[0]).replaceAll(" "));
       if (parts.length == 2) {
-        fields.put(TRAILING_TEXT_KEY, WHITESPACE_PATTERN.matcher(parts[1]).replaceAll(" ").strip());
+        fields.put(
+            TEXT_AFTER_LAST_FIELD_KEY,
+            WHITESPACE_PATTERN.matcher(parts[1]).replaceAll(" ").strip());
       }
     }
     return fields;
@@ -249,14 +256,14 @@ final class NotamParser {
       item.notes.add(Sentence.of("import.note.open-end", AirspaceItem.truncate(end)));
     }
     String text = fields.getOrDefault("E", "");
-    String trailer = fields.getOrDefault(TRAILING_TEXT_KEY, "");
+    String trailer = fields.getOrDefault(TEXT_AFTER_LAST_FIELD_KEY, "");
     item.statedTimes.addAll(StatedTime.findAll(text));
     readUnstructuredText(trailer, item);
     if (!fields.getOrDefault("D", "").isEmpty()) {
       addSchedule(fields.getOrDefault("D", ""), text + " " + trailer, item);
     }
-    item.putProperty("F)", normaliseLimit(fields.getOrDefault("F", "")));
-    item.putProperty("G)", normaliseLimit(fields.getOrDefault("G", "")));
+    item.putProperty("F)", normaliseVerticalLimit(fields.getOrDefault("F", "")));
+    item.putProperty("G)", normaliseVerticalLimit(fields.getOrDefault("G", "")));
     Matcher qLine = Q_LINE_PATTERN.matcher(fields.getOrDefault("Q", "").replace(" ", ""));
     String scope = qLine.matches() ? qLine.group().split("/", -1)[4] : "";
     if (qLine.matches()) {
@@ -269,7 +276,7 @@ final class NotamParser {
       item.warnings.add(
           Sentence.of("import.not-understood", AirspaceItem.truncate("Q) " + fields.get("Q"))));
     } else {
-      NotamRelevance.classifyWithoutCode(text, item);
+      NotamRelevance.classifyWithoutQCode(text, item);
     }
     addStatedHeights(text, item);
     String ceiling = fields.getOrDefault("G", qLine.matches() ? "FL" + qLine.group(3) : "");
@@ -282,8 +289,8 @@ final class NotamParser {
         .ifPresent(highest -> warnIfLevelContradictsLimit(highest, ceiling, item));
     NotamArea.addShapes(
         text,
-        hasCircle(qLine)
-            ? new NotamArea.QCircle(
+        qLineHasCircle(qLine)
+            ? new NotamArea.QLineCircle(
                 TypedPosition.position(qLine.group(4)),
                 TypedDistance.mm(qLine.group(5) + " NM"),
                 scope.contains("A"))
@@ -312,11 +319,11 @@ final class NotamParser {
    * Sets the item's schedule from field D). If that field is not understood, or the free text
    * mentions other times, no schedule is set and the whole validity period is declared.
    */
-  private static void addSchedule(String schedule, String text, AirspaceItem item) {
+  private static void addSchedule(String schedule, String freeText, AirspaceItem item) {
     boolean hasOtherTimes =
         !Stream.concat(
                 item.statedTimes.stream().map(StatedTime::text),
-                SCHEDULE_WORD_PATTERN.matcher(text).results().map(MatchResult::group))
+                SCHEDULE_KEYWORD_PATTERN.matcher(freeText).results().map(MatchResult::group))
             .allMatch(schedule::contains);
     Optional<Schedule> parsed = Schedule.parse(schedule);
     if (parsed.isEmpty()) {
@@ -334,36 +341,37 @@ final class NotamParser {
    * AGL heights that are lower than the ceiling in field G) are skipped, because the NOTAM office
    * has already added the ground elevation to that ceiling.
    */
-  private static void addStatedHeights(String text, AirspaceItem item) {
+  private static void addStatedHeights(String fieldE, AirspaceItem item) {
     double ceilingFeet =
         StatedHeight.ofLimit(item.properties.getOrDefault("G)", ""))
             .map(StatedHeight::feet)
             .orElse(0.0);
     boolean fromSurface = item.properties.getOrDefault("F)", "").matches("SFC|GND");
-    StatedHeight.findAll(text).stream()
+    StatedHeight.findAll(fieldE).stream()
         .filter(each -> !(fromSurface && each.aboveGround() && each.feet() < ceilingFeet))
         .forEach(item.statedHeights::add);
-    item.possibleHeights.addAll(StatedHeight.findPossible(text));
+    item.possibleHeights.addAll(StatedHeight.findPossible(fieldE));
   }
 
-  private static String normaliseLimit(String limit) {
+  private static String normaliseVerticalLimit(String limit) {
     return limit
         .replaceFirst("^A?MSL$", "0 FT AMSL")
         .replaceFirst("^([1-9]\\d?),(\\d{3} ?FT)", "$1$2");
   }
 
   /** Warns if a level contradicts a floor or ceiling. The levels 000 and 999 mean "unspecified". */
-  private static void warnIfLevelContradictsLimit(String level, String limit, AirspaceItem item) {
-    Matcher height = LEVEL_OR_ALTITUDE_PATTERN.matcher(limit.strip());
-    if (level.equals("000") || level.equals("999") || !height.matches()) {
+  private static void warnIfLevelContradictsLimit(
+      String flightLevel, String floorOrCeiling, AirspaceItem item) {
+    Matcher height = FLIGHT_LEVEL_OR_ALTITUDE_PATTERN.matcher(floorOrCeiling.strip());
+    if (flightLevel.equals("000") || flightLevel.equals("999") || !height.matches()) {
       return;
     }
     int feet =
         height.group(1) != null
             ? 100 * Integer.parseInt(height.group(1))
             : (int) StatedHeight.ofLimit(height.group()).orElseThrow().feet();
-    if (Math.abs(100 * Integer.parseInt(level) - feet) >= CONTRADICTION_THRESHOLD_FEET) {
-      item.warnings.add(Sentence.of("import.notam-heights", "FL" + level, height.group()));
+    if (Math.abs(100 * Integer.parseInt(flightLevel) - feet) >= HEIGHT_MISMATCH_THRESHOLD_FEET) {
+      item.warnings.add(Sentence.of("import.notam-heights", "FL" + flightLevel, height.group()));
     }
   }
 
@@ -372,30 +380,31 @@ final class NotamParser {
    * heights there as if they were flight levels, so the lowest interpretation that is consistent
    * with field E) is used.
    */
-  private static String interpretQLineFloor(String hundreds, String text) {
-    if (hundreds.equals("000")) {
+  private static String interpretQLineFloor(String hundredsOfFeet, String fieldE) {
+    if (hundredsOfFeet.equals("000")) {
       return "GND";
     }
-    return ABOVE_GROUND_PATTERN.matcher(text).find() || ABOVE_SEA_PATTERN.matcher(text).find()
-        ? 100 * Integer.parseInt(hundreds) + " ft AMSL"
-        : "FL" + hundreds;
+    return ABOVE_GROUND_HEIGHT_PATTERN.matcher(fieldE).find()
+        || MEAN_SEA_LEVEL_PATTERN.matcher(fieldE).find()
+        ? 100 * Integer.parseInt(hundredsOfFeet) + " ft AMSL"
+        : "FL" + hundredsOfFeet;
   }
 
   /**
    * Converts the upper limit of the Q line to a ceiling, using the highest interpretation that is
    * consistent with field E).
    */
-  private static String interpretQLineCeiling(String hundreds, String text) {
-    int level = Integer.parseInt(hundreds);
+  private static String interpretQLineCeiling(String hundredsOfFeet, String fieldE) {
+    int level = Integer.parseInt(hundredsOfFeet);
     if (level == 999) {
       return "UNL";
     }
-    boolean aboveSea = ABOVE_SEA_PATTERN.matcher(text).find();
-    if (ABOVE_GROUND_PATTERN.matcher(text).find()
-        || (!aboveSea && level <= ASSUMED_AGL_LEVEL_MAX)) {
+    boolean aboveSea = MEAN_SEA_LEVEL_PATTERN.matcher(fieldE).find();
+    if (ABOVE_GROUND_HEIGHT_PATTERN.matcher(fieldE).find()
+        || (!aboveSea && level <= ASSUMED_AGL_HUNDREDS_OF_FEET_MAX)) {
       return 100 * level + " ft AGL";
     }
-    return aboveSea ? 100 * level + " ft AMSL" : "FL" + hundreds;
+    return aboveSea ? 100 * level + " ft AMSL" : "FL" + hundredsOfFeet;
   }
 
   private static String toIsoTime(String text) {
@@ -407,7 +416,7 @@ final class NotamParser {
    * Returns whether the Q line gives a circle. The radius 999 denotes a whole flight information
    * region.
    */
-  private static boolean hasCircle(Matcher qLine) {
+  private static boolean qLineHasCircle(Matcher qLine) {
     return qLine.matches() && qLine.group(5) != null && !qLine.group(5).equals("999");
   }
 }

@@ -10,21 +10,22 @@ import java.util.regex.Pattern;
  */
 final class NotamRelevance {
   /** Matches the Q codes that mean deactivated, cancelled, withdrawn or completed. */
-  private static final Pattern ENDED_CODE_PATTERN = Pattern.compile("Q..(CD|CN|AW|CC)");
+  private static final Pattern DEACTIVATION_Q_CODE_PATTERN = Pattern.compile("Q..(CD|CN|AW|CC)");
 
   /** Matches the Q codes for restrictions, navigation warnings and closed controlled airspace. */
-  private static final Pattern RESERVING_CODE_PATTERN = Pattern.compile("Q[RW]...|QA[CEFTZ]L[CP]");
+  private static final Pattern AIRSPACE_RESERVATION_Q_CODE_PATTERN =
+      Pattern.compile("Q[RW]...|QA[CEFTZ]L[CP]");
 
-  private static final Pattern DOUBTFUL_CODE_PATTERN = Pattern.compile("QXX..|QA[CDETZ]C[AS]");
-  private static final Pattern ENDED_TEXT_PATTERN =
+  private static final Pattern AMBIGUOUS_Q_CODE_PATTERN = Pattern.compile("QXX..|QA[CDETZ]C[AS]");
+  private static final Pattern DEACTIVATION_KEYWORD_PATTERN =
       Pattern.compile(
           "\\b(DE-?ACTIVATED|DESACTIVEE?|SUPPRIMEE?|CNL|CANCELL?ED|WITHDRAWN|INACTIVE"
               + "|(NOT|NO LONGER) ACT(IVE|IVATED)?)\\b");
-  private static final Pattern ACTIVE_TEXT_PATTERN =
+  private static final Pattern ACTIVATION_KEYWORD_PATTERN =
       Pattern.compile(
           "(?<!NOT |LONGER |DE-)\\b(ACT|ACTIVE|ACTIVATED|ESTABLISHED|REMAINS?|EXC|EXCEPT|INSTEAD"
               + "|REPLACED|TAKE PLACE)\\b");
-  private static final Pattern ACTIVITY_PATTERN =
+  private static final Pattern AIRSPACE_USE_KEYWORD_PATTERN =
       Pattern.compile(
           "\\b(UAS|UAV|RPAS|DRONES?|UNMANNED|PJE|PARACHUT\\w+|FIRING|FRNG|AEROBATICS?|EXER\\w*"
               + "|MISSILES?|ROCKETS?|BALLOONS?|FIREWORKS?|AIR ?(DISPLAY|SHOW)|TFR|GLD|GLIDERS?|KITES?|BLASTING"
@@ -34,29 +35,30 @@ final class NotamRelevance {
   private NotamRelevance() {}
 
   /** Adds a warning to a NOTAM without a Q code if its text may deactivate airspace. */
-  static void classifyWithoutCode(String text, AirspaceItem item) {
-    if (ENDED_TEXT_PATTERN.matcher(text).find()) {
-      item.warnings.add(Sentence.of("import.not-understood", AirspaceItem.truncate(text)));
+  static void classifyWithoutQCode(String fieldE, AirspaceItem item) {
+    if (DEACTIVATION_KEYWORD_PATTERN.matcher(fieldE).find()) {
+      item.warnings.add(Sentence.of("import.not-understood", AirspaceItem.truncate(fieldE)));
     }
   }
 
   /** Classifies a NOTAM by its Q code, such as {@code QRTCA}, its scope and its field E). */
-  static void classify(String code, String scope, String text, AirspaceItem item) {
-    boolean endedByCode = ENDED_CODE_PATTERN.matcher(code).matches();
-    boolean active = ACTIVE_TEXT_PATTERN.matcher(text).find();
-    if (RESERVING_CODE_PATTERN.matcher(code).matches() || scope.contains("W")) {
-      boolean endedByText = ENDED_TEXT_PATTERN.matcher(text).find() && !active;
+  static void classify(String qCode, String scope, String fieldE, AirspaceItem item) {
+    boolean endedByCode = DEACTIVATION_Q_CODE_PATTERN.matcher(qCode).matches();
+    boolean mentionsActivation = ACTIVATION_KEYWORD_PATTERN.matcher(fieldE).find();
+    if (AIRSPACE_RESERVATION_Q_CODE_PATTERN.matcher(qCode).matches() || scope.contains("W")) {
+      boolean endedByText =
+          DEACTIVATION_KEYWORD_PATTERN.matcher(fieldE).find() && !mentionsActivation;
       if (endedByCode && endedByText) {
-        item.setAsideReason = Sentence.of("import.aside.ended", code);
-      } else if (endedByCode || endedByText || code.endsWith("TT")) {
-        item.warnings.add(Sentence.of("import.notam-doubtful", code));
+        item.setAsideReason = Sentence.of("import.aside.ended", qCode);
+      } else if (endedByCode || endedByText || qCode.endsWith("TT")) {
+        item.warnings.add(Sentence.of("import.notam-doubtful", qCode));
       }
-    } else if (ACTIVITY_PATTERN.matcher(text).find()
-        || DOUBTFUL_CODE_PATTERN.matcher(code).matches()
-        || (code.startsWith("QA") && !item.properties.getOrDefault("G)", "").isEmpty())) {
-      item.warnings.add(Sentence.of("import.notam-doubtful", code));
+    } else if (AIRSPACE_USE_KEYWORD_PATTERN.matcher(fieldE).find()
+        || AMBIGUOUS_Q_CODE_PATTERN.matcher(qCode).matches()
+        || (qCode.startsWith("QA") && !item.properties.getOrDefault("G)", "").isEmpty())) {
+      item.warnings.add(Sentence.of("import.notam-doubtful", qCode));
     } else {
-      item.setAsideReason = Sentence.of("import.aside.no-airspace", code);
+      item.setAsideReason = Sentence.of("import.aside.no-airspace", qCode);
     }
   }
 }

@@ -29,25 +29,25 @@ final class OpenAirParser {
   private static final double CHORD_ERROR_PER_RADIUS =
       1 - Math.cos(Math.toRadians(ARC_STEP_MILLIDEGREES / 2_000.0));
 
-  private static final Pattern TWO_POSITIONS_PATTERN =
+  private static final Pattern ARC_END_POINTS_PATTERN =
       Pattern.compile("(?i)(\\d.+?[EW]|[NS].+?(?=[ ,]+[NS]))[\\s,]+(.+)");
-  private static final Pattern SIXTY_SECONDS_PATTERN =
+  private static final Pattern ARC_SECONDS_ROUNDED_TO_60_PATTERN =
       Pattern.compile("(:\\d\\d?):60(?:\\.0+)?(?![\\d.,])");
-  private static final Pattern POINT_NAME_PATTERN =
+  private static final Pattern NAME_AFTER_POSITION_PATTERN =
       Pattern.compile("(?i)(?<=\\d ?[EW])\\s+(?![NSEW])[A-Z]\\w*$");
   private static final Pattern WHITESPACE_PATTERN = Pattern.compile("[\\s\\h]+");
 
   /** Matches a height such as {@code 2150mSL}, which may mean metres or feet above sea level. */
-  private static final Pattern METRES_OR_MSL_PATTERN = Pattern.compile("([\\d.,]+) ?mSL");
+  private static final Pattern AMBIGUOUS_MSL_HEIGHT_PATTERN = Pattern.compile("([\\d.,]+) ?mSL");
 
   /** Matches a commented-out command for geometry, a variable or the position of a label. */
-  private static final Pattern DISABLED_GEOMETRY_PATTERN =
+  private static final Pattern COMMENTED_OUT_GEOMETRY_PATTERN =
       Pattern.compile("[*# ]+(?:D[PABCY]|V|AT) .*");
 
-  private static final int PERIODS_MAX = 400;
+  private static final int ACTIVATION_PERIODS_MAX = 400;
 
   private final AirspaceItem item;
-  private final List<Position> corners = new ArrayList<>();
+  private final List<Position> polygonCorners = new ArrayList<>();
   private final List<String> activationPeriods = new ArrayList<>();
   private final List<Position> airwayPoints = new ArrayList<>();
 
@@ -57,41 +57,43 @@ final class OpenAirParser {
    */
   private final List<String> pendingComments = new ArrayList<>();
 
-  private @Nullable Position centre;
-  private boolean centreSetInThisAirspace;
+  private @Nullable Position arcCentre;
+  private boolean arcCentreSetInThisAirspace;
   private boolean arcsRunClockwise = true;
   private double boundaryErrorM;
   private long airwayWidthMm;
 
-  private OpenAirParser(int line, @Nullable Position earlierCentre) {
-    this.centre = earlierCentre;
-    this.item = new AirspaceItem(line);
+  private OpenAirParser(int lineNumber, @Nullable Position inheritedArcCentre) {
+    this.arcCentre = inheritedArcCentre;
+    this.item = new AirspaceItem(lineNumber);
   }
 
-  static void read(ItemLimitedReader text, Consumer<AirspaceItem> itemConsumer) throws IOException {
-    LineNumberReader lines = new LineNumberReader(text);
+  static void read(ItemLimitedReader reader, Consumer<AirspaceItem> itemConsumer)
+      throws IOException {
+    LineNumberReader lines = new LineNumberReader(reader);
     OpenAirParser airspace = null;
-    Set<String> headings = new HashSet<>();
-    boolean terrain = false;
+    Set<String> seenHeaderCommands = new HashSet<>();
+    boolean inTerrainDrawing = false;
     for (String line = lines.readLine(); line != null; line = lines.readLine()) {
       String content = line.split(line.startsWith("#") ? "#" : "\\*", 2)[0];
       String[] words = WHITESPACE_PATTERN.matcher(content).replaceAll(" ").strip().split(" ", 2);
       String command = words[0].toUpperCase(Locale.ROOT);
-      boolean heading = command.equals("AC") || command.equals("AN");
+      boolean isHeaderCommand = command.equals("AC") || command.equals("AN");
       // TO and TC begin a drawing of terrain, whose points belong to no airspace.
-      terrain = command.equals("TO") || command.equals("TC") || (terrain && !heading);
-      if (heading && (!headings.add(command) || airspace == null)) {
-        headings.retainAll(Set.of(command));
+      inTerrainDrawing =
+          command.equals("TO") || command.equals("TC") || (inTerrainDrawing && !isHeaderCommand);
+      if (isHeaderCommand && (!seenHeaderCommands.add(command) || airspace == null)) {
+        seenHeaderCommands.retainAll(Set.of(command));
         if (airspace != null) {
-          airspace.finishItems().forEach(itemConsumer);
+          airspace.buildItems().forEach(itemConsumer);
         }
         airspace =
             new OpenAirParser(
                 lines.getLineNumber(),
-                airspace == null || airspace.item.error != null ? null : airspace.centre);
-        text.beginItem(lines.getLineNumber());
+                airspace == null || airspace.item.error != null ? null : airspace.arcCentre);
+        reader.beginItem(lines.getLineNumber());
       }
-      if (airspace != null && airspace.item.error == null && !terrain) {
+      if (airspace != null && airspace.item.error == null && !inTerrainDrawing) {
         airspace.readComment(command, line.substring(content.length()));
         try {
           airspace.applyCommand(command, words.length == 2 ? AirspaceItem.truncate(words[1]) : "");
@@ -101,24 +103,24 @@ final class OpenAirParser {
       }
     }
     if (airspace != null) {
-      airspace.finishItems().forEach(itemConsumer);
+      airspace.buildItems().forEach(itemConsumer);
     }
   }
 
   /** Collects the comments within an airspace, which may mention other heights or times. */
   private void readComment(String command, String comment) {
     if (command.isEmpty() && !comment.matches("\\*A[HLA]2? .*")) {
-      if (!comment.isEmpty() && !DISABLED_GEOMETRY_PATTERN.matcher(comment).matches()) {
+      if (!comment.isEmpty() && !COMMENTED_OUT_GEOMETRY_PATTERN.matcher(comment).matches()) {
         pendingComments.add(comment);
       }
       return;
     }
     if (!command.isEmpty()) {
-      pendingComments.forEach(item::readRemark);
+      pendingComments.forEach(item::scanFreeText);
       pendingComments.clear();
     }
     if (command.isEmpty() || command.matches("A[CNHLA]")) {
-      item.readRemark(comment);
+      item.scanFreeText(comment);
     }
   }
 
@@ -127,7 +129,7 @@ final class OpenAirParser {
       case "AC", "AY" -> putPropertyOnce(command, value);
       case "AN" -> {
         putPropertyOnce(command, value);
-        item.readRemark(value);
+        item.scanFreeText(value);
       }
       case "AL" -> putPropertyOnce(command, normaliseHeight(value));
       // A bare 95 may mean FL95, so no unit is added here.
@@ -135,15 +137,17 @@ final class OpenAirParser {
           putPropertyOnce(command, value.matches("\\d{1,3}") ? value : normaliseCeiling(value));
       case "AA" -> addActivationPeriod(value);
       case "V" -> assignVariable(value.toUpperCase(Locale.ROOT).split(" *= *", 2));
-      case "DP" -> corners.add(parsePosition(POINT_NAME_PATTERN.matcher(value).replaceFirst("")));
+      case "DP" ->
+          polygonCorners.add(
+              parsePosition(NAME_AFTER_POSITION_PATTERN.matcher(value).replaceFirst("")));
       case "DY" -> airwayPoints.add(parsePosition(value));
-      case "DC" -> item.shapes.add(Shape.circle(requireCentre(), parseNauticalMilesAsMm(value)));
+      case "DC" -> item.shapes.add(Shape.circle(requireArcCentre(), parseNauticalMilesAsMm(value)));
       case "DA" -> addArcByAngles(value.split(",", -1));
-      case "DB" -> addArcByEndpoints(TWO_POSITIONS_PATTERN.matcher(value));
+      case "DB" -> addArcByEndpoints(ARC_END_POINTS_PATTERN.matcher(value));
       case "", "AT", "AF", "AG", "AI", "AR", "AX", "SP", "SB" -> {}
       default -> throw invalidLineError();
     }
-    Shape.requireCornerCountWithinLimit(corners.size() + airwayPoints.size());
+    Shape.requireCornerCountWithinLimit(polygonCorners.size() + airwayPoints.size());
   }
 
   /**
@@ -158,7 +162,7 @@ final class OpenAirParser {
 
   /** Normalises a ceiling. If it may be in metres or feet, assumes metres and adds a warning. */
   private String normaliseCeiling(String value) {
-    Matcher metres = METRES_OR_MSL_PATTERN.matcher(value);
+    Matcher metres = AMBIGUOUS_MSL_HEIGHT_PATTERN.matcher(value);
     if (metres.matches()) {
       item.warnings.add(Sentence.of("import.metres-or-feet", value));
       return metres.group(1) + " M AMSL";
@@ -178,7 +182,7 @@ final class OpenAirParser {
   }
 
   private void addActivationPeriod(String value) {
-    if (activationPeriods.size() == PERIODS_MAX) {
+    if (activationPeriods.size() == ACTIVATION_PERIODS_MAX) {
       throw invalidLineError();
     }
     activationPeriods.add(value);
@@ -203,8 +207,8 @@ final class OpenAirParser {
     String value = assignment[assignment.length - 1];
     switch (assignment[0]) {
       case "X" -> {
-        centre = parsePosition(value);
-        centreSetInThisAirspace = true;
+        arcCentre = parsePosition(value);
+        arcCentreSetInThisAirspace = true;
       }
       case "W" -> {
         airwayWidthMm = Math.max(airwayWidthMm, parseNauticalMilesAsMm(value));
@@ -229,18 +233,18 @@ final class OpenAirParser {
         mm);
   }
 
-  private void addArcByEndpoints(Matcher ends) {
-    if (!ends.matches()) {
+  private void addArcByEndpoints(Matcher endPoints) {
+    if (!endPoints.matches()) {
       throw invalidLineError();
     }
-    Position from = parsePosition(ends.group(1));
-    Position to = parsePosition(ends.group(2));
-    Position middle = requireCentre();
+    Position from = parsePosition(endPoints.group(1));
+    Position to = parsePosition(endPoints.group(2));
+    Position centre = requireArcCentre();
     addArc(
-        middle.initialBearingMillidegrees(from),
-        middle.initialBearingMillidegrees(to),
-        middle.distanceMm(from),
-        middle.distanceMm(to));
+        centre.initialBearingMillidegrees(from),
+        centre.initialBearingMillidegrees(to),
+        centre.distanceMm(from),
+        centre.distanceMm(to));
   }
 
   /**
@@ -255,8 +259,8 @@ final class OpenAirParser {
             + 1;
     long steps = Math.ceilDiv(sweep, ARC_STEP_MILLIDEGREES);
     for (long i = 0; i <= steps; i++) {
-      corners.add(
-          requireCentre()
+      polygonCorners.add(
+          requireArcCentre()
               .toward(
                   fromMillidegrees + direction * sweep * i / steps,
                   startRadiusMm + (endRadiusMm - startRadiusMm) * i / steps));
@@ -274,7 +278,8 @@ final class OpenAirParser {
    * minute.
    */
   private static Position parsePosition(String text) {
-    return TypedPosition.position(SIXTY_SECONDS_PATTERN.matcher(text).replaceAll("$1:59.9999999"));
+    return TypedPosition.position(
+        ARC_SECONDS_ROUNDED_TO_60_PATTERN.matcher(text).replaceAll("$1:59.9999999"));
   }
 
   /**
@@ -282,14 +287,14 @@ final class OpenAirParser {
    * previous one, but that cannot be distinguished from a forgotten {@code V X=} line, so using an
    * inherited centre adds a warning.
    */
-  private Position requireCentre() {
-    if (centre == null) {
+  private Position requireArcCentre() {
+    if (arcCentre == null) {
       throw new BadInput("import.no-centre");
     }
-    if (!centreSetInThisAirspace) {
+    if (!arcCentreSetInThisAirspace) {
       item.warnings.add(Sentence.of("import.earlier-centre"));
     }
-    return centre;
+    return arcCentre;
   }
 
   private static long parseNauticalMilesAsMm(String value) {
@@ -311,10 +316,10 @@ final class OpenAirParser {
     return new BadInput("import.openair-line");
   }
 
-  private List<AirspaceItem> finishItems() {
-    if (!corners.isEmpty()) {
+  private List<AirspaceItem> buildItems() {
+    if (!polygonCorners.isEmpty()) {
       item.runParsingStep(
-          () -> item.shapes.add(Shape.of(Shape.Kind.RING, corners, boundaryErrorM)));
+          () -> item.shapes.add(Shape.of(Shape.Kind.RING, polygonCorners, boundaryErrorM)));
     }
     if (!airwayPoints.isEmpty()) {
       item.runParsingStep(() -> item.shapes.add(Shape.of(Shape.Kind.LINE, airwayPoints, 0)));

@@ -27,12 +27,12 @@ import org.locationtech.jts.simplify.DouglasPeuckerSimplifier;
 
 /**
  * Converts an imported polygon to a valid outline for a flight notice. Apart from artefacts smaller
- * than {@link #ARTEFACT_TOLERANCE_M}, the outline always contains the whole polygon. The
+ * than {@link #DUPLICATE_AND_SPIKE_TOLERANCE_M}, the outline always contains the whole polygon. The
  * computation uses an equirectangular projection, in metres.
  */
 public final class PolygonConverter {
   /** Corners closer together than this are merged, and spikes narrower than this are removed. */
-  private static final int ARTEFACT_TOLERANCE_M = 1;
+  private static final int DUPLICATE_AND_SPIKE_TOLERANCE_M = 1;
 
   /**
    * The largest tolerated distance between an edge drawn as a geodesic and the same edge drawn
@@ -45,7 +45,7 @@ public final class PolygonConverter {
    * If a ring crosses itself, a loop with at most this fraction of the other loop's area is treated
    * as a drawing error.
    */
-  private static final double MINOR_LOOP_FRACTION = 0.02;
+  private static final double MINOR_LOOP_AREA_FRACTION_MAX = 0.02;
 
   private static final double METRES_PER_DEGREE_LAT = 111_195;
 
@@ -65,11 +65,11 @@ public final class PolygonConverter {
   private static final BufferParameters MITRED_BUFFER_PARAMETERS =
       new BufferParameters(1, BufferParameters.CAP_SQUARE, BufferParameters.JOIN_MITRE, 2);
 
-  private final double originLng;
+  private final double originLngDegrees;
   private final double metresPerDegreeLng;
 
   private PolygonConverter(Shape ring) {
-    originLng = ring.lngLat()[0];
+    originLngDegrees = ring.lngLat()[0];
     metresPerDegreeLng =
         METRES_PER_DEGREE_LAT * Math.max(0.01, Math.cos(Math.toRadians(ring.lngLat()[1])));
   }
@@ -85,14 +85,14 @@ public final class PolygonConverter {
     }
     Shape.requireCornerCountWithinLimit(
         rings.stream().mapToInt(ring -> ring.lngLat().length / 2).sum());
-    PolygonConverter plane = new PolygonConverter(rings.getFirst());
-    Coordinate[] shell = closeRing(plane.project(rings.getFirst()));
+    PolygonConverter projection = new PolygonConverter(rings.getFirst());
+    Coordinate[] shell = closeRing(projection.project(rings.getFirst()));
     if (shell.length < 4) {
       throw new BadInput("import.coordinates");
     }
     var area = new IndexedPointInAreaLocator(GEOMETRY_FACTORY.createPolygon(shell));
     for (Shape hole : rings.subList(1, rings.size())) {
-      if (plane.project(hole).stream()
+      if (projection.project(hole).stream()
           .anyMatch(corner -> area.locate(corner) == Location.EXTERIOR)) {
         item.shapes.add(hole);
       }
@@ -106,33 +106,35 @@ public final class PolygonConverter {
    */
   public static List<Position> toOutlineCorners(
       Shape ring, Set<Sentence> notes, Set<Sentence> warnings) {
-    PolygonConverter plane = new PolygonConverter(ring);
-    List<Coordinate> corners = withoutArtefacts(plane.project(ring), notes);
+    PolygonConverter projection = new PolygonConverter(ring);
+    List<Coordinate> corners = withoutDuplicatesAndSpikes(projection.project(ring), notes);
     if (corners.size() < 3) {
       throw new BadInput("import.no-area");
     }
-    List<Position> exact = corners.stream().map(plane::unproject).toList();
+    List<Position> exact = corners.stream().map(projection::unproject).toList();
     Coordinate[] closed = closeRing(corners);
     if (ring.boundaryErrorM() == 0 && Outline.check(exact).isEmpty()) {
-      long deviationM = Math.round(plane.maxGeodesicDeviationM(closed));
+      long deviationM = Math.round(projection.maxGeodesicDeviationM(closed));
       if (deviationM <= GEODESIC_DEVIATION_MAX_M) {
         return exact;
       }
-      List<Position> enlarged = plane.simplifyAndEnlarge(closed, 0, notes);
+      List<Position> enlarged = projection.simplifyAndEnlarge(closed, 0, notes);
       if (enlarged.isEmpty()) {
         warnings.add(Sentence.of("import.note.long-edges", deviationM));
       }
       return enlarged.isEmpty() ? exact : enlarged;
     }
-    Coordinate crossing = corners.size() > Outline.VERTICES_MAX ? null : findMajorCrossing(closed);
+    Coordinate crossing =
+        corners.size() > Outline.VERTICES_MAX ? null : findMajorSelfIntersection(closed);
     if (crossing != null) {
       warnings.add(
-          Sentence.of("import.edges-cross", TypedPosition.readable(plane.unproject(crossing))));
+          Sentence.of(
+              "import.edges-cross", TypedPosition.readable(projection.unproject(crossing))));
     } else {
       if (exact.stream().distinct().count() < exact.size()) {
         notes.add(Sentence.of("import.note.hole"));
       }
-      List<Position> enlarged = plane.simplifyAndEnlarge(closed, ring.boundaryErrorM(), notes);
+      List<Position> enlarged = projection.simplifyAndEnlarge(closed, ring.boundaryErrorM(), notes);
       if (!enlarged.isEmpty()) {
         return enlarged;
       }
@@ -142,7 +144,7 @@ public final class PolygonConverter {
   }
 
   /** Returns a point at which the ring crosses itself and forms two loops of comparable size. */
-  private static @Nullable Coordinate findMajorCrossing(Coordinate[] ring) {
+  private static @Nullable Coordinate findMajorSelfIntersection(Coordinate[] ring) {
     var edges = new RobustLineIntersector();
     for (int i = 1; i < ring.length; i++) {
       for (int j = i + 2; j < ring.length; j++) {
@@ -153,7 +155,7 @@ public final class PolygonConverter {
           double loopArea = Area.ofRingSigned(closeRing(loop));
           double restArea = Math.abs(Area.ofRingSigned(ring) - loopArea);
           if (Math.min(Math.abs(loopArea), restArea)
-              > MINOR_LOOP_FRACTION * Math.max(Math.abs(loopArea), restArea)) {
+              > MINOR_LOOP_AREA_FRACTION_MAX * Math.max(Math.abs(loopArea), restArea)) {
             return loop.getLast();
           }
         }
@@ -162,20 +164,23 @@ public final class PolygonConverter {
     return null;
   }
 
-  private static List<Coordinate> withoutArtefacts(List<Coordinate> ring, Set<Sentence> notes) {
+  private static List<Coordinate> withoutDuplicatesAndSpikes(
+      List<Coordinate> ring, Set<Sentence> notes) {
     List<Coordinate> retained = new ArrayList<>();
     for (Coordinate corner : ring) {
       while (retained.size() > 1
-          && isArtefact(retained.get(retained.size() - 2), retained.getLast(), corner, notes)) {
+          && isDuplicateOrSpike(
+              retained.get(retained.size() - 2), retained.getLast(), corner, notes)) {
         retained.removeLast();
       }
       retained.add(corner);
     }
     while (retained.size() > 2) {
-      if (isArtefact(
+      if (isDuplicateOrSpike(
           retained.get(retained.size() - 2), retained.getLast(), retained.getFirst(), notes)) {
         retained.removeLast();
-      } else if (isArtefact(retained.getLast(), retained.getFirst(), retained.get(1), notes)) {
+      } else if (isDuplicateOrSpike(
+          retained.getLast(), retained.getFirst(), retained.get(1), notes)) {
         retained.removeFirst();
       } else {
         break;
@@ -185,17 +190,18 @@ public final class PolygonConverter {
   }
 
   /** Returns whether a corner duplicates its neighbour or is the tip of a spike. */
-  private static boolean isArtefact(
+  private static boolean isDuplicateOrSpike(
       Coordinate before, Coordinate corner, Coordinate after, Set<Sentence> notes) {
-    if (corner.distance(before) < ARTEFACT_TOLERANCE_M || corner.equals2D(after)) {
+    if (corner.distance(before) < DUPLICATE_AND_SPIKE_TOLERANCE_M || corner.equals2D(after)) {
       return true;
     }
     boolean spike =
-        corner.distance(after) >= ARTEFACT_TOLERANCE_M
-            && (Distance.pointToSegment(after, before, corner) < ARTEFACT_TOLERANCE_M
-                || Distance.pointToSegment(before, corner, after) < ARTEFACT_TOLERANCE_M);
+        corner.distance(after) >= DUPLICATE_AND_SPIKE_TOLERANCE_M
+            && (Distance.pointToSegment(after, before, corner) < DUPLICATE_AND_SPIKE_TOLERANCE_M
+                || Distance.pointToSegment(before, corner, after)
+                < DUPLICATE_AND_SPIKE_TOLERANCE_M);
     if (spike) {
-      notes.add(Sentence.of("import.note.spike", ARTEFACT_TOLERANCE_M));
+      notes.add(Sentence.of("import.note.spike", DUPLICATE_AND_SPIKE_TOLERANCE_M));
     }
     return spike;
   }
@@ -206,7 +212,7 @@ public final class PolygonConverter {
    */
   private List<Position> simplifyAndEnlarge(
       Coordinate[] ring, double boundaryErrorM, Set<Sentence> notes) {
-    for (double toleranceM = ARTEFACT_TOLERANCE_M;
+    for (double toleranceM = DUPLICATE_AND_SPIKE_TOLERANCE_M;
         toleranceM < METRES_PER_DEGREE_LAT;
         toleranceM *= 2) {
       Coordinate[] coarse = simplifyRing(ring, toleranceM);
@@ -221,7 +227,7 @@ public final class PolygonConverter {
               instanceof Polygon band) {
         Polygon wider = GEOMETRY_FACTORY.createPolygon(band.getExteriorRing());
         List<Coordinate> corners =
-            withoutArtefacts(List.of(wider.getCoordinates()), new HashSet<>());
+            withoutDuplicatesAndSpikes(List.of(wider.getCoordinates()), new HashSet<>());
         var area = new IndexedPointInAreaLocator(wider);
         List<Position> outline = corners.stream().map(this::unproject).toList();
         if (Outline.check(outline).isEmpty()
@@ -275,13 +281,15 @@ public final class PolygonConverter {
     return ring.positions().stream().map(this::project).toList();
   }
 
-  private Coordinate project(Position at) {
+  private Coordinate project(Position point) {
     return new Coordinate(
-        Math.IEEEremainder(at.lngNanodegrees() / 1e9 - originLng, 360) * metresPerDegreeLng,
-        at.latNanodegrees() / 1e9 * METRES_PER_DEGREE_LAT);
+        Math.IEEEremainder(
+            point.lngNanodegrees() / 1e9 - originLngDegrees, 360) * metresPerDegreeLng,
+        point.latNanodegrees() / 1e9 * METRES_PER_DEGREE_LAT);
   }
 
-  private Position unproject(Coordinate at) {
-    return Position.ofDegrees(at.y / METRES_PER_DEGREE_LAT, originLng + at.x / metresPerDegreeLng);
+  private Position unproject(Coordinate point) {
+    return Position.ofDegrees(
+        point.y / METRES_PER_DEGREE_LAT, originLngDegrees + point.x / metresPerDegreeLng);
   }
 }

@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 @SuppressWarnings("ArrayRecordComponent")
 public record Shape(
     Kind kind, double[] lngLat, double boundaryErrorM, Map<String, String> properties) {
-  static final int CORNERS_MAX = 100_000;
+  static final int CORNERS_PER_SHAPE_MAX = 100_000;
 
   /** The kind of geometry. A point or a line needs a radius to form an area. */
   public enum Kind {
@@ -42,8 +42,8 @@ public record Shape(
   }
 
   static void requireCornerCountWithinLimit(int count) {
-    if (count > CORNERS_MAX) {
-      throw new BadInput("import.too-many-corners", CORNERS_MAX);
+    if (count > CORNERS_PER_SHAPE_MAX) {
+      throw new BadInput("import.too-many-corners", CORNERS_PER_SHAPE_MAX);
     }
   }
 

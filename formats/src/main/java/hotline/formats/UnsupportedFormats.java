@@ -9,13 +9,13 @@ import java.util.regex.Pattern;
  * Recognises formats that cannot be imported, so that the error can explain how to convert them.
  */
 final class UnsupportedFormats {
-  private static final Pattern AIXM_PATTERN =
+  private static final Pattern AIXM_ELEMENT_PATTERN =
       Pattern.compile("<(\\w+:)?(AIXMBasicMessage|AIXM-Snapshot|OFMX-Snapshot)\\b|<aixm:");
-  private static final Pattern GPX_PATTERN = Pattern.compile("<gpx[\\s>]");
+  private static final Pattern GPX_ELEMENT_PATTERN = Pattern.compile("<gpx[\\s>]");
 
   private UnsupportedFormats() {}
 
-  static void rejectBySignature(byte[] bytes) {
+  static void rejectByMagicNumber(byte[] bytes) {
     switch (HexFormat.of().formatHex(Arrays.copyOf(bytes, 4))) {
       case "0000270a" -> throw new BadInput("import.unsupported.shapefile");
       case "d0cf11e0" -> throw new BadInput("import.unsupported.xls");
@@ -23,14 +23,14 @@ final class UnsupportedFormats {
     }
   }
 
-  static void rejectByXmlElements(String head) {
-    if (head.contains("<kml")) {
+  static void rejectByXmlElements(String textStart) {
+    if (textStart.contains("<kml")) {
       return;
     }
-    if (AIXM_PATTERN.matcher(head).find()) {
+    if (AIXM_ELEMENT_PATTERN.matcher(textStart).find()) {
       throw new BadInput("import.unsupported.aixm");
     }
-    if (GPX_PATTERN.matcher(head).find()) {
+    if (GPX_ELEMENT_PATTERN.matcher(textStart).find()) {
       throw new BadInput("import.unsupported.gpx");
     }
   }

@@ -22,10 +22,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that the areas and periods of a NOTAM enclose what its text describes. */
 class NotamTextTest {
-  private static final long DAY_US = 86_400_000_000L;
-  private static final long MONDAY_US =
+  private static final long MICROS_PER_DAY = 86_400_000_000L;
+  private static final long MONDAY_MIDNIGHT_US =
       1_000 * Instant.parse("2031-03-03T00:00:00Z").toEpochMilli();
-  private static final List<String> POSITION_SPELLINGS =
+  private static final List<String> POSITION_FORMAT_STRINGS =
       List.of(
           "%02d%02d%02dN%03d%02d%02dE",
           "%02d%02d%02d.00N %03d%02d%02d.00E",
@@ -34,7 +34,7 @@ class NotamTextTest {
           "%02d°%02d'%02d\"N %03d°%02d'%02d\"E");
 
   /** Templates of area descriptions, in which $a, $b and $c are positions and $r is a distance. */
-  private static final List<String> PHRASES =
+  private static final List<String> AREA_DESCRIPTION_TEMPLATES =
       List.of(
           "WI $r RADIUS OF $a.",
           "AREA 4 $r RADIUS CENTRED ON PSN $a (ALFA).",
@@ -46,7 +46,7 @@ class NotamTextTest {
           "$a - $b - $c - $a.",
           "$a TO $b TO $c TO POINT OF ORIGIN");
 
-  private static AirspaceItem parse(String text) {
+  private static AirspaceItem parseNotamWithFieldE(String text) {
     String notam =
         "A0001/31 NOTAMN\nQ) LSAS/QRTCA/IV/BO/W/000/095/4630N00730E005\n"
             + "A) LSAS B) 3103040700 C) 3103041500\nE) FIRING "
@@ -60,15 +60,16 @@ class NotamTextTest {
     Chance.seeds()
         .limit(600)
         .forEach(seed -> {
-          Chance chance = Chance.of(seed);
-          String phrase = chance.pick(PHRASES);
-          long miles = chance.between(1, 9);
-          String text = phrase.replace("$r", chance.oneIn(2) ? miles + "NM" : miles * 1_852 + " M");
-          String spelling = chance.pick(POSITION_SPELLINGS);
+          Chance random = Chance.of(seed);
+          String template = random.pick(AREA_DESCRIPTION_TEMPLATES);
+          long miles = random.between(1, 9);
+          String text =
+              template.replace("$r", random.oneIn(2) ? miles + "NM" : miles * 1_852 + " M");
+          String positionFormat = random.pick(POSITION_FORMAT_STRINGS);
           var points = new ArrayList<Position>();
-          for (int i = 0; i < 3 && phrase.contains("$" + (char) ('a' + i)); i++) {
+          for (int i = 0; i < 3 && template.contains("$" + (char) ('a' + i)); i++) {
             long[] at = {
-              27 + 5 * (i / 2), chance.between(0, 59), 26 + 7 * (i % 2), chance.between(0, 59)
+              27 + 5 * (i / 2), random.between(0, 59), 26 + 7 * (i % 2), random.between(0, 59)
             };
             points.add(
                 Position.ofDegrees(
@@ -76,12 +77,12 @@ class NotamTextTest {
             text =
                 text.replace(
                     "$" + (char) ('a' + i),
-                    String.format(Locale.ROOT, spelling, 46, at[0], at[1], 7, at[2], at[3]));
+                    String.format(Locale.ROOT, positionFormat, 46, at[0], at[1], 7, at[2], at[3]));
           }
-          boolean mistyped = chance.oneIn(2);
+          boolean mistyped = random.oneIn(2);
           if (mistyped) {
             List<String> typo =
-                chance.pick(
+                random.pick(
                     List.of(List.of("007", "O07"), List.of("46", "4G"), List.of("007", "0007")));
             int at = text.lastIndexOf(typo.getFirst());
             text =
@@ -89,20 +90,20 @@ class NotamTextTest {
                     + typo.getLast()
                     + text.substring(at + typo.getFirst().length());
           }
-          AirspaceItem item = parse(text);
+          AirspaceItem item = parseNotamWithFieldE(text);
           assertThat(item.error).as(text).isNull();
-          if (!mistyped && !phrase.contains("BUFFER") && !phrase.contains(" AND ")) {
+          if (!mistyped && !template.contains("BUFFER") && !template.contains(" AND ")) {
             assertThat(item.warnings).as(text).isEmpty();
           }
-          long reachMm = phrase.contains("$r") ? miles * 1_852_000 - 1_000 : 0;
+          long reachMm = template.contains("$r") ? miles * 1_852_000 - 1_000 : 0;
           for (Position point : item.warnings.isEmpty() ? points : List.<Position>of()) {
-            Position edge = point.toward(chance.between(10_000, 120_000), reachMm);
-            assertThat(item.shapes).as(text).anyMatch(shape -> contains(shape, edge));
+            Position edge = point.toward(random.between(10_000, 120_000), reachMm);
+            assertThat(item.shapes).as(text).anyMatch(shape -> shapeContains(shape, edge));
           }
         });
   }
 
-  private static boolean contains(Shape shape, Position point) {
+  private static boolean shapeContains(Shape shape, Position point) {
     long radiusMm = TypedDistance.mm(shape.properties().getOrDefault("radius", "1 m"));
     return shape.positions().stream().anyMatch(at -> at.distanceMm(point) <= radiusMm)
         || (shape.kind() == Shape.Kind.RING
@@ -123,8 +124,9 @@ class NotamTextTest {
     "MAX 400FT AGL, false",
     "SFC-FL095, false"
   })
-  void heightInTheTextCausesAWarningOnlyIfAboveTheCeiling(String text, boolean warns) {
-    assertThat(parse(text).checkStatedHeights("SFC", "FL095").isPresent()).isEqualTo(warns);
+  void heightInTheTextCausesAWarningOnlyIfAboveTheCeiling(String text, boolean expectsWarning) {
+    assertThat(parseNotamWithFieldE(text).checkStatedHeights("SFC", "FL095").isPresent())
+        .isEqualTo(expectsWarning);
   }
 
   /** The NOTAM is valid on Tuesday, 4 March 2031, from 07:00 to 15:00. */
@@ -152,28 +154,31 @@ class NotamTextTest {
           SEE AIP SUP OF 12 DEC 2030, SEASON 2030-2031, REF 2031-04-0105 | ''
           AT SUN VALLEY FM 1000-2000FT AMSL, FREQ 124.600MHZ. AREA 2 MAY BE USED | ''
           """)
-  void warningQuotesATimeOutsideTheValidityPeriod(String text, String quoted) {
-    long startUs = MONDAY_US + DAY_US + 7 * DAY_US / 24;
+  void warningQuotesATimeOutsideTheValidityPeriod(String text, String expectedQuote) {
+    long startUs = MONDAY_MIDNIGHT_US + MICROS_PER_DAY + 7 * MICROS_PER_DAY / 24;
     String warning =
-        parse(text)
-            .checkStatedTimes(new TimeInterval(startUs, startUs + DAY_US / 3), MONDAY_US)
+        parseNotamWithFieldE(text)
+            .checkStatedTimes(
+                new TimeInterval(startUs, startUs + MICROS_PER_DAY / 3), MONDAY_MIDNIGHT_US)
             .map(each -> each.values().toString())
             .orElse("");
-    assertThat(warning).contains(quoted);
-    assertThat(warning.isEmpty()).as(warning).isEqualTo(quoted.isEmpty());
+    assertThat(warning).contains(expectedQuote);
+    assertThat(warning.isEmpty()).as(warning).isEqualTo(expectedQuote.isEmpty());
   }
 
-  private static String periods(String schedule, long fromUs, int days, double lat) {
+  private static String expandAndFormatSchedule(
+      String schedule, long fromUs, int dayCount, double lat) {
     return Schedule.parse(schedule)
         .orElseThrow()
         .periodsOverlapping(
-            new TimeInterval(fromUs, fromUs + days * DAY_US), List.of(Position.ofDegrees(lat, 0)))
+            new TimeInterval(fromUs, fromUs + dayCount * MICROS_PER_DAY),
+            List.of(Position.ofDegrees(lat, 0)))
         .stream()
-        .map(each -> dayAndTime(each.startUs()) + "-" + dayAndTime(each.endUs()))
+        .map(each -> formatDayAndTime(each.startUs()) + "-" + formatDayAndTime(each.endUs()))
         .collect(joining(" "));
   }
 
-  private static String dayAndTime(long us) {
+  private static String formatDayAndTime(long us) {
     return Instant.ofEpochMilli(us / 1_000).toString().substring(8, 16).replaceAll("\\D", "");
   }
 
@@ -191,7 +196,7 @@ class NotamTextTest {
           MAR 04-05 0000-2359 | 040000-060000
           """)
   void scheduleExpandsToTheExpectedPeriods(String schedule, String expected) {
-    assertThat(periods(schedule, MONDAY_US, 7, 47)).isEqualTo(expected);
+    assertThat(expandAndFormatSchedule(schedule, MONDAY_MIDNIGHT_US, 7, 47)).isEqualTo(expected);
   }
 
   @Test
@@ -203,12 +208,16 @@ class NotamTextTest {
   @Test
   void sunriseToSunsetIsRoundedOutwardAndContinuousInPolarDay() {
     // At the equinox, on the equator at Greenwich's longitude, the sun is up from 06:04 to 18:11.
-    assertThat(periods("SR-SS", MONDAY_US + 17 * DAY_US, 1, 0))
+    assertThat(expandAndFormatSchedule("SR-SS", MONDAY_MIDNIGHT_US + 17 * MICROS_PER_DAY, 1, 0))
         .matches("200(559|60[0-3])-20181[2-6]");
-    assertThat(periods("SR MINUS30-SS PLUS30", MONDAY_US + 17 * DAY_US, 1, 0))
+    assertThat(
+        expandAndFormatSchedule(
+            "SR MINUS30-SS PLUS30", MONDAY_MIDNIGHT_US + 17 * MICROS_PER_DAY, 1, 0))
         .matches("2005(29|3[0-3])-20184[2-6]");
-    assertThat(periods("HJ", MONDAY_US + 110 * DAY_US, 3, 80)).hasSize(13);
-    assertThat(periods("HN", MONDAY_US + 110 * DAY_US, 3, -80)).hasSize(13);
+    assertThat(expandAndFormatSchedule("HJ", MONDAY_MIDNIGHT_US + 110 * MICROS_PER_DAY, 3, 80))
+        .hasSize(13);
+    assertThat(expandAndFormatSchedule("HN", MONDAY_MIDNIGHT_US + 110 * MICROS_PER_DAY, 3, -80))
+        .hasSize(13);
   }
 
   @Test

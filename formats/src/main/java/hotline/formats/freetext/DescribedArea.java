@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  * and is replaced in the text by {@code §}. The figures describe the whole area only if the
  * remaining text contains no position, length or geometric term. Sectors, ellipses and arcs are
  * replaced by the full circles that enclose them. The patterns use the notation of {@link
- * MaskedText}.
+ * PlaceholderText}.
  */
 public final class DescribedArea {
   /**
@@ -26,75 +26,81 @@ public final class DescribedArea {
    */
   public record Figure(List<Position> points, long radiusMm) {}
 
-  private static final String PUNCTUATION = "[-:=,() ]{0,4}+";
-  private static final String LINK_WORDS =
-      PUNCTUATION
+  private static final String OPTIONAL_PUNCTUATION_REGEX = "[-:=,() ]{0,4}+";
+  private static final String WORDS_AROUND_CIRCLE_CENTRE_REGEX =
+      OPTIONAL_PUNCTUATION_REGEX
           + "(?:(?:OF|ON|AT|A|THE|FROM|FM|AROUND|CENT(?:RE|ER)(?:E?D)?|PSN|POSITION|POINT|COORDS?"
           + "|WITH|IN|WI|WITHIN|FLW|CIRCLE|SECTOR|BTN|AZM|AZMAG|\\d{3}-\\d{3} ?DEG|DANS|UN|SUR)\\b"
-          + PUNCTUATION
+          + OPTIONAL_PUNCTUATION_REGEX
           + "){0,8}+";
-  private static final String RADIUS_WORD = "\\b(?:RADIUS|RAD|RAYON|RADIO)\\b";
-  private static final String RADIUS =
+  private static final String RADIUS_KEYWORD_REGEX = "\\b(?:RADIUS|RAD|RAYON|RADIO)\\b";
+  private static final String RADIUS_PHRASE_REGEX =
       "(?:# ?(?:OF )?RW(?:[:= ]{1,3}(?:OF )?#)?|RW[:= ]{0,3}(?:OF |DE )?#)"
-          .replace("RW", RADIUS_WORD);
+          .replace("RW", RADIUS_KEYWORD_REGEX);
 
   /** Matches an optional remark in brackets, such as a place name. */
-  private static final String BRACKETED_REMARK = "(?: ?\\([A-Z\\d .,'/-]{1,60}\\))?+";
+  private static final String OPTIONAL_BRACKETED_REMARK_REGEX =
+      "(?: ?\\([A-Z\\d .,'/-]{1,60}\\))?+";
 
-  private static final String SEPARATOR =
-      BRACKETED_REMARK + "(?:[-,;./() ]|\\b(?:TO|THEN)\\b|\\b\\d\\d?[.)]){0,12}+";
-  private static final String POSITION_CHAIN = "@(?:" + SEPARATOR + "@)++";
-  private static final String ARC_WORDS =
+  private static final String POSITION_SEPARATOR_REGEX =
+      OPTIONAL_BRACKETED_REMARK_REGEX + "(?:[-,;./() ]|\\b(?:TO|THEN)\\b|\\b\\d\\d?[.)]){0,12}+";
+  private static final String POSITION_LIST_REGEX = "@(?:" + POSITION_SEPARATOR_REGEX + "@)++";
+  private static final String ARC_DESCRIPTION_WORDS_REGEX =
       "(?:(?:THEN|THENCE|BY|ALONG|FOLLOWING|AN?|THE|ARC|OF|CIRCLE|RADIUS|WITH|UP|TO|ON|AT|ANTI"
           + "|BTN|COUNTER|\\w{0,7}CLOCKWISE|FROM THIS POINT)\\b|[-,:() ]|#){0,40}+";
-  private static final Pattern ARC_PATTERN =
-      MaskedText.compile(
-          "(?<=@)" + ARC_WORDS + "CENT(?:RE|ER)(?:E?D)?" + LINK_WORDS + "@" + ARC_WORDS + "(?=@)");
-  private static final Pattern ELLIPSE_PATTERN =
-      MaskedText.compile(
-          "\\bELLIPSE" + LINK_WORDS + "@" + LINK_WORDS + "AXES(?: DIMENSIONS)? # ?X ?#");
-  private static final String EITHER_SIDE = "# (?:ON |TO )?(?:EITHER|EACH|BOTH) SIDES?";
-  private static final String WIDTH = "(?:(?:WIDTH|WID)[: ]{1,3}(?:OF )?#|# WIDE)";
-  private static final Pattern CORRIDOR_PATTERN =
-      MaskedText.compile(
+  private static final Pattern ARC_DESCRIPTION_PATTERN =
+      PlaceholderText.compile(
+          "(?<=@)" + ARC_DESCRIPTION_WORDS_REGEX + "CENT(?:RE|ER)(?:E?D)?"
+          + WORDS_AROUND_CIRCLE_CENTRE_REGEX + "@" + ARC_DESCRIPTION_WORDS_REGEX + "(?=@)");
+  private static final Pattern ELLIPSE_DESCRIPTION_PATTERN =
+      PlaceholderText.compile(
+          "\\bELLIPSE" + WORDS_AROUND_CIRCLE_CENTRE_REGEX + "@" + WORDS_AROUND_CIRCLE_CENTRE_REGEX
+          + "AXES(?: DIMENSIONS)? # ?X ?#");
+  private static final String DISTANCE_ON_EITHER_SIDE_REGEX =
+      "# (?:ON |TO )?(?:EITHER|EACH|BOTH) SIDES?";
+  private static final String CORRIDOR_WIDTH_REGEX = "(?:(?:WIDTH|WID)[: ]{1,3}(?:OF )?#|# WIDE)";
+  private static final Pattern CORRIDOR_DESCRIPTION_PATTERN =
+      PlaceholderText.compile(
           "(?:"
-              + EITHER_SIDE
+              + DISTANCE_ON_EITHER_SIDE_REGEX
               + "|"
-              + WIDTH
+              + CORRIDOR_WIDTH_REGEX
               + "|"
-              + RADIUS
+              + RADIUS_PHRASE_REGEX
               + "|\\bWI(?:THIN)? #(?= OF))"
               + "(?:(?:OF|A|THE|STRAIGHT|CENTRE|CENTER|\\w{0,6}LINE|TRACK|ROUTE|RTE|JOINING|POINTS"
               + "|FLW|FM|FROM|PSN|COORDS?)\\b|[:, ]){0,24}+"
-              + POSITION_CHAIN
+              + POSITION_LIST_REGEX
               + "|"
-              + POSITION_CHAIN
+              + POSITION_LIST_REGEX
               + "[,. ]{0,3}(?:"
-              + EITHER_SIDE
+              + DISTANCE_ON_EITHER_SIDE_REGEX
               + "(?! OF)|"
-              + WIDTH
+              + CORRIDOR_WIDTH_REGEX
               + ")");
-  private static final Pattern RADIUS_FIRST_PATTERN =
-      MaskedText.compile(
+  private static final Pattern CIRCLE_WITH_RADIUS_FIRST_PATTERN =
+      PlaceholderText.compile(
           "(?:"
-              + RADIUS
+              + RADIUS_PHRASE_REGEX
               + "|\\b(?:WI|WITHIN|BTN # AND) #(?= (?:OF|FM|FROM|AROUND)))"
-              + LINK_WORDS
+              + WORDS_AROUND_CIRCLE_CENTRE_REGEX
               + "@");
-  private static final Pattern CENTRE_FIRST_PATTERN =
-      MaskedText.compile("(?<!@[-, ]{0,3})@" + BRACKETED_REMARK + LINK_WORDS + RADIUS);
-  private static final Pattern CHAIN_PATTERN = MaskedText.compile(POSITION_CHAIN);
+  private static final Pattern CIRCLE_WITH_CENTRE_FIRST_PATTERN =
+      PlaceholderText.compile(
+          "(?<!@[-, ]{0,3})@" + OPTIONAL_BRACKETED_REMARK_REGEX + WORDS_AROUND_CIRCLE_CENTRE_REGEX
+          + RADIUS_PHRASE_REGEX);
+  private static final Pattern POSITION_LIST_PATTERN = PlaceholderText.compile(POSITION_LIST_REGEX);
 
   /** Matches a remark that locates the area relative to a named place: (3NM N OF BERN). */
-  private static final Pattern RELATIVE_LOCATION_PATTERN =
-      MaskedText.compile(
+  private static final Pattern DISTANCE_FROM_NAMED_PLACE_PATTERN =
+      PlaceholderText.compile(
           "\\((?:[A-Z]+, )?# (?:[NSEW]{1,3}|NORTH|SOUTH|EAST|WEST)(?: OF)?"
               + " (?:[A-Z][A-Z ,'-]{1,40}|[A-Z\\d]{3,4})\\)");
 
   /** Matches the text after a list of positions if it indicates that no further corner follows. */
-  private static final Pattern OUTLINE_END_PATTERN =
+  private static final Pattern TEXT_AFTER_LAST_CORNER_PATTERN =
       Pattern.compile(
-          BRACKETED_REMARK
+          OPTIONAL_BRACKETED_REMARK_REGEX
               + "(?:[-, ]*+(?:BACK )?TO (?:THE )?(?:POINT OF|START|BEGINNING|ORIGIN)"
               + "| ?(?:\\.(?! ?THEN)|\\)?$|\\^|(?:SFC|GND)\\b))");
 
@@ -102,15 +108,15 @@ public final class DescribedArea {
    * Matches the text before a list of positions if it indicates that the list is not a complete
    * outline, but the continuation of one, a route or a set of separate sites.
    */
-  private static final Pattern NON_OUTLINE_PREFIX_PATTERN =
+  private static final Pattern TEXT_BEFORE_ROUTE_OR_SITES_PATTERN =
       Pattern.compile(
           "(?:- ?|\\b(?:TO|THEN) |\\b(?:ROUTE|RTE|TRACK|CORRIDOR|LINE)\\b[^.]*"
               + "|(?<!AREA |AS |BOUNDED )\\b(?:AT|FM|FROM|VIA|SITES|LOCATIONS|ROUTING|PATH)"
               + "(?: (?:THE|FLW|FOLLOWING|PSNS?|POSITIONS?|POINTS|COORDS?)){0,4}[: ]*)$");
 
   /** Matches fragments that resemble a position or a length, but could not be parsed as one. */
-  private static final Pattern UNREADABLE_PATTERN =
-      MaskedText.compile(
+  private static final Pattern MALFORMED_POSITION_OR_LENGTH_PATTERN =
+      PlaceholderText.compile(
           // The first clause exempts the designators of areas, such as D098E.
           "(?!(?<=[DRP])\\d{3}[NSEW]\\b)\\d{3}[.,\\d]{0,9} ?[NSEW](?![A-Z])|\\b[NSEW]\\d{4,}+(?!/)|\\d ?° ?\\d|\\d[NS] ?\\d{4}"
               + "|\\d\\.\\d+ ?[NS][ ,/]{0,2}\\d{1,3}\\.\\d"
@@ -118,16 +124,17 @@ public final class DescribedArea {
               + "|\\b\\d\\d\\.\\d{3,}[ ,;/]{1,3}-?\\d{1,3}\\.\\d{3}|\\b\\d\\d[C-X] ?[A-Z]{2} ?\\d{4}"
               + "|(?<![A-Z])(?:NM|KM|MILES?|SM|MN|YARDS?)\\b|\\d[OIL] ?(?:NM|KM|M)\\b|\\d\\.? \\d?#");
 
-  private static final Pattern SIZE_WORD_PATTERN =
+  private static final Pattern AREA_SIZE_KEYWORD_PATTERN =
       Pattern.compile(
           "\\b(?:RADIUS|RAYON|DIAMETER|ARC|\\w*CLOCKWISE|ELLIPSE|SIDES?|BUFFER|WID|WIDE|WIDTH)\\b");
-  private static final String NAMED_AREA = "(?:CTR|TMA|ATZ|[A-Z-]{1,5}\\d{1,4}[A-Z]?)\\b";
+  private static final String PUBLISHED_AREA_NAME_REGEX =
+      "(?:CTR|TMA|ATZ|[A-Z-]{1,5}\\d{1,4}[A-Z]?)\\b";
 
   /** Matches leftover text that suggests that the recognised figures are not the whole area. */
-  private static final Pattern LEFTOVER_GEOMETRY_PATTERN =
-      MaskedText.compile(
+  private static final Pattern UNPARSED_GEOMETRY_HINT_PATTERN =
+      PlaceholderText.compile(
           "@|#|"
-              + SIZE_WORD_PATTERN.pattern()
+              + AREA_SIZE_KEYWORD_PATTERN.pattern()
               + "|\\b(?:ALONG|BORDER|BDRY|BOUNDARY|COAST\\w*|FRONTI\\w*|PART \\d+ OF|EXTEND\\w*)\\b"
               + "|\\b(?:NORTH|SOUTH|EAST|WEST|[NS]?[EW]|[NS]) OF\\b"
               + "|\\b(?:EXC|EXCEPT|EXCL|EXCLUDING|OUTSIDE|BEYOND(?! VISUAL))\\b[^.§]{0,80}§"
@@ -138,12 +145,12 @@ public final class DescribedArea {
               // Russian positions and lengths are recognised, but the words between them are not.
               + "|\\p{IsCyrillic}{3}"
               + "|\\bNAMED,? (?:AND|PLUS|AS WELL AS) (?:(?:WI|WITHIN|IN|AN?|THE|AREA|BOUNDED|BY)[: ]{1,2}){0,6}§"
-                  .replace("NAMED", NAMED_AREA)
+                  .replace("NAMED", PUBLISHED_AREA_NAME_REGEX)
               + "|§.{0,200}\\b(?:ALSO|ADDITIONALLY|AS WELL AS|INCL|INCLUDING) (?:\\w+ ){0,3}"
-              + NAMED_AREA);
+              + PUBLISHED_AREA_NAME_REGEX);
 
   /** Matches the designator of a published area, such as LS-D12, but not a NOTAM's number. */
-  private static final Pattern DESIGNATOR_PATTERN =
+  private static final Pattern AREA_DESIGNATOR_PATTERN =
       Pattern.compile(
           "\\b(?:[A-Z]{2}-?)?((?:[DRP]|TRA|TSA|CBA)[- ]?\\d{1,4}[A-Z]?)\\b(?![/.,]\\d)");
 
@@ -151,8 +158,8 @@ public final class DescribedArea {
       Pattern.compile("\\b(?:CTR|TMA|CTA)\\b");
 
   /** Matches a boundary that follows a border, coast, river or road, and so has no coordinates. */
-  private static final Pattern FEATURE_BOUNDARY_PATTERN =
-      MaskedText.compile(
+  private static final Pattern BOUNDARY_ALONG_MAP_FEATURE_PATTERN =
+      PlaceholderText.compile(
           "\\bALONG\\b|\\b(?:BORDER|BDRY|BOUNDARY|FRONTI\\w*|COASTLINE|SHORELINE)\\b"
               + "(?! (?:FORCE|GUARD|POLICE|PATROL))"
               + "|@[^.(]{0,40}\\b(?:RIVER|COAST|SHORE|ROAD|HIGHWAY|MOTORWAY|RAILWAY)\\b");
@@ -161,48 +168,56 @@ public final class DescribedArea {
    * Matches a phrase such as {@code WITHIN THE BOUNDARY OF} before a position. There it introduces
    * a list of corners, and does not refer to a national border.
    */
-  private static final Pattern OUTLINE_HEADING_PATTERN =
-      MaskedText.compile("\\b(?:WI|WITHIN) (?:THE )?(?:BOUNDARY|BDRY)(?: OF)?(?=[: ]{1,2}@)");
+  private static final Pattern WITHIN_BOUNDARY_PHRASE_PATTERN =
+      PlaceholderText.compile("\\b(?:WI|WITHIN) (?:THE )?(?:BOUNDARY|BDRY)(?: OF)?(?=[: ]{1,2}@)");
 
-  private static final int QUOTED_CHARS_BEFORE = 12;
-  private static final int QUOTED_CHARS_AFTER = 30;
+  private static final int EXCERPT_CHARS_BEFORE_MATCH = 12;
+  private static final int EXCERPT_CHARS_AFTER_MATCH = 30;
 
-  private final MaskedText masked;
+  private final PlaceholderText placeholderText;
   private final List<Figure> figures = new ArrayList<>();
-  private String remainder;
-  private boolean enlarged;
+  private String unparsedText;
+  private boolean enlargedToFullCircle;
 
   /** Parses the area in a text, which must be in upper case with single spaces between words. */
   public static DescribedArea of(String text) {
-    MaskedText masked = new MaskedText(text);
-    DescribedArea area = new DescribedArea(masked, RADIUS_FIRST_PATTERN, CENTRE_FIRST_PATTERN);
+    PlaceholderText placeholderText = new PlaceholderText(text);
+    DescribedArea area =
+        new DescribedArea(
+            placeholderText, CIRCLE_WITH_RADIUS_FIRST_PATTERN, CIRCLE_WITH_CENTRE_FIRST_PATTERN);
     if (area.uninterpretedPart().isEmpty()) {
       return area;
     }
-    DescribedArea other = new DescribedArea(masked, CENTRE_FIRST_PATTERN, RADIUS_FIRST_PATTERN);
-    return other.uninterpretedPart().isEmpty() ? other : area;
+    DescribedArea alternative =
+        new DescribedArea(
+            placeholderText, CIRCLE_WITH_CENTRE_FIRST_PATTERN, CIRCLE_WITH_RADIUS_FIRST_PATTERN);
+    return alternative.uninterpretedPart().isEmpty() ? alternative : area;
   }
 
-  private DescribedArea(MaskedText masked, Pattern firstCircle, Pattern secondCircle) {
-    this.masked = masked;
-    remainder = RELATIVE_LOCATION_PATTERN.matcher(masked.text).replaceAll("");
-    remainder = OUTLINE_HEADING_PATTERN.matcher(remainder).replaceAll("WI");
-    remainder = ARC_PATTERN.matcher(remainder).replaceAll(this::replaceArcByChord);
-    consume(ELLIPSE_PATTERN, this::addEllipse);
-    consume(CORRIDOR_PATTERN, this::addCorridor);
-    consume(firstCircle, this::addCircle);
-    consume(secondCircle, this::addCircle);
-    boolean isOnlyChain = CHAIN_PATTERN.matcher(remainder).results().count() == 1;
-    remainder = CHAIN_PATTERN.matcher(remainder).replaceAll(each -> addPolygons(each, isOnlyChain));
+  private DescribedArea(
+      PlaceholderText placeholderText, Pattern firstCirclePattern, Pattern secondCirclePattern) {
+    this.placeholderText = placeholderText;
+    unparsedText = DISTANCE_FROM_NAMED_PLACE_PATTERN.matcher(placeholderText.text).replaceAll("");
+    unparsedText = WITHIN_BOUNDARY_PHRASE_PATTERN.matcher(unparsedText).replaceAll("WI");
+    unparsedText =
+        ARC_DESCRIPTION_PATTERN.matcher(unparsedText).replaceAll(this::replaceArcByChord);
+    extractFigures(ELLIPSE_DESCRIPTION_PATTERN, this::addEllipse);
+    extractFigures(CORRIDOR_DESCRIPTION_PATTERN, this::addCorridor);
+    extractFigures(firstCirclePattern, this::addCircle);
+    extractFigures(secondCirclePattern, this::addCircle);
+    boolean isOnlyList = POSITION_LIST_PATTERN.matcher(unparsedText).results().count() == 1;
+    unparsedText =
+        POSITION_LIST_PATTERN.matcher(unparsedText)
+            .replaceAll(each -> extractPolygons(each, isOnlyList));
   }
 
-  private void consume(Pattern pattern, Consumer<String> addFigures) {
-    remainder =
+  private void extractFigures(Pattern pattern, Consumer<String> addFigures) {
+    unparsedText =
         pattern
-            .matcher(remainder)
+            .matcher(unparsedText)
             .replaceAll(match -> {
               addFigures.accept(match.group());
-              return replacementOf(match.group());
+              return parsedPhraseMarkerFor(match.group());
             });
   }
 
@@ -211,7 +226,7 @@ public final class DescribedArea {
    * border, a coast or an arc, the marker contains {@code ALONG}, so that the text still counts as
    * not fully understood.
    */
-  private static String replacementOf(String phrase) {
+  private static String parsedPhraseMarkerFor(String phrase) {
     return phrase.matches(".*\\([A-Z ]*\\b(ALONG|BORDER|BDRY|BOUNDARY|COAST|ARC|VIA)\\b.*")
         ? "§ ALONG §"
         : "§";
@@ -225,24 +240,26 @@ public final class DescribedArea {
     if (!arc.group().matches(".*(\\bARC|CLOCKWISE)\\b.*")) {
       return Matcher.quoteReplacement(arc.group());
     }
-    Position centre = masked.positionsIn(arc.group()).getFirst();
-    List<Long> radiiMm = new ArrayList<>(masked.lengthsMmIn(arc.group()));
-    masked
-        .positionsIn(remainder.substring(arc.start() - 1, arc.end() + 1))
+    Position centre = placeholderText.positionsIn(arc.group()).getFirst();
+    List<Long> radiiMm = new ArrayList<>(placeholderText.lengthsMmIn(arc.group()));
+    placeholderText
+        .positionsIn(unparsedText.substring(arc.start() - 1, arc.end() + 1))
         .forEach(end -> radiiMm.add(centre.distanceMm(end)));
     figures.add(new Figure(List.of(centre), Math.max(1, Collections.max(radiiMm))));
-    enlarged = true;
+    enlargedToFullCircle = true;
     return " - ";
   }
 
   private void addEllipse(String phrase) {
-    figures.add(new Figure(masked.positionsIn(phrase), Math.ceilDiv(longestMm(phrase), 2)));
-    enlarged = true;
+    figures.add(
+        new Figure(
+            placeholderText.positionsIn(phrase), Math.ceilDiv(longestLengthMmIn(phrase), 2)));
+    enlargedToFullCircle = true;
   }
 
   private void addCircle(String phrase) {
-    figures.add(new Figure(masked.positionsIn(phrase), longestMm(phrase)));
-    enlarged |= phrase.contains("DEG");
+    figures.add(new Figure(placeholderText.positionsIn(phrase), longestLengthMmIn(phrase)));
+    enlargedToFullCircle |= phrase.contains("DEG");
   }
 
   /**
@@ -250,8 +267,8 @@ public final class DescribedArea {
    * NOTAMs use "width" for both the total width and the half-width.
    */
   private void addCorridor(String phrase) {
-    List<Position> points = masked.positionsIn(phrase);
-    figures.add(new Figure(points, longestMm(phrase)));
+    List<Position> points = placeholderText.positionsIn(phrase);
+    figures.add(new Figure(points, longestLengthMmIn(phrase)));
     boolean isLine = phrase.matches(".*(SIDE|LINE|TRACK|ROUTE|RTE|WID).*");
     if (points.stream().distinct().count() > 2
         && (!isLine || points.getFirst().equals(points.getLast()))) {
@@ -259,8 +276,8 @@ public final class DescribedArea {
     }
   }
 
-  private long longestMm(String phrase) {
-    return Collections.max(masked.lengthsMmIn(phrase));
+  private long longestLengthMmIn(String phrase) {
+    return Collections.max(placeholderText.lengthsMmIn(phrase));
   }
 
   /**
@@ -268,42 +285,49 @@ public final class DescribedArea {
    * Each polygon must end at its first corner, unless the text has only one such list and nothing
    * suggests a further corner.
    */
-  private String addPolygons(MatchResult chain, boolean isOnlyChain) {
-    List<Position> points = masked.positionsIn(chain.group());
+  private String extractPolygons(MatchResult positionList, boolean isOnlyList) {
+    List<Position> points = placeholderText.positionsIn(positionList.group());
     List<Figure> polygons = new ArrayList<>();
     for (int from = 0; from < points.size(); ) {
-      int repeat = points.subList(from + 1, points.size()).indexOf(points.get(from));
-      List<Position> corners = points.subList(from, repeat < 0 ? points.size() : from + repeat + 2);
+      int closingOffset = points.subList(from + 1, points.size()).indexOf(points.get(from));
+      List<Position> corners =
+          points.subList(from, closingOffset < 0 ? points.size() : from + closingOffset + 2);
       if (corners.stream().distinct().count() < 3
-          || (repeat < 0 && !(from == 0 && isOnlyChain && isCompleteOutline(chain)))) {
-        return Matcher.quoteReplacement(chain.group());
+          || (closingOffset < 0
+              && !(from == 0 && isOnlyList && listsAllPolygonCorners(positionList)))) {
+        return Matcher.quoteReplacement(positionList.group());
       }
       polygons.add(new Figure(corners, 0));
       from += corners.size();
     }
     figures.addAll(polygons);
-    return replacementOf(chain.group());
+    return parsedPhraseMarkerFor(positionList.group());
   }
 
-  private boolean isCompleteOutline(MatchResult chain) {
+  private boolean listsAllPolygonCorners(MatchResult positionList) {
     // If only some positions are followed by a full stop, the list may describe several areas.
-    long stops = chain.group().chars().filter(c -> c == '.' || c == ';' || c == ')').count();
-    return (stops == 0 || stops == masked.positionsIn(chain.group()).size() - 1)
-        && OUTLINE_END_PATTERN.matcher(remainder.substring(chain.end())).lookingAt()
-        && !NON_OUTLINE_PREFIX_PATTERN.matcher(remainder.substring(0, chain.start())).find();
+    long terminatorCount =
+        positionList.group().chars().filter(c -> c == '.' || c == ';' || c == ')').count();
+    return (terminatorCount == 0
+        || terminatorCount == placeholderText.positionsIn(positionList.group()).size() - 1)
+        && TEXT_AFTER_LAST_CORNER_PATTERN.matcher(unparsedText.substring(positionList.end()))
+            .lookingAt()
+        && !TEXT_BEFORE_ROUTE_OR_SITES_PATTERN.matcher(
+            unparsedText.substring(0, positionList.start())).find();
   }
 
   /** Returns whether an upper-case text contains a word such as RADIUS, WIDTH or BUFFER. */
   public static boolean mentionsSize(String text) {
-    return SIZE_WORD_PATTERN.matcher(text).find();
+    return AREA_SIZE_KEYWORD_PATTERN.matcher(text).find();
   }
 
   public String text() {
-    return masked.restore(masked.text);
+    return placeholderText.expandPlaceholders(placeholderText.text);
   }
 
   public long longestLengthMm() {
-    return masked.lengthsMmIn(masked.text).stream().mapToLong(mm -> mm).max().orElse(0);
+    return placeholderText.lengthsMmIn(placeholderText.text).stream().mapToLong(mm -> mm).max()
+        .orElse(0);
   }
 
   public List<Figure> figures() {
@@ -312,12 +336,12 @@ public final class DescribedArea {
 
   /** Returns all positions in the text, whether or not they belong to a figure. */
   public List<Position> positions() {
-    return masked.positionsIn(masked.text);
+    return placeholderText.positionsIn(placeholderText.text);
   }
 
   /** Returns whether a sector, an ellipse or an arc was replaced by its full circle. */
   public boolean isEnlarged() {
-    return enlarged;
+    return enlargedToFullCircle;
   }
 
   /**
@@ -325,17 +349,17 @@ public final class DescribedArea {
    * figure, or empty if the text was fully understood.
    */
   public Optional<String> uninterpretedPart() {
-    return findExcerpt(LEFTOVER_GEOMETRY_PATTERN)
+    return findExcerpt(UNPARSED_GEOMETRY_HINT_PATTERN)
         .or(this::unreadablePart)
         .or(() ->
-            countDesignators() > figures.size()
-                ? findExcerpt(DESIGNATOR_PATTERN)
+            countAreaDesignators() > figures.size()
+                ? findExcerpt(AREA_DESIGNATOR_PATTERN)
                 : Optional.empty());
   }
 
-  private long countDesignators() {
-    return DESIGNATOR_PATTERN
-        .matcher(remainder)
+  private long countAreaDesignators() {
+    return AREA_DESIGNATOR_PATTERN
+        .matcher(unparsedText)
         .results()
         .map(each -> each.group(1))
         .distinct()
@@ -344,17 +368,17 @@ public final class DescribedArea {
 
   /** Returns whether the text refers to a published area by name, such as LS-D12 or a CTR. */
   public boolean namesPublishedArea() {
-    return countDesignators() > 0 || namesControlledAirspace();
+    return countAreaDesignators() > 0 || namesControlledAirspace();
   }
 
   /** Returns whether the text names a control zone or a control area. */
   public boolean namesControlledAirspace() {
-    return CONTROLLED_AIRSPACE_PATTERN.matcher(remainder).find();
+    return CONTROLLED_AIRSPACE_PATTERN.matcher(unparsedText).find();
   }
 
   /** Returns an excerpt in which the boundary follows a border, a coast or a similar feature. */
   public Optional<String> featureBoundaryPart() {
-    return findExcerpt(FEATURE_BOUNDARY_PATTERN);
+    return findExcerpt(BOUNDARY_ALONG_MAP_FEATURE_PATTERN);
   }
 
   /**
@@ -362,22 +386,23 @@ public final class DescribedArea {
    * the area cannot be estimated from such a text.
    */
   public Optional<String> unreadablePart() {
-    return findExcerpt(UNREADABLE_PATTERN)
+    return findExcerpt(MALFORMED_POSITION_OR_LENGTH_PATTERN)
         .or(() ->
-            masked.lengthsMmIn(remainder).isEmpty()
-                ? findExcerpt(SIZE_WORD_PATTERN)
+            placeholderText.lengthsMmIn(unparsedText).isEmpty()
+                ? findExcerpt(AREA_SIZE_KEYWORD_PATTERN)
                 : Optional.empty());
   }
 
   private Optional<String> findExcerpt(Pattern pattern) {
-    Matcher part = pattern.matcher(remainder);
-    if (!part.find()) {
+    Matcher match = pattern.matcher(unparsedText);
+    if (!match.find()) {
       return Optional.empty();
     }
-    int from = remainder.lastIndexOf(' ', part.start() - QUOTED_CHARS_BEFORE) + 1;
-    int to = Math.min(remainder.length(), part.end() + QUOTED_CHARS_AFTER);
+    int from = unparsedText.lastIndexOf(' ', match.start() - EXCERPT_CHARS_BEFORE_MATCH) + 1;
+    int to = Math.min(unparsedText.length(), match.end() + EXCERPT_CHARS_AFTER_MATCH);
     return Optional.of(
-        masked.restore(remainder.substring(Math.max(from, part.start() - QUOTED_CHARS_AFTER), to)));
+        placeholderText.expandPlaceholders(
+            unparsedText.substring(Math.max(from, match.start() - EXCERPT_CHARS_AFTER_MATCH), to)));
   }
 
   /**
@@ -393,9 +418,9 @@ public final class DescribedArea {
         reachMm = Math.max(reachMm, centre.distanceMm(point) + figure.radiusMm());
       }
     }
-    for (Position stray : masked.positionsIn(remainder)) {
-      reachMm = Math.max(reachMm, centre.distanceMm(stray) + largestRadiusMm);
+    for (Position unusedPosition : placeholderText.positionsIn(unparsedText)) {
+      reachMm = Math.max(reachMm, centre.distanceMm(unusedPosition) + largestRadiusMm);
     }
-    return reachMm + masked.lengthsMmIn(remainder).stream().mapToLong(mm -> mm).sum();
+    return reachMm + placeholderText.lengthsMmIn(unparsedText).stream().mapToLong(mm -> mm).sum();
   }
 }

@@ -11,7 +11,7 @@ final class Spellings {
     }
   }
 
-  private static final List<Rewrite> REWRITES =
+  private static final List<Rewrite> REGIONAL_TO_ICAO_REWRITES =
       List.of(
           new Rewrite("(\\d ?)NMR\\b", "$1NM RADIUS"),
           new Rewrite("(\\d ?)(?:NMS\\b|NMI\\b|N\\.M\\b\\.?)", "$1NM"),
@@ -29,7 +29,7 @@ final class Spellings {
   /** Returns an upper-case text with its regional spellings replaced. */
   static String normalise(String text) {
     String result = text;
-    for (Rewrite rewrite : REWRITES) {
+    for (Rewrite rewrite : REGIONAL_TO_ICAO_REWRITES) {
       result = rewrite.pattern().matcher(result).replaceAll(rewrite.replacement());
     }
     return result;

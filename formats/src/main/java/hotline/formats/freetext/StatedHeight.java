@@ -14,19 +14,19 @@ import java.util.stream.Stream;
  * @param feet the height above the ground or above sea level, or infinity for UNL (unlimited)
  */
 public record StatedHeight(String text, double feet, boolean aboveGround) {
-  private static final String NUMBER =
+  private static final String HEIGHT_NUMBER_REGEX =
       "\\d{3},\\d{3}|\\d{3} 000|\\d{1,2}[, ]\\d{3}|\\d{1,6}(?:[.,]\\d{1,3})?";
-  private static final String METRES = "M|MTRS?|MET(?:RE|ER)S?";
-  private static final String REFERENCE =
+  private static final String METRE_UNIT_REGEX = "M|MTRS?|MET(?:RE|ER)S?";
+  private static final String HEIGHT_REFERENCE_REGEX =
       "A?MSL|ASL|AGL|AAL|A?GND|A?SFC|ALT|QNH|STD|ABV|ABOVE|HIGH|W84|WGS ?84";
-  private static final String NOT_HORIZONTAL =
+  private static final String NO_DISTANCE_WORD_FOLLOWS_REGEX =
       "(?! ?(?:OF|FM|FROM|AROUND|RAD\\w*|EITHER|EACH|WID\\w*)\\b)";
 
   /**
    * Matches a height. A value in metres could also be a horizontal distance, so it matches only
    * with a reference such as AGL, or after a word such as HEIGHT.
    */
-  static final Pattern PATTERN =
+  static final Pattern HEIGHT_PATTERN =
       Pattern.compile(
           ("(?<![A-Z])(?:FL|FLIGHT LEVELS?)[ .]{0,2}\\d{2,3}(?!\\d)|\\bUNL(?:TD|IMITED)?\\b"
                   + "|(?<![\\d.,])(?:NUM) ?(?:FT?|FEET|'|KM|METRES) ?\\(?(?:REF)\\b"
@@ -38,26 +38,27 @@ public record StatedHeight(String text, double feet, boolean aboveGround) {
                   + "|\\b(?:UP TO|SFC|GND)[-:/ ]{1,3}(?:TO |UP TO )?"
                   + "(?:NUM) ?(?:METRES)\\b(?! ?(?:REF|OF|FM|FROM|AROUND)\\b)")
               .replace("BARE", "\\d{3,5}\\b(?![.,]\\d| ?(?:FT?|FEET|KM|METRES|REF)\\b)")
-              .replace("NUM", NUMBER)
-              .replace("METRES", METRES)
-              .replace("REF", REFERENCE)
-              .replace("VERTICAL", NOT_HORIZONTAL));
+              .replace("NUM", HEIGHT_NUMBER_REGEX)
+              .replace("METRES", METRE_UNIT_REGEX)
+              .replace("REF", HEIGHT_REFERENCE_REGEX)
+              .replace("VERTICAL", NO_DISTANCE_WORD_FOLLOWS_REGEX));
 
-  private static final Pattern VALUE_PATTERN = Pattern.compile("(" + NUMBER + ") ?(KM|M(?!SL))?");
-  private static final Pattern GROUND_PATTERN =
+  private static final Pattern NUMBER_AND_METRIC_UNIT_PATTERN =
+      Pattern.compile("(" + HEIGHT_NUMBER_REGEX + ") ?(KM|M(?!SL))?");
+  private static final Pattern ABOVE_GROUND_HEIGHT_PATTERN =
       Pattern.compile("\\d.*(AGL|AAL|GND|SFC|HEI\\b|(?:ABV|ABOVE)$)");
-  private static final Pattern SURFACE_RANGE_PATTERN =
+  private static final Pattern RANGE_FROM_SURFACE_PATTERN =
       Pattern.compile("\\b(SFC|GND|SURFACE|GROUND) ?(?:[-/]|(?:UP )?TO) ?(?:FL|\\d|UNL)");
 
   /** Matches the second level of a range that has only one prefix, such as {@code FL100-245}. */
-  private static final Pattern SECOND_LEVEL_PATTERN =
+  private static final Pattern SHORTENED_FLIGHT_LEVEL_RANGE_PATTERN =
       Pattern.compile("(\\bFL ?\\d{2,3} ?(?:[-/]|TO|AND) ?)(\\d{2,3})\\b(?![.,]\\d| ?(?:FT|M)\\b)");
 
-  private static final String HORIZONTAL_PREFIX =
+  private static final String WORD_BEFORE_HORIZONTAL_DISTANCE_REGEX =
       "(?:(?<![A-Z])(?:RADIUS|RAD|RAYON|RADIO|RAIO|RAGGIO|UMKREIS|WI|WITHIN|WID|WIDTH|BUFFER"
           + "|DIAMETER|LEN|LENGTH|VIS|VISIBILITY|RVR|DIST|DISTANCE|R|X)|РАДИУС\\p{L}{0,2})"
           + "[:= ]{0,3}(?:(?:OF|DE|DI|VON|A) )?";
-  private static final String HORIZONTAL_SUFFIX =
+  private static final String WORD_AFTER_HORIZONTAL_DISTANCE_REGEX =
       " ?(?:OF|FM|FROM|AROUND|(?:DE )?RA[DY]\\w*|EITHER|EACH|BOTH|WID\\w*|LONG|BUFFER|X|[NSEW]{1,3}"
           + "|(?:NORTH|SOUTH|EAST|WEST)\\w*)\\b";
 
@@ -67,25 +68,29 @@ public record StatedHeight(String text, double feet, boolean aboveGround) {
    */
   private static final Pattern POSSIBLE_HEIGHT_PATTERN =
       Pattern.compile(
-          (HORIZONTAL_PREFIX
+          (WORD_BEFORE_HORIZONTAL_DISTANCE_REGEX
                   + "(?:NUM)|(?<![\\d.,])(?<height>(?:NUM) ?(?:METRES)\\b(?!²|HORIZONTAL)|\\d{4,5}'"
                   + "|\\b(?:MAX|MAXIMUM|UP TO|TOPS?|REACH\\w*|(?:ASCEND|CLIMB|RIS)\\w* TO) "
                   + "(?:NUM) ?KM\\b(?!HORIZONTAL))"
                   + "|\\b(?:F|LEVEL |NIVEAU )(?<level>[0-6]\\d[05])\\b(?!/\\d)")
-              .replace("NUM", NUMBER)
-              .replace("METRES", METRES)
-              .replace("HORIZONTAL", HORIZONTAL_SUFFIX));
+              .replace("NUM", HEIGHT_NUMBER_REGEX)
+              .replace("METRES", METRE_UNIT_REGEX)
+              .replace("HORIZONTAL", WORD_AFTER_HORIZONTAL_DISTANCE_REGEX));
 
-  private static final Pattern LIMIT_PATTERN = Pattern.compile("(?:" + NUMBER + ") ?[FM].*");
+  private static final Pattern NUMBER_IN_FEET_OR_METRES_PATTERN =
+      Pattern.compile("(?:" + HEIGHT_NUMBER_REGEX + ") ?[FM].*");
   private static final double METRES_PER_FOOT = 0.3048;
 
   /** Returns the heights in a text. A range such as SFC-FL095 also yields a height of zero. */
   public static List<StatedHeight> findAll(String text) {
-    String upper = SECOND_LEVEL_PATTERN.matcher(normalise(text)).replaceAll("$1 FL$2");
+    String upperCase =
+        SHORTENED_FLIGHT_LEVEL_RANGE_PATTERN.matcher(normaliseCaseAndSpelling(text))
+            .replaceAll("$1 FL$2");
     return Stream.concat(
-            PATTERN.matcher(upper).results().map(MatchResult::group).map(StatedHeight::parse),
-            SURFACE_RANGE_PATTERN
-                .matcher(upper)
+            HEIGHT_PATTERN.matcher(upperCase).results().map(MatchResult::group)
+                .map(StatedHeight::parse),
+            RANGE_FROM_SURFACE_PATTERN
+                .matcher(upperCase)
                 .results()
                 .map(each -> new StatedHeight(each.group(1), 0, true)))
         .distinct()
@@ -98,7 +103,7 @@ public record StatedHeight(String text, double feet, boolean aboveGround) {
    */
   public static List<StatedHeight> findPossible(String text) {
     return POSSIBLE_HEIGHT_PATTERN
-        .matcher(PATTERN.matcher(normalise(text)).replaceAll("^"))
+        .matcher(HEIGHT_PATTERN.matcher(normaliseCaseAndSpelling(text)).replaceAll("^"))
         .results()
         .filter(each -> each.group("height") != null || each.group("level") != null)
         .map(each ->
@@ -110,20 +115,20 @@ public record StatedHeight(String text, double feet, boolean aboveGround) {
         .toList();
   }
 
-  private static String normalise(String text) {
+  private static String normaliseCaseAndSpelling(String text) {
     return Spellings.normalise(text.toUpperCase(Locale.ROOT));
   }
 
   /** Returns the height of a floor or ceiling, or empty if its spelling is not recognised. */
   public static Optional<StatedHeight> ofLimit(String limit) {
-    String upper = limit.toUpperCase(Locale.ROOT).replaceFirst("^(\\d+) ?FL\\b.*", "FL0$1");
-    return upper.matches("GND|SFC|SURFACE|GROUND")
+    String upperCase = limit.toUpperCase(Locale.ROOT).replaceFirst("^(\\d+) ?FL\\b.*", "FL0$1");
+    return upperCase.matches("GND|SFC|SURFACE|GROUND")
         ? Optional.of(new StatedHeight(limit, 0, true))
-        : findAll(upper.replaceFirst("^FL0(\\d{3})", "FL$1")).stream()
+        : findAll(upperCase.replaceFirst("^FL0(\\d{3})", "FL$1")).stream()
             .findFirst()
             .or(() ->
-                Optional.of(upper)
-                    .filter(LIMIT_PATTERN.asMatchPredicate())
+                Optional.of(upperCase)
+                    .filter(NUMBER_IN_FEET_OR_METRES_PATTERN.asMatchPredicate())
                     .map(StatedHeight::parse));
   }
 
@@ -133,7 +138,7 @@ public record StatedHeight(String text, double feet, boolean aboveGround) {
   }
 
   private static StatedHeight parse(String text) {
-    var value = VALUE_PATTERN.matcher(text);
+    var value = NUMBER_AND_METRIC_UNIT_PATTERN.matcher(text);
     if (!value.find()) {
       return new StatedHeight(text, Double.POSITIVE_INFINITY, false);
     }
@@ -149,6 +154,6 @@ public record StatedHeight(String text, double feet, boolean aboveGround) {
             : value.group(2) == null
                 ? number
                 : number * (value.group(2).equals("KM") ? 1_000 : 1) / METRES_PER_FOOT;
-    return new StatedHeight(text, feet, GROUND_PATTERN.matcher(text).find());
+    return new StatedHeight(text, feet, ABOVE_GROUND_HEIGHT_PATTERN.matcher(text).find());
   }
 }

@@ -23,25 +23,34 @@ public record StatedTime(String text, ValidityCheck coverage) {
     boolean isCoveredBy(TimeInterval validity, long nowUs);
   }
 
-  private static final long MINUTE_US = 60_000_000;
-  private static final long DAY_US = 1_440 * MINUTE_US;
-  private static final String MONTHS = "JAN|FEB|MAR|APR|MAY|JUN|JUL|AUG|SEP|OCT|NOV|DEC";
-  private static final String WEEKDAYS = "MON|TUE|WED|THU|FRI|SAT|SUN";
-  private static final String MONTH =
-      "(" + MONTHS + ")(?:R?UARY|CH|IL|E|Y|UST|T|T?EMBER|OBER)?\\b(?! (?:BE|NOT)\\b)";
-  private static final String DAY = "(?:[12]\\d|3[01]|0?[1-9])(?!\\d)(?:ST|ND|RD|TH)?";
-  private static final String DAYS = "(" + DAY + "(?:(?:[-, ]{1,3}| AND | TO )" + DAY + "){0,30})";
-  private static final String YEAR =
-      "(?:,? (20[1-9]\\d|\\d\\d)\\b(?![-:.]\\d| (?:" + MONTHS + ")))?";
-  private static final Pattern DAY_FIRST_PATTERN =
-      Pattern.compile("(?<![\\w./])" + DAYS + "\\.? ?" + MONTH + YEAR);
-  private static final Pattern UNSPACED_DATE_PATTERN =
-      Pattern.compile("(?<![\\w./])(" + DAY + ")-?(" + MONTHS + ")-?(20\\d\\d|\\d\\d)\\b");
-  private static final Pattern MONTH_FIRST_PATTERN =
-      Pattern.compile("\\b" + MONTH + " " + DAYS + "\\b" + YEAR);
+  private static final long MICROS_PER_MINUTE = 60_000_000;
+  private static final long MICROS_PER_DAY = 1_440 * MICROS_PER_MINUTE;
+  private static final String MONTH_ABBREVIATION_REGEX =
+      "JAN|FEB|MAR|APR|MAY|JUN|JUL|AUG|SEP|OCT|NOV|DEC";
+  private static final String WEEKDAY_ABBREVIATION_REGEX = "MON|TUE|WED|THU|FRI|SAT|SUN";
+  private static final String MONTH_NAME_REGEX =
+      "(" + MONTH_ABBREVIATION_REGEX
+      + ")(?:R?UARY|CH|IL|E|Y|UST|T|T?EMBER|OBER)?\\b(?! (?:BE|NOT)\\b)";
+  private static final String DAY_OF_MONTH_REGEX =
+      "(?:[12]\\d|3[01]|0?[1-9])(?!\\d)(?:ST|ND|RD|TH)?";
+  private static final String DAY_OF_MONTH_LIST_REGEX =
+      "(" + DAY_OF_MONTH_REGEX + "(?:(?:[-, ]{1,3}| AND | TO )" + DAY_OF_MONTH_REGEX + "){0,30})";
+  private static final String OPTIONAL_YEAR_REGEX =
+      "(?:,? (20[1-9]\\d|\\d\\d)\\b(?![-:.]\\d| (?:" + MONTH_ABBREVIATION_REGEX + ")))?";
+  private static final Pattern DAY_MONTH_DATE_PATTERN =
+      Pattern.compile(
+          "(?<![\\w./])" + DAY_OF_MONTH_LIST_REGEX + "\\.? ?" + MONTH_NAME_REGEX
+          + OPTIONAL_YEAR_REGEX);
+  private static final Pattern DATE_WITHOUT_SPACES_PATTERN =
+      Pattern.compile(
+          "(?<![\\w./])(" + DAY_OF_MONTH_REGEX + ")-?(" + MONTH_ABBREVIATION_REGEX
+          + ")-?(20\\d\\d|\\d\\d)\\b");
+  private static final Pattern MONTH_DAY_DATE_PATTERN =
+      Pattern.compile(
+          "\\b" + MONTH_NAME_REGEX + " " + DAY_OF_MONTH_LIST_REGEX + "\\b" + OPTIONAL_YEAR_REGEX);
   private static final Pattern ISO_DATE_PATTERN =
       Pattern.compile("(?<![\\w/])(20\\d\\d)[-/](\\d\\d)[-/](\\d\\d)(?:T|\\b)");
-  private static final Pattern NUMERIC_DATE_PATTERN =
+  private static final Pattern YEAR_LAST_NUMERIC_DATE_PATTERN =
       Pattern.compile(
           "(?<![\\w./])(\\d\\d?)[./](\\d\\d?)[./]"
               + "(20\\d\\d|(?<=\\d\\d.\\d\\d.)\\d\\d(?![./]\\d))\\b");
@@ -49,31 +58,32 @@ public record StatedTime(String text, ValidityCheck coverage) {
       Pattern.compile(
           "(?:\\b(?:FM|FROM|TO|TILL?|UNTIL|WEF|[BC]\\)) ?|\\b(?=\\d{10}-\\d{10})|(?<=\\d{10})-)"
               + "([2-9]\\d)([01]\\d)([0-3]\\d)(?=\\d{4}(?!\\d))");
-  private static final String CLOCK =
+  private static final String TIME_OF_DAY_REGEX =
       "((?:[01]\\d|2[0-4])\\.?[0-5]\\d|(?:[01]?\\d|2[0-4])[:H][0-5]\\d)(?::\\d\\d)?+"
           + "(?![\\d/]|[.,]\\d| ?(?:FT|FEET|M|KM|NM|[KM]HZ|A?MSL|AGL|[NSEW])\\b)";
-  private static final String UTC = "(?: ?(?:Z|UTC|GMT|HRS?|H)\\b)";
-  private static final String LOCAL = "( ?\\(?(?:L|LT|LCL|LOCAL|[CEW]ES?T|BST|MSK|[AP]M)\\b)";
-  private static final Pattern HOURS_PATTERN =
+  private static final String UTC_SUFFIX_REGEX = "(?: ?(?:Z|UTC|GMT|HRS?|H)\\b)";
+  private static final String LOCAL_TIME_SUFFIX_REGEX =
+      "( ?\\(?(?:L|LT|LCL|LOCAL|[CEW]ES?T|BST|MSK|[AP]M)\\b)";
+  private static final Pattern TIME_RANGE_PATTERN =
       Pattern.compile(
           "(?<![-/\\d.+])CLOCK~?(?: ?[-–] ?| (?:TO|TILL?|UNTIL|AND) )CLOCK(?!-\\d)~?LOCAL?"
-              .replace("LOCAL", LOCAL)
-              .replace("CLOCK", CLOCK)
-              .replace("~", UTC));
-  private static final Pattern CLOCK_PATTERN =
+              .replace("LOCAL", LOCAL_TIME_SUFFIX_REGEX)
+              .replace("CLOCK", TIME_OF_DAY_REGEX)
+              .replace("~", UTC_SUFFIX_REGEX));
+  private static final Pattern SINGLE_TIME_OF_DAY_PATTERN =
       Pattern.compile(
           ("(?:\\b(?:UNTIL|TILL?|FROM|FM|AT|AFTER|BEFORE|EXTENDED TO)[ ,]{1,3}"
                   + "|(?<![-/\\w.+])(?=[\\d:]{4,5} ?(?:Z|UTC|LT|LOCAL)\\b))"
                   + "CLOCK(?! ?(?:-|TO) ?\\d)~?%?")
-              .replace("CLOCK", CLOCK)
-              .replace("~", UTC)
-              .replace("%", LOCAL));
+              .replace("CLOCK", TIME_OF_DAY_REGEX)
+              .replace("~", UTC_SUFFIX_REGEX)
+              .replace("%", LOCAL_TIME_SUFFIX_REGEX));
 
   /**
    * Matches times that cannot be converted to UTC from the text alone, such as {@code SUNSET},
    * {@code 6 PM} or {@code BACKUP DAY}.
    */
-  private static final Pattern VAGUE_HOURS_PATTERN =
+  private static final Pattern IMPRECISE_TIME_PATTERN =
       Pattern.compile(
           "\\b(?:SR ?-|(?:-|TO|TILL?|UNTIL) ?SS\\b|(?:HJ|HN|SUNRISE|SUNSET|MIDNIGHT|OVERNIGHT)\\b"
               + "|\\d\\d?(?::\\d\\d)? ?[AP]M\\b|[0-2]?\\dH? ?- ?[0-2]?\\d ?(?:H|UHR|UTC|LT|Z)\\b"
@@ -90,34 +100,48 @@ public record StatedTime(String text, ValidityCheck coverage) {
       Pattern.compile(
           ("\\b(?:(?=\\w{3,6}DAYS?\\b|WD(?: ?- ?WD\\b|:? \\d))|(?<=\\b(?:ON|ALSO|AND|EVERY|UNTIL|TIL) )"
                   + "(?=WD\\b)|(?<=WD ?- ?))(WD)\\w*")
-              .replace("WD", "(?:" + WEEKDAYS + ")"));
+              .replace("WD", "(?:" + WEEKDAY_ABBREVIATION_REGEX + ")"));
 
-  private static final Pattern NO_END_PATTERN =
+  private static final Pattern UNTIL_FURTHER_NOTICE_PATTERN =
       Pattern.compile("\\b(?:UFN|(?:UNTIL|TILL?) FURTHER (?:NOTICE|ADVICE))\\b");
-  private static final Pattern NUMBER_PATTERN = Pattern.compile("\\d+");
+  private static final Pattern DIGITS_PATTERN = Pattern.compile("\\d+");
 
   /** Returns the dates and times in a text, which must be in upper case with single spaces. */
   public static List<StatedTime> findAll(String text) {
     List<StatedTime> found = new ArrayList<>();
-    String rest = text;
-    for (Pattern pattern : List.of(UNSPACED_DATE_PATTERN, DAY_FIRST_PATTERN)) {
-      rest = extract(pattern, rest, date -> addNamedDates(date, 1, 2, found), " AT ");
+    String unparsed = text;
+    for (Pattern pattern : List.of(DATE_WITHOUT_SPACES_PATTERN, DAY_MONTH_DATE_PATTERN)) {
+      unparsed =
+          consumeMatches(
+              pattern, unparsed, date -> addDatesWithMonthName(date, 1, 2, found), " AT ");
     }
-    rest = extract(MONTH_FIRST_PATTERN, rest, date -> addNamedDates(date, 2, 1, found), " AT ");
+    unparsed =
+        consumeMatches(
+            MONTH_DAY_DATE_PATTERN, unparsed, date -> addDatesWithMonthName(date, 2, 1, found),
+            " AT ");
     for (Pattern pattern : List.of(ISO_DATE_PATTERN, NOTAM_DATE_PATTERN)) {
-      rest = extract(pattern, rest, date -> found.add(yearFirstDate(date)), " AT ");
+      unparsed =
+          consumeMatches(pattern, unparsed, date -> found.add(parseYearFirstDate(date)), " AT ");
     }
-    rest = extract(NUMERIC_DATE_PATTERN, rest, date -> found.add(yearLastDate(date)), " AT ");
-    rest = extract(HOURS_PATTERN, rest, hours -> addHours(hours, 2, found), " ");
-    rest = extract(CLOCK_PATTERN, rest, clock -> addHours(clock, 1, found), " ");
-    VAGUE_HOURS_PATTERN
-        .matcher(rest)
+    unparsed =
+        consumeMatches(
+            YEAR_LAST_NUMERIC_DATE_PATTERN, unparsed, date -> found.add(parseYearLastDate(date)),
+            " AT ");
+    unparsed =
+        consumeMatches(
+            TIME_RANGE_PATTERN, unparsed, hours -> addTimeOrTimeRange(hours, 2, found), " ");
+    unparsed =
+        consumeMatches(
+            SINGLE_TIME_OF_DAY_PATTERN, unparsed,
+            timeOfDay -> addTimeOrTimeRange(timeOfDay, 1, found), " ");
+    IMPRECISE_TIME_PATTERN
+        .matcher(unparsed)
         .results()
         .forEach(each ->
             found.add(new StatedTime(each.group(), (validity, _) -> lastsAtLeastOneDay(validity))));
-    WEEKDAY_PATTERN.matcher(text).results().map(StatedTime::weekday).forEach(found::add);
-    NO_END_PATTERN
-        .matcher(rest)
+    WEEKDAY_PATTERN.matcher(text).results().map(StatedTime::parseWeekday).forEach(found::add);
+    UNTIL_FURTHER_NOTICE_PATTERN
+        .matcher(unparsed)
         .results()
         .forEach(each ->
             found.add(
@@ -126,7 +150,7 @@ public record StatedTime(String text, ValidityCheck coverage) {
     return found;
   }
 
-  private static String extract(
+  private static String consumeMatches(
       Pattern pattern, String text, Consumer<MatchResult> action, String replacement) {
     return pattern
         .matcher(text)
@@ -136,25 +160,25 @@ public record StatedTime(String text, ValidityCheck coverage) {
         });
   }
 
-  private static void addNamedDates(
+  private static void addDatesWithMonthName(
       MatchResult match, int daysGroup, int monthGroup, List<StatedTime> found) {
-    int month = MONTHS.indexOf(match.group(monthGroup)) / 4 + 1;
-    int year = match.group(3) == null ? 0 : yearOf(match.group(3));
-    for (MatchResult number : NUMBER_PATTERN.matcher(match.group(daysGroup)).results().toList()) {
+    int month = MONTH_ABBREVIATION_REGEX.indexOf(match.group(monthGroup)) / 4 + 1;
+    int year = match.group(3) == null ? 0 : parseYear(match.group(3));
+    for (MatchResult number : DIGITS_PATTERN.matcher(match.group(daysGroup)).results().toList()) {
       int day = Integer.parseInt(number.group());
       found.add(
           year == 0
               ? new StatedTime(
                   match.group(), (validity, nowUs) -> coversDayOfYear(validity, nowUs, month, day))
-              : date(match.group(), dayStartUs(year, month, day).toList()));
+              : ofCandidateDays(match.group(), dayStartUs(year, month, day).toList()));
     }
   }
 
-  private static StatedTime yearFirstDate(MatchResult match) {
-    return date(
+  private static StatedTime parseYearFirstDate(MatchResult match) {
+    return ofCandidateDays(
         match.group(),
         dayStartUs(
-                yearOf(match.group(1)),
+                parseYear(match.group(1)),
                 Integer.parseInt(match.group(2)),
                 Integer.parseInt(match.group(3)))
             .toList());
@@ -164,11 +188,11 @@ public record StatedTime(String text, ValidityCheck coverage) {
    * Parses a numeric date that ends with the year. With dots, the day comes first. With slashes,
    * the day and the month may be in either order.
    */
-  private static StatedTime yearLastDate(MatchResult match) {
+  private static StatedTime parseYearLastDate(MatchResult match) {
     int first = Integer.parseInt(match.group(1));
     int second = Integer.parseInt(match.group(2));
-    int year = yearOf(match.group(3));
-    return date(
+    int year = parseYear(match.group(3));
+    return ofCandidateDays(
         match.group(),
         Stream.concat(
                 dayStartUs(year, second, first),
@@ -176,35 +200,37 @@ public record StatedTime(String text, ValidityCheck coverage) {
             .toList());
   }
 
-  private static int yearOf(String digits) {
+  private static int parseYear(String digits) {
     return 2_000 + Integer.parseInt(digits) % 100;
   }
 
   /** Returns the start of a day, or nothing if there is no such date. */
   private static Stream<Long> dayStartUs(int year, int month, int day) {
     try {
-      return Stream.of(LocalDate.of(year, month, day).toEpochDay() * DAY_US);
+      return Stream.of(LocalDate.of(year, month, day).toEpochDay() * MICROS_PER_DAY);
     } catch (DateTimeException e) {
       return Stream.empty();
     }
   }
 
-  private static StatedTime date(String text, List<Long> readingsUs) {
-    return new StatedTime(text, (validity, nowUs) -> coversDate(validity, nowUs, readingsUs));
+  private static StatedTime ofCandidateDays(String text, List<Long> candidateDayStartsUs) {
+    return new StatedTime(
+        text, (validity, nowUs) -> coversDate(validity, nowUs, candidateDayStartsUs));
   }
 
   /**
    * Returns whether any interpretation of a date overlaps the validity period. A date in the past,
    * such as a publication date, counts as covered because it cannot extend the flight.
    */
-  private static boolean coversDate(TimeInterval validity, long nowUs, List<Long> readingsUs) {
-    return readingsUs.stream().allMatch(us -> us + DAY_US <= nowUs)
-        || readingsUs.stream()
-            .anyMatch(us -> us < validity.endUs() && us + DAY_US > validity.startUs());
+  private static boolean coversDate(
+      TimeInterval validity, long nowUs, List<Long> candidateDayStartsUs) {
+    return candidateDayStartsUs.stream().allMatch(us -> us + MICROS_PER_DAY <= nowUs)
+        || candidateDayStartsUs.stream()
+            .anyMatch(us -> us < validity.endUs() && us + MICROS_PER_DAY > validity.startUs());
   }
 
   private static boolean coversDayOfYear(TimeInterval validity, long nowUs, int month, int day) {
-    int year = LocalDate.ofEpochDay(validity.startUs() / DAY_US).getYear();
+    int year = LocalDate.ofEpochDay(validity.startUs() / MICROS_PER_DAY).getYear();
     return coversDate(
         validity,
         nowUs,
@@ -216,12 +242,13 @@ public record StatedTime(String text, ValidityCheck coverage) {
             .toList());
   }
 
-  private static StatedTime weekday(MatchResult match) {
-    int index = WEEKDAYS.indexOf(match.group(1)) / 4;
+  private static StatedTime parseWeekday(MatchResult match) {
+    int index = WEEKDAY_ABBREVIATION_REGEX.indexOf(match.group(1)) / 4;
     return new StatedTime(
         match.group(),
         (validity, _) ->
-            LongStream.rangeClosed(validity.startUs() / DAY_US, (validity.endUs() - 1) / DAY_US)
+            LongStream.rangeClosed(
+                validity.startUs() / MICROS_PER_DAY, (validity.endUs() - 1) / MICROS_PER_DAY)
                 .limit(7)
                 .anyMatch(day -> LocalDate.ofEpochDay(day).getDayOfWeek().getValue() == index + 1));
   }
@@ -231,27 +258,29 @@ public record StatedTime(String text, ValidityCheck coverage) {
    *
    * @param endGroup the capturing group that holds the end: 2 for a range, or 1 for a single time
    */
-  private static void addHours(MatchResult match, int endGroup, List<StatedTime> found) {
-    long fromUs = clockUs(match.group(1));
-    long lengthUs = Math.floorMod(clockUs(match.group(endGroup)) - fromUs, DAY_US);
+  private static void addTimeOrTimeRange(MatchResult match, int endGroup, List<StatedTime> found) {
+    long rangeStartUs = parseTimeOfDayUs(match.group(1));
+    long rangeLengthUs =
+        Math.floorMod(parseTimeOfDayUs(match.group(endGroup)) - rangeStartUs, MICROS_PER_DAY);
     // A one-minute range, such as 2030-2031, is assumed to be a span of years.
-    if (lengthUs != MINUTE_US) {
+    if (rangeLengthUs != MICROS_PER_MINUTE) {
       found.add(
           new StatedTime(
               match.group().strip(),
-              match.group(endGroup + 1) != null || (endGroup == 2 && lengthUs == 0)
+              match.group(endGroup + 1) != null || (endGroup == 2 && rangeLengthUs == 0)
                   ? (validity, _) -> lastsAtLeastOneDay(validity)
-                  : (validity, nowUs) -> coversHours(validity, nowUs, fromUs, lengthUs)));
+                  : (validity, nowUs) ->
+                      coversDailyTimeRange(validity, nowUs, rangeStartUs, rangeLengthUs)));
     }
   }
 
-  private static long clockUs(String clock) {
-    int number = Integer.parseInt(clock.replaceAll("\\D", ""));
-    return (number / 100 * 60L + number % 100) * MINUTE_US;
+  private static long parseTimeOfDayUs(String timeOfDay) {
+    int number = Integer.parseInt(timeOfDay.replaceAll("\\D", ""));
+    return (number / 100 * 60L + number % 100) * MICROS_PER_MINUTE;
   }
 
   private static boolean lastsAtLeastOneDay(TimeInterval validity) {
-    return validity.startUs() + DAY_US <= validity.endUs() + MINUTE_US;
+    return validity.startUs() + MICROS_PER_DAY <= validity.endUs() + MICROS_PER_MINUTE;
   }
 
   /**
@@ -259,19 +288,21 @@ public record StatedTime(String text, ValidityCheck coverage) {
    * by the start or the end of that period. A difference of one minute is tolerated, because NOTAMs
    * customarily write midnight as 2359.
    */
-  private static boolean coversHours(
-      TimeInterval validity, long nowUs, long fromUs, long lengthUs) {
-    long sinceAtStartUs = Math.floorMod(validity.startUs() - fromUs, DAY_US);
-    long sinceAtEndUs = Math.floorMod(validity.endUs() - fromUs, DAY_US);
-    boolean startsWithin = sinceAtStartUs < lengthUs;
-    boolean cutsStart = startsWithin && sinceAtStartUs > MINUTE_US && validity.startUs() > nowUs;
+  private static boolean coversDailyTimeRange(
+      TimeInterval validity, long nowUs, long rangeStartUs, long rangeLengthUs) {
+    long startOffsetUs = Math.floorMod(validity.startUs() - rangeStartUs, MICROS_PER_DAY);
+    long endOffsetUs = Math.floorMod(validity.endUs() - rangeStartUs, MICROS_PER_DAY);
+    boolean startsWithin = startOffsetUs < rangeLengthUs;
+    boolean cutsStart =
+        startsWithin && startOffsetUs > MICROS_PER_MINUTE && validity.startUs() > nowUs;
     boolean cutsEnd =
         validity.endUs() != TimeInterval.MAX_US
-            && sinceAtEndUs > 0
-            && sinceAtEndUs < lengthUs - MINUTE_US;
-    long nextUs = validity.startUs() + (DAY_US - sinceAtStartUs) % DAY_US;
+            && endOffsetUs > 0
+            && endOffsetUs < rangeLengthUs - MICROS_PER_MINUTE;
+    long nextRangeStartUs = validity.startUs() + (MICROS_PER_DAY - startOffsetUs) % MICROS_PER_DAY;
     return !cutsStart
         && !cutsEnd
-        && (startsWithin || nextUs + lengthUs <= validity.endUs() + MINUTE_US);
+        && (startsWithin
+            || nextRangeStartUs + rangeLengthUs <= validity.endUs() + MICROS_PER_MINUTE);
   }
 }

@@ -14,20 +14,20 @@ import java.util.function.Predicate;
  * ambiguous, the resulting periods cover every interpretation.
  */
 public final class Schedule {
-  static final int DAY_MINUTES = 1_440;
-  private static final long MINUTE_US = 60_000_000;
+  static final int MINUTES_PER_DAY = 1_440;
+  private static final long MICROS_PER_MINUTE = 60_000_000;
 
   /** The margin around sunrise and sunset, for rounding and differences between almanacs. */
-  private static final int SUN_MARGIN_MINUTES = 3;
+  private static final int SUNRISE_SUNSET_MARGIN_MINUTES = 3;
 
-  enum Origin {
+  enum TimeOrigin {
     MIDNIGHT,
     SUNRISE,
     SUNSET
   }
 
   /** A time of day, as an offset in minutes from midnight UTC, sunrise or sunset. */
-  record TimeOfDay(Origin origin, int minutes) {}
+  record TimeOfDay(TimeOrigin origin, int minutes) {}
 
   /** A period that begins on each of the given days. It may end on the next day. */
   record Rule(Predicate<LocalDate> days, TimeOfDay start, TimeOfDay end) {}
@@ -46,16 +46,17 @@ public final class Schedule {
   /**
    * Returns the periods that overlap a window, in order, with adjacent periods merged.
    *
-   * @param extremes the outermost points of the area, for sunrise and sunset
+   * @param boundingBoxCorners the outermost points of the area, for sunrise and sunset
    */
-  public List<TimeInterval> periodsOverlapping(TimeInterval window, List<Position> extremes) {
+  public List<TimeInterval> periodsOverlapping(
+      TimeInterval window, List<Position> boundingBoxCorners) {
     List<TimeInterval> periods = new ArrayList<>();
-    long dayUs = DAY_MINUTES * MINUTE_US;
-    for (long day = Math.max(2, window.startUs() / dayUs - 2);
-        day <= window.endUs() / dayUs + 1;
-        day++) {
+    long dayUs = MINUTES_PER_DAY * MICROS_PER_MINUTE;
+    for (long epochDay = Math.max(2, window.startUs() / dayUs - 2);
+        epochDay <= window.endUs() / dayUs + 1;
+        epochDay++) {
       for (Rule rule : rules) {
-        periodOn(rule, day, extremes).ifPresent(periods::add);
+        periodStartingOn(rule, epochDay, boundingBoxCorners).ifPresent(periods::add);
       }
     }
     periods.sort(Comparator.comparingLong(TimeInterval::startUs));
@@ -76,37 +77,42 @@ public final class Schedule {
     return 400L * rules.size();
   }
 
-  private static Optional<TimeInterval> periodOn(Rule rule, long day, List<Position> extremes) {
-    long start = minuteOf(rule.start(), day, false, extremes);
+  private static Optional<TimeInterval> periodStartingOn(
+      Rule rule, long epochDay, List<Position> boundingBoxCorners) {
+    long start = toEpochMinute(rule.start(), epochDay, false, boundingBoxCorners);
     // Far from Greenwich, the local date and the UTC date of a sunrise can differ. The schedule may
     // mean either, so the rule applies if it includes either date.
-    if (!rule.days().test(LocalDate.ofEpochDay(day))
-        && !rule.days().test(LocalDate.ofEpochDay(Math.floorDiv(start, DAY_MINUTES)))) {
+    if (!rule.days().test(LocalDate.ofEpochDay(epochDay))
+        && !rule.days().test(LocalDate.ofEpochDay(Math.floorDiv(start, MINUTES_PER_DAY)))) {
       return Optional.empty();
     }
-    boolean solar =
-        rule.start().origin() != Origin.MIDNIGHT && rule.end().origin() != Origin.MIDNIGHT;
-    long endDay = day - 1;
-    if (solar) {
+    boolean bothTimesFollowSun =
+        rule.start().origin() != TimeOrigin.MIDNIGHT && rule.end().origin() != TimeOrigin.MIDNIGHT;
+    long endEpochDay = epochDay - 1;
+    if (bothTimesFollowSun) {
       int order = rule.start().origin().compareTo(rule.end().origin());
       boolean sameDay = order < 0 || (order == 0 && rule.start().minutes() < rule.end().minutes());
-      endDay = sameDay ? day : day + 1;
+      endEpochDay = sameDay ? epochDay : epochDay + 1;
     }
-    long end = minuteOf(rule.end(), endDay, true, extremes);
-    while (!solar && end <= start) {
-      end = minuteOf(rule.end(), ++endDay, true, extremes);
+    long end = toEpochMinute(rule.end(), endEpochDay, true, boundingBoxCorners);
+    while (!bothTimesFollowSun && end <= start) {
+      end = toEpochMinute(rule.end(), ++endEpochDay, true, boundingBoxCorners);
     }
-    return end <= start || end * MINUTE_US > TimeInterval.MAX_US
+    return end <= start || end * MICROS_PER_MINUTE > TimeInterval.MAX_US
         ? Optional.empty()
-        : Optional.of(new TimeInterval(start * MINUTE_US, end * MINUTE_US));
+        : Optional.of(new TimeInterval(start * MICROS_PER_MINUTE, end * MICROS_PER_MINUTE));
   }
 
-  private static long minuteOf(TimeOfDay time, long day, boolean latest, List<Position> extremes) {
-    if (time.origin() == Origin.MIDNIGHT) {
-      return day * DAY_MINUTES + time.minutes();
+  private static long toEpochMinute(
+      TimeOfDay time, long epochDay, boolean useLatestSunTime, List<Position> boundingBoxCorners) {
+    if (time.origin() == TimeOrigin.MIDNIGHT) {
+      return epochDay * MINUTES_PER_DAY + time.minutes();
     }
-    var event = SunEvents.minutes(time.origin() == Origin.SUNRISE, day, extremes);
+    var event =
+        SunEvents.epochMinuteRange(
+            time.origin() == TimeOrigin.SUNRISE, epochDay, boundingBoxCorners);
     return time.minutes()
-        + (latest ? event.getMax() + SUN_MARGIN_MINUTES : event.getMin() - SUN_MARGIN_MINUTES);
+        + (useLatestSunTime ? event.getMax() + SUNRISE_SUNSET_MARGIN_MINUTES
+            : event.getMin() - SUNRISE_SUNSET_MARGIN_MINUTES);
   }
 }

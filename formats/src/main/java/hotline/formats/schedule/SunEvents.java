@@ -14,37 +14,38 @@ import org.shredzone.commons.suncalc.SunTimes;
  * both events are placed at solar midnight; during polar night, both are placed at solar noon.
  */
 final class SunEvents {
-  private static final long HALF_DAY_MINUTES = 720;
+  private static final long MINUTES_PER_HALF_DAY = 720;
 
   /**
    * The altitudes of the sun's centre at which sunrise and sunset are computed. They lie on either
    * side of the standard -0.83°, because atmospheric refraction varies.
    */
-  private static final double[] ALTITUDES_DEGREES = {-1.1, -0.5};
+  private static final double[] SUN_ALTITUDES_AT_HORIZON_DEGREES = {-1.1, -0.5};
 
   private SunEvents() {}
 
   /** Returns the range of sunrise or sunset times on a local date, in minutes since the epoch. */
-  static LongSummaryStatistics minutes(boolean rise, long epochDay, List<Position> extremes) {
+  static LongSummaryStatistics epochMinuteRange(
+      boolean isSunrise, long epochDay, List<Position> boundingBoxCorners) {
     var times = new LongSummaryStatistics();
-    double firstLng = extremes.getFirst().lngNanodegrees() / 1e9;
-    for (Position at : extremes) {
-      double lat = at.latNanodegrees() / 1e9;
-      double lng = at.lngNanodegrees() / 1e9;
+    double firstLng = boundingBoxCorners.getFirst().lngNanodegrees() / 1e9;
+    for (Position corner : boundingBoxCorners) {
+      double lat = corner.latNanodegrees() / 1e9;
+      double lng = corner.lngNanodegrees() / 1e9;
       // Unwrap the longitude, so that all points of an area that crosses the antimeridian use the
       // same local date.
       double unwrappedLng = firstLng + Math.IEEEremainder(lng - firstLng, 360);
-      long midnight = epochDay * 2 * HALF_DAY_MINUTES - Math.round(4 * unwrappedLng);
+      long midnight = epochDay * 2 * MINUTES_PER_HALF_DAY - Math.round(4 * unwrappedLng);
       ZonedDateTime transit = sunTimesStartingAt(midnight, lat, lng).execute().getNoon();
-      long noon = transit == null ? midnight + HALF_DAY_MINUTES : transit.toEpochSecond() / 60;
-      for (double altitude : ALTITUDES_DEGREES) {
-        SunTimes half =
-            sunTimesStartingAt(rise ? noon - HALF_DAY_MINUTES : noon, lat, lng)
+      long noon = transit == null ? midnight + MINUTES_PER_HALF_DAY : transit.toEpochSecond() / 60;
+      for (double altitude : SUN_ALTITUDES_AT_HORIZON_DEGREES) {
+        SunTimes halfDayEvents =
+            sunTimesStartingAt(isSunrise ? noon - MINUTES_PER_HALF_DAY : noon, lat, lng)
                 .twilight(altitude)
-                .limit(Duration.ofMinutes(HALF_DAY_MINUTES))
+                .limit(Duration.ofMinutes(MINUTES_PER_HALF_DAY))
                 .execute();
-        ZonedDateTime event = rise ? half.getRise() : half.getSet();
-        long solarMidnight = noon + (rise ? -HALF_DAY_MINUTES : HALF_DAY_MINUTES);
+        ZonedDateTime event = isSunrise ? halfDayEvents.getRise() : halfDayEvents.getSet();
+        long solarMidnight = noon + (isSunrise ? -MINUTES_PER_HALF_DAY : MINUTES_PER_HALF_DAY);
         boolean upAtNoon =
             event == null
                 && SunPosition.compute()
@@ -59,7 +60,7 @@ final class SunEvents {
     return times;
   }
 
-  private static SunTimes.Parameters sunTimesStartingAt(long minute, double lat, double lng) {
-    return SunTimes.compute().utc().on(Instant.ofEpochSecond(60 * minute)).at(lat, lng);
+  private static SunTimes.Parameters sunTimesStartingAt(long epochMinute, double lat, double lng) {
+    return SunTimes.compute().utc().on(Instant.ofEpochSecond(60 * epochMinute)).at(lat, lng);
   }
 }

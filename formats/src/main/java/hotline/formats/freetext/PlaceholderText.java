@@ -1,0 +1,157 @@
+package hotline.formats.freetext;
+
+import hotline.airspace.Position;
+import hotline.airspace.typed.TypedPosition;
+import hotline.text.BadInput;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Upper-case free text in which each position and each horizontal length is replaced by one
+ * private-use character, and each height by a caret. Phrases can then be matched by short patterns,
+ * in which {@code @} denotes a position and {@code #} a length.
+ */
+final class PlaceholderText {
+  private static final char FIRST_POSITION_PLACEHOLDER = 0xE000;
+  private static final char FIRST_LENGTH_PLACEHOLDER = 0xF000;
+  private static final int PLACEHOLDERS_PER_KIND_MAX = 0x900;
+  private static final String MINUTES_AND_SECONDS_REGEX =
+      "(?:(?:[°º:-] ?| )\\d\\d(?:(?:['′’:-] ?| )\\d\\d)?|\\d\\d(?:\\d\\d)?|(?=[.,]\\d))"
+          + "(?:[.,]\\d{1,8})?['\"′″’”°]{0,2}";
+  private static final Pattern LATITUDE_LONGITUDE_PATTERN =
+      Pattern.compile(
+          ("(?<!\\d)(?<!\\d\\d[.,])(?<!\\d[A-DF-VX-Z])\\d\\d% ?[NS][-, /]{0,3}\\d{1,3}% ?[EW]"
+                  + "|(?<![A-Z\\d])[NS] ?\\d\\d%[, /]{0,2}[EW] ?\\d{1,3}%(?![A-Z\\d])")
+              .replace("%", MINUTES_AND_SECONDS_REGEX));
+  private static final Pattern POSITION_WITHOUT_SEPARATORS_PATTERN =
+      Pattern.compile("\\D*(\\d{4,})(?:[.,]\\d+)?\\D+(\\d{4,}).*");
+  private static final Pattern ARC_SECONDS_ROUNDED_TO_60_PATTERN =
+      Pattern.compile("(?<=\\d{4})(?<![.,]\\d{4})60(?= ?[NSEW]|$)");
+  private static final String LENGTH_UNIT_REGEX =
+      "NM|NAUTICAL MILES?|KM|KILOMET(?:RE|ER)S?|M|MET(?:RE|ER)S?|FT";
+  private static final Pattern LENGTH_WITH_UNIT_PATTERN =
+      Pattern.compile(
+          "(?<![\\d.,])(?<!\\d/)(?<!\\d[A-WYZ])((?:[1-9]\\d? (?=\\d{3} ?M\\b))?\\d{1,6}"
+              + "(?:[.,]\\d{1,4})?|(?<= )\\.\\d{1,3})"
+              + "(?: ?(UNIT)\\b|(?= ?X ?[\\d.,]{1,8} ?(UNIT)\\b))".replace(
+                  "UNIT", LENGTH_UNIT_REGEX));
+  private static final Pattern PLACEHOLDER_CHARACTER_PATTERN = Pattern.compile("[\\p{Co}^§]");
+
+  /**
+   * Matches a radial and distance, such as {@code RDL 090/5NM}. The distance locates a point, and
+   * must not be mistaken for the size of the area.
+   */
+  private static final Pattern RADIAL_AND_DISTANCE_PATTERN =
+      Pattern.compile("\\bRDL ?\\d{3} ?/ ?[\\d.,]{1,6} ?NM\\b");
+
+  private final List<Position> positions = new ArrayList<>();
+  private final List<String> originalPositionTexts = new ArrayList<>();
+  private final List<Long> lengthsMm = new ArrayList<>();
+  private final List<String> originalLengthTexts = new ArrayList<>();
+  final String text;
+
+  PlaceholderText(String original) {
+    String replaced =
+        PLACEHOLDER_CHARACTER_PATTERN.matcher(original.replace('–', '-')).replaceAll("?");
+    replaced = Spellings.normalise(replaced);
+    replaced = LATITUDE_LONGITUDE_PATTERN.matcher(replaced).replaceAll(this::toPositionPlaceholder);
+    replaced = StatedHeight.HEIGHT_PATTERN.matcher(replaced).replaceAll("^");
+    replaced = RADIAL_AND_DISTANCE_PATTERN.matcher(replaced).replaceAll("RDL");
+    text = LENGTH_WITH_UNIT_PATTERN.matcher(replaced).replaceAll(this::toLengthPlaceholder);
+  }
+
+  /** Compiles a pattern in which {@code @} matches a masked position, and {@code #} a length. */
+  static Pattern compile(String regex) {
+    return Pattern.compile(
+        regex.replace("@", "[\\x{E000}-\\x{EFFF}]").replace("#", "[\\x{F000}-\\x{F8FF}]"));
+  }
+
+  /**
+   * Returns the placeholder for a position. A malformed position is returned unchanged, so that it
+   * is later reported as unreadable.
+   */
+  private String toPositionPlaceholder(MatchResult match) {
+    Matcher digitGroups = POSITION_WITHOUT_SEPARATORS_PATTERN.matcher(match.group());
+    if (positions.size() == PLACEHOLDERS_PER_KIND_MAX
+        || (digitGroups.matches()
+            && digitGroups.group(1).length() + 1 != digitGroups.group(2).length())) {
+      return match.group();
+    }
+    try {
+      // Some NOTAM offices round seconds up to 60 without incrementing the minutes.
+      positions.add(
+          TypedPosition.position(
+              ARC_SECONDS_ROUNDED_TO_60_PATTERN.matcher(match.group()).replaceAll("59.9999999")));
+    } catch (BadInput e) {
+      return match.group();
+    }
+    originalPositionTexts.add(match.group());
+    return Character.toString(FIRST_POSITION_PLACEHOLDER + positions.size() - 1);
+  }
+
+  /**
+   * Returns the placeholder for a length. An ambiguous length such as {@code 1,500M} is read as the
+   * larger value: 1500 m rather than 1.5 m.
+   */
+  private String toLengthPlaceholder(MatchResult match) {
+    String unit = match.group(match.group(2) == null ? 3 : 2);
+    double unitMm =
+        switch (unit.charAt(0)) {
+          case 'N' -> 1_852_000;
+          case 'K' -> 1_000_000;
+          case 'F' -> 304.8;
+          default -> 1_000;
+        };
+    String digits = match.group(1).replace(" ", "").replace(',', '.');
+    boolean hasThousandsSeparator = unitMm <= 1_000 && digits.matches("[1-9]\\d?\\.\\d{3}");
+    long mm = Math.round(Double.parseDouble(digits) * unitMm * (hasThousandsSeparator ? 1_000 : 1));
+    if (mm == 0 || lengthsMm.size() == PLACEHOLDERS_PER_KIND_MAX) {
+      return match.group();
+    }
+    lengthsMm.add(mm);
+    originalLengthTexts.add(match.group());
+    return Character.toString(FIRST_LENGTH_PLACEHOLDER + lengthsMm.size() - 1);
+  }
+
+  List<Position> positionsIn(String substring) {
+    return substring.chars()
+        .filter(PlaceholderText::isPositionPlaceholder)
+        .mapToObj(c -> positions.get(c - FIRST_POSITION_PLACEHOLDER))
+        .toList();
+  }
+
+  List<Long> lengthsMmIn(String substring) {
+    return substring.chars()
+        .filter(PlaceholderText::isLengthPlaceholder)
+        .mapToObj(c -> lengthsMm.get(c - FIRST_LENGTH_PLACEHOLDER))
+        .toList();
+  }
+
+  private static boolean isPositionPlaceholder(int c) {
+    return c >= FIRST_POSITION_PLACEHOLDER && c < FIRST_LENGTH_PLACEHOLDER;
+  }
+
+  private static boolean isLengthPlaceholder(int c) {
+    return c >= FIRST_LENGTH_PLACEHOLDER
+        && c < FIRST_LENGTH_PLACEHOLDER + PLACEHOLDERS_PER_KIND_MAX;
+  }
+
+  /** Restores the positions and lengths in a part of the text, so that it can be quoted. */
+  String expandPlaceholders(String substring) {
+    StringBuilder restored = new StringBuilder();
+    for (int i = 0; i < substring.length(); i++) {
+      char c = substring.charAt(i);
+      if (isPositionPlaceholder(c)) {
+        restored.append(originalPositionTexts.get(c - FIRST_POSITION_PLACEHOLDER));
+      } else if (isLengthPlaceholder(c)) {
+        restored.append(originalLengthTexts.get(c - FIRST_LENGTH_PLACEHOLDER));
+      } else {
+        restored.append(c == '^' || c == '§' ? '…' : c);
+      }
+    }
+    return restored.toString().strip();
+  }
+}
