@@ -14,9 +14,12 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
 /**
- * The items of one imported airspace file, before the node maps their properties to the fields of a
- * flight. An instance is populated by {@link #read}, and is read-only afterwards. An error in one
- * item affects only that item, whereas an error in the file's structure rejects the whole file.
+ * The contents of an imported airspace file, as one {@link AirspaceItem} for each feature,
+ * placemark, NOTAM or airspace. The node later maps each item's properties to the fields of a
+ * flight.
+ *
+ * <p>An instance is populated by {@link #read}, and is read-only afterwards. An error in one item
+ * affects only that item, whereas an error in the file's structure rejects the whole file.
  */
 public final class AirspaceFile {
   static final int ITEMS_PER_FILE_MAX = 250_000;
@@ -24,8 +27,8 @@ public final class AirspaceFile {
   private static final int ZIP_ENTRIES_MAX = 10_000;
 
   /**
-   * The maximum compression ratio. Repetitive text compresses about 100 to 1, and a ZIP bomb about
-   * 1,000 to 1.
+   * The maximum compression ratio of an imported ZIP archive. Repetitive text compresses about 100
+   * to 1, and a ZIP bomb about 1,000 to 1.
    */
   private static final int COMPRESSION_RATIO_MAX = 300;
 
@@ -121,7 +124,7 @@ public final class AirspaceFile {
         throw new BadInput("import.unsupported.shapefile");
       }
     } catch (IllegalArgumentException e) {
-      // The JDK throws this for an entry name that is not valid UTF-8.
+      // ZipInputStream throws IllegalArgumentException for an entry name that is not valid UTF-8.
       throw e instanceof BadInput ? e : new BadInput("import.zip-damaged");
     }
   }
@@ -146,7 +149,7 @@ public final class AirspaceFile {
     return items;
   }
 
-  /** Returns the names of all properties, sorted. */
+  /** Returns the sorted names of the properties that occur in any item or shape of the file. */
   public Set<String> propertyNames() {
     return propertyNames;
   }
@@ -155,7 +158,7 @@ public final class AirspaceFile {
     return formatName;
   }
 
-  /** Returns whether the text was decoded as Windows-1252. */
+  /** Returns whether the file's encoding had to be guessed, and Windows-1252 was assumed. */
   public boolean isDecodedAsWindows1252() {
     return decodedAsWindows1252;
   }

@@ -28,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The parser fills in the geometry and the properties, from which the node builds a flight. The
  * item also collects the heights, sizes and times that its names and descriptions mention. The
- * {@code check} methods compare these with the flight, and warn if it may be too small.
+ * {@code check} methods compare these values with the flight, and return a warning if the flight
+ * may cover less airspace or time than the text describes.
  */
 public final class AirspaceItem {
   /**
@@ -38,12 +39,20 @@ public final class AirspaceItem {
   private static final int PROPERTY_CHARS_MAX = 240;
 
   private static final int FREE_TEXT_CHARS_MAX = 20_000;
+
+  /** The number of collected heights, sizes and times above which no further text is scanned. */
   private static final int VALUES_FROM_FREE_TEXT_MAX = 200;
+
+  /** The amount by which a radius in a description may exceed the geometry without a warning. */
   private static final long SIZE_COMPARISON_TOLERANCE_MM = 100_000;
+
   private static final Pattern HTML_OR_WHITESPACE_PATTERN =
       Pattern.compile("(?:<[^<>]{0,200}>|&nbsp;|[\\s\\h])++");
 
-  /** A quick filter: text that does not match contains no height, size or time. */
+  /**
+   * Matches a digit or keyword that may belong to a height, a size or a time. Text without a match
+   * is not scanned further.
+   */
   private static final Pattern HEIGHT_SIZE_OR_TIME_HINT_PATTERN =
       Pattern.compile("(?i)\\d|UNL|DAY|SUN|SAT|FRI|SR|HJ|HN|NIGHT|UFN|FURTHER");
 
@@ -64,35 +73,48 @@ public final class AirspaceItem {
       Pattern.compile(
           "(?i)(?:start|begin|from|end|until|to|date|time)[_ ]?[2-9]$|backup|reserve|extend");
 
+  /** The line of the imported file at which this item begins. */
   public final int lineNumber;
+
   public final Map<String, String> properties = new HashMap<>();
   public final List<Shape> shapes = new ArrayList<>();
+
+  /** Informational messages for the officer, such as how the geometry was adjusted on import. */
   public final Set<Sentence> notes = new LinkedHashSet<>();
 
-  /** Warnings for the officer. An item that has any is not preselected for declaration. */
+  /**
+   * Warnings for the officer who reviews the import. An item with a warning is not selected by
+   * default for declaration as a flight.
+   */
   public final Set<Sentence> warnings = new LinkedHashSet<>();
 
-  /** The reason why the item cannot be declared however its properties are mapped, or null. */
+  /**
+   * The error that prevents this item from being declared as a flight, or null if there is none.
+   * Changing the mapping of properties to fields does not resolve such an error.
+   */
   public @Nullable Sentence error;
 
   /**
-   * The reason why the item is set aside as reserving no airspace, such as a NOTAM that deactivates
-   * an area. It is null if the item may reserve airspace.
+   * The reason why the item is excluded from the import as reserving no airspace, for example
+   * because it is a NOTAM that deactivates an area. It is null if the item may reserve airspace.
    */
   public @Nullable Sentence setAsideReason;
 
   /** The number of the NOTAM that this item replaces or cancels. */
   public @Nullable String supersededNotamNumber;
 
+  /** Whether the item is a NOTAMC, which cancels an earlier NOTAM. */
   public boolean isCancellation;
 
-  /** Whether the item is a NOTAM. A NOTAM states no flight category, so it needs a default one. */
+  /**
+   * Whether the item is a NOTAM. NOTAMs state no flight category, so a default category is used.
+   */
   public boolean isNotam;
 
   /** The item's recurring active hours, or null if it is active from its start to its end. */
   public @Nullable Schedule schedule;
 
-  /** Whether the file states that the item has no end. */
+  /** Whether the file states that the item has no end time, as in a permanent NOTAM. */
   public boolean isOpenEnded;
 
   /** The heights that the item's free text mentions. */
@@ -133,6 +155,7 @@ public final class AirspaceItem {
     properties.put(truncate(name), truncate(value.strip()));
   }
 
+  /** Truncates a text to the maximum length of a property name or value. */
   public static String truncate(String text) {
     return text.substring(0, Math.min(text.length(), PROPERTY_CHARS_MAX));
   }
@@ -155,7 +178,7 @@ public final class AirspaceItem {
   }
 
   /**
-   * Collects the heights, sizes and times in a property's value, for comparison with the flight.
+   * Collects the heights, sizes and times in a property's value, for the {@code check} methods.
    * Timestamps that are metadata, such as a creation date, are ignored.
    */
   void scanPropertyValue(String name, String value) {
@@ -170,8 +193,8 @@ public final class AirspaceItem {
   }
 
   /**
-   * Collects a name-value pair for comparison with the flight, if the name suggests a height or a
-   * size. The pair does not become a property of the item.
+   * Collects a name-value pair for the {@code check} methods if its name suggests a height or a
+   * size. The pair is not added to {@link #properties}.
    */
   void collectIfHeightOrSize(String name, String value) {
     if (HeightAndSizeProperties.suggestsHeightOrSize(name) && checkScanLimits(value)) {
@@ -180,8 +203,8 @@ public final class AirspaceItem {
   }
 
   /**
-   * Returns whether a text is short enough to be analysed, and the item can store further values.
-   * If not, it ensures that the item has a warning.
+   * Returns whether a text is short enough to be scanned and the item has room for more collected
+   * values. If a limit is exceeded, adds a warning unless the item already has one.
    */
   private boolean checkScanLimits(String text) {
     int count =
@@ -205,7 +228,7 @@ public final class AirspaceItem {
     return Stream.concat(properties.entrySet().stream(), unmappedHeightsAndSizes.stream()).toList();
   }
 
-  /** Collects the heights, sizes and times in free text, for comparison with the flight. */
+  /** Collects the heights, sizes and times in free text, for the {@code check} methods. */
   void scanFreeText(String text) {
     if (!HEIGHT_SIZE_OR_TIME_HINT_PATTERN.matcher(text).find()) {
       return;
@@ -227,8 +250,9 @@ public final class AirspaceItem {
   public Optional<Sentence> checkStatedHeights(String floor, String ceiling) {
     StatedHeight floorHeight = StatedHeight.ofLimit(floor).orElse(null);
     StatedHeight ceilingHeight = StatedHeight.ofLimit(ceiling).orElse(null);
-    // A number without a unit has several interpretations. If one of them equals the floor or the
-    // ceiling, the property is assumed to restate that limit.
+    // A number without a unit may be in feet, metres or flight levels. If any of these
+    // interpretations equals the floor or the ceiling, the property is assumed to repeat that
+    // limit.
     Stream<StatedHeight> propertyHeights =
         HeightAndSizeProperties.findHeightInterpretations(allNameValuePairs()).stream()
             .filter(interpretations ->
@@ -286,9 +310,11 @@ public final class AirspaceItem {
 
   /**
    * Returns a warning if a property holds a future date or timestamp outside the item's validity
-   * period. This detects, for example, an end time in a property that is not mapped.
+   * period. This detects, for example, an end time in a property that is not mapped to the flight's
+   * end.
    *
-   * @param startAndEnd the texts from which the validity was read
+   * @param startAndEnd the concatenated texts from which the start and end of the validity period
+   *     were parsed
    */
   public Optional<Sentence> checkTimestamps(TimeInterval validity, long nowUs, String startAndEnd) {
     return timestampValues.stream()

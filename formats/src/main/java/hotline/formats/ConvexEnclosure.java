@@ -7,8 +7,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Encloses positions in a convex outline. It is computed in a gnomonic projection, in which great
- * circles are straight lines, so it is also valid for very large areas and around a pole.
+ * Computes a convex polygon that encloses a set of positions. The computation uses a gnomonic
+ * projection, in which great circles are straight lines, so the result is also valid for very large
+ * areas and around a pole.
  */
 final class ConvexEnclosure {
   private static final int OUTLINE_SIDE_COUNT = 48;
@@ -19,6 +20,9 @@ final class ConvexEnclosure {
 
   private ConvexEnclosure() {}
 
+  /**
+   * Returns the corners of a convex polygon that encloses the positions with a margin in metres.
+   */
   static List<Position> around(List<Position> positions, double marginM) {
     List<double[]> points = positions.stream().map(ConvexEnclosure::toUnitVector).toList();
     double[] sum = new double[3];
@@ -29,7 +33,8 @@ final class ConvexEnclosure {
     double[] north = toUnitVector(lat + Math.PI / 2, lng);
     double[] east = toUnitVector(0, lng + Math.PI / 2);
     double stepRadians = 2 * Math.PI / OUTLINE_SIDE_COUNT;
-    // For each side's direction, this holds the farthest distance of any point in that direction.
+    // Element k is the farthest that any point extends from the centre towards side k of the
+    // polygon.
     double[] extentByDirection = new double[OUTLINE_SIDE_COUNT];
     for (double[] point : points) {
       if (dotProduct(point, up) < 0.7) {

@@ -128,6 +128,7 @@ final class GeoJsonParser {
     }
   }
 
+  /** Verifies that a JSON object starts here, begins a new item, and returns its line number. */
   private int beginObject() {
     var at = jsonParser.currentTokenLocation();
     if (!jsonParser.hasToken(JsonToken.START_OBJECT)) {
@@ -152,7 +153,10 @@ final class GeoJsonParser {
     }
   }
 
-  /** Reads a feature. A zone with several periods produces one item for each. */
+  /**
+   * Reads a GeoJSON feature. An ED-318 drone zone with several periods of activity produces one
+   * item for each period.
+   */
   private void readFeature(JsonNode feature, int lineNumber) {
     JsonNode periods =
         feature.path("properties") instanceof ObjectNode featureProperties
@@ -163,7 +167,7 @@ final class GeoJsonParser {
     // JSON-FG and GeoJSON-T store times in members of the feature, outside its properties.
     List.of("time", "when")
         .forEach(name -> scanNestedValues(name, feature.path(name), false, base));
-    // The FAA marks an unlimited ceiling with a code, and gives a placeholder as its value.
+    // FAA data marks an unlimited ceiling in UPPER_CODE, and puts a dummy value in UPPER_VAL.
     if (base.properties.getOrDefault("UPPER_CODE", "").startsWith("UNL")) {
       base.putProperty("UPPER_VAL", "UNL");
     }
@@ -231,6 +235,10 @@ final class GeoJsonParser {
             .collect(Collectors.joining(", ")));
   }
 
+  /**
+   * Converts the start or end of an ED-318 daily period to NOTAM notation, such as {@code 0700} or
+   * {@code SR}. Returns {@code ?} for an unsupported time, so that the schedule fails to parse.
+   */
   private static String toScheduleTime(JsonNode dailyPeriod, String startOrEnd) {
     String time =
         toText(dailyPeriod.path(startOrEnd + "Time"))
@@ -260,9 +268,9 @@ final class GeoJsonParser {
   }
 
   /**
-   * Passes every string in a JSON value to the item as free text, including lists of remarks and
-   * their translations. A value inside an array cannot be mapped to a field of the flight, so it is
-   * also collected as a possible height or size.
+   * Scans every string in a JSON value for heights, sizes and times, including the strings in
+   * nested arrays and objects. A value inside an array cannot be mapped to a field of the flight,
+   * so it is also passed to {@link AirspaceItem#collectIfHeightOrSize}.
    */
   private static void scanNestedValues(
       String name, JsonNode node, boolean isInArray, AirspaceItem item) {
@@ -283,7 +291,8 @@ final class GeoJsonParser {
 
   /**
    * Formats an object with a value, a unit and a height reference, as in {@code 500 ft AGL}. An
-   * unknown numeric code is written with a leading {@code #}, so that the height is refused.
+   * unknown numeric code for the unit or reference is written with a leading {@code #}, so that the
+   * height later fails to parse.
    */
   private static String formatValueWithUnit(
       JsonNode node, Map<String, String> unitsAndDatumsByCode) {

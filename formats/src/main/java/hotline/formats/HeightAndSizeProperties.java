@@ -10,12 +10,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Finds the properties whose names suggest a height or a size, so that unmapped ones can be
- * compared with the flight. A number without a unit is interpreted in every plausible unit.
+ * Finds the properties of an imported item whose names suggest a height or a size. The import uses
+ * them to warn if a property that was not mapped to a field of the flight describes more airspace
+ * than the flight covers. A number without a unit is interpreted in every plausible unit.
  */
 final class HeightAndSizeProperties {
+  /** Matches the boundary between two words of a property name in snake_case or camelCase. */
   private static final Pattern NAME_WORD_BOUNDARY_PATTERN =
       Pattern.compile("\\P{L}++|(?<=\\p{Ll})(?=\\p{Lu})");
+
   private static final Pattern HEIGHT_PROPERTY_NAME_PATTERN =
       Pattern.compile(
           "upper|lower|ceiling|floor|altitude|height|hgt|flight ?level"
@@ -27,8 +30,8 @@ final class HeightAndSizeProperties {
       Pattern.compile("radius|buffer|width|rayon|радиус");
 
   /**
-   * Matches the names of properties that need no comparison: units, codes, drawing styles, and
-   * limits that the parsers derive themselves.
+   * Matches the names of properties that are not checked as heights or sizes: units, codes, drawing
+   * styles, and vertical limits that the parsers derive themselves.
    */
   private static final Pattern IGNORED_PROPERTY_NAME_PATTERN =
       Pattern.compile(
@@ -45,8 +48,8 @@ final class HeightAndSizeProperties {
   private static final int FLIGHT_LEVEL_MAX = 660;
 
   /**
-   * A size without a unit is read as metres or feet if it is at least this number. A smaller one is
-   * read as metres, kilometres or nautical miles.
+   * The smallest size without a unit that may be in feet. From this number upwards, a size is read
+   * as metres or feet; below it, as metres, kilometres or nautical miles.
    */
   private static final int UNITLESS_SIZE_IN_FEET_MIN = 100;
 
@@ -136,6 +139,10 @@ final class HeightAndSizeProperties {
     return Double.parseDouble(quantity.group(1).replace(',', '.'));
   }
 
+  /**
+   * Converts a number to millimetres, using the unit in the property's value or name. If neither
+   * states a unit, returns one result for each of the fallback units.
+   */
   private static List<Double> possibleLengthsMm(
       String nameWords, Matcher quantity, List<String> fallbackUnits) {
     Matcher unitInName = UNIT_IN_PROPERTY_NAME_PATTERN.matcher(nameWords);

@@ -30,7 +30,7 @@ final class ItemLimitedReader extends Reader {
     this.remainingByteAllowance = bytesMax;
   }
 
-  /** Returns the beginning of the text without consuming it. */
+  /** Returns the beginning of the text without consuming it, so that its format can be detected. */
   String peekFirstChunk() throws IOException {
     refillChunk();
     return decodedChunk.toString();
@@ -72,6 +72,7 @@ final class ItemLimitedReader extends Reader {
     }
   }
 
+  /** Returns how many more bytes may be read before the size limit is exceeded. */
   long remainingByteAllowance() {
     return remainingByteAllowance;
   }

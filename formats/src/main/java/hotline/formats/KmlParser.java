@@ -38,7 +38,10 @@ final class KmlParser {
           "(?im)(?:^|>) {0,40}((?:upper|lower)[ _]?limit|(?:min|max)_?alt|floor|ceiling)"
               + "(?::?</t[dh]>\\s{0,40}<td[^<>]{0,200}>|:(?:</b>)?)([^<\\n]++)");
 
-  /** Matches a labelled number in a description: an HTML table row, or {@code name: 123}. */
+  /**
+   * Matches a label followed by a number in a placemark's description, either as a row of an HTML
+   * table or as a line such as {@code Radius: 500}.
+   */
   private static final Pattern LABEL_AND_NUMBER_IN_DESCRIPTION_PATTERN =
       Pattern.compile(
           "(?im)(?:^|>)([^<>\\n:=]{1,40}+)(?::?</t[dh]>\\s{0,40}<td[^<>]{0,200}>|[:=](?:</b>)?)"
@@ -113,7 +116,8 @@ final class KmlParser {
           at == null ? 1 : at.getColumnNumber(),
           "XML");
     } catch (MissingResourceException e) {
-      // The JDK's parser has no message for a forbidden character in a DOCTYPE.
+      // The JDK's XML parser throws MissingResourceException for a forbidden character in a
+      // DOCTYPE, because it lacks the error message for that case.
       throw new BadInput("import.doctype");
     }
   }
@@ -247,7 +251,10 @@ final class KmlParser {
     return item;
   }
 
-  /** Adds a property. If its name is repeated, the earlier value is retained for comparison. */
+  /**
+   * Adds a property to an item. If the item already has a height or size of that name, the
+   * overwritten value is retained so that it can still be checked against the flight.
+   */
   private static void addProperty(String name, String value, AirspaceItem item) {
     if (item.properties.containsKey(name)) {
       item.collectIfHeightOrSize(name, item.properties.getOrDefault(name, ""));
@@ -257,8 +264,8 @@ final class KmlParser {
   }
 
   /**
-   * Reads {@code ExtendedData} in a publisher's own XML namespace. Its values do not become
-   * properties, and are only compared with the flight.
+   * Scans {@code ExtendedData} in a publisher's own XML namespace for heights, sizes and times. The
+   * values are checked against the flight, but do not become properties of the item.
    */
   private static void scanCustomExtendedData(Element data, AirspaceItem item) {
     item.scanPropertyValue(data.tag(), data.text());
@@ -267,9 +274,9 @@ final class KmlParser {
   }
 
   /**
-   * Extracts vertical limits from a description, where AIPs and ArcGIS state them as lines or in a
-   * table. Conflicting limits are concatenated, so that no single one is mistaken for the limit of
-   * the whole item.
+   * Extracts the floor and ceiling from a placemark's description, where aeronautical publications
+   * and ArcGIS state them as lines of text or in a table. Conflicting values are concatenated, so
+   * that none of them is mistaken for the limit of the whole placemark.
    */
   private static void addVerticalLimitsFromDescription(String html, AirspaceItem item) {
     VERTICAL_LIMIT_IN_DESCRIPTION_PATTERN
@@ -361,8 +368,8 @@ final class KmlParser {
       return;
     }
     if (reference == null) {
-      // Without a common height reference, the highest altitude cannot serve as the ceiling. It is
-      // only compared with the flight's limits.
+      // The geometries have no common altitudeMode, so the highest altitude cannot serve as the
+      // ceiling. It is recorded only to warn if it lies outside the flight's floor and ceiling.
       if (modes.contains("absolute") || modes.contains("relativeToGround")) {
         item.statedHeights.add(StatedHeight.ofMetres(altitudes.getMax()));
       }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class NotamArea {
   /**
-   * The circle of the Q line.
+   * The circle in a NOTAM's Q line (qualifier line), which roughly encloses the affected area.
    *
    * @param atAerodrome whether the NOTAM's scope includes an aerodrome
    */
@@ -49,7 +49,8 @@ final class NotamArea {
     } else if (circle != null) {
       addEnlargedQLineCircle(area, circle, item);
     } else if (!area.positions().isEmpty()) {
-      // Without a Q line circle, the area may extend beyond the positions in the text.
+      // The NOTAM's Q line gives no circle, and its text is not fully understood. Estimate a circle
+      // from the positions in the text, and warn that the real area may be larger.
       Position centre = area.positions().getFirst();
       if (area.reachMm(centre) == 0) {
         throw new BadInput("import.notam-area");
@@ -79,7 +80,7 @@ final class NotamArea {
     if (circle.radiusMm() > 2 * extentMm + AERODROME_DEFAULT_RADIUS_MM) {
       item.warnings.add(Sentence.of("import.notam-partial"));
     }
-    // A position outside the circle may be mistyped.
+    // A position outside the circle of the NOTAM's Q line may be mistyped.
     if (area.positions().stream()
         .anyMatch(
             at -> circle.centre().distanceMm(at) > circle.radiusMm()
@@ -92,8 +93,8 @@ final class NotamArea {
       DescribedArea area, QLineCircle circle, AirspaceItem item) {
     long allowedMm = circle.radiusMm() + Q_LINE_ROUNDING_TOLERANCE_MM;
     long reachMm = area.reachMm(circle.centre());
-    // If the text has no coordinates, its distances are measured from the Q line's centre, which is
-    // rounded.
+    // If the text has no coordinates, its distances are measured from the centre given in the Q
+    // line. That centre is rounded, so add the rounding tolerance.
     long neededMm = reachMm + (area.positions().isEmpty() ? Q_LINE_ROUNDING_TOLERANCE_MM : 0);
     item.shapes.add(circleRoundedUpToNauticalMiles(circle.centre(), Math.max(allowedMm, neededMm)));
     item.notes.add(Sentence.of("import.note.q-circle"));

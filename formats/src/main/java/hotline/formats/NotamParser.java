@@ -28,6 +28,12 @@ import java.util.stream.Stream;
  */
 final class NotamParser {
   private static final String NOTAM_NUMBER_REGEX = "([A-Z]\\d{1,4}/\\d{2,4})";
+
+  /**
+   * Matches a header such as {@code A0002/31 NOTAMR A0001/31}. The groups are the NOTAM's number
+   * (1), its type (2), and the number that it replaces or cancels (3). A header without a type has
+   * its number in group 4.
+   */
   private static final Pattern NOTAM_HEADER_PATTERN =
       Pattern.compile(
           "(?:"
@@ -37,17 +43,27 @@ final class NotamParser {
               + ")?|^\\(?(?:NOTAM |[A-Z]{4}-)?"
               + NOTAM_NUMBER_REGEX
               + "(?:$| Q\\))");
+
   static final Pattern US_DOMESTIC_NOTAM_PATTERN =
       Pattern.compile("![A-Z0-9]{3,4} \\d{1,2}/\\d{3,4}\\b");
   private static final Pattern FIRST_FIELD_START_PATTERN =
       Pattern.compile("Q\\)|DU: ?\\d|A\\) ?[A-Z]{4}(?: [A-Z]{4})*+(?:$| B\\))");
+
+  /** Matches the letter and bracket that begin a NOTAM field, such as {@code E)}. */
   private static final Pattern FIELD_MARKER_PATTERN = Pattern.compile("(?<![^\\s.])([QA-G])\\)");
+
   private static final String FIELD_LETTER_ORDER = "QABCDEFG";
   private static final int NOTAM_CHARS_MAX = 20_000;
   private static final Pattern WHITESPACE_PATTERN = Pattern.compile("[\\s\\h]+");
+
+  /**
+   * Matches a NOTAM's Q line (qualifier line). The groups are the Q code (1), the lower and upper
+   * limits in hundreds of feet (2 and 3), the centre (4) and the radius in nautical miles (5).
+   */
   private static final Pattern Q_LINE_PATTERN =
       Pattern.compile(
           "[A-Z]{4}/(Q[A-Z]{4})/\\w*/\\w*/\\w*/(\\d{3})/(\\d{3})/?(?:(\\d{4}[NS]\\d{5}[EW])(\\d{3})?)?");
+
   private static final Pattern ABOVE_GROUND_HEIGHT_PATTERN =
       Pattern.compile("(?:\\d|FT|M) ?(?:AGL|ASFC)\\b");
   private static final Pattern MEAN_SEA_LEVEL_PATTERN = Pattern.compile("MSL\\b");
@@ -64,8 +80,8 @@ final class NotamParser {
       Pattern.compile("(?:\\bTO|-) ?FL ?(\\d{3})\\b");
 
   /**
-   * The smallest difference at which two values for the same vertical limit contradict each other.
-   * It equals one cruising level; a smaller difference is treated as rounding.
+   * The smallest difference at which two values for the same floor or ceiling cause a warning. It
+   * equals the spacing of cruising levels; a smaller difference is treated as rounding.
    */
   private static final int HEIGHT_MISMATCH_THRESHOLD_FEET = 1_000;
 
@@ -75,14 +91,17 @@ final class NotamParser {
           "\\b(?:MON|TUE|WED|THU|FRI|SAT|SUN|SR|SS|HJ|HN|H24|WEEKENDS?|NIGHTS?|NGT|OTHER TIMES"
               + "|OUTSIDE (?:OF )?(?:THESE|THE|THIS) (?:HR|HOURS|TIMES?))\\b");
 
-  /** Matches the time of issue that a briefing service appends. */
+  /** Matches the {@code CREATED:} timestamp that a briefing service appends to a NOTAM. */
   private static final Pattern CREATION_TIME_PATTERN =
       Pattern.compile("\\bCREATED: ?\\d\\d? [A-Z]{3} \\d{4}(?: [\\d:]{5,8})?");
 
-  /** The key under which the map of fields holds any text that follows the value of field G). */
+  /** The key under which {@link #splitIntoFields} returns any text after the NOTAM's field G). */
   private static final String TEXT_AFTER_LAST_FIELD_KEY = "trailer";
 
-  /** Matches the layout of French briefings, which give the validity and A) before Q). */
+  /**
+   * Matches the layout of French NOTAM briefings, in which the validity period ({@code DU: ... AU:
+   * ...}) and field A) precede the Q line.
+   */
   private static final Pattern FRENCH_BRIEFING_LAYOUT_PATTERN =
       Pattern.compile(
           "\nDU: ?(\\d\\d) (\\d\\d) (\\d{4}) (\\S+) AU: ?(?:(\\d\\d) (\\d\\d) (\\d{4}) )?(.+)\n"
@@ -99,6 +118,10 @@ final class NotamParser {
   /** The NOTAMs by country and number, since each country has its own numbering. */
   private final Map<String, AirspaceItem> itemsByCountryAndNotamNumber = new HashMap<>();
 
+  /**
+   * For each NOTAM that the file replaces or cancels, the line number at which the superseding
+   * NOTAM begins. The key is the country and number of the old NOTAM.
+   */
   private final Map<String, Integer> supersedingLineNumberByNotam = new HashMap<>();
 
   private NotamParser(Consumer<AirspaceItem> itemConsumer) {
@@ -169,7 +192,11 @@ final class NotamParser {
             "\n$10\n$9 B) $3-$2-$1 $4 C) " + (match.group(5) == null ? "$8" : "$7-$6-$5 $8"));
   }
 
-  /** Parses one NOTAM. A line number of 0 denotes the text before the first NOTAM. */
+  /**
+   * Parses one NOTAM, and passes the result to the item consumer.
+   *
+   * @param lineNumber the NOTAM's first line in the file, or 0 for any text before the first NOTAM
+   */
   private void parseNotam(String text, int lineNumber) {
     Map<String, String> fields =
         splitIntoFields(
@@ -337,9 +364,9 @@ final class NotamParser {
   }
 
   /**
-   * Collects the heights in field E), for comparison with the flight. If the floor is the surface,
-   * AGL heights that are lower than the ceiling in field G) are skipped, because the NOTAM office
-   * has already added the ground elevation to that ceiling.
+   * Collects the heights in a NOTAM's field E), so that they can be checked against the flight's
+   * floor and ceiling. If the floor is the surface, AGL heights lower than the ceiling in field G)
+   * are skipped, because the NOTAM office has already added the ground elevation to that ceiling.
    */
   private static void addStatedHeights(String fieldE, AirspaceItem item) {
     double ceilingFeet =
@@ -359,7 +386,10 @@ final class NotamParser {
         .replaceFirst("^([1-9]\\d?),(\\d{3} ?FT)", "$1$2");
   }
 
-  /** Warns if a level contradicts a floor or ceiling. The levels 000 and 999 mean "unspecified". */
+  /**
+   * Adds a warning if a flight level from the Q line or field E) differs from the NOTAM's floor or
+   * ceiling. The flight levels 000 and 999 mean "unspecified", and are ignored.
+   */
   private static void warnIfLevelContradictsLimit(
       String flightLevel, String floorOrCeiling, AirspaceItem item) {
     Matcher height = FLIGHT_LEVEL_OR_ALTITUDE_PATTERN.matcher(floorOrCeiling.strip());

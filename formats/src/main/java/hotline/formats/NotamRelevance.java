@@ -4,9 +4,9 @@ import hotline.text.Sentence;
 import java.util.regex.Pattern;
 
 /**
- * Decides whether a NOTAM reserves airspace. A NOTAM is set aside as irrelevant only if both its Q
- * code and its text indicate that it reserves none. If they disagree, the NOTAM is offered for
- * import with a warning.
+ * Decides whether a NOTAM reserves airspace. A NOTAM is excluded from the import only if both its Q
+ * code (the five-letter code for its subject and condition) and its text indicate that it reserves
+ * no airspace. If the code and the text disagree, the NOTAM is offered for import with a warning.
  */
 final class NotamRelevance {
   /** Matches the Q codes that mean deactivated, cancelled, withdrawn or completed. */
@@ -16,7 +16,12 @@ final class NotamRelevance {
   private static final Pattern AIRSPACE_RESERVATION_Q_CODE_PATTERN =
       Pattern.compile("Q[RW]...|QA[CEFTZ]L[CP]");
 
+  /**
+   * Matches the Q codes that may or may not reserve airspace: an unlisted subject (XX), or the
+   * activation or installation of airspace such as a control zone.
+   */
   private static final Pattern AMBIGUOUS_Q_CODE_PATTERN = Pattern.compile("QXX..|QA[CDETZ]C[AS]");
+
   private static final Pattern DEACTIVATION_KEYWORD_PATTERN =
       Pattern.compile(
           "\\b(DE-?ACTIVATED|DESACTIVEE?|SUPPRIMEE?|CNL|CANCELL?ED|WITHDRAWN|INACTIVE"
@@ -25,6 +30,8 @@ final class NotamRelevance {
       Pattern.compile(
           "(?<!NOT |LONGER |DE-)\\b(ACT|ACTIVE|ACTIVATED|ESTABLISHED|REMAINS?|EXC|EXCEPT|INSTEAD"
               + "|REPLACED|TAKE PLACE)\\b");
+
+  /** Matches activities and restrictions that occupy airspace, such as drone flights or firing. */
   private static final Pattern AIRSPACE_USE_KEYWORD_PATTERN =
       Pattern.compile(
           "\\b(UAS|UAV|RPAS|DRONES?|UNMANNED|PJE|PARACHUT\\w+|FIRING|FRNG|AEROBATICS?|EXER\\w*"

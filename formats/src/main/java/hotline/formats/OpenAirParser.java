@@ -25,14 +25,21 @@ final class OpenAirParser {
   private static final long FULL_TURN_MILLIDEGREES = 360_000;
   private static final long ARC_STEP_MILLIDEGREES = 3_000;
 
-  /** The distance between one step of an arc and its chord, as a fraction of the radius. */
+  /**
+   * The largest distance between an arc and the straight segments that approximate it, as a
+   * fraction of the arc's radius.
+   */
   private static final double CHORD_ERROR_PER_RADIUS =
       1 - Math.cos(Math.toRadians(ARC_STEP_MILLIDEGREES / 2_000.0));
 
+  /** Matches the arguments of a DB command: the start and end positions of an arc. */
   private static final Pattern ARC_END_POINTS_PATTERN =
       Pattern.compile("(?i)(\\d.+?[EW]|[NS].+?(?=[ ,]+[NS]))[\\s,]+(.+)");
+
+  /** Matches a seconds value of 60 in a coordinate, as in {@code 46:30:60 N}. */
   private static final Pattern ARC_SECONDS_ROUNDED_TO_60_PATTERN =
       Pattern.compile("(:\\d\\d?):60(?:\\.0+)?(?![\\d.,])");
+
   private static final Pattern NAME_AFTER_POSITION_PATTERN =
       Pattern.compile("(?i)(?<=\\d ?[EW])\\s+(?![NSEW])[A-Z]\\w*$");
   private static final Pattern WHITESPACE_PATTERN = Pattern.compile("[\\s\\h]+");
@@ -40,7 +47,7 @@ final class OpenAirParser {
   /** Matches a height such as {@code 2150mSL}, which may mean metres or feet above sea level. */
   private static final Pattern AMBIGUOUS_MSL_HEIGHT_PATTERN = Pattern.compile("([\\d.,]+) ?mSL");
 
-  /** Matches a commented-out command for geometry, a variable or the position of a label. */
+  /** Matches an OpenAir comment that only disables a geometry, variable or label command. */
   private static final Pattern COMMENTED_OUT_GEOMETRY_PATTERN =
       Pattern.compile("[*# ]+(?:D[PABCY]|V|AT) .*");
 
@@ -79,7 +86,7 @@ final class OpenAirParser {
       String[] words = WHITESPACE_PATTERN.matcher(content).replaceAll(" ").strip().split(" ", 2);
       String command = words[0].toUpperCase(Locale.ROOT);
       boolean isHeaderCommand = command.equals("AC") || command.equals("AN");
-      // TO and TC begin a drawing of terrain, whose points belong to no airspace.
+      // The commands TO and TC begin a drawing of terrain, whose points belong to no airspace.
       inTerrainDrawing =
           command.equals("TO") || command.equals("TC") || (inTerrainDrawing && !isHeaderCommand);
       if (isHeaderCommand && (!seenHeaderCommands.add(command) || airspace == null)) {
@@ -132,7 +139,7 @@ final class OpenAirParser {
         item.scanFreeText(value);
       }
       case "AL" -> putPropertyOnce(command, normaliseHeight(value));
-      // A bare 95 may mean FL95, so no unit is added here.
+      // A ceiling of up to three digits, such as 95, may be a flight level, so no unit is added.
       case "AH" ->
           putPropertyOnce(command, value.matches("\\d{1,3}") ? value : normaliseCeiling(value));
       case "AA" -> addActivationPeriod(value);
@@ -151,7 +158,8 @@ final class OpenAirParser {
   }
 
   /**
-   * Sets a property that may occur only once. A second occurrence means that an AC line is missing.
+   * Sets a property that may occur only once in an airspace. A repetition is an error, because it
+   * means that the AC line that should begin the next airspace is missing.
    */
   private void putPropertyOnce(String command, String value) {
     if (item.properties.containsKey(command)) {
@@ -248,8 +256,9 @@ final class OpenAirParser {
   }
 
   /**
-   * Adds an arc between two bearings, in millidegrees. Rounded end points may differ in radius, and
-   * the difference is added to the shape's boundary error.
+   * Adds the corners that approximate an arc between two bearings. The end points may lie at
+   * different distances from the centre because their coordinates are rounded. That difference is
+   * added to {@link Shape#boundaryErrorM}.
    */
   private void addArc(
       long fromMillidegrees, long toMillidegrees, long startRadiusMm, long endRadiusMm) {

@@ -26,9 +26,9 @@ import org.locationtech.jts.operation.buffer.BufferParameters;
 import org.locationtech.jts.simplify.DouglasPeuckerSimplifier;
 
 /**
- * Converts an imported polygon to a valid outline for a flight notice. Apart from artefacts smaller
- * than {@link #DUPLICATE_AND_SPIKE_TOLERANCE_M}, the outline always contains the whole polygon. The
- * computation uses an equirectangular projection, in metres.
+ * Converts an imported polygon to a valid outline for a flight notice. The outline always contains
+ * the whole polygon, except for spikes and duplicate corners within {@link
+ * #DUPLICATE_AND_SPIKE_TOLERANCE_M}. The computation uses an equirectangular projection, in metres.
  */
 public final class PolygonConverter {
   /** Corners closer together than this are merged, and spikes narrower than this are removed. */
@@ -42,8 +42,8 @@ public final class PolygonConverter {
   private static final int GEODESIC_DEVIATION_MAX_M = 100;
 
   /**
-   * If a ring crosses itself, a loop with at most this fraction of the other loop's area is treated
-   * as a drawing error.
+   * A polygon that crosses itself forms two loops. If the smaller loop has at most this fraction of
+   * the larger loop's area, the crossing is treated as a drawing inaccuracy and causes no warning.
    */
   private static final double MINOR_LOOP_AREA_FRACTION_MAX = 0.02;
 
@@ -75,8 +75,8 @@ public final class PolygonConverter {
   }
 
   /**
-   * Adds a polygon to an item, filling its holes. A "hole" that extends outside the first ring is
-   * added as a separate part.
+   * Adds a polygon's outer ring to an item, and discards its holes. An inner ring that extends
+   * outside the outer ring is not a real hole, and is added as a separate shape.
    */
   static void addPolygon(List<Shape> rings, AirspaceItem item) {
     item.shapes.addAll(rings.subList(0, Math.min(1, rings.size())));
@@ -219,7 +219,8 @@ public final class PolygonConverter {
       if (coarse.length < 2 || coarse.length > Outline.VERTICES_MAX) {
         continue;
       }
-      // The extra 20% covers the plane's scale distortion and the rounding of the buffer operation.
+      // The extra 20% covers the projection's scale distortion and the rounding in JTS's buffer
+      // operation.
       double expansionM = 1.2 * (toleranceM + boundaryErrorM + maxGeodesicDeviationM(coarse));
       if (expansionM < METRES_PER_DEGREE_LAT
           && BufferOp.bufferOp(
@@ -254,8 +255,8 @@ public final class PolygonConverter {
   }
 
   /**
-   * Returns the largest distance between the midpoint of a geodesic edge and the corresponding
-   * straight line in the plane.
+   * Returns the largest distance, over all edges of a ring, between the midpoint of the edge drawn
+   * as a geodesic and the same edge drawn as a straight line in the projection.
    */
   private double maxGeodesicDeviationM(Coordinate[] ring) {
     double max = 0;

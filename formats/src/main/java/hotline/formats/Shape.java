@@ -8,12 +8,12 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * One part of an item's geometry.
+ * A point, line or polygon ring that forms one part of an imported item's geometry.
  *
- * @param lngLat alternating longitudes and latitudes, in degrees on W84
- * @param boundaryErrorM how far the true boundary may lie from these corners, because arcs are
- *     stored as chords
- * @param properties the properties of this part, which override the item's
+ * @param lngLat alternating longitudes and latitudes, in degrees (WGS 84)
+ * @param boundaryErrorM how far the true boundary may lie from the stored edges, in metres, because
+ *     arcs are approximated by straight segments
+ * @param properties the properties of this shape, which override those of the {@link AirspaceItem}
  */
 // An array saves memory in files with a million corners. Shapes are never compared for equality.
 @SuppressWarnings("ArrayRecordComponent")

@@ -15,6 +15,7 @@ final class UnsupportedFormats {
 
   private UnsupportedFormats() {}
 
+  /** Throws {@link BadInput} if the first bytes identify a shapefile or a binary Excel file. */
   static void rejectByMagicNumber(byte[] bytes) {
     switch (HexFormat.of().formatHex(Arrays.copyOf(bytes, 4))) {
       case "0000270a" -> throw new BadInput("import.unsupported.shapefile");
@@ -23,6 +24,7 @@ final class UnsupportedFormats {
     }
   }
 
+  /** Throws {@link BadInput} if the start of an XML document identifies it as AIXM, OFMX or GPX. */
   static void rejectByXmlElements(String textStart) {
     if (textStart.contains("<kml")) {
       return;

@@ -129,7 +129,7 @@ class NotamTextTest {
         .isEqualTo(expectsWarning);
   }
 
-  /** The NOTAM is valid on Tuesday, 4 March 2031, from 07:00 to 15:00. */
+  /** Checks each text against a validity period of 07:00 to 15:00 on Tuesday, 4 March 2031. */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -166,6 +166,9 @@ class NotamTextTest {
     assertThat(warning.isEmpty()).as(warning).isEqualTo(expectedQuote.isEmpty());
   }
 
+  /**
+   * Returns a schedule's periods as {@code DDhhmm-DDhhmm}, at the given latitude and longitude 0.
+   */
   private static String expandAndFormatSchedule(
       String schedule, long fromUs, int dayCount, double lat) {
     return Schedule.parse(schedule)
@@ -207,7 +210,7 @@ class NotamTextTest {
 
   @Test
   void sunriseToSunsetIsRoundedOutwardAndContinuousInPolarDay() {
-    // At the equinox, on the equator at Greenwich's longitude, the sun is up from 06:04 to 18:11.
+    // At the March equinox, at latitude and longitude 0, the sun is up from 06:04 to 18:11 UTC.
     assertThat(expandAndFormatSchedule("SR-SS", MONDAY_MIDNIGHT_US + 17 * MICROS_PER_DAY, 1, 0))
         .matches("200(559|60[0-3])-20181[2-6]");
     assertThat(

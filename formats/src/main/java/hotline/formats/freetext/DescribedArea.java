@@ -14,10 +14,12 @@ import java.util.regex.Pattern;
  * The area that a free text describes, such as field E) of a NOTAM.
  *
  * <p>Each recognised phrase is converted to circles, corridors or polygons (see {@link Figure}),
- * and is replaced in the text by {@code §}. The figures describe the whole area only if the
- * remaining text contains no position, length or geometric term. Sectors, ellipses and arcs are
- * replaced by the full circles that enclose them. The patterns use the notation of {@link
- * PlaceholderText}.
+ * and is replaced in the text by the marker {@code §}. The figures describe the whole area only if
+ * the remaining text contains no position, length or geometric term. Sectors, ellipses and arcs are
+ * replaced by the full circles that enclose them.
+ *
+ * <p>In the regular expressions of this class, an at sign matches a position, {@code #} a
+ * horizontal length, and an escaped caret a height. See {@link PlaceholderText}.
  */
 public final class DescribedArea {
   /**
@@ -27,13 +29,21 @@ public final class DescribedArea {
   public record Figure(List<Position> points, long radiusMm) {}
 
   private static final String OPTIONAL_PUNCTUATION_REGEX = "[-:=,() ]{0,4}+";
+
+  /**
+   * Matches the words that connect the centre of a circle or an ellipse to the rest of its
+   * description, such as {@code CENTRED ON PSN}.
+   */
   private static final String WORDS_AROUND_CIRCLE_CENTRE_REGEX =
       OPTIONAL_PUNCTUATION_REGEX
           + "(?:(?:OF|ON|AT|A|THE|FROM|FM|AROUND|CENT(?:RE|ER)(?:E?D)?|PSN|POSITION|POINT|COORDS?"
           + "|WITH|IN|WI|WITHIN|FLW|CIRCLE|SECTOR|BTN|AZM|AZMAG|\\d{3}-\\d{3} ?DEG|DANS|UN|SUR)\\b"
           + OPTIONAL_PUNCTUATION_REGEX
           + "){0,8}+";
+
   private static final String RADIUS_KEYWORD_REGEX = "\\b(?:RADIUS|RAD|RAYON|RADIO)\\b";
+
+  /** Matches a radius with its length, such as {@code 5NM RADIUS} or {@code RADIUS OF 5NM}. */
   private static final String RADIUS_PHRASE_REGEX =
       "(?:# ?(?:OF )?RW(?:[:= ]{1,3}(?:OF )?#)?|RW[:= ]{0,3}(?:OF |DE )?#)"
           .replace("RW", RADIUS_KEYWORD_REGEX);
@@ -42,22 +52,30 @@ public final class DescribedArea {
   private static final String OPTIONAL_BRACKETED_REMARK_REGEX =
       "(?: ?\\([A-Z\\d .,'/-]{1,60}\\))?+";
 
+  /** Matches the text between two positions in a list, such as a dash or {@code THEN}. */
   private static final String POSITION_SEPARATOR_REGEX =
       OPTIONAL_BRACKETED_REMARK_REGEX + "(?:[-,;./() ]|\\b(?:TO|THEN)\\b|\\b\\d\\d?[.)]){0,12}+";
+
   private static final String POSITION_LIST_REGEX = "@(?:" + POSITION_SEPARATOR_REGEX + "@)++";
   private static final String ARC_DESCRIPTION_WORDS_REGEX =
       "(?:(?:THEN|THENCE|BY|ALONG|FOLLOWING|AN?|THE|ARC|OF|CIRCLE|RADIUS|WITH|UP|TO|ON|AT|ANTI"
           + "|BTN|COUNTER|\\w{0,7}CLOCKWISE|FROM THIS POINT)\\b|[-,:() ]|#){0,40}+";
+
+  /** Matches an arc between two corners, such as {@code THEN CLOCKWISE ARC CENTRED ON ...}. */
   private static final Pattern ARC_DESCRIPTION_PATTERN =
       PlaceholderText.compile(
           "(?<=@)" + ARC_DESCRIPTION_WORDS_REGEX + "CENT(?:RE|ER)(?:E?D)?"
           + WORDS_AROUND_CIRCLE_CENTRE_REGEX + "@" + ARC_DESCRIPTION_WORDS_REGEX + "(?=@)");
+
   private static final Pattern ELLIPSE_DESCRIPTION_PATTERN =
       PlaceholderText.compile(
           "\\bELLIPSE" + WORDS_AROUND_CIRCLE_CENTRE_REGEX + "@" + WORDS_AROUND_CIRCLE_CENTRE_REGEX
           + "AXES(?: DIMENSIONS)? # ?X ?#");
+
+  /** Matches the half-width of a corridor, such as {@code 2NM EITHER SIDE}. */
   private static final String DISTANCE_ON_EITHER_SIDE_REGEX =
       "# (?:ON |TO )?(?:EITHER|EACH|BOTH) SIDES?";
+
   private static final String CORRIDOR_WIDTH_REGEX = "(?:(?:WIDTH|WID)[: ]{1,3}(?:OF )?#|# WIDE)";
   private static final Pattern CORRIDOR_DESCRIPTION_PATTERN =
       PlaceholderText.compile(
@@ -97,7 +115,10 @@ public final class DescribedArea {
           "\\((?:[A-Z]+, )?# (?:[NSEW]{1,3}|NORTH|SOUTH|EAST|WEST)(?: OF)?"
               + " (?:[A-Z][A-Z ,'-]{1,40}|[A-Z\\d]{3,4})\\)");
 
-  /** Matches the text after a list of positions if it indicates that no further corner follows. */
+  /**
+   * Matches text that ends a list of polygon corners, such as a full stop or {@code TO POINT OF
+   * ORIGIN}.
+   */
   private static final Pattern TEXT_AFTER_LAST_CORNER_PATTERN =
       Pattern.compile(
           OPTIONAL_BRACKETED_REMARK_REGEX
@@ -105,8 +126,8 @@ public final class DescribedArea {
               + "| ?(?:\\.(?! ?THEN)|\\)?$|\\^|(?:SFC|GND)\\b))");
 
   /**
-   * Matches the text before a list of positions if it indicates that the list is not a complete
-   * outline, but the continuation of one, a route or a set of separate sites.
+   * Matches words such as {@code ROUTE}, {@code SITES} or {@code THEN} before a list of positions.
+   * They indicate that the list is a route, a set of separate sites or only part of a polygon.
    */
   private static final Pattern TEXT_BEFORE_ROUTE_OR_SITES_PATTERN =
       Pattern.compile(
@@ -117,7 +138,8 @@ public final class DescribedArea {
   /** Matches fragments that resemble a position or a length, but could not be parsed as one. */
   private static final Pattern MALFORMED_POSITION_OR_LENGTH_PATTERN =
       PlaceholderText.compile(
-          // The first clause exempts the designators of areas, such as D098E.
+          // The negative lookahead prevents an area designator, such as D098E, from being mistaken
+          // for a longitude.
           "(?!(?<=[DRP])\\d{3}[NSEW]\\b)\\d{3}[.,\\d]{0,9} ?[NSEW](?![A-Z])|\\b[NSEW]\\d{4,}+(?!/)|\\d ?° ?\\d|\\d[NS] ?\\d{4}"
               + "|\\d\\.\\d+ ?[NS][ ,/]{0,2}\\d{1,3}\\.\\d"
               + "|§[-,/ ]{0,3}[\\dO]{5}|[\\dO]{5}[A-Z]?[-,/ ]{0,3}§|\\b\\d{6} \\d{7}\\b"
@@ -130,7 +152,10 @@ public final class DescribedArea {
   private static final String PUBLISHED_AREA_NAME_REGEX =
       "(?:CTR|TMA|ATZ|[A-Z-]{1,5}\\d{1,4}[A-Z]?)\\b";
 
-  /** Matches leftover text that suggests that the recognised figures are not the whole area. */
+  /**
+   * Matches positions, lengths and words such as {@code BORDER} that remain in the text after
+   * parsing. They suggest that the area is larger than the circles, corridors and polygons found.
+   */
   private static final Pattern UNPARSED_GEOMETRY_HINT_PATTERN =
       PlaceholderText.compile(
           "@|#|"
@@ -142,7 +167,8 @@ public final class DescribedArea {
               + "|\\b(?:DRIFT\\w*|MOVING|SURROUNDING|ADJACENT|(?:ADDITIONAL|ADDN) (?:AREA|AIRSPACE))"
               + "|\\bTRANSIT\\w* (?:TO|FM|FROM|BTN|FLT|FLIGHT|ROUTE|RTE|CORRIDOR)"
               + "|\\b(?:ENTIRE|WHOLE|THROUGHOUT)\\b[^.]{0,30}\\b(?:FIR|UIR|TERRITORY|CTR|TMA)\\b"
-              // Russian positions and lengths are recognised, but the words between them are not.
+              // Any Cyrillic word counts as unparsed, because the parser understands Russian
+              // positions and lengths but not the words that connect them.
               + "|\\p{IsCyrillic}{3}"
               + "|\\bNAMED,? (?:AND|PLUS|AS WELL AS) (?:(?:WI|WITHIN|IN|AN?|THE|AREA|BOUNDED|BY)[: ]{1,2}){0,6}§"
                   .replace("NAMED", PUBLISHED_AREA_NAME_REGEX)
@@ -165,18 +191,30 @@ public final class DescribedArea {
               + "|@[^.(]{0,40}\\b(?:RIVER|COAST|SHORE|ROAD|HIGHWAY|MOTORWAY|RAILWAY)\\b");
 
   /**
-   * Matches a phrase such as {@code WITHIN THE BOUNDARY OF} before a position. There it introduces
-   * a list of corners, and does not refer to a national border.
+   * Matches a phrase such as {@code WITHIN THE BOUNDARY OF} directly before a position. In this
+   * phrase, "boundary" introduces a list of corners and does not mean a national border.
    */
   private static final Pattern WITHIN_BOUNDARY_PHRASE_PATTERN =
       PlaceholderText.compile("\\b(?:WI|WITHIN) (?:THE )?(?:BOUNDARY|BDRY)(?: OF)?(?=[: ]{1,2}@)");
 
+  /**
+   * The minimum number of characters that a warning quotes before the problematic text. The excerpt
+   * is extended back to the start of a word.
+   */
   private static final int EXCERPT_CHARS_BEFORE_MATCH = 12;
+
+  /**
+   * The number of characters that a warning quotes after the problematic text. It is also the
+   * maximum number quoted before that text.
+   */
   private static final int EXCERPT_CHARS_AFTER_MATCH = 30;
 
   private final PlaceholderText placeholderText;
   private final List<Figure> figures = new ArrayList<>();
+
+  /** The description, in which each phrase parsed so far has been replaced by a marker. */
   private String unparsedText;
+
   private boolean enlargedToFullCircle;
 
   /** Parses the area in a text, which must be in upper case with single spaces between words. */
@@ -211,6 +249,7 @@ public final class DescribedArea {
             .replaceAll(each -> extractPolygons(each, isOnlyList));
   }
 
+  /** Passes each phrase that matches a pattern to {@code addFigures}, and marks it as parsed. */
   private void extractFigures(Pattern pattern, Consumer<String> addFigures) {
     unparsedText =
         pattern
@@ -222,9 +261,9 @@ public final class DescribedArea {
   }
 
   /**
-   * Returns the marker that replaces a recognised phrase. If a remark in the phrase mentions a
-   * border, a coast or an arc, the marker contains {@code ALONG}, so that the text still counts as
-   * not fully understood.
+   * Returns the text that replaces a parsed phrase, normally the marker {@code §}. If a bracketed
+   * remark in the phrase mentions a border, a coast or an arc, the result includes the word {@code
+   * ALONG}, so that {@link #uninterpretedPart} reports the description as not fully understood.
    */
   private static String parsedPhraseMarkerFor(String phrase) {
     return phrase.matches(".*\\([A-Z ]*\\b(ALONG|BORDER|BDRY|BOUNDARY|COAST|ARC|VIA)\\b.*")
@@ -281,9 +320,10 @@ public final class DescribedArea {
   }
 
   /**
-   * Adds the polygons that a list of positions describes, and returns the list's replacement text.
-   * Each polygon must end at its first corner, unless the text has only one such list and nothing
-   * suggests a further corner.
+   * Adds the polygons that a list of positions describes. Each polygon must end by repeating its
+   * first corner, unless the description has only one list and nothing suggests a further corner.
+   *
+   * @return the marker for a parsed phrase, or the list itself if it does not describe polygons
    */
   private String extractPolygons(MatchResult positionList, boolean isOnlyList) {
     List<Position> points = placeholderText.positionsIn(positionList.group());
@@ -305,7 +345,8 @@ public final class DescribedArea {
   }
 
   private boolean listsAllPolygonCorners(MatchResult positionList) {
-    // If only some positions are followed by a full stop, the list may describe several areas.
+    // If some positions are followed by a full stop, semicolon or bracket and others are not, the
+    // list may describe several areas.
     long terminatorCount =
         positionList.group().chars().filter(c -> c == '.' || c == ';' || c == ')').count();
     return (terminatorCount == 0
@@ -321,20 +362,23 @@ public final class DescribedArea {
     return AREA_SIZE_KEYWORD_PATTERN.matcher(text).find();
   }
 
+  /** Returns the description with normalised spelling, and with an ellipsis for each height. */
   public String text() {
     return placeholderText.expandPlaceholders(placeholderText.text);
   }
 
+  /** Returns the longest horizontal length in the description, or 0 if it contains none. */
   public long longestLengthMm() {
     return placeholderText.lengthsMmIn(placeholderText.text).stream().mapToLong(mm -> mm).max()
         .orElse(0);
   }
 
+  /** Returns the circles, corridors and polygons that were recognised in the description. */
   public List<Figure> figures() {
     return figures;
   }
 
-  /** Returns all positions in the text, whether or not they belong to a figure. */
+  /** Returns all positions in the description, including those that belong to no parsed shape. */
   public List<Position> positions() {
     return placeholderText.positionsIn(placeholderText.text);
   }
@@ -346,7 +390,7 @@ public final class DescribedArea {
 
   /**
    * Returns an excerpt of the text that may describe part of the area but was not converted to a
-   * figure, or empty if the text was fully understood.
+   * circle, corridor or polygon. Returns empty if the text was fully understood.
    */
   public Optional<String> uninterpretedPart() {
     return findExcerpt(UNPARSED_GEOMETRY_HINT_PATTERN)
@@ -393,6 +437,7 @@ public final class DescribedArea {
                 : Optional.empty());
   }
 
+  /** Returns the first match of a pattern in the unparsed text, with some context for a warning. */
   private Optional<String> findExcerpt(Pattern pattern) {
     Matcher match = pattern.matcher(unparsedText);
     if (!match.find()) {
@@ -407,8 +452,8 @@ public final class DescribedArea {
 
   /**
    * Returns a conservative estimate of how far the described area extends from {@code centre}. A
-   * position that belongs to no figure is treated as the centre of a circle with the largest radius
-   * of any figure. Every length that belongs to no figure is added to the result.
+   * position that belongs to no {@link Figure} is treated as the centre of a circle with the
+   * largest radius of any figure. Every length that belongs to no figure is added to the result.
    */
   public long reachMm(Position centre) {
     long largestRadiusMm = figures.stream().mapToLong(Figure::radiusMm).max().orElse(0);

@@ -10,26 +10,41 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Upper-case free text in which each position and each horizontal length is replaced by one
- * private-use character, and each height by a caret. Phrases can then be matched by short patterns,
- * in which {@code @} denotes a position and {@code #} a length.
+ * Upper-case free text in which positions, lengths and heights are replaced by one-character
+ * placeholders, so that phrases can be matched by short regular expressions (see {@link #compile}).
+ *
+ * <p>Each position and each horizontal length becomes a Unicode private-use character, which
+ * encodes its index in a list of parsed values. Each height becomes a caret.
  */
 final class PlaceholderText {
+  /** The private-use character that replaces the first position in a text. */
   private static final char FIRST_POSITION_PLACEHOLDER = 0xE000;
+
+  /** The private-use character that replaces the first horizontal length in a text. */
   private static final char FIRST_LENGTH_PLACEHOLDER = 0xF000;
+
+  /** The maximum number of positions, and of lengths, that are replaced in one text. */
   private static final int PLACEHOLDERS_PER_KIND_MAX = 0x900;
+
+  /** Matches what follows the whole degrees of a coordinate: minutes, seconds or decimals. */
   private static final String MINUTES_AND_SECONDS_REGEX =
       "(?:(?:[°º:-] ?| )\\d\\d(?:(?:['′’:-] ?| )\\d\\d)?|\\d\\d(?:\\d\\d)?|(?=[.,]\\d))"
           + "(?:[.,]\\d{1,8})?['\"′″’”°]{0,2}";
+
   private static final Pattern LATITUDE_LONGITUDE_PATTERN =
       Pattern.compile(
           ("(?<!\\d)(?<!\\d\\d[.,])(?<!\\d[A-DF-VX-Z])\\d\\d% ?[NS][-, /]{0,3}\\d{1,3}% ?[EW]"
                   + "|(?<![A-Z\\d])[NS] ?\\d\\d%[, /]{0,2}[EW] ?\\d{1,3}%(?![A-Z\\d])")
               .replace("%", MINUTES_AND_SECONDS_REGEX));
+
+  /** Captures the digits of the latitude and longitude in a position like {@code 4630N00730E}. */
   private static final Pattern POSITION_WITHOUT_SEPARATORS_PATTERN =
       Pattern.compile("\\D*(\\d{4,})(?:[.,]\\d+)?\\D+(\\d{4,}).*");
+
+  /** Matches a seconds value of 60 in a coordinate, as in {@code 463060N}. */
   private static final Pattern ARC_SECONDS_ROUNDED_TO_60_PATTERN =
       Pattern.compile("(?<=\\d{4})(?<![.,]\\d{4})60(?= ?[NSEW]|$)");
+
   private static final String LENGTH_UNIT_REGEX =
       "NM|NAUTICAL MILES?|KM|KILOMET(?:RE|ER)S?|M|MET(?:RE|ER)S?|FT";
   private static final Pattern LENGTH_WITH_UNIT_PATTERN =
@@ -38,6 +53,11 @@ final class PlaceholderText {
               + "(?:[.,]\\d{1,4})?|(?<= )\\.\\d{1,3})"
               + "(?: ?(UNIT)\\b|(?= ?X ?[\\d.,]{1,8} ?(UNIT)\\b))".replace(
                   "UNIT", LENGTH_UNIT_REGEX));
+
+  /**
+   * Matches the characters that serve as placeholders or markers. Any that occur in the input are
+   * replaced by a question mark.
+   */
   private static final Pattern PLACEHOLDER_CHARACTER_PATTERN = Pattern.compile("[\\p{Co}^§]");
 
   /**
@@ -51,6 +71,8 @@ final class PlaceholderText {
   private final List<String> originalPositionTexts = new ArrayList<>();
   private final List<Long> lengthsMm = new ArrayList<>();
   private final List<String> originalLengthTexts = new ArrayList<>();
+
+  /** The text, with a placeholder for each position, length and height. */
   final String text;
 
   PlaceholderText(String original) {
@@ -63,7 +85,10 @@ final class PlaceholderText {
     text = LENGTH_WITH_UNIT_PATTERN.matcher(replaced).replaceAll(this::toLengthPlaceholder);
   }
 
-  /** Compiles a pattern in which {@code @} matches a masked position, and {@code #} a length. */
+  /**
+   * Compiles a regular expression in which an at sign matches the placeholder of any position, and
+   * {@code #} matches the placeholder of any length.
+   */
   static Pattern compile(String regex) {
     return Pattern.compile(
         regex.replace("@", "[\\x{E000}-\\x{EFFF}]").replace("#", "[\\x{F000}-\\x{F8FF}]"));
@@ -139,7 +164,10 @@ final class PlaceholderText {
         && c < FIRST_LENGTH_PLACEHOLDER + PLACEHOLDERS_PER_KIND_MAX;
   }
 
-  /** Restores the positions and lengths in a part of the text, so that it can be quoted. */
+  /**
+   * Converts a substring back to readable text, for quotation in a warning. Positions and lengths
+   * regain their spelling; heights and phrases that were already parsed become an ellipsis.
+   */
   String expandPlaceholders(String substring) {
     StringBuilder restored = new StringBuilder();
     for (int i = 0; i < substring.length(); i++) {

@@ -8,9 +8,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A height that is mentioned in an imported item's text. It is used only to warn if it lies outside
- * the flight's floor and ceiling, and never becomes one of these limits.
+ * A height that is mentioned in the text of an imported airspace. If the height lies outside the
+ * flight's floor and ceiling, the import shows a warning. It never changes the floor or the
+ * ceiling.
  *
+ * @param text the height as it is quoted in the warning
  * @param feet the height above the ground or above sea level, or infinity for UNL (unlimited)
  */
 public record StatedHeight(String text, double feet, boolean aboveGround) {
@@ -19,6 +21,8 @@ public record StatedHeight(String text, double feet, boolean aboveGround) {
   private static final String METRE_UNIT_REGEX = "M|MTRS?|MET(?:RE|ER)S?";
   private static final String HEIGHT_REFERENCE_REGEX =
       "A?MSL|ASL|AGL|AAL|A?GND|A?SFC|ALT|QNH|STD|ABV|ABOVE|HIGH|W84|WGS ?84";
+
+  /** A negative lookahead that excludes horizontal distances, such as {@code 500FT RADIUS}. */
   private static final String NO_DISTANCE_WORD_FOLLOWS_REGEX =
       "(?! ?(?:OF|FM|FROM|AROUND|RAD\\w*|EITHER|EACH|WID\\w*)\\b)";
 
@@ -47,24 +51,30 @@ public record StatedHeight(String text, double feet, boolean aboveGround) {
       Pattern.compile("(" + HEIGHT_NUMBER_REGEX + ") ?(KM|M(?!SL))?");
   private static final Pattern ABOVE_GROUND_HEIGHT_PATTERN =
       Pattern.compile("\\d.*(AGL|AAL|GND|SFC|HEI\\b|(?:ABV|ABOVE)$)");
+
+  /** Matches the start of a height range whose floor is the surface, as in {@code SFC-FL095}. */
   private static final Pattern RANGE_FROM_SURFACE_PATTERN =
       Pattern.compile("\\b(SFC|GND|SURFACE|GROUND) ?(?:[-/]|(?:UP )?TO) ?(?:FL|\\d|UNL)");
 
-  /** Matches the second level of a range that has only one prefix, such as {@code FL100-245}. */
+  /** Matches a range of flight levels that omits the second FL, such as {@code FL100-245}. */
   private static final Pattern SHORTENED_FLIGHT_LEVEL_RANGE_PATTERN =
       Pattern.compile("(\\bFL ?\\d{2,3} ?(?:[-/]|TO|AND) ?)(\\d{2,3})\\b(?![.,]\\d| ?(?:FT|M)\\b)");
 
+  /** Matches a word such as {@code RADIUS} that shows that the next number is not a height. */
   private static final String WORD_BEFORE_HORIZONTAL_DISTANCE_REGEX =
       "(?:(?<![A-Z])(?:RADIUS|RAD|RAYON|RADIO|RAIO|RAGGIO|UMKREIS|WI|WITHIN|WID|WIDTH|BUFFER"
           + "|DIAMETER|LEN|LENGTH|VIS|VISIBILITY|RVR|DIST|DISTANCE|R|X)|РАДИУС\\p{L}{0,2})"
           + "[:= ]{0,3}(?:(?:OF|DE|DI|VON|A) )?";
+
+  /** Matches a word such as {@code WIDE} that shows that the preceding number is not a height. */
   private static final String WORD_AFTER_HORIZONTAL_DISTANCE_REGEX =
       " ?(?:OF|FM|FROM|AROUND|(?:DE )?RA[DY]\\w*|EITHER|EACH|BOTH|WID\\w*|LONG|BUFFER|X|[NSEW]{1,3}"
           + "|(?:NORTH|SOUTH|EAST|WEST)\\w*)\\b";
 
   /**
-   * Matches a quantity that may or may not be a height. The first alternative consumes the lengths
-   * that a preceding word marks as horizontal.
+   * Matches a quantity that may or may not be a height, such as {@code 4000M}, in the group {@code
+   * height} or {@code level}. A horizontal distance such as {@code RADIUS 500M} matches with
+   * neither group set, so that the caller can skip it.
    */
   private static final Pattern POSSIBLE_HEIGHT_PATTERN =
       Pattern.compile(

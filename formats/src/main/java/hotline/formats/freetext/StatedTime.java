@@ -14,8 +14,12 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * A date, weekday or time of day that is mentioned in an imported item's text. It is used only to
- * warn if it lies outside the item's validity period, and never changes that period.
+ * A date, weekday or time of day that is mentioned in the text of an imported airspace. If the time
+ * lies outside the airspace's validity period, the import shows a warning. It never changes the
+ * validity period.
+ *
+ * @param text the time as it is quoted in the warning
+ * @param coverage tests whether a validity period includes this time
  */
 public record StatedTime(String text, ValidityCheck coverage) {
   /** Decides whether a validity period includes the time that the text mentions. */
@@ -41,10 +45,13 @@ public record StatedTime(String text, ValidityCheck coverage) {
       Pattern.compile(
           "(?<![\\w./])" + DAY_OF_MONTH_LIST_REGEX + "\\.? ?" + MONTH_NAME_REGEX
           + OPTIONAL_YEAR_REGEX);
+
+  /** Matches a date such as {@code 04MAR31} or {@code 04-MAR-2031}. */
   private static final Pattern DATE_WITHOUT_SPACES_PATTERN =
       Pattern.compile(
           "(?<![\\w./])(" + DAY_OF_MONTH_REGEX + ")-?(" + MONTH_ABBREVIATION_REGEX
           + ")-?(20\\d\\d|\\d\\d)\\b");
+
   private static final Pattern MONTH_DAY_DATE_PATTERN =
       Pattern.compile(
           "\\b" + MONTH_NAME_REGEX + " " + DAY_OF_MONTH_LIST_REGEX + "\\b" + OPTIONAL_YEAR_REGEX);
@@ -54,10 +61,13 @@ public record StatedTime(String text, ValidityCheck coverage) {
       Pattern.compile(
           "(?<![\\w./])(\\d\\d?)[./](\\d\\d?)[./]"
               + "(20\\d\\d|(?<=\\d\\d.\\d\\d.)\\d\\d(?![./]\\d))\\b");
+
+  /** Matches the date part of a NOTAM time in the form YYMMDDhhmm. */
   private static final Pattern NOTAM_DATE_PATTERN =
       Pattern.compile(
           "(?:\\b(?:FM|FROM|TO|TILL?|UNTIL|WEF|[BC]\\)) ?|\\b(?=\\d{10}-\\d{10})|(?<=\\d{10})-)"
               + "([2-9]\\d)([01]\\d)([0-3]\\d)(?=\\d{4}(?!\\d))");
+
   private static final String TIME_OF_DAY_REGEX =
       "((?:[01]\\d|2[0-4])\\.?[0-5]\\d|(?:[01]?\\d|2[0-4])[:H][0-5]\\d)(?::\\d\\d)?+"
           + "(?![\\d/]|[.,]\\d| ?(?:FT|FEET|M|KM|NM|[KM]HZ|A?MSL|AGL|[NSEW])\\b)";
@@ -88,8 +98,8 @@ public record StatedTime(String text, ValidityCheck coverage) {
           "\\b(?:SR ?-|(?:-|TO|TILL?|UNTIL) ?SS\\b|(?:HJ|HN|SUNRISE|SUNSET|MIDNIGHT|OVERNIGHT)\\b"
               + "|\\d\\d?(?::\\d\\d)? ?[AP]M\\b|[0-2]?\\dH? ?- ?[0-2]?\\d ?(?:H|UHR|UTC|LT|Z)\\b"
               + "|(?:NEXT|FOLLOWING|FLW|BACK-?UP|RESERVE|ALTERNATE|ALTN|RAIN) (?:DAY|DATE)S?\\b"
-              // Skip phrases that precede an explicit date. findAll has already extracted that
-              // date, and has replaced it with AT.
+              // Do not match a phrase that an explicit date follows, as in "BACKUP DAY 05 MAR".
+              // Before this pattern is applied, findAll replaces each date by the word "AT".
               + "(?![: ]*AT ))");
 
   /**
@@ -109,6 +119,8 @@ public record StatedTime(String text, ValidityCheck coverage) {
   /** Returns the dates and times in a text, which must be in upper case with single spaces. */
   public static List<StatedTime> findAll(String text) {
     List<StatedTime> found = new ArrayList<>();
+    // Each date is replaced by the word "AT", so that a time of day after the date is still
+    // recognised: "04 MAR 1800" becomes "AT 1800".
     String unparsed = text;
     for (Pattern pattern : List.of(DATE_WITHOUT_SPACES_PATTERN, DAY_MONTH_DATE_PATTERN)) {
       unparsed =
@@ -150,6 +162,7 @@ public record StatedTime(String text, ValidityCheck coverage) {
     return found;
   }
 
+  /** Passes each match to an action, and returns the text with the matches replaced. */
   private static String consumeMatches(
       Pattern pattern, String text, Consumer<MatchResult> action, String replacement) {
     return pattern
@@ -204,7 +217,7 @@ public record StatedTime(String text, ValidityCheck coverage) {
     return 2_000 + Integer.parseInt(digits) % 100;
   }
 
-  /** Returns the start of a day, or nothing if there is no such date. */
+  /** Returns midnight UTC of a date, or an empty stream if the date does not exist. */
   private static Stream<Long> dayStartUs(int year, int month, int day) {
     try {
       return Stream.of(LocalDate.of(year, month, day).toEpochDay() * MICROS_PER_DAY);
@@ -213,6 +226,7 @@ public record StatedTime(String text, ValidityCheck coverage) {
     }
   }
 
+  /** Creates a stated time for a date that may mean any of several days, such as 03/04/2031. */
   private static StatedTime ofCandidateDays(String text, List<Long> candidateDayStartsUs) {
     return new StatedTime(
         text, (validity, nowUs) -> coversDate(validity, nowUs, candidateDayStartsUs));
@@ -229,6 +243,10 @@ public record StatedTime(String text, ValidityCheck coverage) {
             .anyMatch(us -> us < validity.endUs() && us + MICROS_PER_DAY > validity.startUs());
   }
 
+  /**
+   * Applies {@link #coversDate} to a date without a year, using the year that puts the date closest
+   * to the start of the validity period.
+   */
   private static boolean coversDayOfYear(TimeInterval validity, long nowUs, int month, int day) {
     int year = LocalDate.ofEpochDay(validity.startUs() / MICROS_PER_DAY).getYear();
     return coversDate(
@@ -262,7 +280,7 @@ public record StatedTime(String text, ValidityCheck coverage) {
     long rangeStartUs = parseTimeOfDayUs(match.group(1));
     long rangeLengthUs =
         Math.floorMod(parseTimeOfDayUs(match.group(endGroup)) - rangeStartUs, MICROS_PER_DAY);
-    // A one-minute range, such as 2030-2031, is assumed to be a span of years.
+    // Skip a one-minute range such as 2030-2031, which is more likely to be a span of years.
     if (rangeLengthUs != MICROS_PER_MINUTE) {
       found.add(
           new StatedTime(
@@ -274,6 +292,7 @@ public record StatedTime(String text, ValidityCheck coverage) {
     }
   }
 
+  /** Converts a time such as {@code 0730} or {@code 07:30} to microseconds since midnight. */
   private static long parseTimeOfDayUs(String timeOfDay) {
     int number = Integer.parseInt(timeOfDay.replaceAll("\\D", ""));
     return (number / 100 * 60L + number % 100) * MICROS_PER_MINUTE;

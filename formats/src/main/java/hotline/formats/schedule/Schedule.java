@@ -20,6 +20,7 @@ public final class Schedule {
   /** The margin around sunrise and sunset, for rounding and differences between almanacs. */
   private static final int SUNRISE_SUNSET_MARGIN_MINUTES = 3;
 
+  /** The daily event from which a time in a schedule is measured. */
   enum TimeOrigin {
     MIDNIGHT,
     SUNRISE,
@@ -29,7 +30,10 @@ public final class Schedule {
   /** A time of day, as an offset in minutes from midnight UTC, sunrise or sunset. */
   record TimeOfDay(TimeOrigin origin, int minutes) {}
 
-  /** A period that begins on each of the given days. It may end on the next day. */
+  /**
+   * A recurring period that begins on every date that {@code days} accepts, and may end on the
+   * following day.
+   */
   record Rule(Predicate<LocalDate> days, TimeOfDay start, TimeOfDay end) {}
 
   private final List<Rule> rules;
@@ -44,9 +48,11 @@ public final class Schedule {
   }
 
   /**
-   * Returns the periods that overlap a window, in order, with adjacent periods merged.
+   * Returns the active periods that overlap a time window, in chronological order and with adjacent
+   * periods merged.
    *
-   * @param boundingBoxCorners the outermost points of the area, for sunrise and sunset
+   * @param boundingBoxCorners the corners of the airspace's bounding box, at which the times of
+   *     sunrise and sunset are computed
    */
   public List<TimeInterval> periodsOverlapping(
       TimeInterval window, List<Position> boundingBoxCorners) {
@@ -103,6 +109,12 @@ public final class Schedule {
         : Optional.of(new TimeInterval(start * MICROS_PER_MINUTE, end * MICROS_PER_MINUTE));
   }
 
+  /**
+   * Converts a time of day on a given date to minutes since the epoch.
+   *
+   * @param useLatestSunTime whether to use the latest sunrise or sunset within the area, rather
+   *     than the earliest
+   */
   private static long toEpochMinute(
       TimeOfDay time, long epochDay, boolean useLatestSunTime, List<Position> boundingBoxCorners) {
     if (time.origin() == TimeOrigin.MIDNIGHT) {

@@ -13,9 +13,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Parses the schedule in field D) of a NOTAM, as a sequence of groups that each have days, hours
- * and exceptions. An ambiguous text is resolved towards more active time: a doubtful day is
- * included, and a doubtful exception is ignored.
+ * Parses the schedule in field D) of a NOTAM, such as {@code MON-FRI 0700-1500 EXC WED}. A schedule
+ * is a sequence of groups, each with days, hours and excepted days. Ambiguity is resolved in favour
+ * of more active time: a day that may be meant is included, and an unclear exception is ignored.
  */
 final class ScheduleParser {
   private static final int SCHEDULE_CHARS_MAX = 1_000;
@@ -23,22 +23,34 @@ final class ScheduleParser {
       "JAN|FEB|MAR|APR|MAY|JUN|JUL|AUG|SEP|OCT|NOV|DEC";
   private static final String WEEKDAY_ABBREVIATION_REGEX = "MON|TUE|WED|THU|FRI|SAT|SUN";
   private static final String DAY_OF_MONTH_REGEX = "(?:0?[1-9]|[12]\\d|3[01])\\b";
+
+  /**
+   * Matches a time such as {@code 0700}, {@code SR} (sunrise) or {@code SS PLUS30} (after sunset).
+   */
   private static final String CLOCK_OR_SUN_TIME_REGEX =
       "(?:(?:[01]\\d|2[0-3])[0-5]\\d|2400"
-          // An offset of one digit needs its unit, because it may be in hours.
+          // A one-digit offset from sunrise or sunset matches only if MIN follows, because it could
+          // otherwise be in hours.
           + "|S[RS](?: ?(?:MINUS|PLUS|[-+]) ?(?:\\d{1,3} ?MIN|\\d{2,3}(?!\\d)))?)";
+
   private static final Pattern SUN_OFFSET_IN_HOURS_PATTERN =
       Pattern.compile("(MINUS|PLUS|[-+]) ?0?(\\d) ?(?:HRS?|H|HOURS?)\\b");
   private static final String DAY_OR_TIME_RANGE_START_REGEX =
       "(?:(?:" + MONTH_ABBREVIATION_REGEX + ") )?\\w+(?: (?:" + MONTH_ABBREVIATION_REGEX + "))?";
   private static final Pattern TIME_RANGE_PATTERN =
       Pattern.compile("(" + CLOCK_OR_SUN_TIME_REGEX + ")-(" + CLOCK_OR_SUN_TIME_REGEX + ")\\b");
+
+  /**
+   * Matches weekdays such as {@code MON-FRI} (groups 1 and 2), dates such as {@code FEB 27-MAR 04}
+   * (groups 3 to 6), {@code DAILY}, or {@code HOL} for holidays.
+   */
   private static final Pattern DAY_OR_DAY_RANGE_PATTERN =
       Pattern.compile(
           "(WD)(?:-(WD))?\\b|(?:(MO) ?)?(DT)(?:-(?:(MO) ?)?(DT))?|(DAILY|HOL)\\b"
               .replace("WD", WEEKDAY_ABBREVIATION_REGEX)
               .replace("MO)", MONTH_ABBREVIATION_REGEX + ")")
               .replace("DT", DAY_OF_MONTH_REGEX));
+
   private static final String DAY_LIST_ENTRY_REGEX =
       "(?:(?:" + DAY_OR_DAY_RANGE_PATTERN.pattern() + ")[ ,]*+)";
   private static final String DAY_LIST_ENTRY_WITHOUT_COMMA_REGEX =
@@ -64,9 +76,7 @@ final class ScheduleParser {
       Pattern.compile(
           "\\b(\\d\\d?(?:[- ,]{1,2}\\d\\d?){0,30}) ?(" + MONTH_ABBREVIATION_REGEX + ")\\b");
 
-  /**
-   * The most recently parsed month, from 1 to 12, or 0 if the month of the next date is unknown.
-   */
+  /** The month, from 1 to 12, that applies to a date written without one, or 0 if it is unknown. */
   private int currentMonth;
 
   private int previousDayOfMonth;
@@ -83,8 +93,8 @@ final class ScheduleParser {
     Matcher group = DAYS_HOURS_AND_EXCEPTIONS_PATTERN.matcher(text);
     for (int from = 0; from < text.length(); from = group.end()) {
       if (!group.region(from, text.length()).lookingAt()
-          // Reject hours that follow an exception, because they may or may not apply to the
-          // excepted days.
+          // Reject a group that begins with EXC, as in "EXC SAT 0900-1000", because it is unclear
+          // whether its hours apply to the excepted days.
           || text.startsWith("EXC", from)) {
         return Optional.empty();
       }
@@ -123,8 +133,8 @@ final class ScheduleParser {
             .replaceAll("\\b(\\d\\d):(\\d\\d)\\b", "$1$2")
             .replaceAll("\\bBTN (" + DAY_OR_TIME_RANGE_START_REGEX + ") AND ", "$1-")
             .replaceAll("\\b(AND|EVERY|UTC|HR|BTN)\\b|(?<=\\d)(Z|UTC)\\b|[:()]", " ")
-            // Only these slashes clearly separate list entries. Any other slash could also denote a
-            // range of days, so it remains and the schedule is rejected.
+            // A slash clearly separates list entries only after a time or in SAT/SUN. Any other
+            // slash could also denote a range of days, so it remains and the schedule is rejected.
             .replaceAll("(?<=\\d{4} ?)/|(?<=SAT)/(?=SUN)", " ")
             .replaceAll("[.;]", ",")
             .replaceAll(" +", " ")
@@ -148,8 +158,8 @@ final class ScheduleParser {
       } else if (dayRange.group(4) != null) {
         dayFilters.add(parseDateRange(dayRange, isException));
       } else {
-        // Holidays are unknown, so HOL includes every day, and EXC HOL excludes none. DAILY is
-        // treated in the same way.
+        // The term is HOL (holidays) or DAILY. The dates of holidays are unknown, so either term
+        // includes every day, and excludes no day when it follows EXC.
         dayFilters.add(_ -> !isException);
       }
     }
@@ -173,7 +183,8 @@ final class ScheduleParser {
     int lastMonth = currentMonth;
     previousDayOfMonth = last;
     if (firstMonth == 0 || lastMonth == 0) {
-      // An exception without a month is ignored, because it might remove a day of another month.
+      // An excepted date without a month is ignored, because it might otherwise remove the same day
+      // of another month.
       boolean spansMonths = dayRange.group(5) != null && first <= last;
       return day ->
           !isException && (spansMonths || isInCyclicRange(day.getDayOfMonth(), first, last));
@@ -185,6 +196,10 @@ final class ScheduleParser {
             100 * lastMonth + last);
   }
 
+  /**
+   * Returns the position, counted from 1, of a three-letter name in a list such as {@code
+   * JAN|FEB|MAR}.
+   */
   private static int monthOrWeekdayNumber(String abbreviationsRegex, String abbreviation) {
     return abbreviationsRegex.indexOf(abbreviation) / 4 + 1;
   }
