@@ -103,6 +103,14 @@ class NotamTextTest {
         });
   }
 
+  @ParameterizedTest
+  @CsvSource({"LATERAL LIMITS 5000M", "HORIZONTAL LIMIT 5KM", "LATERAL LIMIT 16500FT"})
+  void lateralLimitIsNotMistakenForAHeight(String limit) {
+    AirspaceItem item = parseNotamWithFieldE("WI 1NM RADIUS OF 463000N0073000E. " + limit);
+    Position edge = Position.ofDegrees(46.5, 7.5).toward(90_000, 4_999_000);
+    assertThat(item.shapes).anyMatch(shape -> shapeContains(shape, edge));
+  }
+
   private static boolean shapeContains(Shape shape, Position point) {
     long radiusMm = TypedDistance.mm(shape.properties().getOrDefault("radius", "1 m"));
     return shape.positions().stream().anyMatch(at -> at.distanceMm(point) <= radiusMm)
@@ -115,6 +123,8 @@ class NotamTextTest {
     "UP TO FL120, true",
     "MAX HGT 3500M, true",
     "UPPER LIMIT: 3500M, true",
+    "VERTICAL LIMITS 3500M, true",
+    "HEIGHT LIMIT 12000, true",
     "APOGEE 12KM, true",
     "MAX ALT 12000, true",
     "UP TO 12000 AMSL, true",

@@ -35,8 +35,10 @@ public record StatedHeight(String text, double feet, boolean aboveGround) {
           ("(?<![A-Z])(?:FL|FLIGHT LEVELS?)[ .]{0,2}\\d{2,3}(?!\\d)|\\bUNL(?:TD|IMITED)?\\b"
                   + "|(?<![\\d.,])(?:NUM) ?(?:FT?|FEET|'|KM|METRES) ?\\(?(?:REF)\\b"
                   + "|(?<![\\w.,])\\d{3,5} ?(?:A?MSL|AGL)\\b"
-                  + "|(?<![\\d.,])(?<!RADIUS |RADIUS OF )(?:NUM) ?(?:FT|FEET)\\bVERTICAL"
-                  + "|\\b(?:HGT|HEIGHT|ALT|ALTITUDE|CEILING|APOGEE|(?:UPPER|VERTICAL) LIMITS?)"
+                  + "|(?<![\\d.,])(?<!RADIUS |RADIUS OF |(?:LATERAL|HORIZONTAL) LIMITS? )"
+ + "(?:NUM) ?(?:FT|FEET)\\bNO_DISTANCE"
+                  + "|\\b(?:HGT|HEIGHT|ALT|ALTITUDE|CEILING|APOGEE"
+ + "|(?:UPPER |VERTICAL )?(?<!LATERAL |HORIZONTAL )LIMITS?)"
                   + "[-:= ]{1,3}(?:OF |UP TO |MAX )?(?:(?:NUM) ?(?:KM|METRES)\\b(?! ?(?:REF)\\b)|BARE)"
                   + "|\\b(?:SFC|GND) ?(?:[-/]|(?:UP )?TO) ?BARE"
                   + "|\\b(?:UP TO|SFC|GND)[-:/ ]{1,3}(?:TO |UP TO )?"
@@ -45,7 +47,7 @@ public record StatedHeight(String text, double feet, boolean aboveGround) {
               .replace("NUM", HEIGHT_NUMBER_REGEX)
               .replace("METRES", METRE_UNIT_REGEX)
               .replace("REF", HEIGHT_REFERENCE_REGEX)
-              .replace("VERTICAL", NO_DISTANCE_WORD_FOLLOWS_REGEX));
+              .replace("NO_DISTANCE", NO_DISTANCE_WORD_FOLLOWS_REGEX));
 
   private static final Pattern NUMBER_AND_METRIC_UNIT_PATTERN =
       Pattern.compile("(" + HEIGHT_NUMBER_REGEX + ") ?(KM|M(?!SL))?");
