@@ -10,9 +10,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** A connector that the settings file configures, validated but not yet running. */
+/** The name, kind and validated settings of a connector that has not necessarily been started. */
 public record ConnectorPlan(String name, String kind, ConnectorSettings settings) {
-  /** The maximum number of connectors. It also limits the number of label values in the metrics. */
+  /**
+   * The maximum number of connectors. Each connector's name is a label value in the metrics, so
+   * this also limits the number of time series.
+   */
   private static final int CONNECTORS_MAX = 16;
 
   /** Returns the settings parser for each value of the setting {@code kind}. */

@@ -16,7 +16,8 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * The running connectors of a node. They work whether or not the node's record is open.
+ * The running connectors of a node. They continue to work while the node's record (its signed log)
+ * is unavailable.
  *
  * <p>This class is thread-safe. Reading the statuses never waits for a connector or a reload.
  */
@@ -24,14 +25,14 @@ public final class Connectors implements ConnectorApi, Closeable {
   private record RunningConnector(
       ConnectorPlan plan, Connector connector, ConnectorHealth health, AtomicBoolean testing) {}
 
-  private volatile List<RunningConnector> running = List.of();
+  private volatile List<RunningConnector> runningConnectors = List.of();
 
   /**
    * Starts and stops connectors so that the running ones match the given plans. A connector whose
    * settings have not changed continues without interruption.
    */
   public synchronized void apply(List<ConnectorPlan> plans, ConnectorHost host) {
-    List<RunningConnector> previous = running;
+    List<RunningConnector> previous = runningConnectors;
     previous.stream()
         .filter(each -> !plans.contains(each.plan()))
         .forEach(each -> each.connector().close());
@@ -43,7 +44,7 @@ public final class Connectors implements ConnectorApi, Closeable {
               .findAny()
               .orElseGet(() -> start(plan, host)));
     }
-    running = List.copyOf(next);
+    runningConnectors = List.copyOf(next);
   }
 
   private static RunningConnector start(ConnectorPlan plan, ConnectorHost host) {
@@ -55,7 +56,7 @@ public final class Connectors implements ConnectorApi, Closeable {
 
   @Override
   public List<ConnectorStatus> connectorStatuses() {
-    return running.stream()
+    return runningConnectors.stream()
         .map(each -> each.health().status(each.plan().kind(), each.plan().settings().destination()))
         .toList();
   }
@@ -64,9 +65,9 @@ public final class Connectors implements ConnectorApi, Closeable {
    * Sends a test message through the named connector, and waits for the result. A connector runs
    * one test at a time.
    */
-  public Reply test(String name) {
+  public Reply sendTestMessage(String name) {
     Optional<RunningConnector> found =
-        running.stream().filter(each -> each.plan().name().equals(name)).findAny();
+        runningConnectors.stream().filter(each -> each.plan().name().equals(name)).findAny();
     if (found.isEmpty()) {
       return Reply.refused(RefusalCodes.CONNECTOR_UNKNOWN, Sentence.of("connector.unknown"));
     }
@@ -75,7 +76,7 @@ public final class Connectors implements ConnectorApi, Closeable {
       return Reply.refused(RefusalCodes.BUSY, Sentence.of("connector.test.busy", name));
     }
     try {
-      Sentence result = tested.connector().test();
+      Sentence result = tested.connector().sendTestMessage();
       tested.health().recordSent();
       return Reply.ok(result);
     } catch (ConnectorException e) {
@@ -90,7 +91,7 @@ public final class Connectors implements ConnectorApi, Closeable {
 
   @Override
   public synchronized void close() {
-    running.forEach(each -> each.connector().close());
-    running = List.of();
+    runningConnectors.forEach(each -> each.connector().close());
+    runningConnectors = List.of();
   }
 }

@@ -11,7 +11,7 @@ import org.locationtech.jts.geom.Polygon;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Writes a layer as GeoJSON (RFC 7946). */
+/** Writes a map layer as GeoJSON (RFC 7946). */
 final class GeoJsonWriter {
   private GeoJsonWriter() {}
 
@@ -20,10 +20,11 @@ final class GeoJsonWriter {
     try (JsonGenerator json = JsonMapper.shared().createGenerator(bytes)) {
       json.writeStartObject();
       json.writeStringProperty("type", "FeatureCollection");
-      // A GIS identifies the layer by this name on reload, so the name must not include the time.
+      // GIS software finds the layer by this name when it reloads the file, so the name must be
+      // constant.
       json.writeStringProperty("name", "hotline");
       json.writeStringProperty("description", content.title());
-      json.writeStringProperty("as_of", ExportText.toTheSecond(content.madeAt()));
+      json.writeStringProperty("as_of", ExportText.formatInstant(content.madeAt()));
       json.writeStringProperty("mode", content.mode().name());
       json.writeArrayPropertyStart("features");
       for (MapFeature feature : content.features()) {
@@ -31,10 +32,10 @@ final class GeoJsonWriter {
         json.writeStringProperty("type", "Feature");
         json.writeStringProperty("id", feature.id());
         json.writeObjectPropertyStart("properties");
-        json.writeStringProperty("name", ExportText.printable(feature.name()));
+        json.writeStringProperty("name", ExportText.sanitise(feature.name()));
         content
             .propertiesOf(feature)
-            .forEach((name, value) -> json.writeStringProperty(name, ExportText.printable(value)));
+            .forEach((name, value) -> json.writeStringProperty(name, ExportText.sanitise(value)));
         json.writeEndObject();
         json.writeName("geometry");
         writeGeometry(json, feature.geometry());
@@ -47,8 +48,8 @@ final class GeoJsonWriter {
   }
 
   /**
-   * Writes every area as a MultiPolygon, even if it has one part, so that a GIS puts all areas into
-   * one layer.
+   * Writes every area as a MultiPolygon, even if it has one part, because GIS software would put
+   * Polygons and MultiPolygons into separate layers.
    */
   private static void writeGeometry(JsonGenerator json, Geometry geometry) {
     if (geometry.isEmpty()) {
@@ -76,8 +77,8 @@ final class GeoJsonWriter {
 
   private static void writePosition(JsonGenerator json, Coordinate position) {
     json.writeStartArray()
-        .writeNumber(ExportText.degrees(position.x))
-        .writeNumber(ExportText.degrees(position.y))
+        .writeNumber(ExportText.formatDegrees(position.x))
+        .writeNumber(ExportText.formatDegrees(position.y))
         .writeEndArray();
   }
 }

@@ -14,7 +14,8 @@ import org.locationtech.jts.geom.Polygon;
 
 /**
  * Writes a layer as KML 2.2 (OGC 07-147r2). Areas are drawn flat, with their heights as text,
- * because KML's altitudes are above sea level and a flight level is not.
+ * because KML measures altitudes from sea level and cannot represent a flight level, which is a
+ * pressure altitude.
  */
 final class KmlWriter {
   private static final String NAMESPACE = "http://www.opengis.net/kml/2.2";
@@ -57,9 +58,9 @@ final class KmlWriter {
     xml.begin("PolyStyle")
         .element("color", (kind == MapFeature.Kind.ZONE ? "00" : "40") + bgr)
         .end();
-    // The default pop-up balloon would render the name and the data as HTML, which is unsafe
-    // because another party may have written them. This style shows the description instead, which
-    // contains the same information in escaped form.
+    // The default pop-up balloon would render the name and the data as HTML, which would let
+    // another party inject markup. This style shows the description instead, which contains the
+    // same information in escaped form.
     boolean hasTimes = kind != MapFeature.Kind.ZONE && kind != MapFeature.Kind.TIME;
     String times = hasTimes ? "<br>start: $[start]<br>end: $[end]" : "";
     xml.begin("BalloonStyle")
@@ -73,8 +74,8 @@ final class KmlWriter {
     xml.begin("Placemark", "id", feature.id()).element("name", feature.name());
     StringBuilder html = new StringBuilder(escapeHtml(feature.name()));
     properties.forEach((name, value) -> {
-      // Times are left out of the description, where a KML import would read them as additional
-      // periods of the flight. The balloon style displays them instead.
+      // Times are left out of the description, because Hotline's KML import would read them as
+      // additional periods of the flight. The pop-up balloon displays them from the data fields.
       if (!List.of("start", "end", "as_of").contains(name)) {
         html.append("<br>").append(name).append(": ").append(escapeHtml(value));
       }
@@ -115,7 +116,8 @@ final class KmlWriter {
 
   private static String coordinates(Geometry geometry) {
     return Stream.of(geometry.getCoordinates())
-        .map(corner -> ExportText.degrees(corner.x) + "," + ExportText.degrees(corner.y))
+        .map(
+            corner -> ExportText.formatDegrees(corner.x) + "," + ExportText.formatDegrees(corner.y))
         .collect(Collectors.joining(" "));
   }
 

@@ -24,10 +24,10 @@ import java.util.Map;
  */
 record LayerContent(String title, Instant madeAt, LineMode mode, List<MapFeature> features) {
   /**
-   * The maximum number of flights for each party, and the maximum number of conflicts. If there are
-   * more, the earliest are shown.
+   * The maximum number of flights that a map layer shows for each party, and also the maximum
+   * number of conflicts. If there are more, the earliest are shown.
    */
-  static final int LISTED_MAX = 2_000;
+  static final int ITEMS_SHOWN_MAX = 2_000;
 
   /**
    * Reads the current zones, flights and conflicts from the node.
@@ -40,7 +40,7 @@ record LayerContent(String title, Instant madeAt, LineMode mode, List<MapFeature
     api.terms().currentTerms().stream()
         .filter(terms -> terms.state() == TermsState.IN_FORCE)
         .flatMap(terms -> terms.zones().stream())
-        .forEach(zone -> features.add(MapFeatures.ofZone(zone, line.mode())));
+        .forEach(zone -> features.add(MapFeatures.featureOfZone(zone, line.mode())));
     Map<String, FlightViews.Notice> flights = new HashMap<>();
     Map<String, Integer> countsByParty = new HashMap<>();
     boolean isComplete = true;
@@ -49,33 +49,36 @@ record LayerContent(String title, Instant madeAt, LineMode mode, List<MapFeature
         continue;
       }
       flights.put(notice.entity(), notice);
-      if (countsByParty.merge(notice.party(), 1, Integer::sum) <= LISTED_MAX) {
-        features.addAll(source.ofFlight(notice, precision, line.mode()));
+      if (countsByParty.merge(notice.party(), 1, Integer::sum) <= ITEMS_SHOWN_MAX) {
+        features.addAll(source.featuresOfFlight(notice, precision, line.mode()));
       } else {
         isComplete = false;
       }
     }
     List<FlightViews.Conflict> conflicts = api.conflicts().conflicts(false);
-    for (FlightViews.Conflict conflict : conflicts.stream().limit(LISTED_MAX).toList()) {
+    for (FlightViews.Conflict conflict : conflicts.stream().limit(ITEMS_SHOWN_MAX).toList()) {
       FlightViews.Notice own = flights.get(conflict.ownEntity());
       FlightViews.Notice other = flights.get(conflict.otherEntity());
       if (own != null && other != null) {
-        features.add(source.ofConflict(conflict, own, other, precision, line.mode()));
+        features.add(source.featureOfConflict(conflict, own, other, precision, line.mode()));
       }
     }
     String title =
-        ExportText.marked(
+        ExportText.withModePrefix(
                 line.mode(),
-                "Hotline %s, as of %s".formatted(line.party(), ExportText.toTheSecond(line.now())))
-            + (isComplete && conflicts.size() <= LISTED_MAX ? "" : " (INCOMPLETE: too many)");
+                "Hotline %s, as of %s".formatted(
+                    line.party(), ExportText.formatInstant(line.now())))
+            + (isComplete && conflicts.size() <= ITEMS_SHOWN_MAX ? "" : " (INCOMPLETE: too many)");
     features.add(MapFeatures.timeMarker(title, line.mode(), features));
     return new LayerContent(title, line.now(), line.mode(), features);
   }
 
-  /** Returns the flat properties of a feature, which are the same in KML and GeoJSON. */
+  /**
+   * Returns a map feature's properties as name-value pairs, which are the same in KML and GeoJSON.
+   */
   Map<String, String> propertiesOf(MapFeature feature) {
     Map<String, String> properties = new LinkedHashMap<>();
-    properties.put("kind", feature.kind().word());
+    properties.put("kind", feature.kind().externalName());
     properties.putAll(feature.properties());
     MapFeature.Period period = feature.period();
     if (period != null) {
@@ -83,7 +86,7 @@ record LayerContent(String title, Instant madeAt, LineMode mode, List<MapFeature
       properties.put("end", period.end().toString());
     }
     properties.put("mode", feature.mode().name());
-    properties.put("as_of", ExportText.toTheSecond(madeAt));
+    properties.put("as_of", ExportText.formatInstant(madeAt));
     return properties;
   }
 }

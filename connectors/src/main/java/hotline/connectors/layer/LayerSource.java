@@ -4,10 +4,10 @@ import java.util.Optional;
 
 /** Provides the files of the map layers to the web server. Implementations are thread-safe. */
 public interface LayerSource {
-  /** The first segment of the path of every layer. */
+  /** The first segment of the URL path of every map layer. */
   String PATH_SEGMENT = "layers";
 
-  /** A source without layers. */
+  /** A source that has no map layers. */
   LayerSource NONE = (_, _, _) -> Optional.empty();
 
   /** A KML or GeoJSON file of a map layer, ready to be served. */
@@ -15,7 +15,7 @@ public interface LayerSource {
   record LayerFile(String mediaType, byte[] bytes) {}
 
   /**
-   * Returns a file of a layer, or empty if the secret or the file name is unknown.
+   * Returns a file of a map layer, or empty if the secret or the file name is unknown.
    *
    * @param origin the scheme, host and port at which the client reaches the node
    * @throws hotline.api.RecordUnavailableException if the node's record is closed

@@ -42,22 +42,23 @@ import org.slf4j.LoggerFactory;
 /**
  * Creates, lists, revokes and renders the map layers of a node.
  *
- * <p>A change takes effect only once it is durable. If the stored layers cannot be read, none of
- * them works, and all operations are refused until the file is restored or deleted.
+ * <p>A change takes effect only once it is durable. If the stored layers cannot be read, no layer
+ * is served, and all operations are refused until the file is restored or deleted.
  *
  * <p>This class is thread-safe.
  */
 public final class MapLayers implements LayerApi, LayerSource {
   private static final Logger LOG = LoggerFactory.getLogger(MapLayers.class);
   static final int LAYERS_MAX = 64;
-  private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9-]{0,30}");
-  private static final int CREATOR_LENGTH_MAX = 80;
+  private static final Pattern LAYER_NAME_PATTERN = Pattern.compile("[a-z][a-z0-9-]{0,30}");
+  private static final int CREATOR_NAME_LENGTH_MAX = 80;
   private static final int SECRET_BYTES = 24;
   private static final Duration RENDER_WAIT_TIMEOUT = Duration.ofSeconds(10);
   private static final String KML_MEDIA_TYPE = "application/vnd.google-earth.kml+xml";
 
   /**
-   * The stored form of a map layer. An unsalted hash is sufficient, because the secret is random.
+   * A map layer as it is stored on disk. The secret in the layer's URL is stored only as a hash,
+   * which needs no salt because the secret is random.
    */
   record StoredLayer(
       String name, String secretSha256, boolean exact, Instant created, String createdBy) {
@@ -74,13 +75,13 @@ public final class MapLayers implements LayerApi, LayerSource {
   }
 
   private final Supplier<LineApi> api;
-  private final Supplier<String> origin;
+  private final Supplier<String> originSupplier;
   private final InstantSource clock;
   private final Path path;
   private final StateFile<Stored> file;
   private final MapFeatures features = new MapFeatures();
   private final SecureRandom random = new SecureRandom();
-  private final Map<String, Instant> lastReadByName = new ConcurrentHashMap<>();
+  private final Map<String, Instant> lastReadTimesByName = new ConcurrentHashMap<>();
 
   /**
    * Allows one layer to be rendered at a time, so that map clients cannot slow down the console.
@@ -90,13 +91,16 @@ public final class MapLayers implements LayerApi, LayerSource {
   private volatile @Nullable List<StoredLayer> cachedLayers;
 
   /**
-   * Creates the service without reading the file or calling the suppliers.
+   * Creates the service. The constructor neither reads the file of stored layers nor calls the
+   * suppliers.
    *
-   * @param origin returns the scheme, host and port with which the URL of a new layer begins
+   * @param originSupplier returns the scheme, host and port with which the URL of a new layer
+   *     begins
    */
-  public MapLayers(Path path, Supplier<LineApi> api, Supplier<String> origin, InstantSource clock) {
+  public MapLayers(
+      Path path, Supplier<LineApi> api, Supplier<String> originSupplier, InstantSource clock) {
     this.api = api;
-    this.origin = origin;
+    this.originSupplier = originSupplier;
     this.clock = clock;
     this.path = path;
     file = new StateFile<>(path, Stored.class);
@@ -127,7 +131,7 @@ public final class MapLayers implements LayerApi, LayerSource {
                 each.exact(),
                 each.created(),
                 each.createdBy(),
-                lastReadByName.get(each.name())))
+                lastReadTimesByName.get(each.name())))
         .toList();
   }
 
@@ -148,7 +152,7 @@ public final class MapLayers implements LayerApi, LayerSource {
 
   private Reply create(LayerRequest.Create request) throws IOException {
     String name = request.name();
-    if (!NAME.matcher(name).matches()) {
+    if (!LAYER_NAME_PATTERN.matcher(name).matches()) {
       return Reply.refused(RefusalCodes.LAYER_NAME, Sentence.of("layer.name.invalid"));
     }
     List<StoredLayer> layers = new ArrayList<>(layers());
@@ -164,7 +168,8 @@ public final class MapLayers implements LayerApi, LayerSource {
     boolean exact = Boolean.TRUE.equals(request.exact());
     String officer = Objects.requireNonNullElse(request.officer(), "");
     String creator =
-        ExportText.printable(officer.substring(0, Math.min(officer.length(), CREATOR_LENGTH_MAX)));
+        ExportText.sanitise(
+            officer.substring(0, Math.min(officer.length(), CREATOR_NAME_LENGTH_MAX)));
     Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
     layers.add(new StoredLayer(name, sha256(secret), exact, now, creator));
     store(layers);
@@ -174,7 +179,8 @@ public final class MapLayers implements LayerApi, LayerSource {
         .addKeyValue("by", creator)
         .log("a map layer was created");
     Sentence sentence = Sentence.of("layer.created", name);
-    return new Reply(true, Reply.State.RECORDED, "ok", sentence, urlOf(origin.get(), secret), null);
+    return new Reply(
+        true, Reply.State.RECORDED, "ok", sentence, layerUrl(originSupplier.get(), secret), null);
   }
 
   private Reply revoke(String name) throws IOException {
@@ -183,7 +189,7 @@ public final class MapLayers implements LayerApi, LayerSource {
       return Reply.refused(RefusalCodes.LAYER_UNKNOWN, Sentence.of("layer.unknown"));
     }
     store(layers);
-    lastReadByName.remove(name);
+    lastReadTimesByName.remove(name);
     LOG.atInfo().addKeyValue("layer", name).log("a map layer was revoked");
     return Reply.ok(Sentence.of("layer.revoked", name));
   }
@@ -201,14 +207,15 @@ public final class MapLayers implements LayerApi, LayerSource {
     try {
       layers = layers();
     } catch (RefusedException _) {
-      return Optional.empty(); // The refusal would reveal a path to an unauthenticated client.
+      // The refusal's text contains a file path, which an unauthenticated client must not see.
+      return Optional.empty();
     }
     return layers.stream()
         .filter(each -> each.secretSha256().equals(hash))
         .findAny()
         .map(layer ->
             switch (fileName) {
-              case LINK_FILE -> networkLink(layer, urlOf(readerOrigin, secret) + KML_FILE);
+              case LINK_FILE -> networkLink(layer, layerUrl(readerOrigin, secret) + KML_FILE);
               case KML_FILE -> new LayerFile(KML_MEDIA_TYPE, render(layer, KmlWriter::write));
               case GEOJSON_FILE ->
                   new LayerFile("application/geo+json", render(layer, GeoJsonWriter::write));
@@ -220,7 +227,7 @@ public final class MapLayers implements LayerApi, LayerSource {
     Views.Line line = api.get().line();
     String name = "Hotline %s (%s)".formatted(line.party(), layer.name());
     return new LayerFile(
-        KML_MEDIA_TYPE, KmlWriter.networkLink(ExportText.marked(line.mode(), name), url));
+        KML_MEDIA_TYPE, KmlWriter.networkLink(ExportText.withModePrefix(line.mode(), name), url));
   }
 
   private byte[] render(StoredLayer layer, Function<LayerContent, byte[]> writer) {
@@ -229,7 +236,7 @@ public final class MapLayers implements LayerApi, LayerSource {
         try {
           Precision precision = layer.exact() ? Precision.ALL : Precision.NONE;
           byte[] bytes = writer.apply(LayerContent.collect(api.get(), features, precision));
-          lastReadByName.put(layer.name(), clock.instant());
+          lastReadTimesByName.put(layer.name(), clock.instant());
           return bytes;
         } finally {
           renderPermit.release();
@@ -241,7 +248,7 @@ public final class MapLayers implements LayerApi, LayerSource {
     throw new RefusedException(RefusalCodes.BUSY, Sentence.of("layer.busy"));
   }
 
-  private static String urlOf(String origin, String secret) {
+  private static String layerUrl(String origin, String secret) {
     return String.join("/", origin, PATH_SEGMENT, secret, "");
   }
 
@@ -250,7 +257,7 @@ public final class MapLayers implements LayerApi, LayerSource {
       byte[] bytes = secret.getBytes(StandardCharsets.UTF_8);
       return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK provides SHA-256", e);
+      throw new IllegalStateException("the JDK does not provide SHA-256", e);
     }
   }
 }

@@ -1,8 +1,9 @@
 /**
  * Publishes the current flights, conflicts and zones as KML and GeoJSON, for maps that poll a URL.
  *
- * <p>Such a map cannot send a header, so the URL contains a secret. Each layer has its own secret,
- * which grants nothing but reading that layer. Only its hash is stored, and it is never logged.
+ * <p>Such a map viewer cannot send an authorization header, so it authenticates with a secret in
+ * the URL. Each layer has its own secret, which grants nothing but reading that layer. The node
+ * stores only the secret's hash, and never logs the secret.
  */
 @NullMarked
 package hotline.connectors.layer;

@@ -28,12 +28,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the alarms that sound in the duty room. Messages, calls and traffic are read from the API,
- * using the same criteria as the officer's to-do list. All other alarms come from a {@link
- * ListAlarmReader}.
+ * Finds the alarms that are currently sounding on the officers' console. Alarms for messages, calls
+ * and traffic are read from the API, using the same criteria as the console's to-do list. All other
+ * alarms come from a {@link TodoAlarmReader}.
  *
- * <p>A query that fails hides only its own alarms, so a fault in the traffic monitor cannot prevent
- * a STOP from being paged.
+ * <p>If one query fails, the alarms of the other queries are still returned, so a fault in the
+ * traffic monitor cannot prevent a STOP from being paged.
  *
  * <p>This class is not thread-safe.
  */
@@ -48,33 +48,34 @@ final class AlarmReader {
   private record AlarmQuery(Set<PagedKind> kinds, Supplier<Stream<PagedAlarm>> query) {}
 
   private final LineApi api;
-  private final ListAlarmReader list;
+  private final TodoAlarmReader todoReader;
   private final LineMode mode;
   private final Set<PagedKind> pagedKinds;
   private final List<AlarmQuery> alarmQueries;
-  private boolean failed;
+  private boolean queryFailed;
   private boolean failureLogged;
 
-  AlarmReader(LineApi api, ListAlarmReader list, LineMode mode, Set<PagedKind> pagedKinds) {
+  AlarmReader(LineApi api, TodoAlarmReader todoReader, LineMode mode, Set<PagedKind> pagedKinds) {
     this.api = api;
-    this.list = list;
+    this.todoReader = todoReader;
     this.mode = mode;
     this.pagedKinds = pagedKinds;
     alarmQueries =
         List.of(
-            new AlarmQuery(MESSAGE_KINDS, this::messages),
+            new AlarmQuery(MESSAGE_KINDS, this::messageAlarms),
             new AlarmQuery(Set.of(PagedKind.CALL), this::ringingCalls),
             new AlarmQuery(Set.of(PagedKind.TRAFFIC), this::trafficAlerts),
             new AlarmQuery(Set.of(PagedKind.PROXIMITY), this::proximityWarnings),
-            new AlarmQuery(ListAlarmReader.KINDS, () -> list.soundingAlarms().stream()));
+            new AlarmQuery(
+                TodoAlarmReader.ALARM_KINDS, () -> todoReader.soundingAlarms().stream()));
   }
 
   AlarmSnapshot read() {
-    failed = false;
+    queryFailed = false;
     List<PagedAlarm> sounding = new ArrayList<>();
     Set<PagedKind> incomplete = EnumSet.noneOf(PagedKind.class);
     if (api.urgentOnly().isPresent()) {
-      // While the record is closed, messages and faults may be missing from the results.
+      // While the node's record is closed, the queries may omit some messages and faults.
       incomplete.addAll(pagedKinds);
     }
     for (AlarmQuery source : alarmQueries) {
@@ -84,16 +85,16 @@ final class AlarmReader {
             .ifPresentOrElse(sounding::addAll, () -> incomplete.addAll(source.kinds()));
       }
     }
-    if (!list.isComplete()) {
-      incomplete.addAll(ListAlarmReader.KINDS);
+    if (!todoReader.isComplete()) {
+      incomplete.addAll(TodoAlarmReader.ALARM_KINDS);
     }
     return new AlarmSnapshot(
         sounding, incomplete, alarm -> tryQuery(() -> findOutcome(alarm)).flatMap(found -> found));
   }
 
   /** Returns whether a query has failed since the latest {@link #read} began. */
-  boolean hasFailed() {
-    return failed;
+  boolean hasQueryFailed() {
+    return queryFailed;
   }
 
   private <T> Optional<T> tryQuery(Supplier<T> query) {
@@ -102,9 +103,10 @@ final class AlarmReader {
     } catch (RecordUnavailableException _) {
       return Optional.empty();
     } catch (RuntimeException e) {
-      // A failure is expected while the record is being closed, and is not reported then.
+      // Queries are expected to fail while the node is closing its record, so a failure is reported
+      // only if the record is open.
       if (api.urgentOnly().isEmpty()) {
-        failed = true;
+        queryFailed = true;
         if (!failureLogged) {
           failureLogged = true;
           LOG.atError().setCause(e).log("some alarms cannot be read for paging");
@@ -114,19 +116,19 @@ final class AlarmReader {
     }
   }
 
-  private Stream<PagedAlarm> messages() {
+  private Stream<PagedAlarm> messageAlarms() {
     OpenItems items = api.messages().openItems();
     return Stream.concat(
         items.messages().stream()
-            .filter(each -> isSoundingKind(each) && !each.late() && outcomeOf(each).isEmpty())
+            .filter(each -> shouldRaiseAlarm(each) && !each.late() && outcomeOf(each).isEmpty())
             .map(AlarmReader::toAlarm),
         items.floods().stream()
             .filter(each -> each.stage() == OpenItems.FloodStage.UNACKNOWLEDGED)
-            .filter(each -> isSoundingKind(each.newest()))
-            .map(each -> toAlarm(each.newest()).asFloodOf(each.count())));
+            .filter(each -> shouldRaiseAlarm(each.newest()))
+            .map(each -> toAlarm(each.newest()).toGroupSummary(each.count())));
   }
 
-  private static boolean isSoundingKind(Message message) {
+  private static boolean shouldRaiseAlarm(Message message) {
     return !message.own() && (message.kind().raisesAlarm() || message.replyBy() != null);
   }
 
@@ -202,20 +204,20 @@ final class AlarmReader {
     return api.alerts().alerts(false).stream()
         .filter(each -> each.life().alarm() == AlertAlarm.UNACCEPTED)
         .map(each ->
-            localAlarm(
-                idOf(each),
+            newLocalAlarm(
+                alarmIdOf(each),
                 PagedKind.TRAFFIC,
                 each.state() == AlertState.CURRENT ? Variant.LOST : Variant.PLAIN,
                 each.raised(),
                 "/alerts/" + each.number(),
-                List.of(nameOf(each.first()) + ", " + nameOf(each.second()))));
+                List.of(callsignOrId(each.first()) + ", " + callsignOrId(each.second()))));
   }
 
-  private static String idOf(TrafficViews.Alert alert) {
+  private static String alarmIdOf(TrafficViews.Alert alert) {
     return "traffic-" + alert.number();
   }
 
-  private static String nameOf(TrafficViews.Aircraft aircraft) {
+  private static String callsignOrId(TrafficViews.Aircraft aircraft) {
     return Objects.requireNonNullElse(aircraft.callsign(), aircraft.id());
   }
 
@@ -223,8 +225,8 @@ final class AlarmReader {
     return api.proximity().proximityWarnings(false).stream()
         .filter(each -> each.alarm() == AlertAlarm.UNACCEPTED)
         .map(each ->
-            localAlarm(
-                idOf(each),
+            newLocalAlarm(
+                alarmIdOf(each),
                 PagedKind.PROXIMITY,
                 Variant.PLAIN,
                 each.raised(),
@@ -236,11 +238,11 @@ final class AlarmReader {
    * Returns the alarm id of a proximity warning. The id includes the time, because warning numbers
    * are reused after a restart.
    */
-  private static String idOf(ProximityViews.Warning warning) {
+  private static String alarmIdOf(ProximityViews.Warning warning) {
     return "proximity-" + warning.raised().getEpochSecond() + "-" + warning.number();
   }
 
-  private PagedAlarm localAlarm(
+  private PagedAlarm newLocalAlarm(
       String id, PagedKind kind, Variant variant, Instant time, String path, List<String> details) {
     return new PagedAlarm(id, id, kind, variant, null, mode, time, null, path, 1, details);
   }
@@ -254,20 +256,20 @@ final class AlarmReader {
               .flatMap(AlarmReader::outcomeOf);
       case TRAFFIC ->
           api.alerts().alerts(true).stream()
-              .filter(each -> idOf(each).equals(id))
+              .filter(each -> alarmIdOf(each).equals(id))
               .map(TrafficViews.Alert::life)
               .findAny()
               .flatMap(life -> outcomeOf(life.alarm(), life.acceptedBy(), life.accepted()));
       case PROXIMITY ->
           api.proximity().proximityWarnings(true).stream()
-              .filter(each -> idOf(each).equals(id))
+              .filter(each -> alarmIdOf(each).equals(id))
               .findAny()
               .flatMap(each -> outcomeOf(each.alarm(), each.acceptedBy(), each.accepted()));
       case CALL ->
           api.calls()
               .call(id.substring(CALL_ID_PREFIX.length()))
               .flatMap(AlarmReader::outcomeOfCall);
-      case OFF_PLAN, CONFLICT, SUSPENSION, FAULT, OTHER -> list.findOutcome(alarm);
+      case OFF_PLAN, CONFLICT, SUSPENSION, FAULT, OTHER -> todoReader.findOutcome(alarm);
     };
   }
 

@@ -27,13 +27,14 @@ final class AlertmanagerChannel extends JsonPostChannel {
   static final Duration RESEND_INTERVAL = Duration.ofSeconds(30);
 
   /**
-   * How long an alert remains firing unless it is sent again. Alertmanager's default of five
-   * minutes would report an unacknowledged STOP as resolved soon after the node had died.
+   * How long an alert remains firing unless it is sent again. With Alertmanager's default of five
+   * minutes, an unacknowledged STOP would be reported as resolved five minutes after the node had
+   * crashed.
    */
   private static final Duration ALARM_VALIDITY = Duration.ofHours(1);
 
   private static final Duration TEST_VALIDITY = Duration.ofMinutes(2);
-  private static final int HEARTBEAT_VALIDITY_INTERVALS = 3;
+  private static final int HEARTBEAT_INTERVALS_UNTIL_EXPIRY = 3;
   private static final String API_PATH = "/api/v2/alerts";
 
   record Settings(HttpReceiver http, Duration heartbeatValidity) implements Receiver {
@@ -44,7 +45,8 @@ final class AlertmanagerChannel extends JsonPostChannel {
       }
       return new Settings(
           http,
-          heartbeat == null ? Duration.ZERO : heartbeat.multipliedBy(HEARTBEAT_VALIDITY_INTERVALS));
+          heartbeat == null
+              ? Duration.ZERO : heartbeat.multipliedBy(HEARTBEAT_INTERVALS_UNTIL_EXPIRY));
     }
 
     @Override
@@ -73,7 +75,7 @@ final class AlertmanagerChannel extends JsonPostChannel {
     ObjectNode alert = alerts.addObject();
     putLabels(alert.putObject("labels"), message);
     ObjectNode annotations = alert.putObject("annotations");
-    annotations.put("summary", text.title(asFirstPage(message)));
+    annotations.put("summary", text.title(withRepetitionAsInitialPage(message)));
     annotations.put("description", text.body(message));
     AlarmOutcome outcome = message.outcome();
     if (outcome != null && outcome.by() != null) {
@@ -82,8 +84,8 @@ final class AlertmanagerChannel extends JsonPostChannel {
     text.link(message).ifPresent(link -> alert.put("generatorURL", link));
     // If startsAt were omitted, Alertmanager would set it to endsAt, which is in the future.
     Instant now = text.clock().instant();
-    alert.put("startsAt", startOf(message, now).toString());
-    alert.put("endsAt", now.plus(validityOf(message)).toString());
+    alert.put("startsAt", alertStartTime(message, now).toString());
+    alert.put("endsAt", now.plus(alertValidityOf(message)).toString());
     String server = settings.http().url().value().replaceFirst("/+$", "");
     post(URI.create(server + API_PATH), toBytes(alerts), Map.of());
   }
@@ -92,7 +94,7 @@ final class AlertmanagerChannel extends JsonPostChannel {
    * Converts a repeated page into an initial one, because Alertmanager treats a repetition as a
    * refresh of the same alert.
    */
-  private static PagerMessage asFirstPage(PagerMessage message) {
+  private static PagerMessage withRepetitionAsInitialPage(PagerMessage message) {
     return message.type() == PagerMessage.EventType.ALARM_REPEATED
         ? PagerMessage.of(PagerMessage.EventType.ALARM_RAISED, message.created(), message.alarm())
         : message;
@@ -103,7 +105,7 @@ final class AlertmanagerChannel extends JsonPostChannel {
     String name = alarm == null ? message.type().name() : alarm.kind().name();
     labels.put("alertname", "Hotline" + toCamelCase(name));
     labels.put("service", "hotline").put("party", text.party()).put("node", text.node());
-    labels.put("mode", text.modeWordOf(message));
+    labels.put("mode", text.modeNameOf(message));
     if (alarm != null) {
       labels.put("alarm", alarm.id());
       labels.put("severity", alarm.kind().isCritical() ? "critical" : "warning");
@@ -125,14 +127,15 @@ final class AlertmanagerChannel extends JsonPostChannel {
   }
 
   /**
-   * Returns the start of an alert by this node's clock. Alertmanager refuses a start that is after
-   * the end, and retains the earliest start that it has been sent.
+   * Returns an alert's {@code startsAt} time: the creation time of the message, but no later than
+   * {@code now}. The limit is needed because Alertmanager refuses an alert that starts after its
+   * end. If it is sent several start times for one alert, it retains the earliest.
    */
-  private static Instant startOf(PagerMessage message, Instant now) {
+  private static Instant alertStartTime(PagerMessage message, Instant now) {
     return message.created().isBefore(now) ? message.created() : now;
   }
 
-  private Duration validityOf(PagerMessage message) {
+  private Duration alertValidityOf(PagerMessage message) {
     return switch (message.type()) {
       case ALARM_RAISED, ALARM_REPEATED -> ALARM_VALIDITY;
       case ALARM_ACKNOWLEDGED, ALARM_ENDED -> Duration.ZERO;

@@ -4,14 +4,17 @@ import hotline.text.Sentence;
 import java.time.Duration;
 
 /**
- * Signals that a receiver did not accept a message. The exception has no cause and never quotes the
- * receiver, because either could reveal a secret.
+ * Signals that a receiver did not accept a message. The exception includes neither a cause nor the
+ * receiver's response, because either could contain a secret.
  */
 final class DeliveryFailure extends Exception {
   private static final long serialVersionUID = 1;
 
   enum Reason {
-    /** No connection could be made. A successful probe clears this failure. */
+    /**
+     * No connection to the receiver could be made. A later successful connection probe clears this
+     * failure.
+     */
     UNREACHABLE,
     /** The receiver refused the message or did not answer. */
     NOT_ACCEPTED,
@@ -23,18 +26,18 @@ final class DeliveryFailure extends Exception {
 
   private final Reason reason;
   private final transient Sentence problem;
-  private final Duration pause;
+  private final Duration retryAfter;
 
   DeliveryFailure(Reason reason, Sentence problem) {
     this(reason, problem, Duration.ZERO);
   }
 
-  /** Creates a failure with the delay that the receiver has requested before the next attempt. */
-  DeliveryFailure(Reason reason, Sentence problem, Duration pause) {
+  /** Creates a failure for which the receiver has requested a delay before the next attempt. */
+  DeliveryFailure(Reason reason, Sentence problem, Duration retryAfter) {
     super(problem.toString());
     this.reason = reason;
     this.problem = problem;
-    this.pause = pause;
+    this.retryAfter = retryAfter;
   }
 
   Reason reason() {
@@ -45,7 +48,7 @@ final class DeliveryFailure extends Exception {
     return problem;
   }
 
-  Duration pause() {
-    return pause;
+  Duration retryAfter() {
+    return retryAfter;
   }
 }

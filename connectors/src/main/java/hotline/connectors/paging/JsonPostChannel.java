@@ -34,8 +34,8 @@ import tools.jackson.databind.json.JsonMapper;
  */
 abstract class JsonPostChannel implements PagerChannel {
   private static final int RESPONSE_BYTES_MAX = 65_536;
-  private static final int PAUSE_DEFAULT_S = 10;
-  private static final int PAUSE_MAX_S = 60;
+  private static final int RETRY_AFTER_DEFAULT_S = 10;
+  private static final int RETRY_AFTER_MAX_S = 60;
 
   private final HttpReceiver receiver;
   private @Nullable HttpClient client;
@@ -46,11 +46,12 @@ abstract class JsonPostChannel implements PagerChannel {
   }
 
   /**
-   * Returns the client, which is created on first use so that it does not delay the node's start.
+   * Returns the HTTP client. The client is created on first use, so that its creation does not
+   * delay the node's startup.
    */
-  private synchronized HttpClient client() throws DeliveryFailure {
+  private synchronized HttpClient getOrCreateClient() throws DeliveryFailure {
     if (closed) {
-      throw receiver.endpoint().unreachable();
+      throw receiver.endpoint().unreachableFailure();
     }
     if (client == null) {
       client =
@@ -80,17 +81,17 @@ abstract class JsonPostChannel implements PagerChannel {
     if (authorization != null) {
       request.header("Authorization", authorization.value());
     }
-    ResponseInfo response = exchange(request.build());
+    ResponseInfo response = sendRequest(request.build());
     if (response.statusCode() / 100 != 2) {
       throw toDeliveryFailure(response);
     }
   }
 
   /** Sends a request, and returns as soon as the response's headers have arrived. */
-  private ResponseInfo exchange(HttpRequest request) throws DeliveryFailure {
+  private ResponseInfo sendRequest(HttpRequest request) throws DeliveryFailure {
     CompletableFuture<ResponseInfo> head = new CompletableFuture<>();
     var exchange =
-        client()
+        getOrCreateClient()
             .sendAsync(
                 request,
                 response -> {
@@ -112,14 +113,14 @@ abstract class JsonPostChannel implements PagerChannel {
     } catch (ExecutionException e) {
       throw switch (e.getCause()) {
         case SSLException _ -> endpoint.tlsFailure();
-        case ConnectException _, HttpConnectTimeoutException _ -> endpoint.unreachable();
-        case null, default -> endpoint.noAnswer();
+        case ConnectException _, HttpConnectTimeoutException _ -> endpoint.unreachableFailure();
+        case null, default -> endpoint.noResponseFailure();
       };
     } catch (TimeoutException _) {
-      throw endpoint.noAnswer();
+      throw endpoint.noResponseFailure();
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
-      throw endpoint.noAnswer();
+      throw endpoint.noResponseFailure();
     }
   }
 
@@ -133,7 +134,7 @@ abstract class JsonPostChannel implements PagerChannel {
       return new DeliveryFailure(
           Reason.NOT_ACCEPTED,
           Sentence.of("paging.problem.throttled", server),
-          requestedPause(response.headers()));
+          parseRetryAfter(response.headers()));
     }
     String code = "HTTP " + status;
     return new DeliveryFailure(
@@ -150,28 +151,29 @@ abstract class JsonPostChannel implements PagerChannel {
    * holds a date, the delay is measured from the response's {@code Date} header, because the
    * receiver's clock may differ from this node's.
    */
-  static Duration requestedPause(HttpHeaders headers) {
+  static Duration parseRetryAfter(HttpHeaders headers) {
     String retryAfter = headers.firstValue("Retry-After").orElse("");
     long pauseS;
     try {
       pauseS =
           retryAfter.matches("[0-9]{1,18}")
               ? Long.parseLong(retryAfter)
-              : epochSecondOf(retryAfter) - epochSecondOf(headers.firstValue("Date").orElse(""));
+              : parseHttpDateToEpochSecond(retryAfter)
+                  - parseHttpDateToEpochSecond(headers.firstValue("Date").orElse(""));
     } catch (DateTimeException _) {
-      pauseS = PAUSE_DEFAULT_S;
+      pauseS = RETRY_AFTER_DEFAULT_S;
     }
-    return Duration.ofSeconds(Math.clamp(pauseS, 0, PAUSE_MAX_S));
+    return Duration.ofSeconds(Math.clamp(pauseS, 0, RETRY_AFTER_MAX_S));
   }
 
-  private static long epochSecondOf(String httpDate) {
+  private static long parseHttpDateToEpochSecond(String httpDate) {
     return DateTimeFormatter.RFC_1123_DATE_TIME.parse(httpDate, Instant::from).getEpochSecond();
   }
 
   @Override
   public final void probe() throws DeliveryFailure {
     // Create the HTTP client in advance, so that its creation does not delay the first page.
-    var _ = client();
+    var _ = getOrCreateClient();
     boolean tls = receiver.uri().getScheme().equals("https");
     ReceiverEndpoint.closeQuietly(receiver.endpoint().connect(new Socket(Proxy.NO_PROXY), tls));
   }

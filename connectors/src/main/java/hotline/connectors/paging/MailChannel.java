@@ -29,8 +29,8 @@ import org.eclipse.angus.mail.smtp.SMTPTransport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends plain-text mail through one SMTP server. The mail library has no limits of its own, so it
- * is given a socket that closes after a fixed time and that refuses an endless response.
+ * Sends plain-text mail through one SMTP server. The mail library limits neither the total duration
+ * of a session nor the size of a response, so it is given a socket that limits both.
  *
  * <p>If the server refuses some recipients, the others still receive the mail. The attempt counts
  * as failed, and its retries go only to the recipients who were refused.
@@ -76,9 +76,9 @@ final class MailChannel implements PagerChannel {
     try {
       transport.connect(socket);
       if (message != null) {
-        deliver(transport, compose(session, message), message.id());
+        sendToRemainingRecipients(transport, composeMail(session, message), message.id());
       }
-      quit(transport);
+      closeQuietly(transport);
     } catch (MessagingException e) {
       throw toDeliveryFailure(e, transport);
     } finally {
@@ -118,7 +118,7 @@ final class MailChannel implements PagerChannel {
     };
   }
 
-  private MimeMessage compose(Session session, PagerMessage message) throws MessagingException {
+  private MimeMessage composeMail(Session session, PagerMessage message) throws MessagingException {
     MimeMessage mail =
         new MimeMessage(session) {
           @Override
@@ -139,7 +139,7 @@ final class MailChannel implements PagerChannel {
     return mail;
   }
 
-  private void deliver(SMTPTransport transport, MimeMessage mail, String id)
+  private void sendToRemainingRecipients(SMTPTransport transport, MimeMessage mail, String id)
       throws MessagingException {
     List<Address> recipients =
         remainingRecipientsById.getOrDefault(id, List.of(mail.getAllRecipients()));
@@ -157,7 +157,7 @@ final class MailChannel implements PagerChannel {
     }
   }
 
-  private static void quit(SMTPTransport transport) {
+  private static void closeQuietly(SMTPTransport transport) {
     try {
       transport.close();
     } catch (MessagingException _) {
@@ -181,7 +181,7 @@ final class MailChannel implements PagerChannel {
     } else if (code >= 400) {
       problem = Sentence.of("paging.problem.refused", server, "SMTP " + code);
     } else {
-      return endpoint.noAnswer();
+      return endpoint.noResponseFailure();
     }
     return new DeliveryFailure(Reason.NOT_ACCEPTED, problem);
   }
@@ -203,7 +203,10 @@ final class MailChannel implements PagerChannel {
         && !transport.supportsExtension("STARTTLS");
   }
 
-  /** A socket that fails once the server has sent more than any SMTP session needs. */
+  /**
+   * A socket that throws an exception once the server has sent more than {@link
+   * #RESPONSE_BYTES_MAX} bytes.
+   */
   private static final class BoundedSocket extends Socket {
     private int remainingBytes = RESPONSE_BYTES_MAX;
 
@@ -216,23 +219,23 @@ final class MailChannel implements PagerChannel {
       return new FilterInputStream(super.getInputStream()) {
         @Override
         public int read() throws IOException {
-          count(1);
+          countReceivedBytes(1);
           return super.read();
         }
 
         @Override
         public int read(byte[] buffer, int offset, int length) throws IOException {
           int read = super.read(buffer, offset, length);
-          count(read);
+          countReceivedBytes(read);
           return read;
         }
       };
     }
 
-    private void count(int bytes) throws IOException {
+    private void countReceivedBytes(int bytes) throws IOException {
       remainingBytes -= bytes;
       if (remainingBytes < 0) {
-        throw new IOException("the response is too long");
+        throw new IOException("the SMTP server's response is too long");
       }
     }
   }

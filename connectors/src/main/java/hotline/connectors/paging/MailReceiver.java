@@ -17,7 +17,10 @@ record MailReceiver(
     implements PagerChannel.Receiver {
   private static final int RECIPIENTS_MAX = 20;
 
-  /** Matches a bare address in ASCII, which needs no quoting in a header or an SMTP command. */
+  /**
+   * Matches an ASCII email address without a display name. Such an address needs no quoting in a
+   * header or an SMTP command.
+   */
   private static final Pattern ADDRESS_PATTERN =
       Pattern.compile(
           "[\\w!#$%&'*+/=?^`{|}~-]+(\\.[\\w!#$%&'*+/=?^`{|}~-]+)*@[A-Za-z0-9-]+(\\.[A-Za-z0-9-]+)*");
@@ -44,13 +47,13 @@ record MailReceiver(
           "security", "without TLS only this machine may be called; give starttls or tls");
     }
     String from = table.requiredString("from", "\"hotline@example.org\"");
-    if (!isAddress(from)) {
+    if (!isValidEmailAddress(from)) {
       throw SettingsTable.invalid("from", "give a bare address like \"hotline@example.org\"");
     }
     List<String> to = table.strings("to").orElse(List.of());
     if (to.isEmpty()
         || to.size() > RECIPIENTS_MAX
-        || !to.stream().allMatch(MailReceiver::isAddress)) {
+        || !to.stream().allMatch(MailReceiver::isValidEmailAddress)) {
       throw SettingsTable.invalid(
           "to", "list 1 to " + RECIPIENTS_MAX + " bare addresses, like [\"duty@example.org\"]");
     }
@@ -58,7 +61,7 @@ record MailReceiver(
         endpoint, security, HttpReceiver.Login.parse(table).orElse(null), from, to);
   }
 
-  private static boolean isAddress(String text) {
+  private static boolean isValidEmailAddress(String text) {
     return text.length() <= 254 && ADDRESS_PATTERN.matcher(text).matches();
   }
 

@@ -24,7 +24,8 @@ final class NtfyChannel extends JsonPostChannel {
     static Settings parse(SettingsTable table) {
       HttpReceiver http = HttpReceiver.parse(table, "https://ntfy.example.org");
       URI uri = http.uri();
-      // JSON that is posted to a topic's own URL would be shown on the phone as raw text.
+      // ntfy parses JSON only at the server's root URL. JSON that is posted to a topic's URL would
+      // be shown on the phone as raw text.
       if (!uri.getRawPath().matches("/?") || uri.getRawQuery() != null) {
         throw SettingsTable.invalid(
             "url", "give the server's URL without a path, and put the topic's name in topic");
@@ -65,7 +66,7 @@ final class NtfyChannel extends JsonPostChannel {
     json.put("title", text.title(message)).put("message", text.body(message));
     text.link(message).ifPresent(link -> json.put("click", link));
     if (text.modeOf(message) != LineMode.LIVE) {
-      json.putArray("tags").add(text.modeWordOf(message));
+      json.putArray("tags").add(text.modeNameOf(message));
     }
     post(settings.http().uri().resolve("/"), toBytes(json), Map.of());
   }

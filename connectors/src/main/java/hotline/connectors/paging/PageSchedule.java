@@ -16,32 +16,41 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which messages are sent to one receiver, and when. An alarm is paged once it has sounded
- * for its delay, and again at each interval until it ends. Its end is then reported.
+ * Decides which messages are sent to one paging receiver, and when. An alarm is first paged when it
+ * has sounded for the configured delay, and then at each repeat interval until it ends. Finally,
+ * the receiver is notified that the alarm has ended.
  *
- * <p>Another party can cause any number of alarms, so two limits apply to each combination of kind
- * and party. More than {@link #SINGLE_ALARMS_MAX} alarms are collapsed into one flood, and new
- * pages are rate-limited. A page that exceeds the rate is delayed rather than discarded, and the
- * newest alarm goes first. The limits of one kind or party never delay another.
+ * <p>Another party can cause any number of alarms, so two limits apply to each group of alarms that
+ * have the same kind and party. A group of more than {@link #UNGROUPED_ALARMS_MAX} alarms is paged
+ * as one summary, which the manual calls a flood, and new pages are rate-limited. A page that
+ * exceeds the rate is delayed rather than discarded, and the newest alarm goes first. A group that
+ * reaches its limits never delays another group.
  *
- * <p>This class uses no clock or I/O of its own, and is not thread-safe.
+ * <p>This class reads no clock, performs no I/O, and is not thread-safe.
  */
 final class PageSchedule {
-  static final int SINGLE_ALARMS_MAX = 4;
-
-  /** The number of new pages that can be sent before the sustained rate applies. */
-  static final int BURST_PAGES = 10;
-
-  static final Duration SUSTAINED_PAGE_INTERVAL = Duration.ofSeconds(30);
-  static final Duration FLOOD_PAGE_INTERVAL = Duration.ofSeconds(10);
+  static final int UNGROUPED_ALARMS_MAX = 4;
 
   /**
-   * How long an alarm must be missing, without evidence that it has ended, before it is reported as
-   * over. A message can be missing for a moment while the node regroups a flood.
+   * The number of new pages that can be sent in a burst, before they are limited to one for each
+   * {@link #SUSTAINED_PAGE_INTERVAL}.
+   */
+  static final int PAGE_BURST_MAX = 10;
+
+  static final Duration SUSTAINED_PAGE_INTERVAL = Duration.ofSeconds(30);
+  static final Duration SUMMARY_PAGE_INTERVAL = Duration.ofSeconds(10);
+
+  /**
+   * How long an alarm must be absent from the snapshots before it is reported as ended, if there is
+   * no other evidence of its end. The delay is needed because a message's alarm can disappear
+   * briefly while the node regroups a large number of messages.
    */
   static final Duration ABSENCE_TIMEOUT = Duration.ofSeconds(3);
 
-  /** Orders alarms by arrival, because a sender's clock can have been set back. */
+  /**
+   * Orders alarms by their arrival at this node. The sender's timestamp is only a tie-breaker,
+   * because the sender's clock may have been set back.
+   */
   private static final Comparator<PagedAlarm> OLDEST_FIRST =
       Comparator.comparing(
               (PagedAlarm each) -> Objects.requireNonNullElse(each.arrived(), Instant.MAX))
@@ -59,30 +68,31 @@ final class PageSchedule {
 
   private static final class TrackedAlarm {
     PagedAlarm alarm;
-    long sinceNs;
+    long soundingSinceNs;
 
     /** The alarm as it was last paged; null if it has not been paged. */
-    @Nullable PagedAlarm paged;
+    @Nullable PagedAlarm lastPaged;
 
-    long pagedNs;
+    long lastPagedNs;
 
     /**
-     * Whether the alarm is new or has escalated, so that it is paged before its next repetition.
+     * Whether the alarm is new or has escalated, and must therefore be paged without waiting for
+     * the repeat interval.
      */
     boolean needsNewPage = true;
 
-    /** Whether the latest snapshot listed the alarm. */
-    boolean listed;
+    /** Whether the latest snapshot of the sounding alarms contained this alarm. */
+    boolean inLatestSnapshot;
 
     /**
-     * The last time at which the alarm was listed, or could have been hidden by a flood or an
-     * incomplete snapshot.
+     * The last time at which the alarm may have been sounding: a snapshot contained the alarm,
+     * contained a summary of its group, or was incomplete.
      */
     long lastPossiblySoundingNs;
 
-    TrackedAlarm(PagedAlarm alarm, long sinceNs, long nowNs) {
+    TrackedAlarm(PagedAlarm alarm, long soundingSinceNs, long nowNs) {
       this.alarm = alarm;
-      this.sinceNs = sinceNs;
+      this.soundingSinceNs = soundingSinceNs;
       lastPossiblySoundingNs = nowNs;
     }
   }
@@ -93,10 +103,10 @@ final class PageSchedule {
   private final Map<String, TrackedAlarm> trackedById = new LinkedHashMap<>();
 
   /**
-   * For each flood id, the time at which its token bucket will be full again. Full buckets have no
-   * entry.
+   * For each group of alarms, the time at which the token bucket of its rate limiter will be full
+   * again. Full buckets have no entry.
    */
-  private final Map<String, Long> refilledNsByFloodId = new HashMap<>();
+  private final Map<String, Long> bucketFullNsByGroupId = new HashMap<>();
 
   private long nextHeartbeatNs;
 
@@ -109,15 +119,15 @@ final class PageSchedule {
   }
 
   /**
-   * Returns the alarms that {@link #resume} needs after a restart, without their texts, positions
-   * or call signs.
+   * Returns the paged alarms whose end has not yet been reported, so that they can be saved and
+   * passed to {@link #resume} after a restart. Their texts, positions and call signs are omitted.
    */
   List<Unfinished> unfinished() {
     return Stream.concat(
-            queue.reports().stream()
+            queue.endReports().stream()
                 .map(each -> new Unfinished(Objects.requireNonNull(each.alarm()), each.outcome())),
             trackedById.values().stream()
-                .flatMap(each -> Stream.ofNullable(each.paged))
+                .flatMap(each -> Stream.ofNullable(each.lastPaged))
                 .map(each -> new Unfinished(each.withoutDetails(), null)))
         .toList();
   }
@@ -130,73 +140,81 @@ final class PageSchedule {
     for (Unfinished each : unfinished) {
       AlarmOutcome outcome = each.outcome();
       if (outcome != null) {
-        queue.add(PagerMessage.reportOf(each.alarm(), outcome, now), nowNs);
+        queue.add(PagerMessage.endReportOf(each.alarm(), outcome, now), nowNs);
       } else if (policy.kinds().contains(each.alarm().kind())) {
         TrackedAlarm tracked = new TrackedAlarm(each.alarm(), nowNs, nowNs);
-        tracked.paged = each.alarm();
-        tracked.pagedNs = nowNs - FLOOD_PAGE_INTERVAL.toNanos();
+        tracked.lastPaged = each.alarm();
+        tracked.lastPagedNs = nowNs - SUMMARY_PAGE_INTERVAL.toNanos();
         trackedById.put(each.alarm().id(), tracked);
       }
     }
   }
 
-  /** Starts tracking the new alarms of a snapshot, and queues a report for each that has ended. */
+  /**
+   * Starts tracking the alarms that are new in a snapshot, and queues an end report for each paged
+   * alarm that has ended.
+   */
   void update(AlarmSnapshot snapshot, long nowNs, Instant now) {
     Map<String, List<PagedAlarm>> groups =
-        snapshot.sounding().stream().collect(Collectors.groupingBy(PagedAlarm::floodId));
-    trackedById.values().forEach(each -> each.listed = false);
-    groups.forEach((floodId, alarms) -> trackGroup(floodId, alarms, nowNs, now));
+        snapshot.sounding().stream().collect(Collectors.groupingBy(PagedAlarm::groupId));
+    trackedById.values().forEach(each -> each.inLatestSnapshot = false);
+    groups.forEach((groupId, alarms) -> trackGroup(groupId, alarms, nowNs, now));
     for (TrackedAlarm each : List.copyOf(trackedById.values())) {
       boolean possiblySounding =
-          each.listed
+          each.inLatestSnapshot
               || snapshot.incompleteKinds().contains(each.alarm.kind())
-              || groups.getOrDefault(each.alarm.floodId(), List.of()).stream()
-                  .anyMatch(PagedAlarm::isFlood);
+              || groups.getOrDefault(each.alarm.groupId(), List.of()).stream()
+                  .anyMatch(PagedAlarm::isGroupSummary);
       if (possiblySounding) {
         each.lastPossiblySoundingNs = nowNs;
       }
-      if (!each.listed) {
+      if (!each.inLatestSnapshot) {
         boolean timedOut = nowNs - each.lastPossiblySoundingNs >= ABSENCE_TIMEOUT.toNanos();
         snapshot
             .outcomes()
             .apply(each.alarm)
             .or(() -> Optional.of(AlarmOutcome.OVER).filter(_ -> timedOut))
-            .ifPresent(outcome -> finish(each, outcome, nowNs, now));
+            .ifPresent(outcome -> handleEndedAlarm(each, outcome, nowNs, now));
       }
     }
-    refilledNsByFloodId.values().removeIf(refilledNs -> nowNs - refilledNs >= 0);
+    bucketFullNsByGroupId.values().removeIf(refilledNs -> nowNs - refilledNs >= 0);
   }
 
-  /** Tracks the alarms of one kind and party, either individually or as a flood. */
-  private void trackGroup(String floodId, List<PagedAlarm> alarms, long nowNs, Instant now) {
+  /** Tracks the alarms of one kind and party, either individually or as one summary. */
+  private void trackGroup(String groupId, List<PagedAlarm> alarms, long nowNs, Instant now) {
     long total = alarms.stream().mapToLong(PagedAlarm::count).sum();
     boolean collapse =
-        total > SINGLE_ALARMS_MAX
-            || trackedById.containsKey(floodId)
-            || alarms.stream().anyMatch(PagedAlarm::isFlood);
+        total > UNGROUPED_ALARMS_MAX
+            || trackedById.containsKey(groupId)
+            || alarms.stream().anyMatch(PagedAlarm::isGroupSummary);
     List<PagedAlarm> collapsed = new ArrayList<>();
-    long floodSinceNs = nowNs;
+    long groupSinceNs = nowNs;
     for (PagedAlarm alarm : alarms) {
-      TrackedAlarm known = alarm.isFlood() ? null : trackedById.get(alarm.id());
-      long sinceNs = known != null ? known.sinceNs : nowNs - ageOf(alarm, now).toNanos();
-      if (!collapse || (known != null && known.paged != null)) {
-        track(alarm, sinceNs, nowNs);
+      TrackedAlarm known = alarm.isGroupSummary() ? null : trackedById.get(alarm.id());
+      long soundingSinceNs =
+          known != null ? known.soundingSinceNs : nowNs - ageOf(alarm, now).toNanos();
+      if (!collapse || (known != null && known.lastPaged != null)) {
+        trackAlarm(alarm, soundingSinceNs, nowNs);
       } else {
         collapsed.add(alarm);
-        floodSinceNs = sinceNs - floodSinceNs < 0 ? sinceNs : floodSinceNs;
+        groupSinceNs = soundingSinceNs - groupSinceNs < 0 ? soundingSinceNs : groupSinceNs;
       }
     }
     if (!collapsed.isEmpty()) {
       trackedById
           .values()
           .removeIf(each ->
-              each.paged == null && !each.alarm.isFlood() && each.alarm.floodId().equals(floodId));
+              each.lastPaged == null && !each.alarm.isGroupSummary()
+                  && each.alarm.groupId().equals(groupId));
       PagedAlarm newest = collapsed.stream().max(OLDEST_FIRST).orElseThrow();
-      track(newest.asFloodOf(total), floodSinceNs, nowNs);
+      trackAlarm(newest.toGroupSummary(total), groupSinceNs, nowNs);
     }
   }
 
-  /** Returns how long an alarm has sounded, so that a restart does not postpone its escalation. */
+  /**
+   * Returns how long an alarm has been sounding. The paging delay is counted from the alarm's
+   * arrival, so that it does not begin again when the node restarts.
+   */
   private static Duration ageOf(PagedAlarm alarm, Instant now) {
     Instant arrived = alarm.arrived();
     return arrived == null
@@ -204,9 +222,10 @@ final class PageSchedule {
         : Duration.ofMillis(Math.clamp(Duration.between(arrived, now).toMillis(), 0, 86_400_000));
   }
 
-  private void track(PagedAlarm alarm, long sinceNs, long nowNs) {
+  private void trackAlarm(PagedAlarm alarm, long soundingSinceNs, long nowNs) {
     TrackedAlarm tracked =
-        trackedById.computeIfAbsent(alarm.id(), _ -> new TrackedAlarm(alarm, sinceNs, nowNs));
+        trackedById.computeIfAbsent(
+            alarm.id(), _ -> new TrackedAlarm(alarm, soundingSinceNs, nowNs));
     PagedAlarm previous = tracked.alarm;
     tracked.needsNewPage |=
         alarm.count() > previous.count()
@@ -214,21 +233,22 @@ final class PageSchedule {
             || (alarm.variant() == PagedAlarm.Variant.LOST
                 && previous.variant() != alarm.variant());
     tracked.alarm = alarm;
-    tracked.listed = true;
+    tracked.inLatestSnapshot = true;
   }
 
-  private void finish(TrackedAlarm tracked, AlarmOutcome outcome, long nowNs, Instant now) {
+  private void handleEndedAlarm(
+      TrackedAlarm tracked, AlarmOutcome outcome, long nowNs, Instant now) {
     trackedById.remove(tracked.alarm.id());
     boolean acknowledged = outcome.cause() == AlarmOutcome.Cause.ACKNOWLEDGED;
     if (acknowledged) {
-      // An acknowledgement resets the rate limit. Another party cannot exploit this, because only
-      // this party's officers can acknowledge.
-      refilledNsByFloodId.remove(tracked.alarm.floodId());
+      // An acknowledgement resets the rate limit. Another party cannot use this to evade the limit,
+      // because only this party's officers can acknowledge.
+      bucketFullNsByGroupId.remove(tracked.alarm.groupId());
     }
-    PagedAlarm paged = tracked.paged;
+    PagedAlarm paged = tracked.lastPaged;
     if (paged != null) {
-      queue.add(PagerMessage.reportOf(paged.withoutDetails(), outcome, now), nowNs);
-    } else if (!acknowledged && policy.delayOf(tracked.alarm.kind()).isZero()) {
+      queue.add(PagerMessage.endReportOf(paged.withoutDetails(), outcome, now), nowNs);
+    } else if (!acknowledged && policy.pagingDelayOf(tracked.alarm.kind()).isZero()) {
       onDropped.run();
     }
   }
@@ -237,7 +257,7 @@ final class PageSchedule {
   void queueDuePages(long nowNs, Instant now) {
     List<TrackedAlarm> newestFirst =
         trackedById.values().stream()
-            .filter(each -> each.listed)
+            .filter(each -> each.inLatestSnapshot)
             .sorted(Comparator.comparing(each -> each.alarm, OLDEST_FIRST.reversed()))
             .toList();
     for (TrackedAlarm each : newestFirst) {
@@ -247,7 +267,7 @@ final class PageSchedule {
         queuePage(each, EventType.ALARM_RAISED, nowNs, now);
       } else if (queue.hasUnsentMessage(each.alarm.id())) {
         // The repeat interval starts only when the receiver has accepted the page.
-        each.pagedNs = each.alarm.isFlood() ? each.pagedNs : nowNs;
+        each.lastPagedNs = each.alarm.isGroupSummary() ? each.lastPagedNs : nowNs;
       } else if (isRepetitionDue(each, nowNs)) {
         queuePage(each, EventType.ALARM_REPEATED, nowNs, now);
       }
@@ -255,17 +275,19 @@ final class PageSchedule {
   }
 
   private boolean isReadyForNewPage(TrackedAlarm tracked, long nowNs) {
-    return tracked.paged == null
-        ? nowNs - tracked.sinceNs >= policy.delayOf(tracked.alarm.kind()).toNanos()
-        : !tracked.alarm.isFlood() || nowNs - tracked.pagedNs >= FLOOD_PAGE_INTERVAL.toNanos();
+    return tracked.lastPaged == null
+        ? nowNs - tracked.soundingSinceNs >= policy.pagingDelayOf(tracked.alarm.kind()).toNanos()
+        : !tracked.alarm.isGroupSummary()
+            || nowNs - tracked.lastPagedNs >= SUMMARY_PAGE_INTERVAL.toNanos();
   }
 
   private boolean isRepetitionDue(TrackedAlarm tracked, long nowNs) {
-    TrackedAlarm flood = trackedById.get(tracked.alarm.floodId());
-    boolean repeatedByFlood = !tracked.alarm.isFlood() && flood != null && flood.paged != null;
-    return tracked.paged != null
-        && !repeatedByFlood
-        && nowNs - tracked.pagedNs >= policy.repeat().toNanos();
+    TrackedAlarm summary = trackedById.get(tracked.alarm.groupId());
+    boolean repeatedBySummary =
+        !tracked.alarm.isGroupSummary() && summary != null && summary.lastPaged != null;
+    return tracked.lastPaged != null
+        && !repeatedBySummary
+        && nowNs - tracked.lastPagedNs >= policy.repeat().toNanos();
   }
 
   /**
@@ -274,18 +296,18 @@ final class PageSchedule {
    */
   private boolean tryAcquirePageToken(PagedAlarm alarm, long nowNs) {
     long intervalNs = SUSTAINED_PAGE_INTERVAL.toNanos();
-    long debtNs = Math.max(0, refilledNsByFloodId.getOrDefault(alarm.floodId(), nowNs) - nowNs);
-    if (debtNs > (BURST_PAGES - 1) * intervalNs) {
+    long debtNs = Math.max(0, bucketFullNsByGroupId.getOrDefault(alarm.groupId(), nowNs) - nowNs);
+    if (debtNs > (PAGE_BURST_MAX - 1) * intervalNs) {
       return false;
     }
-    refilledNsByFloodId.put(alarm.floodId(), nowNs + debtNs + intervalNs);
+    bucketFullNsByGroupId.put(alarm.groupId(), nowNs + debtNs + intervalNs);
     return true;
   }
 
   private void queuePage(TrackedAlarm tracked, EventType type, long nowNs, Instant now) {
     queue.add(PagerMessage.of(type, now, tracked.alarm), nowNs);
-    tracked.paged = tracked.alarm;
-    tracked.pagedNs = nowNs;
+    tracked.lastPaged = tracked.alarm;
+    tracked.lastPagedNs = nowNs;
     tracked.needsNewPage = false;
   }
 

@@ -8,16 +8,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An alarm that sounds in the duty room, or a flood, which is a group of alarms of the same kind
- * from the same party.
+ * An alarm that can be paged, or a summary of a group of alarms that have the same kind and party.
+ * The manual calls such a group a flood.
  *
- * @param id identifies the alarm or the flood to receivers
- * @param source the id of the single alarm that the other fields describe; for a flood, the newest
+ * @param id identifies the alarm or the group to receivers
+ * @param source the id of the single alarm that the other fields describe; for a summary, the
+ *     group's newest alarm
  * @param party the party that caused the alarm; null if this node raised it
  * @param time the time that is shown, which for a message is when its sender signed it
  * @param arrived when the alarm began by this node's clock; null if that is not known
  * @param path the path of the console page that shows the alarm
- * @param count the number of alarms, which is 1 except for a flood
+ * @param count the number of alarms, which is 1 except for a summary
  * @param details the texts, positions and call signs, which are sent only if the settings allow it
  */
 record PagedAlarm(
@@ -41,27 +42,27 @@ record PagedAlarm(
   /** A circumstance that changes the title of an alarm. */
   enum Variant {
     PLAIN,
-    /** The message's signature could not be attributed to its party. */
+    /** The alarm is for a message whose signature could not be verified as that of its sender. */
     UNVERIFIED,
-    /** The WARNING lifts a STOP or DISTRESS. */
+    /** The alarm is for a WARNING message that lifts (cancels) an earlier STOP or DISTRESS. */
     LIFTING,
-    /** Separation has been lost, rather than being predicted to be lost. */
+    /** Two aircraft have already lost separation. Other traffic alarms are only predictions. */
     LOST
   }
 
-  /** Returns the id under which alarms of this kind and party are grouped as a flood. */
-  String floodId() {
-    return "flood-" + kind.word() + (party == null ? "" : "-" + party);
+  /** Returns the id of the group of all alarms that have this alarm's kind and party. */
+  String groupId() {
+    return "flood-" + kind.externalName() + (party == null ? "" : "-" + party);
   }
 
-  boolean isFlood() {
-    return id.equals(floodId());
+  boolean isGroupSummary() {
+    return id.equals(groupId());
   }
 
-  /** Returns an alarm that represents a flood of the given size, with this alarm as the newest. */
-  PagedAlarm asFloodOf(long size) {
+  /** Returns one alarm that summarises a group of alarms, of which this alarm is the newest. */
+  PagedAlarm toGroupSummary(long alarmCount) {
     return new PagedAlarm(
-        floodId(), source, kind, variant, party, mode, time, arrived, "/todo", size, details);
+        groupId(), source, kind, variant, party, mode, time, arrived, "/todo", alarmCount, details);
   }
 
   PagedAlarm withoutDetails() {

@@ -9,9 +9,9 @@ enum PagedKind {
   /** A predicted or current loss of separation. */
   TRAFFIC,
   WARNING,
-  /** A call from another party that is ringing. */
+  /** An incoming voice call that is ringing. */
   CALL,
-  /** An area proximity warning. */
+  /** An area proximity warning for an aircraft. */
   PROXIMITY,
   /** Another party's flight that has left its declared volumes. */
   OFF_PLAN,
@@ -23,22 +23,23 @@ enum PagedKind {
   QUESTION,
   /** A node warning that raises an alarm, for example because another party cannot be reached. */
   FAULT,
-  /** Any other audible item on the officer's to-do list, such as an offer or a refusal. */
+  /** Any other item on the to-do list that sounds an alarm, such as an offer or a refusal. */
   OTHER;
 
-  /** Returns the name of this kind in the settings and in JSON. */
-  String word() {
+  /** Returns the name that the settings file and JSON messages use for this kind of alarm. */
+  String externalName() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
   /**
-   * Returns whether this kind uses the paging delay {@code stop-after} instead of {@code after}.
+   * Returns whether this kind is STOP or DISTRESS. Their paging delay is the setting {@code
+   * stop-after}, whereas all other kinds use {@code after}.
    */
   boolean isStopOrDistress() {
     return this == STOP || this == DISTRESS;
   }
 
-  /** Returns whether the receiver is asked to use its highest priority. */
+  /** Returns whether alarms of this kind are paged with the receiver's highest priority. */
   boolean isCritical() {
     return compareTo(CALL) <= 0;
   }

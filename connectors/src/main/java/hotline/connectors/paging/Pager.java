@@ -20,12 +20,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends pages about alarms to one receiver. One thread watches the node's alarms and updates the
- * schedule, and each delivery attempt runs on a separate thread, so a slow receiver never delays
- * the discovery of a STOP.
+ * Sends pages about alarms to one receiver. A watcher thread reads the node's alarms and updates
+ * the schedule, and each delivery attempt runs on a separate thread, so a slow receiver never
+ * delays the discovery of a STOP.
  *
- * <p>The watching thread is never interrupted, because an interrupt during a query would close the
- * node's files for all other threads too.
+ * <p>The watcher thread is never interrupted. Interrupting a thread that is reading a {@code
+ * FileChannel} closes the channel, and the node's other threads share those channels.
  *
  * <p>This class is thread-safe.
  */
@@ -41,8 +41,8 @@ final class Pager implements Connector {
   private static final long PAUSE_MIN_NS = Duration.ofMillis(50).toNanos();
   private static final long PAUSE_MAX_NS = Duration.ofMillis(400).toNanos();
 
-  private static final long IDLE_WAIT_MS = 200;
-  private static final long IN_FLIGHT_WAIT_MS = 20;
+  private static final long WAIT_WHILE_IDLE_MS = 200;
+  private static final long WAIT_WHILE_SENDING_MS = 20;
   private static final Duration PROBE_INTERVAL = Duration.ofMinutes(5);
   private static final Duration UNREACHABLE_PROBE_INTERVAL = Duration.ofSeconds(15);
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
@@ -51,26 +51,29 @@ final class Pager implements Connector {
   private final ConnectorHealth health;
   private final PagerChannel channel;
   private final String destination;
-  private final Thread thread;
+  private final Thread watcherThread;
   private final CountDownLatch closed = new CountDownLatch(1);
 
-  /** The results of finished attempts, to be applied on the watching thread. */
-  private final Queue<Runnable> results = new ConcurrentLinkedQueue<>();
+  /**
+   * The actions that apply the results of finished delivery attempts and probes. The watcher thread
+   * runs them.
+   */
+  private final Queue<Runnable> pendingResults = new ConcurrentLinkedQueue<>();
 
   /**
-   * Whether the receiver was reachable but did not accept a message, and has accepted none since.
-   * Probes are suspended meanwhile, because a successful connection would wrongly clear the
-   * failure.
+   * Whether the receiver has rejected a message, and has accepted none since. Connection probes are
+   * suspended meanwhile, because a successful probe would clear the reported failure although
+   * messages are still being rejected.
    */
   private volatile boolean receiverRejectsMessages;
 
-  // Only the watching thread uses the following fields, except that close() closes the file.
-  private final AlarmReader reader;
+  // Only the watcher thread uses the following fields, except that close() closes stateFile.
+  private final AlarmReader alarmReader;
   private final PagerQueue queue;
   private final PageSchedule schedule;
   private final PagerStateFile stateFile;
   private long nextProbeNs;
-  private boolean probing;
+  private boolean probeInProgress;
   private boolean internalFailureReported;
 
   Pager(PagerSettings.Parsed settings, ConnectorContext context) {
@@ -90,9 +93,9 @@ final class Pager implements Connector {
                     host.publicUrl().get().orElse(null),
                     host.clock()));
     destination = settings.destination();
-    ListAlarmReader list =
-        new ListAlarmReader(
-            new ListAlarmReader.Source(
+    TodoAlarmReader todoReader =
+        new TodoAlarmReader(
+            new TodoAlarmReader.NodeAccess(
                 host.alarmList(),
                 () -> host.api().urgentOnly().isEmpty(),
                 host.clock(),
@@ -101,12 +104,13 @@ final class Pager implements Connector {
             line.mode(),
             settings.language(),
             settings.details());
-    reader = new AlarmReader(host.api(), list, line.mode(), settings.policy().kinds());
+    alarmReader = new AlarmReader(host.api(), todoReader, line.mode(), settings.policy().kinds());
     queue = new PagerQueue(nanoTime(), health::recordDropped);
     schedule = new PageSchedule(settings.policy(), queue, nanoTime(), health::recordDropped);
     stateFile = new PagerStateFile(context.stateFile());
     nextProbeNs = nanoTime();
-    thread = Thread.ofPlatform().daemon().name("pager " + context.name()).unstarted(this::run);
+    watcherThread =
+        Thread.ofPlatform().daemon().name("pager " + context.name()).unstarted(this::run);
   }
 
   private long nanoTime() {
@@ -115,7 +119,7 @@ final class Pager implements Connector {
 
   @Override
   public void start() {
-    thread.start();
+    watcherThread.start();
   }
 
   private void run() {
@@ -125,7 +129,8 @@ final class Pager implements Connector {
     long pauseNs = 0;
     try {
       while (!closed.await(pauseNs, TimeUnit.NANOSECONDS)) {
-        long waitMs = queue.hasMessagesInFlight() || probing ? IN_FLIGHT_WAIT_MS : IDLE_WAIT_MS;
+        long waitMs = queue.hasMessagesInFlight() || probeInProgress
+            ? WAIT_WHILE_SENDING_MS : WAIT_WHILE_IDLE_MS;
         long changes = host.api().awaitChange(readChanges, waitMs);
         long startNs = nanoTime();
         boolean read = changes != readChanges || startNs - readNs >= IDLE_READ_INTERVAL.toNanos();
@@ -150,16 +155,17 @@ final class Pager implements Connector {
       applyResults();
       Instant now = host.clock().instant();
       if (readAlarms) {
-        schedule.update(reader.read(), nanoTime(), now);
+        schedule.update(alarmReader.read(), nanoTime(), now);
       }
       schedule.queueDuePages(nanoTime(), now);
-      // A heartbeat or probe must not suggest that all is well while alarms could be missed.
-      if (!reader.hasFailed()) {
+      // Heartbeats and connection probes indicate that paging works, so they are suspended while
+      // some alarms cannot be read.
+      if (!alarmReader.hasQueryFailed()) {
         schedule.queueDueHeartbeat(nanoTime(), now);
       }
       queue.takeDue(nanoTime()).forEach(this::startSending);
       stateFile.save(schedule.unfinished());
-      if (reader.hasFailed()) {
+      if (alarmReader.hasQueryFailed()) {
         reportInternalFailure();
       } else {
         internalFailureReported = false;
@@ -167,7 +173,7 @@ final class Pager implements Connector {
       }
     } catch (RuntimeException | Error e) {
       if (!internalFailureReported) {
-        LOG.atError().setCause(e).log("paging failed, and is being retried");
+        LOG.atError().setCause(e).log("the pager failed unexpectedly, and will try again");
       }
       reportInternalFailure();
     }
@@ -182,7 +188,7 @@ final class Pager implements Connector {
   }
 
   private void applyResults() {
-    for (Runnable result = results.poll(); result != null; result = results.poll()) {
+    for (Runnable result = pendingResults.poll(); result != null; result = pendingResults.poll()) {
       result.run();
     }
   }
@@ -190,13 +196,13 @@ final class Pager implements Connector {
   private void startSending(PagerMessage message) {
     runInBackground(() -> {
       DeliveryFailure failure = runAttempt(() -> channel.send(message));
-      results.add(() -> {
+      pendingResults.add(() -> {
         queue.complete(message, failure, nanoTime());
-        updateRejectionState(failure);
+        updateReceiverRejectsMessages(failure);
         if (failure == null) {
           health.recordSent();
-          // recordSent() has cleared the reported problem, so a read failure must be reported
-          // again.
+          // Recording a success clears the problem that the connector's status shows. Reset the
+          // flag, so that an internal failure that persists is shown again.
           internalFailureReported = false;
         } else if (closed.getCount() > 0) {
           health.recordFailure(failure.problem());
@@ -206,23 +212,23 @@ final class Pager implements Connector {
     });
   }
 
-  private void updateRejectionState(@Nullable DeliveryFailure failure) {
+  private void updateReceiverRejectsMessages(@Nullable DeliveryFailure failure) {
     receiverRejectsMessages =
         failure != null && (receiverRejectsMessages || failure.reason() != Reason.UNREACHABLE);
   }
 
   private void startProbeIfDue() {
-    if (probing
+    if (probeInProgress
         || receiverRejectsMessages
         || queue.hasMessagesInFlight()
         || nanoTime() - nextProbeNs < 0) {
       return;
     }
-    probing = true;
+    probeInProgress = true;
     runInBackground(() -> {
       DeliveryFailure failure = runAttempt(channel::probe);
-      results.add(() -> {
-        probing = false;
+      pendingResults.add(() -> {
+        probeInProgress = false;
         if (failure != null) {
           health.recordFailure(failure.problem());
         } else if (!receiverRejectsMessages && !internalFailureReported) {
@@ -243,9 +249,12 @@ final class Pager implements Connector {
         nanoTime() + (unreachable ? UNREACHABLE_PROBE_INTERVAL : PROBE_INTERVAL).toNanos();
   }
 
-  /** Runs a task on a platform thread, because virtual threads wait when all cores are busy. */
+  /**
+   * Runs a task on a new platform thread. A virtual thread is not used, because it could wait a
+   * long time for a carrier thread when all cores are busy.
+   */
   private void runInBackground(Runnable task) {
-    Thread.ofPlatform().daemon().name(thread.getName() + " task").start(task);
+    Thread.ofPlatform().daemon().name(watcherThread.getName() + " task").start(task);
   }
 
   private interface Attempt {
@@ -270,12 +279,12 @@ final class Pager implements Connector {
   }
 
   @Override
-  public Sentence test() throws ConnectorException {
+  public Sentence sendTestMessage() throws ConnectorException {
     PagerMessage message =
         PagerMessage.of(PagerMessage.EventType.TEST, host.clock().instant(), null);
     DeliveryFailure failure = runAttempt(() -> channel.send(message));
-    updateRejectionState(failure);
-    results.add(() -> {
+    updateReceiverRejectsMessages(failure);
+    pendingResults.add(() -> {
       internalFailureReported = false;
       scheduleProbe(failure);
     });
@@ -289,7 +298,7 @@ final class Pager implements Connector {
   public void close() {
     closed.countDown();
     try {
-      var _ = thread.join(CLOSE_TIMEOUT);
+      var _ = watcherThread.join(CLOSE_TIMEOUT);
       stateFile.close(CLOSE_TIMEOUT);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

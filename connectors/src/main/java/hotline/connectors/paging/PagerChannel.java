@@ -17,7 +17,7 @@ interface PagerChannel extends AutoCloseable {
   @Override
   default void close() {}
 
-  /** The validated settings of a channel. */
+  /** The validated settings of a paging receiver, from which a channel to it can be opened. */
   interface Receiver {
     ReceiverEndpoint endpoint();
 

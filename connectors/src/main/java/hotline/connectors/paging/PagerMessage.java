@@ -6,7 +6,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One message to a receiver. Every retry sends the same message, with the same id.
+ * One message to a paging receiver. Every retry sends the same message, with the same id.
  *
  * @param alarm the alarm that the message concerns; null for a heartbeat or a test
  * @param outcome why the alarm has ended; null if it has not
@@ -26,18 +26,18 @@ record PagerMessage(
     TEST;
 
     /** Returns the name of this type in JSON, such as {@code alarm.raised}. */
-    String word() {
+    String externalName() {
       return name().toLowerCase(Locale.ROOT).replace('_', '.');
     }
   }
 
-  /** Creates a page, a heartbeat or a test message. */
+  /** Creates a heartbeat, a test message, or a page about a sounding alarm. */
   static PagerMessage of(EventType type, Instant now, @Nullable PagedAlarm alarm) {
     return new PagerMessage(newId(), type, now, alarm, null);
   }
 
   /** Creates the message that reports the end of an alarm. */
-  static PagerMessage reportOf(PagedAlarm alarm, AlarmOutcome outcome, Instant now) {
+  static PagerMessage endReportOf(PagedAlarm alarm, AlarmOutcome outcome, Instant now) {
     boolean acknowledged = outcome.cause() == AlarmOutcome.Cause.ACKNOWLEDGED;
     return new PagerMessage(
         newId(),
@@ -55,8 +55,8 @@ record PagerMessage(
    * Returns the key under which this message is queued: the alarm's id, or the message's type if
    * there is no alarm.
    */
-  String topic() {
-    return alarm == null ? type.word() : alarm.id();
+  String queueKey() {
+    return alarm == null ? type.externalName() : alarm.id();
   }
 
   /** Returns whether this message is a page about an alarm that is still sounding. */

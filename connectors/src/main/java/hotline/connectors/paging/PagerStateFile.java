@@ -14,8 +14,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Persists the paged alarms whose end has not yet been reported to the receiver. If the file is
- * lost, only those reports are lost, because sounding alarms are read from the node. Paging
- * therefore never waits for the file to be written, and continues if it cannot be.
+ * lost, the receiver misses only those end reports, because alarms that are still sounding are read
+ * from the node again. Paging therefore never waits for a write of the file, and continues if the
+ * write fails.
  *
  * <p>This class is not thread-safe.
  */
@@ -34,7 +35,7 @@ final class PagerStateFile {
   /**
    * Writes the state file in the background. A new write replaces any write that is still queued.
    */
-  private final ThreadPoolExecutor writer =
+  private final ThreadPoolExecutor writeExecutor =
       new ThreadPoolExecutor(
           1,
           1,
@@ -56,16 +57,20 @@ final class PagerStateFile {
     try {
       lastSaved = file.read().map(Stored::unfinished).orElse(List.of());
     } catch (IOException e) {
-      LOG.atWarn().setCause(e).log("the end of alarms that were paged earlier cannot be reported");
+      LOG.atWarn().setCause(e)
+          .log("the pager's state file cannot be read, so earlier alarms get no end report");
     }
     return lastSaved;
   }
 
-  /** Writes the given contents in the background, unless they are unchanged. */
+  /**
+   * Writes the given alarms to the state file in the background, unless they equal the alarms that
+   * were last saved.
+   */
   void save(List<Unfinished> unfinished) {
     if (!unfinished.equals(lastSaved)) {
       lastSaved = unfinished;
-      writer.execute(() -> write(unfinished));
+      writeExecutor.execute(() -> write(unfinished));
     }
   }
 
@@ -81,9 +86,12 @@ final class PagerStateFile {
     }
   }
 
-  /** Waits up to the given time for the last write. Later calls to {@link #save} do nothing. */
+  /**
+   * Waits up to the given time for the last write of the state file to finish. Later calls to
+   * {@link #save} do nothing.
+   */
   void close(Duration timeout) throws InterruptedException {
-    writer.shutdown();
-    var _ = writer.awaitTermination(timeout.toMillis(), TimeUnit.MILLISECONDS);
+    writeExecutor.shutdown();
+    var _ = writeExecutor.awaitTermination(timeout.toMillis(), TimeUnit.MILLISECONDS);
   }
 }

@@ -17,12 +17,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Composes the title, body and link of a pager message, for all kinds of receiver. A title consists
- * only of fixed texts, numbers and a party's name, so it can be used in a header. Free text appears
- * only in the body, where it is confined to one labelled line.
+ * only of fixed texts, numbers and a party's name, so it is safe to use in a mail header. Free text
+ * appears only in the body, where it is confined to one labelled line.
  *
  * @param party this node's party
  * @param withDetails whether texts, positions and call signs may be sent
- * @param publicUrl the origin of the node's pages; null if messages have no link
+ * @param publicUrl the base URL of the node's web console; null if messages have no link
  */
 record PagerText(
     String party,
@@ -46,22 +46,28 @@ record PagerText(
     return alarm == null ? nodeMode : alarm.mode();
   }
 
-  /** Returns the mode in lower case, as in {@code exercise}. */
-  String modeWordOf(PagerMessage message) {
+  /**
+   * Returns the name of the message's operating mode in lower case, such as {@code live} or {@code
+   * exercise}.
+   */
+  String modeNameOf(PagerMessage message) {
     return modeOf(message).name().toLowerCase(Locale.ROOT);
   }
 
-  /** Returns a one-line summary of the message, prefixed with the mode unless the mode is live. */
+  /**
+   * Returns a one-line summary of the message. During an exercise or a test, the summary begins
+   * with the name of that mode in brackets.
+   */
   String title(PagerMessage message) {
     PagedAlarm alarm = message.alarm();
     Sentence title =
         alarm == null
             ? Sentence.displayNameOf("paging.title", message.type())
             : switch (message.type()) {
-              case ALARM_REPEATED -> Sentence.of("paging.repeated", subjectOf(alarm));
-              case ALARM_ACKNOWLEDGED -> Sentence.of("paging.acknowledged", subjectOf(alarm));
-              case ALARM_ENDED -> Sentence.of("paging.ended", subjectOf(alarm));
-              case ALARM_RAISED, HEARTBEAT, TEST -> subjectOf(alarm);
+              case ALARM_REPEATED -> Sentence.of("paging.repeated", describeAlarm(alarm));
+              case ALARM_ACKNOWLEDGED -> Sentence.of("paging.acknowledged", describeAlarm(alarm));
+              case ALARM_ENDED -> Sentence.of("paging.ended", describeAlarm(alarm));
+              case ALARM_RAISED, HEARTBEAT, TEST -> describeAlarm(alarm);
             };
     return toSingleLine(modePrefix(message) + language.format(title));
   }
@@ -73,7 +79,7 @@ record PagerText(
         : "[" + language.format(Sentence.displayNameOf("frame.mode", mode)) + "] ";
   }
 
-  private static Sentence subjectOf(PagedAlarm alarm) {
+  private static Sentence describeAlarm(PagedAlarm alarm) {
     Sentence plain =
         switch (alarm.kind()) {
           case STOP, DISTRESS, WARNING ->
@@ -88,13 +94,14 @@ record PagerText(
           case FAULT -> Sentence.of("paging.alarm.fault");
           case OTHER -> Sentence.of("paging.alarm.other");
         };
-    // A flood can mix ordinary WARNINGs with ones that lift a STOP, so its title stays generic.
+    // A group of alarms can contain both ordinary WARNINGs and WARNINGs that lift a STOP, so the
+    // title of a group's summary does not mention lifting.
     Sentence subject =
         switch (alarm.variant()) {
           case PLAIN -> plain;
           case UNVERIFIED -> Sentence.of("paging.alarm.unverified", plain);
           case LIFTING ->
-              alarm.isFlood() ? plain : Sentence.of("paging.alarm.lifting", alarm.party());
+              alarm.isGroupSummary() ? plain : Sentence.of("paging.alarm.lifting", alarm.party());
           case LOST -> Sentence.of("paging.alarm.lost");
         };
     return alarm.count() > 1 ? Sentence.of("paging.alarm.flood", subject, alarm.count()) : subject;
@@ -111,13 +118,14 @@ record PagerText(
       String time = TIME_FORMAT.format(alarm.time());
       lines.add(
           Sentence.of(alarm.count() > 1 ? "paging.body.flood" : "paging.body.alarm", party, time));
-      lines.add(outcome == null ? Sentence.of("paging.body.sounding") : describe(outcome, message));
+      lines.add(outcome == null
+          ? Sentence.of("paging.body.sounding") : describeOutcome(outcome, message));
       details(message).forEach(each -> lines.add(Sentence.of("paging.body.detail", each)));
     }
     return modePrefix(message) + String.join("\n", lines.stream().map(language::format).toList());
   }
 
-  private static Sentence describe(AlarmOutcome outcome, PagerMessage message) {
+  private static Sentence describeOutcome(AlarmOutcome outcome, PagerMessage message) {
     Instant at = outcome.at();
     String time = TIME_FORMAT.format(at == null ? message.created() : at);
     String by = outcome.by();
@@ -132,13 +140,14 @@ record PagerText(
   }
 
   /**
-   * Returns the alarm's texts, positions and call signs if they may be sent, and otherwise none.
+   * Returns the alarm's texts, positions and call signs if the settings allow them to be sent, and
+   * otherwise an empty list.
    */
   List<String> details(PagerMessage message) {
     PagedAlarm alarm = message.alarm();
     return alarm == null || !withDetails
         ? List.of()
-        : alarm.details().stream().map(each -> shorten(toSingleLine(each))).toList();
+        : alarm.details().stream().map(each -> truncateDetail(toSingleLine(each))).toList();
   }
 
   /**
@@ -155,7 +164,7 @@ record PagerText(
     return UNSAFE_CHARACTERS.matcher(text).replaceAll(" ").strip();
   }
 
-  private static String shorten(String text) {
+  private static String truncateDetail(String text) {
     return text.codePointCount(0, text.length()) <= DETAIL_CODE_POINTS_MAX
         ? text
         : text.substring(0, text.offsetByCodePoints(0, DETAIL_CODE_POINTS_MAX)) + "…";

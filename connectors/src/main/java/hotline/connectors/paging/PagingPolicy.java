@@ -21,8 +21,8 @@ record PagingPolicy(
     Duration after,
     Duration repeat,
     @Nullable Duration heartbeat) {
-  private static final Duration SECOND = Duration.ofSeconds(1);
-  private static final Duration DAY = Duration.ofDays(1);
+  private static final Duration ONE_SECOND = Duration.ofSeconds(1);
+  private static final Duration ONE_DAY = Duration.ofDays(1);
 
   /**
    * Reads the policy from a connector's settings.
@@ -43,29 +43,29 @@ record PagingPolicy(
     }
     return new PagingPolicy(
         kinds,
-        table.duration("stop-after", Duration.ZERO, DAY).orElse(Duration.ZERO),
-        table.duration("after", Duration.ZERO, DAY).orElse(Duration.ofSeconds(30)),
+        table.duration("stop-after", Duration.ZERO, ONE_DAY).orElse(Duration.ZERO),
+        table.duration("after", Duration.ZERO, ONE_DAY).orElse(Duration.ofSeconds(30)),
         fixedRepeat != null
             ? fixedRepeat
-            : table.duration("repeat", SECOND, DAY).orElse(Duration.ofMinutes(2)),
+            : table.duration("repeat", ONE_SECOND, ONE_DAY).orElse(Duration.ofMinutes(2)),
         heartbeat);
   }
 
   static @Nullable Duration parseHeartbeat(SettingsTable table) {
-    return table.duration("heartbeat", SECOND, Duration.ofHours(1)).orElse(null);
+    return table.duration("heartbeat", ONE_SECOND, Duration.ofHours(1)).orElse(null);
   }
 
   private static Set<PagedKind> parseKinds(List<String> words) {
-    List<String> known = Stream.of(PagedKind.values()).map(PagedKind::word).toList();
+    List<String> known = Stream.of(PagedKind.values()).map(PagedKind::externalName).toList();
     if (!known.containsAll(words)) {
       throw SettingsTable.invalid("alarms", "list only " + String.join(", ", known));
     }
     Set<PagedKind> kinds = EnumSet.allOf(PagedKind.class);
-    kinds.removeIf(kind -> !words.contains(kind.word()));
+    kinds.removeIf(kind -> !words.contains(kind.externalName()));
     return kinds;
   }
 
-  Duration delayOf(PagedKind kind) {
+  Duration pagingDelayOf(PagedKind kind) {
     return kind.isStopOrDistress() ? stopAfter : after;
   }
 }

@@ -32,10 +32,13 @@ import javax.net.ssl.TrustManagerFactory;
 record ReceiverEndpoint(String host, int port, List<Certificate> authorities) {
   static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
-  /** The time limit for a whole delivery attempt, which also cuts off a very slow response. */
+  /** The time limit for a whole delivery attempt, including the reading of the response. */
   static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(10);
 
-  /** Creates an endpoint that trusts the authorities in the setting {@code ca-file}, if any. */
+  /**
+   * Creates an endpoint that trusts the certificate authorities in the setting {@code ca-file}, if
+   * any.
+   */
   static ReceiverEndpoint of(String host, int port, SettingsTable table) {
     return new ReceiverEndpoint(
         host.replaceAll("^\\[|]$", ""),
@@ -88,13 +91,13 @@ record ReceiverEndpoint(String host, int port, List<Certificate> authorities) {
       context.init(null, trust.getTrustManagers(), null);
       return context;
     } catch (GeneralSecurityException | IOException e) {
-      throw new IllegalStateException("TLS is not available", e);
+      throw new IllegalStateException("the TLS context cannot be created", e);
     }
   }
 
   /**
-   * Connects a socket, which is closed after {@link #ATTEMPT_TIMEOUT} at the latest. This bounds
-   * every read and write.
+   * Connects a socket to the receiver. The socket is closed after {@link #ATTEMPT_TIMEOUT} at the
+   * latest, so no read or write can block for longer.
    *
    * @return the socket itself or, if {@code tls} is true, a verified TLS connection over it
    */
@@ -102,8 +105,8 @@ record ReceiverEndpoint(String host, int port, List<Certificate> authorities) {
     CompletableFuture.delayedExecutor(ATTEMPT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
         .execute(() -> closeQuietly(socket));
     try {
-      // Attach the configured host name to the address, so that no reverse DNS lookup can replace
-      // it.
+      // Attach the configured host name to the IP address. Otherwise, a later request for the
+      // address's host name could return the result of a reverse DNS lookup.
       InetAddress address =
           InetAddress.getByAddress(host, InetAddress.getByName(host).getAddress());
       socket.connect(new InetSocketAddress(address, port), (int) CONNECT_TIMEOUT.toMillis());
@@ -119,7 +122,7 @@ record ReceiverEndpoint(String host, int port, List<Certificate> authorities) {
       return secure;
     } catch (IOException e) {
       closeQuietly(socket);
-      throw e instanceof SSLException ? tlsFailure() : unreachable();
+      throw e instanceof SSLException ? tlsFailure() : unreachableFailure();
     }
   }
 
@@ -131,7 +134,7 @@ record ReceiverEndpoint(String host, int port, List<Certificate> authorities) {
     }
   }
 
-  DeliveryFailure unreachable() {
+  DeliveryFailure unreachableFailure() {
     return new DeliveryFailure(
         Reason.UNREACHABLE, Sentence.of("paging.problem.unreachable", hostAndPort()));
   }
@@ -141,7 +144,7 @@ record ReceiverEndpoint(String host, int port, List<Certificate> authorities) {
         Reason.UNREACHABLE, Sentence.of("paging.problem.tls", hostAndPort()));
   }
 
-  DeliveryFailure noAnswer() {
+  DeliveryFailure noResponseFailure() {
     return new DeliveryFailure(
         Reason.NOT_ACCEPTED, Sentence.of("paging.problem.no-answer", hostAndPort()));
   }

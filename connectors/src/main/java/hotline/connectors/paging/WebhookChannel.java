@@ -18,11 +18,14 @@ import javax.crypto.spec.SecretKeySpec;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Sends events that are signed as the Standard Webhooks specification describes (scheme v1). */
+/**
+ * Posts events to a webhook, signed according to the Standard Webhooks specification (signature
+ * scheme v1).
+ */
 final class WebhookChannel extends JsonPostChannel {
   private static final String SECRET_PREFIX = "whsec_";
   private static final String MAC_ALGORITHM = "HmacSHA256";
-  private static final String SECRET_REMEDY =
+  private static final String INVALID_SECRET_HINT =
       "give whsec_ followed by 24 to 64 random bytes in base64, as printed by: echo"
           + " whsec_$(openssl rand -base64 32)";
 
@@ -37,7 +40,7 @@ final class WebhookChannel extends JsonPostChannel {
       List<Secret> secrets = new ArrayList<>();
       secrets.add(
           parseSecret(table, "secret")
-              .orElseThrow(() -> SettingsTable.invalid("secret", SECRET_REMEDY)));
+              .orElseThrow(() -> SettingsTable.invalid("secret", INVALID_SECRET_HINT)));
       parseSecret(table, "previous-secret").ifPresent(secrets::add);
       return new Settings(http, List.copyOf(secrets));
     }
@@ -45,14 +48,14 @@ final class WebhookChannel extends JsonPostChannel {
     private static Optional<Secret> parseSecret(SettingsTable table, String key) {
       Optional<Secret> secret = table.secret(key);
       if (secret.isPresent() && !isValid(secret.get())) {
-        throw SettingsTable.invalid(key, SECRET_REMEDY);
+        throw SettingsTable.invalid(key, INVALID_SECRET_HINT);
       }
       return secret;
     }
 
     private static boolean isValid(Secret secret) {
       try {
-        int length = secret.value().startsWith(SECRET_PREFIX) ? keyOf(secret).length : 0;
+        int length = secret.value().startsWith(SECRET_PREFIX) ? decodeHmacKey(secret).length : 0;
         return length >= 24 && length <= 64;
       } catch (IllegalArgumentException _) {
         return false;
@@ -98,16 +101,17 @@ final class WebhookChannel extends JsonPostChannel {
 
   private ObjectNode toJson(PagerMessage message) {
     ObjectNode event = JsonNodeFactory.instance.objectNode();
-    event.put("type", message.type().word()).put("timestamp", message.created().toString());
+    event.put("type", message.type().externalName()).put("timestamp", message.created().toString());
     ObjectNode data = event.putObject("data");
-    data.put("party", text.party()).put("node", text.node()).put("mode", text.modeWordOf(message));
+    data.put("party", text.party()).put("node", text.node()).put("mode", text.modeNameOf(message));
     data.put("title", text.title(message)).put("text", text.body(message));
     text.link(message).ifPresent(link -> data.put("link", link));
     PagedAlarm alarm = message.alarm();
     if (alarm != null) {
-      data.put("alarm", alarm.id()).put("kind", alarm.kind().word()).put("from", alarm.party());
+      data.put("alarm", alarm.id()).put("kind", alarm.kind().externalName())
+          .put("from", alarm.party());
       data.put("time", alarm.time().toString()).put("count", alarm.count());
-      if (alarm.isFlood()) {
+      if (alarm.isGroupSummary()) {
         data.put("newest", alarm.source());
       }
     }
@@ -124,15 +128,18 @@ final class WebhookChannel extends JsonPostChannel {
     return event;
   }
 
-  private static byte[] keyOf(Secret secret) {
+  private static byte[] decodeHmacKey(Secret secret) {
     return Base64.getDecoder().decode(secret.value().substring(SECRET_PREFIX.length()));
   }
 
-  /** Returns one entry of the header {@code webhook-signature}. */
+  /**
+   * Returns the signature of a message with one secret, in the format of the {@code
+   * webhook-signature} header.
+   */
   static String sign(Secret secret, String id, long timestampS, byte[] body) {
     try {
       Mac mac = Mac.getInstance(MAC_ALGORITHM);
-      mac.init(new SecretKeySpec(keyOf(secret), MAC_ALGORITHM));
+      mac.init(new SecretKeySpec(decodeHmacKey(secret), MAC_ALGORITHM));
       mac.update((id + "." + timestampS + ".").getBytes(StandardCharsets.UTF_8));
       return "v1," + Base64.getEncoder().encodeToString(mac.doFinal(body));
     } catch (GeneralSecurityException e) {

@@ -10,35 +10,41 @@ import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 
-/** Formats the values that all exports have in common. Exports are always in English. */
+/**
+ * Formats the values that all map exports (KML, GeoJSON and TAK) have in common. Exports are always
+ * in English.
+ */
 public final class ExportText {
   private static final DateTimeFormatter TIME_OF_DAY =
       DateTimeFormatter.ofPattern("HH:mm'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
   private ExportText() {}
 
-  /** Prefixes a text with {@code EXERCISE} or {@code TEST}, unless the mode is live. */
-  public static String marked(LineMode mode, String text) {
+  /**
+   * Prefixes a text with {@code EXERCISE} or {@code TEST}, if the line is in that mode. In live
+   * mode, returns the text unchanged.
+   */
+  public static String withModePrefix(LineMode mode, String text) {
     return mode == LineMode.LIVE ? text : mode.name() + " " + text;
   }
 
   /** Formats a time of day, such as {@code 10:05Z}. */
-  public static String timeOfDay(Instant instant) {
+  public static String formatTimeOfDay(Instant instant) {
     return TIME_OF_DAY.format(instant);
   }
 
   /** Formats an instant to the second, such as {@code 2027-03-04T10:05:00Z}. */
-  public static String toTheSecond(Instant instant) {
+  public static String formatInstant(Instant instant) {
     return instant.truncatedTo(ChronoUnit.SECONDS).toString();
   }
 
   /** Formats degrees with up to nine decimals, and never with an exponent. */
-  public static String degrees(double value) {
+  public static String formatDegrees(double value) {
     return BigDecimal.valueOf(Math.round(value * 1e9), 9).stripTrailingZeros().toPlainString();
   }
 
   /** Formats a height so that importing the exported file yields exactly the same value. */
-  static String height(Datum datum, long value) {
+  static String formatHeight(Datum datum, long value) {
     return datum == Datum.STANDARD_PRESSURE && value >= 0 && value % 100 == 0
         ? TypedHeight.flightLevel(value / 100)
         : TypedHeight.write(datum, value);
@@ -48,7 +54,7 @@ public final class ExportText {
    * Replaces control characters, and those that XML cannot represent, with spaces. Characters that
    * override the direction of writing are replaced too, because they could disguise a label.
    */
-  public static String printable(String text) {
+  public static String sanitise(String text) {
     StringBuilder result = new StringBuilder(text.length());
     text.codePoints().forEach(c -> result.appendCodePoint(isPrintable(c) ? c : ' '));
     return result.toString();

@@ -31,19 +31,26 @@ import org.locationtech.jts.simplify.DouglasPeuckerSimplifier;
  */
 public final class Footprints {
   private static final GeometryFactory FACTORY = new GeometryFactory();
-  private static final Envelope WORLD = new Envelope(-180, 180, -90, 90);
+  private static final Envelope WORLD_BOUNDS = new Envelope(-180, 180, -90, 90);
   private static final int CIRCLE_CORNERS = 72;
 
-  /** How far a drawn edge may deviate from its geodesic. This is 50 m in degrees of latitude. */
+  /**
+   * The maximum distance between a drawn edge and the geodesic that it approximates, in degrees.
+   * The value corresponds to about 50 m.
+   */
   private static final double DEVIATION_MAX_DEGREES = 0.000_45;
 
   /**
-   * The length above which an edge is always subdivided. The midpoint test is unreliable for such
-   * edges, because an edge that crosses the equator may not deviate at its midpoint.
+   * The length above which an edge is always subdivided. Shorter edges are subdivided only if their
+   * midpoint is too far from the geodesic. That test is unreliable for long edges, because one that
+   * crosses the equator can meet its geodesic at the midpoint and deviate elsewhere.
    */
-  private static final long UNDIVIDED_EDGE_MAX_MM = 200_000_000;
+  private static final long UNDIVIDED_EDGE_LENGTH_MAX_MM = 200_000_000;
 
-  /** Edges that span less longitude than this stay within {@link #DEVIATION_MAX_DEGREES}. */
+  /**
+   * The span of longitude below which an edge is never subdivided, because it stays within {@link
+   * #DEVIATION_MAX_DEGREES} of its geodesic.
+   */
   private static final double NEGLIGIBLE_SPAN_DEGREES = 0.1;
 
   private static final int SUBDIVISION_DEPTH_MAX = 7;
@@ -60,36 +67,36 @@ public final class Footprints {
   private Footprints() {}
 
   /**
-   * Returns the area of an outline or, if there is a radius, a polygon that encloses the circle
-   * around the first point.
+   * Returns the polygon that has the given corners. If a radius is given, returns instead a polygon
+   * that encloses the circle of that radius around the first point.
    */
-  static Geometry of(List<Long> latLngNanodegrees, @Nullable Long radiusMm) {
+  static Geometry ofOutline(List<Long> latLngNanodegrees, @Nullable Long radiusMm) {
     List<Position> points =
         IntStream.range(0, latLngNanodegrees.size() / 2)
             .mapToObj(
                 i -> new Position(latLngNanodegrees.get(2 * i), latLngNanodegrees.get(2 * i + 1)))
             .toList();
     if (radiusMm == null) {
-      return normalise(polygon(points));
+      return normalise(toPolygon(points));
     }
     long cornerMm = (long) Math.ceil(radiusMm / Math.cos(Math.PI / CIRCLE_CORNERS));
     return normalise(
-        polygon(
+        toPolygon(
             IntStream.range(0, CIRCLE_CORNERS)
                 .mapToObj(i -> points.getFirst().toward(-i * 360_000L / CIRCLE_CORNERS, cornerMm))
                 .toList()));
   }
 
   /** Returns an area that contains the S2 cells with the given tokens. */
-  static Geometry ofCells(List<String> tokens) {
+  static Geometry ofS2Cells(List<String> tokens) {
     List<Geometry> cells =
         tokens.stream()
-            .map(token -> polygon(Cells.corners(S2CellId.fromToken(token).id())))
+            .map(token -> toPolygon(Cells.corners(S2CellId.fromToken(token).id())))
             .toList();
     Geometry widened =
         BufferOp.bufferOp(FACTORY.buildGeometry(cells), CELL_MARGIN_DEGREES, MITRED_JOINS);
     Geometry simplified = DouglasPeuckerSimplifier.simplify(widened, DEVIATION_MAX_DEGREES / 2);
-    return intersection(simplified, FACTORY.toGeometry(WORLD));
+    return intersection(simplified, FACTORY.toGeometry(WORLD_BOUNDS));
   }
 
   static Geometry point(double latDegrees, double lngDegrees) {
@@ -97,7 +104,7 @@ public final class Footprints {
   }
 
   /** Returns an empty geometry, for a feature without a location. */
-  public static Geometry nowhere() {
+  public static Geometry emptyGeometry() {
     return FACTORY.createGeometryCollection();
   }
 
@@ -114,7 +121,7 @@ public final class Footprints {
         .toList();
   }
 
-  private static Geometry polygon(List<Position> corners) {
+  private static Geometry toPolygon(List<Position> corners) {
     List<Coordinate> ring = new ArrayList<>();
     Coordinate first = toCoordinate(corners.getFirst(), 0);
     ring.add(first);
@@ -130,13 +137,13 @@ public final class Footprints {
     }
     Polygon drawn = FACTORY.createPolygon(ring.toArray(Coordinate[]::new));
     Geometry valid = drawn.isValid() ? drawn : GeometryFixer.fix(drawn);
-    if (WORLD.covers(valid.getEnvelopeInternal())) {
+    if (WORLD_BOUNDS.covers(valid.getEnvelopeInternal())) {
       return valid;
     }
     List<Geometry> parts = new ArrayList<>();
     for (int shift = -360; shift <= 360; shift += 360) {
       Geometry shifted = AffineTransformation.translationInstance(shift, 0).transform(valid);
-      parts.addAll(polygonsOf(intersection(shifted, FACTORY.toGeometry(WORLD))));
+      parts.addAll(polygonsOf(intersection(shifted, FACTORY.toGeometry(WORLD_BOUNDS))));
     }
     return OverlayNGRobust.union(parts, FACTORY);
   }
@@ -151,7 +158,7 @@ public final class Footprints {
     if (divisions > 0 && Math.abs(end.x - start.x) > NEGLIGIBLE_SPAN_DEGREES) {
       long lengthMm = from.distanceMm(to);
       Position middle = from.toward(from.initialBearingMillidegrees(to), lengthMm / 2);
-      if (lengthMm > UNDIVIDED_EDGE_MAX_MM
+      if (lengthMm > UNDIVIDED_EDGE_LENGTH_MAX_MM
           || Distance.pointToSegment(toCoordinate(middle, start.x), start, end)
               > DEVIATION_MAX_DEGREES) {
         addEdge(from, middle, divisions - 1, ring);
@@ -172,11 +179,12 @@ public final class Footprints {
         lng + 360 * Math.rint((nearLng - lng) / 360), position.latNanodegrees() / 1e9);
   }
 
-  /** Fills the holes of the polygons, and makes them run anticlockwise. */
+  /** Fills the holes of the polygons, and orders their corners anticlockwise. */
   private static Geometry normalise(Geometry area) {
     List<Polygon> parts = polygonsOf(area);
     if (parts.stream().anyMatch(part -> part.getNumInteriorRing() > 0)) {
-      // A filled hole may overlap other polygons, so the polygons are merged.
+      // Another polygon may lie inside a hole, and would overlap the filled polygon, so all
+      // polygons are merged.
       List<Geometry> filled =
           parts.stream().<Geometry>map(p -> FACTORY.createPolygon(p.getExteriorRing())).toList();
       parts = polygonsOf(OverlayNGRobust.union(filled, FACTORY));

@@ -32,19 +32,19 @@ public record MapFeature(
     OTHER_FLIGHT("flight", 0xffb000),
     CONFLICT("conflict", 0xff2020),
     ZONE("zone", 0xa0a0a0),
-    /** The marker whose label gives the time of the export. */
+    /** A point marker whose label shows the time at which the map was exported. */
     TIME("time", 0xffffff);
 
-    private final String word;
+    private final String externalName;
     private final int rgb;
 
-    Kind(String word, int rgb) {
-      this.word = word;
+    Kind(String externalName, int rgb) {
+      this.externalName = externalName;
       this.rgb = rgb;
     }
 
-    public String word() {
-      return word;
+    public String externalName() {
+      return externalName;
     }
 
     public int rgb() {

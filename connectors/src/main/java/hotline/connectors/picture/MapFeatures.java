@@ -25,19 +25,24 @@ import org.locationtech.jts.geom.Geometry;
 public final class MapFeatures {
   private static final int CACHED_AREAS_MAX = 8_192;
 
-  /** The outlines of sets of cells, which are slow to compute and rarely change. */
+  /**
+   * A cache of the area that each list of S2 cells covers. These areas are slow to compute and
+   * rarely change.
+   */
   private final Map<List<String>, Geometry> areasByCells = new ConcurrentHashMap<>();
 
   /**
-   * Returns the features of one flight: its approximate area, its exact volumes, or both. Another
-   * party may have disclosed only some volumes, so its approximate area is always included.
+   * Returns the features of one flight: its approximate area, its exact volumes, or both. For
+   * another party's flight, the approximate area is always included, because that party may have
+   * disclosed only some of the exact volumes.
    *
    * @param lineMode the node's mode; during an exercise, live flights are labelled with this mode
    *     too
    */
-  public List<MapFeature> ofFlight(
+  public List<MapFeature> featuresOfFlight(
       FlightViews.Notice notice, Precision precision, LineMode lineMode) {
-    List<FlightViews.Volume> volumes = precision.reveals(notice) ? notice.volumes() : List.of();
+    List<FlightViews.Volume> volumes =
+        precision.revealsVolumesOf(notice) ? notice.volumes() : List.of();
     LineMode mode = notice.mode() == LineMode.LIVE ? lineMode : notice.mode();
     List<MapFeature> features = new ArrayList<>();
     if (!notice.own() || volumes.isEmpty()) {
@@ -59,13 +64,13 @@ public final class MapFeatures {
   private MapFeature flightFeature(
       FlightViews.Notice notice, FlightViews.@Nullable Volume volume, LineMode mode) {
     FlightViews.Band band = volume == null ? notice.band() : volume.band();
-    String floor = ExportText.height(band.datum(), band.floor());
-    String ceiling = ExportText.height(band.datum(), band.ceiling());
+    String floor = ExportText.formatHeight(band.datum(), band.floor());
+    String ceiling = ExportText.formatHeight(band.datum(), band.ceiling());
     String label = volume == null ? null : notice.label();
     Map<String, String> properties = new LinkedHashMap<>();
     properties.put("reference", notice.reference());
     if (label != null) {
-      properties.put("label", ExportText.marked(mode, label));
+      properties.put("label", ExportText.withModePrefix(mode, label));
     }
     properties.put("party", notice.party());
     properties.put("category", notice.category());
@@ -81,11 +86,11 @@ public final class MapFeatures {
     return new MapFeature(
         "flight-" + notice.entity() + "-" + (volume == null ? "area" : volume.item()),
         notice.own() ? MapFeature.Kind.OWN_FLIGHT : MapFeature.Kind.OTHER_FLIGHT,
-        ExportText.marked(mode, name),
+        ExportText.withModePrefix(mode, name),
         mode,
         volume == null
             ? approximateArea(notice)
-            : Footprints.of(volume.outlineLatLngNanodegrees(), volume.radiusMm()),
+            : Footprints.ofOutline(volume.outlineLatLngNanodegrees(), volume.radiusMm()),
         volume == null
             ? new MapFeature.Period(notice.start(), notice.end())
             : new MapFeature.Period(volume.start(), volume.end()),
@@ -96,15 +101,15 @@ public final class MapFeatures {
     if (areasByCells.size() >= CACHED_AREAS_MAX) {
       areasByCells.clear();
     }
-    return areasByCells.computeIfAbsent(notice.cellTokens(), Footprints::ofCells);
+    return areasByCells.computeIfAbsent(notice.cellTokens(), Footprints::ofS2Cells);
   }
 
   /**
-   * Returns the feature of a conflict between two flights. Its position, heights and times are
-   * derived from exact volumes. Where they may not be revealed or are not known, the feature is the
-   * overlap of the two approximate areas.
+   * Returns the feature of a conflict between two flights. The conflict's position, heights and
+   * times are derived from exact volumes. If they are unknown, or {@code precision} does not allow
+   * them to be revealed, the feature is the overlap of the flights' approximate areas.
    */
-  public MapFeature ofConflict(
+  public MapFeature featureOfConflict(
       FlightViews.Conflict conflict,
       FlightViews.Notice own,
       FlightViews.Notice other,
@@ -123,15 +128,16 @@ public final class MapFeatures {
     if (place == null) {
       Geometry overlap = Footprints.intersection(approximateArea(own), approximateArea(other));
       geometry = overlap.isEmpty() ? approximateArea(own) : overlap;
-      // The period lies between the two middle times. This also covers flights that do not overlap
-      // in time, but conflict because the gap between them is below the separation minimum.
+      // Sort the start and end times of both flights, and use the second and third. If the flights
+      // overlap in time, this period is the overlap. Otherwise, it is the gap between them, which
+      // is a conflict if it is shorter than the separation minimum.
       List<Instant> times =
           Stream.of(own.start(), own.end(), other.start(), other.end()).sorted().toList();
       period = new MapFeature.Period(times.get(1), times.get(2));
     } else {
       FlightViews.Band band = conflict.overlapBand();
-      properties.put("floor", ExportText.height(band.datum(), band.floor()));
-      properties.put("ceiling", ExportText.height(band.datum(), band.ceiling()));
+      properties.put("floor", ExportText.formatHeight(band.datum(), band.floor()));
+      properties.put("ceiling", ExportText.formatHeight(band.datum(), band.ceiling()));
       geometry = Footprints.point(place.latNanodegrees() / 1e9, place.lngNanodegrees() / 1e9);
       period = new MapFeature.Period(conflict.overlapStart(), conflict.overlapEnd());
     }
@@ -142,35 +148,35 @@ public final class MapFeatures {
     return new MapFeature(
         "conflict-" + own.entity() + "-" + other.entity(),
         MapFeature.Kind.CONFLICT,
-        ExportText.marked(mode, name),
+        ExportText.withModePrefix(mode, name),
         mode,
         geometry,
         period,
         properties);
   }
 
-  /** Returns the map feature for a zone that the terms define. */
-  public static MapFeature ofZone(TermsViews.Terms.Zone zone, LineMode mode) {
+  /** Returns the map feature for a zone of airspace that the parties' agreed terms define. */
+  public static MapFeature featureOfZone(TermsViews.Terms.Zone zone, LineMode mode) {
     return new MapFeature(
         "zone-" + zone.zone(),
         MapFeature.Kind.ZONE,
-        ExportText.marked(mode, zone.title().isBlank() ? zone.zone() : zone.title()),
+        ExportText.withModePrefix(mode, zone.title().isBlank() ? zone.zone() : zone.title()),
         mode,
-        Footprints.of(zone.outlineLatLngNanodegrees(), null),
+        Footprints.ofOutline(zone.outlineLatLngNanodegrees(), null),
         null,
         Map.of("reference", zone.zone()));
   }
 
   /**
    * Returns a marker with the given label at the north-west corner of the features. A map viewer
-   * continues to show old data while the node is unreachable, so the export must display its own
-   * time.
+   * continues to show old data while the node is unreachable, so the marker lets the user see when
+   * the data was exported.
    */
   public static MapFeature timeMarker(String label, LineMode mode, List<MapFeature> features) {
     Envelope all = new Envelope();
     features.forEach(each -> all.expandToInclude(each.geometry().getEnvelopeInternal()));
     Geometry corner =
-        all.isNull() ? Footprints.nowhere() : Footprints.point(all.getMaxY(), all.getMinX());
+        all.isNull() ? Footprints.emptyGeometry() : Footprints.point(all.getMaxY(), all.getMinX());
     return new MapFeature("time", MapFeature.Kind.TIME, label, mode, corner, null, Map.of());
   }
 }

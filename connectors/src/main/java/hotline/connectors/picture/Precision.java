@@ -12,12 +12,12 @@ public enum Precision {
   /** Includes the exact volumes and the labels of this party's flights. */
   OWN,
   /**
-   * Includes the same as {@link #OWN}, plus the volumes that other parties have disclosed, and the
-   * positions of conflicts.
+   * Includes the exact volumes and labels of this party's flights, the volumes that other parties
+   * have disclosed, and the positions of conflicts.
    */
   ALL;
 
-  boolean reveals(FlightViews.Notice notice) {
+  boolean revealsVolumesOf(FlightViews.Notice notice) {
     return this == ALL || (this == OWN && notice.own());
   }
 }

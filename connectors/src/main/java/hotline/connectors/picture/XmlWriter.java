@@ -15,25 +15,25 @@ import javax.xml.stream.XMLStreamWriter;
 public final class XmlWriter {
   private static final String DECLARATION = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n";
 
-  private final StringWriter text = new StringWriter().append(DECLARATION);
+  private final StringWriter output = new StringWriter().append(DECLARATION);
   private final XMLStreamWriter xml;
 
   @FunctionalInterface
-  private interface Step {
+  private interface WriteOperation {
     void write() throws XMLStreamException;
   }
 
   public XmlWriter() {
     try {
-      xml = XMLOutputFactory.newDefaultFactory().createXMLStreamWriter(text);
+      xml = XMLOutputFactory.newDefaultFactory().createXMLStreamWriter(output);
     } catch (XMLStreamException e) {
-      throw new IllegalStateException("cannot write XML to memory", e);
+      throw new IllegalStateException("the XML document cannot be written to its buffer", e);
     }
   }
 
   /** Begins an element, which lasts until the matching call of {@link #end}. */
   public XmlWriter begin(String name, String... attributes) {
-    return write(() -> xml.writeStartElement(name)).attributes(attributes);
+    return write(() -> xml.writeStartElement(name)).writeAttributes(attributes);
   }
 
   public XmlWriter end() {
@@ -42,36 +42,39 @@ public final class XmlWriter {
 
   /** Writes an element without content. */
   public XmlWriter empty(String name, String... attributes) {
-    return write(() -> xml.writeEmptyElement(name)).attributes(attributes);
+    return write(() -> xml.writeEmptyElement(name)).writeAttributes(attributes);
   }
 
   /** Writes an element that contains only text. */
   public XmlWriter element(String name, String content, String... attributes) {
     return begin(name, attributes)
-        .write(() -> xml.writeCharacters(ExportText.printable(content)))
+        .write(() -> xml.writeCharacters(ExportText.sanitise(content)))
         .end();
   }
 
-  /** Ends all open elements, and returns the document in UTF-8. Nothing follows the last tag. */
+  /**
+   * Ends all open elements, and returns the document in UTF-8. The document has no trailing line
+   * feed.
+   */
   public byte[] finish() {
     write(xml::writeEndDocument).write(xml::flush);
-    return text.toString().getBytes(StandardCharsets.UTF_8);
+    return output.toString().getBytes(StandardCharsets.UTF_8);
   }
 
-  private XmlWriter attributes(String... attributes) {
+  private XmlWriter writeAttributes(String... attributes) {
     return write(() -> {
       for (int i = 0; i < attributes.length; i += 2) {
-        xml.writeAttribute(attributes[i], ExportText.printable(attributes[i + 1]));
+        xml.writeAttribute(attributes[i], ExportText.sanitise(attributes[i + 1]));
       }
     });
   }
 
-  private XmlWriter write(Step step) {
+  private XmlWriter write(WriteOperation step) {
     try {
       step.write();
       return this;
     } catch (XMLStreamException e) {
-      throw new IllegalStateException("cannot write XML to memory", e);
+      throw new IllegalStateException("the XML document cannot be written to its buffer", e);
     }
   }
 }

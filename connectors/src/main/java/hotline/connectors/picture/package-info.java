@@ -1,6 +1,7 @@
 /**
- * Converts flights, conflicts and zones into flat features for other systems' maps. The map layers
- * and the TAK connector share this code, so that one place decides what an export reveals.
+ * Converts flights, conflicts and zones into two-dimensional features for other systems' maps. The
+ * map layers and the TAK connector share this code, so that one place decides what an export
+ * reveals.
  */
 @NullMarked
 package hotline.connectors.picture;

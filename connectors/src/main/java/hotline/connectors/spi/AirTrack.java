@@ -4,7 +4,8 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One report of an aircraft from the TAK server. A null value was not reported.
+ * One report of an aircraft from the TAK server. A component is null if the report did not include
+ * it.
  *
  * @param uid the identifier that the sender gives the aircraft
  * @param time when the position was valid, according to the sender's clock

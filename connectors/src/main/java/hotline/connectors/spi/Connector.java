@@ -3,8 +3,8 @@ package hotline.connectors.spi;
 import hotline.text.Sentence;
 
 /**
- * A connection to one destination. A connector works on threads of its own, and reports each
- * success and failure to its {@link ConnectorHealth}.
+ * A connection to one destination. A connector works on dedicated threads, and reports each success
+ * and failure to its {@link ConnectorHealth}.
  *
  * <p>Implementations are thread-safe.
  */
@@ -13,12 +13,13 @@ public interface Connector extends AutoCloseable {
   void start();
 
   /**
-   * Sends a message that is marked as a test, and waits a bounded time for the result. The caller
-   * records the result in the connector's health.
+   * Sends a test message to the destination, and waits a bounded time for the result. The caller
+   * records the result in the {@link ConnectorHealth}.
    *
-   * @return a description of what was sent, which claims no more than the destination confirmed
+   * @return a message for the user that describes what was sent and what the destination has
+   *     confirmed
    */
-  Sentence test() throws ConnectorException;
+  Sentence sendTestMessage() throws ConnectorException;
 
   /** Stops the connector. This method must return within about two seconds. */
   @Override

@@ -11,13 +11,16 @@ public final class ConnectorException extends Exception {
 
   private final transient Sentence problem;
 
-  /** Creates an exception whose problem is shown and logged, and so must not contain a secret. */
+  /**
+   * Creates an exception with a description of the problem. The description is displayed and
+   * logged, so it must not contain a secret.
+   */
   public ConnectorException(Sentence problem) {
     super(problem.toString());
     this.problem = problem;
   }
 
-  /** Returns what failed and what to do. */
+  /** Returns a message for the user that describes the failure and how to correct it. */
   public Sentence problem() {
     return problem;
   }

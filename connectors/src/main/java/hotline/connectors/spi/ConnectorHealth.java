@@ -16,13 +16,13 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A connector counts as working only if it has succeeded recently, so a connector whose thread
  * hangs is shown as failing even though it has reported no failure. An idle connector must
- * therefore call {@link #recordContact} more often than {@link #EVIDENCE_AGE_MAX}.
+ * therefore call {@link #recordContact} more often than {@link #LAST_SUCCESS_AGE_MAX}.
  *
  * <p>This class is thread-safe.
  */
 public final class ConnectorHealth {
-  /** How long a success counts as evidence that the connector works. */
-  public static final Duration EVIDENCE_AGE_MAX = Duration.ofMinutes(10);
+  /** How long after its last success a connector is still shown as working. */
+  public static final Duration LAST_SUCCESS_AGE_MAX = Duration.ofMinutes(10);
 
   private static final Duration START_TIMEOUT = Duration.ofMinutes(1);
   private static final Logger LOG = LoggerFactory.getLogger(ConnectorHealth.class);
@@ -33,12 +33,12 @@ public final class ConnectorHealth {
 
   // The following fields are guarded by this object's lock.
   private @Nullable Long lastContactNs;
-  private @Nullable Instant lastSent;
-  private @Nullable Sentence problem;
-  private @Nullable Sentence activity;
-  private long sent;
-  private long failed;
-  private long dropped;
+  private @Nullable Instant lastSentAt;
+  private @Nullable Sentence currentProblem;
+  private @Nullable Sentence activityText;
+  private long sentCount;
+  private long failedCount;
+  private long droppedCount;
 
   public ConnectorHealth(String name, ConnectorHost host) {
     this.name = name;
@@ -49,8 +49,8 @@ public final class ConnectorHealth {
   /** Records that the destination has accepted a message, and clears any problem. */
   public void recordSent() {
     synchronized (this) {
-      sent++;
-      lastSent = host.clock().instant();
+      sentCount++;
+      lastSentAt = host.clock().instant();
     }
     recordContact();
   }
@@ -60,9 +60,9 @@ public final class ConnectorHealth {
     boolean recovered;
     boolean first;
     synchronized (this) {
-      recovered = problem != null;
+      recovered = currentProblem != null;
       first = lastContactNs == null;
-      problem = null;
+      currentProblem = null;
       lastContactNs = host.nanoTime().getAsLong();
     }
     if (recovered) {
@@ -73,13 +73,15 @@ public final class ConnectorHealth {
     }
   }
 
-  /** Records a failed attempt. The problem is shown and logged, and must not contain a secret. */
+  /**
+   * Records a failed attempt. The problem is displayed and logged, so it must not contain a secret.
+   */
   public void recordFailure(Sentence newProblem) {
     boolean changed;
     synchronized (this) {
-      failed++;
-      changed = !newProblem.equals(problem);
-      problem = newProblem;
+      failedCount++;
+      changed = !newProblem.equals(currentProblem);
+      currentProblem = newProblem;
     }
     if (changed) {
       LOG.atWarn()
@@ -92,7 +94,7 @@ public final class ConnectorHealth {
 
   /** Records that a message was discarded before the destination accepted it. */
   public synchronized void recordDropped() {
-    dropped++;
+    droppedCount++;
   }
 
   /**
@@ -102,8 +104,8 @@ public final class ConnectorHealth {
   public void recordActivity(@Nullable Sentence newActivity) {
     boolean changed;
     synchronized (this) {
-      changed = !Objects.equals(newActivity, activity);
-      activity = newActivity;
+      changed = !Objects.equals(newActivity, activityText);
+      activityText = newActivity;
     }
     if (changed) {
       host.onChange().run();
@@ -117,14 +119,16 @@ public final class ConnectorHealth {
     boolean silent =
         age == null
             ? nowNs - startedNs > START_TIMEOUT.toNanos()
-            : age.compareTo(EVIDENCE_AGE_MAX) > 0;
-    Sentence shown = problem == null && silent ? Sentence.of("connector.problem.silent") : problem;
+            : age.compareTo(LAST_SUCCESS_AGE_MAX) > 0;
+    Sentence shown =
+        currentProblem == null && silent ? Sentence.of("connector.problem.silent") : currentProblem;
     ConnectorState state =
         shown != null
             ? ConnectorState.FAILING
             : age == null ? ConnectorState.STARTING : ConnectorState.WORKING;
     Long ageMs = age == null ? null : age.toMillis();
     return new ConnectorStatus(
-        name, kind, destination, state, shown, ageMs, lastSent, sent, failed, dropped, activity);
+        name, kind, destination, state, shown, ageMs, lastSentAt, sentCount, failedCount,
+            droppedCount, activityText);
   }
 }

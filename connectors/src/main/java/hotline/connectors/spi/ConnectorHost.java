@@ -13,12 +13,13 @@ import java.util.function.Supplier;
 /**
  * The services that a node provides to all of its connectors.
  *
- * @param alarmList the alarms that appear only on the officer's to-do list, and not in the API
+ * @param alarmList the alarms that appear only on the console's to-do list, and not in the API
  * @param clock the wall clock, for timestamps
  * @param nanoTime monotonic time, for delays and ages
  * @param stateFolder the folder in which the connectors store their state
- * @param publicUrl returns the URL at which users reach the node's pages, if one is configured
- * @param onChange is run when a connector's state changes, so that open pages are refreshed
+ * @param publicUrl returns the URL at which users reach the node's web console, if one is
+ *     configured
+ * @param onChange is run when a connector's state changes, so that open console pages are refreshed
  * @param trackRelays returns the relay to which the connector with a given name passes air tracks
  */
 public record ConnectorHost(

@@ -3,7 +3,7 @@ package hotline.connectors.spi;
 /**
  * The validated settings of one connector, including the contents of the files that they name.
  *
- * <p>Implementations must define {@code equals}, because a reload restarts only the connectors
+ * <p>Implementations must override {@code equals}, because a reload restarts only the connectors
  * whose settings have changed. Their {@code toString} must not reveal a secret.
  */
 public interface ConnectorSettings {

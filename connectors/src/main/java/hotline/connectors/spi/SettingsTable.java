@@ -35,12 +35,12 @@ public final class SettingsTable {
     this.dataFolder = dataFolder;
   }
 
-  /** Returns the exception that reports an invalid value. */
+  /** Returns an exception that reports an invalid setting, with advice on how to correct it. */
   public static IllegalArgumentException invalid(String key, String remedy) {
     return new IllegalArgumentException(key + ": " + remedy);
   }
 
-  private <T> Optional<T> value(String key, Class<T> type, String remedy) {
+  private <T> Optional<T> typedValue(String key, Class<T> type, String remedy) {
     knownKeys.add(key);
     Object value = values.get(key);
     if (value != null && !type.isInstance(value)) {
@@ -50,12 +50,12 @@ public final class SettingsTable {
   }
 
   public Optional<String> string(String key) {
-    return value(key, String.class, "give a string in quotes");
+    return typedValue(key, String.class, "give a string in quotes");
   }
 
   /**
-   * Returns a required string setting. {@code example} is shown in the error message if it is
-   * missing.
+   * Returns a required string setting. If the setting is missing, the error message shows {@code
+   * example} as a sample value.
    */
   public String requiredString(String key, String example) {
     return string(key)
@@ -64,12 +64,12 @@ public final class SettingsTable {
   }
 
   public boolean flag(String key, boolean defaultValue) {
-    return value(key, Boolean.class, "give true or false").orElse(defaultValue);
+    return typedValue(key, Boolean.class, "give true or false").orElse(defaultValue);
   }
 
   public Optional<List<String>> strings(String key) {
     String remedy = "give a list of strings, like [\"a\", \"b\"]";
-    Optional<List<?>> list = value(key, List.class, remedy).map(each -> (List<?>) each);
+    Optional<List<?>> list = typedValue(key, List.class, remedy).map(each -> (List<?>) each);
     if (list.isPresent() && !list.get().stream().allMatch(String.class::isInstance)) {
       throw invalid(key, remedy);
     }
@@ -84,7 +84,7 @@ public final class SettingsTable {
     String remedy =
         "give a duration from %d s to %d s in quotes, like \"30s\" or \"5min\""
             .formatted(min.toSeconds(), max.toSeconds());
-    Optional<String> text = value(key, String.class, remedy);
+    Optional<String> text = typedValue(key, String.class, remedy);
     Optional<Duration> duration;
     try {
       duration = text.map(each -> Duration.ofMillis(TypedDuration.us(each) / 1_000));
@@ -122,12 +122,15 @@ public final class SettingsTable {
   private Path requireRegularFile(String name) throws IOException {
     Path file = dataFolder.resolve(name);
     if (!Files.isRegularFile(file)) {
-      throw new IOException("not a regular file");
+      throw new IOException("the setting does not name a regular file");
     }
     return file;
   }
 
-  /** Returns a secret that is given as {@code KEY}, or in the file that {@code KEY-file} names. */
+  /**
+   * Returns a secret that is either the value of the setting {@code key}, or the contents of the
+   * file that the setting {@code key + "-file"} names.
+   */
   public Optional<Secret> secret(String key) {
     String fileKey = key + "-file";
     Optional<String> inline = string(key);

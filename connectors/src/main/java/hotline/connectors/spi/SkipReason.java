@@ -10,11 +10,11 @@ public enum SkipReason {
   NO_PLACE,
   /** The event describes something other than an aircraft, such as a person or a drawing. */
   NOT_AIR_TRACK,
-  /** The event was past its stale time when it arrived. */
+  /** The event had already expired when it arrived, according to its {@code stale} attribute. */
   EXPIRED,
-  /** A Hotline node sent the event. */
+  /** A Hotline node sent the event, so it is ignored. */
   OWN_EVENT,
-  /** The track belongs to an exercise or a simulation, and this node is live. */
+  /** The track belongs to an exercise or a simulation, and this node is in live mode. */
   NO_AIRCRAFT;
 
   /**

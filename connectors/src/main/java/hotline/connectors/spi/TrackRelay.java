@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * Passes air tracks from the TAK connection to the traffic feed. The two have different lifetimes,
- * so both hold this object, which lasts as long as the node. Tracks that arrive while nobody is
- * subscribed are discarded.
+ * Passes air tracks from the TAK connection to the traffic feed. The connection and the feed can be
+ * restarted independently, so they communicate through this object, which exists as long as the
+ * node runs. Tracks that arrive while nobody is subscribed are discarded.
  *
  * <p>This class is thread-safe.
  */
@@ -30,7 +30,10 @@ public final class TrackRelay {
   private final List<Listener> listeners = new CopyOnWriteArrayList<>();
   private boolean connected;
 
-  /** Adds a listener. If the server is connected, the listener is notified of that at once. */
+  /**
+   * Adds a listener. If the TAK server is already connected, the listener's {@code onConnected} is
+   * called at once.
+   */
   public synchronized void subscribe(Listener listener) {
     listeners.add(listener);
     if (connected) {
@@ -52,7 +55,10 @@ public final class TrackRelay {
     listeners.forEach(listener -> listener.onFailure(reason));
   }
 
-  /** Records that the connector was closed on purpose, which is not a fault of the feed. */
+  /**
+   * Records that the connector was closed deliberately. The listeners are not notified, because
+   * this is not a failure.
+   */
   public synchronized void reportClosed() {
     connected = false;
   }

@@ -16,7 +16,7 @@ import org.locationtech.jts.geom.Point;
 /**
  * Encodes the Cursor on Target (CoT) events that the node sends to a TAK server. Each is an XML
  * declaration, a line feed and one element, with nothing after it, because some servers misread a
- * trailing line feed. No event marks anything as hostile.
+ * trailing line feed. No event uses the CoT affiliation "hostile".
  *
  * <p>This class is immutable.
  */
@@ -24,30 +24,30 @@ final class CotEvents {
   /** The prefix of every uid that a node generates. It lets a node ignore Hotline's own events. */
   static final String UID_PREFIX = "hotline.";
 
-  /** How long an event is valid unless it is renewed. */
+  /** How long a CoT event remains valid unless it is sent again. */
   static final Duration LIFETIME = Duration.ofMinutes(5);
 
   private static final String UNKNOWN_VALUE = "9999999";
   private static final String SHAPE_TYPE = "u-d-f";
   private static final String SENDER_TYPE = "a-f-G";
-  private static final String ALL_ROOMS = "All Chat Rooms";
+  private static final String ALL_CHAT_ROOMS = "All Chat Rooms";
   private static final DateTimeFormatter TIME_FORMAT =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'", Locale.ROOT)
           .withZone(ZoneOffset.UTC);
 
   private final String senderUid;
   private final String callsign;
-  private final Position station;
+  private final Position defaultPosition;
 
   /**
    * Creates an encoder for the events of the given party.
    *
-   * @param station the default position, for events that have none
+   * @param defaultPosition the position to use for events that have no position
    */
-  CotEvents(String party, Position station) {
+  CotEvents(String party, Position defaultPosition) {
     this.senderUid = UID_PREFIX + party;
     this.callsign = "HOTLINE " + party;
-    this.station = station;
+    this.defaultPosition = defaultPosition;
   }
 
   /** Returns the CoT uid for this party's shape or emergency with the given name. */
@@ -55,22 +55,24 @@ final class CotEvents {
     return senderUid + "." + name;
   }
 
-  byte[] shape(TakItem.Shape shape, Instant now) {
+  byte[] encodeShape(TakItem.Shape shape, Instant now) {
     Instant renewBy = now.plus(LIFETIME);
     Instant stale =
         shape.end().isAfter(now) && shape.end().isBefore(renewBy) ? shape.end() : renewBy;
     Point centre = shape.outline().getInteriorPoint();
     XmlWriter xml =
-        begin(
+        beginEvent(
             shape.identity().uid(),
             SHAPE_TYPE,
             shape.identity().mode(),
             Position.ofDegrees(centre.getY(), centre.getX()),
             now,
             stale);
-    // The ring repeats its first corner, which distinguishes an area from a line.
+    // The outline repeats its first corner at the end, so that TAK clients draw a closed area
+    // instead of a line.
     for (Coordinate corner : shape.outline().getCoordinates()) {
-      xml.empty("link", "point", ExportText.degrees(corner.y) + "," + ExportText.degrees(corner.x));
+      xml.empty("link", "point",
+          ExportText.formatDegrees(corner.y) + "," + ExportText.formatDegrees(corner.x));
     }
     return xml.empty("contact", "callsign", shape.label())
         .empty("strokeColor", "value", Integer.toString(0xff000000 | shape.rgb()))
@@ -81,18 +83,21 @@ final class CotEvents {
         .finish();
   }
 
-  /** Encodes the removal of a shape. Clients would otherwise show it even after it is stale. */
-  byte[] removal(TakItem.Identity shape, Instant now) {
-    return begin(shape.uid() + ".delete", "t-x-d-d", shape.mode(), station, now)
+  /**
+   * Encodes an event that deletes a shape. Without this event, TAK clients would continue to show
+   * the shape even after it has expired.
+   */
+  byte[] encodeShapeRemoval(TakItem.Identity shape, Instant now) {
+    return beginEvent(shape.uid() + ".delete", "t-x-d-d", shape.mode(), defaultPosition, now)
         .empty("link", "uid", shape.uid(), "type", SHAPE_TYPE, "relation", "none")
         .empty("__forcedelete")
         .finish();
   }
 
-  byte[] emergency(TakItem.Emergency emergency, Instant now) {
+  byte[] encodeEmergency(TakItem.Emergency emergency, Instant now) {
     TakItem.Identity identity = emergency.identity();
-    Position position = Objects.requireNonNullElse(emergency.position(), station);
-    return begin(identity.uid(), "b-a-o-tbl", identity.mode(), position, now)
+    Position position = Objects.requireNonNullElse(emergency.position(), defaultPosition);
+    return beginEvent(identity.uid(), "b-a-o-tbl", identity.mode(), position, now)
         .empty("link", "uid", senderUid, "type", SENDER_TYPE, "relation", "p-p")
         .empty("contact", "callsign", identity.title())
         .element("emergency", identity.title(), "type", "911 Alert")
@@ -100,52 +105,54 @@ final class CotEvents {
         .finish();
   }
 
-  byte[] cancellation(TakItem.Identity emergency, Instant now) {
-    return begin(emergency.uid(), "b-a-o-can", emergency.mode(), station, now)
+  byte[] encodeCancellation(TakItem.Identity emergency, Instant now) {
+    return beginEvent(emergency.uid(), "b-a-o-can", emergency.mode(), defaultPosition, now)
         .element("emergency", emergency.title(), "cancel", "true")
         .finish();
   }
 
   /**
-   * Encodes a message to all chat rooms.
+   * Encodes a chat message that is addressed to all TAK chat rooms.
    *
    * @param id the id by which clients recognise a message that is sent again
-   * @param text the text, which must already be marked with the mode
+   * @param text the message's text; outside live mode, the caller must already have prefixed it
+   *     with {@code EXERCISE} or {@code TEST}
    */
-  byte[] chat(String id, String text, LineMode mode, Instant now) {
-    String uid = String.join(".", "GeoChat", senderUid, ALL_ROOMS, id);
-    return begin(uid, "b-t-f", mode, station, now)
+  byte[] encodeChat(String id, String text, LineMode mode, Instant now) {
+    String uid = String.join(".", "GeoChat", senderUid, ALL_CHAT_ROOMS, id);
+    return beginEvent(uid, "b-t-f", mode, defaultPosition, now)
         .begin(
             "__chat",
             "id",
-            ALL_ROOMS,
+            ALL_CHAT_ROOMS,
             "chatroom",
-            ALL_ROOMS,
+            ALL_CHAT_ROOMS,
             "senderCallsign",
             callsign,
             "messageId",
             id,
             "groupOwner",
             "false")
-        .empty("chatgrp", "id", ALL_ROOMS, "uid0", senderUid, "uid1", ALL_ROOMS)
+        .empty("chatgrp", "id", ALL_CHAT_ROOMS, "uid0", senderUid, "uid1", ALL_CHAT_ROOMS)
         .end()
         .empty("link", "uid", senderUid, "type", SENDER_TYPE, "relation", "p-p")
         .element(
-            "remarks", text, "source", senderUid, "to", ALL_ROOMS, "time", TIME_FORMAT.format(now))
+            "remarks", text, "source", senderUid, "to", ALL_CHAT_ROOMS, "time",
+                TIME_FORMAT.format(now))
         .finish();
   }
 
-  byte[] ping(LineMode mode, Instant now) {
-    return begin(senderUid + "-ping", "t-x-c-t", mode, station, now).finish();
+  byte[] encodePing(LineMode mode, Instant now) {
+    return beginEvent(senderUid + "-ping", "t-x-c-t", mode, defaultPosition, now).finish();
   }
 
-  private static XmlWriter begin(
+  private static XmlWriter beginEvent(
       String uid, String type, LineMode mode, Position position, Instant now) {
-    return begin(uid, type, mode, position, now, now.plus(LIFETIME));
+    return beginEvent(uid, type, mode, position, now, now.plus(LIFETIME));
   }
 
   /** Starts an event, and returns the writer with the {@code detail} element open. */
-  private static XmlWriter begin(
+  private static XmlWriter beginEvent(
       String uid, String type, LineMode mode, Position position, Instant now, Instant stale) {
     String opex =
         switch (mode) {
@@ -175,9 +182,9 @@ final class CotEvents {
         .empty(
             "point",
             "lat",
-            ExportText.degrees(position.latNanodegrees() / 1e9),
+            ExportText.formatDegrees(position.latNanodegrees() / 1e9),
             "lon",
-            ExportText.degrees(position.lngNanodegrees() / 1e9),
+            ExportText.formatDegrees(position.lngNanodegrees() / 1e9),
             "hae",
             UNKNOWN_VALUE,
             "ce",

@@ -10,8 +10,9 @@ import java.util.regex.Pattern;
  * Splits the byte stream from a TAK server into events. The stream is not an XML document, so it is
  * split at the tags {@code <event} and {@code </event>}, and each piece is parsed alone.
  *
- * <p>Every start tag begins a new piece, so broken input never hides a later event. The result does
- * not depend on how the stream is divided into chunks. This class is not thread-safe.
+ * <p>Every start tag begins a new piece, so malformed input never prevents a later event from being
+ * read. The result does not depend on how the stream is divided into chunks. This class is not
+ * thread-safe.
  */
 final class CotFramer {
   static final int EVENT_BYTES_MAX = 1 << 20;
@@ -32,15 +33,15 @@ final class CotFramer {
     DISCARDING
   }
 
-  private final Consumer<String> events;
-  private final Consumer<SkipReason> skipped;
+  private final Consumer<String> eventConsumer;
+  private final Consumer<SkipReason> skipReasonConsumer;
   private byte[] buffer = new byte[4_096];
   private int length;
   private State state = State.BETWEEN_EVENTS;
 
-  CotFramer(Consumer<String> events, Consumer<SkipReason> skipped) {
-    this.events = events;
-    this.skipped = skipped;
+  CotFramer(Consumer<String> eventConsumer, Consumer<SkipReason> skipReasonConsumer) {
+    this.eventConsumer = eventConsumer;
+    this.skipReasonConsumer = skipReasonConsumer;
   }
 
   void accept(byte[] bytes, int count) {
@@ -50,22 +51,22 @@ final class CotFramer {
   }
 
   private void accept(byte next) {
-    if (isWhiteSpace(next) && endsWith(END_TAG)) {
+    if (isWhiteSpace(next) && bufferEndsWith(END_TAG)) {
       return; // XML allows white space between the name of an end tag and its bracket.
     }
-    boolean endsEvent = next == '>' && endsWith(END_TAG);
-    if ((next == '>' || isWhiteSpace(next)) && endsWith(START_TAG)) {
+    boolean endsEvent = next == '>' && bufferEndsWith(END_TAG);
+    if ((next == '>' || isWhiteSpace(next)) && bufferEndsWith(START_TAG)) {
       if (state == State.IN_EVENT
           || (state == State.BETWEEN_EVENTS
               && !PREAMBLE.matcher(decode(length - START_TAG.length)).matches())) {
-        skipped.accept(SkipReason.MALFORMED);
+        skipReasonConsumer.accept(SkipReason.MALFORMED);
       }
-      retainLast(START_TAG.length);
+      retainLastBytes(START_TAG.length);
       state = State.IN_EVENT;
     } else if (length == EVENT_BYTES_MAX) {
-      skipped.accept(SkipReason.TOO_LONG);
+      skipReasonConsumer.accept(SkipReason.TOO_LONG);
       // Retain the last few bytes, because they may be the beginning of a tag.
-      retainLast(END_TAG.length);
+      retainLastBytes(END_TAG.length);
       state = State.DISCARDING;
     }
     if (length == buffer.length) {
@@ -74,9 +75,9 @@ final class CotFramer {
     buffer[length++] = next;
     if (endsEvent) {
       if (state == State.IN_EVENT) {
-        events.accept(decode(length));
+        eventConsumer.accept(decode(length));
       } else if (state == State.BETWEEN_EVENTS) {
-        skipped.accept(SkipReason.MALFORMED);
+        skipReasonConsumer.accept(SkipReason.MALFORMED);
       }
       length = 0;
       state = State.BETWEEN_EVENTS;
@@ -95,12 +96,12 @@ final class CotFramer {
     return new String(buffer, 0, count, StandardCharsets.UTF_8);
   }
 
-  private boolean endsWith(byte[] tag) {
+  private boolean bufferEndsWith(byte[] tag) {
     return length >= tag.length
         && Arrays.equals(buffer, length - tag.length, length, tag, 0, tag.length);
   }
 
-  private void retainLast(int count) {
+  private void retainLastBytes(int count) {
     System.arraycopy(buffer, length - count, buffer, 0, count);
     length = count;
   }

@@ -24,17 +24,18 @@ import org.jspecify.annotations.Nullable;
  * or entity is ever resolved. This class is not thread-safe.
  */
 final class CotParser {
-  private static final Pattern AIR_TYPE = Pattern.compile("a-.-A(-.*)?");
+  private static final Pattern AIRCRAFT_TYPE_PATTERN = Pattern.compile("a-.-A(-.*)?");
   private static final Pattern EXCESS_DECIMALS = Pattern.compile("(\\.\\d{9})\\d+");
   private static final int VALUE_LENGTH_MAX = 256;
 
   /**
-   * The smallest magnitude that means "unknown". Senders write 9999999 or 999999 for such values.
+   * The magnitude at or above which a number in a CoT event is treated as unknown. Senders write
+   * 9999999 or 999999 for an unknown value.
    */
   private static final double UNKNOWN_VALUE_THRESHOLD = 999_999;
 
   /** The elements whose attributes are read, by their depth in the event. */
-  private static final List<Set<String>> READ_ELEMENTS =
+  private static final List<Set<String>> PARSED_ELEMENTS_BY_DEPTH =
       List.of(Set.of("event"), Set.of("point"), Set.of("contact", "track", "__adsb"));
 
   /** The result of parsing an event: an air track, a skipped event or a control event. */
@@ -44,12 +45,15 @@ final class CotParser {
 
   record Skipped(SkipReason reason) implements Result {}
 
-  /** An event about the connection itself, such as the answer to a ping. */
+  /** A control event that concerns the connection to the server, such as the response to a ping. */
   record Control(boolean answersPing) implements Result {}
 
   private final XMLInputFactory factory = newInputFactory();
 
-  /** Returns a factory for XML from an untrusted source. */
+  /**
+   * Returns an XML parser factory that is safe for untrusted input, because it resolves no DTDs or
+   * external entities.
+   */
   static XMLInputFactory newInputFactory() {
     XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
     factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
@@ -59,13 +63,13 @@ final class CotParser {
   }
 
   /**
-   * Interprets an event that arrived at the given time.
+   * Parses a CoT event that arrived at the given time.
    *
    * @param mode the node's mode; a live node ignores the tracks of exercises and simulations
    */
   Result parse(String event, Instant now, LineMode mode) {
     try {
-      return interpret(readAttributes(event), now, mode);
+      return toResult(readAttributes(event), now, mode);
     } catch (XMLStreamException | DateTimeException | MissingResourceException e) {
       // The JDK's XML parser throws MissingResourceException for errors that have no message text.
       return new Skipped(SkipReason.MALFORMED);
@@ -82,7 +86,8 @@ final class CotParser {
       if (token == XMLStreamConstants.END_ELEMENT) {
         depth--;
       } else if (token == XMLStreamConstants.START_ELEMENT) {
-        if (depth < READ_ELEMENTS.size() && READ_ELEMENTS.get(depth).contains(xml.getLocalName())) {
+        if (depth < PARSED_ELEMENTS_BY_DEPTH.size()
+            && PARSED_ELEMENTS_BY_DEPTH.get(depth).contains(xml.getLocalName())) {
           for (int i = 0; i < xml.getAttributeCount(); i++) {
             if (xml.getAttributeValue(i).length() <= VALUE_LENGTH_MAX) {
               values.putIfAbsent(
@@ -97,7 +102,7 @@ final class CotParser {
     return values;
   }
 
-  private static Result interpret(Map<String, String> values, Instant now, LineMode mode) {
+  private static Result toResult(Map<String, String> values, Instant now, LineMode mode) {
     String uid = values.getOrDefault("event.uid", "");
     String type = values.getOrDefault("event.type", "");
     if (type.startsWith("t-x-c-t") || type.startsWith("t-x-takp")) {
@@ -109,7 +114,7 @@ final class CotParser {
     if (uid.startsWith(CotEvents.UID_PREFIX)) {
       return new Skipped(SkipReason.OWN_EVENT);
     }
-    if (!AIR_TYPE.matcher(type).matches()) {
+    if (!AIRCRAFT_TYPE_PATTERN.matcher(type).matches()) {
       return new Skipped(SkipReason.NOT_AIR_TRACK);
     }
     if (mode == LineMode.LIVE && values.getOrDefault("event.opex", "").matches("(?is)[es].*")) {
@@ -120,7 +125,7 @@ final class CotParser {
     }
     Double lat = parseNumber(values.get("point.lat"));
     Double lng = parseNumber(values.get("point.lon"));
-    // Senders without a fix report 0°, 0°.
+    // A sender that has no position fix reports latitude 0 and longitude 0.
     if (lat == null
         || lng == null
         || Math.abs(lat) > 90
@@ -137,8 +142,8 @@ final class CotParser {
             values.get("contact.callsign"),
             lat,
             lng,
-            // Some senders write zero for an unknown height. Taken literally, it would make the
-            // aircraft appear clear of all others.
+            // Some senders write zero for an unknown height. If zero were used as the height, the
+            // aircraft would seem to be far below all others, and no conflict would be detected.
             hae == null || hae == 0 ? null : hae,
             parseNumber(values.get("__adsb.alt_baro")),
             course == null || course < 0 || course > 360 ? null : course,

@@ -20,8 +20,8 @@ import javax.xml.stream.XMLStreamReader;
 /**
  * The zip file with which a TAK administrator sets up a client. It contains the client's
  * certificate, the trust store, and a file of preferences that names both and gives their
- * passwords. The server's address in it is ignored, because destinations come only from the node's
- * settings file.
+ * passwords. The server address in the preferences is ignored, because destinations come only from
+ * the node's settings file.
  */
 final class DataPackage {
   private static final int FILES_MAX = 64;
@@ -33,7 +33,10 @@ final class DataPackage {
    */
   private final Map<String, byte[]> filesByName = new TreeMap<>();
 
-  /** The preferences by their keys, without the number that some packages append to them. */
+  /**
+   * The entries of the package's preference files. The suffix {@code 0}, which some packages append
+   * to each key, is removed.
+   */
   private final Map<String, String> preferences = new HashMap<>();
 
   private int fileCount;
@@ -61,7 +64,7 @@ final class DataPackage {
       for (ZipEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
         byte[] bytes = in.readNBytes(FILE_BYTES_MAX + 1);
         if (++fileCount > FILES_MAX || bytes.length > FILE_BYTES_MAX) {
-          throw new IOException("the package is too large");
+          throw new IOException("the TAK data package is too large");
         }
         String name = fileName(entry.getName());
         if (name.startsWith("._")) {

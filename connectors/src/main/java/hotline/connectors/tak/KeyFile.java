@@ -53,9 +53,10 @@ record KeyFile(@Nullable PrivateKey key, List<X509Certificate> certificates) {
       if (text.contains("-----BEGIN ")) {
         return readPem(text, password.toCharArray());
       }
-      KeyFile file = readStore(bytes, password.toCharArray());
-      // The JDK ignores certificates that have neither a key nor its own trust attribute. OpenSSL,
-      // with which TAK Server makes its trust stores, does not write that attribute.
+      KeyFile file = readKeyStore(bytes, password.toCharArray());
+      // The JDK's key store ignores a certificate that has neither a private key nor the
+      // JDK-specific "trusted" attribute. TAK Server creates its trust stores with OpenSSL, which
+      // does not write that attribute, so such files are read with Bouncy Castle.
       return file.certificates.isEmpty()
           ? readCertificateBags(bytes, password.toCharArray())
           : file;
@@ -73,7 +74,7 @@ record KeyFile(@Nullable PrivateKey key, List<X509Certificate> certificates) {
     }
   }
 
-  private static KeyFile readStore(byte[] bytes, char[] password)
+  private static KeyFile readKeyStore(byte[] bytes, char[] password)
       throws IOException, GeneralSecurityException {
     KeyStore store = KeyStore.getInstance("PKCS12");
     store.load(new ByteArrayInputStream(bytes), password);
@@ -85,13 +86,13 @@ record KeyFile(@Nullable PrivateKey key, List<X509Certificate> certificates) {
       if (key == null && chain != null && store.getKey(alias, password) instanceof PrivateKey own) {
         key = own;
         for (Certificate each : chain) {
-          certificates.add(decode(each.getEncoded()));
+          certificates.add(decodeCertificate(each.getEncoded()));
         }
       }
     }
     for (String alias : aliases) {
       if (store.isCertificateEntry(alias)) {
-        certificates.add(decode(store.getCertificate(alias).getEncoded()));
+        certificates.add(decodeCertificate(store.getCertificate(alias).getEncoded()));
       }
     }
     return new KeyFile(key, certificates);
@@ -110,7 +111,7 @@ record KeyFile(@Nullable PrivateKey key, List<X509Certificate> certificates) {
               : new PKCS12SafeBagFactory(content);
       for (PKCS12SafeBag bag : bags.getSafeBags()) {
         if (bag.getBagValue() instanceof X509CertificateHolder holder) {
-          certificates.add(decode(holder.getEncoded()));
+          certificates.add(decodeCertificate(holder.getEncoded()));
         }
       }
     }
@@ -124,9 +125,10 @@ record KeyFile(@Nullable PrivateKey key, List<X509Certificate> certificates) {
     try (PEMParser parser = new PEMParser(new StringReader(text))) {
       for (Object block = parser.readObject(); block != null; block = parser.readObject()) {
         switch (block) {
-          case X509CertificateHolder holder -> certificates.add(decode(holder.getEncoded()));
+          case X509CertificateHolder holder ->
+              certificates.add(decodeCertificate(holder.getEncoded()));
           case X509TrustedCertificateBlock trusted ->
-              certificates.add(decode(trusted.getCertificateHolder().getEncoded()));
+              certificates.add(decodeCertificate(trusted.getCertificateHolder().getEncoded()));
           case PrivateKeyInfo plain -> keys.add(plain);
           case PEMKeyPair pair -> keys.add(pair.getPrivateKeyInfo());
           case PEMEncryptedKeyPair pair -> {
@@ -149,7 +151,7 @@ record KeyFile(@Nullable PrivateKey key, List<X509Certificate> certificates) {
         certificates);
   }
 
-  private static X509Certificate decode(byte[] encoded) throws GeneralSecurityException {
+  private static X509Certificate decodeCertificate(byte[] encoded) throws GeneralSecurityException {
     return (X509Certificate)
         CertificateFactory.getInstance("X.509")
             .generateCertificate(new ByteArrayInputStream(encoded));

@@ -25,11 +25,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One connection to the server, from the attempt to open it until it fails.
+ * One connection to the TAK server, from the attempt to open it until it fails.
  *
  * <p>One thread reads and one writes. The thread that calls {@link #run} supervises both, and
- * closes the socket if no event arrives or a write makes no progress. An open socket proves
- * nothing, so the connection counts as established only when the first event has arrived.
+ * closes the socket if no event arrives or a write makes no progress. An open socket does not prove
+ * that the server has accepted the client, so the connection counts as established only when the
+ * first event has arrived.
  *
  * <p>This class is thread-safe.
  */
@@ -39,15 +40,19 @@ final class TakConnection {
   private static final int UNANSWERED_PINGS_MAX = 16;
 
   /**
-   * The maximum number of additional pings during a connection test. Responses do not identify
-   * their ping, so they are matched in order. If the server has ignored a ping, only the response
-   * to an additional one can confirm the test.
+   * The maximum number of additional pings during a connection test. A response does not identify
+   * its ping, so each response is matched to the oldest unanswered ping. If the server has ignored
+   * an earlier ping, the response to the test's ping is matched to that earlier one, and a further
+   * ping is needed to confirm the test.
    */
   private static final int EXTRA_TEST_PINGS_MAX = 3;
 
   private static final Duration EXTRA_TEST_PING_INTERVAL = Duration.ofSeconds(1);
 
-  /** The input rate above which reading pauses, so that a flood cannot occupy a processor core. */
+  /**
+   * The input rate above which reading pauses, so that excessive input cannot occupy a processor
+   * core.
+   */
   private static final int READ_BYTES_PER_SECOND_MAX = 4 << 20;
 
   /**
@@ -69,10 +74,10 @@ final class TakConnection {
      * Called when the first event arrives from the server, and then at most once a second while
      * events continue to arrive.
      */
-    void onContact();
+    void onServerResponding();
 
     /** Called after the events for one shape or emergency have been written to the socket. */
-    void onSent();
+    void onItemWritten();
   }
 
   private final TakSettings settings;
@@ -86,17 +91,17 @@ final class TakConnection {
   private final Socket tcpSocket = new Socket();
   private final CotParser parser = new CotParser();
   private final CompletableFuture<Sentence> failure = new CompletableFuture<>();
-  private final AtomicReference<@Nullable Probe> pendingProbe = new AtomicReference<>();
+  private final AtomicReference<@Nullable TestMessage> pendingTestMessage = new AtomicReference<>();
   private final BlockingQueue<CompletableFuture<Boolean>> unansweredPings =
       new ArrayBlockingQueue<>(UNANSWERED_PINGS_MAX);
-  private volatile @Nullable Thread writer;
+  private volatile @Nullable Thread writerThread;
   private volatile boolean established;
   private volatile long lastEventNs = System.nanoTime();
   private volatile long lastWriterActivityNs = System.nanoTime();
   private long lastContactReportNs;
 
   /** A test message, and the future that completes when the server has read it. */
-  private record Probe(String text, CompletableFuture<Boolean> answered) {}
+  private record TestMessage(String text, CompletableFuture<Boolean> answered) {}
 
   TakConnection(
       TakSettings settings,
@@ -128,13 +133,13 @@ final class TakConnection {
         long nowNs = System.nanoTime();
         long silenceNs = timeouts.silence().toNanos();
         if (nowNs - lastEventNs > silenceNs || nowNs - lastWriterActivityNs > silenceNs) {
-          fail(Sentence.of("tak.problem.silent"));
+          closeWithFailure(Sentence.of("tak.problem.silent"));
         }
       }
     } finally {
       close();
     }
-    Thread startedWriter = writer;
+    Thread startedWriter = writerThread;
     if (startedWriter != null) {
       startedWriter.join();
     }
@@ -146,7 +151,7 @@ final class TakConnection {
   }
 
   /** Returns why the connection has failed. */
-  Sentence failure() {
+  Sentence failureReason() {
     return failure.getNow(Sentence.of("tak.problem.closed"));
   }
 
@@ -156,31 +161,32 @@ final class TakConnection {
 
   /** Wakes the writing thread, so that it sends any due events at once. */
   void wake() {
-    Thread current = writer;
+    Thread current = writerThread;
     if (current != null) {
       LockSupport.unpark(current);
     }
   }
 
   /**
-   * Sends a chat message that is followed by a ping. The server reads the stream in order, so its
-   * answer shows that it has read the message.
+   * Sends a test chat message, followed by a ping. The server reads its input in order, so its
+   * response to the ping shows that it has read the chat message.
    *
    * @return a future that yields true when the server has answered, or false if the connection
    *     fails first
    */
-  CompletableFuture<Boolean> probe(String text) {
-    Probe probe = new Probe(text, new CompletableFuture<>());
-    pendingProbe.set(probe);
+  CompletableFuture<Boolean> sendTestMessage(String text) {
+    TestMessage testMessage = new TestMessage(text, new CompletableFuture<>());
+    pendingTestMessage.set(testMessage);
     wake();
-    return probe.answered().applyToEither(failure.thenApply(_ -> false), answered -> answered);
+    return testMessage.answered()
+        .applyToEither(failure.thenApply(_ -> false), answered -> answered);
   }
 
   void close() {
-    fail(Sentence.of("tak.problem.closed"));
+    closeWithFailure(Sentence.of("tak.problem.closed"));
   }
 
-  private void fail(Sentence reason) {
+  private void closeWithFailure(Sentence reason) {
     failure.complete(reason);
     try {
       tcpSocket.close();
@@ -204,15 +210,18 @@ final class TakConnection {
           try {
             task.run();
           } catch (ConnectorException e) {
-            fail(e.problem());
+            closeWithFailure(e.problem());
           } catch (IOException _) {
-            // The server has closed the connection, which is reported below.
+            // The connection has been closed. The finally block reports this.
           } catch (RuntimeException | LinkageError e) {
             LOG.atError().setCause(e).log("the connection to the TAK server failed");
-            fail(Sentence.of("tak.problem.fault"));
+            closeWithFailure(Sentence.of("tak.problem.fault"));
           } finally {
-            // With TLS 1.3, a server rejects a client's certificate only after the handshake.
-            fail(Sentence.of(established ? "tak.problem.closed" : "tak.problem.handshake"));
+            // With TLS 1.3, a server rejects a client's certificate only after the handshake. A
+            // connection that closes before the first event is therefore reported as a failed
+            // handshake.
+            closeWithFailure(
+                Sentence.of(established ? "tak.problem.closed" : "tak.problem.handshake"));
           }
         };
     return Thread.ofPlatform().daemon().name(name).start(guarded);
@@ -220,7 +229,7 @@ final class TakConnection {
 
   private void connectAndRead() throws IOException, ConnectorException {
     SSLSocket socket = TakSocket.connect(tcpSocket, settings, clock.instant());
-    writer = startThread("tak-writer", () -> write(socket.getOutputStream()));
+    writerThread = startThread("tak-writer", () -> runWriteLoop(socket.getOutputStream()));
     InputStream in = socket.getInputStream();
     CotFramer framer = new CotFramer(this::onEvent, relay::reportSkipped);
     byte[] chunk = new byte[16_384];
@@ -265,30 +274,31 @@ final class TakConnection {
     }
     if (first || nowNs - lastContactReportNs >= 1_000_000_000L) {
       lastContactReportNs = nowNs;
-      listener.onContact();
+      listener.onServerResponding();
     }
   }
 
-  private void write(OutputStream out) throws IOException {
-    long lastPingNs = ping(out, new CompletableFuture<>());
+  private void runWriteLoop(OutputStream out) throws IOException {
+    long lastPingNs = sendPing(out, new CompletableFuture<>());
     CompletableFuture<Boolean> testAnswered = CompletableFuture.completedFuture(true);
     int extraPingsLeft = 0;
     while (!failure.isDone()) {
       long nowNs = System.nanoTime();
       lastWriterActivityNs = nowNs;
-      Probe probe = pendingProbe.getAndSet(null);
-      if (probe != null) {
-        out.write(events.chat(UUID.randomUUID().toString(), probe.text(), mode, clock.instant()));
-        lastPingNs = ping(out, probe.answered());
-        testAnswered = probe.answered();
+      TestMessage testMessage = pendingTestMessage.getAndSet(null);
+      if (testMessage != null) {
+        out.write(events.encodeChat(
+            UUID.randomUUID().toString(), testMessage.text(), mode, clock.instant()));
+        lastPingNs = sendPing(out, testMessage.answered());
+        testAnswered = testMessage.answered();
         extraPingsLeft = EXTRA_TEST_PINGS_MAX;
       } else if (!testAnswered.isDone()
           && extraPingsLeft > 0
           && nowNs - lastPingNs >= EXTRA_TEST_PING_INTERVAL.toNanos()) {
         extraPingsLeft--;
-        lastPingNs = ping(out, new CompletableFuture<>());
+        lastPingNs = sendPing(out, new CompletableFuture<>());
       } else if (Math.min(nowNs - lastEventNs, nowNs - lastPingNs) >= timeouts.ping().toNanos()) {
-        lastPingNs = ping(out, new CompletableFuture<>());
+        lastPingNs = sendPing(out, new CompletableFuture<>());
       }
       Optional<TakOutbox.Batch> batch = outbox.takeNext(clock.instant(), nowNs);
       if (batch.isEmpty()) {
@@ -299,15 +309,16 @@ final class TakConnection {
         out.write(event);
       }
       batch.get().onWritten().run();
-      listener.onSent();
+      listener.onItemWritten();
     }
   }
 
   /** Sends a ping, and returns the time at which it did so. */
-  private long ping(OutputStream out, CompletableFuture<Boolean> answered) throws IOException {
-    // Overflow can be ignored: it means that the server answers no pings, so no test can succeed.
+  private long sendPing(OutputStream out, CompletableFuture<Boolean> answered) throws IOException {
+    // If the queue is full, the server is not answering pings. No connection test could succeed
+    // anyway, so this ping need not be tracked.
     var _ = unansweredPings.offer(answered);
-    out.write(events.ping(mode, clock.instant()));
+    out.write(events.encodePing(mode, clock.instant()));
     return System.nanoTime();
   }
 }

@@ -30,10 +30,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Maintains the connection to a TAK server, and the shapes and emergencies that are sent to it.
  *
- * <p>Emergencies and shapes are watched on separate threads, so that computing many shapes never
+ * <p>Emergencies and shapes are polled on separate threads, so that computing many shapes never
  * delays an emergency. Before an item is sent, its identity is persisted, so that it can still be
- * withdrawn if it ends while the node is down. If that write fails, the item is sent all the same,
- * and the connector reports the problem.
+ * withdrawn if it ends while the node is down. If that write fails, the item is still sent, and the
+ * connector reports the problem.
  *
  * <p>This class is thread-safe.
  */
@@ -46,11 +46,11 @@ final class TakConnector implements Connector {
    * The longest interval between two queries of the node. Polling is needed because a volume can
    * expire without the node reporting a change.
    */
-  private static final Duration WATCH_INTERVAL_MAX = Duration.ofSeconds(2);
+  private static final Duration POLL_INTERVAL_MAX = Duration.ofSeconds(2);
 
-  private static final Duration EMERGENCY_INTERVAL_MIN = Duration.ofMillis(100);
-  private static final Duration SHAPE_INTERVAL_MIN = Duration.ofMillis(500);
-  private static final int RETRY_FACTOR_MAX = 8;
+  private static final Duration EMERGENCY_POLL_INTERVAL_MIN = Duration.ofMillis(100);
+  private static final Duration SHAPE_POLL_INTERVAL_MIN = Duration.ofMillis(500);
+  private static final int RETRY_BACKOFF_FACTOR_MAX = 8;
 
   /** The contents of the state file: the items that TAK clients may still be showing. */
   record Stored(Set<TakItem.Identity> possiblyShown) {
@@ -75,12 +75,15 @@ final class TakConnector implements Connector {
   /**
    * The current problems other than connection failures, keyed by the component that reported them.
    */
-  private final Map<String, Sentence> problems = new ConcurrentHashMap<>();
+  private final Map<String, Sentence> problemsBySource = new ConcurrentHashMap<>();
 
-  /** The lock that makes persisting and publishing an item one step. It guards {@link #stored}. */
+  /**
+   * The lock that is held while items are written to the state file and passed to the outbox, so
+   * that both happen atomically. It also guards {@link #persistedItems}.
+   */
   private final Lock publishLock = new ReentrantLock();
 
-  private Set<TakItem.Identity> stored;
+  private Set<TakItem.Identity> persistedItems;
 
   /** The current connection, or the one that failed last. It may not have been opened yet. */
   private volatile TakConnection connection;
@@ -97,8 +100,8 @@ final class TakConnector implements Connector {
     party = line.party();
     events = new CotEvents(party, settings.position());
     picture = new TakPicture(host.api(), settings, events);
-    stored = readStored();
-    outbox = new TakOutbox(events, stored);
+    persistedItems = readPersistedItems();
+    outbox = new TakOutbox(events, persistedItems);
     connection = newConnection();
   }
 
@@ -107,7 +110,7 @@ final class TakConnector implements Connector {
         settings, timeouts, host.clock(), mode, events, outbox, relay, new HealthListener());
   }
 
-  private Set<TakItem.Identity> readStored() {
+  private Set<TakItem.Identity> readPersistedItems() {
     try {
       return stateFile.read().map(Stored::possiblyShown).orElse(Set.of());
     } catch (IOException e) {
@@ -125,8 +128,8 @@ final class TakConnector implements Connector {
 
   @Override
   public void start() {
-    startThread("tak-emergencies", () -> watch(true));
-    startThread("tak-shapes", () -> watch(false));
+    startThread("tak-emergencies", () -> pollAndPublish(true));
+    startThread("tak-shapes", () -> pollAndPublish(false));
     startThread("tak-connection", this::connectRepeatedly);
   }
 
@@ -143,7 +146,7 @@ final class TakConnector implements Connector {
   }
 
   /** Waits for the given time, and returns false if the connector has been closed. */
-  private boolean pause(Duration duration) throws InterruptedException {
+  private boolean sleepUnlessClosed(Duration duration) throws InterruptedException {
     return !closed.await(duration.toNanos(), TimeUnit.NANOSECONDS);
   }
 
@@ -151,12 +154,12 @@ final class TakConnector implements Connector {
     return closed.getCount() == 0;
   }
 
-  private void watch(boolean emergencies) throws InterruptedException {
+  private void pollAndPublish(boolean emergencies) throws InterruptedException {
     String source = emergencies ? "emergencies" : "shapes";
     long seenChanges = -1;
     Duration interval = Duration.ZERO;
-    while (pause(interval)) {
-      seenChanges = host.api().awaitChange(seenChanges, WATCH_INTERVAL_MAX.toMillis());
+    while (sleepUnlessClosed(interval)) {
+      seenChanges = host.api().awaitChange(seenChanges, POLL_INTERVAL_MAX.toMillis());
       if (isClosed()) {
         return;
       }
@@ -168,21 +171,22 @@ final class TakConnector implements Connector {
                 : picture.shapes(host.clock().instant(), mode);
         publish(emergencies, items);
         if (items.isComplete()) {
-          problems.remove(source);
+          problemsBySource.remove(source);
         } else {
-          problems.put(source, Sentence.of("tak.problem.too-many", TakPicture.SHAPES_MAX));
+          problemsBySource.put(source, Sentence.of("tak.problem.too-many", TakPicture.SHAPES_MAX));
         }
       } catch (RuntimeException | LinkageError e) {
-        if (problems.put(source, Sentence.of("tak.problem.fault")) == null) {
+        if (problemsBySource.put(source, Sentence.of("tak.problem.fault")) == null) {
           LOG.atError().setCause(e).log("the {} for the TAK server cannot be computed", source);
         }
       }
       reportActivity();
-      // The pause limits the computation of shapes to a fifth of one processor core.
+      // Sleeping for four times as long as the computation took limits the computation of shapes to
+      // a fifth of one processor core.
       interval =
           emergencies
-              ? EMERGENCY_INTERVAL_MIN
-              : SHAPE_INTERVAL_MIN.plusNanos(4 * (System.nanoTime() - startNs));
+              ? EMERGENCY_POLL_INTERVAL_MIN
+              : SHAPE_POLL_INTERVAL_MIN.plusNanos(4 * (System.nanoTime() - startNs));
     }
   }
 
@@ -194,16 +198,16 @@ final class TakConnector implements Connector {
       }
       Set<TakItem.Identity> possiblyShown = outbox.possiblyShown();
       items.current().forEach(item -> possiblyShown.add(item.identity()));
-      if (!possiblyShown.equals(stored)) {
+      if (!possiblyShown.equals(persistedItems)) {
         try {
           stateFile.write(new Stored(possiblyShown));
-          stored = possiblyShown;
-          problems.remove("disk");
+          persistedItems = possiblyShown;
+          problemsBySource.remove("disk");
         } catch (IOException _) {
-          problems.put("disk", Sentence.of("tak.problem.disk"));
+          problemsBySource.put("disk", Sentence.of("tak.problem.disk"));
         }
       }
-      outbox.replace(emergencies, items.current(), items.hasEnded());
+      outbox.replaceItems(emergencies, items.current(), items.hasEnded());
     } finally {
       publishLock.unlock();
     }
@@ -223,16 +227,17 @@ final class TakConnector implements Connector {
       relay.reportFailure(failure);
       reportActivity();
       retryFactor =
-          current.wasEstablished() ? 1 : Math.clamp(2L * retryFactor, 1, RETRY_FACTOR_MAX);
-      if (pause(timeouts.retry().multipliedBy(retryFactor))) {
+          current.wasEstablished() ? 1 : Math.clamp(2L * retryFactor, 1, RETRY_BACKOFF_FACTOR_MAX);
+      if (sleepUnlessClosed(timeouts.retry().multipliedBy(retryFactor))) {
         connection = newConnection();
       }
     }
   }
 
   /**
-   * Reports successes to the connector's health. They are withheld while another problem exists,
-   * because recording a success would clear that problem.
+   * Reports successful contacts and writes to the {@link ConnectorHealth}. Successes are not
+   * reported while the connector has another problem, such as a disk failure, because recording a
+   * success would remove that problem from the status.
    */
   private final class HealthListener implements TakConnection.Listener {
     /**
@@ -242,21 +247,21 @@ final class TakConnector implements Connector {
     private final AtomicLong uncountedItems = new AtomicLong();
 
     @Override
-    public void onContact() {
-      countSent();
-      problems.values().stream()
+    public void onServerResponding() {
+      recordUncountedItemsAsSent();
+      problemsBySource.values().stream()
           .findFirst()
           .ifPresentOrElse(health::recordFailure, health::recordContact);
     }
 
     @Override
-    public void onSent() {
+    public void onItemWritten() {
       uncountedItems.incrementAndGet();
-      countSent();
+      recordUncountedItemsAsSent();
     }
 
-    private void countSent() {
-      if (problems.isEmpty() && isConnected()) {
+    private void recordUncountedItemsAsSent() {
+      if (problemsBySource.isEmpty() && isConnected()) {
         for (long i = uncountedItems.getAndSet(0); i > 0; i--) {
           health.recordSent();
         }
@@ -275,14 +280,14 @@ final class TakConnector implements Connector {
   }
 
   @Override
-  public Sentence test() throws ConnectorException {
+  public Sentence sendTestMessage() throws ConnectorException {
     String text =
-        ExportText.marked(
+        ExportText.withModePrefix(
             mode, "TEST of the connection from Hotline %s. No action is needed.".formatted(party));
     TakConnection current = connection;
     try {
-      // A connection that is still being opened sends the message as soon as it can.
-      if (current.probe(text).get(TEST_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+      // If the connection is still being opened, the test message is sent once it is open.
+      if (current.sendTestMessage(text).get(TEST_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
         return Sentence.of("tak.test.sent");
       }
     } catch (TimeoutException | ExecutionException _) {
@@ -290,13 +295,13 @@ final class TakConnector implements Connector {
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
-    throw new ConnectorException(current.failure());
+    throw new ConnectorException(current.failureReason());
   }
 
   /**
-   * Stops the connector. It withdraws nothing, because flights and STOPs remain in effect while the
-   * node is down. The threads are not interrupted, because an interrupt during a query could close
-   * the node's files.
+   * Stops the connector. No shape or emergency is withdrawn from the TAK server, because flights
+   * and STOPs remain in effect while the node is down. The threads are not interrupted, because an
+   * interrupt during a query could close a {@code FileChannel} that the whole node shares.
    */
   @Override
   public void close() {

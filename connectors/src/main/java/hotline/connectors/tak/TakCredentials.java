@@ -19,10 +19,10 @@ import javax.net.ssl.TrustManagerFactory;
  * The key and the certificates for mutual TLS with a TAK server.
  *
  * @param chain the client's certificate, followed by its issuers
- * @param trusted the only certificates that may vouch for the server
+ * @param trusted the trust anchors against which the server's certificate is verified
  */
 record TakCredentials(PrivateKey key, List<X509Certificate> chain, Set<X509Certificate> trusted) {
-  /** The password that the tools of TAK Server and taky use unless they are given another. */
+  /** The default password of the key files that the TAK Server and taky servers generate. */
   private static final String DEFAULT_PASSWORD = "atakatak";
 
   /** Loads the client's key, its certificate and the trust store from the files in the settings. */
@@ -66,21 +66,22 @@ record TakCredentials(PrivateKey key, List<X509Certificate> chain, Set<X509Certi
             .or(() -> zip.flatMap(DataPackage::truststore))
             .map(bytes -> KeyFile.read(storeKey, bytes, storePassword, "truststore-password"))
             .map(KeyFile::certificates)
-            .orElseGet(() -> authoritiesAmong(client.certificates()));
+            .orElseGet(() -> filterCaCertificates(client.certificates()));
     if (trusted.isEmpty()) {
       throw SettingsTable.invalid(
           "truststore",
           "name the file with the server's authority, as in truststore = \"truststore-root.p12\"");
     }
-    return new TakCredentials(key, chainOf(client.certificates()), Set.copyOf(trusted));
+    return new TakCredentials(
+        key, buildCertificateChain(client.certificates()), Set.copyOf(trusted));
   }
 
-  private static List<X509Certificate> authoritiesAmong(List<X509Certificate> certificates) {
+  private static List<X509Certificate> filterCaCertificates(List<X509Certificate> certificates) {
     return certificates.stream().filter(each -> each.getBasicConstraints() >= 0).toList();
   }
 
   /** Returns the client's certificate followed by its issuers, omitting unrelated certificates. */
-  private static List<X509Certificate> chainOf(List<X509Certificate> certificates) {
+  private static List<X509Certificate> buildCertificateChain(List<X509Certificate> certificates) {
     List<X509Certificate> chain = new ArrayList<>();
     Optional<X509Certificate> next =
         certificates.stream()
@@ -100,7 +101,7 @@ record TakCredentials(PrivateKey key, List<X509Certificate> chain, Set<X509Certi
   }
 
   /** Returns a context that presents the client's certificate and trusts only {@link #trusted}. */
-  SSLContext newContext() throws GeneralSecurityException, IOException {
+  SSLContext newSslContext() throws GeneralSecurityException, IOException {
     char[] password = DEFAULT_PASSWORD.toCharArray();
     KeyStore own = KeyStore.getInstance("PKCS12");
     own.load(null, null);

@@ -25,13 +25,13 @@ sealed interface TakItem {
       Objects.requireNonNull(title);
     }
 
-    boolean forEmergency() {
+    boolean isForEmergency() {
       return message != null;
     }
   }
 
   /**
-   * One polygon of a flight.
+   * One polygon of a flight's area, as it is drawn on a TAK map.
    *
    * @param rgb the colour as 0xRRGGBB
    * @param end when the volume ends

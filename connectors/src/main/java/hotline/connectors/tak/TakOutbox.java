@@ -21,24 +21,26 @@ import org.jspecify.annotations.Nullable;
  * event.
  *
  * <p>The protocol has no receipts, and a disconnected client misses whatever is sent meanwhile.
- * Every item is therefore renewed, and sent again on each new connection. A withdrawal is repeated
- * until one connection has carried it for the whole {@link CotEvents#LIFETIME}, after which no
- * server still holds the item. Emergencies and their cancellations precede all shapes.
+ * Every item is therefore resent periodically, and sent again on each new connection. A withdrawal
+ * is repeated until it has been sent over a single connection for the duration of {@link
+ * CotEvents#LIFETIME}. By then, the original item has expired on every server. Emergencies and
+ * their cancellations precede all shapes.
  *
  * <p>Times in nanoseconds come from a monotonic clock. This class is thread-safe.
  */
 final class TakOutbox {
-  static final Duration EMERGENCY_RENEWAL = Duration.ofSeconds(30);
-  static final Duration SHAPE_RENEWAL = Duration.ofSeconds(60);
+  static final Duration EMERGENCY_RESEND_INTERVAL = Duration.ofSeconds(30);
+  static final Duration SHAPE_RESEND_INTERVAL = Duration.ofSeconds(60);
 
   /**
-   * The maximum number of withdrawn shapes, and of withdrawn emergencies. The oldest are dropped.
+   * The maximum number of withdrawals that are being repeated. The limit applies separately to
+   * shapes and to emergencies, and the oldest withdrawals are dropped first.
    */
   static final int WITHDRAWALS_MAX = 4_000;
 
   private enum State {
     SHOWN,
-    /** It is not known whether the item still applies, so it is neither renewed nor withdrawn. */
+    /** It is not known whether the item still applies, so it is neither resent nor withdrawn. */
     UNKNOWN,
     WITHDRAWN
   }
@@ -64,17 +66,18 @@ final class TakOutbox {
     }
 
     boolean isDue(long nowNs) {
-      Duration renewal = identity.forEmergency() ? EMERGENCY_RENEWAL : SHAPE_RENEWAL;
+      Duration renewal =
+          identity.isForEmergency() ? EMERGENCY_RESEND_INTERVAL : SHAPE_RESEND_INTERVAL;
       return state != State.UNKNOWN && (!taken || nowNs - lastTakenNs >= renewal.toNanos());
     }
 
     /**
      * Returns whether this entry has priority over {@code other}. Emergencies precede shapes, and
-     * changes precede renewals.
+     * new or changed items precede periodic resends.
      */
-    boolean precedes(Entry other) {
-      if (identity.forEmergency() != other.identity.forEmergency()) {
-        return identity.forEmergency();
+    boolean hasPriorityOver(Entry other) {
+      if (identity.isForEmergency() != other.identity.isForEmergency()) {
+        return identity.isForEmergency();
       }
       if (taken != other.taken) {
         return !taken;
@@ -86,7 +89,7 @@ final class TakOutbox {
   }
 
   /**
-   * The encoded events that show, renew or withdraw one shape or emergency.
+   * The encoded events that show, refresh or withdraw one shape or emergency.
    *
    * @param onWritten to be called once the events have been written to the connection
    */
@@ -111,12 +114,17 @@ final class TakOutbox {
   }
 
   /**
-   * Replaces all emergencies if {@code emergencies} is true, and otherwise all shapes.
+   * Sets the emergencies or the shapes that TAK clients should show. The items of the other type
+   * are not affected.
    *
-   * @param hasEnded returns whether an item that is no longer among {@code current} has certainly
-   *     ended. If not, the item is neither renewed nor withdrawn.
+   * @param emergencies true if {@code current} contains the emergencies, false if it contains the
+   *     shapes
+   * @param current all items of that type that apply now
+   * @param hasEnded tests whether an earlier item that is missing from {@code current} has
+   *     certainly ended. An item that has ended is withdrawn from the clients. For any other
+   *     missing item, nothing is sent.
    */
-  synchronized void replace(
+  synchronized void replaceItems(
       boolean emergencies, List<? extends TakItem> current, Predicate<TakItem.Identity> hasEnded) {
     Set<String> currentUids = new HashSet<>();
     for (TakItem item : current) {
@@ -127,7 +135,7 @@ final class TakOutbox {
       }
     }
     for (Entry entry : List.copyOf(entriesByUid.values())) {
-      if (entry.identity.forEmergency() == emergencies
+      if (entry.identity.isForEmergency() == emergencies
           && entry.state != State.WITHDRAWN
           && !currentUids.contains(entry.identity.uid())) {
         put(entry.identity, hasEnded.test(entry.identity) ? State.WITHDRAWN : State.UNKNOWN, null);
@@ -135,7 +143,7 @@ final class TakOutbox {
     }
     List<Entry> withdrawn =
         entriesByUid.values().stream()
-            .filter(each -> each.identity.forEmergency() == emergencies)
+            .filter(each -> each.identity.isForEmergency() == emergencies)
             .filter(each -> each.state == State.WITHDRAWN)
             .toList();
     withdrawn
@@ -158,7 +166,7 @@ final class TakOutbox {
   /** Returns the emergencies that have not been cancelled. */
   synchronized List<TakItem.Identity> uncancelledEmergencies() {
     return entriesByUid.values().stream()
-        .filter(entry -> entry.identity.forEmergency() && entry.state != State.WITHDRAWN)
+        .filter(entry -> entry.identity.isForEmergency() && entry.state != State.WITHDRAWN)
         .map(entry -> entry.identity)
         .toList();
   }
@@ -171,7 +179,10 @@ final class TakOutbox {
     }
   }
 
-  /** Returns the most urgent events that are due, if there are any. */
+  /**
+   * Returns the events of the highest-priority item that is due to be sent, or empty if none is
+   * due.
+   */
   synchronized Optional<Batch> takeNext(Instant now, long nowNs) {
     Entry next = null;
     for (Iterator<Entry> all = entriesByUid.values().iterator(); all.hasNext(); ) {
@@ -180,7 +191,7 @@ final class TakOutbox {
           && entry.taken
           && entry.lastTakenNs - entry.firstTakenNs >= CotEvents.LIFETIME.toNanos()) {
         all.remove();
-      } else if (entry.isDue(nowNs) && (next == null || entry.precedes(next))) {
+      } else if (entry.isDue(nowNs) && (next == null || entry.hasPriorityOver(next))) {
         next = entry;
       }
     }
@@ -205,19 +216,19 @@ final class TakOutbox {
     if (message == null) {
       return List.of(
           entry.item instanceof TakItem.Shape shape
-              ? events.shape(shape, now)
-              : events.removal(identity, now));
+              ? events.encodeShape(shape, now)
+              : events.encodeShapeRemoval(identity, now));
     }
     // Not every client shows an emergency prominently, so a chat message accompanies it.
     byte[] event;
     byte[] chat;
     if (entry.item instanceof TakItem.Emergency emergency) {
-      event = events.emergency(emergency, now);
-      chat = events.chat(message, emergency.remarks(), identity.mode(), now);
+      event = events.encodeEmergency(emergency, now);
+      chat = events.encodeChat(message, emergency.remarks(), identity.mode(), now);
     } else {
-      event = events.cancellation(identity, now);
+      event = events.encodeCancellation(identity, now);
       String text = identity.title() + " is no longer in effect.";
-      chat = events.chat(message + "-ended", text, identity.mode(), now);
+      chat = events.encodeChat(message + "-ended", text, identity.mode(), now);
     }
     return entry.taken ? List.of(event) : List.of(event, chat);
   }
@@ -227,7 +238,7 @@ final class TakOutbox {
         entriesByUid.values().stream()
             .filter(entry -> entry.state == State.SHOWN && entry.written)
             .toList();
-    long emergencies = sent.stream().filter(entry -> entry.identity.forEmergency()).count();
+    long emergencies = sent.stream().filter(entry -> entry.identity.isForEmergency()).count();
     return new SentCounts(sent.size() - emergencies, emergencies);
   }
 }

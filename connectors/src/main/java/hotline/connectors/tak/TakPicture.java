@@ -34,15 +34,15 @@ import org.locationtech.jts.geom.Polygon;
  */
 final class TakPicture {
   /**
-   * The maximum number of shapes. This party's flights have priority, followed by the earliest
-   * flights.
+   * The maximum number of shapes that are sent to the TAK server. If there are more, this party's
+   * flights are sent first, and then the earliest flights of other parties.
    */
   static final int SHAPES_MAX = 2_000;
 
   /**
-   * The maximum number of emergencies for each party and kind of message. A flood from one party
-   * therefore neither hides another party's STOP nor covers the map. Additional emergencies are
-   * sent when older ones have been lifted.
+   * The maximum number of emergencies for each party and kind of message. A party that sends very
+   * many messages therefore cannot hide another party's STOP or fill the map with markers.
+   * Additional emergencies are sent when older ones have been lifted.
    */
   static final int EMERGENCIES_PER_SENDER_MAX = 20;
 
@@ -92,9 +92,10 @@ final class TakPicture {
   }
 
   /**
-   * Returns whether an emergency that is no longer open has certainly ended. A false cancellation
-   * would be dangerous, so a missing message counts as ended only if the record was open throughout
-   * the query.
+   * Returns whether an emergency has certainly ended, given that its message is no longer among the
+   * open messages. Cancelling an emergency that is still in effect would be dangerous. A message
+   * can also be missing because the node's record is closed, so its absence counts only if the
+   * record was open throughout the query.
    */
   private boolean hasEnded(TakItem.Identity emergency, LineMode lineMode, boolean recordWasOpen) {
     Optional<MessagingViews.Message> message =
@@ -102,7 +103,8 @@ final class TakPicture {
     if (message.filter(each -> each.understood().lifted() != null).isPresent()) {
       return true;
     }
-    // A node that was switched to an exercise does not list live messages, which remain in effect.
+    // In exercise or test mode, the node omits live messages from the open messages, although they
+    // remain in effect.
     boolean hiddenByMode = emergency.mode() == LineMode.LIVE && lineMode != LineMode.LIVE;
     if (!recordWasOpen || api.urgentOnly().isPresent() || (hiddenByMode && message.isPresent())) {
       return false;
@@ -115,13 +117,14 @@ final class TakPicture {
   }
 
   private TakItem toEmergency(MessagingViews.Message message) {
-    String title = ExportText.marked(message.mode(), message.kind() + " from " + message.from());
+    String title =
+        ExportText.withModePrefix(message.mode(), message.kind() + " from " + message.from());
     FlightViews.Place place = message.place();
     Position position =
         place == null ? null : new Position(place.latNanodegrees(), place.lngNanodegrees());
     StringBuilder remarks = new StringBuilder(title);
     remarks.append(" to ").append(String.join(", ", message.to()));
-    remarks.append(" at ").append(ExportText.toTheSecond(message.signed())).append('.');
+    remarks.append(" at ").append(ExportText.formatInstant(message.signed())).append('.');
     if (message.by().equals(SignedBy.UNVERIFIED)) {
       remarks.append(" The sender is NOT VERIFIED.");
     }
@@ -147,8 +150,8 @@ final class TakPicture {
   }
 
   /**
-   * Returns the shapes of the active volumes. While the record is closed, returns no shapes and
-   * reports none as ended.
+   * Returns the shapes of the flight volumes that are active or begin soon. While the node's record
+   * is closed, the flights are unknown, so the result has no shapes and reports none as ended.
    */
   Items shapes(Instant now, LineMode lineMode) {
     List<FlightViews.Notice> notices;
@@ -163,7 +166,7 @@ final class TakPicture {
       if (!isActive(notice, notice.start(), notice.end(), now)) {
         continue;
       }
-      for (MapFeature feature : features.ofFlight(notice, settings.precision(), lineMode)) {
+      for (MapFeature feature : features.featuresOfFlight(notice, settings.precision(), lineMode)) {
         MapFeature.Period period = Objects.requireNonNull(feature.period());
         if (isActive(notice, period.start(), period.end(), now)) {
           addShapes(feature, period, shapes);
@@ -184,22 +187,22 @@ final class TakPicture {
   }
 
   private void addShapes(MapFeature feature, MapFeature.Period period, List<TakItem> shapes) {
-    // The label gives the times, because a client that misses the removal of a drawing
-    // shows it indefinitely.
+    // The label includes the start and end times. A TAK client that misses the shape's removal
+    // shows the shape indefinitely, and the times let its user see that the shape is out of date.
     String label =
         "%s %s-%s"
             .formatted(
                 feature.name(),
-                ExportText.timeOfDay(period.start()),
-                ExportText.timeOfDay(period.end()));
+                ExportText.formatTimeOfDay(period.start()),
+                ExportText.formatTimeOfDay(period.end()));
     String remarks =
         "%s. Party %s, category %s, from %s until %s."
             .formatted(
                 feature.name(),
                 feature.properties().get("party"),
                 feature.properties().get("category"),
-                ExportText.toTheSecond(period.start()),
-                ExportText.toTheSecond(period.end()));
+                ExportText.formatInstant(period.start()),
+                ExportText.formatInstant(period.end()));
     List<Polygon> parts = Footprints.polygonsOf(feature.geometry());
     for (int i = 0; i < parts.size(); i++) {
       var identity =

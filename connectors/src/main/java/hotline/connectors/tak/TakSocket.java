@@ -30,14 +30,15 @@ final class TakSocket {
   private static final int SEND_BUFFER_BYTES = 16_384;
 
   // The types of subject alternative name, from RFC 5280.
-  private static final int DNS_NAME = 2;
-  private static final int IP_ADDRESS = 7;
+  private static final int SAN_TYPE_DNS_NAME = 2;
+  private static final int SAN_TYPE_IP_ADDRESS = 7;
 
   private TakSocket() {}
 
   /**
-   * Connects the given socket, and verifies the server. The caller must close {@code plain}, which
-   * also aborts this method. Closing the TLS socket instead could block behind a stalled write.
+   * Connects the given socket, and verifies the server. To close the connection or to abort this
+   * method, the caller must close {@code plain}. Closing the returned TLS socket instead could
+   * block until a stalled write has finished.
    */
   static SSLSocket connect(Socket plain, TakSettings settings, Instant now)
       throws ConnectorException {
@@ -57,11 +58,11 @@ final class TakSocket {
           (SSLSocket)
               settings
                   .credentials()
-                  .newContext()
+                  .newSslContext()
                   .getSocketFactory()
                   .createSocket(plain, settings.serverName(), settings.port(), true);
       tls.startHandshake();
-      requireName((X509Certificate) tls.getSession().getPeerCertificates()[0], settings);
+      verifyServerName((X509Certificate) tls.getSession().getPeerCertificates()[0], settings);
       return tls;
     } catch (IOException | GeneralSecurityException e) {
       boolean untrusted =
@@ -73,16 +74,17 @@ final class TakSocket {
 
   /**
    * Checks that the server's certificate has the expected name. The JDK's check is not used,
-   * because TAK servers are often given names that are not valid host names, and because the
-   * message should show the name to expect.
+   * because TAK servers are often given names that are not valid host names, and because the error
+   * message should list the names that the certificate contains.
    */
-  private static void requireName(X509Certificate certificate, TakSettings settings)
+  private static void verifyServerName(X509Certificate certificate, TakSettings settings)
       throws ConnectorException, CertificateException {
     List<String> names = new ArrayList<>();
     Collection<List<?>> alternatives = certificate.getSubjectAlternativeNames();
     if (alternatives != null) {
       alternatives.stream()
-          .filter(each -> each.get(0).equals(DNS_NAME) || each.get(0).equals(IP_ADDRESS))
+          .filter(each -> each.get(0).equals(SAN_TYPE_DNS_NAME)
+              || each.get(0).equals(SAN_TYPE_IP_ADDRESS))
           .forEach(each -> names.add(each.get(1).toString()));
     }
     if (names.isEmpty()) {
@@ -94,7 +96,7 @@ final class TakSocket {
     String wildcard = expected.replaceFirst("^[^.]+(?=\\..*\\.\\p{L})", "*");
     if (names.stream()
         .noneMatch(name -> name.equalsIgnoreCase(expected) || name.equalsIgnoreCase(wildcard))) {
-      String found = ExportText.printable(String.join(", ", names));
+      String found = ExportText.sanitise(String.join(", ", names));
       throw new ConnectorException(
           Sentence.of(
               "tak.problem.name", found.substring(0, Math.min(found.length(), 200)), expected));

@@ -3,8 +3,8 @@
  *
  * <p>Active volumes are sent as shapes, and each STOP and DISTRESS as an emergency and a chat
  * message. Air tracks from the server are passed to a traffic feed. Events are unsigned, so nothing
- * that arrives can send, acknowledge or lift a message. The protocol has no receipts, so this
- * package knows only what was sent to the server, and never what was delivered.
+ * that arrives can send, acknowledge or lift a message. The protocol has no delivery receipts, so
+ * this package knows only what was sent to the server, and never what was delivered.
  */
 @NullMarked
 package hotline.connectors.tak;

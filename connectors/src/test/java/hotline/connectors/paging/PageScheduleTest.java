@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests what a receiver is sent and when, in simulated time. */
 class PageScheduleTest {
-  private static final PagingPolicy FIRST_STEP = policy(0, 30, null);
+  private static final PagingPolicy DEFAULT_POLICY = policy(0, 30, null);
 
   private static PagingPolicy policy(int stopAfterS, int afterS, @Nullable Duration heartbeat) {
     return new PagingPolicy(
@@ -42,27 +42,27 @@ class PageScheduleTest {
   private record Attempt(int second, PagerMessage message, boolean accepted) {
     @Override
     public String toString() {
-      return second + " " + message.type().word() + " " + message.topic();
+      return second + " " + message.type().externalName() + " " + message.queueKey();
     }
   }
 
-  /** A duty room and one receiver, which advance one second at a time. */
-  private static final class Room {
+  /** Simulates a node's alarms and one paging receiver, in steps of one second. */
+  private static final class Simulation {
     final PagingPolicy policy;
     final Map<String, PagedAlarm> sounding = new LinkedHashMap<>();
     final Map<String, AlarmOutcome> outcomes = new HashMap<>();
     final List<Attempt> attempts = new ArrayList<>();
-    Set<PagedKind> incomplete = Set.of();
+    Set<PagedKind> incompleteKinds = Set.of();
     Function<PagerMessage, @Nullable DeliveryFailure> receiver = _ -> null;
     int second;
-    int dropped;
+    int droppedCount;
     PagerQueue queue;
     PageSchedule schedule;
 
-    Room(PagingPolicy policy) {
+    Simulation(PagingPolicy policy) {
       this.policy = policy;
-      queue = new PagerQueue(nowNs(), () -> dropped++);
-      schedule = new PageSchedule(policy, queue, nowNs(), () -> dropped++);
+      queue = new PagerQueue(nowNs(), () -> droppedCount++);
+      schedule = new PageSchedule(policy, queue, nowNs(), () -> droppedCount++);
     }
 
     /** Returns a monotonic time that overflows during the test, as {@code nanoTime} may. */
@@ -76,12 +76,12 @@ class PageScheduleTest {
 
     void restart() {
       List<PageSchedule.Unfinished> saved = schedule.unfinished();
-      queue = new PagerQueue(nowNs(), () -> dropped++);
-      schedule = new PageSchedule(policy, queue, nowNs(), () -> dropped++);
+      queue = new PagerQueue(nowNs(), () -> droppedCount++);
+      schedule = new PageSchedule(policy, queue, nowNs(), () -> droppedCount++);
       schedule.resume(saved, nowNs(), now());
     }
 
-    void raise(String id, PagedKind kind, String party) {
+    void raiseAlarm(String id, PagedKind kind, String party) {
       Instant arrived = now().minusNanos(1_000_000 - sounding.size() - outcomes.size());
       sounding.put(id, SampleAlarms.alarm(id, kind, party, arrived));
     }
@@ -96,12 +96,12 @@ class PageScheduleTest {
       outcomes.put(id, new AlarmOutcome(AlarmOutcome.Cause.LIFTED, null, now()));
     }
 
-    void run(int seconds) {
+    void runSeconds(int seconds) {
       for (int end = second + seconds; second < end; second++) {
         schedule.update(
             new AlarmSnapshot(
                 List.copyOf(sounding.values()),
-                incomplete,
+                incompleteKinds,
                 alarm -> Optional.ofNullable(outcomes.get(alarm.source()))),
             nowNs(),
             now());
@@ -117,90 +117,90 @@ class PageScheduleTest {
       }
     }
 
-    List<String> log() {
+    List<String> attemptLog() {
       return attempts.stream().map(Attempt::toString).toList();
     }
   }
 
   @Test
   void stopIsPagedAtOnceAndRepeatedUntilItsAcknowledgementIsReported() {
-    Room room = new Room(FIRST_STEP);
-    room.raise("s", PagedKind.STOP, "south");
-    room.run(250);
-    room.acknowledge("s");
-    room.run(300);
-    assertThat(room.log())
+    Simulation simulation = new Simulation(DEFAULT_POLICY);
+    simulation.raiseAlarm("s", PagedKind.STOP, "south");
+    simulation.runSeconds(250);
+    simulation.acknowledge("s");
+    simulation.runSeconds(300);
+    assertThat(simulation.attemptLog())
         .containsExactly(
             "0 alarm.raised s",
             "120 alarm.repeated s",
             "240 alarm.repeated s",
             "250 alarm.acknowledged s");
-    assertThat(room.attempts.getLast().message().outcome())
+    assertThat(simulation.attempts.getLast().message().outcome())
         .isEqualTo(AlarmOutcome.acknowledged("Ann", SampleAlarms.START.plusSeconds(250)));
   }
 
   @Test
-  void alarmThatIsAcknowledgedWithinItsDelayIsNeverMentioned() {
-    Room room = new Room(policy(60, 30, null));
-    room.raise("s", PagedKind.STOP, "south");
-    room.raise("w", PagedKind.WARNING, "south");
-    room.run(59);
-    room.acknowledge("s");
-    room.run(10);
-    assertThat(room.log()).containsExactly("30 alarm.raised w");
-    assertThat(room.dropped).isZero();
+  void alarmAcknowledgedWithinThePagingDelayIsNeverPaged() {
+    Simulation simulation = new Simulation(policy(60, 30, null));
+    simulation.raiseAlarm("s", PagedKind.STOP, "south");
+    simulation.raiseAlarm("w", PagedKind.WARNING, "south");
+    simulation.runSeconds(59);
+    simulation.acknowledge("s");
+    simulation.runSeconds(10);
+    assertThat(simulation.attemptLog()).containsExactly("30 alarm.raised w");
+    assertThat(simulation.droppedCount).isZero();
   }
 
   @Test
   void failedPageIsRetriedUnchangedAndDroppedOnceAcknowledged() {
-    Room room = new Room(FIRST_STEP);
-    room.receiver = _ -> failure(Reason.UNREACHABLE, 0);
-    room.raise("s", PagedKind.STOP, "south");
-    room.run(25);
-    assertThat(room.attempts).extracting(Attempt::second).containsExactly(0, 1, 3, 7, 15, 23);
-    assertThat(room.attempts.stream().map(Attempt::message).distinct()).hasSize(1);
-    room.attempts.clear();
-    room.acknowledge("s");
-    room.receiver = _ -> null;
-    room.run(200);
-    assertThat(room.log()).containsExactly("25 alarm.acknowledged s");
-    assertThat(room.dropped).isOne();
+    Simulation simulation = new Simulation(DEFAULT_POLICY);
+    simulation.receiver = _ -> failure(Reason.UNREACHABLE, 0);
+    simulation.raiseAlarm("s", PagedKind.STOP, "south");
+    simulation.runSeconds(25);
+    assertThat(simulation.attempts).extracting(Attempt::second).containsExactly(0, 1, 3, 7, 15, 23);
+    assertThat(simulation.attempts.stream().map(Attempt::message).distinct()).hasSize(1);
+    simulation.attempts.clear();
+    simulation.acknowledge("s");
+    simulation.receiver = _ -> null;
+    simulation.runSeconds(200);
+    assertThat(simulation.attemptLog()).containsExactly("25 alarm.acknowledged s");
+    assertThat(simulation.droppedCount).isOne();
   }
 
   @Test
-  void pauseThatTheReceiverAsksForDelaysEverythingButANewStop() {
-    Room room = new Room(policy(0, 0, null));
-    room.receiver = _ -> room.second == 0 ? failure(Reason.NOT_ACCEPTED, 20) : null;
-    room.raise("w", PagedKind.WARNING, "south");
-    room.run(5);
-    room.raise("s", PagedKind.STOP, "south");
-    room.run(30);
-    assertThat(room.log())
+  void retryAfterFromReceiverDelaysAllMessagesExceptANewStop() {
+    Simulation simulation = new Simulation(policy(0, 0, null));
+    simulation.receiver = _ -> simulation.second == 0 ? failure(Reason.NOT_ACCEPTED, 20) : null;
+    simulation.raiseAlarm("w", PagedKind.WARNING, "south");
+    simulation.runSeconds(5);
+    simulation.raiseAlarm("s", PagedKind.STOP, "south");
+    simulation.runSeconds(30);
+    assertThat(simulation.attemptLog())
         .containsExactly("0 alarm.raised w", "5 alarm.raised s", "20 alarm.raised w");
   }
 
   @Test
   void pageIsRepeatedAlthoughOneRecipientIsAlwaysRefused() {
-    Room room = new Room(FIRST_STEP);
+    Simulation simulation = new Simulation(DEFAULT_POLICY);
     Set<String> sentToOthers = new HashSet<>();
-    room.receiver =
+    simulation.receiver =
         message ->
             failure(
                 sentToOthers.add(message.id()) ? Reason.PARTLY_ACCEPTED : Reason.NOT_ACCEPTED, 0);
-    room.raise("s", PagedKind.STOP, "south");
-    room.run(250);
+    simulation.raiseAlarm("s", PagedKind.STOP, "south");
+    simulation.runSeconds(250);
     assertThat(sentToOthers).hasSize(3);
-    assertThat(room.log())
+    assertThat(simulation.attemptLog())
         .contains("1 alarm.raised s", "120 alarm.repeated s", "240 alarm.repeated s");
   }
 
   @Test
-  void goneReceiverIsNotRetriedBeforeTheRepetition() {
-    Room room = new Room(FIRST_STEP);
-    room.receiver = _ -> failure(Reason.GONE, 0);
-    room.raise("s", PagedKind.STOP, "south");
-    room.run(130);
-    assertThat(room.log()).containsExactly("0 alarm.raised s", "120 alarm.repeated s");
+  void pageRefusedWithHttp410IsNotRetriedUntilTheRepeatInterval() {
+    Simulation simulation = new Simulation(DEFAULT_POLICY);
+    simulation.receiver = _ -> failure(Reason.GONE, 0);
+    simulation.raiseAlarm("s", PagedKind.STOP, "south");
+    simulation.runSeconds(130);
+    assertThat(simulation.attemptLog()).containsExactly("0 alarm.raised s", "120 alarm.repeated s");
   }
 
   @Test
@@ -213,148 +213,154 @@ class PageScheduleTest {
     assertThat(queue.takeDue(0)).hasSize(4);
     PagedAlarm stop = SampleAlarms.alarm("s", PagedKind.STOP, "p", SampleAlarms.START);
     queue.add(PagerMessage.of(EventType.ALARM_RAISED, SampleAlarms.START, stop), 0);
-    assertThat(queue.takeDue(0)).extracting(PagerMessage::topic).containsExactly("s");
-    // The report must not overtake the page that is still in flight.
-    queue.add(PagerMessage.reportOf(stop, AlarmOutcome.OVER, SampleAlarms.START), 0);
+    assertThat(queue.takeDue(0)).extracting(PagerMessage::queueKey).containsExactly("s");
+    // The report that the alarm has ended must not be sent while the alarm's page is still in
+    // flight.
+    queue.add(PagerMessage.endReportOf(stop, AlarmOutcome.OVER, SampleAlarms.START), 0);
     assertThat(queue.takeDue(0)).isEmpty();
   }
 
   @Test
-  void reportsAreBoundedInNumberAndAge() {
-    Room room = new Room(FIRST_STEP);
-    room.receiver = message -> message.isPage() ? null : failure(Reason.UNREACHABLE, 0);
+  void queuedEndReportsAreLimitedInNumberAndAge() {
+    Simulation simulation = new Simulation(DEFAULT_POLICY);
+    simulation.receiver = message -> message.isPage() ? null : failure(Reason.UNREACHABLE, 0);
     for (int i = 0; i < 130; i++) {
-      room.raise("s" + i, PagedKind.STOP, "south");
-      room.run(1);
-      room.acknowledge("s" + i);
-      room.run(1);
+      simulation.raiseAlarm("s" + i, PagedKind.STOP, "south");
+      simulation.runSeconds(1);
+      simulation.acknowledge("s" + i);
+      simulation.runSeconds(1);
     }
-    assertThat(room.queue.reports()).hasSize(PagerQueue.REPORTS_MAX);
-    room.run(3_700);
-    assertThat(room.queue.reports()).isEmpty();
-    assertThat(room.dropped).isEqualTo(130);
+    assertThat(simulation.queue.endReports()).hasSize(PagerQueue.END_REPORTS_MAX);
+    simulation.runSeconds(3_700);
+    assertThat(simulation.queue.endReports()).isEmpty();
+    assertThat(simulation.droppedCount).isEqualTo(130);
   }
 
   @Test
-  void floodIsCollapsedAndItsLastPageNamesTheNewestStop() {
-    Room room = new Room(FIRST_STEP);
+  void manyStopsArePagedAsOneSummaryThatNamesTheNewest() {
+    Simulation simulation = new Simulation(DEFAULT_POLICY);
     for (int i = 0; i < 60; i++) {
       for (int j = 0; j < (i < 2 ? 1 : 10); j++) {
-        room.raise("s" + i + "-" + j, PagedKind.STOP, "south");
+        simulation.raiseAlarm("s" + i + "-" + j, PagedKind.STOP, "south");
       }
-      room.run(1);
+      simulation.runSeconds(1);
     }
-    room.raise("east", PagedKind.STOP, "east");
-    room.run(30);
-    assertThat(room.log()).hasSize(10).contains("1 alarm.raised s1-0", "60 alarm.raised east");
-    PagedAlarm last = Objects.requireNonNull(room.attempts.getLast().message().alarm());
+    simulation.raiseAlarm("east", PagedKind.STOP, "east");
+    simulation.runSeconds(30);
+    assertThat(simulation.attemptLog()).hasSize(10)
+        .contains("1 alarm.raised s1-0", "60 alarm.raised east");
+    PagedAlarm last = Objects.requireNonNull(simulation.attempts.getLast().message().alarm());
     assertThat(last.id()).isEqualTo("flood-stop-south");
     assertThat(last.source()).isEqualTo("s59-9");
     assertThat(last.count()).isEqualTo(582);
   }
 
   @Test
-  void stopsThatAreLiftedAtOnceAreRateLimitedAndTheOneThatRemainsIsPaged() {
-    Room room = new Room(FIRST_STEP);
+  void quicklyLiftedStopsAreRateLimitedButALastingStopIsStillPaged() {
+    Simulation simulation = new Simulation(DEFAULT_POLICY);
     for (int i = 0; i < 100; i++) {
-      room.raise("s" + i, PagedKind.STOP, "south");
-      room.run(1);
-      room.lift("s" + i);
+      simulation.raiseAlarm("s" + i, PagedKind.STOP, "south");
+      simulation.runSeconds(1);
+      simulation.lift("s" + i);
     }
-    room.raise("last", PagedKind.STOP, "south");
-    room.run(30);
-    List<String> pages = room.log().stream().filter(each -> each.contains("raised")).toList();
+    simulation.raiseAlarm("last", PagedKind.STOP, "south");
+    simulation.runSeconds(30);
+    List<String> pages =
+        simulation.attemptLog().stream().filter(each -> each.contains("raised")).toList();
     assertThat(pages).hasSize(14).endsWith("120 alarm.raised last");
-    assertThat(room.dropped).isEqualTo(87);
+    assertThat(simulation.droppedCount).isEqualTo(87);
   }
 
   @Test
-  void restartRepeatsPagesReportsEndsAndDoesNotPostponeEscalation() {
-    Room room = new Room(FIRST_STEP);
-    room.raise("open", PagedKind.STOP, "south");
-    room.raise("handled", PagedKind.DISTRESS, "south");
-    room.raise("w", PagedKind.WARNING, "south");
-    room.run(20);
-    room.attempts.clear();
-    room.acknowledge("handled");
-    room.restart();
-    room.run(20);
-    assertThat(room.log())
+  void restartRepagesOpenAlarmsReportsEndedOnesAndPreservesPagingDelays() {
+    Simulation simulation = new Simulation(DEFAULT_POLICY);
+    simulation.raiseAlarm("open", PagedKind.STOP, "south");
+    simulation.raiseAlarm("handled", PagedKind.DISTRESS, "south");
+    simulation.raiseAlarm("w", PagedKind.WARNING, "south");
+    simulation.runSeconds(20);
+    simulation.attempts.clear();
+    simulation.acknowledge("handled");
+    simulation.restart();
+    simulation.runSeconds(20);
+    assertThat(simulation.attemptLog())
         .containsExactly(
             "20 alarm.raised open", "20 alarm.acknowledged handled", "30 alarm.raised w");
   }
 
   @Test
   void alarmThatCannotBeReadIsNotReportedAsOver() {
-    Room room = new Room(policy(0, 0, null));
-    room.raise("t", PagedKind.TRAFFIC, "south");
-    room.run(1);
-    room.sounding.clear();
-    room.incomplete = Set.of(PagedKind.TRAFFIC);
-    room.run(500);
-    room.incomplete = Set.of();
-    room.run(10);
-    assertThat(room.log()).containsExactly("0 alarm.raised t", "503 alarm.ended t");
+    Simulation simulation = new Simulation(policy(0, 0, null));
+    simulation.raiseAlarm("t", PagedKind.TRAFFIC, "south");
+    simulation.runSeconds(1);
+    simulation.sounding.clear();
+    simulation.incompleteKinds = Set.of(PagedKind.TRAFFIC);
+    simulation.runSeconds(500);
+    simulation.incompleteKinds = Set.of();
+    simulation.runSeconds(10);
+    assertThat(simulation.attemptLog()).containsExactly("0 alarm.raised t", "503 alarm.ended t");
   }
 
   @Test
   void missedHeartbeatsDoNotAccumulate() {
-    Room room = new Room(policy(0, 0, Duration.ofSeconds(60)));
-    room.receiver = _ -> room.second < 300 ? failure(Reason.UNREACHABLE, 0) : null;
-    room.run(400);
-    assertThat(room.attempts.stream().filter(Attempt::accepted).map(Attempt::toString))
+    Simulation simulation = new Simulation(policy(0, 0, Duration.ofSeconds(60)));
+    simulation.receiver = _ -> simulation.second < 300 ? failure(Reason.UNREACHABLE, 0) : null;
+    simulation.runSeconds(400);
+    assertThat(simulation.attempts.stream().filter(Attempt::accepted).map(Attempt::toString))
         .containsExactly("300 heartbeat heartbeat", "360 heartbeat heartbeat");
   }
 
-  /** Checks what a receiver believes against the room, after random alarms, faults and restarts. */
+  /**
+   * Checks that the messages that the receiver has accepted match the alarms that are sounding,
+   * after random alarms, delivery failures and restarts.
+   */
   @Test
-  void receiverEventuallyKnowsTheNewestAlarmOfEachGroupAndEveryEnd() {
+  void receiverIsEventuallySentTheNewestAlarmOfEachGroupAndEveryEndReport() {
     for (long seed : Chance.seeds().limit(60).toArray()) {
       Chance chance = Chance.of(seed);
-      Room room = new Room(FIRST_STEP);
-      room.receiver = _ -> chance.oneIn(3) ? failure(Reason.NOT_ACCEPTED, 0) : null;
+      Simulation simulation = new Simulation(DEFAULT_POLICY);
+      simulation.receiver = _ -> chance.oneIn(3) ? failure(Reason.NOT_ACCEPTED, 0) : null;
       for (int step = 0; step < 150; step++) {
-        takeRandomStep(room, chance, "a" + step);
+        takeRandomStep(simulation, chance, "a" + step);
       }
-      room.receiver = _ -> null;
-      room.run(170);
+      simulation.receiver = _ -> null;
+      simulation.runSeconds(170);
       Map<String, PagedAlarm> newestByGroup = new HashMap<>();
-      room.sounding.values().forEach(each -> newestByGroup.put(each.floodId(), each));
-      assertThat(believedSounding(room).values().stream().map(PagedAlarm::source))
+      simulation.sounding.values().forEach(each -> newestByGroup.put(each.groupId(), each));
+      assertThat(alarmsOpenAtReceiver(simulation).values().stream().map(PagedAlarm::source))
           .as("seed %d", seed)
           .containsAll(newestByGroup.values().stream().map(PagedAlarm::id).toList());
-      List.copyOf(room.sounding.keySet()).forEach(room::acknowledge);
-      room.run(10);
-      assertThat(believedSounding(room)).as("seed %d", seed).isEmpty();
-      assertThat(room.schedule.unfinished()).as("seed %d", seed).isEmpty();
+      List.copyOf(simulation.sounding.keySet()).forEach(simulation::acknowledge);
+      simulation.runSeconds(10);
+      assertThat(alarmsOpenAtReceiver(simulation)).as("seed %d", seed).isEmpty();
+      assertThat(simulation.schedule.unfinished()).as("seed %d", seed).isEmpty();
     }
   }
 
-  private static void takeRandomStep(Room room, Chance chance, String newId) {
-    List<String> ids = List.copyOf(room.sounding.keySet());
+  private static void takeRandomStep(Simulation simulation, Chance chance, String newId) {
+    List<String> ids = List.copyOf(simulation.sounding.keySet());
     if (ids.isEmpty() || chance.oneIn(2)) {
-      room.raise(
+      simulation.raiseAlarm(
           newId,
           chance.pick(List.of(PagedKind.STOP, PagedKind.WARNING)),
           chance.pick(List.of("south", "east")));
     } else if (chance.oneIn(15)) {
-      room.restart();
+      simulation.restart();
     } else if (chance.oneIn(3)) {
-      room.acknowledge(chance.pick(ids));
+      simulation.acknowledge(chance.pick(ids));
     } else {
-      room.lift(chance.pick(ids));
+      simulation.lift(chance.pick(ids));
     }
-    room.run((int) chance.between(0, 3));
+    simulation.runSeconds((int) chance.between(0, 3));
   }
 
-  private static Map<String, PagedAlarm> believedSounding(Room room) {
+  private static Map<String, PagedAlarm> alarmsOpenAtReceiver(Simulation simulation) {
     Map<String, PagedAlarm> believed = new HashMap<>();
-    for (Attempt attempt : room.attempts) {
+    for (Attempt attempt : simulation.attempts) {
       PagerMessage message = attempt.message();
       if (attempt.accepted() && message.isPage()) {
-        believed.put(message.topic(), Objects.requireNonNull(message.alarm()));
+        believed.put(message.queueKey(), Objects.requireNonNull(message.alarm()));
       } else if (attempt.accepted()) {
-        believed.remove(message.topic());
+        believed.remove(message.queueKey());
       }
     }
     return believed;

@@ -29,27 +29,31 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Tests the bytes that each channel sends, and its handling of receivers that misbehave. */
 class PagerChannelsTest {
-  private static final String SECRET = "whsec_MDEyMzQ1Njc4OWFiY2RlZjAxMjM0NTY3";
-  private static final PagerText TEXT = SampleAlarms.text(LineMode.LIVE, "en", false);
-  private static final PagerMessage STOP =
+  private static final String WEBHOOK_SECRET = "whsec_MDEyMzQ1Njc4OWFiY2RlZjAxMjM0NTY3";
+  private static final PagerText PAGER_TEXT = SampleAlarms.pagerText(LineMode.LIVE, "en", false);
+  private static final PagerMessage STOP_PAGE =
       PagerMessage.of(
           EventType.ALARM_RAISED,
           START,
           SampleAlarms.alarm("s", PagedKind.STOP, "south", START, "text"));
 
-  private static SettingsTable table(Map<String, Object> values) {
+  private static SettingsTable settingsTable(Map<String, Object> values) {
     return new SettingsTable(values, Path.of("."));
   }
 
-  private static PagerChannel webhook(String url) {
-    return WebhookChannel.Settings.parse(table(Map.of("url", url, "secret", SECRET))).open(TEXT);
+  private static PagerChannel openWebhookChannel(String url) {
+    return WebhookChannel.Settings.parse(
+        settingsTable(Map.of("url", url, "secret", WEBHOOK_SECRET))).open(PAGER_TEXT);
   }
 
-  /** The expected value is what the Java and Python reference libraries compute. */
+  /**
+   * The expected signature was computed with the Java and Python reference libraries of Standard
+   * Webhooks.
+   */
   @Test
   void signatureMatchesTheReferenceLibraries() {
     byte[] body = "{\"type\":\"alarm.raised\"}".getBytes(UTF_8);
-    assertThat(WebhookChannel.sign(new Secret(SECRET), "msg_1", 1_804_154_400, body))
+    assertThat(WebhookChannel.sign(new Secret(WEBHOOK_SECRET), "msg_1", 1_804_154_400, body))
         .isEqualTo("v1,aq5xL6GPIm156NXEJ1ZRKk4WbLrB3VLi5yn0BOPC+LI=");
   }
 
@@ -58,10 +62,10 @@ class PagerChannelsTest {
     try (RecordingHttpServer server = new RecordingHttpServer();
         PagerChannel channel =
             NtfyChannel.Settings.parse(
-                    table(Map.of("url", server.url(), "topic", "duty", "token", "tk_1")))
-                .open(TEXT)) {
+                    settingsTable(Map.of("url", server.url(), "topic", "duty", "token", "tk_1")))
+                .open(PAGER_TEXT)) {
       channel.probe();
-      channel.send(STOP);
+      channel.send(STOP_PAGE);
       assertThat(server.requests()).hasSize(1);
       var request = server.requests().getFirst();
       assertThat(request.path()).isEqualTo("/");
@@ -72,19 +76,19 @@ class PagerChannelsTest {
                   "topic", "duty",
                   "priority", 5,
                   "title", "STOP from south",
-                  "message", TEXT.body(STOP),
+                  "message", PAGER_TEXT.body(STOP_PAGE),
                   "click", "https://hotline.example/messages/s"));
     }
   }
 
   @Test
-  void onlySuccessIsAcceptedAndNoRedirectIsFollowed() throws Exception {
+  void statusOtherThan2xxIsAFailureAndRedirectsAreNotFollowed() throws Exception {
     try (RecordingHttpServer server = new RecordingHttpServer();
-        PagerChannel channel = webhook(server.url() + "/HIDDEN")) {
+        PagerChannel channel = openWebhookChannel(server.url() + "/HIDDEN")) {
       for (int status : List.of(302, 307, 400, 401, 410, 429, 500)) {
         server.answerWith(
             status, Map.of("Location", server.url() + "/other", "Retry-After", "900"));
-        assertThatThrownBy(() -> channel.send(STOP))
+        assertThatThrownBy(() -> channel.send(STOP_PAGE))
             .hasMessageContaining("HTTP " + status)
             .hasMessageNotContaining("HIDDEN")
             .isInstanceOfSatisfying(
@@ -92,7 +96,8 @@ class PagerChannelsTest {
                 failure -> {
                   assertThat(failure.reason())
                       .isEqualTo(status == 410 ? Reason.GONE : Reason.NOT_ACCEPTED);
-                  assertThat(failure.pause()).isEqualTo(Duration.ofSeconds(status == 429 ? 60 : 0));
+                  assertThat(failure.retryAfter())
+                      .isEqualTo(Duration.ofSeconds(status == 429 ? 60 : 0));
                 });
       }
       assertThat(server.requests()).hasSize(7).allMatch(each -> each.path().equals("/HIDDEN"));
@@ -114,7 +119,7 @@ class PagerChannelsTest {
     Map<String, List<String>> headers =
         Map.of(
             "Retry-After", List.of(retryAfter), "Date", List.of("Thu, 04 Mar 2027 10:00:00 GMT"));
-    assertThat(JsonPostChannel.requestedPause(HttpHeaders.of(headers, (_, _) -> true)))
+    assertThat(JsonPostChannel.parseRetryAfter(HttpHeaders.of(headers, (_, _) -> true)))
         .hasSeconds(expectedS);
   }
 
@@ -122,8 +127,8 @@ class PagerChannelsTest {
   void alertmanagerAlertIsNamedAfterItsKindInCamelCase() throws Exception {
     try (RecordingHttpServer server = new RecordingHttpServer();
         PagerChannel channel =
-            AlertmanagerChannel.Settings.parse(table(Map.of("url", server.url())), null)
-                .open(TEXT)) {
+            AlertmanagerChannel.Settings.parse(settingsTable(Map.of("url", server.url())), null)
+                .open(PAGER_TEXT)) {
       PagedAlarm alarm = SampleAlarms.alarm("o", PagedKind.OFF_PLAN, "south", START);
       channel.send(PagerMessage.of(EventType.ALARM_RAISED, START, alarm));
       assertThat(server.requests().getFirst().body()).contains("\"alertname\":\"HotlineOffPlan\"");
@@ -132,18 +137,18 @@ class PagerChannelsTest {
 
   @Test
   void closedPortIsReportedAsUnreachable() throws IOException {
-    try (PagerChannel channel = webhook("http://127.0.0.1:" + FreePort.next())) {
+    try (PagerChannel channel = openWebhookChannel("http://127.0.0.1:" + FreePort.next())) {
       assertThatThrownBy(channel::probe).hasMessageContaining("cannot be reached");
-      assertThatThrownBy(() -> channel.send(STOP)).hasMessageContaining("cannot be reached");
+      assertThatThrownBy(() -> channel.send(STOP_PAGE)).hasMessageContaining("cannot be reached");
     }
   }
 
   @Test
-  void endlessResponsesAreCutOff() throws Exception {
+  void connectionIsClosedWhenAResponseIsTooLong() throws Exception {
     try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-        PagerChannel webhook = webhook("http://127.0.0.1:" + server.getLocalPort())) {
-      CompletableFuture<Boolean> cutOff = answerEndlessly(server, "HTTP/1.1 200 OK\r\n\r\n");
-      webhook.send(STOP);
+        PagerChannel webhook = openWebhookChannel("http://127.0.0.1:" + server.getLocalPort())) {
+      CompletableFuture<Boolean> cutOff = sendOversizedResponse(server, "HTTP/1.1 200 OK\r\n\r\n");
+      webhook.send(STOP_PAGE);
       assertThat(cutOff.get()).isTrue();
 
       Map<String, Object> settings =
@@ -154,15 +159,19 @@ class PagerChannelsTest {
               "a@example.org",
               "to",
               List.of("b@example.org"));
-      PagerChannel mail = MailReceiver.parse(table(settings)).open(TEXT);
-      cutOff = answerEndlessly(server, "220-");
-      assertThatThrownBy(() -> mail.send(STOP)).hasMessageContaining("no valid answer");
+      PagerChannel mail = MailReceiver.parse(settingsTable(settings)).open(PAGER_TEXT);
+      cutOff = sendOversizedResponse(server, "220-");
+      assertThatThrownBy(() -> mail.send(STOP_PAGE)).hasMessageContaining("no valid answer");
       assertThat(cutOff.get()).isTrue();
     }
   }
 
-  /** Answers one connection with up to 64 MiB, and returns whether the client hung up first. */
-  private static CompletableFuture<Boolean> answerEndlessly(ServerSocket server, String beginning) {
+  /**
+   * Answers one connection with up to 64 MiB, and returns whether the client closed the connection
+   * before the end.
+   */
+  private static CompletableFuture<Boolean> sendOversizedResponse(
+      ServerSocket server, String beginning) {
     return CompletableFuture.supplyAsync(
         () -> {
           try (Socket socket = server.accept()) {

@@ -16,11 +16,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class PagerSettingsTest {
-  private static final String KEY = "MDEyMzQ1Njc4OWFiY2RlZjAxMjM0NTY3";
+  private static final String WEBHOOK_KEY_BASE64 = "MDEyMzQ1Njc4OWFiY2RlZjAxMjM0NTY3";
 
   private static final Map<String, Map<String, Object>> VALID_SETTINGS =
       Map.of(
-          "webhook", Map.of("url", "https://p.example/HIDDEN", "secret", "whsec_" + KEY),
+          "webhook",
+              Map.of("url", "https://p.example/HIDDEN", "secret", "whsec_" + WEBHOOK_KEY_BASE64),
           "ntfy", Map.of("url", "https://n.example", "topic", "HIDDEN", "token", "HIDDEN"),
           "alertmanager", Map.of("url", "http://[::1]:9093"),
           "mail",
@@ -50,7 +51,7 @@ class PagerSettingsTest {
   void validSettingsRevealOnlyTheHostAndPort(String kind, String destination) {
     ConnectorPlan plan = parse(kind, Map.of());
     assertThat(plan.settings().destination()).isEqualTo(destination);
-    assertThat(plan.toString()).doesNotContain("HIDDEN", KEY);
+    assertThat(plan.toString()).doesNotContain("HIDDEN", WEBHOOK_KEY_BASE64);
     assertThat(plan).isEqualTo(parse(kind, Map.of()));
   }
 
@@ -88,7 +89,7 @@ class PagerSettingsTest {
           mail         | security   | none                           | security: without TLS only
           mail         | from       | Hotline <a@example.org>        | from: give a bare address
           """)
-  void invalidSettingIsNamedWithItsRemedyButNotItsValue(
+  void errorNamesTheInvalidSettingAndTheFixButNotTheValue(
       String kind, String key, String value, String error) {
     assertThatThrownBy(() -> parse(kind, Map.of(key, value)))
         .hasMessageStartingWith("connectors: pager: " + error)
@@ -108,7 +109,7 @@ class PagerSettingsTest {
   }
 
   @Test
-  void changedSecretFileChangesTheSettings() throws IOException {
+  void settingsAreUnequalAfterASecretFileChanges() throws IOException {
     Map<String, Object> changes = Map.of("token-file", "pager.token");
     Files.writeString(folder.resolve("pager.token"), "one\n");
     ConnectorPlan before = parse("webhook", changes);

@@ -22,7 +22,7 @@ class PagerStateFileTest {
     PagedAlarm stop = SampleAlarms.alarm("s", PagedKind.STOP, "south", START);
     List<Unfinished> contents =
         List.of(
-            new Unfinished(stop.asFloodOf(7), null),
+            new Unfinished(stop.toGroupSummary(7), null),
             new Unfinished(stop, AlarmOutcome.acknowledged("Ann", START)));
     Path file = folder.resolve("connectors/pager.json");
     PagerStateFile state = new PagerStateFile(file);

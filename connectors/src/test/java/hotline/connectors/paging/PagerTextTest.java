@@ -18,13 +18,13 @@ class PagerTextTest {
             EventType.ALARM_RAISED,
             START,
             SampleAlarms.alarm("s", PagedKind.STOP, "south", START, hostile));
-    assertThat(SampleAlarms.text(LineMode.LIVE, "en", false).body(page))
+    assertThat(SampleAlarms.pagerText(LineMode.LIVE, "en", false).body(page))
         .isEqualTo(
             """
             Hotline alarm at north, 2027-03-04 10:00:00Z.
             Nobody has acknowledged it. Open Hotline, or call the duty room.\
             """);
-    PagerText detailed = SampleAlarms.text(LineMode.LIVE, "en", true);
+    PagerText detailed = SampleAlarms.pagerText(LineMode.LIVE, "en", true);
     assertThat(detailed.title(page)).isEqualTo("STOP from south");
     assertThat(detailed.body(page).lines())
         .hasSize(3)
@@ -32,10 +32,10 @@ class PagerTextTest {
   }
 
   @Test
-  void everyMessageOfAnExerciseIsMarkedInEveryLanguage() {
+  void everyExerciseMessageHasTheExercisePrefixInEveryLanguage() {
     for (String code : Languages.BUILT_IN.codes()) {
       String mark = "[" + Languages.BUILT_IN.get(code).text("frame.mode.exercise") + "] ";
-      PagerText text = SampleAlarms.text(LineMode.EXERCISE, code, false);
+      PagerText text = SampleAlarms.pagerText(LineMode.EXERCISE, code, false);
       for (PagedKind kind : PagedKind.values()) {
         for (PagedAlarm.Variant variant : PagedAlarm.Variant.values()) {
           PagedAlarm alarm =
@@ -54,9 +54,9 @@ class PagerTextTest {
           for (PagerMessage message :
               List.of(
                   PagerMessage.of(EventType.ALARM_RAISED, START, alarm),
-                  PagerMessage.of(EventType.ALARM_REPEATED, START, alarm.asFloodOf(9)),
-                  PagerMessage.reportOf(alarm, AlarmOutcome.acknowledged("Ann", START), START),
-                  PagerMessage.reportOf(alarm, AlarmOutcome.OVER, START),
+                  PagerMessage.of(EventType.ALARM_REPEATED, START, alarm.toGroupSummary(9)),
+                  PagerMessage.endReportOf(alarm, AlarmOutcome.acknowledged("Ann", START), START),
+                  PagerMessage.endReportOf(alarm, AlarmOutcome.OVER, START),
                   PagerMessage.of(EventType.HEARTBEAT, START, null),
                   PagerMessage.of(EventType.TEST, START, null))) {
             assertThat(List.of(text.title(message), text.body(message)))

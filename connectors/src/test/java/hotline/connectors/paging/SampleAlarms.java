@@ -29,7 +29,7 @@ final class SampleAlarms {
         List.of(details));
   }
 
-  static PagerText text(LineMode mode, String language, boolean withDetails) {
+  static PagerText pagerText(LineMode mode, String language, boolean withDetails) {
     return new PagerText(
         "north",
         "a",

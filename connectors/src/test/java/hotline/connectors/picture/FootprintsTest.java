@@ -26,7 +26,7 @@ class FootprintsTest {
   }
 
   @Test
-  void circlesAndTheirCellsCoverTheRightPointsAtTheAntimeridianAndThePolesToo() {
+  void circleAndItsS2CellsCoverInteriorPointsEvenAtAntimeridianAndPoles() {
     Chance.seeds()
         .limit(60)
         .forEach(seed -> {
@@ -39,9 +39,10 @@ class FootprintsTest {
                   chance.oneIn(3) ? 179.99 : 360 * chance.fraction());
           long radiusMm = chance.between(20_000_000, 300_000_000);
           Geometry exact =
-              Footprints.of(List.of(centre.latNanodegrees(), centre.lngNanodegrees()), radiusMm);
+              Footprints.ofOutline(
+                  List.of(centre.latNanodegrees(), centre.lngNanodegrees()), radiusMm);
           Geometry cells =
-              Footprints.ofCells(
+              Footprints.ofS2Cells(
                   LongStream.of(Cells.covering(new Circle(centre, radiusMm), 10, 24).ids())
                       .mapToObj(Cells::token)
                       .toList());
@@ -66,9 +67,10 @@ class FootprintsTest {
   void longEdgeFollowsItsGeodesic() {
     long degree = 1_000_000_000L;
     Geometry area =
-        Footprints.of(
+        Footprints.ofOutline(
             List.of(60 * degree, 0L, 60 * degree, 20 * degree, 50 * degree, 10 * degree), null);
-    // On a sphere, the edge culminates at atan(tan 60° / cos 10°) = 60.378°.
+    // On a sphere, the northernmost point of the edge is at latitude atan(tan 60° / cos 10°) =
+    // 60.378°.
     assertThat(area.getEnvelopeInternal().getMaxY()).isBetween(60.375, 60.382);
     assertFollowsRfc7946(area, 0);
   }

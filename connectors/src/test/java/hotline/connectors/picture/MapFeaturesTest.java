@@ -62,7 +62,8 @@ class MapFeaturesTest {
   })
   void exactVolumesAppearOnlyWhereThePrecisionAllows(
       boolean own, Precision precision, String kinds) {
-    assertThat(new MapFeatures().ofFlight(notice(own, LineMode.LIVE), precision, LineMode.LIVE))
+    assertThat(
+        new MapFeatures().featuresOfFlight(notice(own, LineMode.LIVE), precision, LineMode.LIVE))
         .extracting(feature -> feature.properties().get("precision"))
         .containsExactly(kinds.split(" ", -1));
   }
@@ -74,9 +75,10 @@ class MapFeaturesTest {
     "LIVE, EXERCISE, EXERCISE HAWK1",
     "TEST, TEST, TEST HAWK1"
   })
-  void flightIsMarkedUnlessBothItAndTheNodeAreLive(LineMode flight, LineMode node, String label) {
+  void flightLabelHasAModePrefixUnlessFlightAndNodeAreBothLive(
+      LineMode flight, LineMode node, String label) {
     MapFeature feature =
-        new MapFeatures().ofFlight(notice(true, flight), Precision.ALL, node).getFirst();
+        new MapFeatures().featuresOfFlight(notice(true, flight), Precision.ALL, node).getFirst();
     assertThat(feature.name()).startsWith(label + " N-1");
     assertThat(feature.properties()).containsEntry("label", label);
   }

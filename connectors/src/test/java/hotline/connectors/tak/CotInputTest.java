@@ -16,15 +16,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests how the bytes from a server become tracks, or are counted as skipped. */
+/** Tests how the bytes from a TAK server are parsed into air tracks, or are counted as skipped. */
 class CotInputTest {
   private static final Instant NOW = Instant.parse("2027-03-04T10:00:00Z");
-  private static final String TRACK = FakeTakServer.airTrack("r4", "Спасатель 4", NOW, 7.25);
+  private static final String TRACK_XML = FakeTakServer.airTrack("r4", "Спасатель 4", NOW, 7.25);
 
-  private final List<String> output = new ArrayList<>();
-  private final CotFramer framer = new CotFramer(output::add, why -> output.add(why.name()));
+  private final List<String> framerOutput = new ArrayList<>();
+  private final CotFramer framer =
+      new CotFramer(framerOutput::add, why -> framerOutput.add(why.name()));
 
-  private void feed(String text) {
+  private void feedToFramer(String text) {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     framer.accept(bytes, bytes.length);
   }
@@ -34,7 +35,7 @@ class CotInputTest {
   }
 
   @Test
-  void brokenInputIsCountedAndHidesNoLaterEventHoweverTheStreamIsDivided() {
+  void malformedInputIsCountedAndLaterEventsAreReadForAnyChunkSizes() {
     List<String> declarations =
         List.of("", "<?xml version='1.0'?>\n", "\r\n<?xml version=\"1.0\"?>");
     Chance.seeds()
@@ -44,56 +45,60 @@ class CotInputTest {
           List<String> expected = new ArrayList<>();
           for (int i = 0; i < 6; i++) {
             if (chance.oneIn(2)) {
-              String cut = TRACK.substring(0, (int) chance.between(1, TRACK.length() - 1));
+              String cut = TRACK_XML.substring(0, (int) chance.between(1, TRACK_XML.length() - 1));
               stream.append(
                   chance.pick(List.of(cut, "<event uid='x'/>", "<!DOCTYPE e>", "</event>")));
-              // A cut that ends in "<event" forms a start tag with the white space that may follow.
+              // The "x" prevents a truncated event that ends in "<event" from forming a valid start
+              // tag with the white space that may follow.
               stream.append("x");
               expected.add("MALFORMED");
             }
-            stream.append(chance.pick(declarations)).append(TRACK);
-            expected.add(TRACK);
+            stream.append(chance.pick(declarations)).append(TRACK_XML);
+            expected.add(TRACK_XML);
           }
-          output.clear();
+          framerOutput.clear();
           byte[] bytes = stream.toString().getBytes(StandardCharsets.UTF_8);
           for (int from = 0, to; from < bytes.length; from = to) {
             to = Math.min(bytes.length, from + (int) chance.between(1, 400));
             framer.accept(Arrays.copyOfRange(bytes, from, to), to - from);
           }
-          // A stray end tag and the text after it are two pieces.
-          assertThat(String.join("|", output).replace("MALFORMED|MALFORMED", "MALFORMED"))
+          // A stray end tag and the text after it are each reported as malformed, so two
+          // consecutive reports are merged before the comparison.
+          assertThat(String.join("|", framerOutput).replace("MALFORMED|MALFORMED", "MALFORMED"))
               .as("seed %d", seed)
               .isEqualTo(String.join("|", expected));
         });
   }
 
   @Test
-  void endlessEventIsCountedForEachMebibyteAndTheNextEventIsRead() {
-    feed("<event uid='endless'><detail>" + "x".repeat(3 * CotFramer.EVENT_BYTES_MAX) + TRACK);
-    assertThat(output).containsExactly("TOO_LONG", "TOO_LONG", "TOO_LONG", TRACK);
+  void unterminatedEventIsCountedOncePerMebibyteAndTheNextEventIsRead() {
+    feedToFramer(
+        "<event uid='endless'><detail>" + "x".repeat(3 * CotFramer.EVENT_BYTES_MAX) + TRACK_XML);
+    assertThat(framerOutput).containsExactly("TOO_LONG", "TOO_LONG", "TOO_LONG", TRACK_XML);
   }
 
   @Test
   void unusualButLegalXmlGivesTheSameTrack() {
-    String point = TRACK.substring(TRACK.indexOf("<point"), TRACK.indexOf("<detail>"));
+    String point = TRACK_XML.substring(TRACK_XML.indexOf("<point"), TRACK_XML.indexOf("<detail>"));
     List<String> variants =
         List.of(
-            TRACK.replace("</event>", "</event \r\n>"),
-            TRACK.replace("<event ", "<event\n\txmlns='urn:example' ").replace("='", " = '"),
-            TRACK.replace(point, "").replace("</event>", point + "</event>"),
-            TRACK.replace("uid='r4'", "uid='&#114;&#x34;'").replace("lat='46.5'", "lat=' +4.65E1'"),
-            TRACK.replace("T10:00:00Z", "T11:00:00.000+01:00"),
-            TRACK.replace("<detail>", "<!-- a --><detail><remarks><![CDATA[<b>&]]></remarks>"),
-            TRACK.replace(
+            TRACK_XML.replace("</event>", "</event \r\n>"),
+            TRACK_XML.replace("<event ", "<event\n\txmlns='urn:example' ").replace("='", " = '"),
+            TRACK_XML.replace(point, "").replace("</event>", point + "</event>"),
+            TRACK_XML.replace("uid='r4'", "uid='&#114;&#x34;'")
+                .replace("lat='46.5'", "lat=' +4.65E1'"),
+            TRACK_XML.replace("T10:00:00Z", "T11:00:00.000+01:00"),
+            TRACK_XML.replace("<detail>", "<!-- a --><detail><remarks><![CDATA[<b>&]]></remarks>"),
+            TRACK_XML.replace(
                 "<detail>", "<detail><x:a xmlns:x='urn:x'><point lat='1'/></x:a><events/>"),
-            "\uFEFF<?xml version='1.0' standalone='yes'?>\n<!-- relayed -->\n<?a b?>" + TRACK);
-    variants.forEach(this::feed);
-    assertThat(output).hasSameSizeAs(variants);
-    assertThat(output.stream().map(CotInputTest::parse)).containsOnly(parse(TRACK));
+            "\uFEFF<?xml version='1.0' standalone='yes'?>\n<!-- relayed -->\n<?a b?>" + TRACK_XML);
+    variants.forEach(this::feedToFramer);
+    assertThat(framerOutput).hasSameSizeAs(variants);
+    assertThat(framerOutput.stream().map(CotInputTest::parse)).containsOnly(parse(TRACK_XML));
   }
 
   @Test
-  void offerOfProtobufIsNeitherAFaultNorTheAnswerToAPing() {
+  void protobufOfferIsParsedAsAControlEventThatIsNotAPingResponse() {
     assertThat(
             parse(
                 "<event version='2.0' uid='protouid' type='t-x-takp-v'><detail><TakControl>"
@@ -103,7 +108,7 @@ class CotInputTest {
 
   @Test
   void airTrackHasItsGeometricHeightAndNoPressureAltitude() {
-    assertThat(parse(TRACK))
+    assertThat(parse(TRACK_XML))
         .isEqualTo(
             new CotParser.Track(
                 new AirTrack(
@@ -113,7 +118,7 @@ class CotInputTest {
   @ParameterizedTest
   @CsvSource({"9999999", "9999999.0", "999999", "NaN", "''", "Infinity", "high"})
   void unknownValuesAreNotTakenAsNumbers(String value) {
-    String event = TRACK.replaceAll("(hae|course|speed)='\\d+'", "$1='" + value + "'");
+    String event = TRACK_XML.replaceAll("(hae|course|speed)='\\d+'", "$1='" + value + "'");
     assertThat(parse(event))
         .isEqualTo(
             new CotParser.Track(
@@ -141,21 +146,21 @@ class CotInputTest {
         "</detail> | <a></detail> | MALFORMED"
       })
   void eventIsSkippedWithItsReason(String original, String replacement, SkipReason reason) {
-    assertThat(parse(TRACK.replace(original, replacement)))
+    assertThat(parse(TRACK_XML.replace(original, replacement)))
         .isEqualTo(new CotParser.Skipped(reason));
   }
 
   @Test
   void timesMayHaveAnyNumberOfDecimals() {
-    assertThat(parse(TRACK.replace(":00Z", ":00.0000000000001Z"))).isEqualTo(parse(TRACK));
+    assertThat(parse(TRACK_XML.replace(":00Z", ":00.0000000000001Z"))).isEqualTo(parse(TRACK_XML));
   }
 
   @Test
-  void damagedEventsNeverThrow() {
+  void parsingACorruptedEventNeverThrows() {
     Chance.seeds()
         .forEach(seed -> {
           Chance chance = Chance.of(seed);
-          char[] text = TRACK.toCharArray();
+          char[] text = TRACK_XML.toCharArray();
           for (int i = 0; i < 3; i++) {
             text[(int) chance.between(7, text.length - 1)] = (char) chance.between(0, 127);
           }

@@ -40,10 +40,10 @@ class TakConnectionTest {
     TakConnection.Listener listener =
         new TakConnection.Listener() {
           @Override
-          public void onContact() {}
+          public void onServerResponding() {}
 
           @Override
-          public void onSent() {}
+          public void onItemWritten() {}
         };
     return new TakConnection(
         settings,
@@ -56,7 +56,7 @@ class TakConnectionTest {
         listener);
   }
 
-  private static Sentence failureOf(TakSettings settings, Duration silence)
+  private static Sentence runUntilFailure(TakSettings settings, Duration silence)
       throws InterruptedException {
     TakConnection connection = newConnection(settings, silence);
     Sentence failure = connection.run();
@@ -69,7 +69,7 @@ class TakConnectionTest {
     try (FakeTakServer server = new FakeTakServer(folder)) {
       server.ignoreNextPing();
       TakConnection connection = newConnection(settings(server, Map.of()), Duration.ofHours(1));
-      CompletableFuture<Boolean> confirmed = connection.probe("a test");
+      CompletableFuture<Boolean> confirmed = connection.sendTestMessage("a test");
       FutureTask<Sentence> running = new FutureTask<>(connection::run);
       Thread.ofPlatform().daemon().start(running);
       try {
@@ -83,23 +83,24 @@ class TakConnectionTest {
   }
 
   @Test
-  void eachFailureIsExplained() throws Exception {
+  void eachConnectionOrSettingsFailureHasASpecificMessage() throws Exception {
     Duration ample = Duration.ofSeconds(30);
     Path otherFolder = Files.createDirectory(folder.resolve("other"));
     var _ = SelfSignedCertificate.createSslContext(otherFolder);
     String other = otherFolder.resolve("loopback.p12").toString();
     try (FakeTakServer server = new FakeTakServer(folder)) {
-      assertThat(failureOf(settings(server, Map.of("server-name", "takserver")), ample).toString())
+      assertThat(
+          runUntilFailure(settings(server, Map.of("server-name", "takserver")), ample).toString())
           .contains("is for localhost, 127.0.0.1, not for takserver");
-      assertThat(failureOf(settings(server, Map.of("truststore", other)), ample).key())
+      assertThat(runUntilFailure(settings(server, Map.of("truststore", other)), ample).key())
           .isEqualTo("tak.problem.untrusted");
-      assertThat(failureOf(settings(server, Map.of("certificate", other)), ample).key())
+      assertThat(runUntilFailure(settings(server, Map.of("certificate", other)), ample).key())
           .isEqualTo("tak.problem.handshake");
       String closedPort = "127.0.0.1:" + FreePort.next();
-      assertThat(failureOf(settings(server, Map.of("server", closedPort)), ample).key())
+      assertThat(runUntilFailure(settings(server, Map.of("server", closedPort)), ample).key())
           .isEqualTo("tak.problem.connect");
       server.setReading(false);
-      assertThat(failureOf(settings(server, Map.of()), Duration.ofMillis(500)).key())
+      assertThat(runUntilFailure(settings(server, Map.of()), Duration.ofMillis(500)).key())
           .isEqualTo("tak.problem.silent");
 
       Map.of(
@@ -111,7 +112,8 @@ class TakConnectionTest {
               assertThatThrownBy(() -> settings(server, Map.of(key, "ssl://hunter2")))
                   .hasMessageStartingWith(message)
                   .hasMessageNotContaining("hunter2"));
-      // A reload must not restart a connector whose files are unchanged.
+      // Settings from unchanged files must be equal, because a reload restarts every connector
+      // whose settings differ.
       assertThat(settings(server, Map.of())).isEqualTo(settings(server, Map.of()));
     }
   }

@@ -16,12 +16,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Reads credentials that OpenSSL has written in the forms that TAK administrators hand out. All
- * forms must yield the same key and certificates.
+ * Reads credentials that OpenSSL has written in the file formats that TAK administrators
+ * distribute. All formats must yield the same key and certificates.
  */
 @LongTest(slice = 7)
 class TakCredentialsTest {
-  private static final String MAKE_FILES =
+  private static final String CREATE_CREDENTIALS_SCRIPT =
       """
       set -e
       P=pass:atakatak
@@ -57,7 +57,7 @@ class TakCredentialsTest {
 
   @TempDir private Path folder;
 
-  private TakCredentials read(String settings) {
+  private TakCredentials parseCredentials(String settings) {
     Map<String, Object> values = new HashMap<>();
     for (String pair : settings.split(" ", -1)) {
       values.put(pair.replaceAll("=.*", ""), pair.replaceAll(".*=", ""));
@@ -66,14 +66,16 @@ class TakCredentialsTest {
   }
 
   @Test
-  void allFormsYieldTheSameCredentials() throws Exception {
-    ProcessBuilder shell = new ProcessBuilder("sh", "-c", MAKE_FILES).directory(folder.toFile());
+  void allFileFormatsYieldTheSameCredentials() throws Exception {
+    ProcessBuilder shell =
+        new ProcessBuilder("sh", "-c", CREATE_CREDENTIALS_SCRIPT).directory(folder.toFile());
     shell.environment().put("KEYTOOL", System.getProperty("java.home") + "/bin/keytool");
     Process process = shell.redirectErrorStream(true).start();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertThat(process.waitFor()).as(output).isZero();
 
-    TakCredentials expected = read("certificate=client.pem key=plain.key truststore=ca.pem");
+    TakCredentials expected =
+        parseCredentials("certificate=client.pem key=plain.key truststore=ca.pem");
     assertThat(expected.chain())
         .extracting(each -> each.getSubjectX500Principal().getName())
         .containsExactly("CN=hotline", "CN=TAK-CA");
@@ -89,15 +91,15 @@ class TakCredentialsTest {
             "package=package.zip",
             "package=nested.zip",
             "package=bare.zip")) {
-      assertThat(read(settings)).as(settings).isEqualTo(expected);
+      assertThat(parseCredentials(settings)).as(settings).isEqualTo(expected);
     }
-    assertThatThrownBy(() -> read("package=enrolment.zip"))
+    assertThatThrownBy(() -> parseCredentials("package=enrolment.zip"))
         .hasMessageStartingWith("package: no client certificate");
-    assertThatThrownBy(() -> read("package=client.p12"))
+    assertThatThrownBy(() -> parseCredentials("package=client.p12"))
         .hasMessageStartingWith("package: the file is not a TAK data package");
-    assertThatThrownBy(() -> read("certificate=truststore-root.p12"))
+    assertThatThrownBy(() -> parseCredentials("certificate=truststore-root.p12"))
         .hasMessageStartingWith("certificate: both a certificate and its private key");
-    assertThatThrownBy(() -> read("certificate=leaf.pem key=plain.key"))
+    assertThatThrownBy(() -> parseCredentials("certificate=leaf.pem key=plain.key"))
         .hasMessageStartingWith("truststore: name the file");
   }
 }

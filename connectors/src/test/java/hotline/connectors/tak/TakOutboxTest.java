@@ -34,7 +34,7 @@ class TakOutboxTest {
     return new TakItem.Shape(identity, "label", "", 0, square, NOW.plusSeconds(400));
   }
 
-  private static List<FakeTakServer.Event> drain(TakOutbox from, long seconds) {
+  private static List<FakeTakServer.Event> takeDueEvents(TakOutbox from, long seconds) {
     List<FakeTakServer.Event> events = new ArrayList<>();
     Stream.generate(() -> from.takeNext(NOW.plusSeconds(seconds), seconds * 1_000_000_000L))
         .takeWhile(Optional::isPresent)
@@ -45,58 +45,61 @@ class TakOutboxTest {
     return events;
   }
 
-  private static List<String> types(TakOutbox from, long seconds) {
-    return drain(from, seconds).stream().map(event -> event.get("@type")).toList();
+  private static List<String> takeDueEventTypes(TakOutbox from, long seconds) {
+    return takeDueEvents(from, seconds).stream().map(event -> event.get("@type")).toList();
   }
 
   @Test
-  void emergencyPrecedesShapesAndIsRenewedWithoutItsChatMessage() {
-    outbox.replace(false, List.of(shape(1), shape(2)), _ -> true);
-    outbox.replace(true, List.of(STOP), _ -> true);
-    assertThat(types(outbox, 0)).containsExactly("b-a-o-tbl", "b-t-f", "u-d-f", "u-d-f");
-    outbox.replace(false, List.of(shape(1), shape(2)), _ -> true);
-    assertThat(types(outbox, 29)).isEmpty();
-    assertThat(types(outbox, 60)).containsExactly("b-a-o-tbl", "u-d-f", "u-d-f");
+  void emergencyIsSentBeforeShapesAndIsResentWithoutItsChatMessage() {
+    outbox.replaceItems(false, List.of(shape(1), shape(2)), _ -> true);
+    outbox.replaceItems(true, List.of(STOP), _ -> true);
+    assertThat(takeDueEventTypes(outbox, 0))
+        .containsExactly("b-a-o-tbl", "b-t-f", "u-d-f", "u-d-f");
+    outbox.replaceItems(false, List.of(shape(1), shape(2)), _ -> true);
+    assertThat(takeDueEventTypes(outbox, 29)).isEmpty();
+    assertThat(takeDueEventTypes(outbox, 60)).containsExactly("b-a-o-tbl", "u-d-f", "u-d-f");
   }
 
   @Test
   void shapeExpiresAfterFiveMinutesOrAtItsEnd() {
-    outbox.replace(false, List.of(shape(1)), _ -> true);
-    assertThat(drain(outbox, 0).getFirst().get("@stale")).isEqualTo("2027-03-04T10:05:00.000Z");
-    assertThat(drain(outbox, 200).getFirst().get("@stale")).isEqualTo("2027-03-04T10:06:40.000Z");
+    outbox.replaceItems(false, List.of(shape(1)), _ -> true);
+    assertThat(takeDueEvents(outbox, 0).getFirst().get("@stale"))
+        .isEqualTo("2027-03-04T10:05:00.000Z");
+    assertThat(takeDueEvents(outbox, 200).getFirst().get("@stale"))
+        .isEqualTo("2027-03-04T10:06:40.000Z");
   }
 
   @Test
-  void cancellationIsRepeatedUntilOneConnectionHasCarriedItForFiveMinutes() {
-    outbox.replace(true, List.of(STOP), _ -> true);
-    outbox.replace(true, List.of(), _ -> true);
-    assertThat(types(outbox, 0)).containsExactly("b-a-o-can", "b-t-f");
-    assertThat(types(outbox, 290)).containsExactly("b-a-o-can");
+  void cancellationIsRepeatedForFiveMinutesOfOneUninterruptedConnection() {
+    outbox.replaceItems(true, List.of(STOP), _ -> true);
+    outbox.replaceItems(true, List.of(), _ -> true);
+    assertThat(takeDueEventTypes(outbox, 0)).containsExactly("b-a-o-can", "b-t-f");
+    assertThat(takeDueEventTypes(outbox, 290)).containsExactly("b-a-o-can");
     outbox.resendAll();
-    assertThat(types(outbox, 90_000)).containsExactly("b-a-o-can", "b-t-f");
-    assertThat(types(outbox, 90_300)).containsExactly("b-a-o-can");
-    assertThat(types(outbox, 90_600)).isEmpty();
+    assertThat(takeDueEventTypes(outbox, 90_000)).containsExactly("b-a-o-can", "b-t-f");
+    assertThat(takeDueEventTypes(outbox, 90_300)).containsExactly("b-a-o-can");
+    assertThat(takeDueEventTypes(outbox, 90_600)).isEmpty();
     assertThat(outbox.possiblyShown()).isEmpty();
   }
 
   @Test
   void itemFromBeforeARestartIsWithdrawnOnlyOnceItIsKnownToHaveEnded() {
     TakOutbox restarted = new TakOutbox(EVENTS, List.of(STOP.identity(), shape(1).identity()));
-    restarted.replace(true, List.of(), _ -> false);
-    assertThat(types(restarted, 0)).isEmpty();
-    restarted.replace(false, List.of(), _ -> true);
-    assertThat(types(restarted, 1)).containsExactly("t-x-d-d");
-    restarted.replace(true, List.of(), _ -> true);
-    assertThat(types(restarted, 2)).containsExactly("b-a-o-can", "b-t-f");
+    restarted.replaceItems(true, List.of(), _ -> false);
+    assertThat(takeDueEventTypes(restarted, 0)).isEmpty();
+    restarted.replaceItems(false, List.of(), _ -> true);
+    assertThat(takeDueEventTypes(restarted, 1)).containsExactly("t-x-d-d");
+    restarted.replaceItems(true, List.of(), _ -> true);
+    assertThat(takeDueEventTypes(restarted, 2)).containsExactly("b-a-o-can", "b-t-f");
   }
 
   @Test
-  void withdrawnShapesAreBoundedAndNeverDisplaceACancellation() {
-    outbox.replace(true, List.of(STOP), _ -> true);
-    outbox.replace(true, List.of(), _ -> true);
-    outbox.replace(
+  void shapeWithdrawalsAreLimitedAndNeverEvictAnEmergencyCancellation() {
+    outbox.replaceItems(true, List.of(STOP), _ -> true);
+    outbox.replaceItems(true, List.of(), _ -> true);
+    outbox.replaceItems(
         false, IntStream.range(0, 5_000).mapToObj(TakOutboxTest::shape).toList(), _ -> true);
-    outbox.replace(false, List.of(), _ -> true);
+    outbox.replaceItems(false, List.of(), _ -> true);
     assertThat(outbox.possiblyShown())
         .hasSize(TakOutbox.WITHDRAWALS_MAX + 1)
         .contains(STOP.identity());

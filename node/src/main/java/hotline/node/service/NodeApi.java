@@ -91,7 +91,7 @@ public final class NodeApi implements LineApi {
       return calls.submit(call);
     }
     if (request instanceof ConnectorRequest.Test(String name)) {
-      return connectors.test(name);
+      return connectors.sendTestMessage(name);
     }
     if (request instanceof LayerRequest layer) {
       return layers.submit(layer);

@@ -16,24 +16,24 @@ import java.util.Optional;
 import java.util.Queue;
 import org.junit.jupiter.api.Test;
 
-/** Tests the reading of the officer's list, in simulated time and without threads. */
-class ListAlarmReaderTest {
-  private static final String KEY = "conflict:C-0412-OPEN-2027-03-04T10:07:13Z";
+/** Tests how alarms are read from the to-do list, in simulated time and without threads. */
+class TodoAlarmReaderTest {
+  private static final String ITEM_KEY = "conflict:C-0412-OPEN-2027-03-04T10:07:13Z";
 
   private final List<AlarmList.Item> items =
       new ArrayList<>(
-          List.of(new AlarmList.Item(KEY, AlarmList.Topic.CONFLICT, null, () -> "SWR12AB")));
+          List.of(new AlarmList.Item(ITEM_KEY, AlarmList.Topic.CONFLICT, null, () -> "SWR12AB")));
   private final Map<String, AlarmList.Acknowledgement> acknowledgements = new HashMap<>();
   private final Queue<Runnable> backgroundTasks = new ArrayDeque<>();
   private Duration elapsed = Duration.ZERO;
   private boolean recordIsOpen = true;
-  private boolean listFails;
+  private boolean todoListThrows;
 
   private final AlarmList list =
       new AlarmList() {
         @Override
         public List<Item> soundingItems(String languageCode) {
-          if (listFails) {
+          if (todoListThrows) {
             throw new IllegalArgumentException("a fault in the pages");
           }
           return List.copyOf(items);
@@ -45,17 +45,20 @@ class ListAlarmReaderTest {
         }
       };
 
-  private final ListAlarmReader reader =
-      new ListAlarmReader(
-          new ListAlarmReader.Source(
+  private final TodoAlarmReader reader =
+      new TodoAlarmReader(
+          new TodoAlarmReader.NodeAccess(
               list, () -> recordIsOpen, () -> START.plus(elapsed), () -> elapsed.toNanos()),
           backgroundTasks::add,
           LineMode.LIVE,
           "en",
           false);
 
-  /** Lets the next reading become due, runs it, and returns its alarms. */
-  private List<PagedAlarm> readAgain() {
+  /**
+   * Advances the clock until the next read of the to-do list is due, runs that read, and returns
+   * its alarms.
+   */
+  private List<PagedAlarm> runNextRead() {
     elapsed = elapsed.plusSeconds(10);
     var _ = reader.soundingAlarms();
     backgroundTasks.remove().run();
@@ -63,41 +66,41 @@ class ListAlarmReaderTest {
   }
 
   @Test
-  void alarmRevealsNothingOfItsItemAndIsUnchangedByLaterReadings() {
-    List<PagedAlarm> first = readAgain();
+  void alarmOmitsItemDetailsAndIsUnchangedByLaterReads() {
+    List<PagedAlarm> first = runNextRead();
     assertThat(first).singleElement().asString().doesNotContain("C-0412", "10:07", "SWR12AB");
-    assertThat(readAgain()).isEqualTo(first);
+    assertThat(runNextRead()).isEqualTo(first);
   }
 
   @Test
-  void acknowledgementAppliesAtOnceAndIsFoundAfterTheItemHasGone() {
-    PagedAlarm alarm = readAgain().getFirst();
+  void acknowledgementSilencesAlarmAtOnceAndIsFoundAfterItemIsRemoved() {
+    PagedAlarm alarm = runNextRead().getFirst();
     assertThat(reader.findOutcome(alarm)).isEmpty();
-    acknowledgements.put(KEY, new AlarmList.Acknowledgement("Ann", START));
+    acknowledgements.put(ITEM_KEY, new AlarmList.Acknowledgement("Ann", START));
     assertThat(reader.soundingAlarms()).isEmpty();
     items.clear();
-    assertThat(readAgain()).isEmpty();
-    assertThat(reader.findOutcome(alarm.asFloodOf(7)))
+    assertThat(runNextRead()).isEmpty();
+    assertThat(reader.findOutcome(alarm.toGroupSummary(7)))
         .contains(AlarmOutcome.acknowledged("Ann", START));
   }
 
   @Test
-  void listIsCompleteOnlyAfterAReadingWithTheRecordOpen() {
+  void resultIsCompleteOnlyIfTheRecordWasOpenDuringTheRead() {
     assertThat(reader.isComplete()).isFalse();
     recordIsOpen = false;
-    assertThat(readAgain()).hasSize(1);
+    assertThat(runNextRead()).hasSize(1);
     recordIsOpen = true;
     assertThat(reader.isComplete()).isFalse();
-    assertThat(readAgain()).hasSize(1);
+    assertThat(runNextRead()).hasSize(1);
     assertThat(reader.isComplete()).isTrue();
   }
 
   @Test
-  void stalledReadingIsNotAwaitedOrRepeatedAndBecomesAFailure() {
-    List<PagedAlarm> first = readAgain();
+  void stalledReadDoesNotBlockIsNotRestartedAndTimesOut() {
+    List<PagedAlarm> first = runNextRead();
     elapsed = elapsed.plusSeconds(10);
     assertThat(reader.soundingAlarms()).isEqualTo(first);
-    elapsed = elapsed.plus(ListAlarmReader.READ_TIMEOUT).plusSeconds(1);
+    elapsed = elapsed.plus(TodoAlarmReader.READ_TIMEOUT).plusSeconds(1);
     assertThatThrownBy(reader::soundingAlarms).isInstanceOf(IllegalStateException.class);
     assertThat(backgroundTasks).hasSize(1);
     backgroundTasks.remove().run();
@@ -105,11 +108,11 @@ class ListAlarmReaderTest {
   }
 
   @Test
-  void failedReadingIsReportedUntilOneSucceeds() {
-    listFails = true;
-    assertThatThrownBy(this::readAgain).hasRootCauseMessage("a fault in the pages");
-    listFails = false;
-    assertThatThrownBy(this::readAgain).hasRootCauseMessage("a fault in the pages");
+  void readFailureIsReportedUntilALaterReadSucceeds() {
+    todoListThrows = true;
+    assertThatThrownBy(this::runNextRead).hasRootCauseMessage("a fault in the pages");
+    todoListThrows = false;
+    assertThatThrownBy(this::runNextRead).hasRootCauseMessage("a fault in the pages");
     backgroundTasks.remove().run();
     assertThat(reader.soundingAlarms()).hasSize(1);
   }

@@ -21,15 +21,15 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the alarms that exist only on the officer's to-do list, such as conflicts and suspensions.
- * Building that list is slow on a busy line and can wait for the record. It is therefore built in
- * the background, and {@link #soundingAlarms} answers from the latest result, so that the list
- * never delays the page for a STOP.
+ * Reads the alarms that exist only on the console's to-do list, such as conflicts and suspensions.
+ * Building that list is slow on a busy line and can block while it waits for access to the node's
+ * record. It is therefore built in the background, and {@link #soundingAlarms} answers from the
+ * latest result, so that building the list never delays paging for a STOP.
  *
  * <p>This class is not thread-safe.
  */
-final class ListAlarmReader {
-  static final Set<PagedKind> KINDS =
+final class TodoAlarmReader {
+  static final Set<PagedKind> ALARM_KINDS =
       EnumSet.of(
           PagedKind.OFF_PLAN,
           PagedKind.CONFLICT,
@@ -40,16 +40,23 @@ final class ListAlarmReader {
   /** How long building the to-do list may take before the reader reports a failure. */
   static final Duration READ_TIMEOUT = Duration.ofMinutes(1);
 
-  // The pause between two reads of the list is this multiple of the last read's duration, clamped
-  // to the following limits.
+  // The pause between two reads of the to-do list is this multiple of the last read's duration,
+  // clamped to the following limits.
   private static final int PAUSE_TO_READ_TIME_RATIO = 20;
   private static final long PAUSE_MIN_NS = Duration.ofMillis(500).toNanos();
   private static final long PAUSE_MAX_NS = Duration.ofSeconds(10).toNanos();
 
   private static final int REMEMBERED_KEYS_MAX = 10_000;
 
-  /** The node's to-do list, its clocks, and a check of whether its record is open. */
-  record Source(
+  /**
+   * The parts of the node that a {@link TodoAlarmReader} uses.
+   *
+   * @param list provides the to-do list's items that raise an alarm
+   * @param recordIsOpen returns whether the node's record can currently be read
+   * @param clock the wall clock
+   * @param nanoTime the monotonic clock
+   */
+  record NodeAccess(
       AlarmList list, BooleanSupplier recordIsOpen, InstantSource clock, LongSupplier nanoTime) {}
 
   /**
@@ -57,23 +64,23 @@ final class ListAlarmReader {
    *
    * @param isComplete false if the record was closed, in which case items can be missing
    */
-  private record Reading(Map<String, PagedAlarm> alarmsByKey, boolean isComplete, long endNs) {}
+  private record ReadResult(Map<String, PagedAlarm> alarmsByKey, boolean isComplete, long endNs) {}
 
-  private final Source source;
-  private final Executor background;
+  private final NodeAccess node;
+  private final Executor backgroundExecutor;
   private final LineMode mode;
   private final String languageCode;
   private final boolean withDetails;
 
   /**
    * Maps recent alarm ids to the keys of their to-do items. The keys are retained so that an
-   * acknowledgement can still be found after its item has left the list.
+   * acknowledgement can still be found after its item has been removed from the to-do list.
    */
   private final SequencedMap<String, String> keysByAlarmId = new LinkedHashMap<>();
 
-  private Reading latest = new Reading(Map.of(), false, 0);
-  private @Nullable Throwable failure;
-  private @Nullable CompletableFuture<Reading> pending;
+  private ReadResult latestResult = new ReadResult(Map.of(), false, 0);
+  private @Nullable Throwable lastReadFailure;
+  private @Nullable CompletableFuture<ReadResult> pendingRead;
 
   /**
    * The start time of the read in progress or, if none is in progress, the time at which the next
@@ -81,14 +88,15 @@ final class ListAlarmReader {
    */
   private long startNs;
 
-  ListAlarmReader(
-      Source source, Executor background, LineMode mode, String languageCode, boolean withDetails) {
-    this.source = source;
-    this.background = background;
+  TodoAlarmReader(
+      NodeAccess node, Executor backgroundExecutor, LineMode mode, String languageCode,
+          boolean withDetails) {
+    this.node = node;
+    this.backgroundExecutor = backgroundExecutor;
     this.mode = mode;
     this.languageCode = languageCode;
     this.withDetails = withDetails;
-    startNs = source.nanoTime().getAsLong();
+    startNs = node.nanoTime().getAsLong();
   }
 
   /**
@@ -98,21 +106,23 @@ final class ListAlarmReader {
    * @throws IllegalStateException if the last read failed, or the read in progress has timed out
    */
   List<PagedAlarm> soundingAlarms() {
-    long nowNs = source.nanoTime().getAsLong();
-    if (pending == null && nowNs - startNs >= 0) {
+    long nowNs = node.nanoTime().getAsLong();
+    if (pendingRead == null && nowNs - startNs >= 0) {
       startNs = nowNs;
-      Map<String, PagedAlarm> known = latest.alarmsByKey();
-      pending = CompletableFuture.supplyAsync(() -> read(known), background);
+      Map<String, PagedAlarm> previousAlarmsByKey = latestResult.alarmsByKey();
+      pendingRead = CompletableFuture.supplyAsync(
+          () -> readTodoList(previousAlarmsByKey), backgroundExecutor);
     }
-    if (pending != null && pending.isDone()) {
-      applyResult(pending, nowNs);
-      pending = null;
+    if (pendingRead != null && pendingRead.isDone()) {
+      applyResult(pendingRead, nowNs);
+      pendingRead = null;
     }
-    if (failure != null || (pending != null && nowNs - startNs > READ_TIMEOUT.toNanos())) {
-      throw new IllegalStateException("the officer's list cannot be read", failure);
+    if (lastReadFailure != null
+        || (pendingRead != null && nowNs - startNs > READ_TIMEOUT.toNanos())) {
+      throw new IllegalStateException("the to-do list cannot be read", lastReadFailure);
     }
-    return latest.alarmsByKey().entrySet().stream()
-        .filter(each -> source.list().findAcknowledgement(each.getKey()).isEmpty())
+    return latestResult.alarmsByKey().entrySet().stream()
+        .filter(each -> node.list().findAcknowledgement(each.getKey()).isEmpty())
         .map(Map.Entry::getValue)
         .toList();
   }
@@ -122,48 +132,52 @@ final class ListAlarmReader {
    * #soundingAlarms} has certainly ended.
    */
   boolean isComplete() {
-    return latest.isComplete();
+    return latestResult.isComplete();
   }
 
-  /** Returns the acknowledgement of an alarm or, for a flood, that of its newest alarm. */
+  /**
+   * Returns the acknowledgement of an alarm, or empty if there is none. For the summary of a group
+   * of alarms, returns the acknowledgement of the group's newest alarm.
+   */
   Optional<AlarmOutcome> findOutcome(PagedAlarm alarm) {
     return Optional.ofNullable(keysByAlarmId.get(alarm.source()))
-        .flatMap(source.list()::findAcknowledgement)
+        .flatMap(node.list()::findAcknowledgement)
         .map(each -> AlarmOutcome.acknowledged(each.officer(), each.at()));
   }
 
-  private void applyResult(CompletableFuture<Reading> finished, long nowNs) {
+  private void applyResult(CompletableFuture<ReadResult> finished, long nowNs) {
     if (finished.isCompletedExceptionally()) {
-      failure = finished.exceptionNow();
+      lastReadFailure = finished.exceptionNow();
       startNs = nowNs + PAUSE_MIN_NS;
       return;
     }
-    failure = null;
-    latest = finished.resultNow();
-    long elapsedNs = latest.endNs() - startNs;
+    lastReadFailure = null;
+    latestResult = finished.resultNow();
+    long elapsedNs = latestResult.endNs() - startNs;
     startNs =
-        latest.endNs()
+        latestResult.endNs()
             + Math.clamp(elapsedNs * PAUSE_TO_READ_TIME_RATIO, PAUSE_MIN_NS, PAUSE_MAX_NS);
-    latest.alarmsByKey().forEach((key, alarm) -> keysByAlarmId.putLast(alarm.id(), key));
+    latestResult.alarmsByKey().forEach((key, alarm) -> keysByAlarmId.putLast(alarm.id(), key));
     while (keysByAlarmId.size() > REMEMBERED_KEYS_MAX) {
       keysByAlarmId.pollFirstEntry();
     }
   }
 
   /**
-   * Reads the to-do list on a background thread. Alarms in {@code known} retain their start time.
+   * Reads the to-do list, and converts its items to alarms. Alarms that the previous read found are
+   * reused, so that they retain their start time. This method runs on a background thread.
    */
-  private Reading read(Map<String, PagedAlarm> known) {
-    boolean recordWasOpen = source.recordIsOpen().getAsBoolean();
-    List<AlarmList.Item> items = source.list().soundingItems(languageCode);
-    Instant now = source.clock().instant();
+  private ReadResult readTodoList(Map<String, PagedAlarm> previousAlarmsByKey) {
+    boolean recordWasOpen = node.recordIsOpen().getAsBoolean();
+    List<AlarmList.Item> items = node.list().soundingItems(languageCode);
+    Instant now = node.clock().instant();
     Map<String, PagedAlarm> alarmsByKey = new LinkedHashMap<>();
     for (AlarmList.Item item : items) {
-      PagedAlarm alarm = known.get(item.key());
+      PagedAlarm alarm = previousAlarmsByKey.get(item.key());
       alarmsByKey.put(item.key(), alarm == null ? toAlarm(item, now) : alarm);
     }
-    boolean isComplete = recordWasOpen && source.recordIsOpen().getAsBoolean();
-    return new Reading(alarmsByKey, isComplete, source.nanoTime().getAsLong());
+    boolean isComplete = recordWasOpen && node.recordIsOpen().getAsBoolean();
+    return new ReadResult(alarmsByKey, isComplete, node.nanoTime().getAsLong());
   }
 
   private PagedAlarm toAlarm(AlarmList.Item item, Instant now) {
@@ -175,9 +189,11 @@ final class ListAlarmReader {
           case FAULT -> PagedKind.FAULT;
           case OTHER -> PagedKind.OTHER;
         };
-    // The key can contain flight references and times, so receivers get only its hash as the id.
+    // A to-do item's key can contain flight references and times, which must not be sent to
+    // receivers. The alarm's id therefore contains only a hash of the key.
     String id =
-        kind.word() + "-" + UUID.nameUUIDFromBytes(item.key().getBytes(StandardCharsets.UTF_8));
+        kind.externalName() + "-"
+            + UUID.nameUUIDFromBytes(item.key().getBytes(StandardCharsets.UTF_8));
     List<String> details = withDetails ? List.of(item.description().get()) : List.of();
     return new PagedAlarm(
         id, id, kind, PagedAlarm.Variant.PLAIN, item.party(), mode, now, now, "/todo", 1, details);
