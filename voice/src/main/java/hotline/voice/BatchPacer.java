@@ -8,17 +8,20 @@ import java.time.Duration;
  * Chooses the size of the batches in which a call's audio is sent, and detects a link that is too
  * slow for speech.
  *
- * <p>All connections share the link's queue, so a STOP waits behind the batch that is in flight.
- * Only one batch is in flight at a time. Its size limit grows while exchanges take less than 50 ms
- * longer than the fastest one so far, and shrinks when they take more than 100 ms longer.
+ * <p>Audio and urgent messages use the same network link, so a large batch would delay a STOP. Only
+ * one batch is in flight at a time. The batch size limit grows while round trips take less than 50
+ * ms longer than the shortest one so far, and shrinks when they take more than 100 ms longer.
  *
  * <p>This class is not thread-safe.
  */
 final class BatchPacer {
-  /** The lower bound of the batch size limit, which holds about 350 ms of one person's speech. */
+  /**
+   * The smallest value of the batch size limit. A batch of this size holds about 350 ms of one
+   * person's speech.
+   */
   static final int BATCH_BYTES_MIN = 1_200;
 
-  private static final Duration GROWTH_DELAY_MAX = Duration.ofMillis(50);
+  private static final Duration QUEUE_DELAY_FOR_GROWTH_MAX = Duration.ofMillis(50);
   private static final Duration QUEUE_DELAY_MAX = Duration.ofMillis(100);
 
   /**
@@ -30,9 +33,10 @@ final class BatchPacer {
   private static final int OBSERVED_BATCHES_MIN = 4;
 
   private int batchBytes = BATCH_BYTES_MIN;
-  private Duration fastestExchange = Duration.ofDays(1);
+  private Duration shortestRoundTrip = Duration.ofDays(1);
 
-  // These fields describe the current run of full batches.
+  // The following fields describe the current sequence of consecutive batches that reached the size
+  // limit.
   private int fullBatchCount;
   private Duration fullBatchTime = Duration.ZERO;
   private Duration initialBacklog = Duration.ZERO;
@@ -45,19 +49,20 @@ final class BatchPacer {
   /**
    * Records that a batch was delivered, and returns whether the link is too slow for speech. The
    * link is too slow if the backlog is long and has grown even though every batch was full. A
-   * backlog from an outage does not count, because that backlog shrinks.
+   * backlog that an outage has left does not meet this condition, because it shrinks once an
+   * adequate link has recovered.
    *
    * @param backlog the age of the oldest speech that is still unsent
    */
   boolean recordExchangeAndCheckTooSlow(int itemBytes, Duration elapsed, Duration backlog) {
     boolean full = itemBytes + StreamItem.HEADER_BYTES + StreamItem.BODY_BYTES_MAX > batchBytes;
-    if (elapsed.compareTo(fastestExchange) < 0) {
-      fastestExchange = elapsed;
+    if (elapsed.compareTo(shortestRoundTrip) < 0) {
+      shortestRoundTrip = elapsed;
     }
-    Duration queueDelay = elapsed.minus(fastestExchange);
+    Duration queueDelay = elapsed.minus(shortestRoundTrip);
     if (queueDelay.compareTo(QUEUE_DELAY_MAX) > 0) {
       batchBytes = Math.max(BATCH_BYTES_MIN, batchBytes * 2 / 3);
-    } else if (full && queueDelay.compareTo(GROWTH_DELAY_MAX) < 0) {
+    } else if (full && queueDelay.compareTo(QUEUE_DELAY_FOR_GROWTH_MAX) < 0) {
       batchBytes = Math.min(VoiceBatch.ITEM_BYTES_MAX, batchBytes * 3 / 2);
     }
     if (!full) {

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CallArchive {
   /** How many of the newest recordings are examined at startup for an interrupted call. */
-  private static final int RESTORED_RECORDINGS_MAX = 20;
+  private static final int RECORDINGS_CHECKED_AT_STARTUP_MAX = 20;
 
   private final CallHost host;
   private final RecordingStore store;
@@ -42,14 +42,17 @@ public final class CallArchive {
     this.registry = registry;
   }
 
-  /** Finds the recordings on the disk, and tracks those that were not finished. */
+  /**
+   * Loads the list of recordings from the disk, and registers the calls whose recording was
+   * interrupted by a restart.
+   */
   void load() throws IOException {
     store.load();
     for (RecordingStore.Folder each :
-        store.folders().stream().limit(RESTORED_RECORDINGS_MAX).toList().reversed()) {
+        store.folders().stream().limit(RECORDINGS_CHECKED_AT_STARTUP_MAX).toList().reversed()) {
       Optional<StoredCall> stored = readIfIntact(each.call());
       if (stored.isPresent() && !stored.get().finished()) {
-        toCall(stored.get().decodeStatements())
+        toTrackedCall(stored.get().decodeStatements())
             .ifPresent(call -> registry.addIfAbsent(call).restore(stored.get()));
       }
     }
@@ -76,24 +79,27 @@ public final class CallArchive {
     }
   }
 
-  private Optional<TrackedCall> toCall(List<Statement> statements) {
+  private Optional<TrackedCall> toTrackedCall(List<Statement> statements) {
     return CallSignals.of(statements)
         .filter(each -> each.involves(host.identity().party()))
         .map(each -> new TrackedCall(host, each, false));
   }
 
-  /** Finds a call in memory, among the recordings or among the messages. */
+  /**
+   * Finds a call by its id. The calls in memory are searched first, then the recordings, and then
+   * the node's messages.
+   */
   public Optional<VoiceCall> find(StatementId id) {
     return registry
         .find(id)
         .or(() -> findRecorded(id))
-        .or(() -> toCall(host.findMessageWithReplies(id)))
+        .or(() -> toTrackedCall(host.findMessageWithReplies(id)))
         .map(TrackedCall::toView);
   }
 
   private Optional<TrackedCall> findRecorded(StatementId id) {
     Optional<StoredCall> stored = readIfIntact(id);
-    Optional<TrackedCall> call = stored.flatMap(each -> toCall(each.decodeStatements()));
+    Optional<TrackedCall> call = stored.flatMap(each -> toTrackedCall(each.decodeStatements()));
     call.ifPresent(each -> each.restore(stored.orElseThrow()));
     return call;
   }
@@ -111,12 +117,12 @@ public final class CallArchive {
   }
 
   /**
-   * Returns the proof file of a call.
+   * Returns a call's proof file, which contains its signed messages and audio streams.
    *
    * @throws RefusedException if the call has no finished recording
    */
   public byte[] exportProof(StatementId id) throws IOException {
-    StoredCall stored = requireFinished(id);
+    StoredCall stored = requireFinishedRecording(id);
     // Sort the streams by party, so that both parties export the same bytes.
     List<SealedStream> streams =
         store.readStreams(id, stored).stream()
@@ -132,7 +138,7 @@ public final class CallArchive {
    * @throws RefusedException if the call has no finished recording, or no such channel
    */
   public byte[] exportAudio(StatementId id, @Nullable Integer channel) throws IOException {
-    List<SealedStream> streams = store.readStreams(id, requireFinished(id));
+    List<SealedStream> streams = store.readStreams(id, requireFinishedRecording(id));
     List<CallChannel> channels =
         find(id).map(VoiceCall::recording).map(CallRecording::channels).orElse(List.of());
     if (channels.isEmpty() || (channel != null && (channel < 0 || channel >= channels.size()))) {
@@ -151,7 +157,7 @@ public final class CallArchive {
       try {
         packets.add(OggOpusWriter.readTrack(stream, each.track()));
       } catch (InvalidStreamException e) {
-        throw new IOException("the stream of " + each.party() + " is damaged", e);
+        throw new IOException("the audio stream of " + each.party() + " is damaged", e);
       }
     }
     return OggOpusWriter.write(packets, comments);
@@ -164,13 +170,13 @@ public final class CallArchive {
    * @throws RefusedException if the call has no finished recording
    */
   public boolean addIncident(StatementId id, String incident) throws IOException {
-    boolean isNew = !requireFinished(id).incidents().contains(incident);
+    boolean isNew = !requireFinishedRecording(id).incidents().contains(incident);
     updateIncidents(
         id, all -> Stream.concat(all.stream(), Stream.of(incident)).distinct().toList());
     return isNew;
   }
 
-  /** Undoes {@link #addIncident}. */
+  /** Detaches a call from an incident. */
   public void removeIncident(StatementId id, String incident) throws IOException {
     updateIncidents(id, all -> all.stream().filter(each -> !each.equals(incident)).toList());
   }
@@ -183,7 +189,7 @@ public final class CallArchive {
     host.onCallChanged();
   }
 
-  private StoredCall requireFinished(StatementId id) throws IOException {
+  private StoredCall requireFinishedRecording(StatementId id) throws IOException {
     return store
         .read(id)
         .filter(StoredCall::finished)

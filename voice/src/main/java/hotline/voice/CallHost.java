@@ -42,10 +42,13 @@ public interface CallHost {
   /** Returns monotonic time in nanoseconds from an arbitrary origin. */
   long nanoTime();
 
-  /** Starts a task on a thread of its own. Each iteration returns the delay before the next. */
+  /** Starts a task on a dedicated thread. Each iteration returns the delay before the next. */
   Task startTask(String name, Supplier<Duration> iteration);
 
-  /** Signs and sends an urgent statement, which also reaches {@link Switchboard#onStatement}. */
+  /**
+   * Signs an urgent statement and sends it to the other parties. The statement is also passed to
+   * this node's {@link Switchboard#onStatement}.
+   */
   Reply submitUrgent(Body body);
 
   /** Posts a batch of audio to the node of another party. */
@@ -64,7 +67,8 @@ public interface CallHost {
   List<Statement> findMessageWithReplies(StatementId id);
 
   /**
-   * Returns whether the terms allow a recording to be deleted, and no open incident needs it.
+   * Returns whether a recording may be deleted, which requires that the parties' agreed terms allow
+   * it, and that no open incident needs the recording.
    *
    * @param incidents the incidents to which the call is attached
    */

@@ -27,8 +27,11 @@ final class CallRecorder {
   private final RecordingStore store;
   private final Set<StatementId> callsWithFolder = new HashSet<>();
 
-  /** For each finished recording, the number of statements that have been written. */
-  private final Map<StatementId, Integer> statementCounts = new HashMap<>();
+  /**
+   * For each finished recording, the number of signalling statements that have been written to its
+   * metadata file.
+   */
+  private final Map<StatementId, Integer> writtenStatementCounts = new HashMap<>();
 
   CallRecorder(CallHost host, RecordingStore store) {
     this.host = host;
@@ -47,24 +50,24 @@ final class CallRecorder {
     }
     Set<StatementId> ids = new HashSet<>(calls.stream().map(each -> each.id).toList());
     callsWithFolder.retainAll(ids);
-    statementCounts.keySet().retainAll(ids);
+    writtenStatementCounts.keySet().retainAll(ids);
   }
 
   private void write(TrackedCall call) throws IOException {
-    // Check this before draining the buffers, so that no audio can be added to a settled call after
-    // the drain.
-    boolean settled = call.isSettled();
+    // Check whether the call is finished before draining its buffers. In the opposite order, audio
+    // that arrived between the two steps would be missing from the finished recording.
+    boolean finished = call.isFinished();
     Optional<Conversation> conversation = call.conversation();
-    if (conversation.isPresent() && !statementCounts.containsKey(call.id)) {
+    if (conversation.isPresent() && !writtenStatementCounts.containsKey(call.id)) {
       writeStreams(call, conversation.get().drainUnwritten());
     }
     List<Statement> statements = call.statements();
-    if (settled
+    if (finished
         && call.stored().isPresent()
-        && statementCounts.getOrDefault(call.id, 0) != statements.size()) {
+        && writtenStatementCounts.getOrDefault(call.id, 0) != statements.size()) {
       call.setStored(
-          store.update(call.id, each -> each.finishedWith(statements, call.endReason())));
-      statementCounts.put(call.id, statements.size());
+          store.update(call.id, each -> each.asFinished(statements, call.endReason())));
+      writtenStatementCounts.put(call.id, statements.size());
       host.onCallChanged();
     }
   }
@@ -78,24 +81,29 @@ final class CallRecorder {
     for (Conversation.UnwrittenBytes each : unwritten) {
       store.append(call.id, each.stream().party(), each.bytes());
     }
-    // Once recording has stopped, the streams remain as they were last written.
+    // If recording has stopped, there are no new bytes, so the stored metadata of the streams is
+    // reused.
     List<StoredStream> streams =
         unwritten.isEmpty()
             ? call.stored().map(StoredCall::streams).orElse(List.of())
             : unwritten.stream().map(Conversation.UnwrittenBytes::stream).toList();
-    StoredCall description = call.describe(streams);
+    StoredCall description = call.toStoredCall(streams);
     if (!streams.isEmpty() && !call.stored().equals(Optional.of(description))) {
       store.write(call.id, description);
       call.setStored(description);
     }
   }
 
-  /** Deletes the recordings that the terms no longer require and no open incident needs. */
+  /**
+   * Deletes the recordings whose agreed retention period has passed, unless an open incident needs
+   * them.
+   */
   void deleteExpired(List<TrackedCall> calls) {
     for (RecordingStore.Folder folder : store.folders().reversed()) {
       Instant began = folder.began();
       if (began.isAfter(host.now().minus(Duration.ofDays(1)))) {
-        // The minimum retention period is one day, and all remaining recordings are newer.
+        // No recording is deleted within its first day. The loop runs from oldest to newest, so all
+        // remaining recordings are too recent as well.
         return;
       }
       try {

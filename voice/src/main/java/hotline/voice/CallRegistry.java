@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /**
  * Holds the latest calls with each party in memory, and any statements that arrive before the ring
- * message of their call. The urgent lane sends its newest message first, so after an outage a
+ * message of their call. Queued urgent messages are delivered newest first, so after an outage a
  * call's end message can arrive before its ring message.
  *
  * <p>This class is thread-safe.
@@ -27,18 +27,21 @@ final class CallRegistry {
 
   private static final int DEFERRED_STATEMENTS_PER_PARTY_MAX = 100;
 
-  private record Deferred(StatementId call, Statement statement) {}
+  private record DeferredStatement(StatementId call, Statement statement) {}
 
   private final Map<StatementId, TrackedCall> callsById = new LinkedHashMap<>();
-  private final Map<String, Deque<Deferred>> deferredByParty = new HashMap<>();
+  private final Map<String, Deque<DeferredStatement>> deferredStatementsByParty = new HashMap<>();
 
-  /** Adds a call unless it is known, and returns the call that is now held under its id. */
+  /**
+   * Registers a call unless one with the same id is already registered, and returns the registered
+   * call.
+   */
   TrackedCall addIfAbsent(TrackedCall call) {
     List<TrackedCall> earlier = callsWith(call.otherParty);
     Optional<TrackedCall> evicted =
         earlier.size() < CALLS_PER_PARTY_MAX
             ? Optional.empty()
-            : earlier.stream().filter(TrackedCall::mayBeForgotten).findFirst();
+            : earlier.stream().filter(TrackedCall::isEvictable).findFirst();
     synchronized (this) {
       evicted.ifPresent(each -> callsById.remove(each.id));
       return callsById.computeIfAbsent(call.id, _ -> call);
@@ -50,15 +53,17 @@ final class CallRegistry {
   }
 
   /**
-   * Returns the call to which a statement refers. If there is no such call, retains the statement
-   * for {@link #deferredStatements}, until newer statements of its party evict it.
+   * Returns the call to which a statement refers. If the call is not known yet, returns empty and
+   * saves the statement, so that {@link #deferredStatements} can return it later. Only the newest
+   * statements of each party are saved.
    */
   synchronized Optional<TrackedCall> findOrDefer(StatementId id, Statement statement) {
     Optional<TrackedCall> call = find(id);
     if (call.isEmpty()) {
-      Deque<Deferred> deferred =
-          deferredByParty.computeIfAbsent(CallSignals.partyOf(statement), _ -> new ArrayDeque<>());
-      deferred.addLast(new Deferred(id, statement));
+      Deque<DeferredStatement> deferred =
+          deferredStatementsByParty.computeIfAbsent(
+              CallSignals.partyOf(statement), _ -> new ArrayDeque<>());
+      deferred.addLast(new DeferredStatement(id, statement));
       if (deferred.size() > DEFERRED_STATEMENTS_PER_PARTY_MAX) {
         deferred.removeFirst();
       }
@@ -66,12 +71,12 @@ final class CallRegistry {
     return call;
   }
 
-  /** Returns the statements that referred to a call before it was added. */
+  /** Returns the statements about a call that arrived before the call was registered. */
   synchronized List<Statement> deferredStatements(StatementId id) {
-    return deferredByParty.values().stream()
+    return deferredStatementsByParty.values().stream()
         .flatMap(Deque::stream)
         .filter(each -> each.call().equals(id))
-        .map(Deferred::statement)
+        .map(DeferredStatement::statement)
         .toList();
   }
 

@@ -33,35 +33,36 @@ import org.jspecify.annotations.Nullable;
  * the people who are connected to them.
  *
  * <p>After it has <i>ended</i>, a conversation accepts no more speech, but the nodes continue to
- * exchange what has been spoken, so that both have the same recording. It is <i>closed</i> once
- * that exchange is complete or has been given up.
+ * exchange the audio that was already captured, so that both have the same recording. It is
+ * <i>closed</i> once that exchange is complete or has been given up.
  *
  * <p>This class is thread-safe. It never waits for the disk or the network.
  */
 final class Conversation {
-  private static final Duration DURATION_MAX = Duration.ofHours(1);
+  private static final Duration CALL_DURATION_MAX = Duration.ofHours(1);
   private static final Duration RECEIPT_INTERVAL = Duration.ofSeconds(1);
   private static final Duration RECEIPT_WARNING_AGE = Duration.ofSeconds(3);
 
   /**
-   * How long a call continues without receipts from the other party, or without any connected
-   * browser page of this party.
+   * How long a call continues before it is ended, if the other party sends no receipts for the
+   * audio, or if no browser of this party is connected.
    */
   private static final Duration OUTAGE_TIMEOUT = Duration.ofSeconds(60);
 
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(15);
 
   /**
-   * The longest time for which the end message is delayed, so that it can include the seal over the
-   * other party's final items.
+   * The longest time for which the message that ends a call is delayed. The message quotes the
+   * latest seal (signature) of the other party's stream, so it waits for the end of that stream to
+   * arrive.
    */
   private static final Duration END_MESSAGE_DELAY_MAX = Duration.ofSeconds(3);
 
   /**
    * The length of the outgoing stream at which this node ends the call. It is below the maximum
-   * length of a stream, so that the closing items still fit.
+   * length of a stream, so that the final receipt and the end item still fit.
    */
-  private static final int HANG_UP_STREAM_BYTES = StreamContents.STREAM_BYTES_MAX - 4_096;
+  private static final int STREAM_BYTES_BEFORE_HANG_UP = StreamContents.STREAM_BYTES_MAX - 4_096;
 
   /**
    * The bytes of a stream that are not yet on disk, and the stream's metadata including those
@@ -73,15 +74,15 @@ final class Conversation {
   private final CallHost host;
   private final String otherParty;
   private final Runnable onItemAppended;
-  private final long rangNs;
+  private final long ringStartNs;
   private final long startNs;
-  private final OutgoingStream outgoing;
-  private final IncomingStream incoming;
+  private final OutgoingStream outgoingStream;
+  private final IncomingStream incomingStream;
   private final RecordingBuffer outgoingBuffer = new RecordingBuffer();
   private final RecordingBuffer incomingBuffer = new RecordingBuffer();
   private final PlaybackBuffer playback = new PlaybackBuffer();
-  private final List<Seat> seats = new ArrayList<>();
-  private long lastPageConnectedNs;
+  private final List<ParticipantTrack> participantTracks = new ArrayList<>();
+  private long lastBrowserConnectedNs;
   private long lastReceiptNs;
   private long roundTripNs;
   private boolean recording = true;
@@ -93,21 +94,23 @@ final class Conversation {
   /**
    * Creates the conversation, and starts this party's outgoing stream.
    *
-   * @param rangNs when the call began to ring at this node, which is before either stream began
+   * @param ringStartNs when the call began to ring at this node; neither audio stream can have
+   *     begun earlier
    * @param onItemAppended is run whenever there is something to send; it must not block
    */
   Conversation(
-      CallHost host, StatementId call, String otherParty, long rangNs, Runnable onItemAppended) {
+      CallHost host, StatementId call, String otherParty, long ringStartNs,
+          Runnable onItemAppended) {
     this.host = host;
     this.otherParty = otherParty;
-    this.rangNs = rangNs;
+    this.ringStartNs = ringStartNs;
     this.onItemAppended = onItemAppended;
     CallHost.Identity own = host.identity();
-    outgoing =
+    outgoingStream =
         new OutgoingStream(new StreamId(own.line(), call, own.party()), own.node(), own.signer());
-    incoming = new IncomingStream(new StreamId(own.line(), call, otherParty));
+    incomingStream = new IncomingStream(new StreamId(own.line(), call, otherParty));
     startNs = host.nanoTime();
-    lastPageConnectedNs = startNs;
+    lastBrowserConnectedNs = startNs;
     lastReceiptNs = startNs;
     append(StreamItem.recording(0, true));
   }
@@ -117,7 +120,7 @@ final class Conversation {
   }
 
   private void append(StreamItem item) {
-    outgoing.append(item, host.nanoTime());
+    outgoingStream.append(item, host.nanoTime());
     if (recording) {
       outgoingBuffer.add(item);
     }
@@ -125,54 +128,60 @@ final class Conversation {
   }
 
   /**
-   * Connects a browser page to the call. A page that reconnects gets its previous track. A new page
-   * reuses a disconnected track of the same person if there is one, and otherwise gets a new track.
+   * Connects a browser page to the call. A page that reconnects gets its previous audio track. A
+   * new page reuses a disconnected track of the same person if there is one, and otherwise gets a
+   * new track.
    */
-  synchronized CallConnection join(Seat.Person person, String page, @Nullable Long from) {
+  synchronized CallConnection join(
+      ParticipantTrack.Person person, String page, @Nullable Long from) {
     if (endReason != null) {
       throw new RefusedException(RefusalCodes.CALL_OVER, Sentence.of("voice.refused.over"));
     }
-    List<Seat> previous = seats.stream().filter(each -> each.person.equals(person)).toList();
-    Seat seat =
+    List<ParticipantTrack> previous =
+        participantTracks.stream().filter(each -> each.person.equals(person)).toList();
+    ParticipantTrack participant =
         previous.stream()
             .filter(each -> each.belongsToPage(page))
             .findFirst()
             .or(() -> previous.stream().filter(each -> !each.isConnected()).findFirst())
-            .orElseGet(() -> addSeat(person));
+            .orElseGet(() -> addParticipant(person));
     long next = playback.nextSequence();
-    SeatConnection connection =
-        new SeatConnection(this, seat, playback, from == null ? next : Math.min(from, next));
-    seat.connect(connection, page);
+    TrackConnection connection =
+        new TrackConnection(
+            this, participant, playback, from == null ? next : Math.min(from, next));
+    participant.connect(connection, page);
     return connection;
   }
 
-  private Seat addSeat(Seat.Person person) {
+  private ParticipantTrack addParticipant(ParticipantTrack.Person person) {
     int track =
         IntStream.range(0, StreamContents.TRACKS_MAX)
-            .filter(candidate -> seats.stream().noneMatch(each -> each.track == candidate))
-            .filter(_ -> outgoing.contents().allowsAnotherJoin())
+            .filter(
+                candidate -> participantTracks.stream().noneMatch(each -> each.track == candidate))
+            .filter(_ -> outgoingStream.contents().allowsAnotherJoin())
             .findFirst()
             .orElseThrow(() ->
                 new RefusedException(RefusalCodes.CALL_FULL, Sentence.of("voice.refused.full")));
-    Seat seat = new Seat(track, person);
-    seats.add(seat);
+    ParticipantTrack participant = new ParticipantTrack(track, person);
+    participantTracks.add(participant);
     append(StreamItem.joined(track, elapsedMs(), person.post(), person.role(), person.name()));
     host.onCallChanged();
-    return seat;
+    return participant;
   }
 
-  synchronized void disconnect(SeatConnection connection) {
-    if (connection.seat.isUsedBy(connection)) {
-      connection.seat.disconnect(host.nanoTime());
+  synchronized void disconnect(TrackConnection connection) {
+    if (connection.participant.isUsedBy(connection)) {
+      connection.participant.disconnect(host.nanoTime());
     }
   }
 
-  synchronized void addSpeech(SeatConnection connection, long number, byte[] opus) {
-    Seat seat = connection.seat;
+  synchronized void addSpeech(TrackConnection connection, long number, byte[] opus) {
+    ParticipantTrack participant = connection.participant;
     if (acceptsItemFrom(connection)) {
-      seat.assignTime(number, elapsedMs(), outgoing.contents().audioEndMs(seat.track))
+      participant.assignTimestamp(
+          number, elapsedMs(), outgoingStream.contents().audioEndMs(participant.track))
           .ifPresent(timeMs -> {
-            StreamItem item = new StreamItem(StreamItem.AUDIO, seat.track, timeMs, opus);
+            StreamItem item = new StreamItem(StreamItem.AUDIO, participant.track, timeMs, opus);
             append(item);
             playback.add(true, item, host.nanoTime());
           });
@@ -180,25 +189,26 @@ final class Conversation {
   }
 
   synchronized void addPlayedReport(
-      SeatConnection connection, int track, long played, long skipped) {
-    if (acceptsItemFrom(connection) && connection.seat.admitReport(track, elapsedMs())) {
+      TrackConnection connection, int track, long played, long skipped) {
+    if (acceptsItemFrom(connection)
+        && connection.participant.tryAcquireReportPermit(track, elapsedMs())) {
       append(StreamItem.played(track, elapsedMs(), played, skipped));
     }
   }
 
-  private boolean acceptsItemFrom(SeatConnection connection) {
+  private boolean acceptsItemFrom(TrackConnection connection) {
     return endReason == null
-        && connection.seat.isUsedBy(connection)
-        && outgoing.contents().length() <= HANG_UP_STREAM_BYTES;
+        && connection.participant.isUsedBy(connection)
+        && outgoingStream.contents().length() <= STREAM_BYTES_BEFORE_HANG_UP;
   }
 
-  synchronized CallConnection.Status statusOf(SeatConnection connection) {
+  synchronized CallConnection.Status statusOf(TrackConnection connection) {
     return new CallConnection.Status(
-        connection.seat.track,
-        TimeUnit.NANOSECONDS.toMillis(outgoing.unconfirmedAgeNs(host.nanoTime())),
+        connection.participant.track,
+        TimeUnit.NANOSECONDS.toMillis(outgoingStream.unconfirmedAgeNs(host.nanoTime())),
         TimeUnit.NANOSECONDS.toMillis(roundTripNs),
         endReason,
-        !connection.seat.isUsedBy(connection));
+        !connection.participant.isUsedBy(connection));
   }
 
   /**
@@ -206,21 +216,21 @@ final class Conversation {
    * batches from the other party.
    */
   synchronized boolean acceptsSignerOf(VoiceBatch batch) {
-    return !closed && incoming.signer().map(batch.signer()::equals).orElse(true);
+    return !closed && incomingStream.signer().map(batch.signer()::equals).orElse(true);
   }
 
   /**
-   * Verifies a batch, plays its speech, and returns the verified length of the stream. An invalid
-   * batch ends the call.
+   * Verifies a batch from the other party, queues its audio for playback, and returns the number of
+   * bytes of the incoming stream that have been verified so far. An invalid batch ends the call.
    */
   synchronized long receive(VoiceBatch batch, PublicKey key) throws InvalidStreamException {
     if (closed) {
-      return incoming.length();
+      return incomingStream.length();
     }
     long nowNs = host.nanoTime();
     List<StreamItem> items;
     try {
-      items = incoming.accept(batch, key, TimeUnit.NANOSECONDS.toMillis(nowNs - rangNs));
+      items = incomingStream.accept(batch, key, TimeUnit.NANOSECONDS.toMillis(nowNs - ringStartNs));
     } catch (InvalidStreamException e) {
       abort(EndReason.INVALID_STREAM);
       throw e;
@@ -239,55 +249,59 @@ final class Conversation {
       }
     }
     if (receipt != null) {
-      StreamSeal.decode(receipt.body()).ifPresent(outgoing::confirm);
+      StreamSeal.decode(receipt.body()).ifPresent(outgoingStream::confirm);
     }
-    incoming.contents().endReason().ifPresent(this::end);
+    incomingStream.contents().endReason().ifPresent(this::end);
     if (changed) {
       host.onCallChanged();
     }
-    return incoming.length();
+    return incomingStream.length();
   }
 
-  /** Returns whether there are items to send, which includes those that must be sent again. */
+  /** Returns whether the outgoing stream has items that the other node has not yet acknowledged. */
   synchronized boolean hasUnsentItems() {
-    return !closed && !outgoing.isFullyAcknowledged();
+    return !closed && !outgoingStream.isFullyAcknowledged();
   }
 
   /** Returns the next batch to send, or empty if there is none. */
   synchronized Optional<VoiceBatch> nextBatch(int bytesMax) {
-    return closed ? Optional.empty() : outgoing.nextBatch(bytesMax);
-  }
-
-  /** Applies the other node's response, and returns the age of the speech that is still unsent. */
-  synchronized Duration acknowledge(long length, Duration roundTrip) {
-    outgoing.acknowledge(length);
-    roundTripNs = roundTrip.toNanos();
-    return Duration.ofNanos(outgoing.unacknowledgedAgeNs(host.nanoTime()));
+    return closed ? Optional.empty() : outgoingStream.nextBatch(bytesMax);
   }
 
   /**
-   * Signs the receipt that is due, and enforces the time limits. Call it several times a second.
+   * Records that the other node has received the first {@code length} bytes of the outgoing stream,
+   * and returns the age of the oldest audio that it has not yet received.
+   */
+  synchronized Duration acknowledge(long length, Duration roundTrip) {
+    outgoingStream.acknowledge(length);
+    roundTripNs = roundTrip.toNanos();
+    return Duration.ofNanos(outgoingStream.unacknowledgedAgeNs(host.nanoTime()));
+  }
+
+  /**
+   * Appends a receipt for the other party's audio if one is due, and enforces the call's time
+   * limits. This method must be called several times a second.
    */
   synchronized void tick() {
     long nowNs = host.nanoTime();
     if (endReason != null) {
-      closed |= isExchangeComplete() || nowNs - endedNs > CLOSE_TIMEOUT.toNanos();
+      closed |= areBothStreamsDelivered() || nowNs - endedNs > CLOSE_TIMEOUT.toNanos();
       return;
     }
     if (nowNs - lastReceiptNs >= RECEIPT_INTERVAL.toNanos()) {
       lastReceiptNs = nowNs;
       appendReceipt();
     }
-    for (Seat seat : List.copyOf(seats)) {
-      if (seat.isConnected()) {
-        lastPageConnectedNs = nowNs;
-      } else if (seat.hasTimedOut(nowNs)) {
-        seats.remove(seat);
-        append(StreamItem.left(seat.track, elapsedMs()));
+    for (ParticipantTrack participant : List.copyOf(participantTracks)) {
+      if (participant.isConnected()) {
+        lastBrowserConnectedNs = nowNs;
+      } else if (participant.hasTimedOut(nowNs)) {
+        participantTracks.remove(participant);
+        append(StreamItem.left(participant.track, elapsedMs()));
         host.onCallChanged();
       }
     }
-    long unconfirmedNs = outgoing.unconfirmedAgeNs(nowNs);
+    long unconfirmedNs = outgoingStream.unconfirmedAgeNs(nowNs);
     if (receiptOverdue != (unconfirmedNs > RECEIPT_WARNING_AGE.toNanos())) {
       receiptOverdue = !receiptOverdue;
       host.onCallChanged();
@@ -295,22 +309,24 @@ final class Conversation {
     if (outgoingBuffer.isOverfull() || incomingBuffer.isOverfull()) {
       stopRecording();
     }
-    if (Math.max(unconfirmedNs, outgoing.unacknowledgedAgeNs(nowNs)) > OUTAGE_TIMEOUT.toNanos()) {
+    if (Math.max(unconfirmedNs, outgoingStream.unacknowledgedAgeNs(nowNs))
+        > OUTAGE_TIMEOUT.toNanos()) {
       end(EndReason.CONNECTION_LOST);
-    } else if (nowNs - lastPageConnectedNs > OUTAGE_TIMEOUT.toNanos()) {
+    } else if (nowNs - lastBrowserConnectedNs > OUTAGE_TIMEOUT.toNanos()) {
       end(EndReason.ABANDONED);
-    } else if (nowNs - startNs > DURATION_MAX.toNanos()
-        || outgoing.contents().length() > HANG_UP_STREAM_BYTES) {
+    } else if (nowNs - startNs > CALL_DURATION_MAX.toNanos()
+        || outgoingStream.contents().length() > STREAM_BYTES_BEFORE_HANG_UP) {
       end(EndReason.LIMIT);
     }
   }
 
   private void appendReceipt() {
-    incoming.seal().ifPresent(seal -> append(StreamItem.receipt(elapsedMs(), seal)));
+    incomingStream.seal().ifPresent(seal -> append(StreamItem.receipt(elapsedMs(), seal)));
   }
 
-  private boolean isExchangeComplete() {
-    return outgoing.isFullyAcknowledged() && incoming.contents().endReason().isPresent();
+  private boolean areBothStreamsDelivered() {
+    return outgoingStream.isFullyAcknowledged()
+        && incomingStream.contents().endReason().isPresent();
   }
 
   /** Ends the conversation, unless it has already ended. */
@@ -337,7 +353,7 @@ final class Conversation {
 
   /** Returns whether any part of the other party's stream has arrived. */
   synchronized boolean hasIncomingStream() {
-    return incoming.length() > 0;
+    return incomingStream.length() > 0;
   }
 
   synchronized boolean isClosed() {
@@ -361,13 +377,13 @@ final class Conversation {
   /** Returns the latest seal of each party's audio stream, encoded as text. */
   synchronized Map<String, String> sealsByParty() {
     Map<String, String> seals = new TreeMap<>();
-    seals.put(host.identity().party(), outgoing.seal().toText());
-    incoming.seal().ifPresent(seal -> seals.put(otherParty, seal.toText()));
+    seals.put(host.identity().party(), outgoingStream.seal().toText());
+    incomingStream.seal().ifPresent(seal -> seals.put(otherParty, seal.toText()));
     return seals;
   }
 
   synchronized List<CallParticipant> participants() {
-    return Stream.of(outgoing.contents(), incoming.contents())
+    return Stream.of(outgoingStream.contents(), incomingStream.contents())
         .flatMap(each -> each.participants().stream())
         .toList();
   }
@@ -377,7 +393,7 @@ final class Conversation {
     if (!recording) {
       parties.add(host.identity().party());
     }
-    if (!incoming.contents().isRecording()) {
+    if (!incomingStream.contents().isRecording()) {
       parties.add(otherParty);
     }
     return parties;
@@ -395,11 +411,13 @@ final class Conversation {
     if (recording) {
       all.add(
           new UnwrittenBytes(
-              StoredStream.of(outgoing.signer(), outgoing.seal(), outgoing.contents()),
+              StoredStream.of(
+                  outgoingStream.signer(), outgoingStream.seal(), outgoingStream.contents()),
               outgoingBuffer.drain()));
-      incoming
+      incomingStream
           .seal()
-          .map(seal -> StoredStream.of(incoming.signer().orElseThrow(), seal, incoming.contents()))
+          .map(seal -> StoredStream.of(
+              incomingStream.signer().orElseThrow(), seal, incomingStream.contents()))
           .ifPresent(stream -> all.add(new UnwrittenBytes(stream, incomingBuffer.drain())));
     }
     return all;

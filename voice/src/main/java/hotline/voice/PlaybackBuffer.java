@@ -10,8 +10,9 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Holds the latest packets of all tracks of a call, from which each page reads at its own pace. A
- * page that stops reading therefore needs no memory and delays nobody. This class is thread-safe.
+ * Holds the latest audio packets of all tracks of a call. Each connected browser reads from this
+ * shared buffer at its own pace, so a browser that stops reading uses no additional memory and does
+ * not delay the others. This class is thread-safe.
  */
 final class PlaybackBuffer {
   private static final long RETENTION_NS = TimeUnit.SECONDS.toNanos(10);

@@ -11,11 +11,12 @@ import java.util.concurrent.ConcurrentLinkedDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends this party's speech to one other party, one batch at a time. The speech that arrives during
- * an exchange forms the next batch, so a fast link adds no delay and a slow link is never flooded.
+ * Sends this party's audio to one other party, one batch at a time. The audio that is captured
+ * while a request is in flight forms the next batch, so a fast link adds no delay and a slow link
+ * is never overloaded.
  *
- * <p>While this party's call rings, the sender probes whether the other node supports calls. A call
- * that has ended may still have speech to send. That speech is sent whenever no newer call has
+ * <p>While an outgoing call is ringing, the sender probes whether the other node supports calls. A
+ * call that has ended may still have speech to send. That speech is sent whenever no newer call has
  * speech waiting.
  *
  * <p>This class is thread-safe.
@@ -25,17 +26,20 @@ final class StreamSender {
   static final int STATUS_NOT_FOUND = 404;
   static final int STATUS_GONE = 410;
   static final int STATUS_INVALID = 422;
-  static final int STATUS_NOT_YET = 503;
+  static final int STATUS_RETRY_LATER = 503;
 
   private static final Duration IDLE_DELAY = Duration.ofMinutes(1);
 
-  /** The shortest average interval between batches. It is less than the duration of a packet. */
+  /**
+   * The shortest average interval between batches. It is less than the 20 ms duration of an audio
+   * packet, so it does not delay one person's speech.
+   */
   private static final Duration BATCH_INTERVAL_MIN = Duration.ofMillis(15);
 
   /**
    * How far the sender may run ahead of the rate that {@link #BATCH_INTERVAL_MIN} sets. Without
-   * this allowance, each receipt and each report would delay the next packet, and the listener
-   * would need a larger jitter buffer.
+   * this allowance, sending a receipt or a playback report would delay the next audio packet, and
+   * the listener would need a larger jitter buffer.
    */
   private static final Duration BURST_ALLOWANCE = BATCH_INTERVAL_MIN.multipliedBy(4);
 
@@ -46,27 +50,33 @@ final class StreamSender {
   private final String party;
   private final CallHost.Task task;
 
-  /** The calls that may still need a probe or have speech to send, newest first. */
-  private final Deque<ServedCall> servedCalls = new ConcurrentLinkedDeque<>();
+  /**
+   * The calls that may still have audio to send, or for which the other node's support for calls
+   * must still be probed, newest first.
+   */
+  private final Deque<ActiveCall> activeCalls = new ConcurrentLinkedDeque<>();
 
   // Only the sending task's thread accesses the following fields.
   private long nextBatchNs;
   private @Nullable TrackedCall probedCall;
   private long nextProbeNs;
 
-  private record ServedCall(TrackedCall call, BatchPacer pacer) {}
+  private record ActiveCall(TrackedCall call, BatchPacer pacer) {}
 
   StreamSender(CallHost host, String party) {
     this.host = host;
     this.party = party;
     nextBatchNs = host.nanoTime();
-    task = host.startTask("voice to " + party, this::run);
+    task = host.startTask("voice to " + party, this::runIteration);
   }
 
-  /** Starts sending a call's probes or speech, with priority over all earlier calls. */
-  void serve(TrackedCall call) {
-    servedCalls.removeIf(each -> each.call().equals(call));
-    servedCalls.addFirst(new ServedCall(call, new BatchPacer()));
+  /**
+   * Starts sending for a call, with priority over all earlier calls. The sender probes the other
+   * node while the call is ringing, and sends audio once it is answered.
+   */
+  void addCall(TrackedCall call) {
+    activeCalls.removeIf(each -> each.call().equals(call));
+    activeCalls.addFirst(new ActiveCall(call, new BatchPacer()));
     task.wake();
   }
 
@@ -78,10 +88,10 @@ final class StreamSender {
     task.stop();
   }
 
-  private Duration run() {
-    servedCalls.removeIf(each -> each.call().isSettled());
+  private Duration runIteration() {
+    activeCalls.removeIf(each -> each.call().isFinished());
     Duration delay = IDLE_DELAY;
-    for (ServedCall each : servedCalls) {
+    for (ActiveCall each : activeCalls) {
       Conversation conversation = each.call().conversation().orElse(null);
       if (conversation == null) {
         if (each.call().needsProbe()) {
@@ -112,34 +122,34 @@ final class StreamSender {
     try {
       call.setProbeResult(
           switch (host.post(party, new byte[0]).status()) {
-            case STATUS_INVALID -> TrackedCall.Probe.SUPPORTED;
-            case STATUS_NOT_FOUND -> TrackedCall.Probe.OLDER_NODE;
-            default -> TrackedCall.Probe.PENDING;
+            case STATUS_INVALID -> TrackedCall.ProbeResult.SUPPORTED;
+            case STATUS_NOT_FOUND -> TrackedCall.ProbeResult.OLDER_NODE;
+            default -> TrackedCall.ProbeResult.PENDING;
           });
     } catch (IOException e) {
-      call.setProbeResult(TrackedCall.Probe.UNREACHABLE);
+      call.setProbeResult(TrackedCall.ProbeResult.UNREACHABLE);
     }
     probedCall = call;
     nextProbeNs = host.nanoTime() + PROBE_INTERVAL.toNanos();
   }
 
-  private void sendIfDue(ServedCall served, Conversation conversation) {
+  private void sendIfDue(ActiveCall active, Conversation conversation) {
     long startNs = host.nanoTime();
     if (nextBatchNs - startNs > 0) {
       return;
     }
-    Optional<VoiceBatch> batch = conversation.nextBatch(served.pacer().batchBytes());
-    if (batch.isEmpty() || send(served, conversation, batch.get())) {
+    Optional<VoiceBatch> batch = conversation.nextBatch(active.pacer().batchBytes());
+    if (batch.isEmpty() || sendBatch(active, conversation, batch.get())) {
       long unusedNs = Math.min(startNs - nextBatchNs, BURST_ALLOWANCE.toNanos());
       nextBatchNs = startNs - unusedNs + BATCH_INTERVAL_MIN.toNanos();
     } else {
-      served.pacer().recordFailure();
+      active.pacer().recordFailure();
       nextBatchNs = host.nanoTime() + RETRY_DELAY.toNanos();
     }
   }
 
   /** Sends a batch, and returns whether the other node has accepted it. */
-  private boolean send(ServedCall served, Conversation conversation, VoiceBatch batch) {
+  private boolean sendBatch(ActiveCall active, Conversation conversation, VoiceBatch batch) {
     long startNs = host.nanoTime();
     CallHost.Response response;
     try {
@@ -151,16 +161,17 @@ final class StreamSender {
       Duration elapsed = Duration.ofNanos(host.nanoTime() - startNs);
       Duration backlog =
           conversation.acknowledge(ByteBuffer.wrap(response.body()).getLong(), elapsed);
-      if (served.pacer().recordExchangeAndCheckTooSlow(batch.items().length, elapsed, backlog)) {
+      if (active.pacer().recordExchangeAndCheckTooSlow(batch.items().length, elapsed, backlog)) {
         conversation.abort(EndReason.SLOW_LINK);
       }
       return true;
     }
     switch (response.status()) {
       case STATUS_NOT_FOUND -> {
-        served.call().setProbeResult(TrackedCall.Probe.OLDER_NODE);
+        active.call().setProbeResult(TrackedCall.ProbeResult.OLDER_NODE);
         conversation.abort(
-            served.call().isOtherNodeOlder() ? EndReason.OLDER_NODE : EndReason.CONNECTION_LOST);
+            active.call().otherNodeLacksCallSupport()
+                ? EndReason.OLDER_NODE : EndReason.CONNECTION_LOST);
       }
       case STATUS_GONE -> conversation.abort(EndReason.CONNECTION_LOST);
       case STATUS_INVALID -> conversation.abort(EndReason.INVALID_STREAM);

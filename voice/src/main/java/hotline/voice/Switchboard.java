@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * started until there is a call or a recording.
  *
  * <p>This class is thread-safe. It never holds a lock while it uses the disk or the network, so it
- * cannot delay the urgent lane.
+ * cannot delay urgent messages such as a STOP.
  */
 public final class Switchboard {
   private static final Duration TICK_INTERVAL = Duration.ofMillis(100);
@@ -56,13 +56,13 @@ public final class Switchboard {
   private final CallRegistry registry;
   private final CallArchive archive;
   private final CallRecorder recorder;
-  private final RingLimit incomingRingLimit = new RingLimit();
-  private final RingLimit outgoingRingLimit = new RingLimit();
+  private final CallRateLimiter incomingRateLimiter = new CallRateLimiter();
+  private final CallRateLimiter outgoingRateLimiter = new CallRateLimiter();
 
   /**
    * The parties for which {@link #ring} is in progress, so that concurrent requests ring only once.
    */
-  private final Set<String> partiesBeingRung = ConcurrentHashMap.newKeySet();
+  private final Set<String> partiesBeingCalled = ConcurrentHashMap.newKeySet();
 
   // This object's lock guards the following fields.
   private final Map<String, StreamSender> sendersByParty = new HashMap<>();
@@ -70,7 +70,7 @@ public final class Switchboard {
   private CallHost.@Nullable Task diskTask;
   private boolean stopped;
 
-  /** When expired recordings are next deleted. Only the disk task uses it. */
+  /** The time at which expired recordings are next deleted. Only the disk task uses this field. */
   private long retentionCheckDueNs;
 
   public Switchboard(CallHost host, RecordingStore store) {
@@ -85,16 +85,16 @@ public final class Switchboard {
    * Restores the calls from before this node started. None of them rings again. Call this method
    * once, before {@link #onStatement}.
    *
-   * @param earlier the statements that the urgent lane has retained
+   * @param earlier the urgent statements that the node has retained from before the restart
    */
   public void restore(List<Statement> earlier) {
     earlier.stream()
-        .flatMap(each -> CallSignals.ofRing(each).stream())
-        .filter(this::concernsOwnParty)
-        .sorted(Comparator.comparing(each -> CallSignals.timeOf(each.ring())))
+        .flatMap(each -> CallSignals.fromRingMessage(each).stream())
+        .filter(this::involvesThisParty)
+        .sorted(Comparator.comparing(each -> CallSignals.signingTimeOf(each.ringMessage())))
         .forEach(each -> registry.addIfAbsent(new TrackedCall(host, each, false)));
     if (!registry.calls().isEmpty()) {
-      earlier.forEach(this::addToCall);
+      earlier.forEach(this::applyStatementToCall);
     }
     try {
       archive.load();
@@ -106,7 +106,7 @@ public final class Switchboard {
   /** Ends the calls that a restart interrupted, and begins to delete expired recordings. */
   public void start() {
     if (archive.hasRecordings()) {
-      wakeTasks();
+      startOrWakeTasks();
     }
   }
 
@@ -116,58 +116,59 @@ public final class Switchboard {
   }
 
   /**
-   * Handles an urgent statement that this node has sent or admitted.
+   * Handles an urgent statement that this node has sent or received.
    *
    * @param late returns whether the statement arrived too late to ring
    */
   public void onStatement(Statement statement, BooleanSupplier late) {
-    Optional<CallSignals> ring = CallSignals.ofRing(statement).filter(this::concernsOwnParty);
+    Optional<CallSignals> ring =
+        CallSignals.fromRingMessage(statement).filter(this::involvesThisParty);
     if (ring.isPresent()) {
-      onRing(ring.get(), late.getAsBoolean());
+      onRingMessage(ring.get(), late.getAsBoolean());
     } else {
-      addToCall(statement);
+      applyStatementToCall(statement);
     }
   }
 
-  private boolean concernsOwnParty(CallSignals call) {
+  private boolean involvesThisParty(CallSignals call) {
     String party = host.identity().party();
-    return call.involves(party) && host.isParty(call.otherThan(party));
+    return call.involves(party) && host.isParty(call.otherPartyOf(party));
   }
 
-  private void onRing(CallSignals signals, boolean late) {
+  private void onRingMessage(CallSignals signals, boolean late) {
     if (registry.find(signals.id()).isPresent()) {
       return;
     }
-    boolean own = signals.caller().equals(host.identity().party());
+    boolean outgoing = signals.caller().equals(host.identity().party());
     boolean rings =
         !late
             && !hasCallerAlreadyHungUp(signals)
             && signals.mode() == host.identity().mode()
-            && (own || incomingRingLimit.tryRing(signals.caller(), host.nanoTime()));
+            && (outgoing || incomingRateLimiter.tryAcquire(signals.caller(), host.nanoTime()));
     TrackedCall call = new TrackedCall(host, signals, rings);
     if (rings) {
       registry.callsWith(call.otherParty).stream()
-          .filter(each -> each.own == own && each.isRinging())
+          .filter(each -> each.outgoing == outgoing && each.isRinging())
           .forEach(each -> each.end(EndReason.HUNG_UP));
     }
     registry.addIfAbsent(call);
     if (rings) {
-      wakeTasks();
-      if (own) {
-        senderTo(call.otherParty).ifPresent(sender -> sender.serve(call));
+      startOrWakeTasks();
+      if (outgoing) {
+        senderTo(call.otherParty).ifPresent(sender -> sender.addCall(call));
       }
     }
-    registry.deferredStatements(call.id).forEach(this::addToCall);
+    registry.deferredStatements(call.id).forEach(this::applyStatementToCall);
     host.onCallChanged();
   }
 
   private boolean hasCallerAlreadyHungUp(CallSignals signals) {
     return registry.deferredStatements(signals.id()).stream()
         .filter(each -> CallSignals.partyOf(each).equals(signals.caller()))
-        .anyMatch(each -> CallSignals.endOf(each).isPresent() && isSignatureValid(each));
+        .anyMatch(each -> CallSignals.parseEndMessage(each).isPresent() && isSignatureValid(each));
   }
 
-  private void addToCall(Statement statement) {
+  private void applyStatementToCall(Statement statement) {
     TrackedCall call =
         CallSignals.referencedId(statement)
             .flatMap(id ->
@@ -179,83 +180,88 @@ public final class Switchboard {
       return;
     }
     if (call.add(statement, () -> senderTo(call.otherParty).ifPresent(StreamSender::wake))) {
-      incomingRingLimit.reset(call.otherParty);
-      outgoingRingLimit.reset(call.otherParty);
+      incomingRateLimiter.reset(call.otherParty);
+      outgoingRateLimiter.reset(call.otherParty);
       // End any other call with this party. One can exist if both parties rang at the same moment,
       // or if the other node has lost the state of an earlier call.
       registry.callsWith(call.otherParty).stream()
           .filter(each -> !each.equals(call))
           .forEach(each -> each.end(EndReason.HUNG_UP));
-      senderTo(call.otherParty).ifPresent(sender -> sender.serve(call));
+      senderTo(call.otherParty).ifPresent(sender -> sender.addCall(call));
     }
     wakeRunningTasks();
   }
 
   /**
-   * Checks the signature of an end message. The urgent lane admits a message with an unknown key
-   * while the record is unavailable, but such a message must not end a call.
+   * Returns false if the statement is another party's end message whose signature cannot be
+   * verified. While the record is unavailable, the node accepts urgent messages that are signed
+   * with unknown keys, but such a message must not end a call.
    */
   private boolean isSignatureValid(Statement statement) {
     Chain chain = statement.header().chain();
-    return CallSignals.endOf(statement).isEmpty()
+    return CallSignals.parseEndMessage(statement).isEmpty()
         || chain.party().equals(host.identity().party())
         || host.findKey(new StreamSigner(chain.party(), chain.node(), statement.keyId()))
             .filter(statement::signedBy)
             .isPresent();
   }
 
-  /** Rings every post of a party on behalf of an officer. */
+  /**
+   * Places a call to another party on behalf of an officer. The call rings at all of that party's
+   * posts (working positions).
+   */
   public Reply ring(String party, String officer) {
     if (party.equals(host.identity().party()) || !host.isParty(party)) {
       return Reply.refused(RefusalCodes.NOT_UNDERSTOOD, Sentence.of("voice.refused.party", party));
     }
     Reply busy = Reply.refused(RefusalCodes.CALL_OPEN, Sentence.of("voice.refused.open", party));
-    if (!partiesBeingRung.add(party)) {
+    if (!partiesBeingCalled.add(party)) {
       return busy;
     }
     try {
       if (registry.callsWith(party).stream().anyMatch(TrackedCall::isOpen)) {
         return busy;
       }
-      if (!outgoingRingLimit.tryRing(party, host.nanoTime())) {
+      if (!outgoingRateLimiter.tryAcquire(party, host.nanoTime())) {
         return Reply.refused(
             RefusalCodes.CALL_RATE,
             Sentence.of(
-                "voice.refused.rate", party, RingLimit.RINGS_MAX, RingLimit.PERIOD.toMinutes()));
+                "voice.refused.rate", party, CallRateLimiter.UNANSWERED_CALLS_MAX,
+                    CallRateLimiter.PERIOD.toMinutes()));
       }
       Reply reply = host.submitUrgent(CallText.ring(party));
       registry.callsWith(party).stream()
           .filter(each -> each.id.toString().equals(reply.id()))
           .forEach(each -> each.setOfficer(officer));
       host.onCallChanged();
-      return withSentence(reply, Sentence.of("voice.reply.ringing", party));
+      return withSuccessMessage(reply, Sentence.of("voice.reply.ringing", party));
     } finally {
-      partiesBeingRung.remove(party);
+      partiesBeingCalled.remove(party);
     }
   }
 
   /** Answers a ringing call, unless another officer has already answered or declined it. */
   public Reply answer(StatementId id, String post, String officer) {
-    return replyToRing(
+    return respondToIncomingCall(
         id,
         officer,
-        List.of(new MessageBody.Accepted(id, post, officer), answerBody(id, Word.WILCO)),
+        List.of(new MessageBody.Accepted(id, post, officer), newAnswerBody(id, Word.WILCO)),
         Sentence.of("voice.reply.answered"));
   }
 
   public Reply decline(StatementId id) {
-    return replyToRing(
-        id, null, List.of(answerBody(id, Word.UNABLE)), Sentence.of("voice.reply.declined"));
+    return respondToIncomingCall(
+        id, null, List.of(newAnswerBody(id, Word.UNABLE)), Sentence.of("voice.reply.declined"));
   }
 
-  private static MessageBody.Reply answerBody(StatementId id, Word word) {
-    return new MessageBody.Answer(id, word, Optional.empty(), Optional.empty());
+  private static MessageBody.Reply newAnswerBody(StatementId id, Word answerWord) {
+    return new MessageBody.Answer(id, answerWord, Optional.empty(), Optional.empty());
   }
 
-  private Reply replyToRing(
+  private Reply respondToIncomingCall(
       StatementId id, @Nullable String officer, List<MessageBody.Reply> bodies, Sentence success) {
     TrackedCall call = registry.find(id).orElse(null);
-    if (call == null || call.own) {
+    if (call == null || call.outgoing) {
       return Reply.refused(RefusalCodes.CALL_UNKNOWN, Sentence.of("voice.refused.not-ringing"));
     }
     if (!call.claim(officer)) {
@@ -271,20 +277,20 @@ public final class Switchboard {
         return reply;
       }
     }
-    return withSentence(reply, success);
+    return withSuccessMessage(reply, success);
   }
 
-  private static Reply withSentence(Reply reply, Sentence sentence) {
+  private static Reply withSuccessMessage(Reply reply, Sentence sentence) {
     return reply.done() && !reply.notKept() ? reply.withState(reply.state(), sentence) : reply;
   }
 
-  /** Ends a call for everybody. A call that is ringing at this party is declined. */
+  /** Ends a call for all participants. An incoming call that is still ringing is declined. */
   public Reply hangUp(StatementId id) {
     TrackedCall call = registry.find(id).orElse(null);
     if (call == null) {
       return Reply.refused(RefusalCodes.CALL_UNKNOWN, Sentence.of("voice.refused.unknown"));
     }
-    if (!call.own && call.isRinging()) {
+    if (!call.outgoing && call.isRinging()) {
       return decline(id);
     }
     boolean wasOpen = call.end(EndReason.HUNG_UP);
@@ -293,7 +299,7 @@ public final class Switchboard {
   }
 
   /**
-   * Connects a page to a call. The caller has checked that the person may join.
+   * Connects a browser page to a call. The calling code must have checked that the person may join.
    *
    * @throws RefusedException if the call is not connected, or has no free track
    */
@@ -305,12 +311,12 @@ public final class Switchboard {
         .orElseThrow(() ->
             new RefusedException(
                 RefusalCodes.CALL_OVER, Sentence.of("voice.refused.not-connected")))
-        .join(new Seat.Person(post, role, name), page, from);
+        .join(new ParticipantTrack.Person(post, role, name), page, from);
   }
 
   /**
-   * Handles {@code POST /peer/v1/voice}. The caller has checked that the batch comes from the party
-   * that it names, because an invalid batch ends the call.
+   * Handles {@code POST /peer/v1/voice}. The calling code must have authenticated the sender as the
+   * party that the batch names. An invalid batch ends the call, so anyone could otherwise end it.
    */
   public CallHost.Response receive(byte[] body) {
     VoiceBatch batch = VoiceBatch.decode(body).orElse(null);
@@ -322,10 +328,10 @@ public final class Switchboard {
             .find(batch.call())
             .filter(each -> each.otherParty.equals(batch.signer().party()))
             .orElse(null);
-    // The statement that answers the call may not have arrived yet, or another machine of this
-    // party may have answered.
-    if (call == null || call.isRinging() || call.mayBeAnsweredElsewhere()) {
-      return emptyResponse(StreamSender.STATUS_NOT_YET);
+    // The statement that answers the call may not have arrived yet, or another node of this party
+    // may have answered.
+    if (call == null || call.isRinging() || call.mayBeAnsweredOnAnotherNode()) {
+      return emptyResponse(StreamSender.STATUS_RETRY_LATER);
     }
     Conversation conversation = call.conversation().orElse(null);
     if (conversation == null || !conversation.acceptsSignerOf(batch)) {
@@ -349,12 +355,15 @@ public final class Switchboard {
     return new CallHost.Response(status, new byte[0]);
   }
 
-  /** Implements {@link hotline.api.query.CallApi#currentCalls}. */
+  /**
+   * Returns the ringing, connected and recently ended calls, as {@link
+   * hotline.api.query.CallApi#currentCalls} specifies.
+   */
   public List<VoiceCall> currentCalls() {
     List<TrackedCall> shown = new ArrayList<>();
     for (TrackedCall call : registry.calls().reversed()) {
       boolean latest = shown.stream().noneMatch(each -> each.otherParty.equals(call.otherParty));
-      if (call.isInNodeMode() && (latest || call.isOpen())) {
+      if (call.hasSameModeAsNode() && (latest || call.isOpen())) {
         shown.add(call);
       }
     }
@@ -378,7 +387,7 @@ public final class Switchboard {
         : Optional.of(sendersByParty.computeIfAbsent(party, _ -> new StreamSender(host, party)));
   }
 
-  private synchronized void wakeTasks() {
+  private synchronized void startOrWakeTasks() {
     if (timerTask == null && !stopped) {
       timerTask = host.startTask("calls", this::runTimers);
       diskTask = host.startTask("recordings", this::runDiskWork);
@@ -396,17 +405,18 @@ public final class Switchboard {
   private Duration runTimers() {
     boolean active = false;
     for (TrackedCall call : registry.calls()) {
-      if (call.isDone()) {
+      if (call.isIgnoredByTimer()) {
         continue;
       }
       call.tick()
           .ifPresent(end -> {
-            // If the node is not allowed to sign, the call ends without an end message.
+            // The result is ignored: if the node cannot sign the end message, the call ends without
+            // it.
             Reply _ = host.submitUrgent(CallText.end(call.otherParty, end));
             call.onEndMessageSubmitted();
           });
-      if (call.isSettled()) {
-        call.markDone();
+      if (call.isFinished()) {
+        call.markIgnoredByTimer();
         wakeRunningTasks();
       } else {
         active = true;
@@ -417,7 +427,7 @@ public final class Switchboard {
 
   private Duration runDiskWork() {
     List<TrackedCall> calls = registry.calls();
-    boolean active = calls.stream().anyMatch(each -> !each.isSettled());
+    boolean active = calls.stream().anyMatch(each -> !each.isFinished());
     recorder.write(calls);
     if (!active && host.nanoTime() - retentionCheckDueNs >= 0) {
       retentionCheckDueNs = host.nanoTime() + RETENTION_CHECK_INTERVAL.toNanos();
@@ -427,8 +437,8 @@ public final class Switchboard {
   }
 
   /**
-   * Ends all calls because the node is stopping, and finishes their recordings. The urgent lane
-   * must still be open.
+   * Ends all calls because the node is stopping, and finishes their recordings. The node must still
+   * be able to send urgent messages, because each call needs an end message.
    */
   public void endAllCalls() {
     List<CallHost.Task> tasks = new ArrayList<>();
@@ -450,7 +460,10 @@ public final class Switchboard {
     recorder.write(registry.calls());
   }
 
-  /** Stops the senders. Close the transport first, because a sender may be waiting for it. */
+  /**
+   * Stops the threads that send audio. The network transport must be closed first, because a thread
+   * may be blocked in a request.
+   */
   public void stopSenders() {
     List<StreamSender> senders;
     synchronized (this) {

@@ -29,25 +29,30 @@ import org.jspecify.annotations.Nullable;
  * finished.
  *
  * <p>A conversation begins only while the call is ringing, and a call that was read from the disk
- * never rings. A restarted node therefore cannot sign a second version of a stream.
+ * never rings. A restarted node therefore cannot begin a call's audio stream again, which would
+ * make it sign two conflicting versions of that stream.
  *
- * <p>This class is thread-safe. Its lock is taken before that of its conversation.
+ * <p>This class is thread-safe. If both locks are needed, this object's lock must be acquired
+ * before the lock of its {@link Conversation}.
  */
 final class TrackedCall {
   static final Duration RING_TIMEOUT = Duration.ofSeconds(60);
 
   /** The reason in the end message of a call that was not answered. */
-  private static final String UNANSWERED = "unanswered";
+  private static final String END_REASON_UNANSWERED = "unanswered";
 
   /**
    * The result of the request with which the caller tests whether the other node supports calls.
    */
-  enum Probe {
+  enum ProbeResult {
     /** No conclusive response has arrived yet. */
     PENDING,
     /** The other node supports calls. */
     SUPPORTED,
-    /** The other node has responded with the status 404, as releases without calls do. */
+    /**
+     * The other node has responded with the status 404, which means that it runs an older release
+     * that does not support calls.
+     */
     OLDER_NODE,
     /** The latest request did not reach the other node, or its response was lost. */
     UNREACHABLE
@@ -55,32 +60,32 @@ final class TrackedCall {
 
   final StatementId id;
   final String otherParty;
-  final boolean own;
+  final boolean outgoing;
   private final CallHost host;
   private final CallSignals signals;
-  private final long rangNs;
+  private final long ringStartNs;
   private boolean ringing;
 
   /** Whether an officer of this node is answering or declining the call. */
-  private boolean claimed;
+  private boolean claimedByOfficer;
 
-  private Probe probe = Probe.PENDING;
+  private ProbeResult probeResult = ProbeResult.PENDING;
   private @Nullable String officer;
   private @Nullable Conversation conversation;
   private @Nullable StoredCall stored;
   private @Nullable Instant endedAt;
   private boolean endMessagePending;
-  private boolean done;
-  private List<String> reportedNotRecordedBy = List.of();
+  private boolean ignoredByTimer;
+  private List<String> lastReportedNonRecordingParties = List.of();
 
   TrackedCall(CallHost host, CallSignals signals, boolean ringing) {
     this.host = host;
     this.signals = signals;
     this.ringing = ringing;
     id = signals.id();
-    own = signals.caller().equals(host.identity().party());
-    otherParty = signals.otherThan(host.identity().party());
-    rangNs = host.nanoTime();
+    outgoing = signals.caller().equals(host.identity().party());
+    otherParty = signals.otherPartyOf(host.identity().party());
+    ringStartNs = host.nanoTime();
   }
 
   /**
@@ -93,17 +98,17 @@ final class TrackedCall {
       return false;
     }
     boolean begins = false;
-    Optional<MessageMeaning.CallEnd> end = CallSignals.endOf(statement);
+    Optional<MessageMeaning.CallEnd> end = CallSignals.parseEndMessage(statement);
     if (end.isPresent()) {
       stopRinging(false);
       if (conversation != null && CallSignals.partyOf(statement).equals(otherParty)) {
         applyRemoteEnd(conversation, StreamContents.parseEndReason(end.get().reason()));
       }
     } else if (ringing && signals.answer().isPresent()) {
-      begins = signals.isTaken() && probe != Probe.OLDER_NODE;
+      begins = signals.isAnswered() && probeResult != ProbeResult.OLDER_NODE;
       if (begins) {
         ringing = false;
-        conversation = new Conversation(host, id, otherParty, rangNs, onItemAppended);
+        conversation = new Conversation(host, id, otherParty, ringStartNs, onItemAppended);
         endMessagePending = true;
       } else {
         stopRinging(false);
@@ -135,22 +140,22 @@ final class TrackedCall {
     if (conversation != null) {
       conversation.end(reason);
     }
-    stopRinging(own);
+    stopRinging(outgoing);
     return wasOpen;
   }
 
   /** Reserves a ringing call for one officer's answer. Returns false if somebody else was first. */
   synchronized boolean claim(@Nullable String name) {
-    if (own || !ringing || claimed) {
+    if (outgoing || !ringing || claimedByOfficer) {
       return false;
     }
-    claimed = true;
+    claimedByOfficer = true;
     officer = name;
     return true;
   }
 
   synchronized void releaseClaim() {
-    claimed = false;
+    claimedByOfficer = false;
     officer = null;
   }
 
@@ -167,34 +172,43 @@ final class TrackedCall {
     return ringing || (conversation != null && conversation.endReason().isEmpty());
   }
 
-  /** Returns whether the call has no timer running and no message to send. */
-  synchronized boolean isSettled() {
+  /**
+   * Returns whether all work on the call is finished: it is not ringing, its conversation (if any)
+   * is closed, and no end message remains to be sent.
+   */
+  synchronized boolean isFinished() {
     return !ringing && !endMessagePending && (conversation == null || conversation.isClosed());
   }
 
-  /** Returns whether the timer task has finished with this call, and now skips it. */
-  synchronized boolean isDone() {
-    return done;
+  /**
+   * Returns whether the switchboard's timer task has finished with this call, and no longer checks
+   * it.
+   */
+  synchronized boolean isIgnoredByTimer() {
+    return ignoredByTimer;
   }
 
-  synchronized void markDone() {
-    done = true;
+  synchronized void markIgnoredByTimer() {
+    ignoredByTimer = true;
   }
 
   /** Returns whether nothing would be lost if the call were dropped from memory. */
-  synchronized boolean mayBeForgotten() {
-    return isSettled()
+  synchronized boolean isEvictable() {
+    return isFinished()
         && (stored == null
             ? conversation == null || !conversation.isRecording()
             : stored.finished());
   }
 
-  /** Returns whether another machine of this party may have answered, unknown to this node. */
-  synchronized boolean mayBeAnsweredElsewhere() {
-    return !own && signals.answer().isEmpty();
+  /**
+   * Returns whether another node of this party may have answered the call without this node knowing
+   * it yet.
+   */
+  synchronized boolean mayBeAnsweredOnAnotherNode() {
+    return !outgoing && signals.answer().isEmpty();
   }
 
-  synchronized boolean isInNodeMode() {
+  synchronized boolean hasSameModeAsNode() {
     return signals.mode() == host.identity().mode();
   }
 
@@ -203,42 +217,46 @@ final class TrackedCall {
   }
 
   synchronized boolean needsProbe() {
-    return ringing && (probe == Probe.PENDING || probe == Probe.UNREACHABLE);
+    return ringing
+        && (probeResult == ProbeResult.PENDING || probeResult == ProbeResult.UNREACHABLE);
   }
 
-  synchronized void setProbeResult(Probe result) {
-    if (probe != result) {
-      probe = result;
+  synchronized void setProbeResult(ProbeResult result) {
+    if (probeResult != result) {
+      probeResult = result;
       host.onCallChanged();
     }
   }
 
   /**
-   * Returns whether the other node is of a release without calls. A node that has sent speech never
-   * counts as older, because it could otherwise suppress this party's end message and its seals by
-   * responding with the status 404.
+   * Returns whether the other node runs an older release that does not support calls. Such a node
+   * is sent no end message. A node that has sent audio never counts as older. Otherwise, it could
+   * respond with the status 404 to prevent this party from sending its end message, which contains
+   * the seals that prove what was said.
    */
-  synchronized boolean isOtherNodeOlder() {
-    return probe == Probe.OLDER_NODE && (conversation == null || !conversation.hasIncomingStream());
+  synchronized boolean otherNodeLacksCallSupport() {
+    return probeResult == ProbeResult.OLDER_NODE
+        && (conversation == null || !conversation.hasIncomingStream());
   }
 
   /** Enforces the time limits, and returns the end message if it should be sent now. */
   synchronized Optional<MessageMeaning.CallEnd> tick() {
-    if (host.nanoTime() - rangNs > RING_TIMEOUT.toNanos()) {
-      stopRinging(own);
+    if (host.nanoTime() - ringStartNs > RING_TIMEOUT.toNanos()) {
+      stopRinging(outgoing);
     }
     if (conversation != null) {
       conversation.tick();
       if (endedAt == null && conversation.endReason().isPresent()) {
         endedAt = host.now();
       }
-      if (!reportedNotRecordedBy.equals(conversation.notRecordedBy())) {
-        reportedNotRecordedBy = conversation.notRecordedBy();
+      if (!lastReportedNonRecordingParties.equals(conversation.notRecordedBy())) {
+        lastReportedNonRecordingParties = conversation.notRecordedBy();
         host.onCallChanged();
       }
     }
-    // A node without support for calls would raise an alarm for the end message, as for a WARNING.
-    if (isOtherNodeOlder() || localEndReason() == EndReason.OLDER_NODE) {
+    // The end message is encoded as a WARNING, so a node that does not support calls would raise an
+    // alarm for it. Such a node is therefore sent no end message.
+    if (otherNodeLacksCallSupport() || localEndReason() == EndReason.OLDER_NODE) {
       endMessagePending = false;
     }
     if (!endMessagePending || (conversation != null && !conversation.isEndMessageDue())) {
@@ -246,10 +264,11 @@ final class TrackedCall {
     }
     EndReason reason = localEndReason();
     return Optional.of(
-        new MessageMeaning.CallEnd(id, reason == null ? UNANSWERED : reason.word(), seals()));
+        new MessageMeaning.CallEnd(
+            id, reason == null ? END_REASON_UNANSWERED : reason.word(), sealsByParty()));
   }
 
-  private Map<String, String> seals() {
+  private Map<String, String> sealsByParty() {
     if (conversation != null) {
       return conversation.sealsByParty();
     }
@@ -268,7 +287,8 @@ final class TrackedCall {
     fromDisk.decodeStatements().forEach(signals::add);
     stored = fromDisk;
     officer = fromDisk.officer();
-    endMessagePending = !fromDisk.finished() && signals.endBy(host.identity().party()).isEmpty();
+    endMessagePending =
+        !fromDisk.finished() && signals.endMessageOf(host.identity().party()).isEmpty();
   }
 
   synchronized Optional<StoredCall> stored() {
@@ -284,10 +304,10 @@ final class TrackedCall {
   }
 
   /**
-   * Returns the metadata to store for a recording in progress, given the durable part of each
-   * stream.
+   * Returns the metadata to store for a recording in progress, given the part of each audio stream
+   * that has been written to disk.
    */
-  synchronized StoredCall describe(List<StoredStream> streams) {
+  synchronized StoredCall toStoredCall(List<StoredStream> streams) {
     return new StoredCall(
         StoredCall.encodeStatements(signals.statements()),
         streams,
@@ -306,7 +326,8 @@ final class TrackedCall {
     if (stored != null) {
       return stored.endReason() == null ? EndReason.RESTARTED : stored.endReason();
     }
-    return signals.isTaken() && probe == Probe.OLDER_NODE ? EndReason.OLDER_NODE : null;
+    return signals.isAnswered() && probeResult == ProbeResult.OLDER_NODE
+        ? EndReason.OLDER_NODE : null;
   }
 
   /**
@@ -315,12 +336,13 @@ final class TrackedCall {
    */
   synchronized @Nullable EndReason endReason() {
     EndReason local = localEndReason();
-    if (!signals.isTaken() || (local != null && local != EndReason.CONNECTION_LOST) || isOpen()) {
+    if (!signals.isAnswered() || (local != null && local != EndReason.CONNECTION_LOST)
+        || isOpen()) {
       return local;
     }
     return signals
-        .endBy(otherParty)
-        .flatMap(CallSignals::endOf)
+        .endMessageOf(otherParty)
+        .flatMap(CallSignals::parseEndMessage)
         .map(end -> StreamContents.parseEndReason(end.reason()))
         .orElse(local);
   }
@@ -347,17 +369,18 @@ final class TrackedCall {
         id.toString(),
         signals.caller(),
         signals.calledParty(),
-        own,
+        outgoing,
         LineMode.valueOf(signals.mode().name()),
         state,
-        CallSignals.timeOf(signals.ring()),
-        signals.delivered().map(CallSignals::timeOf).orElse(null),
-        signals.answer().filter(_ -> signals.isTaken()).map(CallSignals::timeOf).orElse(null),
-        signals.takenBy().orElse(null),
+        CallSignals.signingTimeOf(signals.ringMessage()),
+        signals.delivered().map(CallSignals::signingTimeOf).orElse(null),
+        signals.answer().filter(_ -> signals.isAnswered()).map(CallSignals::signingTimeOf)
+            .orElse(null),
+        signals.answeredBy().orElse(null),
         officer,
         open ? null : endTime(),
         reason,
-        fallback(state, reason),
+        telephoneFallbackReason(state, reason),
         host.telephone(otherParty).orElse(null),
         notRecordedBy(),
         participants().stream()
@@ -373,34 +396,34 @@ final class TrackedCall {
     if (signals.isDeclined()) {
       return CallState.DECLINED;
     }
-    return signals.isTaken() ? CallState.ENDED : CallState.UNANSWERED;
+    return signals.isAnswered() ? CallState.ENDED : CallState.UNANSWERED;
   }
 
   private Instant endTime() {
     if (endedAt != null || conversation != null) {
       return endedAt == null ? host.now() : endedAt;
     }
-    Optional<Instant> answered = signals.answer().map(CallSignals::timeOf);
+    Optional<Instant> answered = signals.answer().map(CallSignals::signingTimeOf);
     if (stored != null && answered.isPresent()) {
       return answered.get().plusMillis(durationMs(stored));
     }
     return signals
-        .endBy(host.identity().party())
-        .or(() -> signals.endBy(otherParty))
-        .map(CallSignals::timeOf)
+        .endMessageOf(host.identity().party())
+        .or(() -> signals.endMessageOf(otherParty))
+        .map(CallSignals::signingTimeOf)
         .or(() -> answered)
-        .orElseGet(() -> CallSignals.timeOf(signals.ring()));
+        .orElseGet(() -> CallSignals.signingTimeOf(signals.ringMessage()));
   }
 
-  private @Nullable Fallback fallback(CallState state, @Nullable EndReason reason) {
-    if (isOtherNodeOlder() || reason == EndReason.OLDER_NODE) {
+  private @Nullable Fallback telephoneFallbackReason(CallState state, @Nullable EndReason reason) {
+    if (otherNodeLacksCallSupport() || reason == EndReason.OLDER_NODE) {
       return Fallback.OLDER_NODE;
     }
     return switch (state) {
-      case RINGING -> probe == Probe.UNREACHABLE ? Fallback.UNREACHABLE : null;
+      case RINGING -> probeResult == ProbeResult.UNREACHABLE ? Fallback.UNREACHABLE : null;
       case CONNECTED ->
           conversation != null && conversation.isReceiptOverdue() ? Fallback.NO_RECEIPT : null;
-      case DECLINED -> own ? Fallback.NO_ANSWER : null;
+      case DECLINED -> outgoing ? Fallback.NO_ANSWER : null;
       case UNANSWERED -> Fallback.NO_ANSWER;
       case ENDED -> {
         if (reason == null || reason == EndReason.HUNG_UP) {

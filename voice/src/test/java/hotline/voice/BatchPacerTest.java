@@ -6,7 +6,7 @@ import java.time.Duration;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests the pacing of one speaker's batches on a model of a link. */
+/** Tests the sizes of one speaker's audio batches on a simulated network link. */
 class BatchPacerTest {
   private static final int SPEECH_BYTES_PER_SECOND = 3_600;
   private static final int OVERHEAD_BYTES = 650;
@@ -22,7 +22,7 @@ class BatchPacerTest {
     "512, 600, 20, false",
     "10000, 2, 50, false"
   })
-  void batchOccupiesTheLinkBrieflyAndOnlyASlowLinkEndsTheCall(
+  void batchesCauseLittleQueueDelayAndOnlySlowLinksAreReportedAsTooSlow(
       int kilobitsPerSecond, int roundTripMs, int initialBacklogS, boolean expectedTooSlow) {
     BatchPacer pacer = new BatchPacer();
     double bytesPerSecond = kilobitsPerSecond * 125.0;

@@ -27,40 +27,41 @@ import org.junit.jupiter.api.io.TempDir;
 class CallFailuresTest {
   private TestLine line;
   private StatementId id;
-  private TestLine.Speaker ann;
-  private TestLine.Speaker bo;
+  private TestLine.Speaker northSpeaker;
+  private TestLine.Speaker southSpeaker;
 
   @BeforeEach
   void setUp(@TempDir Path folder) {
     line = new TestLine(folder);
     id = line.connect();
-    ann = line.north.join(id, "Ann");
-    bo = line.south.join(id, "Bo");
+    northSpeaker = line.north.join(id, "Ann");
+    southSpeaker = line.south.join(id, "Bo");
     line.runSeconds(1);
   }
 
-  private void assertNothingWasLost() throws IOException {
+  private void hangUpAndAssertNoAudioWasLost() throws IOException {
     line.hangUp(id);
-    byte[] proof = line.north.board.archive().exportProof(id);
-    assertThat(line.south.board.archive().exportProof(id)).isEqualTo(proof);
+    byte[] proof = line.north.switchboard.archive().exportProof(id);
+    assertThat(line.south.switchboard.archive().exportProof(id)).isEqualTo(proof);
     CallProofCheck.Result result = line.verify(proof);
     assertThat(result.fault()).isNull();
     assertThat(result.held()).filteredOn(each -> each.contains("is complete")).hasSize(2);
-    assertThat(bo.heardNumbers()).isEqualTo(IntStream.range(0, ann.spoken).boxed().toList());
+    assertThat(southSpeaker.receivedPacketNumbers())
+        .isEqualTo(IntStream.range(0, northSpeaker.sentPacketCount).boxed().toList());
   }
 
   @Test
   void backlogIsDeliveredOnceAfterAnOutage() throws IOException {
     line.voiceLinkDown = true;
     line.runSeconds(4);
-    assertThat(line.north.view(id).fallback()).isEqualTo(Fallback.NO_RECEIPT);
-    assertThat(ann.connection.status().unconfirmedMs()).isGreaterThan(3_000);
+    assertThat(line.north.findCall(id).fallback()).isEqualTo(Fallback.NO_RECEIPT);
+    assertThat(northSpeaker.connection.status().unconfirmedMs()).isGreaterThan(3_000);
     line.runSeconds(8);
     line.voiceLinkDown = false;
     line.runSeconds(3);
-    assertThat(line.north.view(id).state()).isEqualTo(CallState.CONNECTED);
-    assertThat(line.north.view(id).fallback()).isNull();
-    assertNothingWasLost();
+    assertThat(line.north.findCall(id).state()).isEqualTo(CallState.CONNECTED);
+    assertThat(line.north.findCall(id).fallback()).isNull();
+    hangUpAndAssertNoAudioWasLost();
   }
 
   @Test
@@ -69,39 +70,40 @@ class CallFailuresTest {
     line.runSeconds(2);
     line.losesResponses = false;
     line.runSeconds(2);
-    assertNothingWasLost();
+    hangUpAndAssertNoAudioWasLost();
   }
 
   @Test
-  void lastWordsAreDeliveredAlthoughTheCallerRingsAgainAtOnce() throws IOException {
+  void remainingAudioIsDeliveredEvenIfTheCallerCallsAgainAtOnce() throws IOException {
     line.voiceLinkDown = true;
     line.runSeconds(1);
-    assertThat(line.north.board.hangUp(id).done()).isTrue();
+    assertThat(line.north.switchboard.hangUp(id).done()).isTrue();
     StatementId next = line.ring();
     line.voiceLinkDown = false;
     line.runSeconds(20);
-    assertThat(line.south.view(next).state()).isEqualTo(CallState.RINGING);
-    assertThat(line.south.view(id).recording()).matches(each -> each.complete());
-    assertThat(line.south.board.archive().exportProof(id))
-        .isEqualTo(line.north.board.archive().exportProof(id));
+    assertThat(line.south.findCall(next).state()).isEqualTo(CallState.RINGING);
+    assertThat(line.south.findCall(id).recording()).matches(each -> each.complete());
+    assertThat(line.south.switchboard.archive().exportProof(id))
+        .isEqualTo(line.north.switchboard.archive().exportProof(id));
   }
 
   @Test
-  void receiptsAndReportsDoNotDelaySpeech() {
-    line.step = Duration.ofMillis(5);
+  void receiptsAndPlaybackReportsDoNotDelayAudio() {
+    line.timeStep = Duration.ofMillis(5);
     line.runSeconds(1);
     for (int i = 0; i < 400; i++) {
-      ann.connection.reportPlayed(0, i, 0);
-      line.run(line.step);
-      assertThat(bo.heard).as("after %d steps", i).hasSize(ann.spoken);
+      northSpeaker.connection.reportPlayed(0, i, 0);
+      line.run(line.timeStep);
+      assertThat(southSpeaker.receivedPackets).as("after %d steps", i)
+          .hasSize(northSpeaker.sentPacketCount);
     }
   }
 
   @Test
   void batchRateIsLimitedHoweverOftenItemsAreAdded() {
-    line.step = Duration.ofMillis(5);
+    line.timeStep = Duration.ofMillis(5);
     for (String name : List.of("Second", "Third", "Fourth")) {
-      line.run(line.step);
+      line.run(line.timeStep);
       line.north.join(id, name);
     }
     int posted = line.north.batchesPosted;
@@ -111,13 +113,13 @@ class CallFailuresTest {
 
   @Test
   void callEndsAfterAMinuteWithoutReceipts() throws IOException {
-    line.step = Duration.ofSeconds(4);
+    line.timeStep = Duration.ofSeconds(4);
     line.voiceLinkDown = true;
     line.urgentLinkDown = true;
     line.runSeconds(90);
-    assertThat(line.north.view(id).endReason()).isEqualTo(EndReason.CONNECTION_LOST);
-    assertThat(line.north.view(id).fallback()).isEqualTo(Fallback.FAILED);
-    CallProofCheck.Result result = line.verify(line.north.board.archive().exportProof(id));
+    assertThat(line.north.findCall(id).endReason()).isEqualTo(EndReason.CONNECTION_LOST);
+    assertThat(line.north.findCall(id).fallback()).isEqualTo(Fallback.FAILED);
+    CallProofCheck.Result result = line.verify(line.north.switchboard.archive().exportProof(id));
     assertThat(result.fault()).isNull();
     assertThat(result.open())
         .contains("The stream of south breaks off. Only north states that nothing more arrived.")
@@ -126,61 +128,61 @@ class CallFailuresTest {
 
   @Test
   void alteredBatchIsNotPlayedAndEndsTheCall() {
-    int heardBefore = bo.heardNumbers().size();
+    int heardBefore = southSpeaker.receivedPacketNumbers().size();
     line.north.tamperWithBatch =
         batch -> {
           batch[batch.length - 1] ^= 1;
           return batch;
         };
     line.runSeconds(1);
-    assertThat(bo.heardNumbers()).hasSize(heardBefore);
-    assertThat(line.south.view(id).endReason()).isEqualTo(EndReason.INVALID_STREAM);
-    assertThat(line.north.view(id).endReason()).isEqualTo(EndReason.INVALID_STREAM);
+    assertThat(southSpeaker.receivedPacketNumbers()).hasSize(heardBefore);
+    assertThat(line.south.findCall(id).endReason()).isEqualTo(EndReason.INVALID_STREAM);
+    assertThat(line.north.findCall(id).endReason()).isEqualTo(EndReason.INVALID_STREAM);
   }
 
   @Test
-  void slowLinkNeverCarriesALargeBatchAndEndsTheCall() {
+  void slowLinkGetsOnlySmallBatchesAndTheCallEnds() {
     line.bitsPerSecond = 9_600;
     line.largestBatchBytes = 0;
     line.runSeconds(20);
     assertThat(line.largestBatchBytes).isLessThan(1_400);
-    assertThat(line.north.view(id).fallback()).isEqualTo(Fallback.SLOW_LINK);
-    assertThat(line.south.view(id).fallback()).isEqualTo(Fallback.SLOW_LINK);
+    assertThat(line.north.findCall(id).fallback()).isEqualTo(Fallback.SLOW_LINK);
+    assertThat(line.south.findCall(id).fallback()).isEqualTo(Fallback.SLOW_LINK);
     int posted = line.north.batchesPosted + line.south.batchesPosted;
     line.runSeconds(5);
     assertThat(line.north.batchesPosted + line.south.batchesPosted).isEqualTo(posted);
   }
 
   @Test
-  void restartedNodeEndsTheCallAndKeepsWhatItHadWritten() throws IOException {
+  void restartedNodeEndsTheCallAndRetainsThePartialRecording() throws IOException {
     line.runSeconds(2);
-    line.speakers.remove(bo);
+    line.speakers.remove(southSpeaker);
     line.south.restart();
     int posted = line.south.batchesPosted;
     line.runSeconds(2);
     assertThat(line.south.batchesPosted).as("a second version is never signed").isEqualTo(posted);
-    assertThat(line.north.view(id).endReason()).isEqualTo(EndReason.RESTARTED);
-    assertThat(line.south.view(id).endReason()).isEqualTo(EndReason.RESTARTED);
-    assertThat(line.south.view(id).recording()).matches(each -> !each.complete());
-    assertThat(line.verify(line.south.board.archive().exportProof(id)).held())
+    assertThat(line.north.findCall(id).endReason()).isEqualTo(EndReason.RESTARTED);
+    assertThat(line.south.findCall(id).endReason()).isEqualTo(EndReason.RESTARTED);
+    assertThat(line.south.findCall(id).recording()).matches(each -> !each.complete());
+    assertThat(line.verify(line.south.switchboard.archive().exportProof(id)).held())
         .anyMatch(each -> each.matches("north signed all .* names Ann."));
     assertThatThrownBy(() -> line.south.join(id, "Bo")).isInstanceOf(RefusedException.class);
   }
 
   @Test
-  void callContinuesAndBothPartiesKnowWhenADiskFails() throws IOException {
-    try (Stream<Path> folders = Files.list(line.south.recordings)) {
+  void callContinuesAndBothPartiesAreNotifiedWhenRecordingFails() throws IOException {
+    try (Stream<Path> folders = Files.list(line.south.recordingsFolder)) {
       Path stream = folders.findFirst().orElseThrow().resolve("stream-north");
       Files.deleteIfExists(stream);
       Files.createDirectory(stream);
     }
     line.runSeconds(3);
     assertThat(line.south.storageWarning).isPresent();
-    assertThat(line.south.view(id).notRecordedBy()).containsExactly("south");
-    assertThat(line.north.view(id).notRecordedBy()).containsExactly("south");
+    assertThat(line.south.findCall(id).notRecordedBy()).containsExactly("south");
+    assertThat(line.north.findCall(id).notRecordedBy()).containsExactly("south");
     line.hangUp(id);
-    assertThat(bo.heardNumbers()).hasSize(ann.spoken);
-    assertThat(line.verify(line.north.board.archive().exportProof(id)).fault()).isNull();
+    assertThat(southSpeaker.receivedPacketNumbers()).hasSize(northSpeaker.sentPacketCount);
+    assertThat(line.verify(line.north.switchboard.archive().exportProof(id)).fault()).isNull();
   }
 
   @Test
@@ -194,46 +196,49 @@ class CallFailuresTest {
       line.south.restart();
       StatementId next = line.connect();
       line.runSeconds(1);
-      assertThat(line.north.view(next).state()).isEqualTo(CallState.CONNECTED);
-      assertThat(line.north.view(next).notRecordedBy()).containsExactly("south");
+      assertThat(line.north.findCall(next).state()).isEqualTo(CallState.CONNECTED);
+      assertThat(line.north.findCall(next).notRecordedBy()).containsExactly("south");
       line.hangUp(next);
-      assertThat(line.south.view(next).recording()).isNull();
+      assertThat(line.south.findCall(next).recording()).isNull();
     }
-    assertThat(line.south.view(id).recording()).isNotNull();
+    assertThat(line.south.findCall(id).recording()).isNotNull();
   }
 
   @Test
   void callEndsAfterAnHour() {
-    ann.silent = true;
-    bo.silent = true;
-    line.step = Duration.ofSeconds(20);
+    northSpeaker.muted = true;
+    southSpeaker.muted = true;
+    line.timeStep = Duration.ofSeconds(20);
     line.runSeconds(3_560);
-    assertThat(line.north.view(id).state()).isEqualTo(CallState.CONNECTED);
+    assertThat(line.north.findCall(id).state()).isEqualTo(CallState.CONNECTED);
     line.runSeconds(80);
-    assertThat(line.north.view(id).endReason()).isEqualTo(EndReason.LIMIT);
+    assertThat(line.north.findCall(id).endReason()).isEqualTo(EndReason.LIMIT);
   }
 
   @Test
-  void personLeavesTenSecondsAfterThePageAndTheCallEndsAMinuteAfter() {
-    line.step = Duration.ofSeconds(4);
-    bo.connection.close();
+  void browserDisconnectRemovesParticipantAfterTenSecondsAndEndsCallAfterAMinute() {
+    line.timeStep = Duration.ofSeconds(4);
+    southSpeaker.connection.close();
     line.runSeconds(20);
-    assertThat(line.north.view(id).participants())
+    assertThat(line.north.findCall(id).participants())
         .filteredOn(each -> each.leftMs() != null)
         .extracting(CallParticipant::officer)
         .containsExactly("Bo");
     line.runSeconds(52);
-    assertThat(line.north.view(id).endReason()).isEqualTo(EndReason.ABANDONED);
+    assertThat(line.north.findCall(id).endReason()).isEqualTo(EndReason.ABANDONED);
   }
 
   @Test
   void interpreterHearsBothPartiesAndAFifthPersonIsRefused() {
     TestLine.Speaker interpreter = line.north.join(id, "Ida");
     line.runSeconds(1);
-    assertThat(interpreter.heard).extracting(CallConnection.Packet::own).contains(true, false);
-    assertThat(ann.heard).filteredOn(CallConnection.Packet::own).allMatch(p -> p.track() == 1);
-    assertThat(bo.heard).extracting(CallConnection.Packet::track).contains(0, 1);
-    assertThat(line.south.view(id).participants())
+    assertThat(interpreter.receivedPackets).extracting(CallConnection.Packet::own)
+        .contains(true, false);
+    assertThat(northSpeaker.receivedPackets).filteredOn(CallConnection.Packet::own)
+        .allMatch(p -> p.track() == 1);
+    assertThat(southSpeaker.receivedPackets).extracting(CallConnection.Packet::track)
+        .contains(0, 1);
+    assertThat(line.south.findCall(id).participants())
         .extracting(CallParticipant::officer)
         .containsExactly("Ann", "Ida", "Bo");
     line.north.join(id, "Third");
@@ -242,13 +247,14 @@ class CallFailuresTest {
   }
 
   @Test
-  void pageCannotSpeakFasterThanRealTimeOrRepeatItself() {
-    ann.silent = true;
+  void duplicatePacketsAndAudioFasterThanRealTimeAreDropped() {
+    northSpeaker.muted = true;
     for (int i = 0; i < 5_000; i++) {
-      ann.connection.send(i, TestLine.speech(i));
+      northSpeaker.connection.send(i, TestLine.opusPacket(i));
     }
     line.runSeconds(3);
-    assertThat(bo.heardNumbers()).doesNotHaveDuplicates().hasSizeBetween(300, 360);
-    assertThat(line.south.view(id).state()).isEqualTo(CallState.CONNECTED);
+    assertThat(southSpeaker.receivedPacketNumbers()).doesNotHaveDuplicates()
+        .hasSizeBetween(300, 360);
+    assertThat(line.south.findCall(id).state()).isEqualTo(CallState.CONNECTED);
   }
 }

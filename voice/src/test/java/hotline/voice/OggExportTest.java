@@ -20,12 +20,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the export of a recording as Ogg Opus. */
 class OggExportTest {
-  private static final int RATE_HZ = 48_000;
+  private static final int SAMPLE_RATE_HZ = 48_000;
 
   @TempDir Path folder;
 
   @Test
-  void channelContainsEveryPacketAfterSilenceForTheTimeBeforeJoining() throws IOException {
+  void lateJoinersChannelBeginsWithSilenceAndContainsEveryPacket() throws IOException {
     TestLine line = new TestLine(folder);
     StatementId id = line.connect();
     line.north.join(id, "Ann");
@@ -34,16 +34,19 @@ class OggExportTest {
     line.run(Duration.ofMillis(600));
     line.hangUp(id);
 
-    List<byte[]> packets = readPackets(line.north.board.archive().exportAudio(id, 1));
+    List<byte[]> packets = readOggPackets(line.north.switchboard.archive().exportAudio(id, 1));
     assertThat(new String(packets.get(1), StandardCharsets.UTF_8)).contains("south, track 0");
-    int silence = packets.size() - 2 - bo.spoken;
+    int silence = packets.size() - 2 - bo.sentPacketCount;
     assertThat(silence).isBetween(50, 65);
-    for (int i = 0; i < bo.spoken; i++) {
-      assertThat(packets.get(2 + silence + i)).isEqualTo(TestLine.speech(i));
+    for (int i = 0; i < bo.sentPacketCount; i++) {
+      assertThat(packets.get(2 + silence + i)).isEqualTo(TestLine.opusPacket(i));
     }
   }
 
-  /** Tones from the reference encoder pass through a call, and the reference tools read them. */
+  /**
+   * Sends tones that {@code opusenc} has encoded through a call, and checks the exported recording
+   * with {@code opusinfo} and {@code opusdec}.
+   */
   @Test
   @LongTest(slice = 3)
   void opusToolsAcceptTheExportAndFindEachSpeakerOnAChannel() throws Exception {
@@ -51,30 +54,34 @@ class OggExportTest {
     StatementId id = line.connect();
     List<byte[]> low = encodeTone(440);
     List<byte[]> high = encodeTone(1_000);
-    line.north.join(id, "Ann").voice = low::get;
-    line.south.join(id, "Bo").voice = high::get;
+    line.north.join(id, "Ann").packetSource = low::get;
+    line.south.join(id, "Bo").packetSource = high::get;
     line.runSeconds(2);
     line.hangUp(id);
 
-    Files.write(folder.resolve("one.opus"), line.south.board.archive().exportAudio(id, 0));
-    Files.write(folder.resolve("call.opus"), line.south.board.archive().exportAudio(id, null));
-    assertThat(run("opusinfo one.opus")).contains("Channels: 1").doesNotContain("WARNING");
-    assertThat(run("opusinfo call.opus"))
+    Files.write(folder.resolve("one.opus"), line.south.switchboard.archive().exportAudio(id, 0));
+    Files.write(
+        folder.resolve("call.opus"), line.south.switchboard.archive().exportAudio(id, null));
+    assertThat(runCommand("opusinfo one.opus")).contains("Channels: 1").doesNotContain("WARNING");
+    assertThat(runCommand("opusinfo call.opus"))
         .contains("Channels: 2", "Playback length: 0m:02.")
         .doesNotContain("WARNING");
-    run("opusdec --quiet --no-dither --rate 48000 call.opus call.raw");
+    runCommand("opusdec --quiet --no-dither --rate 48000 call.opus call.raw");
     ShortBuffer samples =
         ByteBuffer.wrap(Files.readAllBytes(folder.resolve("call.raw")))
             .order(ByteOrder.nativeOrder())
             .asShortBuffer();
-    assertThat(frequencyHz(samples, 0)).isBetween(435, 445);
-    assertThat(frequencyHz(samples, 1)).isBetween(995, 1_005);
+    assertThat(measureFrequencyHz(samples, 0)).isBetween(435, 445);
+    assertThat(measureFrequencyHz(samples, 1)).isBetween(995, 1_005);
   }
 
-  /** Counts the rising zero crossings of one of two channels during one second. */
-  private static int frequencyHz(ShortBuffer samples, int channel) {
+  /**
+   * Measures the frequency of the tone in one channel of stereo samples, by counting its rising
+   * zero crossings during one second.
+   */
+  private static int measureFrequencyHz(ShortBuffer samples, int channel) {
     int crossings = 0;
-    for (int i = RATE_HZ / 2; i < RATE_HZ * 3 / 2; i++) {
+    for (int i = SAMPLE_RATE_HZ / 2; i < SAMPLE_RATE_HZ * 3 / 2; i++) {
       if (samples.get(2 * i + channel) < 0 && samples.get(2 * i + 2 + channel) >= 0) {
         crossings++;
       }
@@ -83,17 +90,18 @@ class OggExportTest {
   }
 
   private List<byte[]> encodeTone(int frequencyHz) throws Exception {
-    ByteBuffer pcm = ByteBuffer.allocate(3 * RATE_HZ * Short.BYTES).order(ByteOrder.LITTLE_ENDIAN);
+    ByteBuffer pcm =
+        ByteBuffer.allocate(3 * SAMPLE_RATE_HZ * Short.BYTES).order(ByteOrder.LITTLE_ENDIAN);
     for (int i = 0; pcm.hasRemaining(); i++) {
-      pcm.putShort((short) (12_000 * Math.sin(2 * Math.PI * frequencyHz * i / RATE_HZ)));
+      pcm.putShort((short) (12_000 * Math.sin(2 * Math.PI * frequencyHz * i / SAMPLE_RATE_HZ)));
     }
     Files.write(folder.resolve("tone.raw"), pcm.array());
-    run("opusenc --quiet --raw --raw-chan 1 --hard-cbr --bitrate 24 tone.raw tone.opus");
-    List<byte[]> packets = readPackets(Files.readAllBytes(folder.resolve("tone.opus")));
+    runCommand("opusenc --quiet --raw --raw-chan 1 --hard-cbr --bitrate 24 tone.raw tone.opus");
+    List<byte[]> packets = readOggPackets(Files.readAllBytes(folder.resolve("tone.opus")));
     return packets.subList(2, packets.size());
   }
 
-  private String run(String command) throws Exception {
+  private String runCommand(String command) throws Exception {
     Process process =
         new ProcessBuilder(command.split(" "))
             .directory(folder.toFile())
@@ -105,7 +113,7 @@ class OggExportTest {
   }
 
   /** Splits an Ogg file into its packets (RFC 3533, section 6). */
-  private static List<byte[]> readPackets(byte[] file) {
+  private static List<byte[]> readOggPackets(byte[] file) {
     List<byte[]> packets = new ArrayList<>();
     ByteArrayOutputStream packet = new ByteArrayOutputStream();
     for (int page = 0; page < file.length; ) {

@@ -22,8 +22,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tests calls to a node of a release without calls, and to a node that only claims to be one. An
- * older node must get no end message, because it would sound as a second WARNING.
+ * Tests calls to an older node that does not support calls, and to a node that only pretends to be
+ * older. An older node must not be sent the message that ends a call, because it would treat that
+ * message as an ordinary WARNING and raise a second alarm.
  */
 class OlderNodeTest {
   private TestLine line;
@@ -33,65 +34,69 @@ class OlderNodeTest {
     line = new TestLine(folder);
   }
 
-  /** Answers the ring as South's officer would answer any other WARNING. */
-  private void answerAsAWarning(StatementId id, Word word) {
-    var answer = new MessageBody.Answer(id, word, Optional.empty(), Optional.empty());
+  /**
+   * Sends South's answer to a ring message. An older node displays that message as an ordinary
+   * WARNING, so its officer replies with a standard answer such as WILCO.
+   */
+  private void sendAnswerFromSouth(StatementId id, Word answerWord) {
+    var answer = new MessageBody.Answer(id, answerWord, Optional.empty(), Optional.empty());
     assertThat(line.south.submitUrgent(answer).done()).isTrue();
     line.runSeconds(1);
   }
 
   private List<MessageMeaning.CallEnd> endMessagesOfNorth() {
-    return line.north.lane.stream()
+    return line.north.urgentStatements.stream()
         .filter(each -> CallSignals.partyOf(each).equals("north"))
-        .flatMap(each -> CallSignals.endOf(each).stream())
+        .flatMap(each -> CallSignals.parseEndMessage(each).stream())
         .toList();
   }
 
   @ParameterizedTest
   @CsvSource({"WILCO, ENDED", "ROGER, ENDED", "UNABLE, DECLINED", "STANDBY, UNANSWERED"})
-  void callerIsSentToTheTelephoneWhateverTheOfficerAnswers(Word word, CallState outcome) {
-    line.south.lacksVoice = true;
+  void callerIsAdvisedToUseTheTelephoneForAnyAnswerFromAnOlderNode(
+      Word answerWord, CallState expectedState) {
+    line.south.lacksCallSupport = true;
     StatementId id = line.ring();
-    assertThat(line.north.view(id).fallback()).isEqualTo(Fallback.OLDER_NODE);
-    answerAsAWarning(id, word);
+    assertThat(line.north.findCall(id).fallback()).isEqualTo(Fallback.OLDER_NODE);
+    sendAnswerFromSouth(id, answerWord);
     line.runSeconds(61);
-    assertThat(line.north.view(id).state()).isEqualTo(outcome);
-    assertThat(line.north.view(id).fallback()).isEqualTo(Fallback.OLDER_NODE);
+    assertThat(line.north.findCall(id).state()).isEqualTo(expectedState);
+    assertThat(line.north.findCall(id).fallback()).isEqualTo(Fallback.OLDER_NODE);
     assertThat(endMessagesOfNorth()).isEmpty();
-    assertThat(line.north.recordings).doesNotExist();
+    assertThat(line.north.recordingsFolder).doesNotExist();
   }
 
   @Test
   void busyNodeIsProbedAgain() {
     line.south.forcedStatus = 429;
     StatementId id = line.ring();
-    assertThat(line.north.view(id).fallback()).isNull();
-    line.south.lacksVoice = true;
+    assertThat(line.north.findCall(id).fallback()).isNull();
+    line.south.lacksCallSupport = true;
     line.runSeconds(3);
-    assertThat(line.north.view(id).fallback()).isEqualTo(Fallback.OLDER_NODE);
+    assertThat(line.north.findCall(id).fallback()).isEqualTo(Fallback.OLDER_NODE);
   }
 
   @ParameterizedTest
   @CsvSource({"false, OLDER_NODE", "true, HUNG_UP"})
-  void nodeThatAnswersBeforeItIsProbedIsRecognisedByTheFirstBatch(
+  void olderNodeThatAnswersBeforeTheProbeIsDetectedByTheFirstAudioBatch(
       boolean callerHangsUp, EndReason reason) {
-    line.south.lacksVoice = true;
+    line.south.lacksCallSupport = true;
     line.voiceLinkDown = true;
     StatementId id = line.ring();
-    assertThat(line.north.view(id).fallback()).isEqualTo(Fallback.UNREACHABLE);
-    answerAsAWarning(id, Word.WILCO);
+    assertThat(line.north.findCall(id).fallback()).isEqualTo(Fallback.UNREACHABLE);
+    sendAnswerFromSouth(id, Word.WILCO);
     if (callerHangsUp) {
       line.hangUp(id);
     }
     line.voiceLinkDown = false;
     line.runSeconds(5);
-    assertThat(line.north.view(id).endReason()).isEqualTo(reason);
-    assertThat(line.north.view(id).fallback()).isEqualTo(Fallback.OLDER_NODE);
+    assertThat(line.north.findCall(id).endReason()).isEqualTo(reason);
+    assertThat(line.north.findCall(id).fallback()).isEqualTo(Fallback.OLDER_NODE);
     assertThat(endMessagesOfNorth()).isEmpty();
   }
 
   @Test
-  void status404DuringAConversationDoesNotSuppressTheSeals() {
+  void endMessageWithSealsIsSentEvenAfterStatus404DuringAConversation() {
     StatementId id = line.connect();
     line.south.forcedStatus = 404;
     line.runSeconds(5);
@@ -99,7 +104,7 @@ class OlderNodeTest {
   }
 
   @Test
-  void endMessageThatClaimsAnOlderNodeDoesNotSuppressTheSeals() {
+  void endMessageWithSealsIsSentEvenIfTheOtherNodeClaimsToBeOlder() {
     StatementId id = line.connect();
     var end = new MessageMeaning.CallEnd(id, EndReason.OLDER_NODE.word(), Map.of());
     assertThat(line.south.submitUrgent(CallText.end("north", end)).done()).isTrue();
@@ -108,8 +113,8 @@ class OlderNodeTest {
   }
 
   private void assertSealsWereSent(StatementId id) {
-    assertThat(line.north.view(id).state()).isEqualTo(CallState.ENDED);
-    assertThat(line.north.view(id).fallback()).isNotEqualTo(Fallback.OLDER_NODE);
+    assertThat(line.north.findCall(id).state()).isEqualTo(CallState.ENDED);
+    assertThat(line.north.findCall(id).fallback()).isNotEqualTo(Fallback.OLDER_NODE);
     assertThat(endMessagesOfNorth())
         .singleElement()
         .satisfies(end -> assertThat(end.sealsByParty()).containsOnlyKeys("north", "south"));

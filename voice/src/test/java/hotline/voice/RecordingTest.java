@@ -41,11 +41,11 @@ class RecordingTest {
     line.run(Duration.ofMillis(200));
     bo.connection.reportPlayed(0, 7, 3);
     line.hangUp(id);
-    proof = line.north.board.archive().exportProof(id);
+    proof = line.north.switchboard.archive().exportProof(id);
   }
 
   @Test
-  void intactFileProvesWhatWasSaidAndReceived() throws InvalidStreamException {
+  void intactProofFileVerifiesAndListsSpeakersAndReceipts() throws InvalidStreamException {
     assertThat(line.verify(proof).fault()).isNull();
     assertThat(String.join("\n", line.verify(proof).held()))
         .contains("north rang south at 2026-11-22T03:00:00Z", "names Ann", "names Bo")
@@ -66,7 +66,7 @@ class RecordingTest {
   }
 
   @Test
-  void fileOfAnyOtherLengthIsRefused() {
+  void truncatedOrExtendedProofFileIsRefused() {
     for (int length = 0; length <= proof.length + 1; length += length < proof.length - 9 ? 7 : 1) {
       assertThat(line.verify(Arrays.copyOf(proof, length)).fault() == null)
           .as("%d bytes", length)
@@ -75,14 +75,15 @@ class RecordingTest {
   }
 
   @Test
-  void endingThatIsCutAtAnEarlierSealIsDetected() throws InvalidStreamException {
+  void streamTruncatedToAnEarlierValidSealIsDetected() throws InvalidStreamException {
     CallProof whole = CallProof.decode(proof);
     SealedStream north = whole.streams().getFirst();
     SealedStream south = whole.streams().getLast();
     List<Statement> withoutEnds =
-        whole.statements().stream().filter(each -> CallSignals.endOf(each).isEmpty()).toList();
-    SealedStream cutNorth = firstItems(north, line.north, 5);
-    SealedStream cutSouth = firstItems(south, line.south, 5);
+        whole.statements().stream().filter(each -> CallSignals.parseEndMessage(each).isEmpty())
+            .toList();
+    SealedStream cutNorth = truncateAndReseal(north, line.north, 5);
+    SealedStream cutSouth = truncateAndReseal(south, line.south, 5);
     for (List<Statement> statements : List.of(whole.statements(), withoutEnds)) {
       for (List<SealedStream> streams :
           List.of(
@@ -98,18 +99,18 @@ class RecordingTest {
   }
 
   @Test
-  void partyThatRewritesItsOwnStreamIsExposedByTheReceipt() throws InvalidStreamException {
+  void alteredAndResignedStreamIsDetectedFromTheOtherPartysReceipt() throws InvalidStreamException {
     CallProof whole = CallProof.decode(proof);
     SealedStream north = whole.streams().getFirst();
     byte[] rewritten = north.bytes().clone();
-    rewritten[firstItems(north, line.north, 5).bytes().length - 1] ^= 1;
+    rewritten[truncateAndReseal(north, line.north, 5).bytes().length - 1] ^= 1;
     List<SealedStream> streams =
         List.of(reseal(north, line.north, rewritten), whole.streams().getLast());
     assertThat(line.verify(new CallProof(whole.statements(), streams).encode()).fault())
         .isEqualTo("north has signed two different versions of its stream");
   }
 
-  private SealedStream firstItems(SealedStream stream, TestLine.Site owner, int count)
+  private SealedStream truncateAndReseal(SealedStream stream, TestLine.TestNode owner, int count)
       throws InvalidStreamException {
     ByteBuffer buffer = ByteBuffer.wrap(stream.bytes());
     for (int i = 0; i < count; i++) {
@@ -118,7 +119,7 @@ class RecordingTest {
     return reseal(stream, owner, Arrays.copyOf(stream.bytes(), buffer.position()));
   }
 
-  private SealedStream reseal(SealedStream stream, TestLine.Site owner, byte[] bytes) {
+  private SealedStream reseal(SealedStream stream, TestLine.TestNode owner, byte[] bytes) {
     StreamId streamId = new StreamId(TestLine.LINE, id, owner.party);
     return new SealedStream(
         stream.signer(), streamId.seal(owner.key, bytes.length, Merkle.plain(bytes)), bytes);
@@ -126,21 +127,21 @@ class RecordingTest {
 
   @Test
   void recordingIsListedAfterARestartAndDamageIsReported() throws IOException {
-    VoiceCall before = line.north.view(id);
-    line.north.lane.clear();
+    VoiceCall before = line.north.findCall(id);
+    line.north.urgentStatements.clear();
     line.north.restart();
     line.runSeconds(1);
-    assertThat(line.north.board.archive().latest(10))
+    assertThat(line.north.switchboard.archive().latest(10))
         .singleElement()
         .usingRecursiveComparison()
         .ignoringFields("ended")
         .isEqualTo(before);
-    assertThat(line.north.board.archive().exportProof(id)).isEqualTo(proof);
+    assertThat(line.north.switchboard.archive().exportProof(id)).isEqualTo(proof);
 
-    try (Stream<Path> folders = Files.list(line.north.recordings)) {
+    try (Stream<Path> folders = Files.list(line.north.recordingsFolder)) {
       Path folder = folders.findFirst().orElseThrow();
       Files.write(folder.resolve("stream-south"), new byte[9]);
-      assertThatThrownBy(() -> line.north.board.archive().exportAudio(id, null))
+      assertThatThrownBy(() -> line.north.switchboard.archive().exportAudio(id, null))
           .hasMessageContaining("does not match its seal");
       Files.writeString(folder.resolve("call.json"), "{}");
     }
@@ -150,16 +151,16 @@ class RecordingTest {
 
   @Test
   void recordingIsDeletedOnlyWhenItIsNoLongerNeeded() throws IOException {
-    assertThat(line.north.board.archive().addIncident(id, "I-23456")).isTrue();
+    assertThat(line.north.switchboard.archive().addIncident(id, "I-23456")).isTrue();
     line.north.allowsDeletion = true;
-    line.step = Duration.ofHours(13);
+    line.timeStep = Duration.ofHours(13);
     line.run(Duration.ofDays(2));
-    assertThat(line.north.view(id).recording()).isNotNull();
-    assertThat(line.south.view(id).recording()).isNotNull();
+    assertThat(line.north.findCall(id).recording()).isNotNull();
+    assertThat(line.south.findCall(id).recording()).isNotNull();
 
     line.south.allowsDeletion = true;
-    line.run(line.step);
-    assertThat(line.south.view(id).recording()).isNull();
-    assertThat(line.south.recordings).isEmptyDirectory();
+    line.run(line.timeStep);
+    assertThat(line.south.findCall(id).recording()).isNull();
+    assertThat(line.south.recordingsFolder).isEmptyDirectory();
   }
 }

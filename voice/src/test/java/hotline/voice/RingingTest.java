@@ -24,114 +24,115 @@ class RingingTest {
   }
 
   @Test
-  void firstOfficerToAnswerHasTheCall() {
+  void onlyTheFirstOfficerToAnswerIsConnected() {
     StatementId id = line.ring();
-    assertThat(line.south.view(id).state()).isEqualTo(CallState.RINGING);
-    assertThat(line.south.board.ring("north", "Bo").code()).isEqualTo("call-open");
-    assertThat(line.north.board.answer(id, "duty", "Ann").code()).isEqualTo("call-unknown");
+    assertThat(line.south.findCall(id).state()).isEqualTo(CallState.RINGING);
+    assertThat(line.south.switchboard.ring("north", "Bo").code()).isEqualTo("call-open");
+    assertThat(line.north.switchboard.answer(id, "duty", "Ann").code()).isEqualTo("call-unknown");
 
-    assertThat(line.south.board.answer(id, "liaison", "Bo").done()).isTrue();
-    assertThat(line.south.board.answer(id, "duty", "Cy").code()).isEqualTo("call-taken");
-    assertThat(line.south.board.decline(id).code()).isEqualTo("call-taken");
+    assertThat(line.south.switchboard.answer(id, "liaison", "Bo").done()).isTrue();
+    assertThat(line.south.switchboard.answer(id, "duty", "Cy").code()).isEqualTo("call-taken");
+    assertThat(line.south.switchboard.decline(id).code()).isEqualTo("call-taken");
     line.runSeconds(1);
-    assertThat(line.north.view(id).state()).isEqualTo(CallState.CONNECTED);
-    assertThat(line.north.view(id).answeredBy()).isEqualTo("Bo (liaison)");
+    assertThat(line.north.findCall(id).state()).isEqualTo(CallState.CONNECTED);
+    assertThat(line.north.findCall(id).answeredBy()).isEqualTo("Bo (liaison)");
   }
 
   @Test
-  void declinedCallSendsTheCallerToTheTelephone() {
+  void callerIsAdvisedToUseTheTelephoneWhenTheCallIsDeclined() {
     StatementId id = line.ring();
-    assertThat(line.south.board.decline(id).done()).isTrue();
+    assertThat(line.south.switchboard.decline(id).done()).isTrue();
     line.runSeconds(1);
-    VoiceCall call = line.north.view(id);
+    VoiceCall call = line.north.findCall(id);
     assertThat(call.state()).isEqualTo(CallState.DECLINED);
     assertThat(call.fallback()).isEqualTo(Fallback.NO_ANSWER);
     assertThat(call.telephone()).isEqualTo("+41 44 000 00 00");
-    assertThat(line.south.board.answer(id, "duty", "Bo").code()).isEqualTo("call-over");
+    assertThat(line.south.switchboard.answer(id, "duty", "Bo").code()).isEqualTo("call-over");
   }
 
   @Test
-  void unansweredCallStopsRingingAfterAMinuteAndLeavesTheListLater() {
+  void unansweredCallStopsRingingAfterAMinuteAndIsUnlistedAfter15Minutes() {
     StatementId id = line.ring();
     line.runSeconds(58);
-    assertThat(line.south.view(id).state()).isEqualTo(CallState.RINGING);
+    assertThat(line.south.findCall(id).state()).isEqualTo(CallState.RINGING);
     line.runSeconds(3);
-    for (TestLine.Site site : new TestLine.Site[] {line.north, line.south}) {
-      assertThat(site.board.currentCalls())
+    for (TestLine.TestNode node : new TestLine.TestNode[] {line.north, line.south}) {
+      assertThat(node.switchboard.currentCalls())
           .extracting(VoiceCall::state)
           .containsExactly(CallState.UNANSWERED);
-      assertThat(site.recordings).doesNotExist();
+      assertThat(node.recordingsFolder).doesNotExist();
     }
     line.runSeconds(15 * 60);
-    assertThat(line.south.board.currentCalls()).isEmpty();
+    assertThat(line.south.switchboard.currentCalls()).isEmpty();
   }
 
   @Test
-  void answerThatCrossesTheCallersHangUpConnectsNobody() {
+  void callEndsAtBothNodesIfItIsAnsweredAsTheCallerHangsUp() {
     StatementId id = line.ring();
     line.urgentLinkDown = true;
-    assertThat(line.north.board.hangUp(id).done()).isTrue();
-    assertThat(line.south.board.answer(id, "duty", "Bo").done()).isTrue();
+    assertThat(line.north.switchboard.hangUp(id).done()).isTrue();
+    assertThat(line.south.switchboard.answer(id, "duty", "Bo").done()).isTrue();
     line.runSeconds(1);
     line.urgentLinkDown = false;
     line.runSeconds(1);
-    assertThat(line.north.view(id).state()).isEqualTo(CallState.ENDED);
-    assertThat(line.south.view(id).state()).isEqualTo(CallState.ENDED);
+    assertThat(line.north.findCall(id).state()).isEqualTo(CallState.ENDED);
+    assertThat(line.south.findCall(id).state()).isEqualTo(CallState.ENDED);
   }
 
   @Test
   void answeringOneOfTwoSimultaneousCallsEndsTheOther() {
-    StatementId fromSouth = TestLine.idOf(line.south.board.ring("north", "Bo"));
+    StatementId fromSouth = TestLine.idOf(line.south.switchboard.ring("north", "Bo"));
     StatementId fromNorth = line.ring();
-    assertThat(line.north.board.currentCalls()).hasSize(2);
-    assertThat(line.south.board.answer(fromNorth, "duty", "Bo").done()).isTrue();
+    assertThat(line.north.switchboard.currentCalls()).hasSize(2);
+    assertThat(line.south.switchboard.answer(fromNorth, "duty", "Bo").done()).isTrue();
     line.runSeconds(1);
-    assertThat(line.north.view(fromSouth).state()).isEqualTo(CallState.UNANSWERED);
-    assertThat(line.north.board.currentCalls())
+    assertThat(line.north.findCall(fromSouth).state()).isEqualTo(CallState.UNANSWERED);
+    assertThat(line.north.switchboard.currentCalls())
         .extracting(VoiceCall::state)
         .containsExactly(CallState.CONNECTED);
   }
 
   @Test
-  void bothNodesLimitUnansweredRings() {
+  void callingAndCalledNodesBothRateLimitUnansweredCalls() {
     for (int i = 0; i < 6; i++) {
-      assertThat(line.north.board.hangUp(line.ring()).done()).isTrue();
+      assertThat(line.north.switchboard.hangUp(line.ring()).done()).isTrue();
     }
-    assertThat(line.north.board.ring("south", "Ann").code()).isEqualTo("call-rate");
+    assertThat(line.north.switchboard.ring("south", "Ann").code()).isEqualTo("call-rate");
 
-    // A modified node ignores its own limit.
+    // Send ring messages directly, as a malicious caller could, to bypass the calling node's rate
+    // limit. The called node must then enforce the limit.
     for (int i = 0; i < 200; i++) {
       assertThat(line.north.submitUrgent(CallText.ring("south")).done()).isTrue();
     }
     line.runSeconds(1);
-    assertThat(line.south.board.currentCalls())
+    assertThat(line.south.switchboard.currentCalls())
         .extracting(VoiceCall::state)
         .containsExactly(CallState.UNANSWERED);
-    assertThat(line.south.board.archive().latest(1_000)).hasSize(50);
+    assertThat(line.south.switchboard.archive().latest(1_000)).hasSize(50);
 
     line.runSeconds(601);
-    assertThat(line.south.view(line.ring()).state()).isEqualTo(CallState.RINGING);
+    assertThat(line.south.findCall(line.ring()).state()).isEqualTo(CallState.RINGING);
   }
 
   @Test
   void exerciseCallDoesNotRingAtALiveNode() {
     line.north.mode = Mode.EXERCISE;
     StatementId id = line.ring();
-    assertThat(line.south.board.currentCalls()).isEmpty();
-    assertThat(line.south.board.answer(id, "duty", "Bo").code()).isEqualTo("call-over");
+    assertThat(line.south.switchboard.currentCalls()).isEmpty();
+    assertThat(line.south.switchboard.answer(id, "duty", "Bo").code()).isEqualTo("call-over");
   }
 
   @Test
-  void ringThatIsOvertakenByItsEndIsMissedAndDoesNotDisplaceTheNextRing() {
+  void callWhoseEndMessageArrivesFirstIsMissedAndTheNextCallStillRings() {
     line.urgentLinkDown = true;
     StatementId abandoned = line.ring();
     line.hangUp(abandoned);
     StatementId repeated = line.ring();
-    line.deliversNewestFirst = true;
+    line.deliversNewestStatementFirst = true;
     line.urgentLinkDown = false;
     line.runSeconds(1);
-    assertThat(line.south.view(abandoned).state()).isEqualTo(CallState.UNANSWERED);
-    assertThat(line.south.board.currentCalls())
+    assertThat(line.south.findCall(abandoned).state()).isEqualTo(CallState.UNANSWERED);
+    assertThat(line.south.switchboard.currentCalls())
         .extracting(VoiceCall::id, VoiceCall::state)
         .containsExactly(tuple(repeated.toString(), CallState.RINGING));
   }

@@ -24,23 +24,26 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests what a node accepts from another party that signs whatever it likes. */
+/**
+ * Tests the validation of audio streams that are correctly signed but may have invalid contents.
+ */
 class StreamRulesTest {
-  private static final SigningKey KEY = SigningKey.fromSeed(new byte[SigningKey.SEED_BYTES]);
-  private static final StreamId ID =
+  private static final SigningKey SIGNING_KEY =
+      SigningKey.fromSeed(new byte[SigningKey.SEED_BYTES]);
+  private static final StreamId STREAM_ID =
       new StreamId(TestLine.LINE, StatementId.of(new byte[StatementId.BYTES]), "south");
-  private static final StreamItem JOINED = StreamItem.joined(0, 0, "duty", "officer", "Bo");
+  private static final StreamItem JOIN_ITEM = StreamItem.joined(0, 0, "duty", "officer", "Bo");
 
-  private static StreamItem audio(int track, long timeMs) {
-    return new StreamItem(StreamItem.AUDIO, track, timeMs, TestLine.speech(0));
+  private static StreamItem audioItem(int track, long timeMs) {
+    return new StreamItem(StreamItem.AUDIO, track, timeMs, TestLine.opusPacket(0));
   }
 
   private static VoiceBatch signedBatch(StreamId id, byte[] items) {
     return new VoiceBatch(
         id.call(),
-        new StreamSigner(id.party(), "a", KEY.publicKey().id()),
+        new StreamSigner(id.party(), "a", SIGNING_KEY.publicKey().id()),
         0,
-        id.seal(KEY, items.length, Merkle.plain(items)).signature(),
+        id.seal(SIGNING_KEY, items.length, Merkle.plain(items)).signature(),
         items);
   }
 
@@ -51,9 +54,9 @@ class StreamRulesTest {
   }
 
   private static void assertRefused(String reason, StreamItem... items) {
-    IncomingStream stream = new IncomingStream(ID);
-    VoiceBatch batch = signedBatch(ID, encode(List.of(items)));
-    assertThatThrownBy(() -> stream.accept(batch, KEY.publicKey(), 1_000))
+    IncomingStream stream = new IncomingStream(STREAM_ID);
+    VoiceBatch batch = signedBatch(STREAM_ID, encode(List.of(items)));
+    assertThatThrownBy(() -> stream.accept(batch, SIGNING_KEY.publicKey(), 1_000))
         .hasMessageContaining(reason);
     assertThat(stream.length()).isZero();
     assertThat(stream.contents().participants()).isEmpty();
@@ -61,24 +64,26 @@ class StreamRulesTest {
 
   @Test
   void signedItemsThatBreakTheRulesAreRefused() {
-    assertRefused("without having joined", audio(0, 0));
-    assertRefused("invalid track", JOINED, audio(4, 0));
-    assertRefused("overlap", JOINED, audio(0, 20), audio(0, 39));
-    assertRefused("faster than", JOINED, audio(0, 16_001));
-    assertRefused("mono Opus", JOINED, new StreamItem(StreamItem.AUDIO, 0, 0, new byte[1]));
-    assertRefused("too long", JOINED, new StreamItem(StreamItem.AUDIO, 0, 0, new byte[161]));
-    assertRefused("follows the end", JOINED, StreamItem.end(0, EndReason.HUNG_UP), audio(0, 0));
+    assertRefused("without having joined", audioItem(0, 0));
+    assertRefused("invalid track", JOIN_ITEM, audioItem(4, 0));
+    assertRefused("overlap", JOIN_ITEM, audioItem(0, 20), audioItem(0, 39));
+    assertRefused("faster than", JOIN_ITEM, audioItem(0, 16_001));
+    assertRefused("mono Opus", JOIN_ITEM, new StreamItem(StreamItem.AUDIO, 0, 0, new byte[1]));
+    assertRefused("too long", JOIN_ITEM, new StreamItem(StreamItem.AUDIO, 0, 0, new byte[161]));
+    assertRefused(
+        "follows the end", JOIN_ITEM, StreamItem.end(0, EndReason.HUNG_UP), audioItem(0, 0));
   }
 
   @Test
   void speechSignedForAnotherCallOrPartyIsRefused() {
-    byte[] items = encode(List.of(JOINED, audio(0, 0)));
+    byte[] items = encode(List.of(JOIN_ITEM, audioItem(0, 0)));
     for (StreamId other :
         List.of(
-            new StreamId(ID.line(), new StatementId(Merkle.plain(items)), "south"),
-            new StreamId(ID.line(), ID.call(), "north"))) {
+            new StreamId(STREAM_ID.line(), new StatementId(Merkle.plain(items)), "south"),
+            new StreamId(STREAM_ID.line(), STREAM_ID.call(), "north"))) {
       assertThatThrownBy(
-              () -> new IncomingStream(ID).accept(signedBatch(other, items), KEY.publicKey(), 0))
+              () -> new IncomingStream(STREAM_ID)
+                  .accept(signedBatch(other, items), SIGNING_KEY.publicKey(), 0))
           .hasMessageContaining("signature");
     }
   }
@@ -87,10 +92,10 @@ class StreamRulesTest {
   void streamIsLimitedTo30MebibytesAnd32Joins() throws InvalidStreamException {
     StreamContents contents = new StreamContents("south");
     for (int i = 0; i < 32; i++) {
-      contents.add(JOINED);
+      contents.add(JOIN_ITEM);
       contents.add(StreamItem.left(0, 0));
     }
-    assertThatThrownBy(() -> contents.add(JOINED)).hasMessageContaining("too many");
+    assertThatThrownBy(() -> contents.add(JOIN_ITEM)).hasMessageContaining("too many");
     StreamItem unknown = new StreamItem(99, 0, 0, new byte[160]);
     while (contents.length() + unknown.size() <= 30 << 20) {
       contents.add(unknown);
@@ -106,15 +111,15 @@ class StreamRulesTest {
   }
 
   @Test
-  void mutatedAndSignedBatchIsAcceptedOrRefusedWithoutAnotherException() {
+  void corruptedButSignedBatchIsAcceptedOrThrowsOnlyInvalidStreamException() {
     int accepted = 0;
     for (long seed : Chance.seeds().toArray()) {
       Chance chance = Chance.of(seed);
-      byte[] items = encode(List.of(JOINED, audio(0, 0), StreamItem.played(0, 20, 1, 0)));
+      byte[] items = encode(List.of(JOIN_ITEM, audioItem(0, 0), StreamItem.played(0, 20, 1, 0)));
       items[(int) chance.between(0, items.length - 1)] = chance.bytes(1)[0];
-      VoiceBatch batch = VoiceBatch.decode(signedBatch(ID, items).encode()).orElseThrow();
+      VoiceBatch batch = VoiceBatch.decode(signedBatch(STREAM_ID, items).encode()).orElseThrow();
       try {
-        assertThat(encode(new IncomingStream(ID).accept(batch, KEY.publicKey(), 0)))
+        assertThat(encode(new IncomingStream(STREAM_ID).accept(batch, SIGNING_KEY.publicKey(), 0)))
             .isEqualTo(items);
         accepted++;
       } catch (InvalidStreamException e) {
@@ -125,7 +130,7 @@ class StreamRulesTest {
     assertThat(accepted).isPositive();
   }
 
-  /** The packets follow RFC 6716, section 3. */
+  /** The test packets are written in hexadecimal, in the format of RFC 6716, section 3. */
   @ParameterizedTest
   @CsvSource({
     "78aabb, 78aabb",

@@ -41,35 +41,36 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
- * Two switchboards with real keys and files, on one thread and in virtual time. The link between
- * them can be cut, slowed and tampered with.
+ * A test fixture of two nodes, North and South, that can call each other. The nodes use real keys
+ * and files, but run on one thread and in simulated time. The link between them can be cut, slowed
+ * and tampered with.
  */
 final class TestLine {
   static final LineId LINE = LineId.of(new byte[LineId.BYTES]);
   private static final Instant START = Instant.parse("2026-11-22T03:00:00Z");
 
-  final Site north;
-  final Site south;
+  final TestNode north;
+  final TestNode south;
   final List<Speaker> speakers = new ArrayList<>();
-  Duration step = Duration.ofMillis(100);
+  Duration timeStep = Duration.ofMillis(100);
   Duration roundTrip = Duration.ZERO;
   long bitsPerSecond = Long.MAX_VALUE;
   boolean voiceLinkDown;
   boolean urgentLinkDown;
-  boolean deliversNewestFirst;
+  boolean deliversNewestStatementFirst;
   boolean losesResponses;
   int largestBatchBytes;
   private long nowNs;
 
   TestLine(Path folder) {
-    north = new Site("north", folder);
-    south = new Site("south", folder);
+    north = new TestNode("north", folder);
+    south = new TestNode("south", folder);
     north.restart();
     south.restart();
   }
 
   /** Returns 20 ms of mono Opus whose content identifies the packet. */
-  static byte[] speech(int number) {
+  static byte[] opusPacket(int number) {
     return ByteBuffer.allocate(60).put((byte) 0x78).putInt(number).array();
   }
 
@@ -78,25 +79,28 @@ final class TestLine {
     return StatementId.of(HexFormat.of().parseHex(Objects.requireNonNull(reply.id())));
   }
 
-  /** Lets North ring, and returns once the ring has arrived. */
+  /** Places a call from North to South, and returns its id once it is ringing at South. */
   StatementId ring() {
-    StatementId id = idOf(north.board.ring("south", "Ann"));
-    run(step);
+    StatementId id = idOf(north.switchboard.ring("south", "Ann"));
+    run(timeStep);
     return id;
   }
 
-  /** Lets North ring and South answer. */
+  /** Places a call from North to South, answers it at South, and returns its id. */
   StatementId connect() {
     StatementId id = ring();
-    assertThat(south.board.answer(id, "duty", "Bo").done()).isTrue();
-    run(step);
+    assertThat(south.switchboard.answer(id, "duty", "Bo").done()).isTrue();
+    run(timeStep);
     return id;
   }
 
-  /** Silences everybody, hangs up at North, and waits for both recordings. */
+  /**
+   * Mutes all speakers, hangs up at North, and waits until both nodes have finished their
+   * recordings.
+   */
   void hangUp(StatementId id) {
-    speakers.forEach(each -> each.silent = true);
-    assertThat(north.board.hangUp(id).done()).isTrue();
+    speakers.forEach(each -> each.muted = true);
+    assertThat(north.switchboard.hangUp(id).done()).isTrue();
     runSeconds(2);
   }
 
@@ -107,11 +111,11 @@ final class TestLine {
   void run(Duration duration) {
     long endNs = nowNs + duration.toNanos();
     while (nowNs < endNs) {
-      nowNs += step.toNanos();
-      speakers.forEach(Speaker::speakAndListen);
+      nowNs += timeStep.toNanos();
+      speakers.forEach(Speaker::sendAndReceiveAudio);
       north.runDueWork();
       south.runDueWork();
-      speakers.forEach(Speaker::listen);
+      speakers.forEach(Speaker::receiveAudio);
     }
   }
 
@@ -119,13 +123,15 @@ final class TestLine {
     return CallProofCheck.verify(proof, LINE, north::findKey);
   }
 
-  /** A page that speaks without pause, and collects what it hears. */
+  /**
+   * A simulated browser that sends audio continuously, and collects the packets that it receives.
+   */
   final class Speaker {
     final CallConnection connection;
-    final List<CallConnection.Packet> heard = new ArrayList<>();
-    IntFunction<byte[]> voice = TestLine::speech;
-    boolean silent;
-    int spoken;
+    final List<CallConnection.Packet> receivedPackets = new ArrayList<>();
+    IntFunction<byte[]> packetSource = TestLine::opusPacket;
+    boolean muted;
+    int sentPacketCount;
     private final long startNs = nowNs;
 
     Speaker(CallConnection connection) {
@@ -134,23 +140,23 @@ final class TestLine {
     }
 
     /** Returns the numbers that the other party's packets contain, in order of arrival. */
-    List<Integer> heardNumbers() {
-      return heard.stream()
+    List<Integer> receivedPacketNumbers() {
+      return receivedPackets.stream()
           .filter(each -> !each.own())
           .map(each -> ByteBuffer.wrap(each.opus()).getInt(1))
           .toList();
     }
 
-    private void speakAndListen() {
-      for (; !silent && spoken < (nowNs - startNs) / 20_000_000; spoken++) {
-        connection.send(spoken, voice.apply(spoken));
+    private void sendAndReceiveAudio() {
+      for (; !muted && sentPacketCount < (nowNs - startNs) / 20_000_000; sentPacketCount++) {
+        connection.send(sentPacketCount, packetSource.apply(sentPacketCount));
       }
-      listen();
+      receiveAudio();
     }
 
-    private void listen() {
+    private void receiveAudio() {
       try {
-        heard.addAll(connection.receive(Duration.ZERO));
+        receivedPackets.addAll(connection.receive(Duration.ZERO));
       } catch (InterruptedException e) {
         throw new AssertionError(e);
       }
@@ -160,7 +166,7 @@ final class TestLine {
   private final class ManualTask implements CallHost.Task {
     private final Supplier<Duration> iteration;
     private long dueNs;
-    private boolean woken = true;
+    private boolean wakeRequested = true;
     private boolean stopped;
 
     ManualTask(Supplier<Duration> iteration) {
@@ -168,8 +174,8 @@ final class TestLine {
     }
 
     void runIfDue() {
-      if (!stopped && (woken || nowNs >= dueNs)) {
-        woken = false;
+      if (!stopped && (wakeRequested || nowNs >= dueNs)) {
+        wakeRequested = false;
         Duration delay = iteration.get();
         dueNs = nowNs + delay.toNanos();
       }
@@ -177,7 +183,7 @@ final class TestLine {
 
     @Override
     public void wake() {
-      woken = true;
+      wakeRequested = true;
     }
 
     @Override
@@ -186,78 +192,79 @@ final class TestLine {
     }
   }
 
-  /** One party's node. */
-  final class Site implements CallHost {
+  /** One party's simulated node, which provides the services that its switchboard needs. */
+  final class TestNode implements CallHost {
     final String party;
-    final Path recordings;
+    final Path recordingsFolder;
     final SigningKey key;
 
     /** The statements that this node has sent or received. */
-    final List<Statement> lane = new ArrayList<>();
+    final List<Statement> urgentStatements = new ArrayList<>();
 
-    Switchboard board;
+    Switchboard switchboard;
     Mode mode = Mode.LIVE;
     RecordingStore.Quota quota = new RecordingStore.Quota(Long.MAX_VALUE, 0);
     Optional<Sentence> storageWarning = Optional.empty();
     UnaryOperator<byte[]> tamperWithBatch = UnaryOperator.identity();
 
     /**
-     * Whether this node behaves like release 0.2.0, which treats a ring as an ordinary WARNING, and
-     * responds to {@code POST /peer/v1/voice} with the status 404.
+     * Whether this node behaves like release 0.2.0, which treats a ring message as an ordinary
+     * WARNING, and responds to {@code POST /peer/v1/packetSource} with the status 404.
      */
-    boolean lacksVoice;
+    boolean lacksCallSupport;
 
     /** The status with which this node refuses every batch, or 0 if it handles them. */
     int forcedStatus;
 
     boolean allowsDeletion;
     int batchesPosted;
-    private final Deque<Statement> inbox = new ArrayDeque<>();
+    private final Deque<Statement> undeliveredStatements = new ArrayDeque<>();
     private final List<ManualTask> tasks = new ArrayList<>();
 
-    Site(String party, Path folder) {
+    TestNode(String party, Path folder) {
       this.party = party;
       byte[] seed = new byte[SigningKey.SEED_BYTES];
       Arrays.fill(seed, (byte) party.charAt(0));
       key = SigningKey.fromSeed(seed);
       try {
-        recordings = Files.createDirectories(folder.resolve(party)).resolve("calls");
+        recordingsFolder = Files.createDirectories(folder.resolve(party)).resolve("calls");
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
-      board = new Switchboard(this, new RecordingStore(recordings, quota));
+      switchboard = new Switchboard(this, new RecordingStore(recordingsFolder, quota));
     }
 
-    /** Replaces the switchboard without warning, as after a power cut. */
+    /** Simulates a crash and restart, by replacing the switchboard without shutting it down. */
     void restart() {
       tasks.clear();
-      board = new Switchboard(this, new RecordingStore(recordings, quota));
-      board.restore(List.copyOf(lane));
-      board.start();
+      switchboard = new Switchboard(this, new RecordingStore(recordingsFolder, quota));
+      switchboard.restore(List.copyOf(urgentStatements));
+      switchboard.start();
     }
 
     Speaker join(StatementId id, String name) {
-      return new Speaker(board.join(id, "duty", "officer", name, "page-" + name, null));
+      return new Speaker(switchboard.join(id, "duty", "officer", name, "page-" + name, null));
     }
 
-    VoiceCall view(StatementId id) {
-      return board.archive().find(id).orElseThrow();
+    VoiceCall findCall(StatementId id) {
+      return switchboard.archive().find(id).orElseThrow();
     }
 
-    private Site other() {
+    private TestNode otherNode() {
       return party.equals("north") ? south : north;
     }
 
     private void accept(Statement statement) {
-      lane.add(statement);
-      if (!lacksVoice) {
-        board.onStatement(statement, () -> false);
+      urgentStatements.add(statement);
+      if (!lacksCallSupport) {
+        switchboard.onStatement(statement, () -> false);
       }
     }
 
     private void runDueWork() {
-      while (!urgentLinkDown && !inbox.isEmpty()) {
-        accept(deliversNewestFirst ? inbox.removeLast() : inbox.removeFirst());
+      while (!urgentLinkDown && !undeliveredStatements.isEmpty()) {
+        accept(deliversNewestStatementFirst
+            ? undeliveredStatements.removeLast() : undeliveredStatements.removeFirst());
       }
       List.copyOf(tasks).forEach(ManualTask::runIfDue);
     }
@@ -289,10 +296,11 @@ final class TestLine {
       Chain chain = new Chain(party, "a", Incarnation.of(new byte[Incarnation.BYTES]), Lane.URGENT);
       long timeUs = now().toEpochMilli() * 1_000;
       Header header =
-          new Header(LINE, chain, lane.size(), null, null, null, mode, body.kind().code(), timeUs);
+          new Header(LINE, chain, urgentStatements.size(), null, null, null, mode,
+              body.kind().code(), timeUs);
       Statement statement = Statements.sign(key, header, body.content());
       accept(statement);
-      other().inbox.add(statement);
+      otherNode().undeliveredStatements.add(statement);
       return Reply.queued(statement.id().toString(), true, Sentence.EMPTY);
     }
 
@@ -303,12 +311,13 @@ final class TestLine {
       }
       batchesPosted++;
       largestBatchBytes = Math.max(largestBatchBytes, batch.length);
-      // The 400 bytes stand for the HTTP headers of the request and the response.
+      // The 400 bytes represent the HTTP headers of the request and the response.
       nowNs += roundTrip.toNanos() + (batch.length + 400) * 8_000_000_000L / bitsPerSecond;
-      if (other().lacksVoice || other().forcedStatus != 0) {
-        return new Response(other().lacksVoice ? 404 : other().forcedStatus, new byte[0]);
+      if (otherNode().lacksCallSupport || otherNode().forcedStatus != 0) {
+        return new Response(
+            otherNode().lacksCallSupport ? 404 : otherNode().forcedStatus, new byte[0]);
       }
-      Response response = other().board.receive(tamperWithBatch.apply(batch));
+      Response response = otherNode().switchboard.receive(tamperWithBatch.apply(batch));
       if (losesResponses) {
         throw new IOException("the response was lost");
       }
@@ -317,9 +326,9 @@ final class TestLine {
 
     @Override
     public Optional<PublicKey> findKey(StreamSigner signer) {
-      return Optional.of(signer.party().equals(party) ? this : other())
-          .filter(site -> site.party.equals(signer.party()) && signer.node().equals("a"))
-          .map(site -> site.key.publicKey());
+      return Optional.of(signer.party().equals(party) ? this : otherNode())
+          .filter(node -> node.party.equals(signer.party()) && signer.node().equals("a"))
+          .map(node -> node.key.publicKey());
     }
 
     @Override
@@ -334,7 +343,7 @@ final class TestLine {
 
     @Override
     public List<Statement> findMessageWithReplies(StatementId id) {
-      return lane.stream().dropWhile(each -> !each.id().equals(id)).toList();
+      return urgentStatements.stream().dropWhile(each -> !each.id().equals(id)).toList();
     }
 
     @Override

@@ -15,7 +15,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The proof file of a call (docs/reference/calls.md). {@link CallProofCheck} verifies it.
+ * The proof file of a call, which contains the call's signed messages and audio streams
+ * (docs/reference/calls.md). {@link CallProofCheck} verifies it.
  *
  * @param statements the ring message that began the call, followed by the replies to it and the end
  *     messages
@@ -26,7 +27,7 @@ public record CallProof(List<Statement> statements, List<SealedStream> streams) 
 
   private static final byte[] MAGIC = "hotline-call/1\n".getBytes(StandardCharsets.US_ASCII);
 
-  /** Returns whether a file begins like the proof file of a call. */
+  /** Returns whether a file begins with the magic bytes of a call's proof file. */
   public static boolean isCallProof(byte[] file) {
     return Arrays.equals(file, 0, Math.min(file.length, MAGIC.length), MAGIC, 0, MAGIC.length);
   }
@@ -51,7 +52,7 @@ public record CallProof(List<Statement> statements, List<SealedStream> streams) 
   /** Decodes an untrusted file without verifying it. */
   public static CallProof decode(byte[] file) throws InvalidStreamException {
     if (!isCallProof(file)) {
-      throw new InvalidStreamException("the file is not the proof of a call");
+      throw new InvalidStreamException("the file is not a call proof file");
     }
     ByteBuffer buffer = ByteBuffer.wrap(file).position(MAGIC.length);
     try {
@@ -72,7 +73,7 @@ public record CallProof(List<Statement> statements, List<SealedStream> streams) 
         streams.add(new SealedStream(signer, seal, readBytes(buffer, seal.length())));
       }
       if (buffer.hasRemaining()) {
-        throw new InvalidStreamException("the file has bytes after its last stream");
+        throw new InvalidStreamException("the file has extra bytes after its last audio stream");
       }
       return new CallProof(statements, streams);
     } catch (BufferUnderflowException e) {

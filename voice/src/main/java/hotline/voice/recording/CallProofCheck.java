@@ -29,9 +29,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Verifies the proof file of a call offline.
  *
- * <p>Any modification of a stream invalidates its signature. Truncation need not, because earlier
- * prefixes of a stream were sealed too. Truncation is detected from the missing end item, and from
- * seals over a longer stream in the other party's receipts or in the end messages.
+ * <p>Any modification of an audio stream invalidates its seal, which is the sender's signature. A
+ * stream is sealed repeatedly as it grows, so a truncated stream can still have a valid earlier
+ * seal. Truncation is therefore detected in two other ways: the stream lacks its end item, or a
+ * receipt or an end message quotes a seal that covers more bytes.
  */
 public final class CallProofCheck {
   /**
@@ -39,7 +40,7 @@ public final class CallProofCheck {
    *
    * @param held the facts that the file proves
    * @param fault the first check that failed, or null if the file is valid
-   * @param open what the file does not prove
+   * @param open statements of what the file does not prove
    */
   public record Result(List<String> held, @Nullable String fault, List<String> open) {}
 
@@ -48,31 +49,31 @@ public final class CallProofCheck {
       SealedStream sealed, PublicKey key, StreamContents contents, List<StreamSeal> receipts) {}
 
   private final LineId line;
-  private final Function<StreamSigner, Optional<PublicKey>> keys;
-  private final List<String> held = new ArrayList<>();
-  private final List<String> open = new ArrayList<>();
+  private final Function<StreamSigner, Optional<PublicKey>> keyLookup;
+  private final List<String> provenFacts = new ArrayList<>();
+  private final List<String> caveats = new ArrayList<>();
 
-  private CallProofCheck(LineId line, Function<StreamSigner, Optional<PublicKey>> keys) {
+  private CallProofCheck(LineId line, Function<StreamSigner, Optional<PublicKey>> keyLookup) {
     this.line = line;
-    this.keys = keys;
+    this.keyLookup = keyLookup;
   }
 
   /**
    * Verifies the proof file of a call on the given line.
    *
-   * @param keys returns the key that the verifier trusts for a node
+   * @param keyLookup returns the key that the verifier trusts for a node
    */
   public static Result verify(
-      byte[] file, LineId line, Function<StreamSigner, Optional<PublicKey>> keys) {
-    CallProofCheck check = new CallProofCheck(line, keys);
+      byte[] file, LineId line, Function<StreamSigner, Optional<PublicKey>> keyLookup) {
+    CallProofCheck check = new CallProofCheck(line, keyLookup);
     try {
       check.verifyProof(CallProof.decode(file));
-      check.open.add(
+      check.caveats.add(
           "Names and times are their party's claims. No recording proves whose voice it holds, or"
               + " that a person heard or understood it.");
-      return new Result(check.held, null, check.open);
+      return new Result(check.provenFacts, null, check.caveats);
     } catch (InvalidStreamException e) {
-      return new Result(check.held, e.getMessage(), check.open);
+      return new Result(check.provenFacts, e.getMessage(), check.caveats);
     }
   }
 
@@ -86,12 +87,12 @@ public final class CallProofCheck {
           "the file has a stream that does not belong to the call");
       streamsByParty.put(party, verifyStream(call, each));
     }
-    require(!streamsByParty.isEmpty(), "the file has no stream");
+    require(!streamsByParty.isEmpty(), "the file contains no audio stream");
     for (String party : List.of(call.caller(), call.calledParty())) {
       VerifiedStream stream = streamsByParty.get(party);
-      VerifiedStream other = streamsByParty.get(call.otherThan(party));
+      VerifiedStream other = streamsByParty.get(call.otherPartyOf(party));
       List<StreamSeal> receipts = new ArrayList<>(other == null ? List.of() : other.receipts());
-      sealInEndMessage(call, call.otherThan(party), party).ifPresent(receipts::add);
+      sealInEndMessage(call, call.otherPartyOf(party), party).ifPresent(receipts::add);
       if (stream == null) {
         require(
             receipts.isEmpty()
@@ -99,9 +100,9 @@ public final class CallProofCheck {
                 && other != null
                 && other.contents().endReason().isPresent(),
             "the stream of " + party + " is missing");
-        open.add("The file has no stream of " + party + ". The other party confirms none.");
+        caveats.add("The file has no stream of " + party + ". The other party confirms none.");
       } else {
-        verifyEnding(call, stream, receipts);
+        verifyNotTruncated(call, stream, receipts);
       }
     }
   }
@@ -110,7 +111,7 @@ public final class CallProofCheck {
     CallSignals call =
         CallSignals.of(statements)
             .orElseThrow(() ->
-                new InvalidStreamException("the file does not begin with the message that rang"));
+                new InvalidStreamException("the file does not begin with a ring message"));
     require(
         call.statements().equals(statements),
         "the file has a statement that does not belong to the call");
@@ -118,19 +119,20 @@ public final class CallProofCheck {
       Chain chain = each.header().chain();
       require(each.header().line().equals(line), "the call belongs to a different line");
       require(
-          each.signedBy(keyOf(new StreamSigner(chain.party(), chain.node(), each.keyId()))),
+          each.signedBy(
+              requireTrustedKey(new StreamSigner(chain.party(), chain.node(), each.keyId()))),
           "a statement of " + chain.party() + " has an invalid signature");
     }
-    held.add(
+    provenFacts.add(
         "%s rang %s at %s (call %s, mode %s)."
             .formatted(
                 call.caller(),
                 call.calledParty(),
-                CallSignals.timeOf(call.ring()).truncatedTo(ChronoUnit.SECONDS),
+                CallSignals.signingTimeOf(call.ringMessage()).truncatedTo(ChronoUnit.SECONDS),
                 call.id(),
                 call.mode().name().toLowerCase(Locale.ROOT)));
-    if (call.isTaken()) {
-      held.add(call.calledParty() + " signed that it answered.");
+    if (call.isAnswered()) {
+      provenFacts.add(call.calledParty() + " signed that it answered.");
     }
     return call;
   }
@@ -138,10 +140,10 @@ public final class CallProofCheck {
   private VerifiedStream verifyStream(CallSignals call, SealedStream sealed)
       throws InvalidStreamException {
     String party = sealed.signer().party();
-    PublicKey key = keyOf(sealed.signer());
+    PublicKey key = requireTrustedKey(sealed.signer());
     require(
         Merkle.plain(sealed.bytes()).equals(sealed.seal().hash())
-            && new StreamId(line, call.id(), party).isSealedBy(sealed.seal(), key),
+            && new StreamId(line, call.id(), party).isValidSeal(sealed.seal(), key),
         "the stream of " + party + " has been altered: it does not match its seal");
     StreamContents contents = new StreamContents(party);
     List<StreamSeal> receipts = new ArrayList<>();
@@ -155,7 +157,7 @@ public final class CallProofCheck {
     }
     List<String> names =
         contents.participants().stream().map(CallParticipant::officer).distinct().toList();
-    held.add(
+    provenFacts.add(
         "%s signed all %d bytes of its stream, which lasts %d s and names %s."
             .formatted(
                 party,
@@ -170,49 +172,50 @@ public final class CallProofCheck {
    *
    * @param receipts the seals of this stream that the other party claims to have received
    */
-  private void verifyEnding(CallSignals call, VerifiedStream stream, List<StreamSeal> receipts)
+  private void verifyNotTruncated(
+      CallSignals call, VerifiedStream stream, List<StreamSeal> receipts)
       throws InvalidStreamException {
     String party = stream.sealed().signer().party();
-    String other = call.otherThan(party);
+    String other = call.otherPartyOf(party);
     StreamId id = new StreamId(line, call.id(), party);
     long length = stream.contents().length();
     Optional<StreamSeal> received =
         receipts.stream()
             .sorted(Comparator.comparingLong(StreamSeal::length).reversed())
-            .filter(each -> id.isSealedBy(each, stream.key()))
+            .filter(each -> id.isValidSeal(each, stream.key()))
             .findFirst();
     Optional<StreamSeal> declared =
-        sealInEndMessage(call, party, party).filter(each -> id.isSealedBy(each, stream.key()));
+        sealInEndMessage(call, party, party).filter(each -> id.isValidSeal(each, stream.key()));
     for (Optional<StreamSeal> each : List.of(received, declared)) {
       if (each.isPresent()) {
-        requirePrefix(stream, each.get());
+        requireSealMatchesPrefix(stream, each.get());
       }
     }
     if (stream.contents().endReason().isPresent()
         || declared.filter(each -> each.length() == length).isPresent()) {
-      held.add("The stream of " + party + " is complete, by that party's own signature.");
+      provenFacts.add("The stream of " + party + " is complete, by that party's own signature.");
     } else {
       require(
           sealInEndMessage(call, other, party).filter(each -> each.length() == length).isPresent(),
           "the ending of the stream of " + party + " is missing");
-      open.add(
+      caveats.add(
           "The stream of %s breaks off. Only %s states that nothing more arrived."
               .formatted(party, other));
     }
     long receivedBytes = received.map(StreamSeal::length).orElse(0L);
     if (receivedBytes > 0) {
-      held.add(
+      provenFacts.add(
           "%s signed a receipt for %d of the %d bytes from %s."
               .formatted(other, receivedBytes, length, party));
     }
     if (receivedBytes < length) {
-      open.add(
+      caveats.add(
           "The file has no receipt for the last %d bytes from %s."
               .formatted(length - receivedBytes, party));
     }
   }
 
-  private static void requirePrefix(VerifiedStream stream, StreamSeal seal)
+  private static void requireSealMatchesPrefix(VerifiedStream stream, StreamSeal seal)
       throws InvalidStreamException {
     String party = stream.sealed().signer().party();
     byte[] bytes = stream.sealed().bytes();
@@ -230,19 +233,19 @@ public final class CallProofCheck {
    */
   private static Optional<StreamSeal> sealInEndMessage(
       CallSignals call, String sender, String speaker) {
-    return call.endBy(sender)
-        .flatMap(CallSignals::endOf)
+    return call.endMessageOf(sender)
+        .flatMap(CallSignals::parseEndMessage)
         .map(MessageMeaning.CallEnd::sealsByParty)
         .map(seals -> seals.get(speaker))
         .flatMap(StreamSeal::fromText);
   }
 
-  private PublicKey keyOf(StreamSigner signer) throws InvalidStreamException {
-    return keys.apply(signer)
+  private PublicKey requireTrustedKey(StreamSigner signer) throws InvalidStreamException {
+    return keyLookup.apply(signer)
         .filter(key -> key.id().equals(signer.key()))
         .orElseThrow(() ->
             new InvalidStreamException(
-                "the key %s is not known as that of node %s of %s"
+                "the key %s is not a trusted key of node %s of party %s"
                     .formatted(signer.key(), signer.node(), signer.party())));
   }
 

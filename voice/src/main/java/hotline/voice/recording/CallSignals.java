@@ -19,60 +19,69 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The statements that ring, answer and end one call. Only the first statement of each kind counts,
- * so their number is bounded. Signatures are not checked here. This class is not thread-safe.
+ * The signalling statements of one call: the ring message that starts it, the replies, and the
+ * messages that end it. Only the first statement of each kind is retained, so their number is
+ * bounded. This class does not check signatures, and is not thread-safe.
  */
 public final class CallSignals {
-  private final Statement ring;
+  private final Statement ringMessage;
   private final String calledParty;
-  private final Map<String, Statement> endsByParty = new TreeMap<>();
-  private @Nullable Statement delivered;
-  private @Nullable Statement accepted;
+  private final Map<String, Statement> endMessagesByParty = new TreeMap<>();
+  private @Nullable Statement deliveryReceipt;
+  private @Nullable Statement acceptedStatement;
   private @Nullable String acceptedBy;
   private @Nullable Statement answer;
   private boolean declined;
 
-  private CallSignals(Statement ring, String calledParty) {
-    this.ring = ring;
+  private CallSignals(Statement ringMessage, String calledParty) {
+    this.ringMessage = ringMessage;
     this.calledParty = calledParty;
   }
 
-  /** Returns the call that a statement begins, or empty if the statement is not a ring message. */
-  public static Optional<CallSignals> ofRing(Statement statement) {
-    return meaningOf(statement).orElse(null) instanceof MessageMeaning.CallRing(String party)
+  /**
+   * Returns the signals of the call that a ring message starts, or empty if the statement is not a
+   * ring message.
+   */
+  public static Optional<CallSignals> fromRingMessage(Statement statement) {
+    return parseWarningMeaning(statement)
+        .orElse(null) instanceof MessageMeaning.CallRing(String party)
             && !party.equals(partyOf(statement))
         ? Optional.of(new CallSignals(statement, party))
         : Optional.empty();
   }
 
-  /** Returns the call that the first statement begins, with all the other statements added. */
+  /**
+   * Returns the signals of a call from a list that begins with its ring message, or empty if the
+   * list does not begin with a ring message.
+   */
   public static Optional<CallSignals> of(List<Statement> statements) {
-    Optional<CallSignals> call = statements.stream().findFirst().flatMap(CallSignals::ofRing);
+    Optional<CallSignals> call =
+        statements.stream().findFirst().flatMap(CallSignals::fromRingMessage);
     call.ifPresent(signals -> statements.forEach(signals::add));
     return call;
   }
 
   /** Returns the id of the message to which a statement replies, or of the call that it ends. */
   public static Optional<StatementId> referencedId(Statement statement) {
-    return replyOf(statement)
+    return parseReply(statement)
         .map(MessageBody.Reply::message)
-        .or(() -> endOf(statement).map(MessageMeaning.CallEnd::call));
+        .or(() -> parseEndMessage(statement).map(MessageMeaning.CallEnd::call));
   }
 
   /** Returns the content of a message that ends a call, or empty for any other statement. */
-  public static Optional<MessageMeaning.CallEnd> endOf(Statement statement) {
-    return meaningOf(statement).orElse(null) instanceof MessageMeaning.CallEnd end
+  public static Optional<MessageMeaning.CallEnd> parseEndMessage(Statement statement) {
+    return parseWarningMeaning(statement).orElse(null) instanceof MessageMeaning.CallEnd end
         ? Optional.of(end)
         : Optional.empty();
   }
 
-  private static Optional<MessageMeaning> meaningOf(Statement statement) {
+  private static Optional<MessageMeaning> parseWarningMeaning(Statement statement) {
     return statement.header().kind() == Kind.WARNING.code()
         ? Body.of(statement, MessageBody.Message.class).map(MessageMeaning::of)
         : Optional.empty();
   }
 
-  private static Optional<MessageBody.Reply> replyOf(Statement statement) {
+  private static Optional<MessageBody.Reply> parseReply(Statement statement) {
     int kind = statement.header().kind();
     return kind == Kind.DELIVERED.code()
             || kind == Kind.ACCEPTED.code()
@@ -85,8 +94,8 @@ public final class CallSignals {
     return statement.header().chain().party();
   }
 
-  /** Returns when a statement was signed, according to its party. */
-  public static Instant timeOf(Statement statement) {
+  /** Returns when a statement was signed, according to the signer's clock. */
+  public static Instant signingTimeOf(Statement statement) {
     return Instant.EPOCH.plus(statement.header().timeUs(), ChronoUnit.MICROS);
   }
 
@@ -94,23 +103,23 @@ public final class CallSignals {
   public boolean add(Statement statement) {
     Header header = statement.header();
     if (header.mode() != mode()
-        || !header.line().equals(ring.header().line())
+        || !header.line().equals(ringMessage.header().line())
         || referencedId(statement).filter(id()::equals).isEmpty()) {
       return false;
     }
     String party = partyOf(statement);
-    Optional<MessageBody.Reply> reply = replyOf(statement);
+    Optional<MessageBody.Reply> reply = parseReply(statement);
     if (reply.isPresent()) {
       return party.equals(calledParty) && addReply(statement, reply.get());
     }
-    return involves(party) && endsByParty.putIfAbsent(party, statement) == null;
+    return involves(party) && endMessagesByParty.putIfAbsent(party, statement) == null;
   }
 
   private boolean addReply(Statement statement, MessageBody.Reply reply) {
     switch (reply) {
-      case MessageBody.Delivered _ when delivered == null -> delivered = statement;
-      case MessageBody.Accepted taken when accepted == null -> {
-        accepted = statement;
+      case MessageBody.Delivered _ when deliveryReceipt == null -> deliveryReceipt = statement;
+      case MessageBody.Accepted taken when acceptedStatement == null -> {
+        acceptedStatement = statement;
         acceptedBy = taken.officer() + " (" + taken.post() + ")";
       }
       case MessageBody.Answer given when answer == null -> {
@@ -134,27 +143,27 @@ public final class CallSignals {
    * Returns the ring message, followed by the replies and end messages that {@link #add} accepted.
    */
   public List<Statement> statements() {
-    List<Statement> all = new ArrayList<>(List.of(ring));
-    Stream.of(delivered(), Optional.ofNullable(accepted), answer())
+    List<Statement> all = new ArrayList<>(List.of(ringMessage));
+    Stream.of(delivered(), Optional.ofNullable(acceptedStatement), answer())
         .forEach(each -> each.ifPresent(all::add));
-    all.addAll(endsByParty.values());
+    all.addAll(endMessagesByParty.values());
     return all;
   }
 
   public StatementId id() {
-    return ring.id();
+    return ringMessage.id();
   }
 
-  public Statement ring() {
-    return ring;
+  public Statement ringMessage() {
+    return ringMessage;
   }
 
   public Mode mode() {
-    return ring.header().mode();
+    return ringMessage.header().mode();
   }
 
   public String caller() {
-    return partyOf(ring);
+    return partyOf(ringMessage);
   }
 
   public String calledParty() {
@@ -165,15 +174,13 @@ public final class CallSignals {
     return party.equals(caller()) || party.equals(calledParty);
   }
 
-  /**
-   * Returns the called party if the caller is given, and the caller if the called party is given.
-   */
-  public String otherThan(String party) {
+  /** Given one of the call's two parties, returns the other. */
+  public String otherPartyOf(String party) {
     return party.equals(calledParty) ? caller() : calledParty;
   }
 
   public Optional<Statement> delivered() {
-    return Optional.ofNullable(delivered);
+    return Optional.ofNullable(deliveryReceipt);
   }
 
   /** Returns the statement that answered or declined the call. */
@@ -181,7 +188,7 @@ public final class CallSignals {
     return Optional.ofNullable(answer);
   }
 
-  public boolean isTaken() {
+  public boolean isAnswered() {
     return answer != null && !declined;
   }
 
@@ -189,13 +196,13 @@ public final class CallSignals {
     return declined;
   }
 
-  /** Returns the officer and the post that took the call, as in {@code Ann (duty)}. */
-  public Optional<String> takenBy() {
-    return Optional.ofNullable(isTaken() ? acceptedBy : null);
+  /** Returns the officer and the post that answered the call, as in {@code Ann (duty)}. */
+  public Optional<String> answeredBy() {
+    return Optional.ofNullable(isAnswered() ? acceptedBy : null);
   }
 
   /** Returns the message with which a party ended the call. */
-  public Optional<Statement> endBy(String party) {
-    return Optional.ofNullable(endsByParty.get(party));
+  public Optional<Statement> endMessageOf(String party) {
+    return Optional.ofNullable(endMessagesByParty.get(party));
   }
 }

@@ -23,8 +23,8 @@ public final class OggOpusWriter {
   private static final int PRE_SKIP_SAMPLES = 312;
 
   /**
-   * The maximum number of channels for a surround layout. Larger layouts would assign one person's
-   * voice to the subwoofer channel.
+   * The maximum number of channels for which the file declares a surround layout. With more
+   * channels, that layout would assign one person's voice to the subwoofer.
    */
   private static final int SURROUND_CHANNELS_MAX = 5;
 
@@ -42,7 +42,10 @@ public final class OggOpusWriter {
 
   private OggOpusWriter() {}
 
-  /** Returns the packets of one track, one for every 20 ms since the stream began. */
+  /**
+   * Returns the packets of one track, one for every 20 ms since the stream began, with gaps filled
+   * by silence.
+   */
   public static List<byte[]> readTrack(byte[] stream, int track) throws InvalidStreamException {
     List<byte[]> packets = new ArrayList<>();
     byte[] silence = OpusPacket.silence();
@@ -84,7 +87,7 @@ public final class OggOpusWriter {
   private static byte[] identificationHeader(int channelCount) {
     int mappingFamily = channelCount == 1 ? 0 : channelCount <= SURROUND_CHANNELS_MAX ? 1 : 255;
     ByteBuffer header =
-        littleEndian(mappingFamily == 0 ? 19 : 21 + channelCount)
+        allocateLittleEndian(mappingFamily == 0 ? 19 : 21 + channelCount)
             .put("OpusHead".getBytes(StandardCharsets.US_ASCII))
             .put((byte) 1)
             .put((byte) channelCount)
@@ -93,7 +96,8 @@ public final class OggOpusWriter {
             .putShort((short) 0)
             .put((byte) mappingFamily);
     if (mappingFamily != 0) {
-      // Every channel is a mono stream of its own, and no streams are coupled.
+      // Each channel is encoded as a separate mono stream, so the count of coupled (stereo) streams
+      // is zero.
       header.put((byte) channelCount).put((byte) 0);
       for (int channel = 0; channel < channelCount; channel++) {
         header.put((byte) channel);
@@ -105,15 +109,16 @@ public final class OggOpusWriter {
   private static byte[] commentHeader(List<String> comments) {
     ByteArrayOutputStream header = new ByteArrayOutputStream();
     header.writeBytes("OpusTags".getBytes(StandardCharsets.US_ASCII));
-    header.writeBytes(withLength("Hotline"));
-    header.writeBytes(littleEndian(Integer.BYTES).putInt(comments.size()).array());
-    comments.forEach(each -> header.writeBytes(withLength(each)));
+    header.writeBytes(encodeLengthPrefixed("Hotline"));
+    header.writeBytes(allocateLittleEndian(Integer.BYTES).putInt(comments.size()).array());
+    comments.forEach(each -> header.writeBytes(encodeLengthPrefixed(each)));
     return header.toByteArray();
   }
 
-  private static byte[] withLength(String text) {
+  private static byte[] encodeLengthPrefixed(String text) {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-    return littleEndian(Integer.BYTES + bytes.length).putInt(bytes.length).put(bytes).array();
+    return allocateLittleEndian(Integer.BYTES + bytes.length).putInt(bytes.length).put(bytes)
+        .array();
   }
 
   /**
@@ -144,7 +149,7 @@ public final class OggOpusWriter {
       data.writeBytes(packet);
     }
     ByteBuffer page =
-        littleEndian(PAGE_HEADER_BYTES + segmentLengths.size() + data.size())
+        allocateLittleEndian(PAGE_HEADER_BYTES + segmentLengths.size() + data.size())
             .put("OggS".getBytes(StandardCharsets.US_ASCII))
             .put((byte) 0)
             .put((byte) flags)
@@ -162,7 +167,10 @@ public final class OggOpusWriter {
     file.writeBytes(page.putInt(CHECKSUM_OFFSET, checksum).array());
   }
 
-  /** Builds the table of Ogg's CRC, which, unlike the JDK's CRC-32, does not reflect its bits. */
+  /**
+   * Builds the lookup table for Ogg's CRC-32. The JDK's {@code CRC32} cannot be used, because it
+   * processes bits in the opposite order.
+   */
   private static int[] buildChecksumTable() {
     int[] table = new int[256];
     for (int i = 0; i < table.length; i++) {
@@ -175,7 +183,7 @@ public final class OggOpusWriter {
     return table;
   }
 
-  private static ByteBuffer littleEndian(int bytes) {
+  private static ByteBuffer allocateLittleEndian(int bytes) {
     return ByteBuffer.allocate(bytes).order(ByteOrder.LITTLE_ENDIAN);
   }
 }

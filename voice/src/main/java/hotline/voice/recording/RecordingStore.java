@@ -37,7 +37,8 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * <p>A folder holds both parties' streams and the file {@code call.json}, which has their seals. A
  * stream is synced before the seal that covers it is written, so the folder is consistent after a
- * crash. It is also consistent in a backup, which copies files in alphabetical order.
+ * crash. A backup is consistent too, because it copies files in alphabetical order, and therefore
+ * copies {@code call.json} before the streams that it describes.
  *
  * <p>This class is thread-safe.
  */
@@ -58,26 +59,29 @@ public final class RecordingStore {
     public static final Quota DEFAULT = new Quota(4L << 30, 128L << 20);
   }
 
-  /** A stored call, with the other party and the time at which recording began. */
+  /**
+   * Identifies the folder of a call's recording by the call's id, the other party and the time at
+   * which recording began.
+   */
   public record Folder(StatementId call, String party, Instant began) {
     private String name() {
       return FOLDER_TIME_FORMAT.format(began) + "-" + party + "-" + call;
     }
   }
 
-  private final Path root;
+  private final Path rootFolder;
   private final Quota quota;
   private final Map<StatementId, Folder> foldersByCall = new ConcurrentHashMap<>();
 
   /** Creates a store that is empty until {@link #load} is called. */
-  public RecordingStore(Path root, Quota quota) {
-    this.root = root;
+  public RecordingStore(Path rootFolder, Quota quota) {
+    this.rootFolder = rootFolder;
     this.quota = quota;
   }
 
   /** Finds the recordings that are on the disk. */
   public void load() throws IOException {
-    for (Path each : list(root)) {
+    for (Path each : listSorted(rootFolder)) {
       Matcher name = FOLDER_NAME_PATTERN.matcher(String.valueOf(each.getFileName()));
       if (name.matches()) {
         StatementId call = StatementId.of(HexFormat.of().parseHex(name.group(3)));
@@ -97,35 +101,36 @@ public final class RecordingStore {
   /**
    * Creates the folder of a call.
    *
-   * @throws IOException if the disk fails, or the party's quota has no room for the largest call
+   * @throws IOException if the disk fails, or the quota for calls with that party has no room for a
+   *     call of the maximum size
    */
   public void create(Folder folder) throws IOException {
     long usedBytes = 0;
     for (Folder each : foldersByCall.values()) {
       if (each.party().equals(folder.party())) {
-        for (Path file : list(root.resolve(each.name()))) {
+        for (Path file : listSorted(rootFolder.resolve(each.name()))) {
           usedBytes += Files.size(file);
         }
       }
     }
     if (usedBytes + 2L * StreamContents.STREAM_BYTES_MAX > quota.bytesPerPartyMax()) {
-      throw new IOException("the calls with " + folder.party() + " have filled their quota");
+      throw new IOException("the disk quota for calls with " + folder.party() + " is used up");
     }
-    if (!Files.isDirectory(root)) {
-      Files.createDirectory(root);
-      Files.setPosixFilePermissions(root, PosixFilePermissions.fromString("rwx------"));
-      sync(root.toAbsolutePath().resolveSibling(""));
+    if (!Files.isDirectory(rootFolder)) {
+      Files.createDirectory(rootFolder);
+      Files.setPosixFilePermissions(rootFolder, PosixFilePermissions.fromString("rwx------"));
+      syncFolder(rootFolder.toAbsolutePath().resolveSibling(""));
     }
     requireFreeSpace();
-    Files.createDirectory(root.resolve(folder.name()));
+    Files.createDirectory(rootFolder.resolve(folder.name()));
     foldersByCall.put(folder.call(), folder);
-    sync(root);
+    syncFolder(rootFolder);
   }
 
   private void requireFreeSpace() throws IOException {
     long freeBytes;
     try {
-      freeBytes = Files.getFileStore(root).getUsableSpace();
+      freeBytes = Files.getFileStore(rootFolder).getUsableSpace();
     } catch (UnsupportedOperationException e) {
       // On a file system that does not report its space, only a failed write stops the recording.
       return;
@@ -150,7 +155,7 @@ public final class RecordingStore {
     writeAndSync(
         draft, JsonMapper.shared().writeValueAsBytes(stored), StandardOpenOption.TRUNCATE_EXISTING);
     Files.move(draft, folder.resolve(CALL_FILE_NAME), StandardCopyOption.ATOMIC_MOVE);
-    sync(folder);
+    syncFolder(folder);
   }
 
   /** Updates the metadata of a stored call, and returns the result. */
@@ -170,7 +175,7 @@ public final class RecordingStore {
       byte[] bytes = Files.readAllBytes(folderOf(call).resolve(CALL_FILE_NAME));
       StoredCall stored = JsonMapper.shared().readValue(bytes, StoredCall.class);
       if (stored.decodeStatements().stream().noneMatch(each -> each.id().equals(call))) {
-        throw new IOException(CALL_FILE_NAME + " of call " + call + " lacks the message that rang");
+        throw new IOException(CALL_FILE_NAME + " of call " + call + " has no ring message");
       }
       return Optional.of(stored);
     } catch (NoSuchFileException e) {
@@ -207,7 +212,7 @@ public final class RecordingStore {
    */
   public synchronized void delete(StatementId call) throws IOException {
     Path folder = folderOf(call);
-    for (Path file : list(folder)) {
+    for (Path file : listSorted(folder)) {
       Files.delete(file);
     }
     Files.deleteIfExists(folder);
@@ -221,13 +226,13 @@ public final class RecordingStore {
   private Path folderOf(StatementId call) throws NoSuchFileException {
     Folder folder = foldersByCall.get(call);
     if (folder == null) {
-      throw new NoSuchFileException("the recording of call " + call);
+      throw new NoSuchFileException("there is no recording of call " + call);
     }
-    return root.resolve(folder.name());
+    return rootFolder.resolve(folder.name());
   }
 
   /** Returns the entries of a folder in alphabetical order, or none if it does not exist. */
-  private static List<Path> list(Path folder) throws IOException {
+  private static List<Path> listSorted(Path folder) throws IOException {
     if (!Files.isDirectory(folder)) {
       return List.of();
     }
@@ -248,7 +253,7 @@ public final class RecordingStore {
     }
   }
 
-  private static void sync(Path folder) throws IOException {
+  private static void syncFolder(Path folder) throws IOException {
     try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
       channel.force(true);
     }

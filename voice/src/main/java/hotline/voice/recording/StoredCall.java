@@ -15,11 +15,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The file {@code call.json} of a recording. The names of the components are part of the stored
- * format.
+ * The metadata of a recording, as stored in its file {@code call.json}. The names of the components
+ * are part of the stored format.
  *
  * @param statements the statements that rang, answered and ended the call, in base64
- * @param streams the durable part of each party's stream
+ * @param streams the part of each party's audio stream that has been written to disk
  * @param officer this party's officer who rang or answered
  * @param finished whether the call is over, so that its streams no longer grow
  * @param incidents the incidents to which the call is attached
@@ -43,12 +43,13 @@ public record StoredCall(
   }
 
   /**
-   * Describes one stream up to its latest durable seal. The stream's file can be longer.
+   * The metadata of one audio stream, up to the latest seal that has been written to disk. The
+   * stream's file can contain further bytes that no stored seal covers.
    *
    * @param key the id of the signing key, in hexadecimal
    * @param seal the seal, in base64url
    * @param tracks the tracks that contain audio
-   * @param ended whether the stream includes its last item
+   * @param ended whether the stream includes its end item
    */
   public record StoredStream(
       String party,
@@ -62,11 +63,14 @@ public record StoredCall(
     public StoredStream {
       tracks = List.copyOf(tracks);
       if (StreamSeal.fromText(seal).isEmpty() || !key.matches("[0-9a-f]{16}")) {
-        throw new IllegalArgumentException("the seal or the key is malformed");
+        throw new IllegalArgumentException("a stored stream has a malformed seal or key id");
       }
     }
 
-    /** Describes a stream whose items have all been added to {@code contents}. */
+    /**
+     * Creates the metadata of a stream. All of the stream's items must have been added to {@code
+     * contents}.
+     */
     public static StoredStream of(StreamSigner signer, StreamSeal seal, StreamContents contents) {
       return new StoredStream(
           signer.party(),
@@ -87,7 +91,7 @@ public record StoredCall(
     }
   }
 
-  /** Encodes statements for {@link #statements}. */
+  /** Encodes statements in base64, as the component {@link #statements} stores them. */
   public static List<String> encodeStatements(List<Statement> all) {
     return all.stream().map(each -> Base64.getEncoder().encodeToString(each.bytes())).toList();
   }
@@ -103,9 +107,10 @@ public record StoredCall(
 
   /**
    * Returns a copy that is finished and has the given statements. A call that is attached to an
-   * incident is returned unchanged, because the hash of its proof file is in the record.
+   * incident is returned unchanged, because the hash of its proof file has been entered in the
+   * line's record, and a change would invalidate that hash.
    */
-  public StoredCall finishedWith(List<Statement> all, @Nullable EndReason reason) {
+  public StoredCall asFinished(List<Statement> all, @Nullable EndReason reason) {
     return incidents.isEmpty()
         ? new StoredCall(
             encodeStatements(all),

@@ -12,8 +12,11 @@ import org.jspecify.annotations.Nullable;
  * has verified a seal that covers the item.
  */
 public final class IncomingStream {
-  /** How far the times in a stream may be ahead of this node's clock. */
-  private static final long TIME_ALLOWANCE_MS = 15_000;
+  /**
+   * How far the timestamps in the other party's stream may be ahead of the elapsed time by this
+   * node's clock.
+   */
+  private static final long TIMESTAMP_LEAD_MS_MAX = 15_000;
 
   /**
    * The maximum average data rate of a stream. It allows for four tracks of maximum-size packets,
@@ -42,26 +45,26 @@ public final class IncomingStream {
       throws InvalidStreamException {
     long knownBytes = digest.length() - batch.offset();
     if (knownBytes < 0) {
-      throw new InvalidStreamException("a part of the stream is missing");
+      throw new InvalidStreamException("there is a gap before this batch of the audio stream");
     }
     if (knownBytes >= batch.items().length) {
       return List.of();
     }
     ByteBuffer buffer = ByteBuffer.wrap(batch.items()).position((int) knownBytes);
-    long timeMsMax = elapsedMs + TIME_ALLOWANCE_MS;
+    long timeMsMax = elapsedMs + TIMESTAMP_LEAD_MS_MAX;
     StreamDigest extended = digest.copy();
     List<StreamItem> items = new ArrayList<>();
     while (buffer.hasRemaining()) {
       StreamItem item = StreamItem.read(buffer);
       extended.update(item.encode());
       if (item.timeMs() > timeMsMax || extended.length() > timeMsMax * BYTES_PER_MS_MAX) {
-        throw new InvalidStreamException("the stream arrives faster than it can be spoken");
+        throw new InvalidStreamException("the audio stream arrives faster than real time");
       }
       items.add(item);
     }
     StreamSeal next = new StreamSeal(extended.length(), extended.hash(), batch.signature());
-    if (!id.isSealedBy(next, key)) {
-      throw new InvalidStreamException("the signature is invalid");
+    if (!id.isValidSeal(next, key)) {
+      throw new InvalidStreamException("the signature of the audio batch is invalid");
     }
     StreamContents extendedContents = contents.copy();
     for (StreamItem item : items) {

@@ -1,6 +1,9 @@
 package hotline.voice.stream;
 
-/** Thrown for bytes that violate the format of a stream, or that their party has not signed. */
+/**
+ * Signals that an audio stream or a call's proof file is malformed, or has no valid signature from
+ * its sender.
+ */
 public final class InvalidStreamException extends Exception {
   private static final long serialVersionUID = 1;
 

@@ -14,11 +14,12 @@ public final class OpusPacket {
   /**
    * The Opus configuration numbers whose frames last 20 ms: three SILK, two hybrid and four CELT.
    */
-  private static final Set<Integer> CONFIGURATIONS = Set.of(1, 5, 9, 13, 15, 19, 23, 27, 31);
+  private static final Set<Integer> CONFIGURATIONS_OF_20_MS =
+      Set.of(1, 5, 9, 13, 15, 19, 23, 27, 31);
 
   private static final int STEREO_FLAG = 0x04;
   private static final int FRAME_COUNT_CODE_MASK = 0x03;
-  private static final int CODE_WITH_FRAME_COUNT = 3;
+  private static final int CODE_FOR_EXPLICIT_FRAME_COUNT = 3;
   private static final int PADDING_FLAG = 0x40;
   private static final int FRAME_COUNT_MASK = 0x3f;
 
@@ -40,7 +41,7 @@ public final class OpusPacket {
   public static Optional<byte[]> withoutPadding(byte[] packet) {
     if (packet.length == 0
         || packet.length > StreamItem.BODY_BYTES_MAX
-        || !CONFIGURATIONS.contains((packet[0] & 0xff) >> 3)
+        || !CONFIGURATIONS_OF_20_MS.contains((packet[0] & 0xff) >> 3)
         || (packet[0] & STEREO_FLAG) != 0) {
       return Optional.empty();
     }
@@ -48,11 +49,12 @@ public final class OpusPacket {
     if (code == 0) {
       return Optional.of(packet);
     }
-    if (code != CODE_WITH_FRAME_COUNT || packet.length < 2 || (packet[1] & FRAME_COUNT_MASK) != 1) {
+    if (code != CODE_FOR_EXPLICIT_FRAME_COUNT || packet.length < 2
+        || (packet[1] & FRAME_COUNT_MASK) != 1) {
       return Optional.empty();
     }
-    // The padding length is always one byte here. A longer length field implies at least 255 bytes
-    // of padding, which exceeds the size limit of an item.
+    // Only one byte of the padding length is read. A longer length field implies at least 255 bytes
+    // of padding, which cannot fit into a packet of the allowed size.
     boolean padded = (packet[1] & PADDING_FLAG) != 0;
     int start = padded ? 3 : 2;
     if (packet.length < start) {

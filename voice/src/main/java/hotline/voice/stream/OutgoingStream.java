@@ -11,34 +11,37 @@ import java.util.Optional;
  * acknowledged it, so that a lost batch can be sent again.
  */
 public final class OutgoingStream {
-  /** An item, the length of the stream up to its end, and the time at which it was appended. */
+  /**
+   * An item of the stream, with the byte offset at which it ends and the time at which it was
+   * appended.
+   */
   private record AppendedItem(StreamItem item, long end, long timeNs) {}
 
   private final StreamId id;
   private final Signer signer;
-  private final StreamSigner signerName;
+  private final StreamSigner signerIdentity;
   private final StreamContents contents;
   private final StreamDigest fullDigest = new StreamDigest();
   private final StreamDigest acknowledgedDigest = new StreamDigest();
   private final Deque<AppendedItem> unacknowledged = new ArrayDeque<>();
 
   /**
-   * The items that no signed receipt covers yet. They include items that the other node has only
-   * acknowledged in an unsigned HTTP response.
+   * The items for which the other party has not yet sent a signed receipt. This includes items that
+   * its node has acknowledged only in an unsigned HTTP response.
    */
   private final Deque<AppendedItem> unconfirmed = new ArrayDeque<>();
 
-  private long sentLength;
+  private long sentByteCount;
 
   public OutgoingStream(StreamId id, String node, Signer signer) {
     this.id = id;
     this.signer = signer;
-    signerName = new StreamSigner(id.party(), node, signer.publicKey().id());
+    signerIdentity = new StreamSigner(id.party(), node, signer.publicKey().id());
     contents = new StreamContents(id.party());
   }
 
   public StreamSigner signer() {
-    return signerName;
+    return signerIdentity;
   }
 
   public StreamContents contents() {
@@ -62,14 +65,17 @@ public final class OutgoingStream {
     unconfirmed.addLast(appended);
   }
 
-  /** Returns a seal over all items that have been appended so far. */
+  /** Returns a seal (a signature) over all items that have been appended so far. */
   public StreamSeal seal() {
     return id.seal(signer, fullDigest.length(), fullDigest.hash());
   }
 
   /**
-   * Signs the oldest unacknowledged items that fit into {@code bytesMax}, which must have room for
-   * any one item. Returns empty if all items have been acknowledged.
+   * Returns a signed batch of the oldest unacknowledged items, or empty if all items have been
+   * acknowledged.
+   *
+   * @param bytesMax the maximum total size of the items; it must be at least the maximum size of
+   *     one item
    */
   public Optional<VoiceBatch> nextBatch(int bytesMax) {
     if (unacknowledged.isEmpty()) {
@@ -85,18 +91,18 @@ public final class OutgoingStream {
     byte[] bytes = items.toByteArray();
     StreamDigest end = acknowledgedDigest.copy();
     end.update(bytes);
-    sentLength = Math.max(sentLength, end.length());
+    sentByteCount = Math.max(sentByteCount, end.length());
     byte[] signature = id.seal(signer, end.length(), end.hash()).signature();
     return Optional.of(
-        new VoiceBatch(id.call(), signerName, acknowledgedDigest.length(), signature, bytes));
+        new VoiceBatch(id.call(), signerIdentity, acknowledgedDigest.length(), signature, bytes));
   }
 
   /**
    * Discards the items that the other node has acknowledged, given the stream length that it
-   * reports. Items that were never sent are retained, whatever length it reports.
+   * reports. Items that were never sent are retained, even if the reported length includes them.
    */
   public void acknowledge(long length) {
-    long end = Math.min(length, sentLength);
+    long end = Math.min(length, sentByteCount);
     while (!unacknowledged.isEmpty() && unacknowledged.getFirst().end() <= end) {
       acknowledgedDigest.update(unacknowledged.removeFirst().item().encode());
     }
@@ -107,7 +113,7 @@ public final class OutgoingStream {
    * unless it is a valid seal of this stream.
    */
   public void confirm(StreamSeal receipt) {
-    if (id.isSealedBy(receipt, signer.publicKey())) {
+    if (id.isValidSeal(receipt, signer.publicKey())) {
       while (!unconfirmed.isEmpty() && unconfirmed.getFirst().end() <= receipt.length()) {
         unconfirmed.removeFirst();
       }
@@ -123,7 +129,10 @@ public final class OutgoingStream {
     return unacknowledged.isEmpty() ? 0 : nowNs - unacknowledged.getFirst().timeNs();
   }
 
-  /** Returns the age of the oldest item that no receipt covers, or 0 if there is none. */
+  /**
+   * Returns the age of the oldest item for which the other party has not sent a signed receipt, or
+   * 0 if there is none.
+   */
   public long unconfirmedAgeNs(long nowNs) {
     return unconfirmed.isEmpty() ? 0 : nowNs - unconfirmed.getFirst().timeNs();
   }

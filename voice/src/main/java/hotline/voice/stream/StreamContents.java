@@ -18,7 +18,10 @@ public final class StreamContents {
   /** The maximum number of people of one party who are on a call at the same time. */
   public static final int TRACKS_MAX = 4;
 
-  /** The maximum size of a stream. Two such streams fit into one evidence file of 64 MiB. */
+  /**
+   * The maximum size of a stream. It is chosen so that both streams of a call fit into an
+   * incident's evidence file, which is limited to 64 MiB.
+   */
   public static final int STREAM_BYTES_MAX = 30 << 20;
 
   /** The maximum number of times that people of one party join one call. */
@@ -56,8 +59,8 @@ public final class StreamContents {
 
   /**
    * Parses the name of an end reason. An unknown name, such as one from a later release, is treated
-   * as a hang-up. So is {@link EndReason#OLDER_NODE}, because a node that sends an end reason
-   * evidently supports calls.
+   * as a hang-up. {@link EndReason#OLDER_NODE}, which means that a node does not support calls, is
+   * also treated as a hang-up, because a node that sends an end reason does support them.
    */
   public static EndReason parseEndReason(String word) {
     return Arrays.stream(EndReason.values())
@@ -66,16 +69,19 @@ public final class StreamContents {
         .orElse(EndReason.HUNG_UP);
   }
 
-  /** Checks the next item of the stream, and applies it. */
+  /**
+   * Validates the next item of the stream, and updates the participants, duration and end reason.
+   */
   public void add(StreamItem item) throws InvalidStreamException {
     require(endReason == null, "an item follows the end of the stream");
-    require(length + item.size() <= STREAM_BYTES_MAX, "the stream is too long");
+    require(length + item.size() <= STREAM_BYTES_MAX, "the audio stream is too long");
     require(item.track() < TRACKS_MAX, "an item has an invalid track");
     switch (item.type()) {
       case StreamItem.AUDIO -> addAudio(item);
       case StreamItem.PRESENCE -> addPresence(item);
       case StreamItem.RECEIPT ->
-          require(StreamSeal.decode(item.body()).isPresent(), "a receipt is malformed");
+          require(StreamSeal.decode(item.body()).isPresent(),
+              "a receipt in the audio stream is malformed");
       case StreamItem.END ->
           endReason = parseEndReason(new String(item.body(), StandardCharsets.US_ASCII));
       case StreamItem.RECORDING -> recording &= Arrays.equals(item.body(), new byte[] {1});
@@ -87,7 +93,8 @@ public final class StreamContents {
 
   private void addAudio(StreamItem item) throws InvalidStreamException {
     require(OpusPacket.isAllowed(item.body()), "a packet is not 20 ms of mono Opus");
-    require(participantIndexByTrack[item.track()] >= 0, "somebody speaks without having joined");
+    require(participantIndexByTrack[item.track()] >= 0,
+        "a participant sends audio without having joined");
     require(item.timeMs() >= audioEndMsByTrack[item.track()], "the packets of a track overlap");
     audioEndMsByTrack[item.track()] = item.timeMs() + OpusPacket.DURATION_MS;
   }
@@ -95,7 +102,7 @@ public final class StreamContents {
   private void addPresence(StreamItem item) throws InvalidStreamException {
     int index = participantIndexByTrack[item.track()];
     if (item.body().length == 0) {
-      require(index >= 0, "somebody leaves without having joined");
+      require(index >= 0, "a participant leaves without having joined");
       CallParticipant person = participants.get(index);
       participants.set(
           index,
@@ -111,22 +118,25 @@ public final class StreamContents {
       return;
     }
     String[] fields = new String(item.body(), StandardCharsets.UTF_8).split("\n", 3);
-    require(index < 0 && fields.length == 3, "a person joins in an invalid way");
-    require(allowsAnotherJoin(), "too many people have joined");
+    require(index < 0 && fields.length == 3, "a join item is malformed, or its track is in use");
+    require(allowsAnotherJoin(), "too many people have joined the call");
     participantIndexByTrack[item.track()] = participants.size();
     participants.add(
         new CallParticipant(
             party,
             item.track(),
-            printable(fields[0]),
-            printable(fields[2]),
-            printable(fields[1]),
+            sanitise(fields[0]),
+            sanitise(fields[2]),
+            sanitise(fields[1]),
             item.timeMs(),
             null));
   }
 
-  /** Replaces the characters with which another party could garble a terminal or a page. */
-  private static String printable(String text) {
+  /**
+   * Replaces the characters that could corrupt the display in a terminal or a browser (control
+   * characters, line separators and direction overrides) with question marks.
+   */
+  private static String sanitise(String text) {
     return text.replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}\\u202a-\\u202e\\u2066-\\u2069]", "?");
   }
 
@@ -149,7 +159,10 @@ public final class StreamContents {
     return IntStream.range(0, TRACKS_MAX).filter(i -> audioEndMsByTrack[i] > 0).boxed().toList();
   }
 
-  /** Returns the earliest time that the next packet of a track may have. */
+  /**
+   * Returns the time at which a track's audio ends so far, which is the earliest timestamp allowed
+   * for its next packet.
+   */
   public long audioEndMs(int track) {
     return audioEndMsByTrack[track];
   }

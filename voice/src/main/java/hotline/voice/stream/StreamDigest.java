@@ -39,7 +39,7 @@ final class StreamDigest {
     try {
       return new StreamDigest((MessageDigest) digest.clone(), length);
     } catch (CloneNotSupportedException e) {
-      throw new IllegalStateException("the provider of SHA-256 cannot copy a digest", e);
+      throw new IllegalStateException("the SHA-256 implementation does not support cloning", e);
     }
   }
 }

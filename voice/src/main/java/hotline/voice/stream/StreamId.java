@@ -9,8 +9,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Identifies one party's stream in one call. Every seal covers this identity, so speech cannot be
- * moved to another party, call or line.
+ * Identifies one party's stream in one call. This identity is part of the data that every seal
+ * signs, so signed audio cannot be presented as that of another party, call or line.
  */
 public record StreamId(LineId line, StatementId call, String party) {
   private static final byte[] SIGNATURE_CONTEXT =
@@ -22,7 +22,7 @@ public record StreamId(LineId line, StatementId call, String party) {
   }
 
   /** Returns whether the seal was made for this stream with the given key. */
-  public boolean isSealedBy(StreamSeal seal, PublicKey key) {
+  public boolean isValidSeal(StreamSeal seal, PublicKey key) {
     return key.verifies(signedBytes(seal.length(), seal.hash()), seal.signature());
   }
 

@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
  * One entry in a party's signed stream, such as an audio packet or a receipt. An item of an unknown
  * type is stored and otherwise ignored, so that later releases can add types.
  *
- * @param timeMs the time since the stream began, according to its party
+ * @param timeMs the time since the stream began, according to the sender's clock
  */
 @SuppressWarnings("ArrayRecordComponent") // Items are never compared or hashed.
 public record StreamItem(int type, int track, long timeMs, byte[] body) {
@@ -18,7 +18,10 @@ public record StreamItem(int type, int track, long timeMs, byte[] body) {
   /** The type of an item that holds one Opus packet of a track. */
   public static final int AUDIO = 1;
 
-  /** The type of an item that confirms reception by quoting the other party's latest seal. */
+  /**
+   * The type of an item that confirms reception of the other party's audio by quoting the latest
+   * seal of that party's stream.
+   */
   public static final int RECEIPT = 2;
 
   /**
@@ -91,14 +94,14 @@ public record StreamItem(int type, int track, long timeMs, byte[] body) {
   /** Reads the item at the buffer's position. */
   public static StreamItem read(ByteBuffer buffer) throws InvalidStreamException {
     if (buffer.remaining() < HEADER_BYTES) {
-      throw new InvalidStreamException("an item is cut off");
+      throw new InvalidStreamException("the header of a stream item is truncated");
     }
     int length = Short.toUnsignedInt(buffer.getShort());
     int type = Byte.toUnsignedInt(buffer.get());
     int track = Byte.toUnsignedInt(buffer.get());
     long timeMs = Integer.toUnsignedLong(buffer.getInt());
     if (length > BODY_BYTES_MAX || length > buffer.remaining()) {
-      throw new InvalidStreamException("an item is too long, or cut off");
+      throw new InvalidStreamException("a stream item is too long or truncated");
     }
     byte[] body = new byte[length];
     buffer.get(body);

@@ -7,8 +7,8 @@ import java.util.Base64;
 import java.util.Optional;
 
 /**
- * A party's signature over the first {@code length} bytes of its stream. A seal binds the party to
- * every one of those bytes, so only the latest seal must be stored.
+ * A party's signature over the first {@code length} bytes of its stream. Each seal covers all the
+ * bytes that earlier seals covered, so only the latest seal needs to be stored.
  *
  * @param hash the SHA-256 hash of those bytes
  */

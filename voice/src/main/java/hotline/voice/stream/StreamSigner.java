@@ -9,7 +9,10 @@ import java.util.regex.Pattern;
 public record StreamSigner(String party, String node, KeyId key) {
   private static final Pattern NAME_PATTERN = Pattern.compile("[a-z0-9-]{1,32}");
 
-  /** Encodes each name with its length in one byte, followed by the id of the key. */
+  /**
+   * Encodes the party's name and the node's name, each preceded by a length byte, followed by the
+   * id of the key.
+   */
   public byte[] encode() {
     return ByteBuffer.allocate(2 + party.length() + node.length() + KeyId.BYTES)
         .put((byte) party.length())

@@ -9,20 +9,21 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Connects one browser page to a participant's {@link Seat} in a call. This class is thread-safe.
+ * Connects one browser page to a participant's audio track in a call. This class is thread-safe.
  */
-final class SeatConnection implements CallConnection {
+final class TrackConnection implements CallConnection {
   private static final long PACKET_NUMBER_MAX = 0xffff_ffffL;
 
-  final Seat seat;
+  final ParticipantTrack participant;
   private final Conversation conversation;
   private final PlaybackBuffer playback;
   private volatile long nextSequence;
 
-  SeatConnection(
-      Conversation conversation, Seat seat, PlaybackBuffer playback, long firstSequence) {
+  TrackConnection(
+      Conversation conversation, ParticipantTrack participant, PlaybackBuffer playback,
+          long firstSequence) {
     this.conversation = conversation;
-    this.seat = seat;
+    this.participant = participant;
     this.playback = playback;
     nextSequence = firstSequence;
   }
@@ -46,7 +47,8 @@ final class SeatConnection implements CallConnection {
     if (!packets.isEmpty()) {
       nextSequence = packets.getLast().sequence() + 1;
     }
-    return packets.stream().filter(each -> !each.own() || each.track() != seat.track).toList();
+    return packets.stream().filter(each -> !each.own() || each.track() != participant.track)
+        .toList();
   }
 
   @Override

@@ -11,18 +11,24 @@ import org.jspecify.annotations.Nullable;
  * One participant's audio track in a call. The participant retains the track while reconnecting.
  * Instances are guarded by the lock of their {@link Conversation}.
  */
-final class Seat {
-  /** How far speech may be ahead of the node's clock, as after a burst of buffered packets. */
-  private static final long AHEAD_MS_MAX = 6_000;
+final class ParticipantTrack {
+  /**
+   * How far an audio packet's timestamp may be ahead of the node's clock. Timestamps run ahead when
+   * a browser sends a burst of buffered packets.
+   */
+  private static final long TIMESTAMP_LEAD_MS_MAX = 6_000;
 
-  /** How far speech may lag before its times are aligned with the node's clock again. */
-  private static final long BEHIND_MS_MAX = 10_000;
+  /**
+   * How far an audio packet's timestamp may be behind the node's clock. Beyond this limit, the
+   * track's timestamps are resynchronised with the clock.
+   */
+  private static final long TIMESTAMP_LAG_MS_MAX = 10_000;
 
   /**
    * The minimum interval between playback reports. It is slightly less than a second, so that
    * reports sent once a second are never dropped.
    */
-  private static final long REPORT_INTERVAL_MS_MIN = 800;
+  private static final long PLAYBACK_REPORT_INTERVAL_MS_MIN = 800;
 
   private static final long RECONNECT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
 
@@ -31,41 +37,41 @@ final class Seat {
 
   final int track;
   final Person person;
-  private final long[] reportedAtMsByTrack = new long[StreamContents.TRACKS_MAX];
-  private String page = "";
-  private @Nullable SeatConnection connection;
+  private final long[] lastReportMsByTrack = new long[StreamContents.TRACKS_MAX];
+  private String browserPageId = "";
+  private @Nullable TrackConnection connection;
   private long disconnectedNs;
   private long lastPacketNumber = -1;
 
-  /** The time in the stream that corresponds to the page's packet number 0. */
-  private long originMs;
+  /** The timestamp in the audio stream that corresponds to the browser's packet number 0. */
+  private long packetZeroTimeMs;
 
-  Seat(int track, Person person) {
+  ParticipantTrack(int track, Person person) {
     this.track = track;
     this.person = person;
-    Arrays.fill(reportedAtMsByTrack, -REPORT_INTERVAL_MS_MIN);
+    Arrays.fill(lastReportMsByTrack, -PLAYBACK_REPORT_INTERVAL_MS_MIN);
   }
 
   boolean isConnected() {
     return connection != null;
   }
 
-  boolean isUsedBy(SeatConnection candidate) {
+  boolean isUsedBy(TrackConnection candidate) {
     return candidate.equals(connection);
   }
 
   boolean belongsToPage(String candidate) {
-    return page.equals(candidate);
+    return browserPageId.equals(candidate);
   }
 
   /**
-   * Assigns this seat to a connection. If the connection comes from a different browser page,
+   * Assigns this track to a connection. If the connection comes from a different browser page,
    * packet numbering restarts.
    */
-  void connect(SeatConnection newConnection, String newPage) {
+  void connect(TrackConnection newConnection, String newPage) {
     connection = newConnection;
     if (!belongsToPage(newPage)) {
-      page = newPage;
+      browserPageId = newPage;
       lastPacketNumber = -1;
     }
   }
@@ -86,19 +92,20 @@ final class Seat {
    *
    * @param earliestMs the end of the track's previous packet
    */
-  OptionalLong assignTime(long number, long nowMs, long earliestMs) {
+  OptionalLong assignTimestamp(long number, long nowMs, long earliestMs) {
     if (number <= lastPacketNumber) {
       return OptionalLong.empty();
     }
     long offsetMs = number * OpusPacket.DURATION_MS;
-    long timeMs = originMs + offsetMs;
-    if (lastPacketNumber < 0 || timeMs < nowMs - BEHIND_MS_MAX || timeMs > nowMs + AHEAD_MS_MAX) {
+    long timeMs = packetZeroTimeMs + offsetMs;
+    if (lastPacketNumber < 0 || timeMs < nowMs - TIMESTAMP_LAG_MS_MAX
+        || timeMs > nowMs + TIMESTAMP_LEAD_MS_MAX) {
       timeMs = Math.max(nowMs, earliestMs);
     }
-    if (timeMs > nowMs + AHEAD_MS_MAX) {
+    if (timeMs > nowMs + TIMESTAMP_LEAD_MS_MAX) {
       return OptionalLong.empty();
     }
-    originMs = timeMs - offsetMs;
+    packetZeroTimeMs = timeMs - offsetMs;
     lastPacketNumber = number;
     return OptionalLong.of(timeMs);
   }
@@ -107,13 +114,13 @@ final class Seat {
    * Applies the rate limit to a playback report about one of the other party's tracks, and returns
    * whether the report may be added to the stream.
    */
-  boolean admitReport(int otherTrack, long nowMs) {
+  boolean tryAcquireReportPermit(int otherTrack, long nowMs) {
     if (otherTrack < 0
-        || otherTrack >= reportedAtMsByTrack.length
-        || nowMs - reportedAtMsByTrack[otherTrack] < REPORT_INTERVAL_MS_MIN) {
+        || otherTrack >= lastReportMsByTrack.length
+        || nowMs - lastReportMsByTrack[otherTrack] < PLAYBACK_REPORT_INTERVAL_MS_MIN) {
       return false;
     }
-    reportedAtMsByTrack[otherTrack] = nowMs;
+    lastReportMsByTrack[otherTrack] = nowMs;
     return true;
   }
 }
