@@ -75,7 +75,8 @@ public final class AirspaceFile {
 
   private void detectFormatAndParse(ItemLimitedReader reader) throws IOException {
     String textStart = reader.peekFirstChunk().stripLeading();
-    if (textStart.startsWith("{") || textStart.startsWith("[")
+    if (textStart.startsWith("{")
+        || textStart.startsWith("[")
         || textStart.matches("(?s)//[^{]*+\\{.*")) {
       formatName = "GeoJSON";
       GeoJsonParser.read(reader, this::addItem);

@@ -257,8 +257,8 @@ public final class AirspaceItem {
         HeightAndSizeProperties.findHeightInterpretations(allNameValuePairs()).stream()
             .filter(interpretations ->
                 interpretations.stream()
-                    .noneMatch(
-                        each -> equalsVerticalLimit(each, floorHeight)
+                    .noneMatch(each ->
+                        equalsVerticalLimit(each, floorHeight)
                             || equalsVerticalLimit(each, ceilingHeight)))
             .flatMap(List::stream);
     boolean isCeilingFromCoordinates = ceiling.equals(properties.get("altitude.top"));
@@ -268,14 +268,16 @@ public final class AirspaceItem {
             isCeilingFromCoordinates ? kmlFolderHeights.stream() : Stream.empty());
     return Stream.concat(statedHeights.stream(), propertyHeights)
         .filter(stated ->
-            (floorHeight != null && mayLieBelowFloor(stated, floorHeight)
-                && !equalsVerticalLimit(stated, ceilingHeight))
+            (floorHeight != null
+                    && mayLieBelowFloor(stated, floorHeight)
+                    && !equalsVerticalLimit(stated, ceilingHeight))
                 || (ceilingHeight != null && mayExceedCeiling(stated, floorHeight, ceilingHeight)))
         .findFirst()
         .or(() ->
-            possibleCeilings.filter(
-                each -> ceilingHeight != null && mayExceedCeiling(each, floorHeight, ceilingHeight))
-                    .findFirst())
+            possibleCeilings
+                .filter(each ->
+                    ceilingHeight != null && mayExceedCeiling(each, floorHeight, ceilingHeight))
+                .findFirst())
         .map(stated -> Sentence.of("import.other-height", stated.text(), floor, ceiling));
   }
 

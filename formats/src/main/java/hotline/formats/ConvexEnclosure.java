@@ -44,8 +44,10 @@ final class ConvexEnclosure {
       double y = dotProduct(point, north) / dotProduct(point, up);
       Arrays.setAll(
           extentByDirection,
-          k -> Math.max(
-              extentByDirection[k], x * Math.cos(k * stepRadians) + y * Math.sin(k * stepRadians)));
+          k ->
+              Math.max(
+                  extentByDirection[k],
+                  x * Math.cos(k * stepRadians) + y * Math.sin(k * stepRadians)));
     }
     double margin =
         EARTH_FLATTENING_MARGIN_FRACTION * Arrays.stream(extentByDirection).max().orElse(0)
@@ -78,7 +80,8 @@ final class ConvexEnclosure {
 
   private static double[] toUnitVector(double latRadians, double lngRadians) {
     return new double[] {
-      Math.cos(latRadians) * Math.cos(lngRadians), Math.cos(latRadians) * Math.sin(lngRadians),
+      Math.cos(latRadians) * Math.cos(lngRadians),
+      Math.cos(latRadians) * Math.sin(lngRadians),
       Math.sin(latRadians)
     };
   }

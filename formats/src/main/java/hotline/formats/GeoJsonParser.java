@@ -376,7 +376,9 @@ final class GeoJsonParser {
         properties.put(
             "layer." + lowerOrUpper,
             String.join(
-                " ", toText(layer.path(lowerOrUpper)), unit,
+                " ",
+                toText(layer.path(lowerOrUpper)),
+                unit,
                 toText(layer.path(lowerOrUpper + "Reference"))));
       }
     }

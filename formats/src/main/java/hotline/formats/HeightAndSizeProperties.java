@@ -84,7 +84,8 @@ final class HeightAndSizeProperties {
       } else if (parseNumber(quantity) > 0
           || FLOOR_PROPERTY_NAME_PATTERN.matcher(nameWords).find()) {
         List<String> units =
-            parseNumber(quantity) <= FLIGHT_LEVEL_MAX ? List.of("ft", "m", "fl")
+            parseNumber(quantity) <= FLIGHT_LEVEL_MAX
+                ? List.of("ft", "m", "fl")
                 : List.of("ft", "m");
         found.add(
             possibleLengthsMm(nameWords, quantity, units).stream()
@@ -131,7 +132,10 @@ final class HeightAndSizeProperties {
   }
 
   private static String splitIntoLowerCaseWords(String propertyName) {
-    return NAME_WORD_BOUNDARY_PATTERN.matcher(propertyName).replaceAll(" ").toLowerCase(Locale.ROOT)
+    return NAME_WORD_BOUNDARY_PATTERN
+        .matcher(propertyName)
+        .replaceAll(" ")
+        .toLowerCase(Locale.ROOT)
         .strip();
   }
 

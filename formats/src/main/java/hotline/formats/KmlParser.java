@@ -395,7 +395,9 @@ final class KmlParser {
       Shape.Kind kind, Element geometry, DoubleSummaryStatistics altitudes) {
     String spaced = WHITESPACE_PATTERN.matcher(geometry.childText("coordinates")).replaceAll(" ");
     String[] tuples =
-        COMMA_WITH_SPACES_PATTERN.matcher(spaced).replaceAll(",")
+        COMMA_WITH_SPACES_PATTERN
+            .matcher(spaced)
+            .replaceAll(",")
             .split(" ", Shape.CORNERS_PER_SHAPE_MAX + 1);
     Shape.requireCornerCountWithinLimit(tuples.length);
     double[] lngLat = new double[2 * tuples.length];

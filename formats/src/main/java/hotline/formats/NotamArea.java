@@ -82,9 +82,8 @@ final class NotamArea {
     }
     // A position outside the circle of the NOTAM's Q line may be mistyped.
     if (area.positions().stream()
-        .anyMatch(
-            at -> circle.centre().distanceMm(at) > circle.radiusMm()
-                + Q_LINE_ROUNDING_TOLERANCE_MM)) {
+        .anyMatch(at ->
+            circle.centre().distanceMm(at) > circle.radiusMm() + Q_LINE_ROUNDING_TOLERANCE_MM)) {
       item.warnings.add(Sentence.of("import.notam-outside"));
     }
   }

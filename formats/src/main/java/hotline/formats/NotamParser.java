@@ -415,7 +415,7 @@ final class NotamParser {
       return "GND";
     }
     return ABOVE_GROUND_HEIGHT_PATTERN.matcher(fieldE).find()
-        || MEAN_SEA_LEVEL_PATTERN.matcher(fieldE).find()
+            || MEAN_SEA_LEVEL_PATTERN.matcher(fieldE).find()
         ? 100 * Integer.parseInt(hundredsOfFeet) + " ft AMSL"
         : "FL" + hundredsOfFeet;
   }

@@ -199,7 +199,7 @@ public final class PolygonConverter {
         corner.distance(after) >= DUPLICATE_AND_SPIKE_TOLERANCE_M
             && (Distance.pointToSegment(after, before, corner) < DUPLICATE_AND_SPIKE_TOLERANCE_M
                 || Distance.pointToSegment(before, corner, after)
-                < DUPLICATE_AND_SPIKE_TOLERANCE_M);
+                    < DUPLICATE_AND_SPIKE_TOLERANCE_M);
     if (spike) {
       notes.add(Sentence.of("import.note.spike", DUPLICATE_AND_SPIKE_TOLERANCE_M));
     }
@@ -284,8 +284,8 @@ public final class PolygonConverter {
 
   private Coordinate project(Position point) {
     return new Coordinate(
-        Math.IEEEremainder(
-            point.lngNanodegrees() / 1e9 - originLngDegrees, 360) * metresPerDegreeLng,
+        Math.IEEEremainder(point.lngNanodegrees() / 1e9 - originLngDegrees, 360)
+            * metresPerDegreeLng,
         point.latNanodegrees() / 1e9 * METRES_PER_DEGREE_LAT);
   }
 

@@ -224,8 +224,8 @@ class NotamTextTest {
     assertThat(expandAndFormatSchedule("SR-SS", MONDAY_MIDNIGHT_US + 17 * MICROS_PER_DAY, 1, 0))
         .matches("200(559|60[0-3])-20181[2-6]");
     assertThat(
-        expandAndFormatSchedule(
-            "SR MINUS30-SS PLUS30", MONDAY_MIDNIGHT_US + 17 * MICROS_PER_DAY, 1, 0))
+            expandAndFormatSchedule(
+                "SR MINUS30-SS PLUS30", MONDAY_MIDNIGHT_US + 17 * MICROS_PER_DAY, 1, 0))
         .matches("2005(29|3[0-3])-20184[2-6]");
     assertThat(expandAndFormatSchedule("HJ", MONDAY_MIDNIGHT_US + 110 * MICROS_PER_DAY, 3, 80))
         .hasSize(13);

@@ -65,8 +65,7 @@ final class CallRecorder {
     if (finished
         && call.stored().isPresent()
         && writtenStatementCounts.getOrDefault(call.id, 0) != statements.size()) {
-      call.setStored(
-          store.update(call.id, each -> each.asFinished(statements, call.endReason())));
+      call.setStored(store.update(call.id, each -> each.asFinished(statements, call.endReason())));
       writtenStatementCounts.put(call.id, statements.size());
       host.onCallChanged();
     }

@@ -99,8 +99,11 @@ final class Conversation {
    * @param onItemAppended is run whenever there is something to send; it must not block
    */
   Conversation(
-      CallHost host, StatementId call, String otherParty, long ringStartNs,
-          Runnable onItemAppended) {
+      CallHost host,
+      StatementId call,
+      String otherParty,
+      long ringStartNs,
+      Runnable onItemAppended) {
     this.host = host;
     this.otherParty = otherParty;
     this.ringStartNs = ringStartNs;
@@ -178,8 +181,9 @@ final class Conversation {
   synchronized void addSpeech(TrackConnection connection, long number, byte[] opus) {
     ParticipantTrack participant = connection.participant;
     if (acceptsItemFrom(connection)) {
-      participant.assignTimestamp(
-          number, elapsedMs(), outgoingStream.contents().audioEndMs(participant.track))
+      participant
+          .assignTimestamp(
+              number, elapsedMs(), outgoingStream.contents().audioEndMs(participant.track))
           .ifPresent(timeMs -> {
             StreamItem item = new StreamItem(StreamItem.AUDIO, participant.track, timeMs, opus);
             append(item);
@@ -416,8 +420,9 @@ final class Conversation {
               outgoingBuffer.drain()));
       incomingStream
           .seal()
-          .map(seal -> StoredStream.of(
-              incomingStream.signer().orElseThrow(), seal, incomingStream.contents()))
+          .map(seal ->
+              StoredStream.of(
+                  incomingStream.signer().orElseThrow(), seal, incomingStream.contents()))
           .ifPresent(stream -> all.add(new UnwrittenBytes(stream, incomingBuffer.drain())));
     }
     return all;

@@ -98,7 +98,8 @@ final class ParticipantTrack {
     }
     long offsetMs = number * OpusPacket.DURATION_MS;
     long timeMs = packetZeroTimeMs + offsetMs;
-    if (lastPacketNumber < 0 || timeMs < nowMs - TIMESTAMP_LAG_MS_MAX
+    if (lastPacketNumber < 0
+        || timeMs < nowMs - TIMESTAMP_LAG_MS_MAX
         || timeMs > nowMs + TIMESTAMP_LEAD_MS_MAX) {
       timeMs = Math.max(nowMs, earliestMs);
     }

@@ -171,7 +171,8 @@ final class StreamSender {
         active.call().setProbeResult(TrackedCall.ProbeResult.OLDER_NODE);
         conversation.abort(
             active.call().otherNodeLacksCallSupport()
-                ? EndReason.OLDER_NODE : EndReason.CONNECTION_LOST);
+                ? EndReason.OLDER_NODE
+                : EndReason.CONNECTION_LOST);
       }
       case STATUS_GONE -> conversation.abort(EndReason.CONNECTION_LOST);
       case STATUS_INVALID -> conversation.abort(EndReason.INVALID_STREAM);

@@ -226,8 +226,10 @@ public final class Switchboard {
         return Reply.refused(
             RefusalCodes.CALL_RATE,
             Sentence.of(
-                "voice.refused.rate", party, CallRateLimiter.UNANSWERED_CALLS_MAX,
-                    CallRateLimiter.PERIOD.toMinutes()));
+                "voice.refused.rate",
+                party,
+                CallRateLimiter.UNANSWERED_CALLS_MAX,
+                CallRateLimiter.PERIOD.toMinutes()));
       }
       Reply reply = host.submitUrgent(CallText.ring(party));
       registry.callsWith(party).stream()

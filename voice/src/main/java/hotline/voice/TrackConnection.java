@@ -20,8 +20,10 @@ final class TrackConnection implements CallConnection {
   private volatile long nextSequence;
 
   TrackConnection(
-      Conversation conversation, ParticipantTrack participant, PlaybackBuffer playback,
-          long firstSequence) {
+      Conversation conversation,
+      ParticipantTrack participant,
+      PlaybackBuffer playback,
+      long firstSequence) {
     this.conversation = conversation;
     this.participant = participant;
     this.playback = playback;
@@ -47,7 +49,8 @@ final class TrackConnection implements CallConnection {
     if (!packets.isEmpty()) {
       nextSequence = packets.getLast().sequence() + 1;
     }
-    return packets.stream().filter(each -> !each.own() || each.track() != participant.track)
+    return packets.stream()
+        .filter(each -> !each.own() || each.track() != participant.track)
         .toList();
   }
 

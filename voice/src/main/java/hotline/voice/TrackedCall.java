@@ -327,7 +327,8 @@ final class TrackedCall {
       return stored.endReason() == null ? EndReason.RESTARTED : stored.endReason();
     }
     return signals.isAnswered() && probeResult == ProbeResult.OLDER_NODE
-        ? EndReason.OLDER_NODE : null;
+        ? EndReason.OLDER_NODE
+        : null;
   }
 
   /**
@@ -336,7 +337,8 @@ final class TrackedCall {
    */
   synchronized @Nullable EndReason endReason() {
     EndReason local = localEndReason();
-    if (!signals.isAnswered() || (local != null && local != EndReason.CONNECTION_LOST)
+    if (!signals.isAnswered()
+        || (local != null && local != EndReason.CONNECTION_LOST)
         || isOpen()) {
       return local;
     }
@@ -374,7 +376,10 @@ final class TrackedCall {
         state,
         CallSignals.signingTimeOf(signals.ringMessage()),
         signals.delivered().map(CallSignals::signingTimeOf).orElse(null),
-        signals.answer().filter(_ -> signals.isAnswered()).map(CallSignals::signingTimeOf)
+        signals
+            .answer()
+            .filter(_ -> signals.isAnswered())
+            .map(CallSignals::signingTimeOf)
             .orElse(null),
         signals.answeredBy().orElse(null),
         officer,

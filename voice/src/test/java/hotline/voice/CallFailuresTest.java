@@ -94,7 +94,8 @@ class CallFailuresTest {
     for (int i = 0; i < 400; i++) {
       northSpeaker.connection.reportPlayed(0, i, 0);
       line.run(line.timeStep);
-      assertThat(southSpeaker.receivedPackets).as("after %d steps", i)
+      assertThat(southSpeaker.receivedPackets)
+          .as("after %d steps", i)
           .hasSize(northSpeaker.sentPacketCount);
     }
   }
@@ -232,11 +233,14 @@ class CallFailuresTest {
   void interpreterHearsBothPartiesAndAFifthPersonIsRefused() {
     TestLine.Speaker interpreter = line.north.join(id, "Ida");
     line.runSeconds(1);
-    assertThat(interpreter.receivedPackets).extracting(CallConnection.Packet::own)
+    assertThat(interpreter.receivedPackets)
+        .extracting(CallConnection.Packet::own)
         .contains(true, false);
-    assertThat(northSpeaker.receivedPackets).filteredOn(CallConnection.Packet::own)
+    assertThat(northSpeaker.receivedPackets)
+        .filteredOn(CallConnection.Packet::own)
         .allMatch(p -> p.track() == 1);
-    assertThat(southSpeaker.receivedPackets).extracting(CallConnection.Packet::track)
+    assertThat(southSpeaker.receivedPackets)
+        .extracting(CallConnection.Packet::track)
         .contains(0, 1);
     assertThat(line.south.findCall(id).participants())
         .extracting(CallParticipant::officer)
@@ -253,7 +257,8 @@ class CallFailuresTest {
       northSpeaker.connection.send(i, TestLine.opusPacket(i));
     }
     line.runSeconds(3);
-    assertThat(southSpeaker.receivedPacketNumbers()).doesNotHaveDuplicates()
+    assertThat(southSpeaker.receivedPacketNumbers())
+        .doesNotHaveDuplicates()
         .hasSizeBetween(300, 360);
     assertThat(line.south.findCall(id).state()).isEqualTo(CallState.CONNECTED);
   }

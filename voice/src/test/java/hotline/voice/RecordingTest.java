@@ -80,7 +80,8 @@ class RecordingTest {
     SealedStream north = whole.streams().getFirst();
     SealedStream south = whole.streams().getLast();
     List<Statement> withoutEnds =
-        whole.statements().stream().filter(each -> CallSignals.parseEndMessage(each).isEmpty())
+        whole.statements().stream()
+            .filter(each -> CallSignals.parseEndMessage(each).isEmpty())
             .toList();
     SealedStream cutNorth = truncateAndReseal(north, line.north, 5);
     SealedStream cutSouth = truncateAndReseal(south, line.south, 5);

@@ -81,8 +81,8 @@ class StreamRulesTest {
         List.of(
             new StreamId(STREAM_ID.line(), new StatementId(Merkle.plain(items)), "south"),
             new StreamId(STREAM_ID.line(), STREAM_ID.call(), "north"))) {
-      assertThatThrownBy(
-              () -> new IncomingStream(STREAM_ID)
+      assertThatThrownBy(() ->
+              new IncomingStream(STREAM_ID)
                   .accept(signedBatch(other, items), SIGNING_KEY.publicKey(), 0))
           .hasMessageContaining("signature");
     }

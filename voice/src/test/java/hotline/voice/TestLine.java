@@ -263,8 +263,10 @@ final class TestLine {
 
     private void runDueWork() {
       while (!urgentLinkDown && !undeliveredStatements.isEmpty()) {
-        accept(deliversNewestStatementFirst
-            ? undeliveredStatements.removeLast() : undeliveredStatements.removeFirst());
+        accept(
+            deliversNewestStatementFirst
+                ? undeliveredStatements.removeLast()
+                : undeliveredStatements.removeFirst());
       }
       List.copyOf(tasks).forEach(ManualTask::runIfDue);
     }
@@ -296,8 +298,16 @@ final class TestLine {
       Chain chain = new Chain(party, "a", Incarnation.of(new byte[Incarnation.BYTES]), Lane.URGENT);
       long timeUs = now().toEpochMilli() * 1_000;
       Header header =
-          new Header(LINE, chain, urgentStatements.size(), null, null, null, mode,
-              body.kind().code(), timeUs);
+          new Header(
+              LINE,
+              chain,
+              urgentStatements.size(),
+              null,
+              null,
+              null,
+              mode,
+              body.kind().code(),
+              timeUs);
       Statement statement = Statements.sign(key, header, body.content());
       accept(statement);
       otherNode().undeliveredStatements.add(statement);

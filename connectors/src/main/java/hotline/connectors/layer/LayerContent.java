@@ -66,8 +66,8 @@ record LayerContent(String title, Instant madeAt, LineMode mode, List<MapFeature
     String title =
         ExportText.withModePrefix(
                 line.mode(),
-                "Hotline %s, as of %s".formatted(
-                    line.party(), ExportText.formatInstant(line.now())))
+                "Hotline %s, as of %s"
+                    .formatted(line.party(), ExportText.formatInstant(line.now())))
             + (isComplete && conflicts.size() <= ITEMS_SHOWN_MAX ? "" : " (INCOMPLETE: too many)");
     features.add(MapFeatures.timeMarker(title, line.mode(), features));
     return new LayerContent(title, line.now(), line.mode(), features);

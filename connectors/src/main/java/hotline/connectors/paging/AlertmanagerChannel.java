@@ -46,7 +46,8 @@ final class AlertmanagerChannel extends JsonPostChannel {
       return new Settings(
           http,
           heartbeat == null
-              ? Duration.ZERO : heartbeat.multipliedBy(HEARTBEAT_INTERVALS_UNTIL_EXPIRY));
+              ? Duration.ZERO
+              : heartbeat.multipliedBy(HEARTBEAT_INTERVALS_UNTIL_EXPIRY));
     }
 
     @Override

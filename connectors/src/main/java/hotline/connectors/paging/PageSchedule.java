@@ -204,7 +204,8 @@ final class PageSchedule {
       trackedById
           .values()
           .removeIf(each ->
-              each.lastPaged == null && !each.alarm.isGroupSummary()
+              each.lastPaged == null
+                  && !each.alarm.isGroupSummary()
                   && each.alarm.groupId().equals(groupId));
       PagedAlarm newest = collapsed.stream().max(OLDEST_FIRST).orElseThrow();
       trackAlarm(newest.toGroupSummary(total), groupSinceNs, nowNs);

@@ -129,8 +129,10 @@ final class Pager implements Connector {
     long pauseNs = 0;
     try {
       while (!closed.await(pauseNs, TimeUnit.NANOSECONDS)) {
-        long waitMs = queue.hasMessagesInFlight() || probeInProgress
-            ? WAIT_WHILE_SENDING_MS : WAIT_WHILE_IDLE_MS;
+        long waitMs =
+            queue.hasMessagesInFlight() || probeInProgress
+                ? WAIT_WHILE_SENDING_MS
+                : WAIT_WHILE_IDLE_MS;
         long changes = host.api().awaitChange(readChanges, waitMs);
         long startNs = nanoTime();
         boolean read = changes != readChanges || startNs - readNs >= IDLE_READ_INTERVAL.toNanos();

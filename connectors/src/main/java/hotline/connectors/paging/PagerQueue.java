@@ -133,8 +133,7 @@ final class PagerQueue {
 
   private boolean isBelowInFlightLimit(PagerMessage message) {
     boolean stop = isStopPage(message);
-    long similar =
-        inFlightByKey.values().stream().filter(each -> isStopPage(each) == stop).count();
+    long similar = inFlightByKey.values().stream().filter(each -> isStopPage(each) == stop).count();
     return similar < (stop ? STOP_PAGES_IN_FLIGHT_MAX : OTHER_MESSAGES_IN_FLIGHT_MAX);
   }
 

@@ -57,7 +57,8 @@ final class PagerStateFile {
     try {
       lastSaved = file.read().map(Stored::unfinished).orElse(List.of());
     } catch (IOException e) {
-      LOG.atWarn().setCause(e)
+      LOG.atWarn()
+          .setCause(e)
           .log("the pager's state file cannot be read, so earlier alarms get no end report");
     }
     return lastSaved;

@@ -118,8 +118,10 @@ record PagerText(
       String time = TIME_FORMAT.format(alarm.time());
       lines.add(
           Sentence.of(alarm.count() > 1 ? "paging.body.flood" : "paging.body.alarm", party, time));
-      lines.add(outcome == null
-          ? Sentence.of("paging.body.sounding") : describeOutcome(outcome, message));
+      lines.add(
+          outcome == null
+              ? Sentence.of("paging.body.sounding")
+              : describeOutcome(outcome, message));
       details(message).forEach(each -> lines.add(Sentence.of("paging.body.detail", each)));
     }
     return modePrefix(message) + String.join("\n", lines.stream().map(language::format).toList());

@@ -89,8 +89,11 @@ final class TodoAlarmReader {
   private long startNs;
 
   TodoAlarmReader(
-      NodeAccess node, Executor backgroundExecutor, LineMode mode, String languageCode,
-          boolean withDetails) {
+      NodeAccess node,
+      Executor backgroundExecutor,
+      LineMode mode,
+      String languageCode,
+      boolean withDetails) {
     this.node = node;
     this.backgroundExecutor = backgroundExecutor;
     this.mode = mode;
@@ -110,8 +113,9 @@ final class TodoAlarmReader {
     if (pendingRead == null && nowNs - startNs >= 0) {
       startNs = nowNs;
       Map<String, PagedAlarm> previousAlarmsByKey = latestResult.alarmsByKey();
-      pendingRead = CompletableFuture.supplyAsync(
-          () -> readTodoList(previousAlarmsByKey), backgroundExecutor);
+      pendingRead =
+          CompletableFuture.supplyAsync(
+              () -> readTodoList(previousAlarmsByKey), backgroundExecutor);
     }
     if (pendingRead != null && pendingRead.isDone()) {
       applyResult(pendingRead, nowNs);
@@ -192,7 +196,8 @@ final class TodoAlarmReader {
     // A to-do item's key can contain flight references and times, which must not be sent to
     // receivers. The alarm's id therefore contains only a hash of the key.
     String id =
-        kind.externalName() + "-"
+        kind.externalName()
+            + "-"
             + UUID.nameUUIDFromBytes(item.key().getBytes(StandardCharsets.UTF_8));
     List<String> details = withDetails ? List.of(item.description().get()) : List.of();
     return new PagedAlarm(

@@ -108,7 +108,8 @@ final class WebhookChannel extends JsonPostChannel {
     text.link(message).ifPresent(link -> data.put("link", link));
     PagedAlarm alarm = message.alarm();
     if (alarm != null) {
-      data.put("alarm", alarm.id()).put("kind", alarm.kind().externalName())
+      data.put("alarm", alarm.id())
+          .put("kind", alarm.kind().externalName())
           .put("from", alarm.party());
       data.put("time", alarm.time().toString()).put("count", alarm.count());
       if (alarm.isGroupSummary()) {

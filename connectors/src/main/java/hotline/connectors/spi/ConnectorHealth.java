@@ -128,7 +128,16 @@ public final class ConnectorHealth {
             : age == null ? ConnectorState.STARTING : ConnectorState.WORKING;
     Long ageMs = age == null ? null : age.toMillis();
     return new ConnectorStatus(
-        name, kind, destination, state, shown, ageMs, lastSentAt, sentCount, failedCount,
-            droppedCount, activityText);
+        name,
+        kind,
+        destination,
+        state,
+        shown,
+        ageMs,
+        lastSentAt,
+        sentCount,
+        failedCount,
+        droppedCount,
+        activityText);
   }
 }

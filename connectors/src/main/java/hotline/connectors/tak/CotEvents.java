@@ -71,7 +71,9 @@ final class CotEvents {
     // The outline repeats its first corner at the end, so that TAK clients draw a closed area
     // instead of a line.
     for (Coordinate corner : shape.outline().getCoordinates()) {
-      xml.empty("link", "point",
+      xml.empty(
+          "link",
+          "point",
           ExportText.formatDegrees(corner.y) + "," + ExportText.formatDegrees(corner.x));
     }
     return xml.empty("contact", "callsign", shape.label())
@@ -137,8 +139,14 @@ final class CotEvents {
         .end()
         .empty("link", "uid", senderUid, "type", SENDER_TYPE, "relation", "p-p")
         .element(
-            "remarks", text, "source", senderUid, "to", ALL_CHAT_ROOMS, "time",
-                TIME_FORMAT.format(now))
+            "remarks",
+            text,
+            "source",
+            senderUid,
+            "to",
+            ALL_CHAT_ROOMS,
+            "time",
+            TIME_FORMAT.format(now))
         .finish();
   }
 

@@ -178,7 +178,8 @@ final class TakConnection {
     TestMessage testMessage = new TestMessage(text, new CompletableFuture<>());
     pendingTestMessage.set(testMessage);
     wake();
-    return testMessage.answered()
+    return testMessage
+        .answered()
         .applyToEither(failure.thenApply(_ -> false), answered -> answered);
   }
 
@@ -287,8 +288,9 @@ final class TakConnection {
       lastWriterActivityNs = nowNs;
       TestMessage testMessage = pendingTestMessage.getAndSet(null);
       if (testMessage != null) {
-        out.write(events.encodeChat(
-            UUID.randomUUID().toString(), testMessage.text(), mode, clock.instant()));
+        out.write(
+            events.encodeChat(
+                UUID.randomUUID().toString(), testMessage.text(), mode, clock.instant()));
         lastPingNs = sendPing(out, testMessage.answered());
         testAnswered = testMessage.answered();
         extraPingsLeft = EXTRA_TEST_PINGS_MAX;

@@ -83,8 +83,8 @@ final class TakSocket {
     Collection<List<?>> alternatives = certificate.getSubjectAlternativeNames();
     if (alternatives != null) {
       alternatives.stream()
-          .filter(each -> each.get(0).equals(SAN_TYPE_DNS_NAME)
-              || each.get(0).equals(SAN_TYPE_IP_ADDRESS))
+          .filter(each ->
+              each.get(0).equals(SAN_TYPE_DNS_NAME) || each.get(0).equals(SAN_TYPE_IP_ADDRESS))
           .forEach(each -> names.add(each.get(1).toString()));
     }
     if (names.isEmpty()) {

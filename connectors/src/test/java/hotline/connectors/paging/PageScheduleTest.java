@@ -247,7 +247,8 @@ class PageScheduleTest {
     }
     simulation.raiseAlarm("east", PagedKind.STOP, "east");
     simulation.runSeconds(30);
-    assertThat(simulation.attemptLog()).hasSize(10)
+    assertThat(simulation.attemptLog())
+        .hasSize(10)
         .contains("1 alarm.raised s1-0", "60 alarm.raised east");
     PagedAlarm last = Objects.requireNonNull(simulation.attempts.getLast().message().alarm());
     assertThat(last.id()).isEqualTo("flood-stop-south");

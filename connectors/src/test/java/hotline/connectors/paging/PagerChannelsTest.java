@@ -43,7 +43,8 @@ class PagerChannelsTest {
 
   private static PagerChannel openWebhookChannel(String url) {
     return WebhookChannel.Settings.parse(
-        settingsTable(Map.of("url", url, "secret", WEBHOOK_SECRET))).open(PAGER_TEXT);
+            settingsTable(Map.of("url", url, "secret", WEBHOOK_SECRET)))
+        .open(PAGER_TEXT);
   }
 
   /**

@@ -63,7 +63,8 @@ class MapFeaturesTest {
   void exactVolumesAppearOnlyWhereThePrecisionAllows(
       boolean own, Precision precision, String kinds) {
     assertThat(
-        new MapFeatures().featuresOfFlight(notice(own, LineMode.LIVE), precision, LineMode.LIVE))
+            new MapFeatures()
+                .featuresOfFlight(notice(own, LineMode.LIVE), precision, LineMode.LIVE))
         .extracting(feature -> feature.properties().get("precision"))
         .containsExactly(kinds.split(" ", -1));
   }

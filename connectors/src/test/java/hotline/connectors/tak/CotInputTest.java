@@ -85,7 +85,8 @@ class CotInputTest {
             TRACK_XML.replace("</event>", "</event \r\n>"),
             TRACK_XML.replace("<event ", "<event\n\txmlns='urn:example' ").replace("='", " = '"),
             TRACK_XML.replace(point, "").replace("</event>", point + "</event>"),
-            TRACK_XML.replace("uid='r4'", "uid='&#114;&#x34;'")
+            TRACK_XML
+                .replace("uid='r4'", "uid='&#114;&#x34;'")
                 .replace("lat='46.5'", "lat=' +4.65E1'"),
             TRACK_XML.replace("T10:00:00Z", "T11:00:00.000+01:00"),
             TRACK_XML.replace("<detail>", "<!-- a --><detail><remarks><![CDATA[<b>&]]></remarks>"),

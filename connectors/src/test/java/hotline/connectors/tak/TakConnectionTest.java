@@ -90,7 +90,8 @@ class TakConnectionTest {
     String other = otherFolder.resolve("loopback.p12").toString();
     try (FakeTakServer server = new FakeTakServer(folder)) {
       assertThat(
-          runUntilFailure(settings(server, Map.of("server-name", "takserver")), ample).toString())
+              runUntilFailure(settings(server, Map.of("server-name", "takserver")), ample)
+                  .toString())
           .contains("is for localhost, 127.0.0.1, not for takserver");
       assertThat(runUntilFailure(settings(server, Map.of("truststore", other)), ample).key())
           .isEqualTo("tak.problem.untrusted");

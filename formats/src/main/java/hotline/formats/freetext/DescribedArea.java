@@ -64,13 +64,21 @@ public final class DescribedArea {
   /** Matches an arc between two corners, such as {@code THEN CLOCKWISE ARC CENTRED ON ...}. */
   private static final Pattern ARC_DESCRIPTION_PATTERN =
       PlaceholderText.compile(
-          "(?<=@)" + ARC_DESCRIPTION_WORDS_REGEX + "CENT(?:RE|ER)(?:E?D)?"
-          + WORDS_AROUND_CIRCLE_CENTRE_REGEX + "@" + ARC_DESCRIPTION_WORDS_REGEX + "(?=@)");
+          "(?<=@)"
+              + ARC_DESCRIPTION_WORDS_REGEX
+              + "CENT(?:RE|ER)(?:E?D)?"
+              + WORDS_AROUND_CIRCLE_CENTRE_REGEX
+              + "@"
+              + ARC_DESCRIPTION_WORDS_REGEX
+              + "(?=@)");
 
   private static final Pattern ELLIPSE_DESCRIPTION_PATTERN =
       PlaceholderText.compile(
-          "\\bELLIPSE" + WORDS_AROUND_CIRCLE_CENTRE_REGEX + "@" + WORDS_AROUND_CIRCLE_CENTRE_REGEX
-          + "AXES(?: DIMENSIONS)? # ?X ?#");
+          "\\bELLIPSE"
+              + WORDS_AROUND_CIRCLE_CENTRE_REGEX
+              + "@"
+              + WORDS_AROUND_CIRCLE_CENTRE_REGEX
+              + "AXES(?: DIMENSIONS)? # ?X ?#");
 
   /** Matches the half-width of a corridor, such as {@code 2NM EITHER SIDE}. */
   private static final String DISTANCE_ON_EITHER_SIDE_REGEX =
@@ -105,8 +113,10 @@ public final class DescribedArea {
               + "@");
   private static final Pattern CIRCLE_WITH_CENTRE_FIRST_PATTERN =
       PlaceholderText.compile(
-          "(?<!@[-, ]{0,3})@" + OPTIONAL_BRACKETED_REMARK_REGEX + WORDS_AROUND_CIRCLE_CENTRE_REGEX
-          + RADIUS_PHRASE_REGEX);
+          "(?<!@[-, ]{0,3})@"
+              + OPTIONAL_BRACKETED_REMARK_REGEX
+              + WORDS_AROUND_CIRCLE_CENTRE_REGEX
+              + RADIUS_PHRASE_REGEX);
   private static final Pattern POSITION_LIST_PATTERN = PlaceholderText.compile(POSITION_LIST_REGEX);
 
   /** Matches a remark that locates the area relative to a named place: (3NM N OF BERN). */
@@ -245,7 +255,8 @@ public final class DescribedArea {
     extractFigures(secondCirclePattern, this::addCircle);
     boolean isOnlyList = POSITION_LIST_PATTERN.matcher(unparsedText).results().count() == 1;
     unparsedText =
-        POSITION_LIST_PATTERN.matcher(unparsedText)
+        POSITION_LIST_PATTERN
+            .matcher(unparsedText)
             .replaceAll(each -> extractPolygons(each, isOnlyList));
   }
 
@@ -350,11 +361,13 @@ public final class DescribedArea {
     long terminatorCount =
         positionList.group().chars().filter(c -> c == '.' || c == ';' || c == ')').count();
     return (terminatorCount == 0
-        || terminatorCount == placeholderText.positionsIn(positionList.group()).size() - 1)
-        && TEXT_AFTER_LAST_CORNER_PATTERN.matcher(unparsedText.substring(positionList.end()))
+            || terminatorCount == placeholderText.positionsIn(positionList.group()).size() - 1)
+        && TEXT_AFTER_LAST_CORNER_PATTERN
+            .matcher(unparsedText.substring(positionList.end()))
             .lookingAt()
-        && !TEXT_BEFORE_ROUTE_OR_SITES_PATTERN.matcher(
-            unparsedText.substring(0, positionList.start())).find();
+        && !TEXT_BEFORE_ROUTE_OR_SITES_PATTERN
+            .matcher(unparsedText.substring(0, positionList.start()))
+            .find();
   }
 
   /** Returns whether an upper-case text contains a word such as RADIUS, WIDTH or BUFFER. */
@@ -369,7 +382,9 @@ public final class DescribedArea {
 
   /** Returns the longest horizontal length in the description, or 0 if it contains none. */
   public long longestLengthMm() {
-    return placeholderText.lengthsMmIn(placeholderText.text).stream().mapToLong(mm -> mm).max()
+    return placeholderText.lengthsMmIn(placeholderText.text).stream()
+        .mapToLong(mm -> mm)
+        .max()
         .orElse(0);
   }
 

@@ -51,8 +51,8 @@ final class PlaceholderText {
       Pattern.compile(
           "(?<![\\d.,])(?<!\\d/)(?<!\\d[A-WYZ])((?:[1-9]\\d? (?=\\d{3} ?M\\b))?\\d{1,6}"
               + "(?:[.,]\\d{1,4})?|(?<= )\\.\\d{1,3})"
-              + "(?: ?(UNIT)\\b|(?= ?X ?[\\d.,]{1,8} ?(UNIT)\\b))".replace(
-                  "UNIT", LENGTH_UNIT_REGEX));
+              + "(?: ?(UNIT)\\b|(?= ?X ?[\\d.,]{1,8} ?(UNIT)\\b))"
+                  .replace("UNIT", LENGTH_UNIT_REGEX));
 
   /**
    * Matches the characters that serve as placeholders or markers. Any that occur in the input are
@@ -142,14 +142,16 @@ final class PlaceholderText {
   }
 
   List<Position> positionsIn(String substring) {
-    return substring.chars()
+    return substring
+        .chars()
         .filter(PlaceholderText::isPositionPlaceholder)
         .mapToObj(c -> positions.get(c - FIRST_POSITION_PLACEHOLDER))
         .toList();
   }
 
   List<Long> lengthsMmIn(String substring) {
-    return substring.chars()
+    return substring
+        .chars()
         .filter(PlaceholderText::isLengthPlaceholder)
         .mapToObj(c -> lengthsMm.get(c - FIRST_LENGTH_PLACEHOLDER))
         .toList();

@@ -36,9 +36,9 @@ public record StatedHeight(String text, double feet, boolean aboveGround) {
                   + "|(?<![\\d.,])(?:NUM) ?(?:FT?|FEET|'|KM|METRES) ?\\(?(?:REF)\\b"
                   + "|(?<![\\w.,])\\d{3,5} ?(?:A?MSL|AGL)\\b"
                   + "|(?<![\\d.,])(?<!RADIUS |RADIUS OF |(?:LATERAL|HORIZONTAL) LIMITS? )"
- + "(?:NUM) ?(?:FT|FEET)\\bNO_DISTANCE"
+                  + "(?:NUM) ?(?:FT|FEET)\\bNO_DISTANCE"
                   + "|\\b(?:HGT|HEIGHT|ALT|ALTITUDE|CEILING|APOGEE"
- + "|(?:UPPER |VERTICAL )?(?<!LATERAL |HORIZONTAL )LIMITS?)"
+                  + "|(?:UPPER |VERTICAL )?(?<!LATERAL |HORIZONTAL )LIMITS?)"
                   + "[-:= ]{1,3}(?:OF |UP TO |MAX )?(?:(?:NUM) ?(?:KM|METRES)\\b(?! ?(?:REF)\\b)|BARE)"
                   + "|\\b(?:SFC|GND) ?(?:[-/]|(?:UP )?TO) ?BARE"
                   + "|\\b(?:UP TO|SFC|GND)[-:/ ]{1,3}(?:TO |UP TO )?"
@@ -96,10 +96,14 @@ public record StatedHeight(String text, double feet, boolean aboveGround) {
   /** Returns the heights in a text. A range such as SFC-FL095 also yields a height of zero. */
   public static List<StatedHeight> findAll(String text) {
     String upperCase =
-        SHORTENED_FLIGHT_LEVEL_RANGE_PATTERN.matcher(normaliseCaseAndSpelling(text))
+        SHORTENED_FLIGHT_LEVEL_RANGE_PATTERN
+            .matcher(normaliseCaseAndSpelling(text))
             .replaceAll("$1 FL$2");
     return Stream.concat(
-            HEIGHT_PATTERN.matcher(upperCase).results().map(MatchResult::group)
+            HEIGHT_PATTERN
+                .matcher(upperCase)
+                .results()
+                .map(MatchResult::group)
                 .map(StatedHeight::parse),
             RANGE_FROM_SURFACE_PATTERN
                 .matcher(upperCase)

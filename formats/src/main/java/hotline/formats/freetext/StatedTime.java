@@ -33,8 +33,9 @@ public record StatedTime(String text, ValidityCheck coverage) {
       "JAN|FEB|MAR|APR|MAY|JUN|JUL|AUG|SEP|OCT|NOV|DEC";
   private static final String WEEKDAY_ABBREVIATION_REGEX = "MON|TUE|WED|THU|FRI|SAT|SUN";
   private static final String MONTH_NAME_REGEX =
-      "(" + MONTH_ABBREVIATION_REGEX
-      + ")(?:R?UARY|CH|IL|E|Y|UST|T|T?EMBER|OBER)?\\b(?! (?:BE|NOT)\\b)";
+      "("
+          + MONTH_ABBREVIATION_REGEX
+          + ")(?:R?UARY|CH|IL|E|Y|UST|T|T?EMBER|OBER)?\\b(?! (?:BE|NOT)\\b)";
   private static final String DAY_OF_MONTH_REGEX =
       "(?:[12]\\d|3[01]|0?[1-9])(?!\\d)(?:ST|ND|RD|TH)?";
   private static final String DAY_OF_MONTH_LIST_REGEX =
@@ -43,14 +44,20 @@ public record StatedTime(String text, ValidityCheck coverage) {
       "(?:,? (20[1-9]\\d|\\d\\d)\\b(?![-:.]\\d| (?:" + MONTH_ABBREVIATION_REGEX + ")))?";
   private static final Pattern DAY_MONTH_DATE_PATTERN =
       Pattern.compile(
-          "(?<![\\w./])" + DAY_OF_MONTH_LIST_REGEX + "\\.? ?" + MONTH_NAME_REGEX
-          + OPTIONAL_YEAR_REGEX);
+          "(?<![\\w./])"
+              + DAY_OF_MONTH_LIST_REGEX
+              + "\\.? ?"
+              + MONTH_NAME_REGEX
+              + OPTIONAL_YEAR_REGEX);
 
   /** Matches a date such as {@code 04MAR31} or {@code 04-MAR-2031}. */
   private static final Pattern DATE_WITHOUT_SPACES_PATTERN =
       Pattern.compile(
-          "(?<![\\w./])(" + DAY_OF_MONTH_REGEX + ")-?(" + MONTH_ABBREVIATION_REGEX
-          + ")-?(20\\d\\d|\\d\\d)\\b");
+          "(?<![\\w./])("
+              + DAY_OF_MONTH_REGEX
+              + ")-?("
+              + MONTH_ABBREVIATION_REGEX
+              + ")-?(20\\d\\d|\\d\\d)\\b");
 
   private static final Pattern MONTH_DAY_DATE_PATTERN =
       Pattern.compile(
@@ -129,7 +136,9 @@ public record StatedTime(String text, ValidityCheck coverage) {
     }
     unparsed =
         consumeMatches(
-            MONTH_DAY_DATE_PATTERN, unparsed, date -> addDatesWithMonthName(date, 2, 1, found),
+            MONTH_DAY_DATE_PATTERN,
+            unparsed,
+            date -> addDatesWithMonthName(date, 2, 1, found),
             " AT ");
     for (Pattern pattern : List.of(ISO_DATE_PATTERN, NOTAM_DATE_PATTERN)) {
       unparsed =
@@ -137,15 +146,19 @@ public record StatedTime(String text, ValidityCheck coverage) {
     }
     unparsed =
         consumeMatches(
-            YEAR_LAST_NUMERIC_DATE_PATTERN, unparsed, date -> found.add(parseYearLastDate(date)),
+            YEAR_LAST_NUMERIC_DATE_PATTERN,
+            unparsed,
+            date -> found.add(parseYearLastDate(date)),
             " AT ");
     unparsed =
         consumeMatches(
             TIME_RANGE_PATTERN, unparsed, hours -> addTimeOrTimeRange(hours, 2, found), " ");
     unparsed =
         consumeMatches(
-            SINGLE_TIME_OF_DAY_PATTERN, unparsed,
-            timeOfDay -> addTimeOrTimeRange(timeOfDay, 1, found), " ");
+            SINGLE_TIME_OF_DAY_PATTERN,
+            unparsed,
+            timeOfDay -> addTimeOrTimeRange(timeOfDay, 1, found),
+            " ");
     IMPRECISE_TIME_PATTERN
         .matcher(unparsed)
         .results()
@@ -266,7 +279,7 @@ public record StatedTime(String text, ValidityCheck coverage) {
         match.group(),
         (validity, _) ->
             LongStream.rangeClosed(
-                validity.startUs() / MICROS_PER_DAY, (validity.endUs() - 1) / MICROS_PER_DAY)
+                    validity.startUs() / MICROS_PER_DAY, (validity.endUs() - 1) / MICROS_PER_DAY)
                 .limit(7)
                 .anyMatch(day -> LocalDate.ofEpochDay(day).getDayOfWeek().getValue() == index + 1));
   }

@@ -124,7 +124,8 @@ public final class Schedule {
         SunEvents.epochMinuteRange(
             time.origin() == TimeOrigin.SUNRISE, epochDay, boundingBoxCorners);
     return time.minutes()
-        + (useLatestSunTime ? event.getMax() + SUNRISE_SUNSET_MARGIN_MINUTES
+        + (useLatestSunTime
+            ? event.getMax() + SUNRISE_SUNSET_MARGIN_MINUTES
             : event.getMin() - SUNRISE_SUNSET_MARGIN_MINUTES);
   }
 }

@@ -1,8 +1,8 @@
 package hotline.formats.schedule;
 
-import hotline.formats.schedule.Schedule.TimeOrigin;
 import hotline.formats.schedule.Schedule.Rule;
 import hotline.formats.schedule.Schedule.TimeOfDay;
+import hotline.formats.schedule.Schedule.TimeOrigin;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -99,19 +99,21 @@ final class ScheduleParser {
         return Optional.empty();
       }
       Predicate<LocalDate> days =
-          group.group("days").isEmpty() ? _ ->
-              true : parser.parseDayList(group.group("days"), false);
+          group.group("days").isEmpty()
+              ? _ -> true
+              : parser.parseDayList(group.group("days"), false);
       for (String name : List.of("before", "after")) {
         if (group.group(name) != null) {
           days = days.and(new ScheduleParser().parseDayList(group.group(name), true).negate());
         }
       }
-      for (MatchResult hours
-          : TIME_RANGE_PATTERN.matcher(group.group("hours")).results().toList()) {
+      for (MatchResult hours :
+          TIME_RANGE_PATTERN.matcher(group.group("hours")).results().toList()) {
         // 2359 is the customary spelling of the end of the day.
         rules.add(
             new Rule(
-                days, parseTimeOfDay(hours.group(1)),
+                days,
+                parseTimeOfDay(hours.group(1)),
                 parseTimeOfDay(hours.group(2).replace("2359", "2400"))));
       }
     }
@@ -152,7 +154,8 @@ final class ScheduleParser {
       if (dayRange.group(1) != null) {
         int first = monthOrWeekdayNumber(WEEKDAY_ABBREVIATION_REGEX, dayRange.group(1));
         int last =
-            dayRange.group(2) == null ? first
+            dayRange.group(2) == null
+                ? first
                 : monthOrWeekdayNumber(WEEKDAY_ABBREVIATION_REGEX, dayRange.group(2));
         dayFilters.add(day -> isInCyclicRange(day.getDayOfWeek().getValue(), first, last));
       } else if (dayRange.group(4) != null) {

@@ -110,8 +110,8 @@ public final class CallProofCheck {
   private CallSignals verifyStatements(List<Statement> statements) throws InvalidStreamException {
     CallSignals call =
         CallSignals.of(statements)
-            .orElseThrow(() ->
-                new InvalidStreamException("the file does not begin with a ring message"));
+            .orElseThrow(
+                () -> new InvalidStreamException("the file does not begin with a ring message"));
     require(
         call.statements().equals(statements),
         "the file has a statement that does not belong to the call");
@@ -241,7 +241,8 @@ public final class CallProofCheck {
   }
 
   private PublicKey requireTrustedKey(StreamSigner signer) throws InvalidStreamException {
-    return keyLookup.apply(signer)
+    return keyLookup
+        .apply(signer)
         .filter(key -> key.id().equals(signer.key()))
         .orElseThrow(() ->
             new InvalidStreamException(

@@ -43,8 +43,8 @@ public final class CallSignals {
    * ring message.
    */
   public static Optional<CallSignals> fromRingMessage(Statement statement) {
-    return parseWarningMeaning(statement)
-        .orElse(null) instanceof MessageMeaning.CallRing(String party)
+    return parseWarningMeaning(statement).orElse(null)
+                instanceof MessageMeaning.CallRing(String party)
             && !party.equals(partyOf(statement))
         ? Optional.of(new CallSignals(statement, party))
         : Optional.empty();

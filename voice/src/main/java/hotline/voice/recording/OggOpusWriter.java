@@ -117,7 +117,9 @@ public final class OggOpusWriter {
 
   private static byte[] encodeLengthPrefixed(String text) {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-    return allocateLittleEndian(Integer.BYTES + bytes.length).putInt(bytes.length).put(bytes)
+    return allocateLittleEndian(Integer.BYTES + bytes.length)
+        .putInt(bytes.length)
+        .put(bytes)
         .array();
   }
 

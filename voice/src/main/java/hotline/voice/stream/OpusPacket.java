@@ -49,7 +49,8 @@ public final class OpusPacket {
     if (code == 0) {
       return Optional.of(packet);
     }
-    if (code != CODE_FOR_EXPLICIT_FRAME_COUNT || packet.length < 2
+    if (code != CODE_FOR_EXPLICIT_FRAME_COUNT
+        || packet.length < 2
         || (packet[1] & FRAME_COUNT_MASK) != 1) {
       return Optional.empty();
     }

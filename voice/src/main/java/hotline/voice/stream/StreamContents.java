@@ -80,7 +80,8 @@ public final class StreamContents {
       case StreamItem.AUDIO -> addAudio(item);
       case StreamItem.PRESENCE -> addPresence(item);
       case StreamItem.RECEIPT ->
-          require(StreamSeal.decode(item.body()).isPresent(),
+          require(
+              StreamSeal.decode(item.body()).isPresent(),
               "a receipt in the audio stream is malformed");
       case StreamItem.END ->
           endReason = parseEndReason(new String(item.body(), StandardCharsets.US_ASCII));
@@ -93,7 +94,8 @@ public final class StreamContents {
 
   private void addAudio(StreamItem item) throws InvalidStreamException {
     require(OpusPacket.isAllowed(item.body()), "a packet is not 20 ms of mono Opus");
-    require(participantIndexByTrack[item.track()] >= 0,
+    require(
+        participantIndexByTrack[item.track()] >= 0,
         "a participant sends audio without having joined");
     require(item.timeMs() >= audioEndMsByTrack[item.track()], "the packets of a track overlap");
     audioEndMsByTrack[item.track()] = item.timeMs() + OpusPacket.DURATION_MS;
