@@ -24,7 +24,7 @@ final class KmlWriter {
   private KmlWriter() {}
 
   /** Returns a KML network link, which makes a map viewer poll the given URL. */
-  static byte[] networkLink(String name, String url) {
+  static byte[] writeNetworkLink(String name, String url) {
     return new XmlWriter()
         .begin("kml", "xmlns", NAMESPACE)
         .begin("NetworkLink")
@@ -74,8 +74,9 @@ final class KmlWriter {
     xml.begin("Placemark", "id", feature.id()).element("name", feature.name());
     StringBuilder html = new StringBuilder(escapeHtml(feature.name()));
     properties.forEach((name, value) -> {
-      // Times are left out of the description, because Hotline's KML import would read them as
-      // additional periods of the flight. The pop-up balloon displays them from the data fields.
+      // Times are left out of the placemark's description, because Hotline's KML import would read
+      // them as additional periods of the flight. The pop-up balloon displays them from the data
+      // fields.
       if (!List.of("start", "end", "as_of").contains(name)) {
         html.append("<br>").append(name).append(": ").append(escapeHtml(value));
       }
@@ -98,7 +99,7 @@ final class KmlWriter {
 
   private static void writeGeometry(XmlWriter xml, Geometry geometry) {
     if (geometry instanceof Point) {
-      xml.begin("Point").element("coordinates", coordinates(geometry)).end();
+      xml.begin("Point").element("coordinates", formatCoordinates(geometry)).end();
       return;
     }
     List<Polygon> polygons = Footprints.polygonsOf(geometry);
@@ -107,14 +108,14 @@ final class KmlWriter {
     }
     for (Polygon polygon : polygons) {
       xml.begin("Polygon").element("tessellate", "1").begin("outerBoundaryIs").begin("LinearRing");
-      xml.element("coordinates", coordinates(polygon)).end().end().end();
+      xml.element("coordinates", formatCoordinates(polygon)).end().end().end();
     }
     if (polygons.size() > 1) {
       xml.end();
     }
   }
 
-  private static String coordinates(Geometry geometry) {
+  private static String formatCoordinates(Geometry geometry) {
     return Stream.of(geometry.getCoordinates())
         .map(
             corner -> ExportText.formatDegrees(corner.x) + "," + ExportText.formatDegrees(corner.y))

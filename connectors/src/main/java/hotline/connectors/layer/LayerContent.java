@@ -32,9 +32,10 @@ record LayerContent(String title, Instant madeAt, LineMode mode, List<MapFeature
   /**
    * Reads the current zones, flights and conflicts from the node.
    *
-   * @throws hotline.api.RecordUnavailableException if the node's record is closed
+   * @throws hotline.api.RecordUnavailableException if the node's record (its signed log) is
+   *     unavailable
    */
-  static LayerContent collect(LineApi api, MapFeatures source, Precision precision) {
+  static LayerContent readFromNode(LineApi api, MapFeatures featureFactory, Precision precision) {
     Views.Line line = api.line();
     List<MapFeature> features = new ArrayList<>();
     api.terms().currentTerms().stream()
@@ -50,7 +51,7 @@ record LayerContent(String title, Instant madeAt, LineMode mode, List<MapFeature
       }
       flights.put(notice.entity(), notice);
       if (countsByParty.merge(notice.party(), 1, Integer::sum) <= ITEMS_SHOWN_MAX) {
-        features.addAll(source.featuresOfFlight(notice, precision, line.mode()));
+        features.addAll(featureFactory.featuresOfFlight(notice, precision, line.mode()));
       } else {
         isComplete = false;
       }
@@ -60,7 +61,8 @@ record LayerContent(String title, Instant madeAt, LineMode mode, List<MapFeature
       FlightViews.Notice own = flights.get(conflict.ownEntity());
       FlightViews.Notice other = flights.get(conflict.otherEntity());
       if (own != null && other != null) {
-        features.add(source.featureOfConflict(conflict, own, other, precision, line.mode()));
+        features.add(
+            featureFactory.featureOfConflict(conflict, own, other, precision, line.mode()));
       }
     }
     String title =

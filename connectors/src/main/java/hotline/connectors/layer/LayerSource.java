@@ -15,10 +15,12 @@ public interface LayerSource {
   record LayerFile(String mediaType, byte[] bytes) {}
 
   /**
-   * Returns a file of a map layer, or empty if the secret or the file name is unknown.
+   * Returns a file of a map layer, or empty if the secret token or the file name in the requested
+   * URL is unknown.
    *
    * @param origin the scheme, host and port at which the client reaches the node
-   * @throws hotline.api.RecordUnavailableException if the node's record is closed
+   * @throws hotline.api.RecordUnavailableException if the node's record (its signed log) is
+   *     unavailable
    * @throws hotline.api.RefusedException if too many clients are reading layers at once
    */
   Optional<LayerFile> read(String secret, String fileName, String origin);

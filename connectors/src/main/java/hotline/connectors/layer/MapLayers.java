@@ -52,7 +52,7 @@ public final class MapLayers implements LayerApi, LayerSource {
   static final int LAYERS_MAX = 64;
   private static final Pattern LAYER_NAME_PATTERN = Pattern.compile("[a-z][a-z0-9-]{0,30}");
   private static final int CREATOR_NAME_LENGTH_MAX = 80;
-  private static final int SECRET_BYTES = 24;
+  private static final int URL_SECRET_LENGTH_BYTES = 24;
   private static final Duration RENDER_WAIT_TIMEOUT = Duration.ofSeconds(10);
   private static final String KML_MEDIA_TYPE = "application/vnd.google-earth.kml+xml";
 
@@ -75,13 +75,13 @@ public final class MapLayers implements LayerApi, LayerSource {
   }
 
   private final Supplier<LineApi> api;
-  private final Supplier<String> originSupplier;
+  private final Supplier<String> urlOriginSupplier;
   private final InstantSource clock;
-  private final Path path;
-  private final StateFile<Stored> file;
-  private final MapFeatures features = new MapFeatures();
+  private final Path layersFilePath;
+  private final StateFile<Stored> layersFile;
+  private final MapFeatures featureFactory = new MapFeatures();
   private final SecureRandom random = new SecureRandom();
-  private final Map<String, Instant> lastReadTimesByName = new ConcurrentHashMap<>();
+  private final Map<String, Instant> lastDownloadTimesByLayerName = new ConcurrentHashMap<>();
 
   /**
    * Allows one layer to be rendered at a time, so that map clients cannot slow down the console.
@@ -91,47 +91,50 @@ public final class MapLayers implements LayerApi, LayerSource {
   private volatile @Nullable List<StoredLayer> cachedLayers;
 
   /**
-   * Creates the service. The constructor neither reads the file of stored layers nor calls the
-   * suppliers.
+   * Creates the service that manages the map layers. The constructor neither reads the file of
+   * stored layers nor calls the suppliers.
    *
-   * @param originSupplier returns the scheme, host and port with which the URL of a new layer
+   * @param urlOriginSupplier returns the scheme, host and port with which the URL of a new layer
    *     begins
    */
   public MapLayers(
-      Path path, Supplier<LineApi> api, Supplier<String> originSupplier, InstantSource clock) {
+      Path layersFilePath,
+      Supplier<LineApi> api,
+      Supplier<String> urlOriginSupplier,
+      InstantSource clock) {
     this.api = api;
-    this.originSupplier = originSupplier;
+    this.urlOriginSupplier = urlOriginSupplier;
     this.clock = clock;
-    this.path = path;
-    file = new StateFile<>(path, Stored.class);
+    this.layersFilePath = layersFilePath;
+    layersFile = new StateFile<>(layersFilePath, Stored.class);
   }
 
-  private List<StoredLayer> layers() {
+  private List<StoredLayer> getOrLoadLayers() {
     List<StoredLayer> known = cachedLayers;
-    return known == null ? load() : known;
+    return known == null ? loadLayers() : known;
   }
 
-  private synchronized List<StoredLayer> load() {
+  private synchronized List<StoredLayer> loadLayers() {
     try {
-      List<StoredLayer> layers = file.read().map(Stored::layers).orElse(List.of());
+      List<StoredLayer> layers = layersFile.read().map(Stored::layers).orElse(List.of());
       cachedLayers = layers;
       return layers;
     } catch (IOException _) {
       throw new RefusedException(
-          RefusalCodes.DISK, Sentence.of("layer.unreadable", path.toString()));
+          RefusalCodes.DISK, Sentence.of("layer.unreadable", layersFilePath.toString()));
     }
   }
 
   @Override
   public List<Layer> mapLayers() {
-    return layers().stream()
+    return getOrLoadLayers().stream()
         .map(each ->
             new Layer(
                 each.name(),
                 each.exact(),
                 each.created(),
                 each.createdBy(),
-                lastReadTimesByName.get(each.name())))
+                lastDownloadTimesByLayerName.get(each.name())))
         .toList();
   }
 
@@ -155,14 +158,14 @@ public final class MapLayers implements LayerApi, LayerSource {
     if (!LAYER_NAME_PATTERN.matcher(name).matches()) {
       return Reply.refused(RefusalCodes.LAYER_NAME, Sentence.of("layer.name.invalid"));
     }
-    List<StoredLayer> layers = new ArrayList<>(layers());
+    List<StoredLayer> layers = new ArrayList<>(getOrLoadLayers());
     if (layers.stream().anyMatch(each -> each.name().equals(name))) {
       return Reply.refused(RefusalCodes.LAYER_NAME, Sentence.of("layer.name.taken", name));
     }
     if (layers.size() >= LAYERS_MAX) {
       return Reply.refused(RefusalCodes.LAYERS_FULL, Sentence.of("layer.full", LAYERS_MAX));
     }
-    byte[] bytes = new byte[SECRET_BYTES];
+    byte[] bytes = new byte[URL_SECRET_LENGTH_BYTES];
     random.nextBytes(bytes);
     String secret = HexFormat.of().formatHex(bytes);
     boolean exact = Boolean.TRUE.equals(request.exact());
@@ -172,7 +175,7 @@ public final class MapLayers implements LayerApi, LayerSource {
             officer.substring(0, Math.min(officer.length(), CREATOR_NAME_LENGTH_MAX)));
     Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
     layers.add(new StoredLayer(name, sha256(secret), exact, now, creator));
-    store(layers);
+    storeLayers(layers);
     LOG.atInfo()
         .addKeyValue("layer", name)
         .addKeyValue("exact", exact)
@@ -180,23 +183,28 @@ public final class MapLayers implements LayerApi, LayerSource {
         .log("a map layer was created");
     Sentence sentence = Sentence.of("layer.created", name);
     return new Reply(
-        true, Reply.State.RECORDED, "ok", sentence, layerUrl(originSupplier.get(), secret), null);
+        true,
+        Reply.State.RECORDED,
+        "ok",
+        sentence,
+        layerUrl(urlOriginSupplier.get(), secret),
+        null);
   }
 
   private Reply revoke(String name) throws IOException {
-    List<StoredLayer> layers = new ArrayList<>(layers());
+    List<StoredLayer> layers = new ArrayList<>(getOrLoadLayers());
     if (!layers.removeIf(each -> each.name().equals(name))) {
       return Reply.refused(RefusalCodes.LAYER_UNKNOWN, Sentence.of("layer.unknown"));
     }
-    store(layers);
-    lastReadTimesByName.remove(name);
+    storeLayers(layers);
+    lastDownloadTimesByLayerName.remove(name);
     LOG.atInfo().addKeyValue("layer", name).log("a map layer was revoked");
     return Reply.ok(Sentence.of("layer.revoked", name));
   }
 
-  private void store(List<StoredLayer> layers) throws IOException {
+  private void storeLayers(List<StoredLayer> layers) throws IOException {
     Stored stored = new Stored(layers);
-    file.write(stored);
+    layersFile.write(stored);
     cachedLayers = stored.layers();
   }
 
@@ -205,7 +213,7 @@ public final class MapLayers implements LayerApi, LayerSource {
     String hash = sha256(secret);
     List<StoredLayer> layers;
     try {
-      layers = layers();
+      layers = getOrLoadLayers();
     } catch (RefusedException _) {
       // The refusal's text contains a file path, which an unauthenticated client must not see.
       return Optional.empty();
@@ -215,7 +223,8 @@ public final class MapLayers implements LayerApi, LayerSource {
         .findAny()
         .map(layer ->
             switch (fileName) {
-              case LINK_FILE -> networkLink(layer, layerUrl(readerOrigin, secret) + KML_FILE);
+              case LINK_FILE ->
+                  createNetworkLinkFile(layer, layerUrl(readerOrigin, secret) + KML_FILE);
               case KML_FILE -> new LayerFile(KML_MEDIA_TYPE, render(layer, KmlWriter::write));
               case GEOJSON_FILE ->
                   new LayerFile("application/geo+json", render(layer, GeoJsonWriter::write));
@@ -223,11 +232,12 @@ public final class MapLayers implements LayerApi, LayerSource {
             });
   }
 
-  private LayerFile networkLink(StoredLayer layer, String url) {
+  private LayerFile createNetworkLinkFile(StoredLayer layer, String url) {
     Views.Line line = api.get().line();
     String name = "Hotline %s (%s)".formatted(line.party(), layer.name());
     return new LayerFile(
-        KML_MEDIA_TYPE, KmlWriter.networkLink(ExportText.withModePrefix(line.mode(), name), url));
+        KML_MEDIA_TYPE,
+        KmlWriter.writeNetworkLink(ExportText.withModePrefix(line.mode(), name), url));
   }
 
   private byte[] render(StoredLayer layer, Function<LayerContent, byte[]> writer) {
@@ -235,8 +245,9 @@ public final class MapLayers implements LayerApi, LayerSource {
       if (renderPermit.tryAcquire(RENDER_WAIT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
         try {
           Precision precision = layer.exact() ? Precision.ALL : Precision.NONE;
-          byte[] bytes = writer.apply(LayerContent.collect(api.get(), features, precision));
-          lastReadTimesByName.put(layer.name(), clock.instant());
+          byte[] bytes =
+              writer.apply(LayerContent.readFromNode(api.get(), featureFactory, precision));
+          lastDownloadTimesByLayerName.put(layer.name(), clock.instant());
           return bytes;
         } finally {
           renderPermit.release();

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param at when the alarm was acknowledged or lifted, if that is known
  */
 record AlarmOutcome(Cause cause, @Nullable String by, @Nullable Instant at) {
-  static final AlarmOutcome OVER = new AlarmOutcome(Cause.OVER, null, null);
+  static final AlarmOutcome ENDED_FOR_OTHER_REASON = new AlarmOutcome(Cause.OVER, null, null);
 
   AlarmOutcome {
     Objects.requireNonNull(cause);
@@ -19,9 +19,12 @@ record AlarmOutcome(Cause cause, @Nullable String by, @Nullable Instant at) {
 
   enum Cause {
     ACKNOWLEDGED,
-    /** The sender lifted its STOP or DISTRESS before anybody acknowledged it. */
+    /**
+     * The party that sent the STOP or DISTRESS lifted (cancelled) it before anybody acknowledged
+     * the alarm.
+     */
     LIFTED,
-    /** The alarm ended without being acknowledged or lifted. */
+    /** The alarm ended although nobody acknowledged it and its sender did not cancel it. */
     OVER
   }
 

@@ -39,33 +39,34 @@ import org.slf4j.LoggerFactory;
  */
 final class AlarmReader {
   private static final Logger LOG = LoggerFactory.getLogger(AlarmReader.class);
-  private static final String MESSAGE_ID_PREFIX = "message-";
-  private static final String CALL_ID_PREFIX = "call-";
+  private static final String MESSAGE_ALARM_ID_PREFIX = "message-";
+  private static final String CALL_ALARM_ID_PREFIX = "call-";
 
-  private static final Set<PagedKind> MESSAGE_KINDS =
+  private static final Set<PagedKind> MESSAGE_ALARM_KINDS =
       EnumSet.of(PagedKind.STOP, PagedKind.DISTRESS, PagedKind.WARNING, PagedKind.QUESTION);
 
   private record AlarmQuery(Set<PagedKind> kinds, Supplier<Stream<PagedAlarm>> query) {}
 
   private final LineApi api;
   private final TodoAlarmReader todoReader;
-  private final LineMode mode;
+  private final LineMode nodeMode;
   private final Set<PagedKind> pagedKinds;
   private final List<AlarmQuery> alarmQueries;
   private boolean queryFailed;
-  private boolean failureLogged;
+  private boolean queryFailureLogged;
 
-  AlarmReader(LineApi api, TodoAlarmReader todoReader, LineMode mode, Set<PagedKind> pagedKinds) {
+  AlarmReader(
+      LineApi api, TodoAlarmReader todoReader, LineMode nodeMode, Set<PagedKind> pagedKinds) {
     this.api = api;
     this.todoReader = todoReader;
-    this.mode = mode;
+    this.nodeMode = nodeMode;
     this.pagedKinds = pagedKinds;
     alarmQueries =
         List.of(
-            new AlarmQuery(MESSAGE_KINDS, this::messageAlarms),
-            new AlarmQuery(Set.of(PagedKind.CALL), this::ringingCalls),
-            new AlarmQuery(Set.of(PagedKind.TRAFFIC), this::trafficAlerts),
-            new AlarmQuery(Set.of(PagedKind.PROXIMITY), this::proximityWarnings),
+            new AlarmQuery(MESSAGE_ALARM_KINDS, this::readMessageAlarms),
+            new AlarmQuery(Set.of(PagedKind.CALL), this::readRingingCallAlarms),
+            new AlarmQuery(Set.of(PagedKind.TRAFFIC), this::readTrafficAlarms),
+            new AlarmQuery(Set.of(PagedKind.PROXIMITY), this::readProximityAlarms),
             new AlarmQuery(
                 TodoAlarmReader.ALARM_KINDS, () -> todoReader.soundingAlarms().stream()));
   }
@@ -75,7 +76,8 @@ final class AlarmReader {
     List<PagedAlarm> sounding = new ArrayList<>();
     Set<PagedKind> incomplete = EnumSet.noneOf(PagedKind.class);
     if (api.urgentOnly().isPresent()) {
-      // While the node's record is closed, the queries may omit some messages and faults.
+      // While the node's record (its signed log) is unavailable, the queries may omit some alarms,
+      // so every kind of alarm is marked as incomplete.
       incomplete.addAll(pagedKinds);
     }
     for (AlarmQuery source : alarmQueries) {
@@ -85,14 +87,14 @@ final class AlarmReader {
             .ifPresentOrElse(sounding::addAll, () -> incomplete.addAll(source.kinds()));
       }
     }
-    if (!todoReader.isComplete()) {
+    if (!todoReader.wasLastReadComplete()) {
       incomplete.addAll(TodoAlarmReader.ALARM_KINDS);
     }
     return new AlarmSnapshot(
         sounding, incomplete, alarm -> tryQuery(() -> findOutcome(alarm)).flatMap(found -> found));
   }
 
-  /** Returns whether a query has failed since the latest {@link #read} began. */
+  /** Returns whether a query for alarms has failed since the latest {@link #read} began. */
   boolean hasQueryFailed() {
     return queryFailed;
   }
@@ -103,12 +105,12 @@ final class AlarmReader {
     } catch (RecordUnavailableException _) {
       return Optional.empty();
     } catch (RuntimeException e) {
-      // Queries are expected to fail while the node is closing its record, so a failure is reported
-      // only if the record is open.
+      // Queries are expected to fail while the node is closing its signed log, so a failure is
+      // reported only if that log is available.
       if (api.urgentOnly().isEmpty()) {
         queryFailed = true;
-        if (!failureLogged) {
-          failureLogged = true;
+        if (!queryFailureLogged) {
+          queryFailureLogged = true;
           LOG.atError().setCause(e).log("some alarms cannot be read for paging");
         }
       }
@@ -116,7 +118,7 @@ final class AlarmReader {
     }
   }
 
-  private Stream<PagedAlarm> messageAlarms() {
+  private Stream<PagedAlarm> readMessageAlarms() {
     OpenItems items = api.messages().openItems();
     return Stream.concat(
         items.messages().stream()
@@ -147,7 +149,7 @@ final class AlarmReader {
     List<String> details = new ArrayList<>();
     Optional.ofNullable(message.text()).ifPresent(details::add);
     Optional.ofNullable(message.place()).ifPresent(place -> details.add(place.text().toString()));
-    String id = MESSAGE_ID_PREFIX + message.id();
+    String id = MESSAGE_ALARM_ID_PREFIX + message.id();
     return new PagedAlarm(
         id,
         id,
@@ -172,13 +174,13 @@ final class AlarmReader {
         .map(at -> new AlarmOutcome(AlarmOutcome.Cause.LIFTED, null, at));
   }
 
-  private Stream<PagedAlarm> ringingCalls() {
+  private Stream<PagedAlarm> readRingingCallAlarms() {
     return api.calls().currentCalls().stream()
         .filter(each -> !each.own() && each.state() == CallState.RINGING)
         .map(each ->
             new PagedAlarm(
-                CALL_ID_PREFIX + each.id(),
-                CALL_ID_PREFIX + each.id(),
+                CALL_ALARM_ID_PREFIX + each.id(),
+                CALL_ALARM_ID_PREFIX + each.id(),
                 PagedKind.CALL,
                 Variant.PLAIN,
                 each.from(),
@@ -196,15 +198,15 @@ final class AlarmReader {
       case CONNECTED, ENDED ->
           Optional.of(AlarmOutcome.acknowledged(call.answeredBy(), call.answered()));
       case DECLINED -> Optional.of(AlarmOutcome.acknowledged(call.officer(), call.ended()));
-      case UNANSWERED -> Optional.of(AlarmOutcome.OVER);
+      case UNANSWERED -> Optional.of(AlarmOutcome.ENDED_FOR_OTHER_REASON);
     };
   }
 
-  private Stream<PagedAlarm> trafficAlerts() {
+  private Stream<PagedAlarm> readTrafficAlarms() {
     return api.alerts().alerts(false).stream()
         .filter(each -> each.life().alarm() == AlertAlarm.UNACCEPTED)
         .map(each ->
-            newLocalAlarm(
+            newAlarmRaisedByThisNode(
                 alarmIdOf(each),
                 PagedKind.TRAFFIC,
                 each.state() == AlertState.CURRENT ? Variant.LOST : Variant.PLAIN,
@@ -221,11 +223,11 @@ final class AlarmReader {
     return Objects.requireNonNullElse(aircraft.callsign(), aircraft.id());
   }
 
-  private Stream<PagedAlarm> proximityWarnings() {
+  private Stream<PagedAlarm> readProximityAlarms() {
     return api.proximity().proximityWarnings(false).stream()
         .filter(each -> each.alarm() == AlertAlarm.UNACCEPTED)
         .map(each ->
-            newLocalAlarm(
+            newAlarmRaisedByThisNode(
                 alarmIdOf(each),
                 PagedKind.PROXIMITY,
                 Variant.PLAIN,
@@ -242,9 +244,9 @@ final class AlarmReader {
     return "proximity-" + warning.raised().getEpochSecond() + "-" + warning.number();
   }
 
-  private PagedAlarm newLocalAlarm(
+  private PagedAlarm newAlarmRaisedByThisNode(
       String id, PagedKind kind, Variant variant, Instant time, String path, List<String> details) {
-    return new PagedAlarm(id, id, kind, variant, null, mode, time, null, path, 1, details);
+    return new PagedAlarm(id, id, kind, variant, null, nodeMode, time, null, path, 1, details);
   }
 
   private Optional<AlarmOutcome> findOutcome(PagedAlarm alarm) {
@@ -252,7 +254,7 @@ final class AlarmReader {
     return switch (alarm.kind()) {
       case STOP, DISTRESS, WARNING, QUESTION ->
           api.messages()
-              .message(id.substring(MESSAGE_ID_PREFIX.length()))
+              .message(id.substring(MESSAGE_ALARM_ID_PREFIX.length()))
               .flatMap(AlarmReader::outcomeOf);
       case TRAFFIC ->
           api.alerts().alerts(true).stream()
@@ -267,7 +269,7 @@ final class AlarmReader {
               .flatMap(each -> outcomeOf(each.alarm(), each.acceptedBy(), each.accepted()));
       case CALL ->
           api.calls()
-              .call(id.substring(CALL_ID_PREFIX.length()))
+              .call(id.substring(CALL_ALARM_ID_PREFIX.length()))
               .flatMap(AlarmReader::outcomeOfCall);
       case OFF_PLAN, CONFLICT, SUSPENSION, FAULT, OTHER -> todoReader.findOutcome(alarm);
     };
@@ -278,7 +280,7 @@ final class AlarmReader {
     return switch (alarm) {
       case UNACCEPTED -> Optional.empty();
       case ACCEPTED -> Optional.of(AlarmOutcome.acknowledged(by, at));
-      case RETURNED -> Optional.of(AlarmOutcome.OVER);
+      case RETURNED -> Optional.of(AlarmOutcome.ENDED_FOR_OTHER_REASON);
     };
   }
 }

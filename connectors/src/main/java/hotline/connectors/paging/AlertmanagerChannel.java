@@ -33,7 +33,7 @@ final class AlertmanagerChannel extends JsonPostChannel {
    */
   private static final Duration ALARM_VALIDITY = Duration.ofHours(1);
 
-  private static final Duration TEST_VALIDITY = Duration.ofMinutes(2);
+  private static final Duration TEST_ALERT_VALIDITY = Duration.ofMinutes(2);
   private static final int HEARTBEAT_INTERVALS_UNTIL_EXPIRY = 3;
   private static final String API_PATH = "/api/v2/alerts";
 
@@ -76,7 +76,7 @@ final class AlertmanagerChannel extends JsonPostChannel {
     ObjectNode alert = alerts.addObject();
     putLabels(alert.putObject("labels"), message);
     ObjectNode annotations = alert.putObject("annotations");
-    annotations.put("summary", text.title(withRepetitionAsInitialPage(message)));
+    annotations.put("summary", text.title(convertRepeatToInitialPage(message)));
     annotations.put("description", text.body(message));
     AlarmOutcome outcome = message.outcome();
     if (outcome != null && outcome.by() != null) {
@@ -92,10 +92,10 @@ final class AlertmanagerChannel extends JsonPostChannel {
   }
 
   /**
-   * Converts a repeated page into an initial one, because Alertmanager treats a repetition as a
-   * refresh of the same alert.
+   * Converts a reminder about an alarm into the message that first announces the alarm, so that the
+   * alert's title does not change. Alertmanager treats a reminder as a refresh of the same alert.
    */
-  private static PagerMessage withRepetitionAsInitialPage(PagerMessage message) {
+  private static PagerMessage convertRepeatToInitialPage(PagerMessage message) {
     return message.type() == PagerMessage.EventType.ALARM_REPEATED
         ? PagerMessage.of(PagerMessage.EventType.ALARM_RAISED, message.created(), message.alarm())
         : message;
@@ -141,7 +141,7 @@ final class AlertmanagerChannel extends JsonPostChannel {
       case ALARM_RAISED, ALARM_REPEATED -> ALARM_VALIDITY;
       case ALARM_ACKNOWLEDGED, ALARM_ENDED -> Duration.ZERO;
       case HEARTBEAT -> settings.heartbeatValidity();
-      case TEST -> TEST_VALIDITY;
+      case TEST -> TEST_ALERT_VALIDITY;
     };
   }
 }

@@ -20,7 +20,7 @@ final class DeliveryFailure extends Exception {
     NOT_ACCEPTED,
     /** A mail server accepted the message for some of its recipients, and refused the others. */
     PARTLY_ACCEPTED,
-    /** The receiver asked that the message should not be sent again. */
+    /** The receiver responded with HTTP 410 (Gone), so the message must not be retried. */
     GONE
   }
 

@@ -30,25 +30,26 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends plain-text mail through one SMTP server. The mail library limits neither the total duration
- * of a session nor the size of a response, so it is given a socket that limits both.
+ * of a session nor the size of a response, so this class gives the library a socket that limits
+ * both.
  *
  * <p>If the server refuses some recipients, the others still receive the mail. The attempt counts
  * as failed, and its retries go only to the recipients who were refused.
  */
 final class MailChannel implements PagerChannel {
   private static final int RESPONSE_BYTES_MAX = 256 * 1024;
-  private static final int PARTLY_SENT_MESSAGES_MAX = 1_000;
+  private static final int TRACKED_PARTIAL_DELIVERIES_MAX = 1_000;
 
   private final MailReceiver receiver;
   private final PagerText text;
 
   /** For each partly delivered message, by id, the recipients who have not yet received it. */
-  private final Map<String, List<Address>> remainingRecipientsById =
+  private final Map<String, List<Address>> remainingRecipientsByMessageId =
       Collections.synchronizedMap(
           new LinkedHashMap<>() {
             @Override
             protected boolean removeEldestEntry(Map.Entry<String, List<Address>> eldest) {
-              return size() > PARTLY_SENT_MESSAGES_MAX;
+              return size() > TRACKED_PARTIAL_DELIVERIES_MAX;
             }
           });
 
@@ -142,15 +143,15 @@ final class MailChannel implements PagerChannel {
   private void sendToRemainingRecipients(SMTPTransport transport, MimeMessage mail, String id)
       throws MessagingException {
     List<Address> recipients =
-        remainingRecipientsById.getOrDefault(id, List.of(mail.getAllRecipients()));
+        remainingRecipientsByMessageId.getOrDefault(id, List.of(mail.getAllRecipients()));
     try {
       transport.sendMessage(mail, recipients.toArray(Address[]::new));
-      remainingRecipientsById.remove(id);
+      remainingRecipientsByMessageId.remove(id);
     } catch (SendFailedException e) {
       List<Address> sent =
           Stream.ofNullable(e.getValidSentAddresses()).flatMap(Stream::of).toList();
       if (!sent.isEmpty()) {
-        remainingRecipientsById.put(
+        remainingRecipientsByMessageId.put(
             id, recipients.stream().filter(each -> !sent.contains(each)).toList());
       }
       throw e;

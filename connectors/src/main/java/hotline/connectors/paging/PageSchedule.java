@@ -21,31 +21,31 @@ import org.jspecify.annotations.Nullable;
  * the receiver is notified that the alarm has ended.
  *
  * <p>Another party can cause any number of alarms, so two limits apply to each group of alarms that
- * have the same kind and party. A group of more than {@link #UNGROUPED_ALARMS_MAX} alarms is paged
- * as one summary, which the manual calls a flood, and new pages are rate-limited. A page that
- * exceeds the rate is delayed rather than discarded, and the newest alarm goes first. A group that
- * reaches its limits never delays another group.
+ * have the same kind and party. A group of more than {@link #INDIVIDUALLY_PAGED_ALARMS_MAX} alarms
+ * is paged as one summary, which the manual calls a flood, and new pages are rate-limited. A page
+ * that exceeds the rate is delayed rather than discarded, and the newest alarm goes first. A group
+ * that reaches its limits never delays another group.
  *
  * <p>This class reads no clock, performs no I/O, and is not thread-safe.
  */
 final class PageSchedule {
-  static final int UNGROUPED_ALARMS_MAX = 4;
+  static final int INDIVIDUALLY_PAGED_ALARMS_MAX = 4;
 
   /**
-   * The number of new pages that can be sent in a burst, before they are limited to one for each
-   * {@link #SUSTAINED_PAGE_INTERVAL}.
+   * The number of new alarms of one kind and party that can be paged in a burst. Further pages are
+   * limited to one for each {@link #RATE_LIMITED_PAGE_INTERVAL}.
    */
   static final int PAGE_BURST_MAX = 10;
 
-  static final Duration SUSTAINED_PAGE_INTERVAL = Duration.ofSeconds(30);
-  static final Duration SUMMARY_PAGE_INTERVAL = Duration.ofSeconds(10);
+  static final Duration RATE_LIMITED_PAGE_INTERVAL = Duration.ofSeconds(30);
+  static final Duration GROUP_SUMMARY_INTERVAL_MIN = Duration.ofSeconds(10);
 
   /**
-   * How long an alarm must be absent from the snapshots before it is reported as ended, if there is
-   * no other evidence of its end. The delay is needed because a message's alarm can disappear
-   * briefly while the node regroups a large number of messages.
+   * How long an alarm must be missing from the node's list of sounding alarms before it is reported
+   * as ended, if there is no other evidence of its end. The delay is needed because an alarm can
+   * disappear from that list briefly while the node merges many incoming messages into one summary.
    */
-  static final Duration ABSENCE_TIMEOUT = Duration.ofSeconds(3);
+  static final Duration MISSING_ALARM_TIMEOUT = Duration.ofSeconds(3);
 
   /**
    * Orders alarms by their arrival at this node. The sender's timestamp is only a tie-breaker,
@@ -57,8 +57,8 @@ final class PageSchedule {
           .thenComparing(PagedAlarm::time);
 
   /**
-   * A paged alarm whose end has not yet been reported to the receiver. {@code outcome} is null
-   * while the alarm is still sounding.
+   * An alarm for which a page has been issued, and whose end has not yet been reported to the
+   * paging service. {@code outcome} is null while the alarm is still sounding.
    */
   record Unfinished(PagedAlarm alarm, @Nullable AlarmOutcome outcome) {
     Unfinished {
@@ -70,10 +70,12 @@ final class PageSchedule {
     PagedAlarm alarm;
     long soundingSinceNs;
 
-    /** The alarm as it was last paged; null if it has not been paged. */
-    @Nullable PagedAlarm lastPaged;
+    /**
+     * The state of the alarm when its latest page was queued, or null if no page has been queued.
+     */
+    @Nullable PagedAlarm lastPagedAlarm;
 
-    long lastPagedNs;
+    long lastPagedAtNs;
 
     /**
      * Whether the alarm is new or has escalated, and must therefore be paged without waiting for
@@ -85,49 +87,54 @@ final class PageSchedule {
     boolean inLatestSnapshot;
 
     /**
-     * The last time at which the alarm may have been sounding: a snapshot contained the alarm,
-     * contained a summary of its group, or was incomplete.
+     * The latest monotonic time at which the alarm may still have been sounding. It is updated
+     * whenever the node lists the alarm, lists a summary that may include the alarm, or cannot list
+     * all alarms of that kind.
      */
-    long lastPossiblySoundingNs;
+    long lastPossiblySoundingAtNs;
 
     TrackedAlarm(PagedAlarm alarm, long soundingSinceNs, long nowNs) {
       this.alarm = alarm;
       this.soundingSinceNs = soundingSinceNs;
-      lastPossiblySoundingNs = nowNs;
+      lastPossiblySoundingAtNs = nowNs;
     }
   }
 
   private final PagingPolicy policy;
   private final PagerQueue queue;
-  private final Runnable onDropped;
-  private final Map<String, TrackedAlarm> trackedById = new LinkedHashMap<>();
+  private final Runnable onPageDropped;
+  private final Map<String, TrackedAlarm> trackedAlarmsById = new LinkedHashMap<>();
 
   /**
-   * For each group of alarms, the time at which the token bucket of its rate limiter will be full
-   * again. Full buckets have no entry.
+   * The state of the rate limiters for pages. Each group of alarms (one kind and party) has a token
+   * bucket, and this map holds the monotonic time at which that bucket will be full again. A group
+   * whose bucket is full has no entry.
    */
-  private final Map<String, Long> bucketFullNsByGroupId = new HashMap<>();
+  private final Map<String, Long> rateLimitResetAtNsByAlarmGroup = new HashMap<>();
 
-  private long nextHeartbeatNs;
+  private long nextHeartbeatAtNs;
 
-  /** Creates a schedule that runs {@code onDropped} for each page that was due but is not sent. */
-  PageSchedule(PagingPolicy policy, PagerQueue queue, long nowNs, Runnable onDropped) {
+  /**
+   * Creates a schedule that runs {@code onPageDropped} for each page that was due but is not sent.
+   */
+  PageSchedule(PagingPolicy policy, PagerQueue queue, long nowNs, Runnable onPageDropped) {
     this.policy = policy;
     this.queue = queue;
-    this.onDropped = onDropped;
-    nextHeartbeatNs = nowNs;
+    this.onPageDropped = onPageDropped;
+    nextHeartbeatAtNs = nowNs;
   }
 
   /**
    * Returns the paged alarms whose end has not yet been reported, so that they can be saved and
-   * passed to {@link #resume} after a restart. Their texts, positions and call signs are omitted.
+   * passed to {@link #restoreSavedAlarms} after a restart. Their texts, positions and call signs
+   * are omitted.
    */
-  List<Unfinished> unfinished() {
+  List<Unfinished> pagedAlarmsNotReportedAsEnded() {
     return Stream.concat(
-            queue.endReports().stream()
+            queue.endOfAlarmMessages().stream()
                 .map(each -> new Unfinished(Objects.requireNonNull(each.alarm()), each.outcome())),
-            trackedById.values().stream()
-                .flatMap(each -> Stream.ofNullable(each.lastPaged))
+            trackedAlarmsById.values().stream()
+                .flatMap(each -> Stream.ofNullable(each.lastPagedAlarm))
                 .map(each -> new Unfinished(each.withoutDetails(), null)))
         .toList();
   }
@@ -136,64 +143,68 @@ final class PageSchedule {
    * Restores the saved alarms after a restart. Alarms that are still sounding are paged again
    * without delay.
    */
-  void resume(List<Unfinished> unfinished, long nowNs, Instant now) {
+  void restoreSavedAlarms(List<Unfinished> unfinished, long nowNs, Instant now) {
     for (Unfinished each : unfinished) {
       AlarmOutcome outcome = each.outcome();
       if (outcome != null) {
-        queue.add(PagerMessage.endReportOf(each.alarm(), outcome, now), nowNs);
+        queue.add(PagerMessage.forEndOfAlarm(each.alarm(), outcome, now), nowNs);
       } else if (policy.kinds().contains(each.alarm().kind())) {
         TrackedAlarm tracked = new TrackedAlarm(each.alarm(), nowNs, nowNs);
-        tracked.lastPaged = each.alarm();
-        tracked.lastPagedNs = nowNs - SUMMARY_PAGE_INTERVAL.toNanos();
-        trackedById.put(each.alarm().id(), tracked);
+        tracked.lastPagedAlarm = each.alarm();
+        tracked.lastPagedAtNs = nowNs - GROUP_SUMMARY_INTERVAL_MIN.toNanos();
+        trackedAlarmsById.put(each.alarm().id(), tracked);
       }
     }
   }
 
   /**
-   * Starts tracking the alarms that are new in a snapshot, and queues an end report for each paged
-   * alarm that has ended.
+   * Updates the schedule from the alarms that are currently sounding. Starts tracking each new
+   * alarm and, for each paged alarm that has stopped sounding, queues a message that reports its
+   * end.
    */
   void update(AlarmSnapshot snapshot, long nowNs, Instant now) {
     Map<String, List<PagedAlarm>> groups =
         snapshot.sounding().stream().collect(Collectors.groupingBy(PagedAlarm::groupId));
-    trackedById.values().forEach(each -> each.inLatestSnapshot = false);
-    groups.forEach((groupId, alarms) -> trackGroup(groupId, alarms, nowNs, now));
-    for (TrackedAlarm each : List.copyOf(trackedById.values())) {
+    trackedAlarmsById.values().forEach(each -> each.inLatestSnapshot = false);
+    groups.forEach((groupId, alarms) -> trackAlarmGroup(groupId, alarms, nowNs, now));
+    for (TrackedAlarm each : List.copyOf(trackedAlarmsById.values())) {
       boolean possiblySounding =
           each.inLatestSnapshot
               || snapshot.incompleteKinds().contains(each.alarm.kind())
               || groups.getOrDefault(each.alarm.groupId(), List.of()).stream()
                   .anyMatch(PagedAlarm::isGroupSummary);
       if (possiblySounding) {
-        each.lastPossiblySoundingNs = nowNs;
+        each.lastPossiblySoundingAtNs = nowNs;
       }
       if (!each.inLatestSnapshot) {
-        boolean timedOut = nowNs - each.lastPossiblySoundingNs >= ABSENCE_TIMEOUT.toNanos();
+        boolean timedOut = nowNs - each.lastPossiblySoundingAtNs >= MISSING_ALARM_TIMEOUT.toNanos();
         snapshot
             .outcomes()
             .apply(each.alarm)
-            .or(() -> Optional.of(AlarmOutcome.OVER).filter(_ -> timedOut))
+            .or(() -> Optional.of(AlarmOutcome.ENDED_FOR_OTHER_REASON).filter(_ -> timedOut))
             .ifPresent(outcome -> handleEndedAlarm(each, outcome, nowNs, now));
       }
     }
-    bucketFullNsByGroupId.values().removeIf(refilledNs -> nowNs - refilledNs >= 0);
+    rateLimitResetAtNsByAlarmGroup.values().removeIf(resetAtNs -> nowNs - resetAtNs >= 0);
   }
 
-  /** Tracks the alarms of one kind and party, either individually or as one summary. */
-  private void trackGroup(String groupId, List<PagedAlarm> alarms, long nowNs, Instant now) {
+  /**
+   * Adds or updates the sounding alarms that have the same kind and come from the same party. If
+   * there are too many to page individually, they are replaced by one summary alarm.
+   */
+  private void trackAlarmGroup(String groupId, List<PagedAlarm> alarms, long nowNs, Instant now) {
     long total = alarms.stream().mapToLong(PagedAlarm::count).sum();
     boolean collapse =
-        total > UNGROUPED_ALARMS_MAX
-            || trackedById.containsKey(groupId)
+        total > INDIVIDUALLY_PAGED_ALARMS_MAX
+            || trackedAlarmsById.containsKey(groupId)
             || alarms.stream().anyMatch(PagedAlarm::isGroupSummary);
     List<PagedAlarm> collapsed = new ArrayList<>();
     long groupSinceNs = nowNs;
     for (PagedAlarm alarm : alarms) {
-      TrackedAlarm known = alarm.isGroupSummary() ? null : trackedById.get(alarm.id());
+      TrackedAlarm known = alarm.isGroupSummary() ? null : trackedAlarmsById.get(alarm.id());
       long soundingSinceNs =
           known != null ? known.soundingSinceNs : nowNs - ageOf(alarm, now).toNanos();
-      if (!collapse || (known != null && known.lastPaged != null)) {
+      if (!collapse || (known != null && known.lastPagedAlarm != null)) {
         trackAlarm(alarm, soundingSinceNs, nowNs);
       } else {
         collapsed.add(alarm);
@@ -201,10 +212,10 @@ final class PageSchedule {
       }
     }
     if (!collapsed.isEmpty()) {
-      trackedById
+      trackedAlarmsById
           .values()
           .removeIf(each ->
-              each.lastPaged == null
+              each.lastPagedAlarm == null
                   && !each.alarm.isGroupSummary()
                   && each.alarm.groupId().equals(groupId));
       PagedAlarm newest = collapsed.stream().max(OLDEST_FIRST).orElseThrow();
@@ -225,7 +236,7 @@ final class PageSchedule {
 
   private void trackAlarm(PagedAlarm alarm, long soundingSinceNs, long nowNs) {
     TrackedAlarm tracked =
-        trackedById.computeIfAbsent(
+        trackedAlarmsById.computeIfAbsent(
             alarm.id(), _ -> new TrackedAlarm(alarm, soundingSinceNs, nowNs));
     PagedAlarm previous = tracked.alarm;
     tracked.needsNewPage |=
@@ -239,36 +250,37 @@ final class PageSchedule {
 
   private void handleEndedAlarm(
       TrackedAlarm tracked, AlarmOutcome outcome, long nowNs, Instant now) {
-    trackedById.remove(tracked.alarm.id());
+    trackedAlarmsById.remove(tracked.alarm.id());
     boolean acknowledged = outcome.cause() == AlarmOutcome.Cause.ACKNOWLEDGED;
     if (acknowledged) {
-      // An acknowledgement resets the rate limit. Another party cannot use this to evade the limit,
-      // because only this party's officers can acknowledge.
-      bucketFullNsByGroupId.remove(tracked.alarm.groupId());
+      // Acknowledging an alarm resets the rate limit on pages for its group. The party that causes
+      // the alarms cannot use this to evade the limit, because only this node's officers can
+      // acknowledge them.
+      rateLimitResetAtNsByAlarmGroup.remove(tracked.alarm.groupId());
     }
-    PagedAlarm paged = tracked.lastPaged;
+    PagedAlarm paged = tracked.lastPagedAlarm;
     if (paged != null) {
-      queue.add(PagerMessage.endReportOf(paged.withoutDetails(), outcome, now), nowNs);
+      queue.add(PagerMessage.forEndOfAlarm(paged.withoutDetails(), outcome, now), nowNs);
     } else if (!acknowledged && policy.pagingDelayOf(tracked.alarm.kind()).isZero()) {
-      onDropped.run();
+      onPageDropped.run();
     }
   }
 
   /** Queues the pages that have become due. */
   void queueDuePages(long nowNs, Instant now) {
     List<TrackedAlarm> newestFirst =
-        trackedById.values().stream()
+        trackedAlarmsById.values().stream()
             .filter(each -> each.inLatestSnapshot)
             .sorted(Comparator.comparing(each -> each.alarm, OLDEST_FIRST.reversed()))
             .toList();
     for (TrackedAlarm each : newestFirst) {
       if (each.needsNewPage
           && isReadyForNewPage(each, nowNs)
-          && tryAcquirePageToken(each.alarm, nowNs)) {
+          && tryAcquireRateLimitToken(each.alarm, nowNs)) {
         queuePage(each, EventType.ALARM_RAISED, nowNs, now);
       } else if (queue.hasUnsentMessage(each.alarm.id())) {
         // The repeat interval starts only when the receiver has accepted the page.
-        each.lastPagedNs = each.alarm.isGroupSummary() ? each.lastPagedNs : nowNs;
+        each.lastPagedAtNs = each.alarm.isGroupSummary() ? each.lastPagedAtNs : nowNs;
       } else if (isRepetitionDue(each, nowNs)) {
         queuePage(each, EventType.ALARM_REPEATED, nowNs, now);
       }
@@ -276,48 +288,49 @@ final class PageSchedule {
   }
 
   private boolean isReadyForNewPage(TrackedAlarm tracked, long nowNs) {
-    return tracked.lastPaged == null
+    return tracked.lastPagedAlarm == null
         ? nowNs - tracked.soundingSinceNs >= policy.pagingDelayOf(tracked.alarm.kind()).toNanos()
         : !tracked.alarm.isGroupSummary()
-            || nowNs - tracked.lastPagedNs >= SUMMARY_PAGE_INTERVAL.toNanos();
+            || nowNs - tracked.lastPagedAtNs >= GROUP_SUMMARY_INTERVAL_MIN.toNanos();
   }
 
   private boolean isRepetitionDue(TrackedAlarm tracked, long nowNs) {
-    TrackedAlarm summary = trackedById.get(tracked.alarm.groupId());
+    TrackedAlarm summary = trackedAlarmsById.get(tracked.alarm.groupId());
     boolean repeatedBySummary =
-        !tracked.alarm.isGroupSummary() && summary != null && summary.lastPaged != null;
-    return tracked.lastPaged != null
+        !tracked.alarm.isGroupSummary() && summary != null && summary.lastPagedAlarm != null;
+    return tracked.lastPagedAlarm != null
         && !repeatedBySummary
-        && nowNs - tracked.lastPagedNs >= policy.repeat().toNanos();
+        && nowNs - tracked.lastPagedAtNs >= policy.repeat().toNanos();
   }
 
   /**
    * Takes one token from the rate limiter for the alarm's kind and party. Returns false if no token
    * is available.
    */
-  private boolean tryAcquirePageToken(PagedAlarm alarm, long nowNs) {
-    long intervalNs = SUSTAINED_PAGE_INTERVAL.toNanos();
-    long debtNs = Math.max(0, bucketFullNsByGroupId.getOrDefault(alarm.groupId(), nowNs) - nowNs);
+  private boolean tryAcquireRateLimitToken(PagedAlarm alarm, long nowNs) {
+    long intervalNs = RATE_LIMITED_PAGE_INTERVAL.toNanos();
+    long debtNs =
+        Math.max(0, rateLimitResetAtNsByAlarmGroup.getOrDefault(alarm.groupId(), nowNs) - nowNs);
     if (debtNs > (PAGE_BURST_MAX - 1) * intervalNs) {
       return false;
     }
-    bucketFullNsByGroupId.put(alarm.groupId(), nowNs + debtNs + intervalNs);
+    rateLimitResetAtNsByAlarmGroup.put(alarm.groupId(), nowNs + debtNs + intervalNs);
     return true;
   }
 
   private void queuePage(TrackedAlarm tracked, EventType type, long nowNs, Instant now) {
     queue.add(PagerMessage.of(type, now, tracked.alarm), nowNs);
-    tracked.lastPaged = tracked.alarm;
-    tracked.lastPagedNs = nowNs;
+    tracked.lastPagedAlarm = tracked.alarm;
+    tracked.lastPagedAtNs = nowNs;
     tracked.needsNewPage = false;
   }
 
   /** Queues a heartbeat if one is due. It replaces any earlier heartbeat that is still unsent. */
   void queueDueHeartbeat(long nowNs, Instant now) {
     Duration interval = policy.heartbeat();
-    if (interval != null && nowNs - nextHeartbeatNs >= 0) {
+    if (interval != null && nowNs - nextHeartbeatAtNs >= 0) {
       queue.add(PagerMessage.of(EventType.HEARTBEAT, now, null), nowNs);
-      nextHeartbeatNs = nowNs + interval.toNanos();
+      nextHeartbeatAtNs = nowNs + interval.toNanos();
     }
   }
 }

@@ -39,7 +39,9 @@ record PagedAlarm(
     details = List.copyOf(details);
   }
 
-  /** A circumstance that changes the title of an alarm. */
+  /**
+   * A special case of an alarm, such as an unverified sender, that changes the title of its page.
+   */
   enum Variant {
     PLAIN,
     /** The alarm is for a message whose signature could not be verified as that of its sender. */

@@ -13,17 +13,26 @@ enum PagedKind {
   CALL,
   /** An area proximity warning for an aircraft. */
   PROXIMITY,
-  /** Another party's flight that has left its declared volumes. */
+  /** An alarm that another party's flight has left the airspace that was declared for it. */
   OFF_PLAN,
   /** A conflict between declared flights. */
   CONFLICT,
-  /** Another party's suspension of the line, or of a part of it. */
+  /**
+   * An alarm that another party has suspended the line (the coordination between the parties),
+   * wholly or in part.
+   */
   SUSPENSION,
-  /** A message that asks for an answer by a deadline, such as a question or a line check. */
+  /**
+   * A message that asks for an answer by a deadline, such as a question or a line check (a test of
+   * communication between the parties).
+   */
   QUESTION,
   /** A node warning that raises an alarm, for example because another party cannot be reached. */
   FAULT,
-  /** Any other item on the to-do list that sounds an alarm, such as an offer or a refusal. */
+  /**
+   * Any other item on the officers' to-do list that sounds an alarm, such as an offer from another
+   * party or a refused request.
+   */
   OTHER;
 
   /** Returns the name that the settings file and JSON messages use for this kind of alarm. */

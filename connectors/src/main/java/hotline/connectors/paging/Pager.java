@@ -32,33 +32,33 @@ import org.slf4j.LoggerFactory;
 final class Pager implements Connector {
   private static final Logger LOG = LoggerFactory.getLogger(Pager.class);
 
-  /** How often the alarms are read if the node reports no change. */
-  private static final Duration IDLE_READ_INTERVAL = Duration.ofSeconds(1);
+  /** How often the pager polls the node's alarms while the node signals no change of its state. */
+  private static final Duration IDLE_ALARM_POLL_INTERVAL = Duration.ofSeconds(1);
 
-  // The pause between two reads of the alarms is this multiple of the last read's duration, clamped
-  // to the following limits. This prevents the pager from occupying a core on a busy node.
-  private static final int PAUSE_TO_READ_TIME_RATIO = 4;
-  private static final long PAUSE_MIN_NS = Duration.ofMillis(50).toNanos();
-  private static final long PAUSE_MAX_NS = Duration.ofMillis(400).toNanos();
+  // After each poll of the alarms, the pager pauses for a multiple of the time that the poll took,
+  // within a minimum and a maximum. This prevents the pager from occupying a core on a busy node.
+  private static final int POLL_PAUSE_TO_POLL_DURATION_RATIO = 4;
+  private static final long ALARM_POLL_PAUSE_MIN_NS = Duration.ofMillis(50).toNanos();
+  private static final long ALARM_POLL_PAUSE_MAX_NS = Duration.ofMillis(400).toNanos();
 
-  private static final long WAIT_WHILE_IDLE_MS = 200;
-  private static final long WAIT_WHILE_SENDING_MS = 20;
-  private static final Duration PROBE_INTERVAL = Duration.ofMinutes(5);
-  private static final Duration UNREACHABLE_PROBE_INTERVAL = Duration.ofSeconds(15);
+  private static final long AWAIT_CHANGE_TIMEOUT_WHILE_IDLE_MS = 200;
+  private static final long AWAIT_CHANGE_TIMEOUT_WHILE_SENDING_MS = 20;
+  private static final Duration CONNECTION_PROBE_INTERVAL = Duration.ofMinutes(5);
+  private static final Duration PROBE_INTERVAL_WHILE_UNREACHABLE = Duration.ofSeconds(15);
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
 
   private final ConnectorHost host;
   private final ConnectorHealth health;
   private final PagerChannel channel;
-  private final String destination;
-  private final Thread watcherThread;
+  private final String receiverHostAndPort;
+  private final Thread alarmWatcherThread;
   private final CountDownLatch closed = new CountDownLatch(1);
 
   /**
    * The actions that apply the results of finished delivery attempts and probes. The watcher thread
    * runs them.
    */
-  private final Queue<Runnable> pendingResults = new ConcurrentLinkedQueue<>();
+  private final Queue<Runnable> pendingResultHandlers = new ConcurrentLinkedQueue<>();
 
   /**
    * Whether the receiver has rejected a message, and has accepted none since. Connection probes are
@@ -67,13 +67,14 @@ final class Pager implements Connector {
    */
   private volatile boolean receiverRejectsMessages;
 
-  // Only the watcher thread uses the following fields, except that close() closes stateFile.
+  // Only the thread that watches the alarms uses the following fields, except that close() closes
+  // stateFile.
   private final AlarmReader alarmReader;
   private final PagerQueue queue;
   private final PageSchedule schedule;
   private final PagerStateFile stateFile;
-  private long nextProbeNs;
-  private boolean probeInProgress;
+  private long nextConnectionProbeAtNs;
+  private boolean connectionProbeInProgress;
   private boolean internalFailureReported;
 
   Pager(PagerSettings.Parsed settings, ConnectorContext context) {
@@ -92,7 +93,7 @@ final class Pager implements Connector {
                     settings.details(),
                     host.publicUrl().get().orElse(null),
                     host.clock()));
-    destination = settings.destination();
+    receiverHostAndPort = settings.destination();
     TodoAlarmReader todoReader =
         new TodoAlarmReader(
             new TodoAlarmReader.NodeAccess(
@@ -108,8 +109,8 @@ final class Pager implements Connector {
     queue = new PagerQueue(nanoTime(), health::recordDropped);
     schedule = new PageSchedule(settings.policy(), queue, nanoTime(), health::recordDropped);
     stateFile = new PagerStateFile(context.stateFile());
-    nextProbeNs = nanoTime();
-    watcherThread =
+    nextConnectionProbeAtNs = nanoTime();
+    alarmWatcherThread =
         Thread.ofPlatform().daemon().name("pager " + context.name()).unstarted(this::run);
   }
 
@@ -119,42 +120,47 @@ final class Pager implements Connector {
 
   @Override
   public void start() {
-    watcherThread.start();
+    alarmWatcherThread.start();
   }
 
   private void run() {
-    schedule.resume(stateFile.read(), nanoTime(), host.clock().instant());
+    schedule.restoreSavedAlarms(stateFile.read(), nanoTime(), host.clock().instant());
     long readChanges = -1;
     long readNs = nanoTime();
     long pauseNs = 0;
     try {
       while (!closed.await(pauseNs, TimeUnit.NANOSECONDS)) {
         long waitMs =
-            queue.hasMessagesInFlight() || probeInProgress
-                ? WAIT_WHILE_SENDING_MS
-                : WAIT_WHILE_IDLE_MS;
+            queue.hasMessagesInFlight() || connectionProbeInProgress
+                ? AWAIT_CHANGE_TIMEOUT_WHILE_SENDING_MS
+                : AWAIT_CHANGE_TIMEOUT_WHILE_IDLE_MS;
         long changes = host.api().awaitChange(readChanges, waitMs);
         long startNs = nanoTime();
-        boolean read = changes != readChanges || startNs - readNs >= IDLE_READ_INTERVAL.toNanos();
-        runIteration(read);
+        boolean read =
+            changes != readChanges || startNs - readNs >= IDLE_ALARM_POLL_INTERVAL.toNanos();
+        updateScheduleAndSendDueMessages(read);
         pauseNs = 0;
         if (read) {
           readChanges = changes;
           readNs = startNs;
           long elapsedNs = nanoTime() - startNs;
-          pauseNs = Math.clamp(elapsedNs * PAUSE_TO_READ_TIME_RATIO, PAUSE_MIN_NS, PAUSE_MAX_NS);
+          pauseNs =
+              Math.clamp(
+              elapsedNs * POLL_PAUSE_TO_POLL_DURATION_RATIO,
+              ALARM_POLL_PAUSE_MIN_NS,
+              ALARM_POLL_PAUSE_MAX_NS);
         }
       }
-      applyResults();
-      stateFile.save(schedule.unfinished());
+      runPendingResultHandlers();
+      stateFile.save(schedule.pagedAlarmsNotReportedAsEnded());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private void runIteration(boolean readAlarms) {
+  private void updateScheduleAndSendDueMessages(boolean readAlarms) {
     try {
-      applyResults();
+      runPendingResultHandlers();
       Instant now = host.clock().instant();
       if (readAlarms) {
         schedule.update(alarmReader.read(), nanoTime(), now);
@@ -166,12 +172,12 @@ final class Pager implements Connector {
         schedule.queueDueHeartbeat(nanoTime(), now);
       }
       queue.takeDue(nanoTime()).forEach(this::startSending);
-      stateFile.save(schedule.unfinished());
+      stateFile.save(schedule.pagedAlarmsNotReportedAsEnded());
       if (alarmReader.hasQueryFailed()) {
         reportInternalFailure();
       } else {
         internalFailureReported = false;
-        startProbeIfDue();
+        startConnectionProbeIfDue();
       }
     } catch (RuntimeException | Error e) {
       if (!internalFailureReported) {
@@ -186,19 +192,21 @@ final class Pager implements Connector {
       health.recordFailure(Sentence.of("paging.problem.internal"));
     }
     internalFailureReported = true;
-    nextProbeNs = nanoTime();
+    nextConnectionProbeAtNs = nanoTime();
   }
 
-  private void applyResults() {
-    for (Runnable result = pendingResults.poll(); result != null; result = pendingResults.poll()) {
+  private void runPendingResultHandlers() {
+    for (Runnable result = pendingResultHandlers.poll();
+        result != null;
+        result = pendingResultHandlers.poll()) {
       result.run();
     }
   }
 
   private void startSending(PagerMessage message) {
     runInBackground(() -> {
-      DeliveryFailure failure = runAttempt(() -> channel.send(message));
-      pendingResults.add(() -> {
+      DeliveryFailure failure = runAndCatchDeliveryFailure(() -> channel.send(message));
+      pendingResultHandlers.add(() -> {
         queue.complete(message, failure, nanoTime());
         updateReceiverRejectsMessages(failure);
         if (failure == null) {
@@ -209,7 +217,7 @@ final class Pager implements Connector {
         } else if (closed.getCount() > 0) {
           health.recordFailure(failure.problem());
         }
-        scheduleProbe(failure);
+        scheduleConnectionProbe(failure);
       });
     });
   }
@@ -219,24 +227,24 @@ final class Pager implements Connector {
         failure != null && (receiverRejectsMessages || failure.reason() != Reason.UNREACHABLE);
   }
 
-  private void startProbeIfDue() {
-    if (probeInProgress
+  private void startConnectionProbeIfDue() {
+    if (connectionProbeInProgress
         || receiverRejectsMessages
         || queue.hasMessagesInFlight()
-        || nanoTime() - nextProbeNs < 0) {
+        || nanoTime() - nextConnectionProbeAtNs < 0) {
       return;
     }
-    probeInProgress = true;
+    connectionProbeInProgress = true;
     runInBackground(() -> {
-      DeliveryFailure failure = runAttempt(channel::probe);
-      pendingResults.add(() -> {
-        probeInProgress = false;
+      DeliveryFailure failure = runAndCatchDeliveryFailure(channel::probe);
+      pendingResultHandlers.add(() -> {
+        connectionProbeInProgress = false;
         if (failure != null) {
           health.recordFailure(failure.problem());
         } else if (!receiverRejectsMessages && !internalFailureReported) {
           health.recordContact();
         }
-        scheduleProbe(failure);
+        scheduleConnectionProbe(failure);
       });
     });
   }
@@ -245,10 +253,12 @@ final class Pager implements Connector {
    * Schedules the next connection probe. Only an unreachable receiver is probed again soon, because
    * repeating a rejected login could lock the account.
    */
-  private void scheduleProbe(@Nullable DeliveryFailure failure) {
+  private void scheduleConnectionProbe(@Nullable DeliveryFailure failure) {
     boolean unreachable = failure != null && failure.reason() == Reason.UNREACHABLE;
-    nextProbeNs =
-        nanoTime() + (unreachable ? UNREACHABLE_PROBE_INTERVAL : PROBE_INTERVAL).toNanos();
+    nextConnectionProbeAtNs =
+        nanoTime()
+            + (unreachable ? PROBE_INTERVAL_WHILE_UNREACHABLE : CONNECTION_PROBE_INTERVAL)
+                .toNanos();
   }
 
   /**
@@ -256,7 +266,7 @@ final class Pager implements Connector {
    * long time for a carrier thread when all cores are busy.
    */
   private void runInBackground(Runnable task) {
-    Thread.ofPlatform().daemon().name(watcherThread.getName() + " task").start(task);
+    Thread.ofPlatform().daemon().name(alarmWatcherThread.getName() + " task").start(task);
   }
 
   private interface Attempt {
@@ -264,7 +274,7 @@ final class Pager implements Connector {
   }
 
   /** Runs a delivery attempt or a probe. Returns the failure, or null if it succeeded. */
-  private static @Nullable DeliveryFailure runAttempt(Attempt attempt) {
+  private static @Nullable DeliveryFailure runAndCatchDeliveryFailure(Attempt attempt) {
     try {
       attempt.run();
       return null;
@@ -284,23 +294,23 @@ final class Pager implements Connector {
   public Sentence sendTestMessage() throws ConnectorException {
     PagerMessage message =
         PagerMessage.of(PagerMessage.EventType.TEST, host.clock().instant(), null);
-    DeliveryFailure failure = runAttempt(() -> channel.send(message));
+    DeliveryFailure failure = runAndCatchDeliveryFailure(() -> channel.send(message));
     updateReceiverRejectsMessages(failure);
-    pendingResults.add(() -> {
+    pendingResultHandlers.add(() -> {
       internalFailureReported = false;
-      scheduleProbe(failure);
+      scheduleConnectionProbe(failure);
     });
     if (failure != null) {
       throw new ConnectorException(failure.problem());
     }
-    return Sentence.of("paging.test.sent", destination);
+    return Sentence.of("paging.test.sent", receiverHostAndPort);
   }
 
   @Override
   public void close() {
     closed.countDown();
     try {
-      var _ = watcherThread.join(CLOSE_TIMEOUT);
+      var _ = alarmWatcherThread.join(CLOSE_TIMEOUT);
       stateFile.close(CLOSE_TIMEOUT);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -37,7 +37,7 @@ record PagerMessage(
   }
 
   /** Creates the message that reports the end of an alarm. */
-  static PagerMessage endReportOf(PagedAlarm alarm, AlarmOutcome outcome, Instant now) {
+  static PagerMessage forEndOfAlarm(PagedAlarm alarm, AlarmOutcome outcome, Instant now) {
     boolean acknowledged = outcome.cause() == AlarmOutcome.Cause.ACKNOWLEDGED;
     return new PagerMessage(
         newId(),

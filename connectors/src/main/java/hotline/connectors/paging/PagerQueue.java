@@ -16,9 +16,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The queue holds one message for each alarm, and a newer message replaces the older one. A page
  * is therefore never retried after its alarm has ended. Messages about one alarm are never in
- * flight together, so they arrive in order. Pages for a STOP or DISTRESS are counted separately
- * from other messages when concurrent attempts are limited, so they never wait for other messages
- * to time out.
+ * flight together, so they arrive in order. Pages for a STOP or DISTRESS have their own limit on
+ * concurrent delivery attempts, so they never wait for other messages to time out.
  *
  * <p>This class is not thread-safe.
  */
@@ -27,67 +26,69 @@ final class PagerQueue {
    * The maximum number of queued messages that report the end of an alarm. The number of pages is
    * limited by {@link PageSchedule}.
    */
-  static final int END_REPORTS_MAX = 100;
+  static final int END_OF_ALARM_MESSAGES_MAX = 100;
 
-  private static final Duration END_REPORT_LIFETIME = Duration.ofHours(1);
+  private static final Duration END_OF_ALARM_MESSAGE_LIFETIME = Duration.ofHours(1);
   private static final int PAGE_RETRY_DELAY_MAX_S = 8;
-  private static final int END_REPORT_RETRY_DELAY_MAX_S = 30;
-  private static final int STOP_PAGES_IN_FLIGHT_MAX = 4;
+  private static final int END_OF_ALARM_RETRY_DELAY_MAX_S = 30;
+  private static final int STOP_OR_DISTRESS_PAGES_IN_FLIGHT_MAX = 4;
   private static final int OTHER_MESSAGES_IN_FLIGHT_MAX = 4;
 
   private static final class QueuedMessage {
     final PagerMessage message;
-    final long queuedNs;
-    long dueNs;
+    final long queuedAtNs;
+    long nextAttemptAtNs;
     int failedAttempts;
-    boolean partlyAccepted;
+    boolean acceptedForSomeRecipients;
 
     QueuedMessage(PagerMessage message, long nowNs) {
       this.message = message;
-      queuedNs = nowNs;
-      dueNs = nowNs;
+      queuedAtNs = nowNs;
+      nextAttemptAtNs = nowNs;
     }
   }
 
-  private final Map<String, QueuedMessage> waitingByKey = new LinkedHashMap<>();
-  private final Map<String, PagerMessage> inFlightByKey = new HashMap<>();
-  private final Runnable onDropped;
-  private long pausedUntilNs;
+  private final Map<String, QueuedMessage> queuedMessagesByKey = new LinkedHashMap<>();
+  private final Map<String, PagerMessage> inFlightMessagesByKey = new HashMap<>();
+  private final Runnable onMessageDropped;
+  private long sendingPausedUntilNs;
 
-  /** Creates a queue that runs {@code onDropped} for each message that it discards unsent. */
-  PagerQueue(long nowNs, Runnable onDropped) {
-    pausedUntilNs = nowNs;
-    this.onDropped = onDropped;
+  /**
+   * Creates a queue that runs {@code onMessageDropped} for each message that it discards unsent.
+   */
+  PagerQueue(long nowNs, Runnable onMessageDropped) {
+    sendingPausedUntilNs = nowNs;
+    this.onMessageDropped = onMessageDropped;
   }
 
   void add(PagerMessage message, long nowNs) {
-    QueuedMessage replaced = waitingByKey.remove(message.queueKey());
-    waitingByKey.put(message.queueKey(), new QueuedMessage(message, nowNs));
+    QueuedMessage replaced = queuedMessagesByKey.remove(message.queueKey());
+    queuedMessagesByKey.put(message.queueKey(), new QueuedMessage(message, nowNs));
     if (replaced != null
         && replaced.message.type() == EventType.ALARM_RAISED
         && replaced.failedAttempts > 0
         && !message.isPage()) {
-      onDropped.run();
+      onMessageDropped.run();
     }
-    List<PagerMessage> reports = endReports();
-    if (reports.size() > END_REPORTS_MAX) {
-      drop(reports.getFirst());
+    List<PagerMessage> endMessages = endOfAlarmMessages();
+    if (endMessages.size() > END_OF_ALARM_MESSAGES_MAX) {
+      drop(endMessages.getFirst());
     }
   }
 
   /** Returns whether a message with the given key is queued, and has not reached any recipient. */
   boolean hasUnsentMessage(String queueKey) {
-    QueuedMessage waiting = waitingByKey.get(queueKey);
-    return waiting != null && !waiting.partlyAccepted;
+    QueuedMessage waiting = queuedMessagesByKey.get(queueKey);
+    return waiting != null && !waiting.acceptedForSomeRecipients;
   }
 
   boolean hasMessagesInFlight() {
-    return !inFlightByKey.isEmpty();
+    return !inFlightMessagesByKey.isEmpty();
   }
 
   /** Returns the queued messages that report the end of an alarm, oldest first. */
-  List<PagerMessage> endReports() {
-    return waitingByKey.values().stream()
+  List<PagerMessage> endOfAlarmMessages() {
+    return queuedMessagesByKey.values().stream()
         .map(each -> each.message)
         .filter(each -> each.outcome() != null)
         .toList();
@@ -99,9 +100,10 @@ final class PagerQueue {
    */
   List<PagerMessage> takeDue(long nowNs) {
     List<QueuedMessage> due =
-        waitingByKey.values().stream()
-            .filter(each -> nowNs - each.dueNs >= 0)
-            .filter(each -> nowNs - pausedUntilNs >= 0 || isFirstAttemptOfStop(each))
+        queuedMessagesByKey.values().stream()
+            .filter(each -> nowNs - each.nextAttemptAtNs >= 0)
+            .filter(each ->
+                nowNs - sendingPausedUntilNs >= 0 || isFirstAttemptOfStopOrDistressPage(each))
             .sorted(
                 Comparator.comparingInt(PagerQueue::priorityOf)
                     .thenComparingInt(each -> each.failedAttempts))
@@ -109,20 +111,20 @@ final class PagerQueue {
     List<PagerMessage> taken = new ArrayList<>();
     for (QueuedMessage each : due) {
       if (isBelowInFlightLimit(each.message)
-          && inFlightByKey.putIfAbsent(each.message.queueKey(), each.message) == null) {
+          && inFlightMessagesByKey.putIfAbsent(each.message.queueKey(), each.message) == null) {
         taken.add(each.message);
       }
     }
     return taken;
   }
 
-  private static boolean isFirstAttemptOfStop(QueuedMessage waiting) {
-    return isStopPage(waiting.message)
+  private static boolean isFirstAttemptOfStopOrDistressPage(QueuedMessage waiting) {
+    return isStopOrDistressPage(waiting.message)
         && waiting.message.type() == EventType.ALARM_RAISED
         && waiting.failedAttempts == 0;
   }
 
-  private static boolean isStopPage(PagerMessage message) {
+  private static boolean isStopOrDistressPage(PagerMessage message) {
     PagedAlarm alarm = message.alarm();
     return alarm != null && message.isPage() && alarm.kind().isStopOrDistress();
   }
@@ -132,39 +134,43 @@ final class PagerQueue {
   }
 
   private boolean isBelowInFlightLimit(PagerMessage message) {
-    boolean stop = isStopPage(message);
-    long similar = inFlightByKey.values().stream().filter(each -> isStopPage(each) == stop).count();
-    return similar < (stop ? STOP_PAGES_IN_FLIGHT_MAX : OTHER_MESSAGES_IN_FLIGHT_MAX);
+    boolean stop = isStopOrDistressPage(message);
+    long similar =
+        inFlightMessagesByKey.values().stream()
+        .filter(each -> isStopOrDistressPage(each) == stop)
+        .count();
+    return similar < (stop ? STOP_OR_DISTRESS_PAGES_IN_FLIGHT_MAX : OTHER_MESSAGES_IN_FLIGHT_MAX);
   }
 
   /**
    * Records the result of a delivery attempt; {@code failure} is null if the message was accepted.
    */
   void complete(PagerMessage message, @Nullable DeliveryFailure failure, long nowNs) {
-    inFlightByKey.remove(message.queueKey());
-    if (failure != null && nowNs + failure.retryAfter().toNanos() - pausedUntilNs > 0) {
-      pausedUntilNs = nowNs + failure.retryAfter().toNanos();
+    inFlightMessagesByKey.remove(message.queueKey());
+    if (failure != null && nowNs + failure.retryAfter().toNanos() - sendingPausedUntilNs > 0) {
+      sendingPausedUntilNs = nowNs + failure.retryAfter().toNanos();
     }
-    QueuedMessage waiting = waitingByKey.get(message.queueKey());
+    QueuedMessage waiting = queuedMessagesByKey.get(message.queueKey());
     if (waiting == null || !waiting.message.equals(message)) {
       return;
     }
-    boolean isReport = message.outcome() != null;
+    boolean isEndOfAlarm = message.outcome() != null;
     if (failure == null) {
-      waitingByKey.remove(message.queueKey());
+      queuedMessagesByKey.remove(message.queueKey());
     } else if (failure.reason() == DeliveryFailure.Reason.GONE
-        || (isReport && nowNs - waiting.queuedNs > END_REPORT_LIFETIME.toNanos())) {
+        || (isEndOfAlarm && nowNs - waiting.queuedAtNs > END_OF_ALARM_MESSAGE_LIFETIME.toNanos())) {
       drop(message);
     } else {
-      waiting.partlyAccepted |= failure.reason() == DeliveryFailure.Reason.PARTLY_ACCEPTED;
-      int delayMaxS = isReport ? END_REPORT_RETRY_DELAY_MAX_S : PAGE_RETRY_DELAY_MAX_S;
+      waiting.acceptedForSomeRecipients |=
+          failure.reason() == DeliveryFailure.Reason.PARTLY_ACCEPTED;
+      int delayMaxS = isEndOfAlarm ? END_OF_ALARM_RETRY_DELAY_MAX_S : PAGE_RETRY_DELAY_MAX_S;
       int delayS = Math.min(delayMaxS, 1 << Math.min(waiting.failedAttempts++, 5));
-      waiting.dueNs = nowNs + Duration.ofSeconds(delayS).toNanos();
+      waiting.nextAttemptAtNs = nowNs + Duration.ofSeconds(delayS).toNanos();
     }
   }
 
   private void drop(PagerMessage message) {
-    waitingByKey.remove(message.queueKey());
-    onDropped.run();
+    queuedMessagesByKey.remove(message.queueKey());
+    onMessageDropped.run();
   }
 }

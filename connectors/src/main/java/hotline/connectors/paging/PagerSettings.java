@@ -7,7 +7,7 @@ import hotline.connectors.spi.SettingsTable;
 import hotline.text.Languages;
 import java.util.List;
 
-/** Parses the settings of the four kinds of paging connector. */
+/** Parses the settings of the paging connectors: webhook, mail, ntfy and Alertmanager. */
 public final class PagerSettings {
   private PagerSettings() {}
 
@@ -34,7 +34,7 @@ public final class PagerSettings {
     return withCommonSettings(
         table,
         WebhookChannel.Settings.parse(table),
-        PagingPolicy.parse(table, null, PagingPolicy.parseHeartbeat(table)));
+        PagingPolicy.parse(table, null, PagingPolicy.parseHeartbeatInterval(table)));
   }
 
   public static ConnectorSettings mail(SettingsTable table) {
@@ -48,7 +48,7 @@ public final class PagerSettings {
   }
 
   public static ConnectorSettings alertmanager(SettingsTable table) {
-    var heartbeat = PagingPolicy.parseHeartbeat(table);
+    var heartbeat = PagingPolicy.parseHeartbeatInterval(table);
     return withCommonSettings(
         table,
         AlertmanagerChannel.Settings.parse(table, heartbeat),

@@ -14,9 +14,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Persists the paged alarms whose end has not yet been reported to the receiver. If the file is
- * lost, the receiver misses only those end reports, because alarms that are still sounding are read
- * from the node again. Paging therefore never waits for a write of the file, and continues if the
- * write fails.
+ * lost, the only consequence is that the receiver is not notified when those alarms end, because
+ * alarms that are still sounding are read from the node again. Paging therefore never waits for a
+ * write of the file, and continues if the write fails.
  *
  * <p>This class is not thread-safe.
  */
@@ -45,7 +45,7 @@ final class PagerStateFile {
           Thread.ofPlatform().daemon().name("pager state").factory(),
           new ThreadPoolExecutor.DiscardOldestPolicy());
 
-  private List<Unfinished> lastSaved = List.of();
+  private List<Unfinished> lastSavedAlarms = List.of();
   private volatile boolean lastWriteFailed;
 
   PagerStateFile(Path path) {
@@ -55,13 +55,13 @@ final class PagerStateFile {
   /** Returns the file's contents, or an empty list if it is missing or damaged. */
   List<Unfinished> read() {
     try {
-      lastSaved = file.read().map(Stored::unfinished).orElse(List.of());
+      lastSavedAlarms = file.read().map(Stored::unfinished).orElse(List.of());
     } catch (IOException e) {
       LOG.atWarn()
           .setCause(e)
           .log("the pager's state file cannot be read, so earlier alarms get no end report");
     }
-    return lastSaved;
+    return lastSavedAlarms;
   }
 
   /**
@@ -69,8 +69,8 @@ final class PagerStateFile {
    * were last saved.
    */
   void save(List<Unfinished> unfinished) {
-    if (!unfinished.equals(lastSaved)) {
-      lastSaved = unfinished;
+    if (!unfinished.equals(lastSavedAlarms)) {
+      lastSavedAlarms = unfinished;
       writeExecutor.execute(() -> write(unfinished));
     }
   }

@@ -32,7 +32,7 @@ record PagerText(
     boolean withDetails,
     @Nullable URI publicUrl,
     InstantSource clock) {
-  private static final int DETAIL_CODE_POINTS_MAX = 300;
+  private static final int ALARM_DETAIL_CODE_POINTS_MAX = 300;
 
   /** Matches line breaks, control characters, and characters that change the text's direction. */
   private static final Pattern UNSAFE_CHARACTERS =
@@ -69,10 +69,10 @@ record PagerText(
               case ALARM_ENDED -> Sentence.of("paging.ended", describeAlarm(alarm));
               case ALARM_RAISED, HEARTBEAT, TEST -> describeAlarm(alarm);
             };
-    return toSingleLine(modePrefix(message) + language.format(title));
+    return toSingleLine(exerciseOrTestPrefix(message) + language.format(title));
   }
 
-  private String modePrefix(PagerMessage message) {
+  private String exerciseOrTestPrefix(PagerMessage message) {
     LineMode mode = modeOf(message);
     return mode == LineMode.LIVE
         ? ""
@@ -94,8 +94,8 @@ record PagerText(
           case FAULT -> Sentence.of("paging.alarm.fault");
           case OTHER -> Sentence.of("paging.alarm.other");
         };
-    // A group of alarms can contain both ordinary WARNINGs and WARNINGs that lift a STOP, so the
-    // title of a group's summary does not mention lifting.
+    // A WARNING that lifts (cancels) a STOP normally has its own title. A summary of several
+    // WARNINGs uses the ordinary title, because it may also include WARNINGs that lift nothing.
     Sentence subject =
         switch (alarm.variant()) {
           case PLAIN -> plain;
@@ -124,7 +124,8 @@ record PagerText(
               : describeOutcome(outcome, message));
       details(message).forEach(each -> lines.add(Sentence.of("paging.body.detail", each)));
     }
-    return modePrefix(message) + String.join("\n", lines.stream().map(language::format).toList());
+    return exerciseOrTestPrefix(message)
+        + String.join("\n", lines.stream().map(language::format).toList());
   }
 
   private static Sentence describeOutcome(AlarmOutcome outcome, PagerMessage message) {
@@ -149,7 +150,7 @@ record PagerText(
     PagedAlarm alarm = message.alarm();
     return alarm == null || !withDetails
         ? List.of()
-        : alarm.details().stream().map(each -> truncateDetail(toSingleLine(each))).toList();
+        : alarm.details().stream().map(each -> truncateAlarmDetail(toSingleLine(each))).toList();
   }
 
   /**
@@ -166,9 +167,9 @@ record PagerText(
     return UNSAFE_CHARACTERS.matcher(text).replaceAll(" ").strip();
   }
 
-  private static String truncateDetail(String text) {
-    return text.codePointCount(0, text.length()) <= DETAIL_CODE_POINTS_MAX
+  private static String truncateAlarmDetail(String text) {
+    return text.codePointCount(0, text.length()) <= ALARM_DETAIL_CODE_POINTS_MAX
         ? text
-        : text.substring(0, text.offsetByCodePoints(0, DETAIL_CODE_POINTS_MAX)) + "…";
+        : text.substring(0, text.offsetByCodePoints(0, ALARM_DETAIL_CODE_POINTS_MAX)) + "…";
   }
 }

@@ -51,7 +51,7 @@ record PagingPolicy(
         heartbeat);
   }
 
-  static @Nullable Duration parseHeartbeat(SettingsTable table) {
+  static @Nullable Duration parseHeartbeatInterval(SettingsTable table) {
     return table.duration("heartbeat", ONE_SECOND, Duration.ofHours(1)).orElse(null);
   }
 

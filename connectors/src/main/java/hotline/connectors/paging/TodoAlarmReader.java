@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the alarms that exist only on the console's to-do list, such as conflicts and suspensions.
- * Building that list is slow on a busy line and can block while it waits for access to the node's
- * record. It is therefore built in the background, and {@link #soundingAlarms} answers from the
- * latest result, so that building the list never delays paging for a STOP.
+ * Building that list is slow on a busy node, and can block while it waits for access to the node's
+ * record (its signed log). It is therefore built in the background, and {@link #soundingAlarms}
+ * answers from the latest result, so that building the list never delays paging for a STOP.
  *
  * <p>This class is not thread-safe.
  */
@@ -40,19 +40,19 @@ final class TodoAlarmReader {
   /** How long building the to-do list may take before the reader reports a failure. */
   static final Duration READ_TIMEOUT = Duration.ofMinutes(1);
 
-  // The pause between two reads of the to-do list is this multiple of the last read's duration,
-  // clamped to the following limits.
-  private static final int PAUSE_TO_READ_TIME_RATIO = 20;
-  private static final long PAUSE_MIN_NS = Duration.ofMillis(500).toNanos();
-  private static final long PAUSE_MAX_NS = Duration.ofSeconds(10).toNanos();
+  // After each poll of the to-do list, the reader pauses for a multiple of the time that the poll
+  // took, within a minimum and a maximum.
+  private static final int POLL_PAUSE_TO_POLL_DURATION_RATIO = 20;
+  private static final long POLL_PAUSE_MIN_NS = Duration.ofMillis(500).toNanos();
+  private static final long POLL_PAUSE_MAX_NS = Duration.ofSeconds(10).toNanos();
 
-  private static final int REMEMBERED_KEYS_MAX = 10_000;
+  private static final int REMEMBERED_TODO_KEYS_MAX = 10_000;
 
   /**
    * The parts of the node that a {@link TodoAlarmReader} uses.
    *
    * @param list provides the to-do list's items that raise an alarm
-   * @param recordIsOpen returns whether the node's record can currently be read
+   * @param recordIsOpen returns whether the node's record (its signed log) can currently be read
    * @param clock the wall clock
    * @param nanoTime the monotonic clock
    */
@@ -62,44 +62,45 @@ final class TodoAlarmReader {
   /**
    * The alarms that one read of the to-do list has found.
    *
-   * @param isComplete false if the record was closed, in which case items can be missing
+   * @param isComplete false if the node's record (its signed log) was unavailable during the read,
+   *     in which case alarms can be missing
    */
   private record ReadResult(Map<String, PagedAlarm> alarmsByKey, boolean isComplete, long endNs) {}
 
   private final NodeAccess node;
   private final Executor backgroundExecutor;
-  private final LineMode mode;
+  private final LineMode nodeMode;
   private final String languageCode;
-  private final boolean withDetails;
+  private final boolean includeItemDescriptions;
 
   /**
    * Maps recent alarm ids to the keys of their to-do items. The keys are retained so that an
    * acknowledgement can still be found after its item has been removed from the to-do list.
    */
-  private final SequencedMap<String, String> keysByAlarmId = new LinkedHashMap<>();
+  private final SequencedMap<String, String> todoKeysByAlarmId = new LinkedHashMap<>();
 
   private ReadResult latestResult = new ReadResult(Map.of(), false, 0);
   private @Nullable Throwable lastReadFailure;
   private @Nullable CompletableFuture<ReadResult> pendingRead;
 
   /**
-   * The start time of the read in progress or, if none is in progress, the time at which the next
-   * read is due.
+   * The monotonic time at which the current read of the to-do list started or, if none is in
+   * progress, the time at which the next read is due.
    */
-  private long startNs;
+  private long currentOrNextReadAtNs;
 
   TodoAlarmReader(
       NodeAccess node,
       Executor backgroundExecutor,
-      LineMode mode,
+      LineMode nodeMode,
       String languageCode,
-      boolean withDetails) {
+      boolean includeItemDescriptions) {
     this.node = node;
     this.backgroundExecutor = backgroundExecutor;
-    this.mode = mode;
+    this.nodeMode = nodeMode;
     this.languageCode = languageCode;
-    this.withDetails = withDetails;
-    startNs = node.nanoTime().getAsLong();
+    this.includeItemDescriptions = includeItemDescriptions;
+    currentOrNextReadAtNs = node.nanoTime().getAsLong();
   }
 
   /**
@@ -110,19 +111,19 @@ final class TodoAlarmReader {
    */
   List<PagedAlarm> soundingAlarms() {
     long nowNs = node.nanoTime().getAsLong();
-    if (pendingRead == null && nowNs - startNs >= 0) {
-      startNs = nowNs;
+    if (pendingRead == null && nowNs - currentOrNextReadAtNs >= 0) {
+      currentOrNextReadAtNs = nowNs;
       Map<String, PagedAlarm> previousAlarmsByKey = latestResult.alarmsByKey();
       pendingRead =
           CompletableFuture.supplyAsync(
               () -> readTodoList(previousAlarmsByKey), backgroundExecutor);
     }
     if (pendingRead != null && pendingRead.isDone()) {
-      applyResult(pendingRead, nowNs);
+      applyReadResult(pendingRead, nowNs);
       pendingRead = null;
     }
     if (lastReadFailure != null
-        || (pendingRead != null && nowNs - startNs > READ_TIMEOUT.toNanos())) {
+        || (pendingRead != null && nowNs - currentOrNextReadAtNs > READ_TIMEOUT.toNanos())) {
       throw new IllegalStateException("the to-do list cannot be read", lastReadFailure);
     }
     return latestResult.alarmsByKey().entrySet().stream()
@@ -132,10 +133,10 @@ final class TodoAlarmReader {
   }
 
   /**
-   * Returns whether the last read was complete, so that an alarm that is missing from {@link
-   * #soundingAlarms} has certainly ended.
+   * Returns whether the last read of the to-do list found all of its items. If so, an alarm that is
+   * missing from {@link #soundingAlarms} has certainly ended.
    */
-  boolean isComplete() {
+  boolean wasLastReadComplete() {
     return latestResult.isComplete();
   }
 
@@ -144,26 +145,29 @@ final class TodoAlarmReader {
    * of alarms, returns the acknowledgement of the group's newest alarm.
    */
   Optional<AlarmOutcome> findOutcome(PagedAlarm alarm) {
-    return Optional.ofNullable(keysByAlarmId.get(alarm.source()))
+    return Optional.ofNullable(todoKeysByAlarmId.get(alarm.source()))
         .flatMap(node.list()::findAcknowledgement)
         .map(each -> AlarmOutcome.acknowledged(each.officer(), each.at()));
   }
 
-  private void applyResult(CompletableFuture<ReadResult> finished, long nowNs) {
+  private void applyReadResult(CompletableFuture<ReadResult> finished, long nowNs) {
     if (finished.isCompletedExceptionally()) {
       lastReadFailure = finished.exceptionNow();
-      startNs = nowNs + PAUSE_MIN_NS;
+      currentOrNextReadAtNs = nowNs + POLL_PAUSE_MIN_NS;
       return;
     }
     lastReadFailure = null;
     latestResult = finished.resultNow();
-    long elapsedNs = latestResult.endNs() - startNs;
-    startNs =
+    long elapsedNs = latestResult.endNs() - currentOrNextReadAtNs;
+    currentOrNextReadAtNs =
         latestResult.endNs()
-            + Math.clamp(elapsedNs * PAUSE_TO_READ_TIME_RATIO, PAUSE_MIN_NS, PAUSE_MAX_NS);
-    latestResult.alarmsByKey().forEach((key, alarm) -> keysByAlarmId.putLast(alarm.id(), key));
-    while (keysByAlarmId.size() > REMEMBERED_KEYS_MAX) {
-      keysByAlarmId.pollFirstEntry();
+            + Math.clamp(
+                elapsedNs * POLL_PAUSE_TO_POLL_DURATION_RATIO,
+                POLL_PAUSE_MIN_NS,
+                POLL_PAUSE_MAX_NS);
+    latestResult.alarmsByKey().forEach((key, alarm) -> todoKeysByAlarmId.putLast(alarm.id(), key));
+    while (todoKeysByAlarmId.size() > REMEMBERED_TODO_KEYS_MAX) {
+      todoKeysByAlarmId.pollFirstEntry();
     }
   }
 
@@ -199,8 +203,9 @@ final class TodoAlarmReader {
         kind.externalName()
             + "-"
             + UUID.nameUUIDFromBytes(item.key().getBytes(StandardCharsets.UTF_8));
-    List<String> details = withDetails ? List.of(item.description().get()) : List.of();
+    List<String> details = includeItemDescriptions ? List.of(item.description().get()) : List.of();
     return new PagedAlarm(
-        id, id, kind, PagedAlarm.Variant.PLAIN, item.party(), mode, now, now, "/todo", 1, details);
+        id, id, kind, PagedAlarm.Variant.PLAIN, item.party(), nodeMode, now, now, "/todo",
+        1, details);
   }
 }

@@ -47,13 +47,13 @@ final class WebhookChannel extends JsonPostChannel {
 
     private static Optional<Secret> parseSecret(SettingsTable table, String key) {
       Optional<Secret> secret = table.secret(key);
-      if (secret.isPresent() && !isValid(secret.get())) {
+      if (secret.isPresent() && !isValidSigningSecret(secret.get())) {
         throw SettingsTable.invalid(key, INVALID_SECRET_HINT);
       }
       return secret;
     }
 
-    private static boolean isValid(Secret secret) {
+    private static boolean isValidSigningSecret(Secret secret) {
       try {
         int length = secret.value().startsWith(SECRET_PREFIX) ? decodeHmacKey(secret).length : 0;
         return length >= 24 && length <= 64;

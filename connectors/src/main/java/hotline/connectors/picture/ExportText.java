@@ -15,14 +15,14 @@ import java.util.Locale;
  * in English.
  */
 public final class ExportText {
-  private static final DateTimeFormatter TIME_OF_DAY =
+  private static final DateTimeFormatter TIME_OF_DAY_FORMAT =
       DateTimeFormatter.ofPattern("HH:mm'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
   private ExportText() {}
 
   /**
-   * Prefixes a text with {@code EXERCISE} or {@code TEST}, if the line is in that mode. In live
-   * mode, returns the text unchanged.
+   * Prefixes a text with {@code EXERCISE} or {@code TEST}, if that is the given operating mode. In
+   * live mode, returns the text unchanged.
    */
   public static String withModePrefix(LineMode mode, String text) {
     return mode == LineMode.LIVE ? text : mode.name() + " " + text;
@@ -30,7 +30,7 @@ public final class ExportText {
 
   /** Formats a time of day, such as {@code 10:05Z}. */
   public static String formatTimeOfDay(Instant instant) {
-    return TIME_OF_DAY.format(instant);
+    return TIME_OF_DAY_FORMAT.format(instant);
   }
 
   /** Formats an instant to the second, such as {@code 2027-03-04T10:05:00Z}. */

@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 import org.locationtech.jts.geom.Geometry;
 
 /**
- * A flight, conflict, zone or time marker on an exported map. Its texts may come from another
- * party, so every writer must escape them.
+ * An object on an exported map: a flight, a conflict, a zone, or the marker that shows the time of
+ * the export. Its texts may come from another party, so every writer must escape them.
  *
  * @param id an identifier that is the same in every export; it is also a valid XML name
  * @param name the label, which begins with {@code EXERCISE} or {@code TEST} unless the mode is live

@@ -17,8 +17,9 @@ import org.locationtech.jts.geom.Envelope;
 import org.locationtech.jts.geom.Geometry;
 
 /**
- * Creates the features of an export from the views of the API. A feature contains data derived from
- * an exact volume only if the given {@link Precision} allows it.
+ * Converts the flights, conflicts and zones from the node's API into features for an exported map.
+ * A feature contains data derived from a flight's exact airspace volumes only if the given {@link
+ * Precision} allows it.
  *
  * <p>This class is thread-safe.
  */
@@ -29,10 +30,10 @@ public final class MapFeatures {
    * A cache of the area that each list of S2 cells covers. These areas are slow to compute and
    * rarely change.
    */
-  private final Map<List<String>, Geometry> areasByCells = new ConcurrentHashMap<>();
+  private final Map<List<String>, Geometry> cachedAreasByS2Cells = new ConcurrentHashMap<>();
 
   /**
-   * Returns the features of one flight: its approximate area, its exact volumes, or both. For
+   * Returns the map features of one flight: its approximate area, its exact volumes, or both. For
    * another party's flight, the approximate area is always included, because that party may have
    * disclosed only some of the exact volumes.
    *
@@ -46,9 +47,9 @@ public final class MapFeatures {
     LineMode mode = notice.mode() == LineMode.LIVE ? lineMode : notice.mode();
     List<MapFeature> features = new ArrayList<>();
     if (!notice.own() || volumes.isEmpty()) {
-      features.add(flightFeature(notice, null, mode));
+      features.add(createFlightFeature(notice, null, mode));
     }
-    volumes.forEach(volume -> features.add(flightFeature(notice, volume, mode)));
+    volumes.forEach(volume -> features.add(createFlightFeature(notice, volume, mode)));
     return features;
   }
 
@@ -61,7 +62,7 @@ public final class MapFeatures {
         || notice.state() == NoticeStatus.CONTINGENT;
   }
 
-  private MapFeature flightFeature(
+  private MapFeature createFlightFeature(
       FlightViews.Notice notice, FlightViews.@Nullable Volume volume, LineMode mode) {
     FlightViews.Band band = volume == null ? notice.band() : volume.band();
     String floor = ExportText.formatHeight(band.datum(), band.floor());
@@ -89,7 +90,7 @@ public final class MapFeatures {
         ExportText.withModePrefix(mode, name),
         mode,
         volume == null
-            ? approximateArea(notice)
+            ? approximateAreaOfFlight(notice)
             : Footprints.ofOutline(volume.outlineLatLngNanodegrees(), volume.radiusMm()),
         volume == null
             ? new MapFeature.Period(notice.start(), notice.end())
@@ -97,15 +98,15 @@ public final class MapFeatures {
         properties);
   }
 
-  private Geometry approximateArea(FlightViews.Notice notice) {
-    if (areasByCells.size() >= CACHED_AREAS_MAX) {
-      areasByCells.clear();
+  private Geometry approximateAreaOfFlight(FlightViews.Notice notice) {
+    if (cachedAreasByS2Cells.size() >= CACHED_AREAS_MAX) {
+      cachedAreasByS2Cells.clear();
     }
-    return areasByCells.computeIfAbsent(notice.cellTokens(), Footprints::ofS2Cells);
+    return cachedAreasByS2Cells.computeIfAbsent(notice.cellTokens(), Footprints::ofS2Cells);
   }
 
   /**
-   * Returns the feature of a conflict between two flights. The conflict's position, heights and
+   * Returns the map feature of a conflict between two flights. The conflict's position, heights and
    * times are derived from exact volumes. If they are unknown, or {@code precision} does not allow
    * them to be revealed, the feature is the overlap of the flights' approximate areas.
    */
@@ -126,8 +127,9 @@ public final class MapFeatures {
     Geometry geometry;
     MapFeature.Period period;
     if (place == null) {
-      Geometry overlap = Footprints.intersection(approximateArea(own), approximateArea(other));
-      geometry = overlap.isEmpty() ? approximateArea(own) : overlap;
+      Geometry overlap =
+          Footprints.intersection(approximateAreaOfFlight(own), approximateAreaOfFlight(other));
+      geometry = overlap.isEmpty() ? approximateAreaOfFlight(own) : overlap;
       // Sort the start and end times of both flights, and use the second and third. If the flights
       // overlap in time, this period is the overlap. Otherwise, it is the gap between them, which
       // is a conflict if it is shorter than the separation minimum.
@@ -168,9 +170,9 @@ public final class MapFeatures {
   }
 
   /**
-   * Returns a marker with the given label at the north-west corner of the features. A map viewer
-   * continues to show old data while the node is unreachable, so the marker lets the user see when
-   * the data was exported.
+   * Returns a map marker whose label shows the time of the export. The marker is placed at the
+   * north-west corner of the given features. A map viewer continues to show old data while the node
+   * is unreachable, so the marker lets the user see when the data was exported.
    */
   public static MapFeature timeMarker(String label, LineMode mode, List<MapFeature> features) {
     Envelope all = new Envelope();

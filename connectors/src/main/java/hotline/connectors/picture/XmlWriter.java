@@ -13,9 +13,9 @@ import javax.xml.stream.XMLStreamWriter;
  * <p>This class is not thread-safe.
  */
 public final class XmlWriter {
-  private static final String DECLARATION = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n";
+  private static final String XML_DECLARATION = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n";
 
-  private final StringWriter output = new StringWriter().append(DECLARATION);
+  private final StringWriter output = new StringWriter().append(XML_DECLARATION);
   private final XMLStreamWriter xml;
 
   @FunctionalInterface

@@ -24,32 +24,32 @@ public final class ConnectorHealth {
   /** How long after its last success a connector is still shown as working. */
   public static final Duration LAST_SUCCESS_AGE_MAX = Duration.ofMinutes(10);
 
-  private static final Duration START_TIMEOUT = Duration.ofMinutes(1);
+  private static final Duration FIRST_CONTACT_TIMEOUT = Duration.ofMinutes(1);
   private static final Logger LOG = LoggerFactory.getLogger(ConnectorHealth.class);
 
   private final String name;
   private final ConnectorHost host;
-  private final long startedNs;
+  private final long startedAtNs;
 
   // The following fields are guarded by this object's lock.
-  private @Nullable Long lastContactNs;
+  private @Nullable Long lastContactAtNs;
   private @Nullable Instant lastSentAt;
   private @Nullable Sentence currentProblem;
-  private @Nullable Sentence activityText;
-  private long sentCount;
-  private long failedCount;
-  private long droppedCount;
+  private @Nullable Sentence sentDataSummary;
+  private long sentMessageCount;
+  private long failedAttemptCount;
+  private long droppedMessageCount;
 
   public ConnectorHealth(String name, ConnectorHost host) {
     this.name = name;
     this.host = host;
-    startedNs = host.nanoTime().getAsLong();
+    startedAtNs = host.nanoTime().getAsLong();
   }
 
   /** Records that the destination has accepted a message, and clears any problem. */
   public void recordSent() {
     synchronized (this) {
-      sentCount++;
+      sentMessageCount++;
       lastSentAt = host.clock().instant();
     }
     recordContact();
@@ -61,9 +61,9 @@ public final class ConnectorHealth {
     boolean first;
     synchronized (this) {
       recovered = currentProblem != null;
-      first = lastContactNs == null;
+      first = lastContactAtNs == null;
       currentProblem = null;
-      lastContactNs = host.nanoTime().getAsLong();
+      lastContactAtNs = host.nanoTime().getAsLong();
     }
     if (recovered) {
       LOG.atInfo().addKeyValue("connector", name).log("the connector works again");
@@ -74,12 +74,13 @@ public final class ConnectorHealth {
   }
 
   /**
-   * Records a failed attempt. The problem is displayed and logged, so it must not contain a secret.
+   * Records a failed attempt to reach the connector's destination. The problem is displayed and
+   * logged, so it must not contain a secret.
    */
   public void recordFailure(Sentence newProblem) {
     boolean changed;
     synchronized (this) {
-      failedCount++;
+      failedAttemptCount++;
       changed = !newProblem.equals(currentProblem);
       currentProblem = newProblem;
     }
@@ -94,7 +95,7 @@ public final class ConnectorHealth {
 
   /** Records that a message was discarded before the destination accepted it. */
   public synchronized void recordDropped() {
-    droppedCount++;
+    droppedMessageCount++;
   }
 
   /**
@@ -104,8 +105,8 @@ public final class ConnectorHealth {
   public void recordActivity(@Nullable Sentence newActivity) {
     boolean changed;
     synchronized (this) {
-      changed = !Objects.equals(newActivity, activityText);
-      activityText = newActivity;
+      changed = !Objects.equals(newActivity, sentDataSummary);
+      sentDataSummary = newActivity;
     }
     if (changed) {
       host.onChange().run();
@@ -115,10 +116,10 @@ public final class ConnectorHealth {
   /** Returns the connector's current status. */
   public synchronized ConnectorStatus status(String kind, String destination) {
     long nowNs = host.nanoTime().getAsLong();
-    Duration age = lastContactNs == null ? null : Duration.ofNanos(nowNs - lastContactNs);
+    Duration age = lastContactAtNs == null ? null : Duration.ofNanos(nowNs - lastContactAtNs);
     boolean silent =
         age == null
-            ? nowNs - startedNs > START_TIMEOUT.toNanos()
+            ? nowNs - startedAtNs > FIRST_CONTACT_TIMEOUT.toNanos()
             : age.compareTo(LAST_SUCCESS_AGE_MAX) > 0;
     Sentence shown =
         currentProblem == null && silent ? Sentence.of("connector.problem.silent") : currentProblem;
@@ -135,9 +136,9 @@ public final class ConnectorHealth {
         shown,
         ageMs,
         lastSentAt,
-        sentCount,
-        failedCount,
-        droppedCount,
-        activityText);
+        sentMessageCount,
+        failedAttemptCount,
+        droppedMessageCount,
+        sentDataSummary);
   }
 }

@@ -27,7 +27,7 @@ public final class SettingsTable {
 
   private final Map<String, Object> values;
   private final Path dataFolder;
-  private final Set<String> knownKeys = new TreeSet<>();
+  private final Set<String> supportedKeys = new TreeSet<>();
 
   /** Creates a table whose file names are relative to {@code dataFolder}. */
   public SettingsTable(Map<String, Object> values, Path dataFolder) {
@@ -41,7 +41,7 @@ public final class SettingsTable {
   }
 
   private <T> Optional<T> typedValue(String key, Class<T> type, String remedy) {
-    knownKeys.add(key);
+    supportedKeys.add(key);
     Object value = values.get(key);
     if (value != null && !type.isInstance(value)) {
       throw invalid(key, remedy);
@@ -149,8 +149,8 @@ public final class SettingsTable {
   /** Throws an exception if the table contains a key that the connector's parser has not read. */
   public void requireNoOtherKeys() {
     for (String key : values.keySet()) {
-      if (!knownKeys.contains(key)) {
-        throw invalid(key, "no such setting; there are " + String.join(", ", knownKeys));
+      if (!supportedKeys.contains(key)) {
+        throw invalid(key, "no such setting; there are " + String.join(", ", supportedKeys));
       }
     }
   }

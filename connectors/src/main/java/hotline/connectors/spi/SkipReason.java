@@ -2,17 +2,20 @@ package hotline.connectors.spi;
 
 /** The reason why input from the TAK server did not become a track. */
 public enum SkipReason {
-  /** The input is not an event, or the event is not well-formed or lacks a required value. */
+  /**
+   * The input from the TAK server is not a well-formed XML {@code <event>} element, or lacks a
+   * required attribute.
+   */
   MALFORMED,
-  /** The event is larger than 1 MiB, or never ends. */
+  /** The XML of an event from the TAK server exceeded 1 MiB before its closing tag was received. */
   TOO_LONG,
-  /** The aircraft has no valid position. */
+  /** The event describes an aircraft, but has no valid latitude and longitude. */
   NO_PLACE,
   /** The event describes something other than an aircraft, such as a person or a drawing. */
   NOT_AIR_TRACK,
   /** The event had already expired when it arrived, according to its {@code stale} attribute. */
   EXPIRED,
-  /** A Hotline node sent the event, so it is ignored. */
+  /** The event from the TAK server is ignored because a Hotline node originally sent it. */
   OWN_EVENT,
   /** The track belongs to an exercise or a simulation, and this node is in live mode. */
   NO_AIRCRAFT;

@@ -13,8 +13,8 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Stores one record as JSON in a file that only its owner can read. A write is atomic, and durable
- * when it returns. Callers must not write concurrently.
+ * Stores one Java record as JSON in a file that only its owner can read. A write is atomic, and
+ * durable when it returns. Callers must not write concurrently.
  *
  * @param <T> the type of the record
  */
@@ -30,7 +30,7 @@ public final class StateFile<T extends Record> {
   }
 
   /**
-   * Returns the stored record, or empty if the file does not exist.
+   * Returns the value that is stored in the file, or empty if the file does not exist.
    *
    * @throws IOException if the file is unreadable or damaged
    */

@@ -21,22 +21,25 @@ import org.locationtech.jts.geom.Point;
  * <p>This class is immutable.
  */
 final class CotEvents {
-  /** The prefix of every uid that a node generates. It lets a node ignore Hotline's own events. */
+  /**
+   * The prefix of the uid (unique identifier) of the events that Hotline generates. A node uses it
+   * to recognise and ignore such events when the TAK server relays them.
+   */
   static final String UID_PREFIX = "hotline.";
 
   /** How long a CoT event remains valid unless it is sent again. */
-  static final Duration LIFETIME = Duration.ofMinutes(5);
+  static final Duration EVENT_LIFETIME = Duration.ofMinutes(5);
 
-  private static final String UNKNOWN_VALUE = "9999999";
-  private static final String SHAPE_TYPE = "u-d-f";
-  private static final String SENDER_TYPE = "a-f-G";
+  private static final String UNKNOWN_NUMBER_PLACEHOLDER = "9999999";
+  private static final String POLYGON_COT_TYPE = "u-d-f";
+  private static final String SENDER_COT_TYPE = "a-f-G";
   private static final String ALL_CHAT_ROOMS = "All Chat Rooms";
   private static final DateTimeFormatter TIME_FORMAT =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'", Locale.ROOT)
           .withZone(ZoneOffset.UTC);
 
   private final String senderUid;
-  private final String callsign;
+  private final String senderCallsign;
   private final Position defaultPosition;
 
   /**
@@ -46,7 +49,7 @@ final class CotEvents {
    */
   CotEvents(String party, Position defaultPosition) {
     this.senderUid = UID_PREFIX + party;
-    this.callsign = "HOTLINE " + party;
+    this.senderCallsign = "HOTLINE " + party;
     this.defaultPosition = defaultPosition;
   }
 
@@ -56,14 +59,14 @@ final class CotEvents {
   }
 
   byte[] encodeShape(TakItem.Shape shape, Instant now) {
-    Instant renewBy = now.plus(LIFETIME);
+    Instant renewBy = now.plus(EVENT_LIFETIME);
     Instant stale =
         shape.end().isAfter(now) && shape.end().isBefore(renewBy) ? shape.end() : renewBy;
     Point centre = shape.outline().getInteriorPoint();
     XmlWriter xml =
         beginEvent(
             shape.identity().uid(),
-            SHAPE_TYPE,
+            POLYGON_COT_TYPE,
             shape.identity().mode(),
             Position.ofDegrees(centre.getY(), centre.getX()),
             now,
@@ -91,7 +94,7 @@ final class CotEvents {
    */
   byte[] encodeShapeRemoval(TakItem.Identity shape, Instant now) {
     return beginEvent(shape.uid() + ".delete", "t-x-d-d", shape.mode(), defaultPosition, now)
-        .empty("link", "uid", shape.uid(), "type", SHAPE_TYPE, "relation", "none")
+        .empty("link", "uid", shape.uid(), "type", POLYGON_COT_TYPE, "relation", "none")
         .empty("__forcedelete")
         .finish();
   }
@@ -100,14 +103,14 @@ final class CotEvents {
     TakItem.Identity identity = emergency.identity();
     Position position = Objects.requireNonNullElse(emergency.position(), defaultPosition);
     return beginEvent(identity.uid(), "b-a-o-tbl", identity.mode(), position, now)
-        .empty("link", "uid", senderUid, "type", SENDER_TYPE, "relation", "p-p")
+        .empty("link", "uid", senderUid, "type", SENDER_COT_TYPE, "relation", "p-p")
         .empty("contact", "callsign", identity.title())
         .element("emergency", identity.title(), "type", "911 Alert")
         .element("remarks", emergency.remarks())
         .finish();
   }
 
-  byte[] encodeCancellation(TakItem.Identity emergency, Instant now) {
+  byte[] encodeEmergencyCancellation(TakItem.Identity emergency, Instant now) {
     return beginEvent(emergency.uid(), "b-a-o-can", emergency.mode(), defaultPosition, now)
         .element("emergency", emergency.title(), "cancel", "true")
         .finish();
@@ -130,14 +133,14 @@ final class CotEvents {
             "chatroom",
             ALL_CHAT_ROOMS,
             "senderCallsign",
-            callsign,
+            senderCallsign,
             "messageId",
             id,
             "groupOwner",
             "false")
         .empty("chatgrp", "id", ALL_CHAT_ROOMS, "uid0", senderUid, "uid1", ALL_CHAT_ROOMS)
         .end()
-        .empty("link", "uid", senderUid, "type", SENDER_TYPE, "relation", "p-p")
+        .empty("link", "uid", senderUid, "type", SENDER_COT_TYPE, "relation", "p-p")
         .element(
             "remarks",
             text,
@@ -156,10 +159,13 @@ final class CotEvents {
 
   private static XmlWriter beginEvent(
       String uid, String type, LineMode mode, Position position, Instant now) {
-    return beginEvent(uid, type, mode, position, now, now.plus(LIFETIME));
+    return beginEvent(uid, type, mode, position, now, now.plus(EVENT_LIFETIME));
   }
 
-  /** Starts an event, and returns the writer with the {@code detail} element open. */
+  /**
+   * Starts the XML of a Cursor on Target event, and returns the writer with the {@code detail}
+   * element open.
+   */
   private static XmlWriter beginEvent(
       String uid, String type, LineMode mode, Position position, Instant now, Instant stale) {
     String opex =
@@ -194,11 +200,11 @@ final class CotEvents {
             "lon",
             ExportText.formatDegrees(position.lngNanodegrees() / 1e9),
             "hae",
-            UNKNOWN_VALUE,
+            UNKNOWN_NUMBER_PLACEHOLDER,
             "ce",
-            UNKNOWN_VALUE,
+            UNKNOWN_NUMBER_PLACEHOLDER,
             "le",
-            UNKNOWN_VALUE)
+            UNKNOWN_NUMBER_PLACEHOLDER)
         .begin("detail");
   }
 }

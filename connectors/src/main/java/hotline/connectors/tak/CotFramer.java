@@ -16,14 +16,14 @@ import java.util.regex.Pattern;
  */
 final class CotFramer {
   static final int EVENT_BYTES_MAX = 1 << 20;
-  private static final byte[] START_TAG = "<event".getBytes(StandardCharsets.US_ASCII);
-  private static final byte[] END_TAG = "</event".getBytes(StandardCharsets.US_ASCII);
+  private static final byte[] EVENT_START_TAG = "<event".getBytes(StandardCharsets.US_ASCII);
+  private static final byte[] EVENT_END_TAG = "</event".getBytes(StandardCharsets.US_ASCII);
 
   /**
    * Matches what may precede an event: white space, a byte order mark, an XML declaration, other
    * processing instructions and comments.
    */
-  private static final Pattern PREAMBLE =
+  private static final Pattern EVENT_PREAMBLE_PATTERN =
       Pattern.compile("(?:[\\s\\x00\\uFEFF]++|<\\?[^<>]*+>|<!--[^<>]*+>){0,16}+");
 
   private enum State {
@@ -36,7 +36,7 @@ final class CotFramer {
   private final Consumer<String> eventConsumer;
   private final Consumer<SkipReason> skipReasonConsumer;
   private byte[] buffer = new byte[4_096];
-  private int length;
+  private int bufferedByteCount;
   private State state = State.BETWEEN_EVENTS;
 
   CotFramer(Consumer<String> eventConsumer, Consumer<SkipReason> skipReasonConsumer) {
@@ -51,35 +51,38 @@ final class CotFramer {
   }
 
   private void accept(byte next) {
-    if (isWhiteSpace(next) && bufferEndsWith(END_TAG)) {
+    if (isWhiteSpace(next) && bufferEndsWith(EVENT_END_TAG)) {
       return; // XML allows white space between the name of an end tag and its bracket.
     }
-    boolean endsEvent = next == '>' && bufferEndsWith(END_TAG);
-    if ((next == '>' || isWhiteSpace(next)) && bufferEndsWith(START_TAG)) {
+    boolean endsEvent = next == '>' && bufferEndsWith(EVENT_END_TAG);
+    if ((next == '>' || isWhiteSpace(next)) && bufferEndsWith(EVENT_START_TAG)) {
       if (state == State.IN_EVENT
           || (state == State.BETWEEN_EVENTS
-              && !PREAMBLE.matcher(decode(length - START_TAG.length)).matches())) {
+              && !EVENT_PREAMBLE_PATTERN
+                  .matcher(decodeBufferAsUtf8(bufferedByteCount - EVENT_START_TAG.length))
+                  .matches())) {
         skipReasonConsumer.accept(SkipReason.MALFORMED);
       }
-      retainLastBytes(START_TAG.length);
+      retainLastBytes(EVENT_START_TAG.length);
       state = State.IN_EVENT;
-    } else if (length == EVENT_BYTES_MAX) {
+    } else if (bufferedByteCount == EVENT_BYTES_MAX) {
       skipReasonConsumer.accept(SkipReason.TOO_LONG);
-      // Retain the last few bytes, because they may be the beginning of a tag.
-      retainLastBytes(END_TAG.length);
+      // Discard the oversized event except for its last few bytes, which may be the beginning of an
+      // XML tag.
+      retainLastBytes(EVENT_END_TAG.length);
       state = State.DISCARDING;
     }
-    if (length == buffer.length) {
-      buffer = Arrays.copyOf(buffer, 2 * length);
+    if (bufferedByteCount == buffer.length) {
+      buffer = Arrays.copyOf(buffer, 2 * bufferedByteCount);
     }
-    buffer[length++] = next;
+    buffer[bufferedByteCount++] = next;
     if (endsEvent) {
       if (state == State.IN_EVENT) {
-        eventConsumer.accept(decode(length));
+        eventConsumer.accept(decodeBufferAsUtf8(bufferedByteCount));
       } else if (state == State.BETWEEN_EVENTS) {
         skipReasonConsumer.accept(SkipReason.MALFORMED);
       }
-      length = 0;
+      bufferedByteCount = 0;
       state = State.BETWEEN_EVENTS;
     }
   }
@@ -92,17 +95,18 @@ final class CotFramer {
    * Decodes the buffer as UTF-8, replacing invalid bytes, so that an aircraft is not lost because
    * its call sign uses another encoding.
    */
-  private String decode(int count) {
+  private String decodeBufferAsUtf8(int count) {
     return new String(buffer, 0, count, StandardCharsets.UTF_8);
   }
 
   private boolean bufferEndsWith(byte[] tag) {
-    return length >= tag.length
-        && Arrays.equals(buffer, length - tag.length, length, tag, 0, tag.length);
+    return bufferedByteCount >= tag.length
+        && Arrays.equals(
+            buffer, bufferedByteCount - tag.length, bufferedByteCount, tag, 0, tag.length);
   }
 
   private void retainLastBytes(int count) {
-    System.arraycopy(buffer, length - count, buffer, 0, count);
-    length = count;
+    System.arraycopy(buffer, bufferedByteCount - count, buffer, 0, count);
+    bufferedByteCount = count;
   }
 }

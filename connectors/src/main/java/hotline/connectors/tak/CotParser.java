@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class CotParser {
   private static final Pattern AIRCRAFT_TYPE_PATTERN = Pattern.compile("a-.-A(-.*)?");
-  private static final Pattern EXCESS_DECIMALS = Pattern.compile("(\\.\\d{9})\\d+");
-  private static final int VALUE_LENGTH_MAX = 256;
+  private static final Pattern SUB_NANOSECOND_DIGITS_PATTERN = Pattern.compile("(\\.\\d{9})\\d+");
+  private static final int ATTRIBUTE_VALUE_LENGTH_MAX = 256;
 
   /**
    * The magnitude at or above which a number in a CoT event is treated as unknown. Senders write
@@ -34,7 +34,10 @@ final class CotParser {
    */
   private static final double UNKNOWN_VALUE_THRESHOLD = 999_999;
 
-  /** The elements whose attributes are read, by their depth in the event. */
+  /**
+   * The names of the XML elements whose attributes the parser reads, indexed by nesting depth. The
+   * {@code event} element is at depth 0.
+   */
   private static final List<Set<String>> PARSED_ELEMENTS_BY_DEPTH =
       List.of(Set.of("event"), Set.of("point"), Set.of("contact", "track", "__adsb"));
 
@@ -48,18 +51,18 @@ final class CotParser {
   /** A control event that concerns the connection to the server, such as the response to a ping. */
   record Control(boolean answersPing) implements Result {}
 
-  private final XMLInputFactory factory = newInputFactory();
+  private final XMLInputFactory xmlInputFactory = newInputFactory();
 
   /**
    * Returns an XML parser factory that is safe for untrusted input, because it resolves no DTDs or
    * external entities.
    */
   static XMLInputFactory newInputFactory() {
-    XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
-    factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
-    factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
-    factory.setProperty(XMLInputFactory.IS_NAMESPACE_AWARE, false);
-    return factory;
+    XMLInputFactory xmlInputFactory = XMLInputFactory.newDefaultFactory();
+    xmlInputFactory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
+    xmlInputFactory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
+    xmlInputFactory.setProperty(XMLInputFactory.IS_NAMESPACE_AWARE, false);
+    return xmlInputFactory;
   }
 
   /**
@@ -76,10 +79,13 @@ final class CotParser {
     }
   }
 
-  /** Returns the attributes of the known elements, under keys such as {@code point.lat}. */
+  /**
+   * Parses an event's XML, and returns the attributes of the elements that this parser uses, under
+   * keys such as {@code point.lat}.
+   */
   private Map<String, String> readAttributes(String event) throws XMLStreamException {
     Map<String, String> values = new HashMap<>();
-    XMLStreamReader xml = factory.createXMLStreamReader(new StringReader(event));
+    XMLStreamReader xml = xmlInputFactory.createXMLStreamReader(new StringReader(event));
     int depth = 0;
     while (xml.hasNext()) {
       int token = xml.next();
@@ -89,7 +95,7 @@ final class CotParser {
         if (depth < PARSED_ELEMENTS_BY_DEPTH.size()
             && PARSED_ELEMENTS_BY_DEPTH.get(depth).contains(xml.getLocalName())) {
           for (int i = 0; i < xml.getAttributeCount(); i++) {
-            if (xml.getAttributeValue(i).length() <= VALUE_LENGTH_MAX) {
+            if (xml.getAttributeValue(i).length() <= ATTRIBUTE_VALUE_LENGTH_MAX) {
               values.putIfAbsent(
                   xml.getLocalName() + "." + xml.getAttributeLocalName(i),
                   xml.getAttributeValue(i).strip());
@@ -152,7 +158,8 @@ final class CotParser {
   }
 
   private static Instant parseTime(String text) {
-    return OffsetDateTime.parse(EXCESS_DECIMALS.matcher(text).replaceFirst("$1")).toInstant();
+    return OffsetDateTime.parse(SUB_NANOSECOND_DIGITS_PATTERN.matcher(text).replaceFirst("$1"))
+        .toInstant();
   }
 
   /** Parses a number, or returns null if it is absent, unreadable or marked as unknown. */

@@ -34,8 +34,8 @@ final class DataPackage {
   private final Map<String, byte[]> filesByName = new TreeMap<>();
 
   /**
-   * The entries of the package's preference files. The suffix {@code 0}, which some packages append
-   * to each key, is removed.
+   * The entries of the package's preference files. The suffix {@code 0}, which some TAK data
+   * packages append to each key (as in {@code caPassword0}), is removed.
    */
   private final Map<String, String> preferences = new HashMap<>();
 

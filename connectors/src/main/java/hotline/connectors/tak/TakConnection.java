@@ -40,10 +40,10 @@ final class TakConnection {
   private static final int UNANSWERED_PINGS_MAX = 16;
 
   /**
-   * The maximum number of additional pings during a connection test. A response does not identify
-   * its ping, so each response is matched to the oldest unanswered ping. If the server has ignored
-   * an earlier ping, the response to the test's ping is matched to that earlier one, and a further
-   * ping is needed to confirm the test.
+   * The maximum number of additional pings that are sent to confirm that the TAK server has read a
+   * test message. A response does not identify its ping, so each response is matched to the oldest
+   * unanswered ping. If the server has ignored an earlier ping, the matching is off by one, and a
+   * further ping is needed before the test is confirmed.
    */
   private static final int EXTRA_TEST_PINGS_MAX = 3;
 
@@ -83,22 +83,22 @@ final class TakConnection {
   private final TakSettings settings;
   private final Timeouts timeouts;
   private final InstantSource clock;
-  private final LineMode mode;
-  private final CotEvents events;
+  private final LineMode nodeMode;
+  private final CotEvents eventEncoder;
   private final TakOutbox outbox;
-  private final TrackRelay relay;
+  private final TrackRelay trackRelay;
   private final Listener listener;
   private final Socket tcpSocket = new Socket();
   private final CotParser parser = new CotParser();
-  private final CompletableFuture<Sentence> failure = new CompletableFuture<>();
+  private final CompletableFuture<Sentence> failureReasonFuture = new CompletableFuture<>();
   private final AtomicReference<@Nullable TestMessage> pendingTestMessage = new AtomicReference<>();
   private final BlockingQueue<CompletableFuture<Boolean>> unansweredPings =
       new ArrayBlockingQueue<>(UNANSWERED_PINGS_MAX);
   private volatile @Nullable Thread writerThread;
   private volatile boolean established;
-  private volatile long lastEventNs = System.nanoTime();
-  private volatile long lastWriterActivityNs = System.nanoTime();
-  private long lastContactReportNs;
+  private volatile long lastEventReceivedAtNs = System.nanoTime();
+  private volatile long lastWriterActivityAtNs = System.nanoTime();
+  private long listenerLastNotifiedAtNs;
 
   /** A test message, and the future that completes when the server has read it. */
   private record TestMessage(String text, CompletableFuture<Boolean> answered) {}
@@ -107,18 +107,18 @@ final class TakConnection {
       TakSettings settings,
       Timeouts timeouts,
       InstantSource clock,
-      LineMode mode,
-      CotEvents events,
+      LineMode nodeMode,
+      CotEvents eventEncoder,
       TakOutbox outbox,
-      TrackRelay relay,
+      TrackRelay trackRelay,
       Listener listener) {
     this.settings = settings;
     this.timeouts = timeouts;
     this.clock = clock;
-    this.mode = mode;
-    this.events = events;
+    this.nodeMode = nodeMode;
+    this.eventEncoder = eventEncoder;
     this.outbox = outbox;
-    this.relay = relay;
+    this.trackRelay = trackRelay;
     this.listener = listener;
   }
 
@@ -132,7 +132,8 @@ final class TakConnection {
       while (!reader.join(POLL_INTERVAL)) {
         long nowNs = System.nanoTime();
         long silenceNs = timeouts.silence().toNanos();
-        if (nowNs - lastEventNs > silenceNs || nowNs - lastWriterActivityNs > silenceNs) {
+        if (nowNs - lastEventReceivedAtNs > silenceNs
+            || nowNs - lastWriterActivityAtNs > silenceNs) {
           closeWithFailure(Sentence.of("tak.problem.silent"));
         }
       }
@@ -143,16 +144,16 @@ final class TakConnection {
     if (startedWriter != null) {
       startedWriter.join();
     }
-    return failure.join();
+    return failureReasonFuture.join();
   }
 
   boolean isEstablished() {
-    return established && !failure.isDone();
+    return established && !failureReasonFuture.isDone();
   }
 
   /** Returns why the connection has failed. */
   Sentence failureReason() {
-    return failure.getNow(Sentence.of("tak.problem.closed"));
+    return failureReasonFuture.getNow(Sentence.of("tak.problem.closed"));
   }
 
   boolean wasEstablished() {
@@ -160,7 +161,7 @@ final class TakConnection {
   }
 
   /** Wakes the writing thread, so that it sends any due events at once. */
-  void wake() {
+  void wakeWriterThread() {
     Thread current = writerThread;
     if (current != null) {
       LockSupport.unpark(current);
@@ -177,10 +178,10 @@ final class TakConnection {
   CompletableFuture<Boolean> sendTestMessage(String text) {
     TestMessage testMessage = new TestMessage(text, new CompletableFuture<>());
     pendingTestMessage.set(testMessage);
-    wake();
+    wakeWriterThread();
     return testMessage
         .answered()
-        .applyToEither(failure.thenApply(_ -> false), answered -> answered);
+        .applyToEither(failureReasonFuture.thenApply(_ -> false), answered -> answered);
   }
 
   void close() {
@@ -188,13 +189,13 @@ final class TakConnection {
   }
 
   private void closeWithFailure(Sentence reason) {
-    failure.complete(reason);
+    failureReasonFuture.complete(reason);
     try {
       tcpSocket.close();
     } catch (IOException e) {
       LOG.debug("the connection to the TAK server did not close cleanly", e);
     }
-    wake();
+    wakeWriterThread();
   }
 
   @FunctionalInterface
@@ -213,7 +214,8 @@ final class TakConnection {
           } catch (ConnectorException e) {
             closeWithFailure(e.problem());
           } catch (IOException _) {
-            // The connection has been closed. The finally block reports this.
+            // An IOException means that the connection has been closed, which the finally block
+            // reports.
           } catch (RuntimeException | LinkageError e) {
             LOG.atError().setCause(e).log("the connection to the TAK server failed");
             closeWithFailure(Sentence.of("tak.problem.fault"));
@@ -232,7 +234,7 @@ final class TakConnection {
     SSLSocket socket = TakSocket.connect(tcpSocket, settings, clock.instant());
     writerThread = startThread("tak-writer", () -> runWriteLoop(socket.getOutputStream()));
     InputStream in = socket.getInputStream();
-    CotFramer framer = new CotFramer(this::onEvent, relay::reportSkipped);
+    CotFramer framer = new CotFramer(this::onEvent, trackRelay::reportSkipped);
     byte[] chunk = new byte[16_384];
     long secondStartNs = System.nanoTime();
     long bytesInSecond = 0;
@@ -248,13 +250,13 @@ final class TakConnection {
   }
 
   private void onEvent(String event) {
-    CotParser.Result result = parser.parse(event, clock.instant(), mode);
+    CotParser.Result result = parser.parse(event, clock.instant(), nodeMode);
     if (!result.equals(new CotParser.Skipped(SkipReason.MALFORMED))) {
       recordContact();
     }
     switch (result) {
-      case CotParser.Track(AirTrack track) -> relay.reportTrack(track);
-      case CotParser.Skipped(SkipReason reason) -> relay.reportSkipped(reason);
+      case CotParser.Track(AirTrack track) -> trackRelay.reportTrack(track);
+      case CotParser.Skipped(SkipReason reason) -> trackRelay.reportSkipped(reason);
       case CotParser.Control(boolean answersPing) -> {
         CompletableFuture<Boolean> oldest = answersPing ? unansweredPings.poll() : null;
         if (oldest != null) {
@@ -266,15 +268,15 @@ final class TakConnection {
 
   private void recordContact() {
     long nowNs = System.nanoTime();
-    lastEventNs = nowNs;
+    lastEventReceivedAtNs = nowNs;
     boolean first = !established;
     established = true;
     if (first) {
-      relay.reportConnected();
-      wake();
+      trackRelay.reportConnected();
+      wakeWriterThread();
     }
-    if (first || nowNs - lastContactReportNs >= 1_000_000_000L) {
-      lastContactReportNs = nowNs;
+    if (first || nowNs - listenerLastNotifiedAtNs >= 1_000_000_000L) {
+      listenerLastNotifiedAtNs = nowNs;
       listener.onServerResponding();
     }
   }
@@ -283,14 +285,14 @@ final class TakConnection {
     long lastPingNs = sendPing(out, new CompletableFuture<>());
     CompletableFuture<Boolean> testAnswered = CompletableFuture.completedFuture(true);
     int extraPingsLeft = 0;
-    while (!failure.isDone()) {
+    while (!failureReasonFuture.isDone()) {
       long nowNs = System.nanoTime();
-      lastWriterActivityNs = nowNs;
+      lastWriterActivityAtNs = nowNs;
       TestMessage testMessage = pendingTestMessage.getAndSet(null);
       if (testMessage != null) {
         out.write(
-            events.encodeChat(
-                UUID.randomUUID().toString(), testMessage.text(), mode, clock.instant()));
+            eventEncoder.encodeChat(
+                UUID.randomUUID().toString(), testMessage.text(), nodeMode, clock.instant()));
         lastPingNs = sendPing(out, testMessage.answered());
         testAnswered = testMessage.answered();
         extraPingsLeft = EXTRA_TEST_PINGS_MAX;
@@ -299,7 +301,8 @@ final class TakConnection {
           && nowNs - lastPingNs >= EXTRA_TEST_PING_INTERVAL.toNanos()) {
         extraPingsLeft--;
         lastPingNs = sendPing(out, new CompletableFuture<>());
-      } else if (Math.min(nowNs - lastEventNs, nowNs - lastPingNs) >= timeouts.ping().toNanos()) {
+      } else if (Math.min(nowNs - lastEventReceivedAtNs, nowNs - lastPingNs)
+          >= timeouts.ping().toNanos()) {
         lastPingNs = sendPing(out, new CompletableFuture<>());
       }
       Optional<TakOutbox.Batch> batch = outbox.takeNext(clock.instant(), nowNs);
@@ -317,10 +320,10 @@ final class TakConnection {
 
   /** Sends a ping, and returns the time at which it did so. */
   private long sendPing(OutputStream out, CompletableFuture<Boolean> answered) throws IOException {
-    // If the queue is full, the server is not answering pings. No connection test could succeed
-    // anyway, so this ping need not be tracked.
+    // If the queue of unanswered pings is full, the server is not answering pings. No connection
+    // test could succeed anyway, so this ping need not be tracked.
     var _ = unansweredPings.offer(answered);
-    out.write(events.encodePing(mode, clock.instant()));
+    out.write(eventEncoder.encodePing(nodeMode, clock.instant()));
     return System.nanoTime();
   }
 }

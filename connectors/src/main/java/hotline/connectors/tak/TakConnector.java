@@ -39,12 +39,12 @@ import org.slf4j.LoggerFactory;
  */
 final class TakConnector implements Connector {
   private static final Logger LOG = LoggerFactory.getLogger(TakConnector.class);
-  private static final Duration TEST_TIMEOUT = Duration.ofSeconds(8);
+  private static final Duration TEST_MESSAGE_TIMEOUT = Duration.ofSeconds(8);
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
   /**
-   * The longest interval between two queries of the node. Polling is needed because a volume can
-   * expire without the node reporting a change.
+   * The longest interval between two queries of the node. Polling is needed because a flight's
+   * airspace volume can expire without the node reporting a change.
    */
   private static final Duration POLL_INTERVAL_MAX = Duration.ofSeconds(2);
 
@@ -52,7 +52,10 @@ final class TakConnector implements Connector {
   private static final Duration SHAPE_POLL_INTERVAL_MIN = Duration.ofMillis(500);
   private static final int RETRY_BACKOFF_FACTOR_MAX = 8;
 
-  /** The contents of the state file: the items that TAK clients may still be showing. */
+  /**
+   * The contents of the state file: the shapes and emergencies that TAK clients may still be
+   * showing.
+   */
   record Stored(Set<TakItem.Identity> possiblyShown) {
     Stored {
       possiblyShown.forEach(Objects::requireNonNull);
@@ -63,29 +66,29 @@ final class TakConnector implements Connector {
   private final TakConnection.Timeouts timeouts;
   private final ConnectorHost host;
   private final ConnectorHealth health;
-  private final TrackRelay relay;
+  private final TrackRelay trackRelay;
   private final StateFile<Stored> stateFile;
-  private final LineMode mode;
-  private final String party;
-  private final CotEvents events;
-  private final TakPicture picture;
+  private final LineMode nodeMode;
+  private final String ownParty;
+  private final CotEvents eventEncoder;
+  private final TakPicture mapItemSource;
   private final TakOutbox outbox;
   private final CountDownLatch closed = new CountDownLatch(1);
 
   /**
    * The current problems other than connection failures, keyed by the component that reported them.
    */
-  private final Map<String, Sentence> problemsBySource = new ConcurrentHashMap<>();
+  private final Map<String, Sentence> problemsByComponent = new ConcurrentHashMap<>();
 
   /**
-   * The lock that is held while items are written to the state file and passed to the outbox, so
-   * that both happen atomically. It also guards {@link #persistedItems}.
+   * The lock that is held while shapes or emergencies are written to the state file and passed to
+   * the outbox, so that both happen atomically. It also guards {@link #itemsInStateFile}.
    */
-  private final Lock publishLock = new ReentrantLock();
+  private final Lock stateFileAndOutboxLock = new ReentrantLock();
 
-  private Set<TakItem.Identity> persistedItems;
+  private Set<TakItem.Identity> itemsInStateFile;
 
-  /** The current connection, or the one that failed last. It may not have been opened yet. */
+  /** The latest connection to the TAK server. It may be not yet open, open, or already failed. */
   private volatile TakConnection connection;
 
   TakConnector(TakSettings settings, ConnectorContext context, TakConnection.Timeouts timeouts) {
@@ -93,24 +96,25 @@ final class TakConnector implements Connector {
     this.timeouts = timeouts;
     host = context.host();
     health = context.health();
-    relay = host.trackRelays().apply(context.name());
+    trackRelay = host.trackRelays().apply(context.name());
     stateFile = new StateFile<>(context.stateFile(), Stored.class);
     Views.Line line = host.api().line();
-    mode = line.mode();
-    party = line.party();
-    events = new CotEvents(party, settings.position());
-    picture = new TakPicture(host.api(), settings, events);
-    persistedItems = readPersistedItems();
-    outbox = new TakOutbox(events, persistedItems);
+    nodeMode = line.mode();
+    ownParty = line.party();
+    eventEncoder = new CotEvents(ownParty, settings.position());
+    mapItemSource = new TakPicture(host.api(), settings, eventEncoder);
+    itemsInStateFile = readItemsFromStateFile();
+    outbox = new TakOutbox(eventEncoder, itemsInStateFile);
     connection = newConnection();
   }
 
   private TakConnection newConnection() {
     return new TakConnection(
-        settings, timeouts, host.clock(), mode, events, outbox, relay, new HealthListener());
+        settings, timeouts, host.clock(), nodeMode, eventEncoder, outbox, trackRelay,
+        new HealthListener());
   }
 
-  private Set<TakItem.Identity> readPersistedItems() {
+  private Set<TakItem.Identity> readItemsFromStateFile() {
     try {
       return stateFile.read().map(Stored::possiblyShown).orElse(Set.of());
     } catch (IOException e) {
@@ -128,8 +132,8 @@ final class TakConnector implements Connector {
 
   @Override
   public void start() {
-    startThread("tak-emergencies", () -> pollAndPublish(true));
-    startThread("tak-shapes", () -> pollAndPublish(false));
+    startThread("tak-emergencies", () -> pollAndQueueItems(true));
+    startThread("tak-shapes", () -> pollAndQueueItems(false));
     startThread("tak-connection", this::connectRepeatedly);
   }
 
@@ -154,7 +158,7 @@ final class TakConnector implements Connector {
     return closed.getCount() == 0;
   }
 
-  private void pollAndPublish(boolean emergencies) throws InterruptedException {
+  private void pollAndQueueItems(boolean emergencies) throws InterruptedException {
     String source = emergencies ? "emergencies" : "shapes";
     long seenChanges = -1;
     Duration interval = Duration.ZERO;
@@ -167,20 +171,21 @@ final class TakConnector implements Connector {
       try {
         TakPicture.Items items =
             emergencies
-                ? picture.emergencies(outbox.uncancelledEmergencies(), mode)
-                : picture.shapes(host.clock().instant(), mode);
-        publish(emergencies, items);
+                ? mapItemSource.currentEmergencies(outbox.uncancelledEmergencies(), nodeMode)
+                : mapItemSource.currentShapes(host.clock().instant(), nodeMode);
+        persistAndQueueItems(emergencies, items);
         if (items.isComplete()) {
-          problemsBySource.remove(source);
+          problemsByComponent.remove(source);
         } else {
-          problemsBySource.put(source, Sentence.of("tak.problem.too-many", TakPicture.SHAPES_MAX));
+          problemsByComponent.put(
+              source, Sentence.of("tak.problem.too-many", TakPicture.SHAPES_MAX));
         }
       } catch (RuntimeException | LinkageError e) {
-        if (problemsBySource.put(source, Sentence.of("tak.problem.fault")) == null) {
+        if (problemsByComponent.put(source, Sentence.of("tak.problem.fault")) == null) {
           LOG.atError().setCause(e).log("the {} for the TAK server cannot be computed", source);
         }
       }
-      reportActivity();
+      reportSentItemCounts();
       // Sleeping for four times as long as the computation took limits the computation of shapes to
       // a fifth of one processor core.
       interval =
@@ -190,28 +195,28 @@ final class TakConnector implements Connector {
     }
   }
 
-  private void publish(boolean emergencies, TakPicture.Items items) {
-    publishLock.lock();
+  private void persistAndQueueItems(boolean emergencies, TakPicture.Items items) {
+    stateFileAndOutboxLock.lock();
     try {
       if (isClosed()) {
         return; // After a reload, a new connector may already be using the state file.
       }
-      Set<TakItem.Identity> possiblyShown = outbox.possiblyShown();
+      Set<TakItem.Identity> possiblyShown = outbox.itemsPossiblyShownByClients();
       items.current().forEach(item -> possiblyShown.add(item.identity()));
-      if (!possiblyShown.equals(persistedItems)) {
+      if (!possiblyShown.equals(itemsInStateFile)) {
         try {
           stateFile.write(new Stored(possiblyShown));
-          persistedItems = possiblyShown;
-          problemsBySource.remove("disk");
+          itemsInStateFile = possiblyShown;
+          problemsByComponent.remove("disk");
         } catch (IOException _) {
-          problemsBySource.put("disk", Sentence.of("tak.problem.disk"));
+          problemsByComponent.put("disk", Sentence.of("tak.problem.disk"));
         }
       }
       outbox.replaceItems(emergencies, items.current(), items.hasEnded());
     } finally {
-      publishLock.unlock();
+      stateFileAndOutboxLock.unlock();
     }
-    connection.wake();
+    connection.wakeWriterThread();
   }
 
   private void connectRepeatedly() throws InterruptedException {
@@ -224,8 +229,8 @@ final class TakConnector implements Connector {
       }
       outbox.resendAll();
       health.recordFailure(failure);
-      relay.reportFailure(failure);
-      reportActivity();
+      trackRelay.reportFailure(failure);
+      reportSentItemCounts();
       retryFactor =
           current.wasEstablished() ? 1 : Math.clamp(2L * retryFactor, 1, RETRY_BACKOFF_FACTOR_MAX);
       if (sleepUnlessClosed(timeouts.retry().multipliedBy(retryFactor))) {
@@ -244,25 +249,25 @@ final class TakConnector implements Connector {
      * The number of items that have been written but not yet counted as sent, for example because
      * the server has not yet responded on this connection.
      */
-    private final AtomicLong uncountedItems = new AtomicLong();
+    private final AtomicLong itemsNotYetCountedAsSent = new AtomicLong();
 
     @Override
     public void onServerResponding() {
       recordUncountedItemsAsSent();
-      problemsBySource.values().stream()
+      problemsByComponent.values().stream()
           .findFirst()
           .ifPresentOrElse(health::recordFailure, health::recordContact);
     }
 
     @Override
     public void onItemWritten() {
-      uncountedItems.incrementAndGet();
+      itemsNotYetCountedAsSent.incrementAndGet();
       recordUncountedItemsAsSent();
     }
 
     private void recordUncountedItemsAsSent() {
-      if (problemsBySource.isEmpty() && isConnected()) {
-        for (long i = uncountedItems.getAndSet(0); i > 0; i--) {
+      if (problemsByComponent.isEmpty() && isConnected()) {
+        for (long i = itemsNotYetCountedAsSent.getAndSet(0); i > 0; i--) {
           health.recordSent();
         }
       }
@@ -273,7 +278,7 @@ final class TakConnector implements Connector {
     return connection.isEstablished();
   }
 
-  private synchronized void reportActivity() {
+  private synchronized void reportSentItemCounts() {
     TakOutbox.SentCounts sent = outbox.sentCounts();
     health.recordActivity(
         isConnected() ? Sentence.of("tak.sent", sent.shapes(), sent.emergencies()) : null);
@@ -283,11 +288,14 @@ final class TakConnector implements Connector {
   public Sentence sendTestMessage() throws ConnectorException {
     String text =
         ExportText.withModePrefix(
-            mode, "TEST of the connection from Hotline %s. No action is needed.".formatted(party));
+            nodeMode,
+            "TEST of the connection from Hotline %s. No action is needed.".formatted(ownParty));
     TakConnection current = connection;
     try {
       // If the connection is still being opened, the test message is sent once it is open.
-      if (current.sendTestMessage(text).get(TEST_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+      if (current
+          .sendTestMessage(text)
+          .get(TEST_MESSAGE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
         return Sentence.of("tak.test.sent");
       }
     } catch (TimeoutException | ExecutionException _) {
@@ -307,11 +315,11 @@ final class TakConnector implements Connector {
   public void close() {
     closed.countDown();
     connection.close();
-    relay.reportClosed();
+    trackRelay.reportClosed();
     try {
       // Wait for any write of the state file, so that a replacement connector can use the file.
-      if (publishLock.tryLock(CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
-        publishLock.unlock();
+      if (stateFileAndOutboxLock.tryLock(CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+        stateFileAndOutboxLock.unlock();
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();

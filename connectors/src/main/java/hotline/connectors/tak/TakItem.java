@@ -12,7 +12,8 @@ sealed interface TakItem {
   Identity identity();
 
   /**
-   * The data that the node needs to withdraw an item, even after a restart.
+   * The data that the node needs to remove a shape or an emergency from the TAK clients' maps, even
+   * after a restart.
    *
    * @param message the id of the STOP or DISTRESS, or null for a shape
    * @param title the title of an emergency, or an empty string for a shape

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The protocol has no receipts, and a disconnected client misses whatever is sent meanwhile.
  * Every item is therefore resent periodically, and sent again on each new connection. A withdrawal
  * is repeated until it has been sent over a single connection for the duration of {@link
- * CotEvents#LIFETIME}. By then, the original item has expired on every server. Emergencies and
- * their cancellations precede all shapes.
+ * CotEvents#EVENT_LIFETIME}. By then, the original item has expired on every server. Emergencies
+ * and their cancellations precede all shapes.
  *
  * <p>Times in nanoseconds come from a monotonic clock. This class is thread-safe.
  */
@@ -33,14 +33,18 @@ final class TakOutbox {
   static final Duration SHAPE_RESEND_INTERVAL = Duration.ofSeconds(60);
 
   /**
-   * The maximum number of withdrawals that are being repeated. The limit applies separately to
-   * shapes and to emergencies, and the oldest withdrawals are dropped first.
+   * The maximum number of ended items for which the outbox continues to resend a removal or
+   * cancellation event. The limit applies separately to shapes and to emergencies, and the oldest
+   * items are dropped first.
    */
-  static final int WITHDRAWALS_MAX = 4_000;
+  static final int PENDING_WITHDRAWALS_MAX = 4_000;
 
   private enum State {
     SHOWN,
-    /** It is not known whether the item still applies, so it is neither resent nor withdrawn. */
+    /**
+     * The node cannot determine whether the shape or emergency is still in effect, so it neither
+     * resends the item nor removes it from the TAK clients.
+     */
     UNKNOWN,
     WITHDRAWN
   }
@@ -50,14 +54,17 @@ final class TakOutbox {
     private final State state;
     private final @Nullable TakItem item;
 
-    /** Whether {@link TakOutbox#takeNext} has returned this entry during the current connection. */
-    private boolean taken;
+    /**
+     * Whether {@link TakOutbox#takeNext} has returned this entry for sending since the current
+     * connection to the TAK server was opened.
+     */
+    private boolean takenForSending;
 
     /** Whether the entry's events have been written to the current connection. */
-    private boolean written;
+    private boolean writtenToConnection;
 
-    private long firstTakenNs;
-    private long lastTakenNs;
+    private long firstSendAttemptAtNs;
+    private long lastSendAttemptAtNs;
 
     Entry(TakItem.Identity identity, State state, @Nullable TakItem item) {
       this.identity = identity;
@@ -68,7 +75,8 @@ final class TakOutbox {
     boolean isDue(long nowNs) {
       Duration renewal =
           identity.isForEmergency() ? EMERGENCY_RESEND_INTERVAL : SHAPE_RESEND_INTERVAL;
-      return state != State.UNKNOWN && (!taken || nowNs - lastTakenNs >= renewal.toNanos());
+      return state != State.UNKNOWN
+          && (!takenForSending || nowNs - lastSendAttemptAtNs >= renewal.toNanos());
     }
 
     /**
@@ -79,11 +87,11 @@ final class TakOutbox {
       if (identity.isForEmergency() != other.identity.isForEmergency()) {
         return identity.isForEmergency();
       }
-      if (taken != other.taken) {
-        return !taken;
+      if (takenForSending != other.takenForSending) {
+        return !takenForSending;
       }
-      return taken
-          ? lastTakenNs - other.lastTakenNs < 0
+      return takenForSending
+          ? lastSendAttemptAtNs - other.lastSendAttemptAtNs < 0
           : state == State.SHOWN && other.state == State.WITHDRAWN;
     }
   }
@@ -100,7 +108,7 @@ final class TakOutbox {
    */
   record SentCounts(long shapes, long emergencies) {}
 
-  private final CotEvents events;
+  private final CotEvents eventEncoder;
   private final Map<String, Entry> entriesByUid = new LinkedHashMap<>();
 
   /**
@@ -108,8 +116,8 @@ final class TakOutbox {
    *
    * @param possiblyShown the items that the node may have sent before it was restarted
    */
-  TakOutbox(CotEvents events, Collection<TakItem.Identity> possiblyShown) {
-    this.events = events;
+  TakOutbox(CotEvents eventEncoder, Collection<TakItem.Identity> possiblyShown) {
+    this.eventEncoder = eventEncoder;
     possiblyShown.forEach(each -> put(each, State.UNKNOWN, null));
   }
 
@@ -147,7 +155,7 @@ final class TakOutbox {
             .filter(each -> each.state == State.WITHDRAWN)
             .toList();
     withdrawn
-        .subList(0, Math.max(0, withdrawn.size() - WITHDRAWALS_MAX))
+        .subList(0, Math.max(0, withdrawn.size() - PENDING_WITHDRAWALS_MAX))
         .forEach(each -> entriesByUid.remove(each.identity.uid()));
   }
 
@@ -156,8 +164,11 @@ final class TakOutbox {
     entriesByUid.put(identity.uid(), new Entry(identity, state, item));
   }
 
-  /** Returns every item that a client may still show, including those being withdrawn. */
-  synchronized Set<TakItem.Identity> possiblyShown() {
+  /**
+   * Returns every shape and emergency that a TAK client may still show, including those whose
+   * removal is still being sent.
+   */
+  synchronized Set<TakItem.Identity> itemsPossiblyShownByClients() {
     return entriesByUid.values().stream()
         .map(entry -> entry.identity)
         .collect(Collectors.toCollection(LinkedHashSet::new));
@@ -174,8 +185,8 @@ final class TakOutbox {
   /** Schedules all items to be sent again, because the previous connection may have lost events. */
   synchronized void resendAll() {
     for (Entry entry : entriesByUid.values()) {
-      entry.taken = false;
-      entry.written = false;
+      entry.takenForSending = false;
+      entry.writtenToConnection = false;
     }
   }
 
@@ -188,8 +199,9 @@ final class TakOutbox {
     for (Iterator<Entry> all = entriesByUid.values().iterator(); all.hasNext(); ) {
       Entry entry = all.next();
       if (entry.state == State.WITHDRAWN
-          && entry.taken
-          && entry.lastTakenNs - entry.firstTakenNs >= CotEvents.LIFETIME.toNanos()) {
+          && entry.takenForSending
+          && entry.lastSendAttemptAtNs - entry.firstSendAttemptAtNs
+              >= CotEvents.EVENT_LIFETIME.toNanos()) {
         all.remove();
       } else if (entry.isDue(nowNs) && (next == null || entry.hasPriorityOver(next))) {
         next = entry;
@@ -200,14 +212,14 @@ final class TakOutbox {
     }
     Entry chosen = next;
     List<byte[]> encoded = encode(chosen, now);
-    chosen.firstTakenNs = chosen.taken ? chosen.firstTakenNs : nowNs;
-    chosen.lastTakenNs = nowNs;
-    chosen.taken = true;
+    chosen.firstSendAttemptAtNs = chosen.takenForSending ? chosen.firstSendAttemptAtNs : nowNs;
+    chosen.lastSendAttemptAtNs = nowNs;
+    chosen.takenForSending = true;
     return Optional.of(new Batch(encoded, () -> markWritten(chosen)));
   }
 
   private synchronized void markWritten(Entry entry) {
-    entry.written = entry.taken;
+    entry.writtenToConnection = entry.takenForSending;
   }
 
   private List<byte[]> encode(Entry entry, Instant now) {
@@ -216,27 +228,27 @@ final class TakOutbox {
     if (message == null) {
       return List.of(
           entry.item instanceof TakItem.Shape shape
-              ? events.encodeShape(shape, now)
-              : events.encodeShapeRemoval(identity, now));
+              ? eventEncoder.encodeShape(shape, now)
+              : eventEncoder.encodeShapeRemoval(identity, now));
     }
     // Not every client shows an emergency prominently, so a chat message accompanies it.
     byte[] event;
     byte[] chat;
     if (entry.item instanceof TakItem.Emergency emergency) {
-      event = events.encodeEmergency(emergency, now);
-      chat = events.encodeChat(message, emergency.remarks(), identity.mode(), now);
+      event = eventEncoder.encodeEmergency(emergency, now);
+      chat = eventEncoder.encodeChat(message, emergency.remarks(), identity.mode(), now);
     } else {
-      event = events.encodeCancellation(identity, now);
+      event = eventEncoder.encodeEmergencyCancellation(identity, now);
       String text = identity.title() + " is no longer in effect.";
-      chat = events.encodeChat(message + "-ended", text, identity.mode(), now);
+      chat = eventEncoder.encodeChat(message + "-ended", text, identity.mode(), now);
     }
-    return entry.taken ? List.of(event) : List.of(event, chat);
+    return entry.takenForSending ? List.of(event) : List.of(event, chat);
   }
 
   synchronized SentCounts sentCounts() {
     List<Entry> sent =
         entriesByUid.values().stream()
-            .filter(entry -> entry.state == State.SHOWN && entry.written)
+            .filter(entry -> entry.state == State.SHOWN && entry.writtenToConnection)
             .toList();
     long emergencies = sent.stream().filter(entry -> entry.identity.isForEmergency()).count();
     return new SentCounts(sent.size() - emergencies, emergencies);

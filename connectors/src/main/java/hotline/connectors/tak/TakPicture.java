@@ -47,7 +47,7 @@ final class TakPicture {
   static final int EMERGENCIES_PER_SENDER_MAX = 20;
 
   /**
-   * The current shapes, or the current emergencies.
+   * The items of one type, either shapes or emergencies, that TAK clients should currently show.
    *
    * @param hasEnded returns whether an item that is missing from {@code current} has certainly
    *     ended
@@ -57,23 +57,28 @@ final class TakPicture {
 
   private final LineApi api;
   private final TakSettings settings;
-  private final CotEvents events;
-  private final MapFeatures features = new MapFeatures();
+  private final CotEvents eventEncoder;
+  private final MapFeatures featureFactory = new MapFeatures();
 
-  TakPicture(LineApi api, TakSettings settings, CotEvents events) {
+  TakPicture(LineApi api, TakSettings settings, CotEvents eventEncoder) {
     this.api = api;
     this.settings = settings;
-    this.events = events;
+    this.eventEncoder = eventEncoder;
   }
 
   /**
-   * Returns each STOP and DISTRESS that is in effect. This also works while the record is closed.
+   * Returns each STOP and DISTRESS message that is in effect, as an emergency for TAK clients. This
+   * method works even while the node's record (its signed log) is unavailable.
    *
-   * @param uncancelled the emergencies that the clients may be showing
+   * @param previouslySent the emergencies that may already have been sent to the TAK server, and
+   *     have not been cancelled. The result identifies those that have ended, so that the caller
+   *     can cancel them. Those that are still in effect are exempt from {@link
+   *     #EMERGENCIES_PER_SENDER_MAX}.
    */
-  Items emergencies(List<TakItem.Identity> uncancelled, LineMode lineMode) {
+  Items currentEmergencies(List<TakItem.Identity> previouslySent, LineMode lineMode) {
     boolean recordWasOpen = api.urgentOnly().isEmpty();
-    Set<String> shown = uncancelled.stream().map(TakItem.Identity::uid).collect(Collectors.toSet());
+    Set<String> shown =
+        previouslySent.stream().map(TakItem.Identity::uid).collect(Collectors.toSet());
     List<TakItem> current = new ArrayList<>();
     Map<String, Integer> countsBySender = new HashMap<>();
     for (MessagingViews.Message message : api.messages().openMessages()) {
@@ -85,17 +90,17 @@ final class TakPicture {
         }
       }
     }
-    Set<TakItem.Identity> ended = new HashSet<>(uncancelled);
+    Set<TakItem.Identity> ended = new HashSet<>(previouslySent);
     current.forEach(each -> ended.remove(each.identity()));
     ended.removeIf(each -> !hasEnded(each, lineMode, recordWasOpen));
     return new Items(current, ended::contains, true);
   }
 
   /**
-   * Returns whether an emergency has certainly ended, given that its message is no longer among the
-   * open messages. Cancelling an emergency that is still in effect would be dangerous. A message
-   * can also be missing because the node's record is closed, so its absence counts only if the
-   * record was open throughout the query.
+   * Returns whether an emergency has certainly ended, given that its message is no longer listed as
+   * in effect. Cancelling an emergency that is still in effect would be dangerous. A message can
+   * also be missing because the node's record (its signed log) is unavailable, so its absence
+   * counts only if the record was available throughout the query.
    */
   private boolean hasEnded(TakItem.Identity emergency, LineMode lineMode, boolean recordWasOpen) {
     Optional<MessagingViews.Message> message =
@@ -103,14 +108,15 @@ final class TakPicture {
     if (message.filter(each -> each.understood().lifted() != null).isPresent()) {
       return true;
     }
-    // In exercise or test mode, the node omits live messages from the open messages, although they
-    // remain in effect.
+    // In exercise or test mode, the node does not list real (live) STOP and DISTRESS messages,
+    // although they remain in effect.
     boolean hiddenByMode = emergency.mode() == LineMode.LIVE && lineMode != LineMode.LIVE;
     if (!recordWasOpen || api.urgentOnly().isPresent() || (hiddenByMode && message.isPresent())) {
       return false;
     }
-    // Otherwise, the emergency has ended only if its message belongs to an earlier line or
-    // exercise, or its sender has left the line.
+    // An emergency that its sender has not cancelled has ended only in three cases: the node no
+    // longer has its message, the message was sent in another operating mode (such as a finished
+    // exercise), or the sender is no longer one of the parties.
     return message.isEmpty()
         || emergency.mode() != lineMode
         || api.line().parties().stream().noneMatch(p -> p.party().equals(message.get().from()));
@@ -142,7 +148,7 @@ final class TakPicture {
       remarks.append(" Text: ").append(message.text());
     }
     // TAK clients recognise an emergency by the suffix "-9-1-1" of its uid.
-    String uid = events.uid(message.id() + "-9-1-1");
+    String uid = eventEncoder.uid(message.id() + "-9-1-1");
     return new TakItem.Emergency(
         new TakItem.Identity(uid, message.id(), message.mode(), title),
         remarks.toString(),
@@ -151,9 +157,10 @@ final class TakPicture {
 
   /**
    * Returns the shapes of the flight volumes that are active or begin soon. While the node's record
-   * is closed, the flights are unknown, so the result has no shapes and reports none as ended.
+   * (its signed log) is unavailable, the flights are unknown, so the result has no shapes and
+   * reports none as ended.
    */
-  Items shapes(Instant now, LineMode lineMode) {
+  Items currentShapes(Instant now, LineMode lineMode) {
     List<FlightViews.Notice> notices;
     try {
       notices = new ArrayList<>(api.notices().notices(false));
@@ -163,12 +170,13 @@ final class TakPicture {
     notices.sort(Comparator.comparing(notice -> !notice.own()));
     List<TakItem> shapes = new ArrayList<>();
     for (FlightViews.Notice notice : notices) {
-      if (!isActive(notice, notice.start(), notice.end(), now)) {
+      if (!shouldShowVolume(notice, notice.start(), notice.end(), now)) {
         continue;
       }
-      for (MapFeature feature : features.featuresOfFlight(notice, settings.precision(), lineMode)) {
+      for (MapFeature feature :
+          featureFactory.featuresOfFlight(notice, settings.precision(), lineMode)) {
         MapFeature.Period period = Objects.requireNonNull(feature.period());
-        if (isActive(notice, period.start(), period.end(), now)) {
+        if (shouldShowVolume(notice, period.start(), period.end(), now)) {
           addShapes(feature, period, shapes);
         }
       }
@@ -179,7 +187,8 @@ final class TakPicture {
     return new Items(shapes, _ -> true, true);
   }
 
-  private boolean isActive(FlightViews.Notice notice, Instant start, Instant end, Instant now) {
+  private boolean shouldShowVolume(
+      FlightViews.Notice notice, Instant start, Instant end, Instant now) {
     return MapFeatures.isDeviating(notice)
         || (end.isAfter(now)
             && (notice.state() == NoticeStatus.ACTIVATED
@@ -206,7 +215,7 @@ final class TakPicture {
     List<Polygon> parts = Footprints.polygonsOf(feature.geometry());
     for (int i = 0; i < parts.size(); i++) {
       var identity =
-          new TakItem.Identity(events.uid(feature.id() + "." + i), null, feature.mode(), "");
+          new TakItem.Identity(eventEncoder.uid(feature.id() + "." + i), null, feature.mode(), "");
       shapes.add(
           new TakItem.Shape(
               identity, label, remarks, feature.kind().rgb(), parts.get(i), period.end()));

@@ -16,7 +16,7 @@ import java.time.Duration;
  *
  * @param serverName the name that the server's certificate must have
  * @param position where an emergency without a position is shown
- * @param ahead how long before its start time a volume appears on the TAK clients
+ * @param ahead how long before its start time a flight's airspace volume appears on the TAK clients
  */
 public record TakSettings(
     String host,
@@ -31,7 +31,7 @@ public record TakSettings(
   public static final String KIND = "tak";
 
   private static final int DEFAULT_PORT = 8089;
-  private static final Duration DEFAULT_AHEAD = Duration.ofMinutes(30);
+  private static final Duration DEFAULT_FLIGHT_LOOKAHEAD = Duration.ofMinutes(30);
 
   /** Validates the settings, and reads the files that they name. */
   public static TakSettings parse(SettingsTable table) {
@@ -49,7 +49,9 @@ public record TakSettings(
           case "all" -> Precision.ALL;
           default -> throw SettingsTable.invalid("exact", "give \"own\", \"all\" or \"none\"");
         },
-        table.duration("ahead", Duration.ZERO, Duration.ofDays(1)).orElse(DEFAULT_AHEAD));
+        table
+            .duration("ahead", Duration.ZERO, Duration.ofDays(1))
+            .orElse(DEFAULT_FLIGHT_LOOKAHEAD));
   }
 
   private static URI parseServer(String text) {

@@ -22,7 +22,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Tests what a receiver is sent and when, in simulated time. */
+/** Tests which messages a paging receiver is sent and when, in simulated time. */
 class PageScheduleTest {
   private static final PagingPolicy DEFAULT_POLICY = policy(0, 30, null);
 
@@ -35,7 +35,7 @@ class PageScheduleTest {
         heartbeat);
   }
 
-  private static DeliveryFailure failure(Reason reason, int pauseS) {
+  private static DeliveryFailure deliveryFailure(Reason reason, int pauseS) {
     return new DeliveryFailure(reason, Sentence.verbatim("refused"), Duration.ofSeconds(pauseS));
   }
 
@@ -49,68 +49,69 @@ class PageScheduleTest {
   /** Simulates a node's alarms and one paging receiver, in steps of one second. */
   private static final class Simulation {
     final PagingPolicy policy;
-    final Map<String, PagedAlarm> sounding = new LinkedHashMap<>();
-    final Map<String, AlarmOutcome> outcomes = new HashMap<>();
-    final List<Attempt> attempts = new ArrayList<>();
+    final Map<String, PagedAlarm> soundingAlarms = new LinkedHashMap<>();
+    final Map<String, AlarmOutcome> outcomesByAlarmId = new HashMap<>();
+    final List<Attempt> deliveryAttempts = new ArrayList<>();
     Set<PagedKind> incompleteKinds = Set.of();
-    Function<PagerMessage, @Nullable DeliveryFailure> receiver = _ -> null;
-    int second;
-    int droppedCount;
+    Function<PagerMessage, @Nullable DeliveryFailure> receiverResponse = _ -> null;
+    int elapsedSeconds;
+    int droppedMessageCount;
     PagerQueue queue;
     PageSchedule schedule;
 
     Simulation(PagingPolicy policy) {
       this.policy = policy;
-      queue = new PagerQueue(nowNs(), () -> droppedCount++);
-      schedule = new PageSchedule(policy, queue, nowNs(), () -> droppedCount++);
+      queue = new PagerQueue(nowNs(), () -> droppedMessageCount++);
+      schedule = new PageSchedule(policy, queue, nowNs(), () -> droppedMessageCount++);
     }
 
     /** Returns a monotonic time that overflows during the test, as {@code nanoTime} may. */
     long nowNs() {
-      return Long.MAX_VALUE + (second - 50) * 1_000_000_000L;
+      return Long.MAX_VALUE + (elapsedSeconds - 50) * 1_000_000_000L;
     }
 
     Instant now() {
-      return SampleAlarms.START.plusSeconds(second);
+      return SampleAlarms.START_TIME.plusSeconds(elapsedSeconds);
     }
 
     void restart() {
-      List<PageSchedule.Unfinished> saved = schedule.unfinished();
-      queue = new PagerQueue(nowNs(), () -> droppedCount++);
-      schedule = new PageSchedule(policy, queue, nowNs(), () -> droppedCount++);
-      schedule.resume(saved, nowNs(), now());
+      List<PageSchedule.Unfinished> saved = schedule.pagedAlarmsNotReportedAsEnded();
+      queue = new PagerQueue(nowNs(), () -> droppedMessageCount++);
+      schedule = new PageSchedule(policy, queue, nowNs(), () -> droppedMessageCount++);
+      schedule.restoreSavedAlarms(saved, nowNs(), now());
     }
 
     void raiseAlarm(String id, PagedKind kind, String party) {
-      Instant arrived = now().minusNanos(1_000_000 - sounding.size() - outcomes.size());
-      sounding.put(id, SampleAlarms.alarm(id, kind, party, arrived));
+      Instant arrived =
+          now().minusNanos(1_000_000 - soundingAlarms.size() - outcomesByAlarmId.size());
+      soundingAlarms.put(id, SampleAlarms.alarm(id, kind, party, arrived));
     }
 
-    void acknowledge(String id) {
-      sounding.remove(id);
-      outcomes.put(id, AlarmOutcome.acknowledged("Ann", now()));
+    void acknowledgeAlarm(String id) {
+      soundingAlarms.remove(id);
+      outcomesByAlarmId.put(id, AlarmOutcome.acknowledged("Ann", now()));
     }
 
-    void lift(String id) {
-      sounding.remove(id);
-      outcomes.put(id, new AlarmOutcome(AlarmOutcome.Cause.LIFTED, null, now()));
+    void liftAlarm(String id) {
+      soundingAlarms.remove(id);
+      outcomesByAlarmId.put(id, new AlarmOutcome(AlarmOutcome.Cause.LIFTED, null, now()));
     }
 
-    void runSeconds(int seconds) {
-      for (int end = second + seconds; second < end; second++) {
+    void runForSeconds(int seconds) {
+      for (int end = elapsedSeconds + seconds; elapsedSeconds < end; elapsedSeconds++) {
         schedule.update(
             new AlarmSnapshot(
-                List.copyOf(sounding.values()),
+                List.copyOf(soundingAlarms.values()),
                 incompleteKinds,
-                alarm -> Optional.ofNullable(outcomes.get(alarm.source()))),
+                alarm -> Optional.ofNullable(outcomesByAlarmId.get(alarm.source()))),
             nowNs(),
             now());
         schedule.queueDuePages(nowNs(), now());
         schedule.queueDueHeartbeat(nowNs(), now());
         for (var due = queue.takeDue(nowNs()); !due.isEmpty(); due = queue.takeDue(nowNs())) {
           for (PagerMessage message : due) {
-            DeliveryFailure failure = receiver.apply(message);
-            attempts.add(new Attempt(second, message, failure == null));
+            DeliveryFailure failure = receiverResponse.apply(message);
+            deliveryAttempts.add(new Attempt(elapsedSeconds, message, failure == null));
             queue.complete(message, failure, nowNs());
           }
         }
@@ -118,7 +119,7 @@ class PageScheduleTest {
     }
 
     List<String> attemptLog() {
-      return attempts.stream().map(Attempt::toString).toList();
+      return deliveryAttempts.stream().map(Attempt::toString).toList();
     }
   }
 
@@ -126,17 +127,17 @@ class PageScheduleTest {
   void stopIsPagedAtOnceAndRepeatedUntilItsAcknowledgementIsReported() {
     Simulation simulation = new Simulation(DEFAULT_POLICY);
     simulation.raiseAlarm("s", PagedKind.STOP, "south");
-    simulation.runSeconds(250);
-    simulation.acknowledge("s");
-    simulation.runSeconds(300);
+    simulation.runForSeconds(250);
+    simulation.acknowledgeAlarm("s");
+    simulation.runForSeconds(300);
     assertThat(simulation.attemptLog())
         .containsExactly(
             "0 alarm.raised s",
             "120 alarm.repeated s",
             "240 alarm.repeated s",
             "250 alarm.acknowledged s");
-    assertThat(simulation.attempts.getLast().message().outcome())
-        .isEqualTo(AlarmOutcome.acknowledged("Ann", SampleAlarms.START.plusSeconds(250)));
+    assertThat(simulation.deliveryAttempts.getLast().message().outcome())
+        .isEqualTo(AlarmOutcome.acknowledged("Ann", SampleAlarms.START_TIME.plusSeconds(250)));
   }
 
   @Test
@@ -144,37 +145,40 @@ class PageScheduleTest {
     Simulation simulation = new Simulation(policy(60, 30, null));
     simulation.raiseAlarm("s", PagedKind.STOP, "south");
     simulation.raiseAlarm("w", PagedKind.WARNING, "south");
-    simulation.runSeconds(59);
-    simulation.acknowledge("s");
-    simulation.runSeconds(10);
+    simulation.runForSeconds(59);
+    simulation.acknowledgeAlarm("s");
+    simulation.runForSeconds(10);
     assertThat(simulation.attemptLog()).containsExactly("30 alarm.raised w");
-    assertThat(simulation.droppedCount).isZero();
+    assertThat(simulation.droppedMessageCount).isZero();
   }
 
   @Test
   void failedPageIsRetriedUnchangedAndDroppedOnceAcknowledged() {
     Simulation simulation = new Simulation(DEFAULT_POLICY);
-    simulation.receiver = _ -> failure(Reason.UNREACHABLE, 0);
+    simulation.receiverResponse = _ -> deliveryFailure(Reason.UNREACHABLE, 0);
     simulation.raiseAlarm("s", PagedKind.STOP, "south");
-    simulation.runSeconds(25);
-    assertThat(simulation.attempts).extracting(Attempt::second).containsExactly(0, 1, 3, 7, 15, 23);
-    assertThat(simulation.attempts.stream().map(Attempt::message).distinct()).hasSize(1);
-    simulation.attempts.clear();
-    simulation.acknowledge("s");
-    simulation.receiver = _ -> null;
-    simulation.runSeconds(200);
+    simulation.runForSeconds(25);
+    assertThat(simulation.deliveryAttempts)
+        .extracting(Attempt::second)
+        .containsExactly(0, 1, 3, 7, 15, 23);
+    assertThat(simulation.deliveryAttempts.stream().map(Attempt::message).distinct()).hasSize(1);
+    simulation.deliveryAttempts.clear();
+    simulation.acknowledgeAlarm("s");
+    simulation.receiverResponse = _ -> null;
+    simulation.runForSeconds(200);
     assertThat(simulation.attemptLog()).containsExactly("25 alarm.acknowledged s");
-    assertThat(simulation.droppedCount).isOne();
+    assertThat(simulation.droppedMessageCount).isOne();
   }
 
   @Test
   void retryAfterFromReceiverDelaysAllMessagesExceptANewStop() {
     Simulation simulation = new Simulation(policy(0, 0, null));
-    simulation.receiver = _ -> simulation.second == 0 ? failure(Reason.NOT_ACCEPTED, 20) : null;
+    simulation.receiverResponse =
+        _ -> simulation.elapsedSeconds == 0 ? deliveryFailure(Reason.NOT_ACCEPTED, 20) : null;
     simulation.raiseAlarm("w", PagedKind.WARNING, "south");
-    simulation.runSeconds(5);
+    simulation.runForSeconds(5);
     simulation.raiseAlarm("s", PagedKind.STOP, "south");
-    simulation.runSeconds(30);
+    simulation.runForSeconds(30);
     assertThat(simulation.attemptLog())
         .containsExactly("0 alarm.raised w", "5 alarm.raised s", "20 alarm.raised w");
   }
@@ -183,12 +187,12 @@ class PageScheduleTest {
   void pageIsRepeatedAlthoughOneRecipientIsAlwaysRefused() {
     Simulation simulation = new Simulation(DEFAULT_POLICY);
     Set<String> sentToOthers = new HashSet<>();
-    simulation.receiver =
+    simulation.receiverResponse =
         message ->
-            failure(
+            deliveryFailure(
                 sentToOthers.add(message.id()) ? Reason.PARTLY_ACCEPTED : Reason.NOT_ACCEPTED, 0);
     simulation.raiseAlarm("s", PagedKind.STOP, "south");
-    simulation.runSeconds(250);
+    simulation.runForSeconds(250);
     assertThat(sentToOthers).hasSize(3);
     assertThat(simulation.attemptLog())
         .contains("1 alarm.raised s", "120 alarm.repeated s", "240 alarm.repeated s");
@@ -197,9 +201,9 @@ class PageScheduleTest {
   @Test
   void pageRefusedWithHttp410IsNotRetriedUntilTheRepeatInterval() {
     Simulation simulation = new Simulation(DEFAULT_POLICY);
-    simulation.receiver = _ -> failure(Reason.GONE, 0);
+    simulation.receiverResponse = _ -> deliveryFailure(Reason.GONE, 0);
     simulation.raiseAlarm("s", PagedKind.STOP, "south");
-    simulation.runSeconds(130);
+    simulation.runForSeconds(130);
     assertThat(simulation.attemptLog()).containsExactly("0 alarm.raised s", "120 alarm.repeated s");
   }
 
@@ -207,33 +211,38 @@ class PageScheduleTest {
   void stopDoesNotWaitForOtherMessagesInFlight() {
     PagerQueue queue = new PagerQueue(0, () -> {});
     for (int i = 0; i < 20; i++) {
-      PagedAlarm warning = SampleAlarms.alarm("w" + i, PagedKind.WARNING, "p", SampleAlarms.START);
-      queue.add(PagerMessage.of(EventType.ALARM_RAISED, SampleAlarms.START, warning), 0);
+      PagedAlarm warning =
+          SampleAlarms.alarm("w" + i, PagedKind.WARNING, "p", SampleAlarms.START_TIME);
+      queue.add(PagerMessage.of(EventType.ALARM_RAISED, SampleAlarms.START_TIME, warning), 0);
     }
     assertThat(queue.takeDue(0)).hasSize(4);
-    PagedAlarm stop = SampleAlarms.alarm("s", PagedKind.STOP, "p", SampleAlarms.START);
-    queue.add(PagerMessage.of(EventType.ALARM_RAISED, SampleAlarms.START, stop), 0);
+    PagedAlarm stop = SampleAlarms.alarm("s", PagedKind.STOP, "p", SampleAlarms.START_TIME);
+    queue.add(PagerMessage.of(EventType.ALARM_RAISED, SampleAlarms.START_TIME, stop), 0);
     assertThat(queue.takeDue(0)).extracting(PagerMessage::queueKey).containsExactly("s");
     // The report that the alarm has ended must not be sent while the alarm's page is still in
     // flight.
-    queue.add(PagerMessage.endReportOf(stop, AlarmOutcome.OVER, SampleAlarms.START), 0);
+    queue.add(
+        PagerMessage.forEndOfAlarm(
+        stop, AlarmOutcome.ENDED_FOR_OTHER_REASON, SampleAlarms.START_TIME),
+        0);
     assertThat(queue.takeDue(0)).isEmpty();
   }
 
   @Test
-  void queuedEndReportsAreLimitedInNumberAndAge() {
+  void queuedEndOfAlarmMessagesAreLimitedInNumberAndAge() {
     Simulation simulation = new Simulation(DEFAULT_POLICY);
-    simulation.receiver = message -> message.isPage() ? null : failure(Reason.UNREACHABLE, 0);
+    simulation.receiverResponse =
+        message -> message.isPage() ? null : deliveryFailure(Reason.UNREACHABLE, 0);
     for (int i = 0; i < 130; i++) {
       simulation.raiseAlarm("s" + i, PagedKind.STOP, "south");
-      simulation.runSeconds(1);
-      simulation.acknowledge("s" + i);
-      simulation.runSeconds(1);
+      simulation.runForSeconds(1);
+      simulation.acknowledgeAlarm("s" + i);
+      simulation.runForSeconds(1);
     }
-    assertThat(simulation.queue.endReports()).hasSize(PagerQueue.END_REPORTS_MAX);
-    simulation.runSeconds(3_700);
-    assertThat(simulation.queue.endReports()).isEmpty();
-    assertThat(simulation.droppedCount).isEqualTo(130);
+    assertThat(simulation.queue.endOfAlarmMessages()).hasSize(PagerQueue.END_OF_ALARM_MESSAGES_MAX);
+    simulation.runForSeconds(3_700);
+    assertThat(simulation.queue.endOfAlarmMessages()).isEmpty();
+    assertThat(simulation.droppedMessageCount).isEqualTo(130);
   }
 
   @Test
@@ -243,14 +252,15 @@ class PageScheduleTest {
       for (int j = 0; j < (i < 2 ? 1 : 10); j++) {
         simulation.raiseAlarm("s" + i + "-" + j, PagedKind.STOP, "south");
       }
-      simulation.runSeconds(1);
+      simulation.runForSeconds(1);
     }
     simulation.raiseAlarm("east", PagedKind.STOP, "east");
-    simulation.runSeconds(30);
+    simulation.runForSeconds(30);
     assertThat(simulation.attemptLog())
         .hasSize(10)
         .contains("1 alarm.raised s1-0", "60 alarm.raised east");
-    PagedAlarm last = Objects.requireNonNull(simulation.attempts.getLast().message().alarm());
+    PagedAlarm last =
+        Objects.requireNonNull(simulation.deliveryAttempts.getLast().message().alarm());
     assertThat(last.id()).isEqualTo("flood-stop-south");
     assertThat(last.source()).isEqualTo("s59-9");
     assertThat(last.count()).isEqualTo(582);
@@ -261,15 +271,15 @@ class PageScheduleTest {
     Simulation simulation = new Simulation(DEFAULT_POLICY);
     for (int i = 0; i < 100; i++) {
       simulation.raiseAlarm("s" + i, PagedKind.STOP, "south");
-      simulation.runSeconds(1);
-      simulation.lift("s" + i);
+      simulation.runForSeconds(1);
+      simulation.liftAlarm("s" + i);
     }
     simulation.raiseAlarm("last", PagedKind.STOP, "south");
-    simulation.runSeconds(30);
+    simulation.runForSeconds(30);
     List<String> pages =
         simulation.attemptLog().stream().filter(each -> each.contains("raised")).toList();
     assertThat(pages).hasSize(14).endsWith("120 alarm.raised last");
-    assertThat(simulation.droppedCount).isEqualTo(87);
+    assertThat(simulation.droppedMessageCount).isEqualTo(87);
   }
 
   @Test
@@ -278,11 +288,11 @@ class PageScheduleTest {
     simulation.raiseAlarm("open", PagedKind.STOP, "south");
     simulation.raiseAlarm("handled", PagedKind.DISTRESS, "south");
     simulation.raiseAlarm("w", PagedKind.WARNING, "south");
-    simulation.runSeconds(20);
-    simulation.attempts.clear();
-    simulation.acknowledge("handled");
+    simulation.runForSeconds(20);
+    simulation.deliveryAttempts.clear();
+    simulation.acknowledgeAlarm("handled");
     simulation.restart();
-    simulation.runSeconds(20);
+    simulation.runForSeconds(20);
     assertThat(simulation.attemptLog())
         .containsExactly(
             "20 alarm.raised open", "20 alarm.acknowledged handled", "30 alarm.raised w");
@@ -292,21 +302,23 @@ class PageScheduleTest {
   void alarmThatCannotBeReadIsNotReportedAsOver() {
     Simulation simulation = new Simulation(policy(0, 0, null));
     simulation.raiseAlarm("t", PagedKind.TRAFFIC, "south");
-    simulation.runSeconds(1);
-    simulation.sounding.clear();
+    simulation.runForSeconds(1);
+    simulation.soundingAlarms.clear();
     simulation.incompleteKinds = Set.of(PagedKind.TRAFFIC);
-    simulation.runSeconds(500);
+    simulation.runForSeconds(500);
     simulation.incompleteKinds = Set.of();
-    simulation.runSeconds(10);
+    simulation.runForSeconds(10);
     assertThat(simulation.attemptLog()).containsExactly("0 alarm.raised t", "503 alarm.ended t");
   }
 
   @Test
   void missedHeartbeatsDoNotAccumulate() {
     Simulation simulation = new Simulation(policy(0, 0, Duration.ofSeconds(60)));
-    simulation.receiver = _ -> simulation.second < 300 ? failure(Reason.UNREACHABLE, 0) : null;
-    simulation.runSeconds(400);
-    assertThat(simulation.attempts.stream().filter(Attempt::accepted).map(Attempt::toString))
+    simulation.receiverResponse =
+        _ -> simulation.elapsedSeconds < 300 ? deliveryFailure(Reason.UNREACHABLE, 0) : null;
+    simulation.runForSeconds(400);
+    assertThat(
+        simulation.deliveryAttempts.stream().filter(Attempt::accepted).map(Attempt::toString))
         .containsExactly("300 heartbeat heartbeat", "360 heartbeat heartbeat");
   }
 
@@ -315,30 +327,31 @@ class PageScheduleTest {
    * after random alarms, delivery failures and restarts.
    */
   @Test
-  void receiverIsEventuallySentTheNewestAlarmOfEachGroupAndEveryEndReport() {
+  void receiverEventuallyLearnsOfNewestAlarmInEachGroupAndOfEachAlarmEnding() {
     for (long seed : Chance.seeds().limit(60).toArray()) {
       Chance chance = Chance.of(seed);
       Simulation simulation = new Simulation(DEFAULT_POLICY);
-      simulation.receiver = _ -> chance.oneIn(3) ? failure(Reason.NOT_ACCEPTED, 0) : null;
+      simulation.receiverResponse =
+          _ -> chance.oneIn(3) ? deliveryFailure(Reason.NOT_ACCEPTED, 0) : null;
       for (int step = 0; step < 150; step++) {
         takeRandomStep(simulation, chance, "a" + step);
       }
-      simulation.receiver = _ -> null;
-      simulation.runSeconds(170);
+      simulation.receiverResponse = _ -> null;
+      simulation.runForSeconds(170);
       Map<String, PagedAlarm> newestByGroup = new HashMap<>();
-      simulation.sounding.values().forEach(each -> newestByGroup.put(each.groupId(), each));
+      simulation.soundingAlarms.values().forEach(each -> newestByGroup.put(each.groupId(), each));
       assertThat(alarmsOpenAtReceiver(simulation).values().stream().map(PagedAlarm::source))
           .as("seed %d", seed)
           .containsAll(newestByGroup.values().stream().map(PagedAlarm::id).toList());
-      List.copyOf(simulation.sounding.keySet()).forEach(simulation::acknowledge);
-      simulation.runSeconds(10);
+      List.copyOf(simulation.soundingAlarms.keySet()).forEach(simulation::acknowledgeAlarm);
+      simulation.runForSeconds(10);
       assertThat(alarmsOpenAtReceiver(simulation)).as("seed %d", seed).isEmpty();
-      assertThat(simulation.schedule.unfinished()).as("seed %d", seed).isEmpty();
+      assertThat(simulation.schedule.pagedAlarmsNotReportedAsEnded()).as("seed %d", seed).isEmpty();
     }
   }
 
   private static void takeRandomStep(Simulation simulation, Chance chance, String newId) {
-    List<String> ids = List.copyOf(simulation.sounding.keySet());
+    List<String> ids = List.copyOf(simulation.soundingAlarms.keySet());
     if (ids.isEmpty() || chance.oneIn(2)) {
       simulation.raiseAlarm(
           newId,
@@ -347,16 +360,16 @@ class PageScheduleTest {
     } else if (chance.oneIn(15)) {
       simulation.restart();
     } else if (chance.oneIn(3)) {
-      simulation.acknowledge(chance.pick(ids));
+      simulation.acknowledgeAlarm(chance.pick(ids));
     } else {
-      simulation.lift(chance.pick(ids));
+      simulation.liftAlarm(chance.pick(ids));
     }
-    simulation.runSeconds((int) chance.between(0, 3));
+    simulation.runForSeconds((int) chance.between(0, 3));
   }
 
   private static Map<String, PagedAlarm> alarmsOpenAtReceiver(Simulation simulation) {
     Map<String, PagedAlarm> believed = new HashMap<>();
-    for (Attempt attempt : simulation.attempts) {
+    for (Attempt attempt : simulation.deliveryAttempts) {
       PagerMessage message = attempt.message();
       if (attempt.accepted() && message.isPage()) {
         believed.put(message.queueKey(), Objects.requireNonNull(message.alarm()));

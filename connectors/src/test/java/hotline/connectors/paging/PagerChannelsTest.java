@@ -1,6 +1,6 @@
 package hotline.connectors.paging;
 
-import static hotline.connectors.paging.SampleAlarms.START;
+import static hotline.connectors.paging.SampleAlarms.START_TIME;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -34,8 +34,8 @@ class PagerChannelsTest {
   private static final PagerMessage STOP_PAGE =
       PagerMessage.of(
           EventType.ALARM_RAISED,
-          START,
-          SampleAlarms.alarm("s", PagedKind.STOP, "south", START, "text"));
+          START_TIME,
+          SampleAlarms.alarm("s", PagedKind.STOP, "south", START_TIME, "text"));
 
   private static SettingsTable settingsTable(Map<String, Object> values) {
     return new SettingsTable(values, Path.of("."));
@@ -130,8 +130,8 @@ class PagerChannelsTest {
         PagerChannel channel =
             AlertmanagerChannel.Settings.parse(settingsTable(Map.of("url", server.url())), null)
                 .open(PAGER_TEXT)) {
-      PagedAlarm alarm = SampleAlarms.alarm("o", PagedKind.OFF_PLAN, "south", START);
-      channel.send(PagerMessage.of(EventType.ALARM_RAISED, START, alarm));
+      PagedAlarm alarm = SampleAlarms.alarm("o", PagedKind.OFF_PLAN, "south", START_TIME);
+      channel.send(PagerMessage.of(EventType.ALARM_RAISED, START_TIME, alarm));
       assertThat(server.requests().getFirst().body()).contains("\"alertname\":\"HotlineOffPlan\"");
     }
   }

@@ -98,7 +98,7 @@ class PagerSettingsTest {
   }
 
   @Test
-  void invalidListsAreRefused() {
+  void invalidRecipientListOrAlarmKindListIsRefused() {
     assertThatThrownBy(
             () -> parse("mail", Map.of("to", List.of("a@b.example\r\nBcc: c@d.example"))))
         .hasMessageContaining("to: list 1 to 20 bare addresses");

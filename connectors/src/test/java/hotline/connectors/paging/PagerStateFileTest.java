@@ -1,6 +1,6 @@
 package hotline.connectors.paging;
 
-import static hotline.connectors.paging.SampleAlarms.START;
+import static hotline.connectors.paging.SampleAlarms.START_TIME;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.connectors.paging.PageSchedule.Unfinished;
@@ -19,11 +19,11 @@ class PagerStateFileTest {
 
   @Test
   void latestContentsSurviveARestart() throws InterruptedException {
-    PagedAlarm stop = SampleAlarms.alarm("s", PagedKind.STOP, "south", START);
+    PagedAlarm stop = SampleAlarms.alarm("s", PagedKind.STOP, "south", START_TIME);
     List<Unfinished> contents =
         List.of(
             new Unfinished(stop.toGroupSummary(7), null),
-            new Unfinished(stop, AlarmOutcome.acknowledged("Ann", START)));
+            new Unfinished(stop, AlarmOutcome.acknowledged("Ann", START_TIME)));
     Path file = folder.resolve("connectors/pager.json");
     PagerStateFile state = new PagerStateFile(file);
     state.save(contents.subList(0, 1));

@@ -1,6 +1,6 @@
 package hotline.connectors.paging;
 
-import static hotline.connectors.paging.SampleAlarms.START;
+import static hotline.connectors.paging.SampleAlarms.START_TIME;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.api.view.LineMode;
@@ -16,8 +16,8 @@ class PagerTextTest {
     PagerMessage page =
         PagerMessage.of(
             EventType.ALARM_RAISED,
-            START,
-            SampleAlarms.alarm("s", PagedKind.STOP, "south", START, hostile));
+            START_TIME,
+            SampleAlarms.alarm("s", PagedKind.STOP, "south", START_TIME, hostile));
     assertThat(SampleAlarms.pagerText(LineMode.LIVE, "en", false).body(page))
         .isEqualTo(
             """
@@ -46,19 +46,21 @@ class PagerTextTest {
                   variant,
                   "south",
                   LineMode.EXERCISE,
-                  START,
+                  START_TIME,
                   null,
                   "/",
                   1,
                   List.of());
           for (PagerMessage message :
               List.of(
-                  PagerMessage.of(EventType.ALARM_RAISED, START, alarm),
-                  PagerMessage.of(EventType.ALARM_REPEATED, START, alarm.toGroupSummary(9)),
-                  PagerMessage.endReportOf(alarm, AlarmOutcome.acknowledged("Ann", START), START),
-                  PagerMessage.endReportOf(alarm, AlarmOutcome.OVER, START),
-                  PagerMessage.of(EventType.HEARTBEAT, START, null),
-                  PagerMessage.of(EventType.TEST, START, null))) {
+                  PagerMessage.of(EventType.ALARM_RAISED, START_TIME, alarm),
+                  PagerMessage.of(EventType.ALARM_REPEATED, START_TIME, alarm.toGroupSummary(9)),
+                  PagerMessage.forEndOfAlarm(
+                      alarm, AlarmOutcome.acknowledged("Ann", START_TIME), START_TIME),
+                  PagerMessage.forEndOfAlarm(
+                      alarm, AlarmOutcome.ENDED_FOR_OTHER_REASON, START_TIME),
+                  PagerMessage.of(EventType.HEARTBEAT, START_TIME, null),
+                  PagerMessage.of(EventType.TEST, START_TIME, null))) {
             assertThat(List.of(text.title(message), text.body(message)))
                 .allSatisfy(
                     each -> assertThat(each).startsWith(mark).doesNotContain("{", "paging."));

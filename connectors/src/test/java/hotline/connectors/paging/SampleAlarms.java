@@ -9,7 +9,7 @@ import java.util.List;
 
 /** Creates alarms and texts for the tests of paging. */
 final class SampleAlarms {
-  static final Instant START = Instant.parse("2027-03-04T10:00:00Z");
+  static final Instant START_TIME = Instant.parse("2027-03-04T10:00:00Z");
 
   private SampleAlarms() {}
 
@@ -37,6 +37,6 @@ final class SampleAlarms {
         Languages.BUILT_IN.get(language),
         withDetails,
         URI.create("https://hotline.example"),
-        InstantSource.fixed(START));
+        InstantSource.fixed(START_TIME));
   }
 }

@@ -1,6 +1,6 @@
 package hotline.connectors.paging;
 
-import static hotline.connectors.paging.SampleAlarms.START;
+import static hotline.connectors.paging.SampleAlarms.START_TIME;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -18,25 +18,26 @@ import org.junit.jupiter.api.Test;
 
 /** Tests how alarms are read from the to-do list, in simulated time and without threads. */
 class TodoAlarmReaderTest {
-  private static final String ITEM_KEY = "conflict:C-0412-OPEN-2027-03-04T10:07:13Z";
+  private static final String TODO_ITEM_KEY = "conflict:C-0412-OPEN-2027-03-04T10:07:13Z";
 
-  private final List<AlarmList.Item> items =
+  private final List<AlarmList.Item> todoItems =
       new ArrayList<>(
-          List.of(new AlarmList.Item(ITEM_KEY, AlarmList.Topic.CONFLICT, null, () -> "SWR12AB")));
+          List.of(
+              new AlarmList.Item(TODO_ITEM_KEY, AlarmList.Topic.CONFLICT, null, () -> "SWR12AB")));
   private final Map<String, AlarmList.Acknowledgement> acknowledgements = new HashMap<>();
   private final Queue<Runnable> backgroundTasks = new ArrayDeque<>();
   private Duration elapsed = Duration.ZERO;
-  private boolean recordIsOpen = true;
+  private boolean signedLogIsAvailable = true;
   private boolean todoListThrows;
 
-  private final AlarmList list =
+  private final AlarmList fakeTodoList =
       new AlarmList() {
         @Override
         public List<Item> soundingItems(String languageCode) {
           if (todoListThrows) {
             throw new IllegalArgumentException("a fault in the pages");
           }
-          return List.copyOf(items);
+          return List.copyOf(todoItems);
         }
 
         @Override
@@ -48,7 +49,10 @@ class TodoAlarmReaderTest {
   private final TodoAlarmReader reader =
       new TodoAlarmReader(
           new TodoAlarmReader.NodeAccess(
-              list, () -> recordIsOpen, () -> START.plus(elapsed), () -> elapsed.toNanos()),
+              fakeTodoList,
+              () -> signedLogIsAvailable,
+              () -> START_TIME.plus(elapsed),
+              () -> elapsed.toNanos()),
           backgroundTasks::add,
           LineMode.LIVE,
           "en",
@@ -76,23 +80,23 @@ class TodoAlarmReaderTest {
   void acknowledgementSilencesAlarmAtOnceAndIsFoundAfterItemIsRemoved() {
     PagedAlarm alarm = runNextRead().getFirst();
     assertThat(reader.findOutcome(alarm)).isEmpty();
-    acknowledgements.put(ITEM_KEY, new AlarmList.Acknowledgement("Ann", START));
+    acknowledgements.put(TODO_ITEM_KEY, new AlarmList.Acknowledgement("Ann", START_TIME));
     assertThat(reader.soundingAlarms()).isEmpty();
-    items.clear();
+    todoItems.clear();
     assertThat(runNextRead()).isEmpty();
     assertThat(reader.findOutcome(alarm.toGroupSummary(7)))
-        .contains(AlarmOutcome.acknowledged("Ann", START));
+        .contains(AlarmOutcome.acknowledged("Ann", START_TIME));
   }
 
   @Test
-  void resultIsCompleteOnlyIfTheRecordWasOpenDuringTheRead() {
-    assertThat(reader.isComplete()).isFalse();
-    recordIsOpen = false;
+  void readIsCompleteOnlyIfTheSignedLogWasAvailableThroughout() {
+    assertThat(reader.wasLastReadComplete()).isFalse();
+    signedLogIsAvailable = false;
     assertThat(runNextRead()).hasSize(1);
-    recordIsOpen = true;
-    assertThat(reader.isComplete()).isFalse();
+    signedLogIsAvailable = true;
+    assertThat(reader.wasLastReadComplete()).isFalse();
     assertThat(runNextRead()).hasSize(1);
-    assertThat(reader.isComplete()).isTrue();
+    assertThat(reader.wasLastReadComplete()).isTrue();
   }
 
   @Test

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class MapFeaturesTest {
-  private static FlightViews.Notice notice(boolean own, LineMode mode) {
+  private static FlightViews.Notice sampleFlightNotice(boolean own, LineMode mode) {
     Instant start = Instant.parse("2027-03-04T10:00:00Z");
     Instant end = start.plusSeconds(3_600);
     var volume =
@@ -60,11 +60,11 @@ class MapFeaturesTest {
     "false, OWN, approximate",
     "false, ALL, approximate exact"
   })
-  void exactVolumesAppearOnlyWhereThePrecisionAllows(
+  void exactFlightVolumesAreExportedOnlyIfThePrecisionSettingAllows(
       boolean own, Precision precision, String kinds) {
     assertThat(
             new MapFeatures()
-                .featuresOfFlight(notice(own, LineMode.LIVE), precision, LineMode.LIVE))
+                .featuresOfFlight(sampleFlightNotice(own, LineMode.LIVE), precision, LineMode.LIVE))
         .extracting(feature -> feature.properties().get("precision"))
         .containsExactly(kinds.split(" ", -1));
   }
@@ -79,7 +79,9 @@ class MapFeaturesTest {
   void flightLabelHasAModePrefixUnlessFlightAndNodeAreBothLive(
       LineMode flight, LineMode node, String label) {
     MapFeature feature =
-        new MapFeatures().featuresOfFlight(notice(true, flight), Precision.ALL, node).getFirst();
+        new MapFeatures()
+            .featuresOfFlight(sampleFlightNotice(true, flight), Precision.ALL, node)
+            .getFirst();
     assertThat(feature.name()).startsWith(label + " N-1");
     assertThat(feature.properties()).containsEntry("label", label);
   }

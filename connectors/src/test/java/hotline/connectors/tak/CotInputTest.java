@@ -63,7 +63,7 @@ class CotInputTest {
             framer.accept(Arrays.copyOfRange(bytes, from, to), to - from);
           }
           // A stray end tag and the text after it are each reported as malformed, so two
-          // consecutive reports are merged before the comparison.
+          // consecutive MALFORMED results are merged before the comparison.
           assertThat(String.join("|", framerOutput).replace("MALFORMED|MALFORMED", "MALFORMED"))
               .as("seed %d", seed)
               .isEqualTo(String.join("|", expected));

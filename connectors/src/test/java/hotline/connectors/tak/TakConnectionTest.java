@@ -65,7 +65,7 @@ class TakConnectionTest {
   }
 
   @Test
-  void messageIsConfirmedAlthoughTheServerIgnoredAnEarlierPing() throws Exception {
+  void testMessageIsConfirmedAlthoughTheServerIgnoredAnEarlierPing() throws Exception {
     try (FakeTakServer server = new FakeTakServer(folder)) {
       server.ignoreNextPing();
       TakConnection connection = newConnection(settings(server, Map.of()), Duration.ofHours(1));

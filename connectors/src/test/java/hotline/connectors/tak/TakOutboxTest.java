@@ -19,14 +19,14 @@ import org.locationtech.jts.geom.Polygon;
 
 class TakOutboxTest {
   private static final Instant NOW = Instant.parse("2027-03-04T10:00:00Z");
-  private static final CotEvents EVENTS = new CotEvents("north", Position.ofDegrees(47, 7));
-  private static final TakItem STOP =
+  private static final CotEvents EVENT_ENCODER = new CotEvents("north", Position.ofDegrees(47, 7));
+  private static final TakItem STOP_EMERGENCY =
       new TakItem.Emergency(
           new TakItem.Identity("hotline.1-9-1-1", "1", LineMode.EXERCISE, "EXERCISE STOP"),
           "EXERCISE STOP",
           null);
 
-  private final TakOutbox outbox = new TakOutbox(EVENTS, List.of());
+  private final TakOutbox outbox = new TakOutbox(EVENT_ENCODER, List.of());
 
   private static TakItem shape(int number) {
     Polygon square = (Polygon) new GeometryFactory().toGeometry(new Envelope(7, 8, 46, 47));
@@ -52,7 +52,7 @@ class TakOutboxTest {
   @Test
   void emergencyIsSentBeforeShapesAndIsResentWithoutItsChatMessage() {
     outbox.replaceItems(false, List.of(shape(1), shape(2)), _ -> true);
-    outbox.replaceItems(true, List.of(STOP), _ -> true);
+    outbox.replaceItems(true, List.of(STOP_EMERGENCY), _ -> true);
     assertThat(takeDueEventTypes(outbox, 0))
         .containsExactly("b-a-o-tbl", "b-t-f", "u-d-f", "u-d-f");
     outbox.replaceItems(false, List.of(shape(1), shape(2)), _ -> true);
@@ -71,7 +71,7 @@ class TakOutboxTest {
 
   @Test
   void cancellationIsRepeatedForFiveMinutesOfOneUninterruptedConnection() {
-    outbox.replaceItems(true, List.of(STOP), _ -> true);
+    outbox.replaceItems(true, List.of(STOP_EMERGENCY), _ -> true);
     outbox.replaceItems(true, List.of(), _ -> true);
     assertThat(takeDueEventTypes(outbox, 0)).containsExactly("b-a-o-can", "b-t-f");
     assertThat(takeDueEventTypes(outbox, 290)).containsExactly("b-a-o-can");
@@ -79,12 +79,13 @@ class TakOutboxTest {
     assertThat(takeDueEventTypes(outbox, 90_000)).containsExactly("b-a-o-can", "b-t-f");
     assertThat(takeDueEventTypes(outbox, 90_300)).containsExactly("b-a-o-can");
     assertThat(takeDueEventTypes(outbox, 90_600)).isEmpty();
-    assertThat(outbox.possiblyShown()).isEmpty();
+    assertThat(outbox.itemsPossiblyShownByClients()).isEmpty();
   }
 
   @Test
   void itemFromBeforeARestartIsWithdrawnOnlyOnceItIsKnownToHaveEnded() {
-    TakOutbox restarted = new TakOutbox(EVENTS, List.of(STOP.identity(), shape(1).identity()));
+    TakOutbox restarted =
+        new TakOutbox(EVENT_ENCODER, List.of(STOP_EMERGENCY.identity(), shape(1).identity()));
     restarted.replaceItems(true, List.of(), _ -> false);
     assertThat(takeDueEventTypes(restarted, 0)).isEmpty();
     restarted.replaceItems(false, List.of(), _ -> true);
@@ -95,13 +96,13 @@ class TakOutboxTest {
 
   @Test
   void shapeWithdrawalsAreLimitedAndNeverEvictAnEmergencyCancellation() {
-    outbox.replaceItems(true, List.of(STOP), _ -> true);
+    outbox.replaceItems(true, List.of(STOP_EMERGENCY), _ -> true);
     outbox.replaceItems(true, List.of(), _ -> true);
     outbox.replaceItems(
         false, IntStream.range(0, 5_000).mapToObj(TakOutboxTest::shape).toList(), _ -> true);
     outbox.replaceItems(false, List.of(), _ -> true);
-    assertThat(outbox.possiblyShown())
-        .hasSize(TakOutbox.WITHDRAWALS_MAX + 1)
-        .contains(STOP.identity());
+    assertThat(outbox.itemsPossiblyShownByClients())
+        .hasSize(TakOutbox.PENDING_WITHDRAWALS_MAX + 1)
+        .contains(STOP_EMERGENCY.identity());
   }
 }
