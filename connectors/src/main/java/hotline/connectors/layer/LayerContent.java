@@ -71,7 +71,7 @@ record LayerContent(String title, Instant madeAt, LineMode mode, List<MapFeature
                 "Hotline %s, as of %s"
                     .formatted(line.party(), ExportText.formatInstant(line.now())))
             + (isComplete && conflicts.size() <= ITEMS_SHOWN_MAX ? "" : " (INCOMPLETE: too many)");
-    features.add(MapFeatures.timeMarker(title, line.mode(), features));
+    features.add(MapFeatures.createExportTimeMarker(title, line.mode(), features));
     return new LayerContent(title, line.now(), line.mode(), features);
   }
 

@@ -59,7 +59,9 @@ final class PagerStateFile {
     } catch (IOException e) {
       LOG.atWarn()
           .setCause(e)
-          .log("the pager's state file cannot be read, so earlier alarms get no end report");
+          .log(
+              "the pager's state file cannot be read, so the receiver may not be notified when"
+                  + " alarms that were paged before the restart end");
     }
     return lastSavedAlarms;
   }

@@ -174,7 +174,8 @@ public final class MapFeatures {
    * north-west corner of the given features. A map viewer continues to show old data while the node
    * is unreachable, so the marker lets the user see when the data was exported.
    */
-  public static MapFeature timeMarker(String label, LineMode mode, List<MapFeature> features) {
+  public static MapFeature createExportTimeMarker(
+      String label, LineMode mode, List<MapFeature> features) {
     Envelope all = new Envelope();
     features.forEach(each -> all.expandToInclude(each.geometry().getEnvelopeInternal()));
     Geometry corner =
