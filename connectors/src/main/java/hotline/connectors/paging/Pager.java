@@ -146,9 +146,9 @@ final class Pager implements Connector {
           long elapsedNs = nanoTime() - startNs;
           pauseNs =
               Math.clamp(
-              elapsedNs * POLL_PAUSE_TO_POLL_DURATION_RATIO,
-              ALARM_POLL_PAUSE_MIN_NS,
-              ALARM_POLL_PAUSE_MAX_NS);
+                  elapsedNs * POLL_PAUSE_TO_POLL_DURATION_RATIO,
+                  ALARM_POLL_PAUSE_MIN_NS,
+                  ALARM_POLL_PAUSE_MAX_NS);
         }
       }
       runPendingResultHandlers();

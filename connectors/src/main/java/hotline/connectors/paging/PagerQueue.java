@@ -137,8 +137,8 @@ final class PagerQueue {
     boolean stop = isStopOrDistressPage(message);
     long similar =
         inFlightMessagesByKey.values().stream()
-        .filter(each -> isStopOrDistressPage(each) == stop)
-        .count();
+            .filter(each -> isStopOrDistressPage(each) == stop)
+            .count();
     return similar < (stop ? STOP_OR_DISTRESS_PAGES_IN_FLIGHT_MAX : OTHER_MESSAGES_IN_FLIGHT_MAX);
   }
 

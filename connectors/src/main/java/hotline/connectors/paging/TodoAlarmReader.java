@@ -205,7 +205,16 @@ final class TodoAlarmReader {
             + UUID.nameUUIDFromBytes(item.key().getBytes(StandardCharsets.UTF_8));
     List<String> details = includeItemDescriptions ? List.of(item.description().get()) : List.of();
     return new PagedAlarm(
-        id, id, kind, PagedAlarm.Variant.PLAIN, item.party(), nodeMode, now, now, "/todo",
-        1, details);
+        id,
+        id,
+        kind,
+        PagedAlarm.Variant.PLAIN,
+        item.party(),
+        nodeMode,
+        now,
+        now,
+        "/todo",
+        1,
+        details);
   }
 }

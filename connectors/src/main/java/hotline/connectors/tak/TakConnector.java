@@ -110,7 +110,13 @@ final class TakConnector implements Connector {
 
   private TakConnection newConnection() {
     return new TakConnection(
-        settings, timeouts, host.clock(), nodeMode, eventEncoder, outbox, trackRelay,
+        settings,
+        timeouts,
+        host.clock(),
+        nodeMode,
+        eventEncoder,
+        outbox,
+        trackRelay,
         new HealthListener());
   }
 

@@ -223,7 +223,7 @@ class PageScheduleTest {
     // flight.
     queue.add(
         PagerMessage.forEndOfAlarm(
-        stop, AlarmOutcome.ENDED_FOR_OTHER_REASON, SampleAlarms.START_TIME),
+            stop, AlarmOutcome.ENDED_FOR_OTHER_REASON, SampleAlarms.START_TIME),
         0);
     assertThat(queue.takeDue(0)).isEmpty();
   }
@@ -318,7 +318,7 @@ class PageScheduleTest {
         _ -> simulation.elapsedSeconds < 300 ? deliveryFailure(Reason.UNREACHABLE, 0) : null;
     simulation.runForSeconds(400);
     assertThat(
-        simulation.deliveryAttempts.stream().filter(Attempt::accepted).map(Attempt::toString))
+            simulation.deliveryAttempts.stream().filter(Attempt::accepted).map(Attempt::toString))
         .containsExactly("300 heartbeat heartbeat", "360 heartbeat heartbeat");
   }
 
