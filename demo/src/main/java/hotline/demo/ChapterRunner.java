@@ -7,12 +7,16 @@ import hotline.demo.stage.Commentary;
 import hotline.demo.stage.DemoChecks;
 import hotline.demo.stage.DemoContext;
 import hotline.demo.stage.DemoException;
+import hotline.demo.stage.DemoTimeoutException;
 import java.util.List;
 
 /** Runs the chapters of the demo in order, and checks the result of each one. */
 final class ChapterRunner {
   private final DemoContext demo;
   private final DemoChecks checks;
+
+  /** Whether a wait has timed out. Later failures can follow from that, and not from the visitor. */
+  private boolean hasTimedOut;
 
   ChapterRunner(DemoContext demo) {
     this.demo = demo;
@@ -49,12 +53,15 @@ final class ChapterRunner {
   }
 
   private void skipPart(String name, RuntimeException failure) {
+    hasTimedOut |= failure instanceof DemoTimeoutException;
     String reason = failure instanceof DemoException ? failure.getMessage() : failure.toString();
     checks.recordCheck(false, "the part \"%s\" was played to its end. %s".formatted(name, reason));
     demo.show(
         Caption.of(
             "The story skips the rest of this part.",
-            "That can happen after a change in one of the rooms, or after a long pause. "
+            (hasTimedOut
+                    ? "A node did not finish its work in time. The machine may be overloaded. "
+                    : "That can happen after a change in one of the rooms, or after a long pause. ")
                 + reason));
   }
 
@@ -71,7 +78,9 @@ final class ChapterRunner {
                 commentary.isVerbose() ? "." : " (--verbose shows them)."));
     if (failed > 0 && !commentary.skipsPauses()) {
       commentary.printLine(
-          "The checks assume that nobody else acts in the rooms during the story.");
+          hasTimedOut
+              ? "A node did not finish its work in time. Try again when the machine is less busy."
+              : "The checks assume that nobody else acts in the rooms during the story.");
     }
     commentary.printLine(
         "Next, replay the real failures that Hotline is designed to prevent: ./hotline casebook");

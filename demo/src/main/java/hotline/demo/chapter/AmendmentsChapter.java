@@ -17,7 +17,6 @@ import hotline.demo.stage.DemoFlight.FlightShift;
 import hotline.demo.stage.DemoNames;
 import hotline.demo.stage.DemoParty;
 import hotline.demo.stage.DemoSky;
-import hotline.demo.stage.Polling;
 import hotline.traffic.LossSearch;
 import hotline.traffic.RecordedTrack;
 import java.time.Duration;
@@ -34,7 +33,6 @@ import java.util.Set;
  */
 public final class AmendmentsChapter implements Chapter {
   private static final int MOVES_SHOWN_MAX = 3;
-  private static final Duration PLAN_TIMEOUT = Duration.ofMinutes(3);
 
   /**
    * The percentage of conflicts that may remain. The result varies with the order of the flights.
@@ -172,7 +170,7 @@ public final class AmendmentsChapter implements Chapter {
             Tone.CARE);
       }
     }
-    Polling.until(
+    demo.north().await(
         "both sides have answered UNABLE",
         () -> {
           for (int i = 0; i < plans.size(); i++) {
@@ -207,9 +205,8 @@ public final class AmendmentsChapter implements Chapter {
   }
 
   private static PlanViews.Plan awaitPlan(DemoParty side) {
-    return Polling.until(
+    return side.await(
         side.displayName() + "'s planner has finished",
-        PLAN_TIMEOUT,
         () -> side.client().planner().plan().filter(plan -> !plan.state().inProgress()));
   }
 

@@ -15,7 +15,6 @@ import hotline.demo.stage.DemoException;
 import hotline.demo.stage.DemoFlight;
 import hotline.demo.stage.DemoNames;
 import hotline.demo.stage.DemoParty;
-import hotline.demo.stage.Polling;
 import hotline.traffic.LossSearch;
 import hotline.traffic.RecordedTrack;
 import java.time.Duration;
@@ -107,9 +106,8 @@ public final class ConflictsChapter implements Chapter {
   static StableConflicts awaitStableConflicts(DemoContext demo) {
     Set<NoticePair> last = new HashSet<>();
     long[] since = {System.nanoTime()};
-    return Polling.until(
+    return demo.north().await(
         "both sides show the same exact conflicts",
-        Duration.ofMinutes(5),
         () -> {
           List<FlightViews.Conflict> north = demo.north().client().conflicts().conflicts(false);
           List<FlightViews.Conflict> south = demo.south().client().conflicts().conflicts(false);

@@ -17,7 +17,6 @@ import hotline.demo.stage.DemoFlight;
 import hotline.demo.stage.DemoNames;
 import hotline.demo.stage.DemoParty;
 import hotline.demo.stage.DemoSky;
-import hotline.demo.stage.Polling;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -39,8 +38,8 @@ public final class FinalChapter implements Chapter {
 
   @Override
   public void perform(DemoContext demo) {
-    Polling.until("no conflict remains", () -> cancelOneConflictingFlight(demo));
-    Polling.until(
+    demo.north().await("no conflict remains", () -> cancelOneConflictingFlight(demo));
+    demo.north().await(
         "all messages are closed",
         () ->
             demo.parties().stream().allMatch(Housekeeping::closeMessages)

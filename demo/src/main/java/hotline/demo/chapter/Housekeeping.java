@@ -18,7 +18,6 @@ import hotline.demo.stage.DemoContext;
 import hotline.demo.stage.DemoNames;
 import hotline.demo.stage.DemoParty;
 import hotline.demo.stage.DemoSky;
-import hotline.demo.stage.Polling;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -40,7 +39,7 @@ public final class Housekeeping {
         side.submitOrFail(
             "open the line", new StatusRequest.State(PartyState.IN_FORCE, null, null, "Open."));
         demo.narrate(side.displayName() + " opens the line again without a condition.");
-        Polling.until(
+        side.await(
             side.displayName() + "'s new status is known to the other side",
             () -> isOpen(demo.otherParty(side), side));
       }

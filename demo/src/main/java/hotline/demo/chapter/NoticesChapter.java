@@ -13,7 +13,6 @@ import hotline.demo.stage.DemoFlight;
 import hotline.demo.stage.DemoNames;
 import hotline.demo.stage.DemoParty;
 import hotline.demo.stage.ParallelCalls;
-import hotline.demo.stage.Polling;
 import hotline.demo.stage.SwissHours;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.planning.FlightPathConverter;
@@ -44,7 +43,6 @@ public final class NoticesChapter implements Chapter {
 
   private static final int FLIGHTS_PER_BATCH = 36;
   private static final int BATCHES_MAX = 30;
-  private static final Duration BATCH_TIMEOUT = Duration.ofMinutes(3);
 
   private static final Duration LEAD_TIME = Duration.ofMinutes(15);
 
@@ -150,18 +148,16 @@ public final class NoticesChapter implements Chapter {
    */
   private static void awaitNoticesReplicated(DemoContext demo, DemoParty side) {
     long size =
-        Polling.until(
+        side.await(
             side.displayName() + "'s notices are recorded",
-            BATCH_TIMEOUT,
             () ->
                 Optional.of(side.client().line())
                     .filter(line ->
                         line.outbox().statements().stream()
                             .noneMatch(each -> each.kind().equals("NOTICE")))
                     .map(line -> line.record().size()));
-    Polling.until(
+    demo.otherParty(side).await(
         side.displayName() + "'s notices are in both records",
-        BATCH_TIMEOUT,
         () ->
             Optional.of(demo.otherParty(side).client().line().record().size())
                 .filter(other -> other >= size));
@@ -202,7 +198,7 @@ public final class NoticesChapter implements Chapter {
     Map<String, RecordedTrack> byLabel = new HashMap<>();
     tracks.forEach(track -> byLabel.put(labelOf(track), track));
     List<FlightViews.Notice> own =
-        Polling.until(
+        side.await(
             side.displayName() + ": all its notices are recorded",
             () ->
                 Optional.of(

@@ -9,7 +9,6 @@ import hotline.demo.stage.DemoContext;
 import hotline.demo.stage.DemoNames;
 import hotline.demo.stage.DemoParty;
 import hotline.demo.stage.DemoSky;
-import hotline.demo.stage.Polling;
 import hotline.demo.stage.RoutineTraffic;
 import hotline.traffic.RecordedTrack;
 import java.util.List;
@@ -45,7 +44,7 @@ public final class OpeningChapter implements Chapter {
     demo.parties().forEach(side -> testLine(side, demo.otherParty(side)));
     demo.narrate("Each side tests the line, and the other side's officer answers.");
     for (DemoParty side : demo.parties()) {
-      Polling.until(
+      side.await(
           side.displayName() + " sees the live traffic, with its own aircraft among it",
           () -> seesTraffic(side));
     }

@@ -8,7 +8,6 @@ import hotline.cli.print.Table;
 import hotline.demo.stage.DemoChecks;
 import hotline.demo.stage.DemoContext;
 import hotline.demo.stage.DemoNames;
-import hotline.demo.stage.Polling;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -92,7 +91,7 @@ public final class SummaryChapter implements Chapter {
 
   /** Waits until both nodes have the same record and all of it is confirmed. */
   static void awaitRecordConfirmed(DemoContext demo) {
-    Polling.until(
+    demo.north().await(
         "both records are the same and confirmed",
         () -> {
           Views.RecordState north = demo.north().client().line().record();
@@ -184,7 +183,7 @@ public final class SummaryChapter implements Chapter {
   @Override
   public void checkResult(DemoContext demo, DemoChecks checks) {
     NodeComparison comparison =
-        Polling.until("both records have the same size", () -> compareNodes(demo));
+        demo.north().await("both records have the same size", () -> compareNodes(demo));
     checks.recordCheck(
         comparison.recordsAreEqual(),
         "both parties hold the same record and the same outcomes, root "

@@ -19,7 +19,6 @@ import hotline.demo.stage.DemoContext;
 import hotline.demo.stage.DemoException;
 import hotline.demo.stage.DemoNames;
 import hotline.demo.stage.DemoParty;
-import hotline.demo.stage.Polling;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -90,7 +89,7 @@ public final class SuspensionChapter implements Chapter {
                 null,
                 "Suspended until we have reviewed today's flights."));
     Views.PartyStatus south =
-        Polling.until(
+        demo.north().await(
             "North sees South's suspension",
             () -> findStatus(demo.north(), DemoNames.SOUTH, "SUSPENDED"));
     wasNorthStillInForce = findStatus(demo.north(), DemoNames.NORTH, "IN_FORCE").isPresent();
@@ -159,7 +158,7 @@ public final class SuspensionChapter implements Chapter {
             new StatusRequest.Decide(secondOffer, StatusRequest.Verb.ACCEPT, ""));
     awaitOffer(demo.south(), secondOffer, "ACCEPTED");
     for (String party : List.of(DemoNames.NORTH, DemoNames.SOUTH)) {
-      Polling.until(
+      demo.north().await(
           "both see " + party + " in force on the condition",
           () ->
               demo.parties().stream()
@@ -194,7 +193,7 @@ public final class SuspensionChapter implements Chapter {
   }
 
   private static Views.Offer awaitOffer(DemoParty observer, String id, String state) {
-    return Polling.until(
+    return observer.await(
         observer.displayName() + " sees the offer " + state.toLowerCase(Locale.ROOT),
         () ->
             observer.client().restorationOffers().offers().stream()
@@ -211,7 +210,7 @@ public final class SuspensionChapter implements Chapter {
             "dispute a notice",
             new NoticeRequest.Dispute(
                 outside, DisputeGround.CONDITION, "Outside what was agreed today."));
-    Polling.until(
+    demo.north().await(
         "North sees the dispute",
         () ->
             demo.north().client().notices().notice(outside).stream()
@@ -225,7 +224,7 @@ public final class SuspensionChapter implements Chapter {
     north.submitOrFail("declare a notice", notice);
     String entity = north.awaitNoticeId(String.valueOf(notice.label()));
     FlightViews.Notice noticeAtSouth =
-        Polling.until(
+        demo.south().await(
             "South sees the notice", () -> demo.south().client().notices().notice(entity));
     demo.narrate(
         "North declares %s at %s, %s:".formatted(category, place, noticeAtSouth.reference()));

@@ -14,7 +14,6 @@ import hotline.demo.stage.DemoChecks;
 import hotline.demo.stage.DemoContext;
 import hotline.demo.stage.DemoNames;
 import hotline.demo.stage.DemoParty;
-import hotline.demo.stage.Polling;
 import hotline.line.terms.Frequency;
 import hotline.line.terms.Limits;
 import hotline.line.terms.Terms;
@@ -95,7 +94,7 @@ public final class TermsChapter implements Chapter {
             .set(Limits.CLAUSE, LIMITS)
             .build();
     // The host records nothing until the other parties have reported their copies of the record.
-    Polling.until(
+    demo.north().await(
         "the host begins the record", () -> demo.north().client().line().record().size() > 0);
     demo.north().submitOrFail("propose terms", new TermsRequest.Propose(terms.encode()));
     String hash = terms.hash().hex();
@@ -130,7 +129,7 @@ public final class TermsChapter implements Chapter {
   }
 
   private static TermsViews.Terms awaitTerms(DemoParty side, String hash, String state) {
-    return Polling.until(
+    return side.await(
         side.displayName() + " sees the terms",
         () ->
             side.client().terms().currentTerms().stream()
@@ -139,7 +138,7 @@ public final class TermsChapter implements Chapter {
   }
 
   private static void awaitStatuses(DemoParty side) {
-    Polling.until(
+    side.await(
         side.displayName() + " sees both statuses confirmed",
         () -> {
           List<Views.PartyStatus> all = side.client().line().parties();

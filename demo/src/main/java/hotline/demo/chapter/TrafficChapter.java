@@ -18,7 +18,6 @@ import hotline.demo.stage.DemoContext;
 import hotline.demo.stage.DemoNames;
 import hotline.demo.stage.DemoParty;
 import hotline.demo.stage.DemoSky;
-import hotline.demo.stage.Polling;
 import hotline.demo.stage.SwissHours;
 import java.time.Duration;
 import java.time.Instant;
@@ -106,7 +105,7 @@ public final class TrafficChapter implements Chapter {
   private long awaitAlert(
       DemoContext demo, DemoParty side, Set<String> addresses, Instant lossStart) {
     TrafficViews.Alert alert =
-        Polling.until(
+        side.await(
             side.displayName() + " predicts the loss of separation",
             () ->
                 side.client().alerts().alerts(true).stream()
@@ -176,7 +175,7 @@ public final class TrafficChapter implements Chapter {
     south.acknowledge(warningId);
     AnswerWord word = south.message(warningId).orElseThrow().kind().validAnswers().getFirst();
     south.answer(warningId, word, "Ours is climbing.");
-    Polling.until(
+    demo.north().await(
         "North sees the acknowledgement",
         () -> alertAtNorth(demo, number).alert().life().warningAccepted() != null);
     demo.narrate(

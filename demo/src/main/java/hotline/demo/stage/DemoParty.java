@@ -14,7 +14,10 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
+import hotline.api.view.Views;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
@@ -120,9 +123,37 @@ public final class DemoParty implements AutoCloseable {
     return Optional.ofNullable(submitOrFail(description, request).id()).orElseThrow();
   }
 
+  /**
+   * Returns the first result that {@code poll} supplies, and waits for it as long as this side's
+   * node makes progress.
+   *
+   * @throws DemoTimeoutException if the node stands still
+   */
+  public <T> T await(String description, Supplier<Optional<T>> poll) {
+    return new Polling(this::sampleProgress, System::nanoTime).until(description, poll);
+  }
+
+  /** Waits until {@code condition} returns true, as long as this side's node makes progress. */
+  public void await(String description, BooleanSupplier condition) {
+    await(description, () -> condition.getAsBoolean() ? Optional.of(true) : Optional.empty());
+  }
+
+  /**
+   * Returns a value that changes when the node advances. It also reflects the other side's work,
+   * because both nodes hold the record, and both log each exchange of exact volumes.
+   */
+  private Object sampleProgress() {
+    Views.RecordState record = client.line().record();
+    return List.of(
+        record.size(),
+        record.confirmedSize(),
+        client.disclosures().disclosures(1),
+        client.planner().plan().map(plan -> List.of(plan.state(), plan.done())));
+  }
+
   /** Waits until this side's notice with the given label is recorded, and returns its entity id. */
   public String awaitNoticeId(String label) {
-    return Polling.until(
+    return await(
         "%s: the notice of %s is recorded".formatted(displayName(), label),
         () ->
             client.notices().notices(false).stream()
@@ -139,13 +170,13 @@ public final class DemoParty implements AutoCloseable {
   /** Waits until this node has the message, and {@code condition} accepts it. */
   public MessagingViews.Message awaitMessage(
       String description, String id, Predicate<MessagingViews.Message> condition) {
-    return Polling.until(displayName() + ": " + description, () -> message(id).filter(condition));
+    return await(displayName() + ": " + description, () -> message(id).filter(condition));
   }
 
   /** Waits until this node has the incident, and {@code condition} accepts it. */
   public CaseViews.Incident awaitIncident(
       String description, String incident, Predicate<CaseViews.Incident> condition) {
-    return Polling.until(
+    return await(
         displayName() + ": " + description,
         () -> client.incidents().incident(incident).filter(condition));
   }
@@ -153,7 +184,7 @@ public final class DemoParty implements AutoCloseable {
   /** Waits until this node has the case, and {@code condition} accepts it. */
   public WorkingGroupViews.Case awaitCase(
       String description, String file, Predicate<WorkingGroupViews.Case> condition) {
-    return Polling.until(
+    return await(
         displayName() + ": " + description,
         () -> client.workingGroup().findCase(file).filter(condition));
   }

@@ -2,45 +2,76 @@ package hotline.demo.stage;
 
 import java.time.Duration;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/** Polls, with a timeout, until another process has done something. */
-public final class Polling {
+/**
+ * Polls until another process has done something. The wait continues as long as that process makes
+ * progress, so that a slow or busy machine delays the demo without failing it.
+ */
+final class Polling {
+  /** How long the work may stand still before the wait is given up. */
+  static final Duration STALL_TIMEOUT = Duration.ofSeconds(90);
+
+  /** The longest wait, which ends work that keeps changing something but never finishes. */
+  static final Duration TOTAL_TIMEOUT = Duration.ofMinutes(30);
+
+  /** The interval at which progress is sampled. Most waits end before the first sample. */
+  static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(5);
+
   private static final Duration POLL_INTERVAL = Duration.ofMillis(15);
   private static final int PAUSE_PER_POLL_TIME = 3;
-  private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(60);
 
-  private Polling() {}
+  private final Supplier<Object> progress;
+  private final LongSupplier nanoTime;
 
   /**
-   * Returns the first result that {@code poll} supplies. On timeout, throws an exception that names
-   * {@code description}.
+   * Creates a poller.
+   *
+   * @param progress returns a value that changes whenever the work advances
+   * @param nanoTime a monotonic clock
    */
-  public static <T> T until(String description, Supplier<Optional<T>> poll) {
-    return until(description, DEFAULT_TIMEOUT, poll);
+  Polling(Supplier<Object> progress, LongSupplier nanoTime) {
+    this.progress = progress;
+    this.nanoTime = nanoTime;
   }
 
-  public static <T> T until(String description, Duration timeout, Supplier<Optional<T>> poll) {
-    long deadlineNs = System.nanoTime() + timeout.toNanos();
+  /**
+   * Returns the first result that {@code poll} supplies.
+   *
+   * @throws DemoTimeoutException if the work stands still or never ends
+   */
+  <T> T until(String description, Supplier<Optional<T>> poll) {
+    long startNs = nanoTime.getAsLong();
+    long sampledNs = startNs;
+    long progressedNs = startNs;
+    Object lastSample = null;
     while (true) {
-      long startNs = System.nanoTime();
+      long pollStartNs = System.nanoTime();
       Optional<T> found = poll.get();
       if (found.isPresent()) {
         return found.get();
       }
-      if (System.nanoTime() > deadlineNs) {
-        throw new DemoException(
-            "Timed out after %s s while waiting for: %s."
-                .formatted(timeout.toSeconds(), description));
+      long nowNs = nanoTime.getAsLong();
+      if (nowNs - sampledNs >= PROGRESS_INTERVAL.toNanos()) {
+        sampledNs = nowNs;
+        Object sample = progress.get();
+        if (!sample.equals(lastSample)) {
+          lastSample = sample;
+          progressedNs = nowNs;
+        } else if (nowNs - progressedNs > STALL_TIMEOUT.toNanos()) {
+          throw new DemoTimeoutException(
+              "Nothing has progressed for %s s while waiting for: %s."
+                  .formatted(STALL_TIMEOUT.toSeconds(), description));
+        }
       }
-      sleep(Duration.ofNanos(System.nanoTime() - startNs));
+      if (nowNs - startNs > TOTAL_TIMEOUT.toNanos()) {
+        throw new DemoTimeoutException(
+            "Gave up after %s minutes of waiting for: %s."
+                .formatted(TOTAL_TIMEOUT.toMinutes(), description));
+      }
+      sleep(Duration.ofNanos(System.nanoTime() - pollStartNs));
     }
-  }
-
-  /** Waits until {@code condition} returns true. */
-  public static void until(String description, BooleanSupplier condition) {
-    until(description, () -> condition.getAsBoolean() ? Optional.of(true) : Optional.empty());
   }
 
   /**
