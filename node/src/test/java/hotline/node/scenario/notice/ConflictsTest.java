@@ -85,6 +85,10 @@ public class ConflictsTest {
     return findOnlyOpenConflict(line.south(), "EXACT").orElseThrow();
   }
 
+  private static long countAnsweredRequests(LineApi api) {
+    return api.disclosures().disclosures(1_000).stream().filter(each -> each.withheld() == 0).count();
+  }
+
   private static long countConflictMessages(LineApi api) {
     return api.messages().messages(1_000).stream()
         .filter(each -> each.kind() == MessageKind.CONFLICT)
@@ -188,11 +192,12 @@ public class ConflictsTest {
       FlightViews.Conflict before = awaitExactConflict(line);
       FlightViews.Notice own = line.findNotice(line.south(), before.ownEntity());
       // Each node makes two requests for exact volumes: one on behalf of its notice, and one about
-      // the airspace around that notice.
-      int disclosures = 4;
+      // the airspace around that notice. A request that overtakes the record is withheld and
+      // repeated, so only the answered ones are counted.
       line.waitUntil(
-          () -> line.south().disclosures().disclosures(1_000).size() == disclosures,
-          "both nodes have asked");
+          () -> countAnsweredRequests(line.south()) == 4 && countAnsweredRequests(line.north()) == 4,
+          "both nodes have their answers");
+      int disclosures = line.south().disclosures().disclosures(1_000).size();
       line.stop(SOUTH);
       line.stop(NORTH);
       line.unreachableTargets.put(NORTH + " DETAILS", true);
