@@ -1,5 +1,6 @@
 package hotline.casebook;
 
+import hotline.testkit.RotatingTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.api.request.MessageRequest;
@@ -38,6 +39,7 @@ class CasebookTest {
     return Suite.selectCases(all, 1, 3).stream().mapToInt(Integer::intValue);
   }
 
+  @RotatingTest
   @ParameterizedTest
   @MethodSource("caseNumbers")
   void casePassesUnderEveryVariationAndMatchesTheDocumentedTable(int number) throws IOException {
@@ -62,6 +64,7 @@ class CasebookTest {
     return caseNumbers().filter(number -> Casebook.scenario(number).hasDrill());
   }
 
+  @RotatingTest
   @ParameterizedTest(allowZeroInvocations = true)
   @MethodSource("drillCaseNumbers")
   void drillHasAtLeastOneTaskAndCompletesInExerciseMode(int number) {

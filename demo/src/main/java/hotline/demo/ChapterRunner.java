@@ -15,7 +15,9 @@ final class ChapterRunner {
   private final DemoContext demo;
   private final DemoChecks checks;
 
-  /** Whether a wait has timed out. Later failures can follow from that, and not from the visitor. */
+  /**
+   * Whether a wait has timed out. Later failures can follow from that, and not from the visitor.
+   */
   private boolean hasTimedOut;
 
   ChapterRunner(DemoContext demo) {

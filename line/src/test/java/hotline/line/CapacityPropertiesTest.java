@@ -1,5 +1,6 @@
 package hotline.line;
 
+import hotline.testkit.RotatingTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.line.base.RulesVersion;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
 class CapacityPropertiesTest {
   private static final int STEPS_PER_HISTORY = 2_000;
 
+  @RotatingTest
   @Test
   void revocationsAndStopsStillWorkAndNothingIsRecordedTwiceAfterManyRestarts() {
     Seeds.scaledToSuite(1).forEach(seed -> new KeyHistory(seed).run());

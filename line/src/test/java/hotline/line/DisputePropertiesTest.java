@@ -1,5 +1,6 @@
 package hotline.line;
 
+import hotline.testkit.RotatingTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.line.body.Body;
@@ -80,6 +81,7 @@ public class DisputePropertiesTest {
    * a claim or a signature, and that it adds contributions only in the name of the party that
    * signed it.
    */
+  @RotatingTest
   @Test
   void statementChangesOnlyContributionsOfItsOwnSigner() {
     Seeds.scaledToSuite(6)
@@ -114,6 +116,7 @@ public class DisputePropertiesTest {
   }
 
   /** Compares the state of each motion with an independent model built from the statements. */
+  @RotatingTest
   @Test
   void motionIsAgreedExactlyWhenAllPartiesHaveSigned() {
     Set<Motion.State> seenStates = EnumSet.noneOf(Motion.State.class);
@@ -170,6 +173,7 @@ public class DisputePropertiesTest {
     }
   }
 
+  @RotatingTest
   @Test
   void replayGivesSameOutcomesAndState() {
     Seeds.scaledToSuite(10)
@@ -189,6 +193,7 @@ public class DisputePropertiesTest {
         });
   }
 
+  @RotatingTest
   @Test
   void applyingOnlyTheEffectsReproducesTheState() {
     Seeds.scaledToSuite(10)
@@ -206,6 +211,7 @@ public class DisputePropertiesTest {
         });
   }
 
+  @RotatingTest
   @Test
   void motionOrClaimEndsAtMostOnce() {
     Seeds.scaledToSuite(10)

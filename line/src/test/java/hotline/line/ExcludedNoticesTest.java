@@ -1,5 +1,6 @@
 package hotline.line;
 
+import hotline.testkit.RotatingTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.line.base.EntityId;
@@ -146,6 +147,7 @@ class ExcludedNoticesTest {
    * Checks on random histories that a notice is reported as excluded if, and only if, the current
    * status of at least one party forbids the flight.
    */
+  @RotatingTest
   @Test
   void excludedNoticesMatchModelForRandomStatuses() {
     Seeds.scaledToSuite(20)

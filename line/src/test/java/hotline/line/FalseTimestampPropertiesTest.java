@@ -1,5 +1,6 @@
 package hotline.line;
 
+import hotline.testkit.RotatingTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.line.agreement.Proposal;
@@ -42,6 +43,7 @@ class FalseTimestampPropertiesTest {
   private static final long HOUR_US = 3600 * TestLine.SECOND_US;
   private static final String DISHONEST_PARTY = "north";
 
+  @RotatingTest
   @Test
   void falseTimestampsCannotBypassOtherPartiesSuspensionsOrDeadlines() {
     Seeds.scaledToSuite(40)

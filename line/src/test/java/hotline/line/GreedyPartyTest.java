@@ -1,5 +1,6 @@
 package hotline.line;
 
+import hotline.testkit.RotatingTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.line.StatementSamples.SampleStatement;
@@ -57,6 +58,7 @@ class GreedyPartyTest {
    * Checks that North can still submit every kind of statement after South has sent a flood of
    * statements. The line has two parties.
    */
+  @RotatingTest
   @Test
   void floodFromOnePartyDoesNotBlockAnother() {
     Seeds.scaledToSuite(2)
@@ -74,6 +76,7 @@ class GreedyPartyTest {
    * Checks, on a line with three parties, that a flood from South does not block North's statements
    * about the remaining party, East.
    */
+  @RotatingTest
   @Test
   void floodDoesNotBlockStatementsAboutAnotherParty() {
     Seeds.scaledToSuite(2)

@@ -1,5 +1,7 @@
 package hotline.line;
 
+import hotline.testkit.RotatingTest;
+import hotline.testkit.Suite;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.line.agreement.EndedProposal;
@@ -66,12 +68,13 @@ class PartyAutonomyTest {
     }
   }
 
+  @RotatingTest
   @Test
   void partyCannotCreateChangeOrRemoveStatementsOfAnother() {
     Map<Ending, Integer> offerCountByEnding = new EnumMap<>(Ending.class);
     Map<ProposalEnd.Ending, Integer> proposalCountByEnding =
         new EnumMap<>(ProposalEnd.Ending.class);
-    Seeds.scaledToSuite(25)
+    Suite.selectSeedsWithFixed(7, 250)
         .forEach(seed -> {
           Chance chance = Chance.of(seed);
           TestLine line =

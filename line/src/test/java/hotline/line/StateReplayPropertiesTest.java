@@ -1,5 +1,6 @@
 package hotline.line;
 
+import hotline.testkit.RotatingTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.line.fixture.HistoryGenerator;
@@ -41,6 +42,7 @@ class StateReplayPropertiesTest {
         .hasSizeGreaterThan(30);
   }
 
+  @RotatingTest
   @Test
   void replayOfRecordPrefixReproducesEarlierState() {
     Seeds.scaledToSuite(12)
@@ -61,6 +63,7 @@ class StateReplayPropertiesTest {
         });
   }
 
+  @RotatingTest
   @Test
   void replayGivesTheSameOutcomeRoot() {
     Seeds.scaledToSuite(12)
@@ -79,6 +82,7 @@ class StateReplayPropertiesTest {
    * Checks that the line's state can be rebuilt by applying only the effects of the outcomes. Two
    * nodes with equal digests of those effects therefore have equal states.
    */
+  @RotatingTest
   @Test
   void applyingOnlyTheEffectsReproducesTheState() {
     Seeds.scaledToSuite(12)
@@ -99,6 +103,7 @@ class StateReplayPropertiesTest {
         });
   }
 
+  @RotatingTest
   @Test
   void differentEffectsHaveDifferentDigests() {
     Seeds.scaledToSuite(6)
@@ -114,6 +119,7 @@ class StateReplayPropertiesTest {
         });
   }
 
+  @RotatingTest
   @Test
   void refusedAndVoidStatementsLeaveRuleStateUnchanged() {
     Seeds.scaledToSuite(12)
@@ -137,6 +143,7 @@ class StateReplayPropertiesTest {
         });
   }
 
+  @RotatingTest
   @Test
   void corruptedEntriesAreVoidAndNeverThrow() {
     Seeds.scaledToSuite(6)

@@ -1,5 +1,6 @@
 package hotline.planner;
 
+import hotline.testkit.RotatingTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.planner.BruteForceOracle.ConflictPair;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /** Compares the planner with {@link BruteForceOracle} on random problems. */
 class PlannerPropertiesTest {
   private static void forEachSeed(LongConsumer property) {
-    Suite.selectSeeds(60, 200)
+    Suite.selectSeedsWithFixed(60, 200)
         .forEach(seed -> {
           try {
             property.accept(seed);
@@ -28,6 +29,7 @@ class PlannerPropertiesTest {
         });
   }
 
+  @RotatingTest
   @Test
   void resolutionObeysRulesAndReportsAllRemainingConflicts() {
     forEachSeed(seed -> {
@@ -73,6 +75,7 @@ class PlannerPropertiesTest {
     });
   }
 
+  @RotatingTest
   @Test
   void smallProblemsAreSolvedWithFewestConflictsAndNearOptimalCost() {
     LongSummaryStatistics excessCost = new LongSummaryStatistics();
@@ -90,6 +93,7 @@ class PlannerPropertiesTest {
     assertThat(excessCost.getAverage()).isLessThan(0.5);
   }
 
+  @RotatingTest
   @Test
   void resolveOneFindsTheBestMoveAndMovesNoOtherFlight() {
     forEachSeed(seed -> {
@@ -104,6 +108,7 @@ class PlannerPropertiesTest {
     });
   }
 
+  @RotatingTest
   @Test
   void checkRejectsExactlyTheForbiddenMovesAndTheNewConflicts() {
     forEachSeed(seed -> {

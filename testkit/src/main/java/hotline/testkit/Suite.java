@@ -17,8 +17,9 @@ public enum Suite {
   /** The suite that {@code mvn verify} runs. It always contains the same tests. */
   QUICK,
   /**
-   * The suite that the CI script {@code .ci/run} runs. It adds slower tests and a changing part of
-   * the long suite to the quick suite.
+   * The suite that the CI script {@code .ci/run} runs after the quick suite. It contains slower
+   * tests and a changing part of the long suite. It repeats a quick test only with other seeds or
+   * with Ratis.
    */
   GATE,
   /**
@@ -29,6 +30,8 @@ public enum Suite {
 
   /** The system property that names the suite. */
   public static final String SUITE_PROPERTY_NAME = "hotline.suite";
+
+  private static final int CI_RUNS_PER_RATIS_RUN = 8;
 
   /** Returns the suite that is running, which is {@link #QUICK} unless another one is named. */
   public static Suite current() {
@@ -76,8 +79,8 @@ public enum Suite {
    * Returns the random seeds for an expensive property test in the running suite, or only the seed
    * given by {@code -Dseed=N}.
    *
-   * @param fixedSeedCount the number of seeds that every suite runs; {@link #GATE} adds the same
-   *     number of other seeds, chosen by the rotation number
+   * @param fixedSeedCount the number of seeds that {@link #QUICK} runs; {@link #GATE} runs the same
+   *     number of other seeds, chosen by the rotation number, if the test is a {@link RotatingTest}
    * @param totalSeedCount the number of seeds that the long suite runs
    */
   public static LongStream selectSeeds(int fixedSeedCount, int totalSeedCount) {
@@ -91,13 +94,22 @@ public enum Suite {
     return switch (this) {
       case QUICK -> LongStream.range(0, fixedSeedCount);
       case GATE ->
-          LongStream.concat(
-              LongStream.range(0, fixedSeedCount),
-              consecutiveIndexesForCiRun(
-                      totalSeedCount - fixedSeedCount, fixedSeedCount, ciRunNumber)
-                  .mapToLong(index -> fixedSeedCount + index));
+          consecutiveIndexesForCiRun(totalSeedCount - fixedSeedCount, fixedSeedCount, ciRunNumber)
+              .mapToLong(index -> fixedSeedCount + index);
       case LONG -> LongStream.range(0, totalSeedCount);
     };
+  }
+
+  /**
+   * Works like {@link #selectSeeds(int, int)}, but includes the fixed seeds in {@link #GATE} too.
+   * Use it in a test that also asserts something about all of its seeds together, such as the cases
+   * that they cover, which an arbitrary slice need not satisfy.
+   */
+  public static LongStream selectSeedsWithFixed(int fixedSeedCount, int totalSeedCount) {
+    LongStream selected = selectSeeds(fixedSeedCount, totalSeedCount);
+    return current() == GATE && Long.getLong("seed") == null
+        ? LongStream.concat(LongStream.range(0, fixedSeedCount), selected)
+        : selected;
   }
 
   /**
@@ -122,12 +134,12 @@ public enum Suite {
   }
 
   /**
-   * Returns whether the running suite includes the optional test case with the given name. {@link
-   * #QUICK} never includes it, and {@link #LONG} always does. {@link #GATE} includes it in one of
-   * every {@code groupCount} consecutive CI runs.
+   * Returns whether the scenario tests of the named class order their statements with Ratis. They
+   * never do in {@link #QUICK}, always do in {@link #LONG}, and do in one of eight consecutive runs
+   * of {@link #GATE}.
    */
-  public static boolean isCaseIncludedInCurrentSuite(String caseName, int groupCount) {
-    return current().includesTestGroup(caseName.hashCode(), groupCount, ciRunNumber());
+  public boolean usesRatis(String testClassName, int ciRunNumber) {
+    return includesTestGroup(testClassName.hashCode(), CI_RUNS_PER_RATIS_RUN, ciRunNumber);
   }
 
   boolean includesTestGroup(int groupNumber, int groupCount, int ciRunNumber) {

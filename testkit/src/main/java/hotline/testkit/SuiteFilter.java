@@ -24,6 +24,9 @@ public final class SuiteFilter implements PostDiscoveryFilter {
   /** The system property that limits a test run to certain modules, or to the browser tests. */
   static final String PARTS_PROPERTY_NAME = "hotline.parts";
 
+  /** The packages of the tests whose sequencer depends on the suite. */
+  private static final String SCENARIO_PACKAGE_PREFIX = "hotline.node.scenario.";
+
   /** Creates the filter. JUnit calls this constructor when it loads the class as a service. */
   public SuiteFilter() {}
 
@@ -61,7 +64,11 @@ public final class SuiteFilter implements PostDiscoveryFilter {
       int groupNumber = (testClass.getName() + method.getName()).hashCode();
       return suite.includesTestGroup(groupNumber, InBrowser.SLICES, ciRunNumber);
     }
-    return true;
+    // The gate follows the quick suite, which has already run this test.
+    return suite != Suite.GATE
+        || method.isAnnotationPresent(RotatingTest.class)
+        || (testClass.getName().startsWith(SCENARIO_PACKAGE_PREFIX)
+            && suite.usesRatis(testClass.getName(), ciRunNumber));
   }
 
   /** Returns the name of the module under test, whose folder is Surefire's working directory. */

@@ -38,6 +38,9 @@ public final class SuiteReport {
   private static final Pattern REPORTED_TEST_CLASS_PATTERN =
       Pattern.compile("<testsuite [^>]*?\\bname=\"([\\w.]+)\" time=\"([0-9.]+)\"");
 
+  /** The file in which the quick suite lists the tests that it has left out. */
+  private static final String QUICK_SUITE_OMISSIONS_FILE = "target/left-out.txt";
+
   private final Set<String> testsNotRun = new TreeSet<>();
   private final Map<String, Double> secondsByTestClass = new TreeMap<>();
 
@@ -78,12 +81,26 @@ public final class SuiteReport {
    */
   public static void main(String[] arguments) throws IOException {
     SuiteReport report = new SuiteReport(Path.of(arguments[0]), Instant.parse(arguments[1]));
+    report.combineWithQuickSuite(Suite.current(), Path.of(arguments[0], QUICK_SUITE_OMISSIONS_FILE));
     report.printSummary(System.out);
     if (Suite.isLong()
         && System.getProperty(SuiteFilter.PARTS_PROPERTY_NAME, "").isEmpty()
         && !report.testsNotRun().isEmpty()) {
       System.out.println("The long suite must run every test, but missed " + report.testsNotRun());
       System.exit(1);
+    }
+  }
+
+  /**
+   * Lets the gate's summary cover both of its builds. The quick suite writes what it has left out
+   * to {@code file}, and the gate reports only the tests that neither has run.
+   */
+  void combineWithQuickSuite(Suite suite, Path file) throws IOException {
+    if (suite == Suite.QUICK) {
+      Files.createDirectories(file.resolveSibling(""));
+      Files.write(file, testsNotRun);
+    } else if (suite == Suite.GATE && Files.exists(file)) {
+      testsNotRun.retainAll(Set.copyOf(Files.readAllLines(file)));
     }
   }
 

@@ -30,6 +30,9 @@ class SuiteTest {
   interface AnnotatedSamples {
     void unannotatedTest();
 
+    @RotatingTest
+    void rotatingTest();
+
     @GateTest
     void gateTest();
 
@@ -72,7 +75,7 @@ class SuiteTest {
   void quickSuiteAlwaysRunsOnlyUnannotatedTests() {
     for (int ciRunNumber = 0; ciRunNumber < LongTest.SLICES; ciRunNumber++) {
       assertThat(sampleMethodNamesInSuite(Suite.QUICK, ciRunNumber))
-          .containsExactly("unannotatedTest");
+          .containsExactlyInAnyOrder("unannotatedTest", "rotatingTest");
       assertThat(Suite.QUICK.selectSeeds(2, 9, ciRunNumber)).containsExactly(0L, 1L);
       assertThat(Suite.QUICK.selectCases(List.of("a", "b", "c"), 1, 2, ciRunNumber))
           .containsExactly("a");
@@ -84,12 +87,13 @@ class SuiteTest {
     assertThat(sampleMethodNamesInSuite(Suite.LONG, 0))
         .hasSameSizeAs(AnnotatedSamples.class.getMethods());
     for (int firstRunNumber : FIRST_CI_RUN_NUMBERS) {
-      List<String> selectedNames = new ArrayList<>();
+      List<String> selectedNames = sampleMethodNamesInSuite(Suite.QUICK, 0);
       for (int ciRunNumber = firstRunNumber;
           ciRunNumber < firstRunNumber + LongTest.SLICES;
           ciRunNumber++) {
         assertThat(sampleMethodNamesInSuite(Suite.GATE, ciRunNumber))
-            .contains("unannotatedTest", "gateTest", "browserAndGateTest");
+            .contains("rotatingTest", "gateTest", "browserAndGateTest")
+.doesNotContain("unannotatedTest");
         selectedNames.addAll(sampleMethodNamesInSuite(Suite.GATE, ciRunNumber));
       }
       assertThat(selectedNames).hasSameElementsAs(sampleMethodNamesInSuite(Suite.LONG, 0));
@@ -108,6 +112,7 @@ class SuiteTest {
         for (int casesPerRun = 1; casesPerRun <= caseCount; casesPerRun++) {
           Set<Integer> seenCases = new HashSet<>();
           Set<Long> seenSeeds = new HashSet<>();
+List<Long> fixedSeeds = Suite.QUICK.selectSeeds(casesPerRun, caseCount, 0).boxed().toList();
           for (int ciRunNumber = firstRunNumber;
               ciRunNumber < firstRunNumber + Math.ceilDiv(caseCount, casesPerRun);
               ciRunNumber++) {
@@ -117,6 +122,8 @@ class SuiteTest {
             seenCases.addAll(selectedCases);
             Suite.GATE.selectSeeds(casesPerRun, caseCount, ciRunNumber).forEach(seenSeeds::add);
           }
+          assertThat(seenSeeds).doesNotContainAnyElementsOf(fixedSeeds);
+          seenSeeds.addAll(fixedSeeds);
           assertThat(seenCases)
               .isEqualTo(Set.copyOf(Suite.LONG.selectCases(cases, 0, casesPerRun, 0)));
           assertThat(seenSeeds)
@@ -163,6 +170,14 @@ class SuiteTest {
     assertThat(text.toString(StandardCharsets.UTF_8))
         .contains("RanTest (1) StaleTest (2)", "2.5 s  p.RanTest")
         .doesNotContain("s  p.StaleTest");
+
+    Path omissions = root.resolve("target/left-out.txt");
+    report.combineWithQuickSuite(Suite.QUICK, omissions);
+    Files.delete(root.resolve("a/target/surefire-reports/TEST-p.RanTest.xml"));
+    writeSurefireReport(root, "p.StaleTest", "first");
+    SuiteReport gateReport = new SuiteReport(root, started);
+    gateReport.combineWithQuickSuite(Suite.GATE, omissions);
+    assertThat(gateReport.testsNotRun()).containsExactly("p.RanTest#first", "p.StaleTest#second");
   }
 
   private static Path writeSurefireReport(Path root, String testClassName, String testName)

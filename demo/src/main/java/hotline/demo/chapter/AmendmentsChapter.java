@@ -19,7 +19,6 @@ import hotline.demo.stage.DemoParty;
 import hotline.demo.stage.DemoSky;
 import hotline.traffic.LossSearch;
 import hotline.traffic.RecordedTrack;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -170,18 +169,19 @@ public final class AmendmentsChapter implements Chapter {
             Tone.CARE);
       }
     }
-    demo.north().await(
-        "both sides have answered UNABLE",
-        () -> {
-          for (int i = 0; i < plans.size(); i++) {
-            demo.parties()
-                .get(i)
-                .submitOrFail("answer UNABLE", new PlanRequest.Unable(plans.get(i).id()));
-          }
-          return demo.parties().stream()
-              .flatMap(side -> side.client().conflicts().conflicts(false).stream())
-              .allMatch(FlightViews.Conflict::unresolvable);
-        });
+    demo.north()
+        .await(
+            "both sides have answered UNABLE",
+            () -> {
+              for (int i = 0; i < plans.size(); i++) {
+                demo.parties()
+                    .get(i)
+                    .submitOrFail("answer UNABLE", new PlanRequest.Unable(plans.get(i).id()));
+              }
+              return demo.parties().stream()
+                  .flatMap(side -> side.client().conflicts().conflicts(false).stream())
+                  .allMatch(FlightViews.Conflict::unresolvable);
+            });
   }
 
   /** Asks a party's node for a plan, and waits for it. */

@@ -106,27 +106,28 @@ public final class ConflictsChapter implements Chapter {
   static StableConflicts awaitStableConflicts(DemoContext demo) {
     Set<NoticePair> last = new HashSet<>();
     long[] since = {System.nanoTime()};
-    return demo.north().await(
-        "both sides show the same exact conflicts",
-        () -> {
-          List<FlightViews.Conflict> north = demo.north().client().conflicts().conflicts(false);
-          List<FlightViews.Conflict> south = demo.south().client().conflicts().conflicts(false);
-          Set<NoticePair> now = noticePairs(demo, demo.north(), north);
-          if (!now.equals(last)) {
-            last.clear();
-            last.addAll(now);
-            since[0] = System.nanoTime();
-          }
-          boolean quiet = System.nanoTime() - since[0] > QUIET_PERIOD.toNanos();
-          boolean same = now.equals(noticePairs(demo, demo.south(), south));
-          boolean known =
-              Stream.concat(north.stream(), south.stream())
-                  .allMatch(
-                      each -> each.certainty() == Certainty.EXACT && each.messageId() != null);
-          return quiet && same && known
-              ? Optional.of(new StableConflicts(north, south))
-              : Optional.empty();
-        });
+    return demo.north()
+        .await(
+            "both sides show the same exact conflicts",
+            () -> {
+              List<FlightViews.Conflict> north = demo.north().client().conflicts().conflicts(false);
+              List<FlightViews.Conflict> south = demo.south().client().conflicts().conflicts(false);
+              Set<NoticePair> now = noticePairs(demo, demo.north(), north);
+              if (!now.equals(last)) {
+                last.clear();
+                last.addAll(now);
+                since[0] = System.nanoTime();
+              }
+              boolean quiet = System.nanoTime() - since[0] > QUIET_PERIOD.toNanos();
+              boolean same = now.equals(noticePairs(demo, demo.south(), south));
+              boolean known =
+                  Stream.concat(north.stream(), south.stream())
+                      .allMatch(
+                          each -> each.certainty() == Certainty.EXACT && each.messageId() != null);
+              return quiet && same && known
+                  ? Optional.of(new StableConflicts(north, south))
+                  : Optional.empty();
+            });
   }
 
   static Set<NoticePair> noticePairs(

@@ -39,11 +39,15 @@ public final class FinalChapter implements Chapter {
   @Override
   public void perform(DemoContext demo) {
     demo.north().await("no conflict remains", () -> cancelOneConflictingFlight(demo));
-    demo.north().await(
-        "all messages are closed",
-        () ->
-            demo.parties().stream().allMatch(Housekeeping::closeMessages)
-                && demo.parties().stream().flatMap(FinalChapter::openMessages).findAny().isEmpty());
+    demo.north()
+        .await(
+            "all messages are closed",
+            () ->
+                demo.parties().stream().allMatch(Housekeeping::closeMessages)
+                    && demo.parties().stream()
+                        .flatMap(FinalChapter::openMessages)
+                        .findAny()
+                        .isEmpty());
     demo.north().submitOrFail("close the warning", new RecordRequest.CloseWarning("double-used"));
     demo.narrate("North's supervisor closes the warning about South's forgery. The proof remains.");
     for (DemoParty side : demo.parties()) {

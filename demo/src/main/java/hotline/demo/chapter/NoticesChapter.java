@@ -156,11 +156,12 @@ public final class NoticesChapter implements Chapter {
                         line.outbox().statements().stream()
                             .noneMatch(each -> each.kind().equals("NOTICE")))
                     .map(line -> line.record().size()));
-    demo.otherParty(side).await(
-        side.displayName() + "'s notices are in both records",
-        () ->
-            Optional.of(demo.otherParty(side).client().line().record().size())
-                .filter(other -> other >= size));
+    demo.otherParty(side)
+        .await(
+            side.displayName() + "'s notices are in both records",
+            () ->
+                Optional.of(demo.otherParty(side).client().line().record().size())
+                    .filter(other -> other >= size));
   }
 
   /** Ends the notices of earlier chapters, whose call signs recur in the busy hour. */

@@ -91,15 +91,16 @@ public final class SummaryChapter implements Chapter {
 
   /** Waits until both nodes have the same record and all of it is confirmed. */
   static void awaitRecordConfirmed(DemoContext demo) {
-    demo.north().await(
-        "both records are the same and confirmed",
-        () -> {
-          Views.RecordState north = demo.north().client().line().record();
-          Views.RecordState south = demo.south().client().line().record();
-          return north.size() == south.size()
-              && north.confirmedSize() == north.size()
-              && north.root().equals(south.root());
-        });
+    demo.north()
+        .await(
+            "both records are the same and confirmed",
+            () -> {
+              Views.RecordState north = demo.north().client().line().record();
+              Views.RecordState south = demo.south().client().line().record();
+              return north.size() == south.size()
+                  && north.confirmedSize() == north.size()
+                  && north.root().equals(south.root());
+            });
   }
 
   private void printSuggestions(DemoContext demo, String incident, String group) {

@@ -89,9 +89,10 @@ public final class SuspensionChapter implements Chapter {
                 null,
                 "Suspended until we have reviewed today's flights."));
     Views.PartyStatus south =
-        demo.north().await(
-            "North sees South's suspension",
-            () -> findStatus(demo.north(), DemoNames.SOUTH, "SUSPENDED"));
+        demo.north()
+            .await(
+                "North sees South's suspension",
+                () -> findStatus(demo.north(), DemoNames.SOUTH, "SUSPENDED"));
     wasNorthStillInForce = findStatus(demo.north(), DemoNames.NORTH, "IN_FORCE").isPresent();
     demo.narrate(
         "South's status: suspended since "
@@ -158,14 +159,15 @@ public final class SuspensionChapter implements Chapter {
             new StatusRequest.Decide(secondOffer, StatusRequest.Verb.ACCEPT, ""));
     awaitOffer(demo.south(), secondOffer, "ACCEPTED");
     for (String party : List.of(DemoNames.NORTH, DemoNames.SOUTH)) {
-      demo.north().await(
-          "both see " + party + " in force on the condition",
-          () ->
-              demo.parties().stream()
-                  .allMatch(side ->
-                      findStatus(side, party, "IN_FORCE")
-                          .filter(each -> each.condition() != null)
-                          .isPresent()));
+      demo.north()
+          .await(
+              "both see " + party + " in force on the condition",
+              () ->
+                  demo.parties().stream()
+                      .allMatch(side ->
+                          findStatus(side, party, "IN_FORCE")
+                              .filter(each -> each.condition() != null)
+                              .isPresent()));
     }
     demo.narrate("North accepts: both are in force again, on that condition.", Tone.GOOD);
   }
@@ -210,11 +212,12 @@ public final class SuspensionChapter implements Chapter {
             "dispute a notice",
             new NoticeRequest.Dispute(
                 outside, DisputeGround.CONDITION, "Outside what was agreed today."));
-    demo.north().await(
-        "North sees the dispute",
-        () ->
-            demo.north().client().notices().notice(outside).stream()
-                .anyMatch(notice -> !notice.disputes().isEmpty()));
+    demo.north()
+        .await(
+            "North sees the dispute",
+            () ->
+                demo.north().client().notices().notice(outside).stream()
+                    .anyMatch(notice -> !notice.disputes().isEmpty()));
     demo.narrate("South disputes the second notice on the record, and North sees the dispute.");
   }
 
@@ -224,8 +227,8 @@ public final class SuspensionChapter implements Chapter {
     north.submitOrFail("declare a notice", notice);
     String entity = north.awaitNoticeId(String.valueOf(notice.label()));
     FlightViews.Notice noticeAtSouth =
-        demo.south().await(
-            "South sees the notice", () -> demo.south().client().notices().notice(entity));
+        demo.south()
+            .await("South sees the notice", () -> demo.south().client().notices().notice(entity));
     demo.narrate(
         "North declares %s at %s, %s:".formatted(category, place, noticeAtSouth.reference()));
     noticeAtSouth.covered().forEach(each -> demo.addDetail(describeCoverage(each)));

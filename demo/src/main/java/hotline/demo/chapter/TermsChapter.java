@@ -94,8 +94,9 @@ public final class TermsChapter implements Chapter {
             .set(Limits.CLAUSE, LIMITS)
             .build();
     // The host records nothing until the other parties have reported their copies of the record.
-    demo.north().await(
-        "the host begins the record", () -> demo.north().client().line().record().size() > 0);
+    demo.north()
+        .await(
+            "the host begins the record", () -> demo.north().client().line().record().size() > 0);
     demo.north().submitOrFail("propose terms", new TermsRequest.Propose(terms.encode()));
     String hash = terms.hash().hex();
     demo.narrate("North proposes terms " + QuantityText.shortId(hash) + " (proposing is signing):");

@@ -175,9 +175,10 @@ public final class TrafficChapter implements Chapter {
     south.acknowledge(warningId);
     AnswerWord word = south.message(warningId).orElseThrow().kind().validAnswers().getFirst();
     south.answer(warningId, word, "Ours is climbing.");
-    demo.north().await(
-        "North sees the acknowledgement",
-        () -> alertAtNorth(demo, number).alert().life().warningAccepted() != null);
+    demo.north()
+        .await(
+            "North sees the acknowledgement",
+            () -> alertAtNorth(demo, number).alert().life().warningAccepted() != null);
     demo.narrate(
         "South's officer acknowledges it. North's alert shows this, and prevents a second WARNING.");
   }

@@ -6,6 +6,7 @@ import hotline.api.request.Request;
 import hotline.api.view.AnswerWord;
 import hotline.api.view.FlightViews;
 import hotline.api.view.MessagingViews;
+import hotline.api.view.Views;
 import hotline.api.view.casefile.CaseViews;
 import hotline.api.view.casefile.WorkingGroupViews;
 import hotline.cli.client.LineClient;
@@ -16,10 +17,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
-import hotline.api.view.Views;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** One party in the demo, with its node, its data folder and a client for its API. */
 public final class DemoParty implements AutoCloseable {

@@ -1,5 +1,6 @@
 package hotline.line.casefile;
 
+import hotline.testkit.RotatingTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.line.Verdict;
@@ -154,6 +155,7 @@ class FileClosingTest {
    * Submits random statements that close, reopen or add to an incident, and compares the set of
    * parties that have closed it with an independent model.
    */
+  @RotatingTest
   @Test
   void closingStateMatchesModelForRandomStatements() {
     Seeds.scaledToSuite(20)

@@ -1,5 +1,6 @@
 package hotline.line.key;
 
+import hotline.testkit.RotatingTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.line.RecordCheck;
@@ -80,6 +81,7 @@ class KeyPropertiesTest {
     }
   }
 
+  @RotatingTest
   @Test
   void keyValidityMatchesModelForRandomHistories() {
     Seeds.scaledToSuite(8)

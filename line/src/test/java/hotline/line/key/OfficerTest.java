@@ -1,5 +1,6 @@
 package hotline.line.key;
 
+import hotline.testkit.RotatingTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.line.Outcome;
@@ -182,6 +183,7 @@ class OfficerTest {
    * Submits random enrolments, revocations and officer-signed statements, and compares their
    * outcomes with an independent model of the enrolled keys, revoked keys and used nonces.
    */
+  @RotatingTest
   @Test
   void officerKeyValidityMatchesModelForRandomHistories() {
     Seeds.scaledToSuite(8)

@@ -1,5 +1,6 @@
 package hotline.line.notice;
 
+import hotline.testkit.RotatingTest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -364,6 +365,7 @@ class NoticeTest {
         .isEqualTo("wrong-mode");
   }
 
+  @RotatingTest
   @Test
   void overlapSearchMatchesPairwiseComparison() {
     Seeds.scaledToSuite(10)

@@ -1,5 +1,6 @@
 package hotline.line.notice;
 
+import hotline.testkit.RotatingTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.airspace.Cells;
@@ -218,6 +219,7 @@ class StaleBasisRetryTest {
         new TimeInterval(startUs, startUs + 1_000 * AirspaceSamples.MINUTE_US));
   }
 
+  @RotatingTest
   @Test
   void staleNoticeRefusalsMatchBruteForceCheckForRandomHistories() {
     Seeds.scaledToSuite(4)

@@ -1,5 +1,6 @@
 package hotline.line.snapshot;
 
+import hotline.testkit.RotatingTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.line.DisputePropertiesTest;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
 class SnapshotPropertiesTest {
   private record StateWithStatistics(LineState state, Statistics statistics) {}
 
+  @RotatingTest
   @Test
   void snapshotMatchesReplayForNoticesMessagesAndTerms() {
     Seeds.scaledToSuite(6)
@@ -29,6 +31,7 @@ class SnapshotPropertiesTest {
                 seed));
   }
 
+  @RotatingTest
   @Test
   void snapshotMatchesReplayForIncidentsAndCases() {
     Seeds.scaledToSuite(2)

@@ -1,5 +1,6 @@
 package hotline.line.statistics;
 
+import hotline.testkit.RotatingTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.line.LineState;
@@ -134,6 +135,7 @@ class StatisticsTest {
             new CountedPlace(CountedPlace.Sort.NEAR, "bravo"));
   }
 
+  @RotatingTest
   @Test
   void nodesComputeTheSameReportRegardlessOfEarlierQueries() {
     Seeds.scaledToSuite(5)
@@ -154,6 +156,7 @@ class StatisticsTest {
         });
   }
 
+  @RotatingTest
   @Test
   void statisticsMatchCountsRecomputedFromLineState() {
     Seeds.scaledToSuite(8)

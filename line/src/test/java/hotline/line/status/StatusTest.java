@@ -1,5 +1,6 @@
 package hotline.line.status;
 
+import hotline.testkit.RotatingTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.line.LineState;
@@ -168,6 +169,7 @@ class StatusTest {
    * belongs to South. The test first ends all offers and proposals that South has signed, because
    * North could otherwise complete them.
    */
+  @RotatingTest
   @Test
   void partyAloneCannotChangeTermsOrStateOfAnotherParty() {
     Seeds.scaledToSuite(20)

@@ -21,8 +21,6 @@ import org.jspecify.annotations.Nullable;
  * to the state machine. The log is never purged. This class is thread-safe.
  */
 public final class DirectSequencer implements Sequencer {
-  private static final int CI_RUNS_PER_RATIS_RUN = 8;
-
   private final Path folder;
   private final OrderedMachine machine;
 
@@ -60,7 +58,7 @@ public final class DirectSequencer implements Sequencer {
                     .filter(name -> name.startsWith("hotline.") && name.endsWith("Test"))
                     .findFirst()
                     .orElse(""));
-    return Suite.isCaseIncludedInCurrentSuite(test, CI_RUNS_PER_RATIS_RUN)
+    return Suite.current().usesRatis(test, Suite.ciRunNumber())
         ? RatisSequencer::of
         : DirectSequencer::new;
   }

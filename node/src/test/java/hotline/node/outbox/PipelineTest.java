@@ -1,5 +1,6 @@
 package hotline.node.outbox;
 
+import hotline.testkit.RotatingTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.line.body.Body;
@@ -38,6 +39,7 @@ class PipelineTest {
 
   @TempDir Path folder;
 
+  @RotatingTest
   @Test
   void everyStatementIsOrderedOnceAndInOrderUnderFaults() throws IOException {
     List<ModelHost> hosts = new ArrayList<>();

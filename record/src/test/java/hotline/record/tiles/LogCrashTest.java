@@ -1,5 +1,6 @@
 package hotline.record.tiles;
 
+import hotline.testkit.RotatingTest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
@@ -121,11 +122,13 @@ class LogCrashTest {
     return all;
   }
 
+  @RotatingTest
   @Test
   void publishedEntriesSurviveCrashWithTruncationAtAnyByte() throws IOException {
     assertThat(findProblemsAfterEveryCrash(SMALL_LOG_SIZES, _ -> {}, true)).isEmpty();
   }
 
+  @RotatingTest
   @Test
   void publishedEntriesSurviveCrashAcrossTileBoundaries() throws IOException {
     assertThat(findProblemsAfterEveryCrash(SIZES_ACROSS_TILES, _ -> {}, false)).isEmpty();

@@ -1,5 +1,6 @@
 package hotline.node.scenario.notice;
 
+import hotline.testkit.RotatingTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.node.oracle.SeparationChecker;
@@ -23,10 +24,11 @@ class SeparationOracleTest {
    */
   static final int MIN_SEED_COUNT = 24;
 
+  @RotatingTest
   @Test
   void shownConflictsAndProposedMovesMatchTheSeparationModel(@TempDir Path folder)
       throws IOException {
-    List<Long> seeds = Suite.selectSeeds(MIN_SEED_COUNT, 400).boxed().toList();
+    List<Long> seeds = Suite.selectSeedsWithFixed(MIN_SEED_COUNT, 400).boxed().toList();
     SeparationChecker findings = runOracle(folder, seeds);
     assertThat(findings.violations()).isEmpty();
     // A single seed, chosen with -Dseed, need not produce every one of the situations below.
